@@ -1,5 +1,5 @@
-// Tests violations that the checks of engine 5 miss. They stop a run of the current engine. A run of engine 5 reports them, but continues
-// and is graded as in its release.
+// Tests violations that the released checks of an engine miss. They stop a run of the current engine. A run of the earlier engine reports
+// them, but continues and is graded as in its release.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { makeWorld } from '../api/index.ts';
@@ -132,18 +132,8 @@ describe('a failed expect names the violation that stopped the run', () => {
 });
 
 describe('a witness that discards the only second copy', () => {
-  const scenario = (engine: number): string => `engine ${engine}
-cluster 3 witnesses=1
-timeout n1
-run until leader n1
-crash n2
-run until truncated 50 on n1
-crash n3
-run 1s
-restart n3
-run 1s
-expect acknowledged 52
-`;
+  const scenario = (engine: number): string =>
+    `engine ${engine}\n${readFileSync('src/protocols/testdata/witness-discards-entries.txt', 'utf8')}`;
   const REPORT = 'I14: The Phase 1 quorum of n2 and n3 cannot rebuild slot 1 from its disks.';
 
   it.each(['run', 'show'])('is reported by %s on engine 6, with the released exit code', async (command) => {

@@ -41,9 +41,15 @@ describe('faults of engine 6', () => {
     expect(run(7, script).outcome).toEqual(SUCCESS);
   });
 
-  it('[D6] a failed battery does not lose the checkpoint of a truncated log', () => {
-    const [released, current] = [run(6, read('battery-assertion')), run(7, read('battery-assertion'))];
-    expect([released.outcome.faults, released.world.node(2).status]).toEqual([['lose-checkpoint-keep-truncation'], 'damaged']);
+  it.each([
+    [4, 'battery-assertion'],
+    [5, 'battery-assertion'],
+    [6, 'battery-assertion'],
+    [6, 'raft-battery-lost-snapshot'],
+  ])('[D6] a lost checkpoint damages the node on engine %i, and the run continues: %s', (engine, name) => {
+    const [released, current] = [run(engine, read(name)), run(7, read(name))];
+    expect(released.outcome).toMatchObject({ stuck: null, faults: expect.arrayContaining(['lose-checkpoint-keep-truncation']) });
+    expect(released.world.node(2)).toMatchObject({ status: 'damaged', node: { damage: expect.stringContaining('a failed battery') } });
     expect([current.outcome, current.world.node(2).status]).toEqual([SUCCESS, 'up']);
   });
 

@@ -285,7 +285,7 @@
   (update accepted (m a t)
     (or (accepted m a t) (and (= m n) (= a b) (= t s)))))
 
-; In a truncated slot, a node answers Accepted without storing a vote, whatever the entry is. No later Promise covers the slot.
+; In a truncated slot, a node answers Accepted without storing a vote, whatever the entry is (rule A6). No later Promise covers the slot.
 (action accept-truncated ((n Node) (b Ballot) (s Slot))
   (require slot-truncated
     (truncated n s))

@@ -3,7 +3,7 @@
 import { ChunkedArray } from '../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
 import { nodeBit } from '../../consensus/index.ts';
-import { intactRecords } from '../sim/disk.ts';
+import { hasFailedBattery, intactRecords } from '../sim/disk.ts';
 import type { AnyProtocol, EventRecord, SimNode, Violation, World } from '../sim/types.ts';
 import { isUnsafeConfig } from '../sim/unsafe-config.ts';
 import type { InvariantCheckCounts, InvariantFinding } from './findings.ts';
@@ -102,7 +102,7 @@ export abstract class RecoverabilityChecker<P extends AnyProtocol, Choices> {
     const { input } = happening;
     if (input.kind === 'add-node') this.logs.push(makeEmptyLog());
     if (input.kind === 'lose-disk' || input.kind === 'damage') this.damagedNodes |= nodeBit(input.node);
-    if (isUnsafeConfig(world.config) || (world.config.battery && world.nodes.some((n) => n.disk.batteryFailed))) this.stop();
+    if (isUnsafeConfig(world.config) || hasFailedBattery(world)) this.stop();
   }
 
   private onSync({ id, disk }: SimNode<P>, rows: number): void {

@@ -8,7 +8,7 @@ import { headerLine } from '../trace/exports/event-lines.ts';
 import { protocolPresentationOf } from '../trace/protocol-presentation.ts';
 import type { IllegalAction, RunValidator } from './protocol-search.ts';
 
-/** These notes are frequent, and are no actions. */
+/** These notes are frequent, and correspond to no action of the specification. */
 const STATE_MACHINE_NOTES = ['apply', 'checkpoint', 'truncate'];
 
 export class EventLineValidator implements RunValidator {

@@ -25,7 +25,8 @@ const WITNESS_SEED = 20;
 const FINDINGS: readonly (readonly [KnownFault, ProtocolName, seed: number, reason: RegExp])[] = [
   ['witness-discards-entries', 'multi-paxos', WITNESS_SEED, /cannot rebuild slot/],
   ['lose-checkpoint-keep-truncation', 'multi-paxos', 1, /^a crash leaves a log from which its node can restart/],
-  ['lose-checkpoint-keep-truncation', 'raft', 6, /^what is committed is in the log/],
+  ['lose-checkpoint-keep-truncation', 'raft', 6, /^a restarted node can continue from its log/],
+  ['lose-checkpoint-keep-truncation', 'raft', 18, /^a restarted node has the last entry of its disk in the same slot/],
   ['keep-checkpoint-round', 'multi-paxos', 168, /has no checkpoint that covers slot/],
 ];
 

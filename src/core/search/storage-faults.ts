@@ -189,6 +189,8 @@ class StorageFaultRun {
       for (const kind of ['battery-failure', 'crash', 'restart'] as const) run.apply({ kind, node });
       assertLogRecovered(run.world, node);
       runFor(run, T);
+      const { status, disk } = run.world.node(node);
+      assert(status !== 'damaged' || disk.full, 'a restarted node can continue from its log', { id: node });
     };
     const copy = this.run.clone();
     if (runToOutcome(copy, () => failBattery(copy)).kind === 'failed') failBattery(this.run);

@@ -7,7 +7,8 @@ import type { WorldConfig, Flight, InFlightMessageAction, SimulationInput, AnyPr
 import { makeDisk } from './disk.ts';
 import { EVENT_TIE_BREAK_ORDER } from './event-queue.ts';
 import { crashNode, finishTruncation, fireTimerEarly, stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
-import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
+import { bootNode, makeSimNode, type SimNode } from './sim-node.ts';
+import { nodeSettingsOf } from './node-settings.ts';
 import { nodeStateReaderOf } from './reader.ts';
 import { formatStandingLoss, isSameLoss, type StandingLoss } from './standing-loss.ts';
 import { validateInput } from './validate-input.ts';

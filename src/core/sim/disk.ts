@@ -13,7 +13,7 @@ import {
 } from '../../base/index.ts';
 import { sessionIndexOf, type Vote } from '../../consensus/index.ts';
 import type { WorldConfig } from './config.ts';
-import type { DiskRow, AnyProtocol, OutgoingMessage, Protocol, NodeStateReader } from './types.ts';
+import type { DiskRow, AnyProtocol, OutgoingMessage, Protocol, NodeStateReader, AnyWorld } from './types.ts';
 import { transferMicros } from './sizes.ts';
 import { PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
 import type { RunHeader } from './inputs.ts';
@@ -199,6 +199,10 @@ export function crashDisk(
   Object.assign(disk, { durable: disk.rows.length, sync: null, held: [], wanted: false, groupDueAt: null, lost, stall: 0 });
   return { lost: lost.map((row) => row.lsn), torn };
 }
+
+/** Whether any node's disk relies on a battery that has failed. */
+export const hasFailedBattery = ({ config, nodes }: Pick<AnyWorld, 'config' | 'nodes'>): boolean =>
+  config.battery && nodes.some(({ disk }) => disk.batteryFailed);
 
 // With a failed battery, the newest synced rows were only in the cache.
 function loseCachedRows(disk: AnyDisk, config: WorldConfig, stream: RandomStream): void {

@@ -32,7 +32,7 @@ export type EventTrigger<P extends AnyProtocol> =
   | { readonly kind: 'lose'; readonly flight: Flight<P>; readonly why: 'loss' | 'cut' | 'standing-loss' | 'down' | 'hand' }
   /** A group commit deadline passes, and the disk starts a sync. */
   | { readonly kind: 'group'; readonly node: NodeId }
-  /** A sync ends. Rows through `upTo` are durable, and their messages are released. `rows` is 0 if it is deferred or fails. */
+  /** A sync ends. Rows through `upTo` are durable, and their messages are released. `rows` is 0 if it is deferred or crashes the node. */
   | { readonly kind: 'sync'; readonly node: NodeId; readonly upTo: Lsn; readonly rows: number; readonly began: Micros }
   | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: P['timer'] }
   /** A client sends its next command, retries after a timeout, or retries after finding no leader. */

@@ -15,6 +15,7 @@ export * from './quorums.ts';
 export * from './reader.ts';
 export * from './regions.ts';
 export * from './sim-node.ts';
+export * from './node-settings.ts';
 export * from './standing-loss.ts';
 export * from './switches.ts';
 export * from './world.ts';

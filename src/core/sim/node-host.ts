@@ -1,5 +1,5 @@
 // Hosts a pure protocol node: feeds it inputs and performs its requested sends, writes and timers on the simulated CPU, disk and clock.
-import { randomBetween, randomChance, type EventNumber, type Micros } from '../../base/index.ts';
+import { AssertionFailure, randomBetween, randomChance, type EventNumber, type Micros } from '../../base/index.ts';
 import { protocolUiTextsOf } from './protocol-catalog.ts';
 import { EVENT_TIE_BREAK_ORDER, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
@@ -8,10 +8,12 @@ import {
   completeDiskSync,
   crashDisk,
   decideWhenToSync,
+  diskRecords,
   diskReplayMicros,
   diskRowsBetween,
   dropUnsyncedRows,
   findCheckpointedRows,
+  hasFailedBattery,
   holdUntilSync,
   sampleSyncLatency,
   truncateCheckpointedRows,
@@ -19,10 +21,13 @@ import {
 } from './disk.ts';
 import type { EventTrigger, AnySimNode, AnyWorld, AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from './types.ts';
 import { localTime, localToGlobalDuration } from './clock.ts';
+import { nodeSettingsOf } from './node-settings.ts';
 import { hasKnownFault } from '../../consensus/known-faults.ts';
 
 type Scheduled = ScheduledOf<AnyProtocol>;
 type TimerName = AnyProtocol['timer'];
+
+const INCONSISTENT_LOG = 'its log is inconsistent: a failed battery has lost synced records';
 
 /** Earliest time at which the node can act: now, or when it finishes replaying its log. */
 const actsAt = (n: AnySimNode, now: Micros): Micros => Math.max(now, n.readyAt);
@@ -30,11 +35,27 @@ const actsAt = (n: AnySimNode, now: Micros): Micros => Math.max(now, n.readyAt);
 /** Passes one input to a node, performs the sends, writes and timer changes that it requests, and accounts for the CPU time. */
 export function stepNodeAndRunEffects(world: AnyWorld, n: AnySimNode, input: NodeInput<AnyProtocol>): void {
   if (input.kind === 'message') n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.receiveMicros;
-  for (const effect of world.rules.step(n.node, input, localTime(n.clock, actsAt(n, world.now)))) {
+  for (const effect of stepNode(world, n, input)) {
     if (n.status === 'damaged' && n.disk.full) break; // A full disk stopped the node partway through its effects.
     executeEffect(world, n, effect);
   }
   maybeSync(world, n);
+}
+
+// On earlier engines, a failed battery can leave a log that fails a node's assertion. That stops the node instead of the simulator. It must
+// not stop any sooner, because a released run keeps its events up to that point.
+function stepNode(world: AnyWorld, n: AnySimNode, input: NodeInput<AnyProtocol>): readonly NodeEffect<AnyProtocol>[] {
+  const now = localTime(n.clock, actsAt(n, world.now));
+  try {
+    return world.rules.step(n.node, input, now);
+  } catch (error) {
+    const isExpected = hasKnownFault(world.config, 'lose-checkpoint-keep-truncation') && hasFailedBattery(world);
+    if (!(error instanceof AssertionFailure && isExpected)) throw error;
+    if (input.kind !== 'start') crashNode(world, n, 0);
+    n.node = world.rules.recover(n.id, nodeSettingsOf(world), diskRecords(n.disk), INCONSISTENT_LOG);
+    n.status = 'damaged';
+    return world.rules.step(n.node, { kind: 'start', isNew: false }, now);
+  }
 }
 
 function executeEffect(world: AnyWorld, n: AnySimNode, e: NodeEffect<AnyProtocol>): void {

@@ -1,6 +1,6 @@
 import type { EventNumber, Micros, NodeId } from '../../base/index.ts';
 import { makeRandomClock, type NodeClock } from './clock.ts';
-import { initialMembers, type WorldConfig } from './config.ts';
+import type { WorldConfig } from './config.ts';
 import {
   cloneDisk,
   flushThroughCheckpoint,
@@ -13,6 +13,7 @@ import {
 } from './disk.ts';
 import type { DiskRow, AnyProtocol, Protocol, NodeSettings, AnyWorld } from './types.ts';
 import type { ScheduledEvent } from './event-queue.ts';
+import { nodeSettingsOf } from './node-settings.ts';
 import { stepNodeAndRunEffects } from './node-host.ts';
 
 interface SimTimer {
@@ -56,7 +57,7 @@ export function makeSimNode<P extends AnyProtocol>(
   rows: readonly DiskRow<P>[] | undefined,
 ): SimNode<P> {
   const disk = makeDisk<P>(rows ?? [{ lsn: 1, record: { type: 'identity', node: id, incarnation: 1 } }]);
-  flushThroughCheckpoint(rules, disk, 0);
+  flushThroughCheckpoint(rules, disk, 0); // The log of an initial disk may already be truncated.
   const node = rules.recover(id, settings, [], null);
   return {
     id,
@@ -95,20 +96,6 @@ export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false
   n.readyAt = world.now + (isNew ? 0 : diskReplayMicros(world.rules, n.disk, world.config));
   n.busyUntil = n.readyAt;
   stepNodeAndRunEffects(world, n, { kind: 'start', isNew });
-}
-
-/** Derives the node settings from the configuration. Membership and lease settings keep their initial values. */
-export function nodeSettingsOf({ config, header }: Pick<AnyWorld, 'config' | 'header'>): NodeSettings {
-  const { nodes, alpha, window, leaseMicros, followerLeaseMicros, driftPpm } = header.config;
-  return {
-    ...config,
-    members: initialMembers(nodes),
-    alpha: Math.max(alpha, window),
-    leaseMicros,
-    followerLeaseMicros,
-    driftBoundPpm: driftPpm,
-    broken: new Set(config.switches),
-  };
 }
 
 /** Whether the node's memory no longer counts: it has crashed, or has stopped on a write that its full disk refused. */

@@ -15,6 +15,7 @@ export function findTimeoutAdvice(config: WorldConfig): TimeoutAdvice | null {
   if (!isElectionTimeoutTooShort(config)) return null;
   const time = estimateElectionTime(config);
   const isDiskSlower = time.fsyncMicros > time.networkMicros;
+  // An election waits for two fsyncs. Their mean accounts for batteries and for disks with their own latency.
   const longerTimeouts = suggestLongerTimeouts({ ...config, syncMicros: time.fsyncMicros / 2 });
   return {
     summary: `The election timeout is too short for ${isDiskSlower ? 'these disks' : 'this network'}.`,

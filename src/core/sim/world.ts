@@ -45,7 +45,8 @@ import type { EventRecord, Flight, EventTrigger, SimulatorNote, SimulationInput,
 import { applyWorldInput } from './apply-input.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
-import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
+import { bootNode, cloneSimNode, makeSimNode, type SimNode } from './sim-node.ts';
+import { nodeSettingsOf } from './node-settings.ts';
 import { protocolSimulationOf } from './protocol.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */

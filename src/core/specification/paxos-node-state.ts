@@ -2,7 +2,7 @@
 import { higherBallot, type Ballot } from './ballots.ts';
 import type { WriteAction } from './paxos-actions.ts';
 import type { Entry, Proposal, Report } from './paxos-voting.ts';
-import { appendAt } from './slot-maps.ts';
+import { appendImmutably } from './slot-maps.ts';
 
 /** The contents of a node's synced records. */
 class SyncedRecords {
@@ -15,7 +15,7 @@ class SyncedRecords {
 
   add(record: WriteAction): void {
     if (record.kind === 'promise' || record.kind === 'vote') this.promise = higherBallot(this.promise, record.ballot);
-    if (record.kind === 'vote') appendAt(this.votes, record.slot, record);
+    if (record.kind === 'vote') appendImmutably(this.votes, record.slot, record);
     if (record.kind === 'write-learned') this.learned.set(record.slot, record.entry);
     if (record.kind === 'write-commit-index') this.commitIndex = Math.max(this.commitIndex, record.index);
     if (record.kind === 'write-checkpoint') this.checkpointIndex = Math.max(this.checkpointIndex, record.index);

@@ -5,7 +5,7 @@ import { compareBallots, ownerOf, type Ballot } from './ballots.ts';
 import { PAXOS_PRECONDITIONS, type PaxosAction, type PaxosActionKind, type PaxosPrecondition } from './paxos-actions.ts';
 import { NodeMemory, NodeState, type NodeLog } from './paxos-node-state.ts';
 import { highestOf, isSameProposal, PaxosVoting, type Entry, type PaxosParameters, type Proposal, type Report } from './paxos-voting.ts';
-import { appendAt, deleteSlotsThrough } from './slot-maps.ts';
+import { appendImmutably, deleteSlotsThrough } from './slot-maps.ts';
 
 type AcceptedAction = PaxosAction<'send-accepted' | 'accept-truncated'>;
 
@@ -91,13 +91,13 @@ function mergeReports(earlier: Report | undefined, later: Report): Report {
   return { firstSlot: Math.min(earlier.firstSlot, later.firstSlot), votes };
 }
 
-function writePromise(action: PaxosAction<'promise' | 'vote'>, { log, memory }: NodeState): void {
+function writeAndRaisePromise(action: PaxosAction<'promise' | 'vote'>, { log, memory }: NodeState): void {
   log.write(action);
   memory.promise = action.ballot;
 }
 
 function addAccepted(action: AcceptedAction, _: NodeState, state: PaxosSpecification): void {
-  if (!state.hasAccepted(action)) appendAt(state.accepted, action.slot, action);
+  if (!state.hasAccepted(action)) appendImmutably(state.accepted, action.slot, action);
 }
 
 const ACTION_RULES: { readonly [Kind in PaxosActionKind]: ActionRule<Kind> } = {
@@ -113,7 +113,7 @@ const ACTION_RULES: { readonly [Kind in PaxosActionKind]: ActionRule<Kind> } = {
     preconditions: ({ ballot }, { memory }) => ({
       'promise-not-lower': isAtLeast(ballot, memory.promise),
     }),
-    perform: writePromise,
+    perform: writeAndRaisePromise,
   },
 
   report: {
@@ -152,7 +152,7 @@ const ACTION_RULES: { readonly [Kind in PaxosActionKind]: ActionRule<Kind> } = {
       };
     },
     perform(action, { memory }, { voting }): void {
-      appendAt(memory.proposals, action.slot, action);
+      appendImmutably(memory.proposals, action.slot, action);
       voting.perform(action);
     },
   },
@@ -164,7 +164,7 @@ const ACTION_RULES: { readonly [Kind in PaxosActionKind]: ActionRule<Kind> } = {
       'vote-not-lower': isAtLeast(vote.ballot, memory.promise),
       'keep-chosen-entry': !memory.knownEntries.has(vote.slot) || memory.knowsEntry(vote.slot, vote.entry) || log.overridesVotes(vote.slot),
     }),
-    perform: writePromise,
+    perform: writeAndRaisePromise,
   },
 
   'send-accepted': {

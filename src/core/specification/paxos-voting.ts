@@ -1,7 +1,7 @@
 // The voting rules of Multi-Paxos with membership changes: the part of the specification that needs no knowledge of disks or learners
 // (docs/reference/specifications.md). Event lines of any system can be checked against it. `paxos-specification.ts` builds on it.
 import { compareBallots, higherBallot, type Ballot } from './ballots.ts';
-import { appendAt, deleteSlotsThrough } from './slot-maps.ts';
+import { appendImmutably, deleteSlotsThrough } from './slot-maps.ts';
 
 export const VOTING_PRECONDITIONS = {
   'promise-not-lower': 'A node promises no ballot below its promise.',
@@ -129,10 +129,10 @@ export class PaxosVoting {
         return;
       }
       case 'propose':
-        appendAt(this.proposals, action.slot, action);
+        appendImmutably(this.proposals, action.slot, action);
         return;
       case 'vote':
-        appendAt(this.votes, action.slot, action);
+        appendImmutably(this.votes, action.slot, action);
         this.lastVotedSlot = Math.max(this.lastVotedSlot, action.slot);
         return;
       case 'choose': {

@@ -1,7 +1,7 @@
 // Updates of the maps in which the Multi-Paxos specification keeps its state by slot.
 
 /** Appends to a list by replacing it, because copies of the state share their arrays. */
-export function appendAt<Item>(lists: Map<number, readonly Item[]>, slot: number, item: Item): void {
+export function appendImmutably<Item>(lists: Map<number, readonly Item[]>, slot: number, item: Item): void {
   lists.set(slot, [...(lists.get(slot) ?? []), item]);
 }
 

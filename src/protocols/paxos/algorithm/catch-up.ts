@@ -75,6 +75,7 @@ export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpReque
   // A checkpoint that is installed but not synced yet covers slots that are in neither the log nor the durable checkpoint (rule R5).
   if (entries.length === 0 && m.fromSlot <= (node.installing?.index ?? 0))
     return offerCheckpoint(node, from, captureCheckpoint(node), now, out);
+  // A witness can lack the entries below a checkpoint that it has installed, and cannot send that checkpoint instead (rules W2, W3).
   if (entries.length === 0 && node.checkpoint?.logFloor !== undefined && m.fromSlot <= node.checkpoint.index)
     return reportIgnoredMessage('CatchUpRequest', 'witness', out);
   if (entries.length === 0) return reportIgnoredMessage('CatchUpRequest', 'stale', out);

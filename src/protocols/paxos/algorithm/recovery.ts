@@ -8,7 +8,6 @@ import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { PaxosSettings } from './settings.ts';
 import { NO_LEASE } from './extensions/leases.ts';
-import { hasKnownFault } from '../../../consensus/known-faults.ts';
 
 /** Builds a restarted node from its records. `damage` is the reason why the disk cannot be trusted, or null. */
 export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
@@ -16,7 +15,7 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
   const node: PaxosNode = {
     id,
     settings,
-    damage: damage ?? identityDamage(id, settings, recovered.identity) ?? lostCheckpointDamage(settings, recovered),
+    damage: damage ?? identityDamage(id, settings, recovered.identity),
     replayed: recovered.replayed,
     promised: recovered.promised,
     log: recovered.log,
@@ -74,13 +73,6 @@ function forgetVoteBallots({ log, promised }: PaxosNode): void {
 function identityDamage(id: NodeId, settings: PaxosSettings, identity: NodeId | null): string | null {
   if (identity === id || settings.broken.has('amnesia')) return null;
   return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is n${identity}’s`;
-}
-
-// An engine that can lose a checkpoint leaves chosen slots without entries. With a rule switch on, the node skips such slots instead.
-function lostCheckpointDamage(settings: PaxosSettings, { log, commitIndex, checkpoint }: DiskReplayState): string | null {
-  if (!hasKnownFault(settings, 'lose-checkpoint-keep-truncation') || settings.broken.size > 0) return null;
-  const hasGap = checkpoint === null && commitIndex > 0 && log.chosen(1) === undefined;
-  return hasGap ? 'its checkpoint is lost: the start of its log is missing' : null;
 }
 
 /** State accumulated while replaying disk records. Mutable; do not share. */

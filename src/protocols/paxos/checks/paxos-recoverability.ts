@@ -16,7 +16,7 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 
 export class PaxosRecoverabilityChecker extends RecoverabilityChecker<MultiPaxos, ChosenEntryTracker> {
-  /** A bitmask. */
+  /** A bitmask of the witnesses' node IDs. */
   private readonly witnesses: number;
   /** The highest commit index in each replica's synced records, by node ID. */
   private commitIndexes: Slot[] = [];
@@ -72,7 +72,7 @@ export class PaxosRecoverabilityChecker extends RecoverabilityChecker<MultiPaxos
     const chosen = choices.get(slot);
     // Only a node that joined later can have a record for a slot that every node had truncated.
     if (chosen === undefined) return true;
-    return 'entry' in record && (record.entry === chosen.entry || sameEntry(record.entry, chosen.entry));
+    return 'entry' in record && sameEntry(record.entry, chosen.entry);
   }
 
   protected findQuorum(nodes: number, slot: Slot, choices: ChosenEntryTracker): number {

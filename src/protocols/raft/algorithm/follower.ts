@@ -1,5 +1,5 @@
 // The follower role: votes for candidates, and replicates the leader's log (rules RE1, RE3, RE4, RL3, RL4, RC3, RS2).
-import { type Address, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
+import type { Address, Micros, NodeId, Slot } from '../../../base/index.ts';
 import type { RaftEffect } from './effects.ts';
 import { isDisruptiveNonMember, rejectNonMember } from './membership.ts';
 import type { AppendEntries, AppendReply, HeartbeatEchoFields, InstallSnapshot, RequestVote, RaftMessage } from './messages.ts';
