@@ -1,6 +1,6 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, reports unusable input, and ignores unrelated text. Loaded on
 // demand.
-import { findUrlFragments, type FragmentParams } from '../base/index.ts';
+import { findUrlFragments, verbatim, type FragmentParams } from '../base/index.ts';
 import { classifyText } from '../runtime/files/file-kinds.ts';
 import { EXPECTED_INPUT_HINT, openTraceFile, showImportError } from '../ui/state/open-file.ts';
 import { useReplaceRunPrompt } from '../ui/state/unsaved-changes.ts';
@@ -53,7 +53,7 @@ export function classifyImportedText(text: string): ImportedText {
   if (/\.synod(\.json)?$/.test(trimmed) && trimmed.length < 300)
     return {
       kind: 'refused',
-      why: `“${trimmed}” is only the name of a file. Drop the file itself, or open it from the Scenarios menu.`,
+      why: `“${verbatim(trimmed)}” is only the name of a file. Drop the file itself, or open it from the Scenarios menu.`,
     };
   return { kind: 'nothing' };
 }

@@ -1,7 +1,7 @@
 // Opens the content that a URL fragment names: at page load, when the address changes, and for a pasted link. The router itself opens the
 // run: `trace` contains a whole run, `world` names a stored or built-in run, and `event` is the position. Every other parameter belongs to
 // a feature's route. The router also restores a history entry for Back and Forward.
-import { titleToUrlSlug, formatInteger, parseEventNumber, parseFragment, type FragmentParams } from '../base/index.ts';
+import { titleToUrlSlug, formatInteger, parseEventNumber, parseFragment, verbatim, type FragmentParams } from '../base/index.ts';
 import { hasStartedFreshRun } from '../features/runs/state/recovery.ts';
 import type { StoredRunSummary } from '../runtime/host/protocol.ts';
 import { seekToEvent } from '../ui/state/actions.ts';
@@ -158,7 +158,7 @@ function notifyRunNotFound(slug: string): void {
     : 'The run was created in another browser, or this site’s data was deleted.';
   showNotice({
     id: 'address',
-    title: `The run “${slug.replaceAll('-', ' ')}” is not stored in this browser`,
+    title: `The run “${verbatim(slug.replaceAll('-', ' '))}” is not stored in this browser`,
     text: `${reason} If you saved the run as a file, open that file. You can restart built-in scenarios and lessons at any time.`,
   });
 }

@@ -106,11 +106,13 @@ export const formatOperation = (operation: Operation): string => verbatimCommand
 /** Formats an item of a node's state for display, as `x=4`. */
 export const formatStateItem = (key: string, value: string): string => formatOperation({ op: 'put', key, value });
 
-/** Prepares a result of `spellEntry` for display. Only a configuration is in braces and has no `=`. */
+/** Prepares a result of `spellEntry` for display, where only that text is stored. Only a configuration is in braces and has no `=`. */
 export const protectEntryText = (text: string): string => (/^\{[^=]*[}…]$/.test(text) ? text : verbatimCommand(text));
 
+const protectUserData = (entry: Entry, text: string): string => (entry.type === 'commands' ? verbatimCommand(text) : text);
+
 /** Formats an entry for display. A notation converts the members of a configuration, but no key or value. */
-export const formatEntry = (entry: Entry): string => protectEntryText(spellEntry(entry));
+export const formatEntry = (entry: Entry): string => protectUserData(entry, spellEntry(entry));
 
 /** Compares entries by value. Checks identity first, because entries are usually shared. */
 export function sameEntry(a: Entry, b: Entry): boolean {
@@ -138,7 +140,7 @@ const MAX_ENTRY_CHARS = 28;
 const clip = (text: string): string => truncateText(text, MAX_ENTRY_CHARS);
 
 /** Formats an entry, truncated to 28 characters. */
-export const formatShortEntry = (entry: Entry): string => protectEntryText(clip(spellEntry(entry)));
+export const formatShortEntry = (entry: Entry): string => protectUserData(entry, clip(spellEntry(entry)));
 
 export const formatShortOperation = (operation: Operation): string => verbatimCommand(clip(spellOperation(operation)));
 

@@ -11,7 +11,7 @@ import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
 import { captionKeyOf, explainFrame } from '../../ui/panels/guided/explain-frame.ts';
 import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
-import { capitalize } from '../../base/index.ts';
+import { capitalize, verbatim } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/speed.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed' | 'tempo'>;
@@ -104,9 +104,11 @@ function eventAnnouncement(): string {
   const current = getCurrentBookmark(findCurrentBookmark(latest.state!));
   if (current === null) return sentence;
   const { bookmark, isOpen } = current;
-  if (isOpen) return `Question: ${bookmark.question!.ask}`;
+  if (isOpen) return `Question: ${verbatim(bookmark.question!.ask)}`;
   // In an assignment, goals, options and hints follow the question. `parseAssignment` would add the engine to the first load.
-  return `Bookmark: ${bookmark.title}. ${bookmark.text.split(/^goal /m)[0]!.trim()} ${sentence}`;
+  const [text = '', ...goals] = bookmark.text.split(/^goal /m);
+  const shownText = goals.length > 0 ? text : verbatim(text);
+  return `Bookmark: ${verbatim(bookmark.title)}. ${shownText.trim()} ${sentence}`;
 }
 
 function markersAnnouncement(): string {

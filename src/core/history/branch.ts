@@ -151,11 +151,17 @@ export function findDivergenceEvent(a: Branch, b: Branch): EventNumber {
 export const branchInputsFrom = (b: Branch, event: EventNumber): readonly InputJournalEntry[] =>
   b.journal.filter((e) => e.event >= event && e.event < b.tipEvent);
 
-/**
- * Returns the input at a branch's fork point: its own, or else the parent's, with `without` set to true. Null if neither has an input
- * there.
- */
-export function findDivergingInput(b: Branch): { readonly entry: InputJournalEntry; readonly without: boolean } | null {
+export interface DivergingInput {
+  readonly entry: InputJournalEntry;
+  /** True if the input is the parent's, and the branch omits it. */
+  readonly without: boolean;
+}
+
+/** Suggests a name for a branch that adds an action, or that omits it. */
+export const nameAfterAction = (label: string, without: boolean): string => (without ? `Without “${label}”` : label);
+
+/** Returns the input at a branch's fork point: its own, or else the parent's. Null if neither has an input there. */
+export function findDivergingInput(b: Branch): DivergingInput | null {
   if (b.parent === null) return null;
   const own = b.journal[b.inherited];
   if (own !== undefined && actionStartOf(own) === b.forkEvent) return { entry: own, without: false };

@@ -18,6 +18,7 @@ import {
   uninheritedInputs,
   findForkParent,
   RunBranches,
+  nameAfterAction,
   type Branch,
   type BranchIdAndName,
   type SavedBranchState,
@@ -393,7 +394,6 @@ export class Timeline {
   private nameOf(action: SimulationInput, without: boolean): string {
     // The name is stored, so it has the default notation.
     const name = withNotation({}, () => this.options.describeAction?.(action, protocolUiTextsOf(this.header.config)));
-    if (name === undefined) return `Branch ${this.branches.next}`;
-    return without ? `Without “${name}”` : name;
+    return name === undefined ? `Branch ${this.branches.next}` : nameAfterAction(name, without);
   }
 }

@@ -1,7 +1,7 @@
 // Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
 import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID, verbatim } from '../../base/index.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../consensus/index.ts';
-import type { SimulatorNote, AnyProtocol } from '../sim/types.ts';
+import type { SimulatorNote, AnyProtocol, AnyWorld } from '../sim/types.ts';
 import { describeInput, lowercaseFirst } from './describe-input.ts';
 import {
   actorSentence,
@@ -17,6 +17,7 @@ import {
 } from './narration-helpers.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
+import { diskRowsBetween } from '../sim/disk.ts';
 
 type WorldNote = SimulatorNote<AnyProtocol>;
 type WorldNoteOf<K extends WorldNote['kind']> = Extract<WorldNote, { kind: K }>;
@@ -67,7 +68,7 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
   crashed(n, c) {
     if (c.record.noteActors !== null || c.record.worldNotes.some((x) => x.kind === 'disk-full')) return null;
     const torn = n.torn && n.lost.length > 1 ? ' The first of these records is left torn on its disk.' : '';
-    return actorSentence(`crashes and ${describeCrashLoss(n)}.${torn}`, {
+    return actorSentence(`crashes and ${describeCrashLoss(n, c.world)}.${torn}`, {
       weight: 92,
       rules: ['D7'],
       topics: ['fault', 'disk'],
@@ -126,8 +127,12 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
   },
 };
 
-function describeCrashLoss({ lost, torn, lostSyncedRows }: WorldNoteOf<'crashed'>): string {
-  if (lost.length === 0) return 'loses its memory. Its disk keeps every record';
+function describeCrashLoss({ node, lost, torn, lostSyncedRows }: WorldNoteOf<'crashed'>, world: AnyWorld): string {
+  if (lost.length === 0) {
+    const { disk } = world.node(node);
+    const isDamaged = diskRowsBetween(disk, 0, disk.durable).some(({ flaw }) => flaw === 'damaged');
+    return `loses its memory. Its disk ${isDamaged ? 'has a damaged record' : 'keeps every record'}`;
+  }
   const loss = `loses its memory and ${pluralize(lost.length, 'record')}`;
   if (lostSyncedRows !== undefined)
     return `${loss}${lostSyncedRows < lost.length ? `, including ${lostSyncedRows}` : ''} that fsync had reported as durable`;

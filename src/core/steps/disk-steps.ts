@@ -11,7 +11,7 @@ import { contentsOf, type DiskLoss } from './commands/log-tracker.ts';
 import { claimUnawareOfRemoval, explainConnectivity, explainLag, reachOf } from './connectivity.ts';
 import { findFollowed } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, isKnownAsChosen, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
-import { canLoseSyncedRows } from './sync-doubts.ts';
+import { canLoseSyncedRows } from '../narration/durability.ts';
 import { claimInterruptedCheckpoint, claimTruncatedRecords } from './checkpoint-steps.ts';
 
 function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {

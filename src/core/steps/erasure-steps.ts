@@ -5,7 +5,7 @@ import { isQuorum, makeTally, type SlotVote } from '../claims/parts.ts';
 import { isUnsafeConfig } from '../sim/index.ts';
 import { factsOf, findErasure } from './commands/facts.ts';
 import { claim, deliveredMessages, mayBeForgotten, type Claims, type StepContext } from './step-context.ts';
-import { canLoseSyncedRows } from './sync-doubts.ts';
+import { canLoseSyncedRows } from '../narration/durability.ts';
 
 /** Call for a node without an entry in the slot. Says how it lost the last one that it had, if a crash or a disk fault did that. */
 export function claimErased(c: StepContext, node: NodeId, slot: Slot): Claims {

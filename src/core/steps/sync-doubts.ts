@@ -5,9 +5,6 @@ import type { SlotVote, SyncDoubts } from '../claims/parts.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
 
-export const canLoseSyncedRows = (world: AnyWorld, node: NodeId): boolean =>
-  world.node(node).disk.batteryFailed || world.config.switches.includes('retry-fsync');
-
 function isUnwritten(world: AnyWorld, node: NodeId, { slot, ballot, entry }: SlotVote): boolean {
   const { disk } = world.node(node);
   if (disk.unwritten.length === 0) return false;

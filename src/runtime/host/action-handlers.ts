@@ -11,6 +11,7 @@ import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import type { RunAnnotations } from '../../core/history/run-annotations.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
 import { loadDeferredCode } from './load-deferred-code.ts';
+import { verbatim } from '../../base/index.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 
@@ -122,7 +123,7 @@ export const actionHandlers = {
       const { beginBranchComparison } = await loadDeferredCode();
       const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
       if (a === undefined || b === undefined) throw new UserFacingError(`There is no branch ${a === undefined ? first : second}.`);
-      if (a === b) throw new UserFacingError(`“${a.name}” cannot be compared with itself. Choose two different branches.`);
+      if (a === b) throw new UserFacingError(`“${verbatim(a.name)}” cannot be compared with itself. Choose two different branches.`);
       return beginBranchComparison(timeline, a, b);
     });
     let lastReportAt = context.deps.now();

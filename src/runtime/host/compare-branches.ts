@@ -14,6 +14,7 @@ import type { ComparedBranch, BranchComparison, RunOutcomeSummary, NodeOutcomeSu
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 import { invariantNameOf } from '../../core/view/labels.ts';
+import { formatBranchName } from './branch-names.ts';
 
 function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
   const leader = buildLeaderFrame(world);
@@ -111,7 +112,7 @@ const sideOf = (s: BranchCursor, divergence: EventNumber, differs: EventNumber |
   const inputs = branchInputsFrom({ ...s.branch, journal: [...s.journal], tipEvent: s.tip }, divergence);
   return {
     branch: s.branch.id,
-    name: s.branch.name,
+    name: formatBranchName(s.branch, s.moment.world.config),
     acts: inputs
       .slice(0, MAX_ACTIONS_SHOWN)
       .map(({ event, at, input }) => ({ event, at, text: describeInput(input, protocolUiTextsOf(s.moment.world.config)) })),

@@ -17,6 +17,7 @@ import type { Bookmark } from '../../core/history/run-annotations.ts';
 import { findRunningScript } from '../../core/history/running-script.ts';
 import { makeRoomForBranch } from './story-branches.ts';
 import { isStoryRun } from '../../core/steps/story/progress.ts';
+import { formatBranchName } from './branch-names.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
@@ -111,7 +112,7 @@ export class LiveRun {
   record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction & { readonly keptBranch: string | undefined }> {
     if (this.recorder.readOnly) return errorResult(READ_ONLY_MESSAGE);
     if (this.isStory) makeRoomForBranch(this.timeline, this.recorder);
-    const keptBranch = hasNotableFuture(this.timeline) ? this.timeline.current.name : undefined;
+    const keptBranch = hasNotableFuture(this.timeline) ? formatBranchName(this.timeline.current, this.timeline.header.config) : undefined;
     const stepsBefore = this.steps.index;
     const action = this.timeline.record(inputs, joined);
     if (!action.ok) return action;

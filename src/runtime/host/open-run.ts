@@ -1,6 +1,6 @@
 // Makes a run the open run, and handles the `start` request. A new run is executed and then stored. A stored run is replayed from its latest
 // persisted keyframe to its commit point, and verified against the stored rows.
-import { ok, printNotation, errorResult, type Result } from '../../base/index.ts';
+import { ok, printNotation, errorResult, verbatim, type Result } from '../../base/index.ts';
 import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
@@ -169,7 +169,7 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
   const { name, text, event } = trace;
   const opened = await timelineFromTrace(context, name, text);
   if (!opened.ok) {
-    const error = `${opened.error} “${title}” was opened instead.`;
+    const error = `${opened.error} “${verbatim(title)}” was opened instead.`;
     context.sender.notice({ id: 'open', tone: 'error', title: `${name} was not opened`, text: error });
     return timelineFromScenario(context, title, scenario);
   }

@@ -9,6 +9,7 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import { describeEngineMismatch, MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../core/trace/version.ts';
 import { makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import type { HandlerContext } from './handler-context.ts';
+import { verbatim } from '../../base/index.ts';
 
 export interface ReplayedTrace extends TimelineWithObserver {
   /** Explains which part of the run could not be replayed or verified, or null. */
@@ -81,8 +82,8 @@ function describeNoMatch(file: TraceFile, root: RunBranch): string {
   const first = file.digests.get(root.id)?.[0];
   const found =
     first === undefined
-      ? `no digest of “${root.name}”`
-      : `a digest of “${root.name}” after event ${first.event} that differs from the replay`;
+      ? `no digest of “${verbatim(root.name)}”`
+      : `a digest of “${verbatim(root.name)}” after event ${first.event} that differs from the replay`;
   return `found ${found}; expected a digest that matches the replay.${describeEngineMismatch(file)}`;
 }
 
@@ -93,7 +94,7 @@ function describeTruncation(file: TraceFile, run: Run, t: Timeline, reached: Rea
   const orphaned = file.run.bookmarks.length - t.annotations.bookmarks().length;
   const bookmarks =
     orphaned === 0 ? '' : ` ${orphaned === 1 ? 'One later bookmark was' : `${orphaned} later bookmarks were`} moved to the notes.`;
-  return `The replay of “${first.name}” matches the file only up to event ${reached.get(first.id)!}, so the run ends there.${branches}${bookmarks}${describeEngineMismatch(file)}`;
+  return `The replay of “${verbatim(first.name)}” matches the file only up to event ${reached.get(first.id)!}, so the run ends there.${branches}${bookmarks}${describeEngineMismatch(file)}`;
 }
 
 function describeMissingDigests({ run, digests }: TraceFile): string | null {
@@ -101,7 +102,7 @@ function describeMissingDigests({ run, digests }: TraceFile): string | null {
     const last = digests.get(b.id)?.at(-1)?.event ?? b.forkEvent;
     if (b.tip - last <= MAX_EVENTS_BETWEEN_DIGESTS) continue;
     const from = last === 0 ? '' : ` after event ${last}`;
-    return `The file has no digests of “${b.name}”${from}, so this part was replayed from its inputs but could not be verified.`;
+    return `The file has no digests of “${verbatim(b.name)}”${from}, so this part was replayed from its inputs but could not be verified.`;
   }
   return null;
 }
@@ -111,7 +112,7 @@ function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
   if (short === undefined) return null;
   const branch = t.branches.get(short.id);
   if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // Ending early is expected if the trace records a violation or an engine halt.
-  return `“${short.name}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.${describeEngineMismatch(file)}`;
+  return `“${verbatim(short.name)}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.${describeEngineMismatch(file)}`;
 }
 
 /**

@@ -5,10 +5,7 @@ import { computeRecentMetrics } from '../../core/metrics/counters.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';
-import { findDivergingInput, type Branch } from '../../core/history/branch.ts';
-import { describeInput } from '../../core/narration/describe-input.ts';
-import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
-import type { ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
+import type { Branch } from '../../core/history/branch.ts';
 import type { LiveRun } from './live-run.ts';
 import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, BranchViewModel } from './protocol.ts';
 import { describeLatestEvent } from './describe-checked-event.ts';
@@ -21,28 +18,22 @@ import type { EngineHostDeps } from './handler-context.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';
 import type { Playhead } from './playhead.ts';
 import { rewordViolations } from './reword-violations.ts';
+import { describeDivergence, formatBranchName } from './branch-names.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
   id: b.id,
-  name: b.name,
+  name: formatBranchName(b, t.header.config),
   parent: b.parent?.id ?? null,
   forkEvent: b.forkEvent,
   forkAt: b.forkAt,
   tipEvent: b.tipEvent,
   tipAt: b.tipAt,
   current: b === t.current,
-  did: describeDivergence(b, protocolUiTextsOf(t.header.config)),
+  did: describeDivergence(b, t.header.config),
   acts: t.userInputCountOf(b),
   stops: b.halt !== null ? 'halt' : b.violated ? 'violation' : null,
 });
-
-function describeDivergence(b: Branch, texts: ProtocolUiStrings): string {
-  const forkInput = findDivergingInput(b);
-  if (forkInput === null) return '';
-  const description = describeInput(forkInput.entry.input, texts);
-  return forkInput.without ? `Without “${description}”` : description;
-}
 
 /** Minimum interval between run updates during playback. */
 const RUN_UPDATE_INTERVAL_MS = 200;

@@ -1,5 +1,5 @@
 // Text of all user-facing notices about storage loss and recovery.
-import { formatAddress, type NodeId } from '../../base/index.ts';
+import { formatAddress, verbatim, type NodeId } from '../../base/index.ts';
 import type { Notice } from '../host/protocol.ts';
 
 const withTone =
@@ -14,15 +14,15 @@ const joinDamage = (messages: readonly string[]): string => messages.slice(0, 4)
 const REBUILT_TEXT = 'Synod replayed the run from its backup journal and restored every disk. No acknowledged data was lost.';
 
 export const STORAGE_NOTICES = {
-  rebuiltFromNothing: (title: string) => rebuilt(`The browser lost the IndexedDB data of “${title}”. ${REBUILT_TEXT}`),
-  rebuiltFromBehind: (title: string) => rebuilt(`The IndexedDB data of “${title}” was out of date. ${REBUILT_TEXT}`),
+  rebuiltFromNothing: (title: string) => rebuilt(`The browser lost the IndexedDB data of “${verbatim(title)}”. ${REBUILT_TEXT}`),
+  rebuiltFromBehind: (title: string) => rebuilt(`The IndexedDB data of “${verbatim(title)}” was out of date. ${REBUILT_TEXT}`),
   rebuiltFromUnreadable: (title: string, why: string) =>
-    rebuilt(`The IndexedDB data of “${title}” could not be read. ${why} ${REBUILT_TEXT}`),
+    rebuilt(`The IndexedDB data of “${verbatim(title)}” could not be read. ${why} ${REBUILT_TEXT}`),
   rebuiltInMemory: (title: string, why: string) =>
     warning(
       'rebuilt',
       'The run was rebuilt in memory',
-      `${why} “${title}” was replayed from its backup journal. Its disks are in memory only.`,
+      `${why} “${verbatim(title)}” was replayed from its backup journal. Its disks are in memory only.`,
     ),
   rowsRebuilt: (nodes: readonly NodeId[]) =>
     warning(
@@ -77,7 +77,7 @@ export const STORAGE_NOTICES = {
       `Stored records of ${formatNodes(nodes)} are missing or damaged and cannot be rebuilt. A node that has lost its promises must never participate again under its old identity (rule D8).`,
     ),
   notRebuilt: (title: string, why: string) =>
-    error('not-rebuilt', 'The run could not be rebuilt', `The backup journal of “${title}” could not be replayed: ${why}`),
+    error('not-rebuilt', 'The run could not be rebuilt', `The backup journal of “${verbatim(title)}” could not be replayed: ${why}`),
   backupMissing: () =>
     info(
       'second-missing',
@@ -94,13 +94,13 @@ export const STORAGE_NOTICES = {
     error(
       'both-gone',
       'The stored run is gone',
-      `“${title}” was stored in this browser, but both IndexedDB and the backup journal are empty. The site’s data was cleared or lost. Synod started a new run.`,
+      `“${verbatim(title)}” was stored in this browser, but both IndexedDB and the backup journal are empty. The site’s data was cleared or lost. Synod started a new run.`,
     ),
   outOfReach: (title: string, why: string) =>
     error(
       'out-of-reach',
       'The stored run is not accessible',
-      `“${title}” was stored in this browser. ${why} Synod started a new run in memory.`,
+      `“${verbatim(title)}” was stored in this browser. ${why} Synod started a new run in memory.`,
     ),
   unreadable: (why: string) =>
     error(
@@ -109,7 +109,11 @@ export const STORAGE_NOTICES = {
       `${why} There is no backup journal to rebuild the run from, so Synod started a new run.`,
     ),
   laterGone: (title: string) =>
-    error('later-gone', 'A later run is gone', `“${title}” was started after the run that is now open, but all of its data is lost.`),
+    error(
+      'later-gone',
+      'A later run is gone',
+      `“${verbatim(title)}” was started after the run that is now open, but all of its data is lost.`,
+    ),
   noBackup: (why: string) =>
     info('no-second', 'No backup journal', `${why} If the browser loses its IndexedDB data, the run cannot be recovered.`),
   inMemory: (why: string) =>

@@ -1,5 +1,5 @@
 // Opens a file that the user has chosen, dropped, pasted or linked to.
-import { errorMessageOf, errorResult, MAX_TEXT_FILE_BYTES, type Result } from '../../base/index.ts';
+import { errorMessageOf, errorResult, MAX_TEXT_FILE_BYTES, verbatim, type Result } from '../../base/index.ts';
 import { engine } from './engine-client.ts';
 import { listFeatureHooks } from './feature-registry.ts';
 import { showNotice } from './notices.ts';
@@ -26,8 +26,8 @@ async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean): Pro
     }
   }
   if (file instanceof Blob && file.size > MAX_TEXT_FILE_BYTES) {
-    const error = `${file.name} is larger than the limit of ${MAX_TEXT_FILE_BYTES / 1e6} MB.`;
-    showNotice({ id: 'open', tone: 'error', title: `${file.name} was not opened`, text: error });
+    const error = `${verbatim(file.name)} is larger than the limit of ${MAX_TEXT_FILE_BYTES / 1e6} MB.`;
+    showNotice({ id: 'open', tone: 'error', title: `${verbatim(file.name)} was not opened`, text: error });
     return { ok: false, error };
   }
   const read = await readText(file);
@@ -37,7 +37,7 @@ async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean): Pro
       if (result !== null) return result;
     }
   }
-  const opened = await replaceRun(file.name, async () => {
+  const opened = await replaceRun(verbatim(file.name), async () => {
     if (!read.ok) throw new Error(read.error);
     const wrongKind = (await import('../../runtime/files/file-kinds.ts')).describeWrongKind(read.value, file.name, [
       'trace',
@@ -47,7 +47,7 @@ async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean): Pro
     if (wrongKind !== null) throw new Error(wrongKind);
     const { note } = await engine.request('open-trace', { name: file.name, text: read.value });
     markRunSaved();
-    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${file.name} was only partly opened`, text: note });
+    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${verbatim(file.name)} was only partly opened`, text: note });
   });
   if (opened.ok && offersPlayback) (await import('./play-from-start.ts')).offerPlayFromStart();
   return opened;

@@ -1,6 +1,6 @@
 // Tracks whether the open run has unsaved changes, and asks before they are lost.
 import { create } from 'zustand';
-import { formatInteger, formatWordList } from '../../base/index.ts';
+import { formatInteger, formatWordList, removeGuards } from '../../base/index.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { useRunState } from './run-state.ts';
 
@@ -17,7 +17,7 @@ export const useReplaceRunPrompt = create<ReplacePromptState>()(() => ({ questio
 
 /** Fingerprint of a run's user content. Excludes playback progress, which is reproducible. */
 const contentFingerprint = ({ session, acts, branches, title, author, notes, bookmarks }: RunViewModel): string =>
-  JSON.stringify([session, acts, branches.map((b) => [b.id, b.name]), title, author, notes, bookmarks]);
+  JSON.stringify([session, acts, branches.map((b) => [b.id, removeGuards(b.name)]), title, author, notes, bookmarks]);
 
 export function markRunSaved(): void {
   const { run } = useRunState.getState();

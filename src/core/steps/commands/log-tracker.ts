@@ -7,7 +7,7 @@ import { diskRowsBetween } from '../../sim/disk.ts';
 import { nodeStateReaderOf, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
 import { frameBuilderOf, type RecordContents } from '../../view/protocol-view.ts';
 import { BEFORE_HISTORY, type EntryFact } from './facts.ts';
-import { canLoseSyncedRows } from '../sync-doubts.ts';
+import { canLoseSyncedRows } from '../../narration/durability.ts';
 
 /** Limits the open slots whose votes are read from a node's state. */
 const MAX_OPEN_VOTES = 256;

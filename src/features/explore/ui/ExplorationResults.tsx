@@ -2,7 +2,7 @@
 // as a branch.
 import { Download, OctagonAlert, Play } from 'lucide-react';
 import { useState } from 'react';
-import { capitalize, formatInteger, formatTime, pluralize, removeGuards } from '../../../base/index.ts';
+import { capitalize, formatInteger, formatTime, pluralize, notate } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
@@ -135,7 +135,7 @@ function ResultItem({ path: { what, steps, replayed, scenario }, subject }: { re
         : subject;
   const playAsBranch = async (): Promise<void> => {
     setBusy(true);
-    if (await playExploredPath(replayed, removeGuards(name))) closeDrawerOnPhone();
+    if (await playExploredPath(replayed, notate(name))) closeDrawerOnPhone();
     setBusy(false);
   };
   return (

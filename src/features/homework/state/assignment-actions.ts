@@ -1,5 +1,5 @@
 // Creates, shares and submits assignments. The engine produces the trace; this module downloads, links to or opens that trace.
-import { replaceUnsafeFileNameCharacters } from '../../../base/index.ts';
+import { replaceUnsafeFileNameCharacters, verbatim } from '../../../base/index.ts';
 import type { BookmarkViewModel, EngineReplies } from '../../../runtime/host/protocol.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { requestOrShowError } from '../../../ui/state/actions.ts';
@@ -26,7 +26,7 @@ export async function downloadAssignment(draft: AssignmentDraft): Promise<boolea
   useAssignmentDraft.setState({ shared: true });
   showNotice({
     id: 'assignment',
-    title: `Saved as ${file.name}`,
+    title: `Saved as ${verbatim(file.name)}`,
     text: 'Give this file to your students. They open it in Synod, solve it, and submit a file. Keep a copy to grade the submissions against.',
     showsInDialog: true,
   });

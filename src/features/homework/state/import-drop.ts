@@ -3,6 +3,7 @@ import type { DroppedFiles } from '../../../ui/state/feature-registry.ts';
 import { EXPECTED_INPUT_HINT, showImportError } from '../../../ui/state/open-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { SPREADSHEET_NAME } from '../submissions/submission-names.ts';
+import { verbatim } from '../../../base/index.ts';
 
 /** Accepts several files, a folder, an archive or a gradebook, and any drop while the grading dialog is open. */
 export async function importDroppedSubmissions(dropped: DroppedFiles): Promise<boolean> {
@@ -32,7 +33,7 @@ async function importMultipleFiles({ files, folders }: DroppedFiles): Promise<vo
   const [folder] = folders;
   const problem =
     folder !== undefined
-      ? `“${folder.name}” is a folder.`
+      ? `“${verbatim(folder.name)}” is a folder.`
       : all.length > 1
         ? `${all.length} files were selected, but only one run can be open at a time.`
         : `${all[0]?.name ?? 'The file'} is an archive without submissions.`;

@@ -8,7 +8,7 @@ import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { setSequenceGuide } from '../../../ui/state/sequence-guide.ts';
 import { watchRun } from '../../../ui/state/watch-run.ts';
 import { wordAssignmentText } from '../model/assignments.ts';
-import { errorMessageOf, formatTime, formatWordList, pluralize } from '../../../base/index.ts';
+import { errorMessageOf, formatTime, formatWordList, pluralize, verbatim } from '../../../base/index.ts';
 import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
@@ -145,7 +145,9 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
       <div className="assignment-body" tabIndex={0} role="group" aria-label="The assignment">
         {assignment.variants !== undefined && (
           <p className="kit-row-wrap assignment-variant">
-            <span>{run.student === undefined ? 'This practice run cannot be submitted.' : `Variant for student ID ${run.student}`}</span>
+            <span>
+              {run.student === undefined ? 'This practice run cannot be submitted.' : `Variant for student ID ${verbatim(run.student)}`}
+            </span>
             {!isReviewing && (
               <Button size="sm" onClick={() => setAsksForId(true)}>
                 {needsVariant ? 'Enter your student ID' : 'Change ID'}

@@ -48,7 +48,7 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
         <p>
           {gradebook === null
             ? 'Drop a Moodle grading worksheet, a Moodle gradebook or a Canvas gradebook, as a CSV or .xlsx file. Synod fills in the grades.'
-            : `${fileName}: ${describeGradebook(gradebook)}`}
+            : `${verbatim(fileName)}: ${describeGradebook(gradebook)}`}
         </p>
       </div>
       <ErrorMessage text={gradebookError} />
@@ -121,11 +121,11 @@ function FillResult({ gradebook, plan, scores }: ScoresProps & { readonly plan: 
 
 function FillLists({ report }: { readonly report: FillReport }) {
   const lists: readonly (readonly [string, readonly string[]])[] = [
-    ['Not filled in', report.skipped.map(({ student, why }) => `${student}: ${why}`)],
-    ['Comments not written', report.commentsNotWritten.map(({ student, why }) => `${student}: ${why}`)],
+    ['Not filled in', report.skipped.map(({ student, why }) => `${verbatim(student)}: ${why}`)],
+    ['Comments not written', report.commentsNotWritten.map(({ student, why }) => `${verbatim(student)}: ${why}`)],
     ['In the gradebook, but no submission', report.withoutSubmission],
     ['Written answer not marked, counted as 0', report.unmarked],
-    ['Filled in', report.filled.map(({ student, grade }) => `${student}: ${grade}`)],
+    ['Filled in', report.filled.map(({ student, grade }) => `${verbatim(student)}: ${grade}`)],
   ];
   return lists
     .filter(([, lines]) => lines.length > 0)
@@ -165,9 +165,11 @@ function Match({ gradebook: { students, assignedRows }, score }: { readonly grad
   const student = gradebookStudent ?? suggestedStudent;
   const relation = suggestedStudent !== null ? 'may be' : assignedRows.has(name) ? 'is' : 'shares the row of';
   return (
-    <div className="kit-row-wrap grades-match" role="group" aria-label={name}>
+    <div className="kit-row-wrap grades-match" role="group" aria-label={verbatim(name)}>
       <span className={gradebookStudent === null ? 'grades-warning' : undefined}>
-        {student === null ? `${name} matches no student.` : `${name} ${relation} ${describeStudent(student)}.`}
+        {student === null
+          ? `${verbatim(name)} matches no student.`
+          : `${verbatim(name)} ${relation} ${verbatim(describeStudent(student))}.`}
       </span>
       {suggestedStudent !== null && (
         <Button size="sm" onClick={() => assignGradebookRow(name, students.indexOf(suggestedStudent))}>
@@ -176,7 +178,7 @@ function Match({ gradebook: { students, assignedRows }, score }: { readonly grad
       )}
       {isChoosing ? (
         <Select
-          label={`Student for ${name}`}
+          label={`Student for ${verbatim(name)}`}
           bare
           defaultOpen
           placeholder="Choose a student"

@@ -1,7 +1,7 @@
 // Grading dialog. Submissions are graded locally as they are added, and shown as a goal table, written answers or lesson answer totals.
 import { useState } from 'react';
 import { ClipboardCheck, Download, FileUp, FolderUp, Trash2, Check, X } from 'lucide-react';
-import { pluralize } from '../../../base/index.ts';
+import { pluralize, verbatim } from '../../../base/index.ts';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { downloadText } from '../../../ui/state/download.ts';
 import { useGrading, clearSubmissions, importAssignmentFiles, importSubmissionFiles } from '../state/grading.ts';
@@ -173,7 +173,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
         <span className={file === null ? 'grades-warning' : 'kit-sentence'}>
           {file === null
             ? 'These goals come from the students’ files. Load your assignment file to verify them.'
-            : `Graded against ${file}.`}
+            : `Graded against ${verbatim(file)}.`}
         </span>
       </p>
       {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed)}</p>}

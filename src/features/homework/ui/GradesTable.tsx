@@ -1,7 +1,7 @@
 // Table of students and goals. A cell shows when the goal was reached and opens the run there, or at its end if the goal was not reached.
 import { memo } from 'react';
 import { Check, Copy, Minus, X } from 'lucide-react';
-import { formatTime, pluralize } from '../../../base/index.ts';
+import { formatTime, pluralize, verbatim } from '../../../base/index.ts';
 import { updateMark } from '../state/marks.ts';
 import { selectFileAsAssignment, openSubmission, useGrading } from '../state/grading.ts';
 import { fileNameOf } from '../submissions/submission-roster.ts';
@@ -51,8 +51,8 @@ const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
   return (
     <tr data-open={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
       <th scope="row" title={row.path}>
-        {row.name}
-        {row.author !== '' && <small>name in the file: {row.author}</small>}
+        {verbatim(row.name)}
+        {row.author !== '' && <small>name in the file: {verbatim(row.author)}</small>}
         {row.graded?.variantId !== undefined && <small>student ID {row.graded.variantId}</small>}
       </th>
       <GoalCells row={row} goals={goals} />
@@ -83,7 +83,7 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
 
 function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal: string; readonly index: number }) {
   const { event = null, at } = row.graded?.grade.goals[index] ?? {};
-  const label = `${row.name}: ${goal}`;
+  const label = `${verbatim(row.name)}: ${goal}`;
   return (
     <button
       type="button"
@@ -138,7 +138,7 @@ function Notes({ row }: { readonly row: GradeRow }) {
       {(score?.idCheck === 'rejected' || score?.idCheck === 'accepted') && (
         <Button size="sm" onClick={() => updateMark(row.markKey, { idAccepted: score.idCheck === 'rejected' })}>
           {score.idCheck === 'rejected' ? 'Ignore the ID and grade this run' : 'Reject this run again'}
-          <span className="unseen"> of {row.name}</span>
+          <span className="unseen"> of {verbatim(row.name)}</span>
         </Button>
       )}
       {graded?.altered === true && <span>The assignment in this file was modified.</span>}

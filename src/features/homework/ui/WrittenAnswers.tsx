@@ -66,14 +66,14 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
   return (
     <li>
       <h4 className="kit-row-wrap">
-        {name}
+        {verbatim(name)}
         {gradingErrorOf(row) !== '' && <span className="grades-error">The run cannot be graded</span>}
         {row.sameAnswer.length > 0 && <span className="grades-flag">Same answer as {row.sameAnswer.join(', ')}</span>}
         <Button
           size="sm"
           variant="quiet"
           icon={Play}
-          aria-label={`Open the run of ${name}`}
+          aria-label={`Open the run of ${verbatim(name)}`}
           onClick={() => void openSubmission(row.id, null)}
         >
           Open
@@ -88,7 +88,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
         </details>
       )}
       <p dir="auto">{verbatim(row.graded!.answer)}</p>
-      <div className="grades-mark" role="group" aria-label={`Mark for ${name}`}>
+      <div className="grades-mark" role="group" aria-label={`Mark for ${verbatim(name)}`}>
         {max > 0 && (
           <PointsField label={`Mark (of ${max})`} max={max} value={score?.answerPoints ?? null} onChange={(points) => save({ points })} />
         )}

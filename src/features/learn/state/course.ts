@@ -1,7 +1,7 @@
 // Loads the site's course and opens its items. Every use asks the server, so a republished course is current at once, even in an open tab.
 import * as v from 'valibot';
 import { create } from 'zustand';
-import { parseEventNumber, truncateText, type FragmentParams } from '../../../base/index.ts';
+import { parseEventNumber, truncateText, verbatim, type FragmentParams } from '../../../base/index.ts';
 import { requestLessonFocus } from '../../../ui/kit/focus.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -56,7 +56,7 @@ export async function openCourseLink(id: string, params: FragmentParams = new Ma
   if (item !== undefined) return openCourseItem(item, parseEventNumber(params.get('event')) ?? 0);
   const text = useCourse.getState().error || 'It may have been renamed or removed. The course’s material is listed under Learn.';
   if (course === null || id !== '')
-    showNotice({ id: 'open', tone: 'error', title: `“${truncateText(id, 60) || 'The course'}” was not opened`, text });
+    showNotice({ id: 'open', tone: 'error', title: `“${verbatim(truncateText(id, 60) || 'The course')}” was not opened`, text });
   if (course !== null) openDrawer('lessons');
   return false;
 }

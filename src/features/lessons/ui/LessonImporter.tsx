@@ -79,7 +79,7 @@ async function importLesson(pending: QueuedLessonImport, resolveConflict: Resolv
     if (lesson !== undefined) return void (await openLessonStop(lesson, Math.min(pending.stop ?? 0, lesson.stops.length - 1)));
     return showImportError(
       'Lesson not found',
-      `No lesson has the ID “${pending.id.slice(0, 60)}”. Learn > Learning path lists all lessons.`,
+      `No lesson has the ID “${verbatim(pending.id.slice(0, 60))}”. Learn > Learning path lists all lessons.`,
     );
   }
   const { name, text } = pending;

@@ -6,6 +6,7 @@ import { showNotice } from '../../../ui/state/notices.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { describeStorageJobError } from './run-storage.ts';
 import { appBasePath, getEngineStartOptions } from '../../../ui/state/tab-state.ts';
+import { verbatim } from '../../../base/index.ts';
 
 export async function downloadStoredRun(): Promise<void> {
   const run = getEngineStartOptions(useRunState.getState().run, null).wanted ?? null;
@@ -13,7 +14,7 @@ export async function downloadStoredRun(): Promise<void> {
     const file = await runJob('rescueRun', { home: appBasePath(), run });
     downloadText(file.name, file.text);
     const text = 'You can open this file in any browser to continue the run.';
-    showNotice({ id: 'saved', title: `Saved as ${file.name}`, text });
+    showNotice({ id: 'saved', title: `Saved as ${verbatim(file.name)}`, text });
   } catch (error) {
     showNotice({ id: 'saved', tone: 'error', title: 'The stored run was not saved', text: describeStorageJobError(error) });
   }

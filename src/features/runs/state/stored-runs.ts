@@ -8,6 +8,7 @@ import { showNotice } from '../../../ui/state/notices.ts';
 import { openStoredRun } from '../../../ui/state/open-run.ts';
 import { queryOtherTabs } from '../../../ui/state/other-tabs.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
+import { verbatim } from '../../../base/index.ts';
 
 interface StoredRunsState {
   /** Null until the list of stored runs has been loaded for the first time. */
@@ -66,7 +67,7 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   showNotice({
     id: `deleted:${run.id}`,
     title: 'The run was deleted',
-    text: `“${run.title || 'Untitled run'}”.`,
+    text: `“${verbatim(run.title || 'Untitled run')}”.`,
     action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },
   });
 }

@@ -39,7 +39,7 @@ function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; read
   return (
     <Dialog
       onClose={onDone}
-      title={`Delete “${runDisplayTitle(run)}”?`}
+      title={`Delete “${verbatim(runDisplayTitle(run))}”?`}
       text={`${run.touched ? 'Your changes are deleted with the run. ' : ''}You can undo this right after deleting. To open the run again later, save it as a file.`}
       actions={
         <>

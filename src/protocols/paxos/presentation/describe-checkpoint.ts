@@ -5,6 +5,7 @@ import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { type NoteDescribers, type PaxosEventContext, hasDecision, actingNode } from './narration.ts';
 import { actorSentence, makeSentence, formatSlotSpan } from '../../../core/narration/narration-helpers.ts';
+import { describeDurability } from '../../../core/narration/durability.ts';
 
 const TOPICS = ['checkpoint', 'disk'] as const;
 
@@ -43,7 +44,7 @@ export const CHECKPOINT_DESCRIBERS = {
           coordinated && !isConfiguredWitness(c.world.config, c.record.actor)
             ? ' The log is truncated once enough nodes have the checkpoint.'
             : '';
-        return makeSentence((s) => `${s.own} checkpoint at slot ${n.index} is now durable.${next}`, {
+        return makeSentence((s) => `${s.own} checkpoint at slot ${n.index} is now ${describeDurability(c)}.${next}`, {
           weight: 59,
           topics: TOPICS,
           rules: ['D6', coordinated ? 'C4' : 'C3'],
@@ -102,8 +103,8 @@ function truncationReason(c: PaxosEventContext): string {
   const h = c.record.happening;
   const type = h.kind === 'deliver' ? h.flight.message.type : '';
   if (hasDecision(c, 'recover')) return 'its disk still had records that its checkpoint covers';
-  if (type === 'CheckpointSaved') return 'its checkpoint is durable';
-  if (type === 'Truncate') return 'the leader requested it and its own checkpoint is durable';
+  if (type === 'CheckpointSaved') return `its checkpoint is ${describeDurability(c)}`;
+  if (type === 'Truncate') return `the leader requested it and its own checkpoint is ${describeDurability(c)}`;
   if (type === 'CheckpointDone' || type === 'HeartbeatAck') return `all ${hasWitnesses(c) ? 'replicas' : 'nodes'} have the checkpoint`;
   if (hasWitnesses(c)) return 'the wait for the other replicas has ended, and a witness counts toward the quorum without a checkpoint';
   return 'a quorum has the checkpoint and the wait for the other nodes has ended';

@@ -13,6 +13,7 @@ import { localTime, repliesBeforeSync } from '../../../core/sim/index.ts';
 import { formatBallot, formatShortEntry } from '../../../consensus/index.ts';
 import type { CandidacyReason, PaxosDecisionOfKind, TransferRejectionReason } from '../algorithm/effects.ts';
 import { hasDecision, isOwnVoteCounted, type DecisionsOfKind, type NoteDescribers, type PaxosEventContext } from './narration.ts';
+import { describeDurability } from '../../../core/narration/durability.ts';
 
 export const ELECTION_DESCRIBERS = {
   /** Describes pre-vote requests and replies (rule E5). */
@@ -100,7 +101,7 @@ export const ELECTION_DESCRIBERS = {
     const { config } = c.world;
     const skipsSync =
       repliesBeforeSync(config) || config.switches.some((name) => name === 'promise-before-sync' || name === 'reuse-ballot');
-    const rest = `own promise for ${phrase('ballot')} ${ballot} is now ${skipsSync ? 'acknowledged' : 'durable'}. ${tally}.`;
+    const rest = `own promise for ${phrase('ballot')} ${ballot} is now ${skipsSync ? 'acknowledged' : describeDurability(c)}. ${tally}.`;
     return makeSentence((s) => `${s.own} ${rest}`, { ...metadata, rules: ['D1', 'L1'] });
   },
 

@@ -34,6 +34,7 @@ import {
   type EventDescriptionPart,
 } from '../../../core/narration/narration-helpers.ts';
 import { summarizeDamage } from '../../../core/narration/recovery.ts';
+import { describeDurability } from '../../../core/narration/durability.ts';
 
 export const LEARNING_DESCRIBERS = {
   /** Describes a counted vote (rules R1, D3). The vote that completes the quorum is described with the chosen slot. */
@@ -51,7 +52,7 @@ export const LEARNING_DESCRIBERS = {
       return actorSentence(`receives n${n.by}’s Accepted for slot ${n.slot}. ${tally}`, { ...metadata, rules: ['R1'] });
     const skipsSync = repliesBeforeSync(c.world.config) || c.world.config.switches.includes('vote-before-sync');
     const exception = isOwnVoteCounted(c, n.slot) ? '' : ', but does not count, because it is not a member for that slot';
-    const rest = `own ${phrase('vote:counted')} in slot ${n.slot} is now ${skipsSync ? 'acknowledged' : 'durable'}${exception}. ${tally}`;
+    const rest = `own ${phrase('vote:counted')} in slot ${n.slot} is now ${skipsSync ? 'acknowledged' : describeDurability(c)}${exception}. ${tally}`;
     return makeSentence((s) => `${s.own} ${rest}`, { ...metadata, rules: ['D3', 'R1'] });
   },
 

@@ -1,7 +1,7 @@
 // Describes Raft events in English: log changes, snapshots, reads, and events in which a server reports no state change.
-import { formatWordList, pluralize } from '../../../base/index.ts';
+import { formatWordList, pluralize, type NodeId } from '../../../base/index.ts';
 import { formatCommandId, type CommandId } from '../../../consensus/index.ts';
-import type { Flight } from '../../../core/sim/types.ts';
+import type { AnyWorld, Flight } from '../../../core/sim/types.ts';
 import type { Raft } from '../simulation/raft.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import {
@@ -28,6 +28,8 @@ import {
 import type { RaftDecision, RaftTimer } from '../algorithm/effects.ts';
 import { describeNoElection } from '../../../core/narration/describe-input.ts';
 import { summarizeDamage } from '../../../core/narration/recovery.ts';
+import { canLoseSyncedRows } from '../../../core/narration/durability.ts';
+import { repliesBeforeSync } from '../../../core/sim/config.ts';
 
 /** Builds a sentence with the server as its subject, followed by `phrase`. */
 const serverSentence = (
@@ -154,9 +156,13 @@ function describeAppend(notes: readonly RaftDecisionOfKind<'append'>[]): readonl
   return [serverSentence(74, 'catch-up', ['RL3'], removal, NOTABLE), copied];
 }
 
-function describeCommit({ index, how, matched }: RaftDecisionOfKind<'commit'>): EventDescriptionPart {
+const acknowledgesOnlyDurableEntries = (world: AnyWorld, server: NodeId): boolean =>
+  !repliesBeforeSync(world.config) && !canLoseSyncedRows(world, server);
+
+function describeCommit({ index, how, matched }: RaftDecisionOfKind<'commit'>, { world }: RaftEventContext): EventDescriptionPart {
   if (how === 'majority') {
-    const phrase = `commits the log up to index ${index}, because a majority has that entry on disk`;
+    const isOnDisk = world.nodes.every(({ id }) => acknowledgesOnlyDurableEntries(world, id));
+    const phrase = `commits the log up to index ${index}, because a majority has ${isOnDisk ? 'that entry on disk' : 'acknowledged that entry'}`;
     return serverSentence(78, 'chosen', ['RC1', 'RC2'], phrase, { ...NOTABLE, slot: index });
   }
   if (matched === undefined)
@@ -204,7 +210,8 @@ function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: Raf
     return m.entries.length === 0
       ? toSentence('RE1', `receives ${name} and resets its election timer`)
       : toSentence('RL3', `already has the entries in ${name}`);
-  if (m.type === 'Appended') return stored('now has its own log on disk', m.index);
+  if (m.type === 'Appended')
+    return stored(acknowledgesOnlyDurableEntries(world, to) ? 'now has its own log on disk' : 'now treats its own log as durable', m.index);
   if (m.type === 'AppendReply' && m.match > 0) return stored(`receives n${from}’s AppendReply. n${from} has the log`, m.match);
   if (m.type === 'AppendReply' && m.refused === null) return toSentence('RE7', `receives n${from}’s AppendReply to its heartbeat`);
   return serverSentence(20, eventFilterForMessage(m), [], `receives ${name}`);

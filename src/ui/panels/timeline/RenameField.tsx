@@ -1,5 +1,6 @@
 // Inline editor for a branch or run name. Enter or blur commits; Escape cancels.
 import { useState, type KeyboardEvent } from 'react';
+import { verbatim } from '../../../base/index.ts';
 import './timeline.css';
 
 interface RenameFieldProps {
@@ -22,7 +23,7 @@ export function RenameField({ name, subject = 'branch', onDone }: RenameFieldPro
   return (
     <input
       className="branch-rename"
-      aria-label={`New name of the ${subject} “${name}”`}
+      aria-label={`New name of the ${subject} “${verbatim(name)}”`}
       value={text}
       maxLength={MAX_NAME_LENGTH[subject]}
       ref={(input) => input?.focus()}
