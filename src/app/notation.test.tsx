@@ -13,6 +13,7 @@ import { useRunState } from '../ui/state/run-state.ts';
 import { useUiState, PANELS, type UiState, type SelectedItem } from '../ui/state/ui-state.ts';
 import { closePage, currentFrame, openScenario, renderPage, settle, waitForFrame } from './page-testing.tsx';
 import { findBuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
+import { renameBranch, sendSimInput } from '../ui/state/actions.ts';
 
 const SCENARIO = 'cluster 5 clients=0\ntimeout n5\nrun until leader n5\ncommand v=add to n5\nrun until acknowledged 1';
 
@@ -161,6 +162,19 @@ it('keeps a key and a value that look like a node and a ballot, in all panels an
   }
   expect((await engine.request('save')).text).not.toMatch(/\p{Cf}/u);
   await show({ selection: null });
+});
+
+it('keeps a key and the user’s words in the name of a branch', async () => {
+  await openScenario(`notation names=S1\n${SCENARIO}`);
+  await act(() => engine.request('seek', { event: 5 }));
+  await act(() => sendSimInput({ kind: 'command', operation: { op: 'get', key: 'n2' }, to: 5 }));
+  await show({ view: 'panels', dialog: 'branches' });
+  expect(screen.getByRole('treeitem', { name: /^Send n2\? to S5\./ }).textContent).toContain('Send n2? to S5');
+  await act(() => renameBranch(useRunState.getState().run!.branches.at(-1)!.id, 'Plan n3'));
+  await settle();
+  expect(screen.getByRole('treeitem', { name: /^Plan n3/ }).textContent).toContain('Plan n3');
+  expect(document.body.innerHTML.match(/.{0,60}(Plan S3|S2\?|\u2060)/g)).toBeNull();
+  await show({});
 });
 
 it('prefers the run’s notation to the user’s, and the user’s to the course’s', async () => {

@@ -60,8 +60,8 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
     const hasOwners = table?.rows.some((row) =>
       [row.promised, ...row.entries.map((e) => e?.ballot)].some((ballot) => (ballot?.node ?? 0) > 0),
     );
-    const form = hasOwners === true ? explainSingleNumberBallots() : null;
-    const sentences = [...(form === null ? [] : ['', form]), ...answerLines(answers)];
+    const ballotExplanation = hasOwners === true ? explainSingleNumberBallots() : null;
+    const sentences = [...(ballotExplanation === null ? [] : ['', ballotExplanation]), ...answerLines(answers)];
     const lines = [title, '', ...print(currentNotation()).trimEnd().split('\n'), ...sentences.map((line) => notate(line))];
     printStdout(lines.join('\n'));
   }

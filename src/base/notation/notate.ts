@@ -50,7 +50,7 @@ export const verbatim = (text: string): string => (isDefaultNotation(current) ? 
 /** Protects the key and the value of a command. The key of a plain value stays unprotected, so that `notate` can omit it. */
 export const verbatimCommand = (text: string): string => (text.startsWith('v=') ? `v=${verbatim(text.slice(2))}` : verbatim(text));
 
-/** Undoes `verbatim`, for text that is stored in the default notation. */
+/** Undoes `verbatim`, for text that is stored, compared or printed without `notate`. */
 export const removeGuards = (text: string): string => text.replaceAll(GUARD, '');
 
 /** A node or a ballot, unless it is part of a longer word or is the key or the value of a command. */

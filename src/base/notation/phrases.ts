@@ -51,7 +51,7 @@ const PROPOSAL_PHRASES = {
 
 type PhraseKey = keyof typeof PROPOSAL_PHRASES;
 
-/** Chooses between two wordings. It serves a sentence that needs more than the exchange of a `phrase`. */
+/** Chooses between two wordings. Use it if the two vocabularies differ by more than one `phrase`. */
 export const byVocabulary = <T>(withBallots: T, withProposals: T): T =>
   currentNotation().words === 'proposal' ? withProposals : withBallots;
 

@@ -262,7 +262,7 @@ function detectTerms(columns: readonly Column[], logs: Logs, printedTerms: boole
 export const printMarkdownTable = (table: LogTable, notation: Notation = {}): string =>
   printDisplayedTable(table, toEditableNotation(notation));
 
-/** Prints a table with its ballots exactly as the answers in that notation have them. */
+/** Prints a table for display next to its answers. Its ballots match theirs, so it may not be read back as the same table. */
 export function printDisplayedTable(table: LogTable, notation: Notation): string {
   const { cells } = notateCells(tableToGrid(table), notation);
   const state = stateColumnsOf(table).length;

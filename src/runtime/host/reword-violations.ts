@@ -5,7 +5,7 @@ import type { Moment } from '../../core/history/moment.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Violation } from '../../core/sim/events.ts';
 
-/** By the notation and the stored violation. */
+/** Caches the reworded violations of each timeline. A key combines the notation and the stored violation. */
 const rewordedByTimeline = new WeakMap<Timeline, Map<string, Violation>>();
 
 function reword(timeline: Timeline, moment: Moment, read: (moment: Moment) => Violation | null): Violation | null {

@@ -56,7 +56,7 @@ function linesOf(r: NormalizedEventRecord, t: ProtocolUiStrings): readonly strin
   r.notes.forEach((n, i) => {
     const by = r.noteActors?.[i] ?? r.actor;
     if (n.kind === 'recovered' && restarted.includes(by)) lines.push(note(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
-    else if (n.kind === 'elected') lines.push(note(by, `leads in ${formatBallot(n.ballot)}`));
+    else if (n.kind === 'elected') lines.push(note(by, `leads ${t.ballotPreposition} ${formatBallot(n.ballot)}`));
     else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, `${t.slot} ${n.slot} ${t.chosen}: ${formatEntry(n.entry)}`));
   });
   return lines;

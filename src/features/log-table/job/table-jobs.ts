@@ -17,14 +17,13 @@ import type { MessageRows } from '../model/messages/message-rows.ts';
 
 export type TableSubject = LogTable | MessageRows;
 
-/** `notation` is the one in which the answers will be displayed. */
-export const solveTable = ({
-  subject,
-  notation,
-}: {
+interface SolveTableRequest {
   readonly subject: TableSubject;
+  /** The notation in which the answers will be displayed. */
   readonly notation: Notation;
-}): readonly TableAnswer[] =>
+}
+
+export const solveTable = ({ subject, notation }: SolveTableRequest): readonly TableAnswer[] =>
   withNotation(notation, () => ('ballots' in subject ? answerMessageRows(subject) : answerTable(subject, tableSolverOf(subject))));
 
 /** Returns a scenario that shows the claim happening. */
