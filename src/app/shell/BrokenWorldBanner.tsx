@@ -3,7 +3,7 @@ import { Hammer } from 'lucide-react';
 import { repliesBeforeSync } from '../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../core/sim/quorums.ts';
 import { describeRuleSwitch } from '../../core/sim/switches.ts';
-import { useRunState } from '../../ui/state/run-state.ts';
+import { selectOriginalRun, useRunState } from '../../ui/state/run-state.ts';
 import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { Banner } from './Banner.tsx';
 
@@ -14,7 +14,7 @@ const EARLY_REPLY_WARNINGS = {
 
 export function BrokenWorldBanner() {
   const config = useRunState((s) => s.frame?.config);
-  const goBack = useRunState((s) => (s.original?.of === s.run?.id ? s.original?.open : undefined));
+  const goBack = useRunState((s) => selectOriginalRun(s)?.open);
   if (config === undefined) return null;
   const early = repliesBeforeSync(config) ? [EARLY_REPLY_WARNINGS[config.syncPolicy === 'early' ? 'early' : 'background']] : [];
   const warnings = [

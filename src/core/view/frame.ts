@@ -208,7 +208,9 @@ export interface AnswerViewModel {
   /** When the command was first sent, and how long its reply took. */
   readonly since: Micros;
   readonly micros: Micros;
-  /** `done`, `failed` for a compare-and-set, or what a read returned, such as `got 4`. */
+  /** Only a compare-and-set can fail. */
+  readonly kind: 'done' | 'failed' | 'read';
+  /** The result as text, such as `done` or `got 4`. */
   readonly outcome: string;
 }
 

@@ -113,13 +113,9 @@ function listShownSessions(world: AnyWorld): SimClientSession[] {
 }
 
 function projectAnswer(client: ClientId, { operation, result, afterMicros }: ClientAnswer, since: Micros): AnswerViewModel {
-  const outcome =
-    operation.op === 'get'
-      ? `got ${verbatim(result.value ?? 'no value')}`
-      : operation.op === 'cas' && result.ok === false
-        ? 'failed'
-        : 'done';
-  return { client, operation: formatOperation(operation), since, micros: afterMicros, outcome };
+  const kind = operation.op === 'get' ? 'read' : operation.op === 'cas' && result.ok === false ? 'failed' : 'done';
+  const outcome = kind === 'read' ? `got ${verbatim(result.value ?? 'no value')}` : kind;
+  return { client, operation: formatOperation(operation), since, micros: afterMicros, kind, outcome };
 }
 
 function projectClient(s: SimClientSession): ClientViewModel {

@@ -87,3 +87,6 @@ export const isOnFrozenEngine = ({ earlierEngine } = useRunState.getState()): bo
 
 export const currentBranchKey = (run: Pick<RunViewModel, 'session' | 'branches'> | null): string =>
   run === null ? '' : `${run.session} ${run.branches.find((b) => b.current)?.id ?? ''}`;
+
+/** Returns the way back, if “Break this line” derived the open run from another one. */
+export const selectOriginalRun = ({ original, run }: RunState): RunState['original'] => (original?.of === run?.id ? original : undefined);

@@ -224,3 +224,23 @@ describe('the legend', () => {
     },
   );
 });
+
+it.each([
+  ['a current read', '', 'got 2', 'ink'],
+  ['a read that misses a write', 'partition n1 n2 | n3', 'got 1', 'bad'],
+] as const)('colors the result of %s', (_, fault, status, tone) => {
+  const run = openSteppedScenario(`cluster 3 clients=0
+timeout n1
+run until leader n1
+command x=1 to n1
+run 200ms
+${fault}
+command x=2 to n1
+run 120ms
+command x? stale to n3
+run 40ms`);
+  const reply = [...run.index.between(0, run.start)].findLast((step) => step.claims[0]?.kind === 'answered')!;
+  const flatten = (shape: ImageShape): ImageShape[] => (shape.kind === 'group' ? shape.shapes.flatMap(flatten) : [shape]);
+  const shapes = drawBoard(sceneAt(run, reply), 'both', LAPTOP).shapes.flatMap(flatten);
+  expect(shapes.find((shape) => shape.kind === 'text' && shape.text.startsWith(status))).toMatchObject({ fill: THEME_COLORS.light[tone] });
+});

@@ -1,14 +1,14 @@
 // Draws the clients as one figure, with the status of their latest commands below it.
-import { formatAddress, formatDuration, USER_CLIENT_ID, type ClientId, type Micros } from '../../../base/index.ts';
+import { formatAddress, formatDuration, USER_CLIENT_ID, type ClientId } from '../../../base/index.ts';
 import { formatOperation } from '../../../consensus/index.ts';
 import { formatClientStatus } from '../describe-cluster.ts';
 import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
-import type { AnswerViewModel, Frame } from '../frame.ts';
+import type { AnswerViewModel } from '../frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { boxShape, circleShape, fittedText, type ClusterLayout } from './cluster-layout.ts';
 import { hides } from './conclusions.ts';
-import { operationsOf } from './step.ts';
+import { operationsOf, type Step } from './step.ts';
 
 interface ClientsDrawing {
   readonly shapes: readonly ImageShape[];
@@ -23,13 +23,25 @@ const ROW_HEIGHT = 1.28;
 const MIN_TARGET_PIXELS = 24;
 
 interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation' | 'since'> {
-  /** The status, and a shorter form of it. */
-  readonly status: readonly [string, string];
-  readonly tone: 'ok' | 'bad' | 'ink2';
+  /** The status, and shorter forms of it. */
+  readonly status: readonly string[];
+  readonly tone: 'ok' | 'bad' | 'ink' | 'ink2';
+}
+
+/** A read is neutral, because a reply alone does not show that its value is right. */
+const ANSWER_TONES = { done: 'ok', failed: 'bad', read: 'ink' } as const;
+
+/** Returns true if the step shows that this answer misses an acknowledged write. */
+function missesWrite({ client, operation, since, micros }: AnswerViewModel, step: Step | null): boolean {
+  if (step?.at !== since + micros) return false;
+  return (
+    step.claims.some(({ kind }) => kind === 'missed-write' || kind === 'stale-read') &&
+    step.claims.some((claim) => claim.kind === 'answered' && claim.client === client && formatOperation(claim.operation) === operation)
+  );
 }
 
 /** Returns the pending commands and then the answered ones, each from the latest. */
-function listCommands({ clients, answers }: Frame, t: Micros): CommandRow[] {
+function listCommands({ frame: { clients, answers }, step, t }: BoardScene): CommandRow[] {
   // Frames of engine 3 have no answers, only each session's last command.
   const sessions = clients.filter((c) => c.state !== 'idle' || (answers === undefined && c.last !== ''));
   const pending = sessions.map((c): CommandRow => {
@@ -42,11 +54,14 @@ function listCommands({ clients, answers }: Frame, t: Micros): CommandRow[] {
       tone,
     };
   });
-  const answered = (answers ?? []).map(({ outcome, micros, ...command }): CommandRow => ({
-    ...command,
-    status: [`${outcome}, ${formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000)}`, outcome],
-    tone: outcome === 'failed' ? 'bad' : 'ok',
-  }));
+  const answered = (answers ?? []).map((answer): CommandRow => {
+    const { kind, outcome, micros, ...command } = answer;
+    return {
+      ...command,
+      status: [`${outcome}, ${formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000)}`, outcome, kind],
+      tone: missesWrite(answer, step) ? 'bad' : ANSWER_TONES[kind],
+    };
+  });
   return [pending, answered].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
 }
 
@@ -80,7 +95,7 @@ function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox,
   const gap = size * 0.3;
   const nameWidth = Math.min(box.w - size - gap, estimateTextWidth(name, size) * BOLD_WIDTH_FACTOR + 1);
   const room = box.w - nameWidth - gap;
-  const sign = { ok: 'ok', bad: '!', ink2: '···' }[row.tone];
+  const sign = { ok: 'ok', bad: '!', ink: 'ok', ink2: '···' }[row.tone];
   const isHidden = hides(scene, 'outcomes');
   const status = isHidden ? '?' : (row.status.find((wording) => estimateTextWidth(wording, size) <= room) ?? sign);
   const left = box.x - box.w / 2;
@@ -91,9 +106,9 @@ function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox,
 }
 
 export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDrawing {
-  const { colors: c, frame, highlight, t, isPrinted, traffic } = scene;
+  const { colors: c, frame, highlight, isPrinted, traffic } = scene;
   const { text, clients: box } = layout;
-  const commands = listCommands(frame, t);
+  const commands = listCommands(scene);
   if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [] };
   const others = new Set(frame.clients.map(({ id }) => id).filter((id) => id !== USER_CLIENT_ID));
   const isUserOnly = others.size === 0;

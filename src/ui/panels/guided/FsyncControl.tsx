@@ -3,11 +3,14 @@ import { Suspense, useRef, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { formatDuration } from '../../../base/format.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
+import type { SimulationInput } from '../../../core/sim/index.ts';
+import type { Frame } from '../../../core/view/frame.ts';
 import { Slider } from '../../kit/Slider.tsx';
 import { useDraftValue } from '../../kit/use-draft-value.ts';
-import { sendRewindingInput } from '../../state/actions.ts';
+import { sendRewindingInput, sendSimInputs } from '../../state/actions.ts';
 import { latestSimFrame } from '../../state/frame-source.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
+import { showNotice } from '../../state/notices.ts';
 import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
 import './cluster-settings.css';
 
@@ -21,9 +24,21 @@ export interface FsyncDraft {
   readonly event: EventNumber;
 }
 
+/** Returns each node's fsync latency, or null for a node that uses the default. */
+const ownLatenciesOf = ({ nodes, config }: Frame): (Micros | null)[] => nodes.map(({ id }) => config.nodeSyncMicros[id - 1] ?? null);
+
 async function applyDraft({ syncMicros, event }: FsyncDraft): Promise<void> {
-  if (syncMicros !== useRunState.getState().frame?.config.syncMicros)
-    await sendRewindingInput({ kind: 'set', field: 'syncMicros', value: syncMicros }, event);
+  const { frame } = useRunState.getState();
+  if (syncMicros === frame?.config.syncMicros) return;
+  await sendRewindingInput({ kind: 'set', field: 'syncMicros', value: syncMicros }, event);
+  if (frame === null || ownLatenciesOf(frame).includes(null)) return;
+  const resets = frame.nodes.map(({ id }): SimulationInput => ({ kind: 'set-node-sync', node: id, micros: null }));
+  showNotice({
+    id: 'own-latencies',
+    title: 'Every disk has its own latency',
+    text: 'The slider sets only the default latency, which no disk uses.',
+    action: { label: 'Apply to all disks', run: () => void sendSimInputs(resets) },
+  });
 }
 
 function formatRange(latencies: readonly Micros[]): string {
@@ -33,9 +48,7 @@ function formatRange(latencies: readonly Micros[]): string {
 
 export function FsyncControl() {
   const syncMicros = useRunState((s) => s.frame?.config.syncMicros);
-  const ownLatencies = useRunState(
-    useShallow(({ frame }) => frame?.nodes.map(({ id }) => frame.config.nodeSyncMicros[id - 1] ?? null) ?? []),
-  );
+  const ownLatencies = useRunState(useShallow(({ frame }) => (frame === null ? [] : ownLatenciesOf(frame))));
   const isFrozen = useFrozenEngine() !== null;
   const { draft: committed, commitSoon, flush } = useDraftValue(applyDraft);
   const [dragged, setDragged] = useState<FsyncDraft | null>(null);

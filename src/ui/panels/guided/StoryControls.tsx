@@ -4,7 +4,7 @@ import { MIN_STORY_NODES } from '../../../core/view/board/story-frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { assignedBookmark } from '../../state/bookmark-queries.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { selectOriginalRun, useRunState } from '../../state/run-state.ts';
 import { continueStory, restartStory } from '../../state/scripts.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
 import { isRoutineStep } from '../../../core/view/board/step.ts';
@@ -15,12 +15,14 @@ export function StoryControls() {
   const frame = useRunState((state) => state.frame);
   const isAssignment = useRunState((state) => assignedBookmark(state.run) !== undefined);
   const hasGuide = useSequenceGuide((state) => state.guide !== null);
+  const canReturnToOriginal = useRunState((state) => selectOriginalRun(state) !== undefined);
   if (frame?.board === undefined || isAssignment || hasGuide) return null;
   const { story, step, recentStep, later } = frame.board;
   if (story !== undefined && frame.config.nodes < MIN_STORY_NODES)
     return <StoryButton label="Back to the story" onClick={() => restartStory(MIN_STORY_NODES)} />;
   if (story?.status === 'playing') return null;
-  if (story !== undefined && story.next !== null) {
+  // After “Break this line”, the story continues in the original run, to which the banner leads.
+  if (story !== undefined && story.next !== null && !canReturnToOriginal) {
     const label = story.status === 'detour' ? 'Back to the story' : `Chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`;
     // The button would cut short what the user has started, so it stands out only after that.
     const isBusy = story.status === 'detour' && later.some((ahead) => ahead.kind !== 'summary' && !isRoutineStep(ahead));

@@ -16,7 +16,7 @@ const PLAYBACK_REFRESH_MS = 700;
 const WRITE_TEXTS = {
   last: { label: 'Last write', previous: 'was', description: 'The time from the client’s request to the reply.' },
   current: { label: 'This write', previous: 'was', description: 'The time that the write in progress will take, unless you interfere.' },
-  next: { label: 'Next write', previous: 'last', description: 'The time of a trial write in a copy of this cluster.' },
+  next: { label: 'A write now', previous: 'last', description: 'The time of a trial write in a copy of this cluster.' },
 } as const;
 
 const PART_DESCRIPTIONS = {
@@ -30,7 +30,9 @@ function reportKeyOf({ run, frame }: RunState): string {
   if (frame === null) return '';
   const { counters, config, userCommandCount, leader, cuts, nodes } = frame;
   const cluster = [config.syncMicros, config.nodeSyncMicros, leader?.node, cuts.length, nodes.map(({ status }) => status)];
-  return [currentBranchKey(run), run?.acts, counters.acknowledged, userCommandCount, cluster].join();
+  // Without a leader, a write waits for the rest of the election, which gets shorter with every event.
+  const electionPosition = leader === null ? frame.event : null;
+  return [currentBranchKey(run), run?.acts, counters.acknowledged, userCommandCount, cluster, electionPosition].join();
 }
 
 function useWriteTimeReport(draft: FsyncDraft | null): WriteTimeReport | null {
