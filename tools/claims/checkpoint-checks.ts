@@ -54,11 +54,15 @@ export const CHECKPOINT_CHECKS: Checks<keyof CheckpointClaims> = {
     ensure(from !== claim.node && before.appliedIndex < claim.slot && after.appliedIndex >= claim.slot, 'the node does not install it');
   },
   'checkpoint-interrupted'(claim, scene) {
-    const now = scene.eventOf(claim, claim.node);
-    const before = now.previous.node(claim.node);
-    ensure(now.event.input?.kind === 'crash', 'the event is no crash');
-    ensureEqual(claim.slot, before.state.taking?.index, 'checkpoint in progress');
-    ensure(newestCheckpointIn(diskRowsOf(before).map(({ record }) => record)) < claim.slot, 'the node has written it');
+    const now = scene.eventOf(claim);
+    ensureList(claim.nodes, 'nodes');
+    for (const id of claim.nodes) {
+      const before = now.previous.node(id);
+      const isStopped = now.event.worldNotes.some((note) => note.kind === 'crashed' && note.node === id);
+      ensure(isStopped, `the event does not stop n${id}`);
+      ensureEqual(claim.slot, before.state.taking?.index, 'checkpoint in progress');
+      ensure(newestCheckpointIn(diskRowsOf(before).map(({ record }) => record)) < claim.slot, `n${id} has written it`);
+    }
   },
   'checkpoint-erased'(claim, scene) {
     const then = scene.eventOf(claim);

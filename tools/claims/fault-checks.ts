@@ -1,7 +1,7 @@
 // Checks of the claims about the user's actions and their consequences.
 import { USER_CLIENT_ID, type NodeId } from '../../src/base/units.ts';
 import type { FaultClaims, Goal } from '../../src/core/claims/fault-claims.ts';
-import type { Electorate, MessageRef } from '../../src/core/claims/parts.ts';
+import type { ClientCommand, Electorate, MessageRef } from '../../src/core/claims/parts.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensure.ts';
 import {
   electoratesOf,
@@ -105,6 +105,14 @@ function isCounted(scene: Scene): boolean {
   return (slot === null || isRunning(round, scene.previous)) && countedReplies(round, scene).get(handled.from) === handled;
 }
 
+function isAboutLogRead({ claims }: Scene): boolean {
+  const commands = claims.flatMap((claim): readonly ClientCommand[] => {
+    if (claim.kind === 'request' || claim.kind === 'retry') return claim.commands;
+    return 'session' in claim ? [claim] : [];
+  });
+  return commands.some(({ operation, mode = 'log' }) => operation.op === 'get' && mode === 'log');
+}
+
 export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
   start({ nodes, members, election, write, isBasic, events }, scene) {
     ensureEqual(isBasic, !scene.isRaft && scene.config.election === 'basic', 'Basic Paxos');
@@ -147,6 +155,7 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
     ensureElectorates(tally.electorates, ...electoratesFor(node, goal));
     ensureTally(tally, (m) => reaches(node.id, m, [goal], scene));
     ensure(isLeader === (goal !== 'election'), `a ${node.role} has no such goal`);
+    if (claim.isLogRead) ensure(goal === 'write' && isAboutLogRead(scene), 'the step is not about a read through the log');
     if (!isQuorum(tally) && goal === 'write') ensureNoWriteCompletes(scene, node.id);
   },
   'no-quorum'(claim, scene) {

@@ -180,6 +180,8 @@ export const PROPOSAL_CHECKS: Checks<Exclude<keyof LogClaims, RepairKind>> = {
   },
   'chosen-unknown'(claim, scene) {
     ensureSlots(claim.votes);
+    const hasDoubts = scene.claims.some((other) => other.kind === 'on-disk' && (other.unwritten ?? other.unprotected) !== undefined);
+    ensureEqual(claim.isSyncDoubtful === true, hasDoubts, 'a sync is doubtful');
     const proposals = claim.votes.map((vote) => scene.run.choices.find(vote));
     for (const [i, p] of proposals.entries()) {
       ensure(p !== undefined && p.chosenIn !== null && p.chosenIn < scene.count, `the vote in slot ${claim.votes[i]!.slot} is not chosen`);

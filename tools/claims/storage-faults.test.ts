@@ -32,6 +32,8 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
     'does not send it again yet',
   ],
   'raft-lost-snapshot': ['n2 had begun the snapshot', 'does not send it again yet', 'n3 had the snapshot of index 3, but lost it'],
+  'power-failure-in-checkpoint': ['The power fails', 'n2 and n3 had begun the checkpoint of slot 2 but not written it'],
+  'raft-power-failure-in-checkpoint': ['The power fails', 'n2 and n3 had begun the snapshot of index 3 but not written it'],
   'coordinated-witness': [
     'starts a coordinated checkpoint',
     'truncates its log up to slot 2',
@@ -62,6 +64,10 @@ it.each<[string, ClaimKind, object, string]>([
   ['premature-checkpoint', 'local-read', { kind: 'state-current' }, 'state:'],
   ['premature-checkpoint', 'checkpoint', { appliedIndex: undefined }, 'last applied slot'],
   ['unchosen-catch-up', 'catch-up-request', { unchosen: undefined }, 'unchosen slot'],
+  ['retried-fsync', 'chosen-unknown', { isSyncDoubtful: undefined }, 'sync is doubtful'],
+  ['lost-checkpoint', 'chosen-unknown', { isSyncDoubtful: true }, 'sync is doubtful'],
+  ['lost-checkpoint', 'reach', { isLogRead: true }, 'read through the log'],
+  ['power-failure-in-checkpoint', 'checkpoint-interrupted', { slot: 1 }, 'checkpoint in progress'],
   ['lost-checkpoint', 'catch-up', { gap: undefined }, 'gap'],
 ])('in the run %s, rejects a false variant of the claim %s', (name, kind, change, reason) => {
   const { record, explanations } = check(name);

@@ -29,8 +29,8 @@ export interface CheckpointClaims {
   'checkpoint-sent': { node: NodeId; to: NodeId; slot: Slot; isAsked: boolean; messages: readonly MessageRef[] };
   /** The node installs the checkpoint of `slot` that it got from `from`. */
   'checkpoint-installed': { node: NodeId; from: NodeId; slot: Slot; isWitness: boolean; messages: readonly MessageRef[] };
-  /** The node crashes after it has begun a checkpoint of the slot, and before it has written it. */
-  'checkpoint-interrupted': { node: NodeId; slot: Slot };
+  /** The event stops these nodes after they have begun a checkpoint of the slot, and before they have written it. */
+  'checkpoint-interrupted': { nodes: readonly NodeId[]; slot: Slot };
   /** In the claim's event, the node crashed and lost its checkpoint of the slot. */
   'checkpoint-erased': { node: NodeId; slot: Slot };
   /** These Multi-Paxos nodes lose a checkpoint in a crash, and their disks have none of the records that it covers. */
@@ -89,8 +89,8 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
     messages: draw(messages, 'arrived'),
     captions: { [node]: `${t.checkpoint} at ${slot}` },
   }),
-  'checkpoint-interrupted': ({ node, slot }, t) => ({
-    text: `n${node} had begun ${nameCheckpoint(slot, t)} but not written it, so that work is lost.`,
+  'checkpoint-interrupted': ({ nodes, slot }, t) => ({
+    text: `${formatNodeNames(nodes)} had begun ${nameCheckpoint(slot, t)} but not written it, so that work is lost.`,
   }),
   'checkpoint-erased': ({ node, slot }, t) => ({ text: `n${node} had ${nameCheckpoint(slot, t)}, but lost it in a crash.` }),
   'truncated-records-lost': ({ nodes }, t) => ({

@@ -16,6 +16,7 @@ import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-he
 import {
   draw,
   inSlots,
+  nameKey,
   nameOperation,
   wordMissingReplies,
   type ClientCommand,
@@ -98,13 +99,18 @@ const READ_CHECKS = {
   nothing: 'without confirming that it still leads',
 } as const;
 
+type CommandWithMode = Pick<ClientCommand, 'operation' | 'mode'>;
+
+/** `x=1`, `read of x` or `stale read of x`. */
+const nameWithoutArticle = ({ operation, mode = 'log' }: CommandWithMode): string =>
+  operation.op === 'get' ? `${mode === 'log' ? 'read' : READ_MODE_LABELS[mode]} of ${nameKey(operation)}` : nameOperation(operation);
+
 /** `x=1`, `a read of x` or `a stale read of x`. */
-const nameWithMode = ({ operation, mode = 'log' }: Pick<ClientCommand, 'operation' | 'mode'>): string =>
-  operation.op === 'get' && mode !== 'log' ? nameOperation(operation).replace('read', READ_MODE_LABELS[mode]) : nameOperation(operation);
+const nameWithMode = (command: CommandWithMode): string => `${command.operation.op === 'get' ? 'a ' : ''}${nameWithoutArticle(command)}`;
 
 /** `your x=1`, `your read of x` or `c1’s x=1`. */
 export const nameCommand = ({ client, ...command }: Pick<ClientCommand, 'client' | 'operation' | 'mode'>): string =>
-  `${client === USER_CLIENT_ID ? 'your' : `${formatAddress(client)}’s`} ${nameWithMode(command).replace(/^a /, '')}`;
+  `${client === USER_CLIENT_ID ? 'your' : `${formatAddress(client)}’s`} ${nameWithoutArticle(command)}`;
 
 function wordRequests(commands: readonly SentCommand[], label: string, sentence: (what: string, to: string) => string): Wording {
   const { to } = commands[0]!.message;

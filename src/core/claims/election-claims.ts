@@ -1,5 +1,5 @@
 // Claims about elections.
-import { formatWordList, phrase, byVocabulary, perVocabulary, type NodeId, type Slot } from '../../base/index.ts';
+import { phrase, byVocabulary, perVocabulary, type NodeId, type Slot } from '../../base/index.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -12,6 +12,7 @@ import {
   nameQuorum,
   nodesAndVerb,
   inBallot,
+  joinClauses,
   nameOtherBallot,
   type MessageRef,
   type Tally,
@@ -260,7 +261,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     label: 'Split vote',
     text: [
       `The vote splits ${candidates.map((c) => c.voters.length).join(' to ')}, so ${down.length === 0 ? `${nameBallot(ballot, t)} has no leader` : `no candidate can win ${nameBallot(ballot, t)} while ${nodesAndVerb(down, 'is', 'are')} down`}.`,
-      `${formatWordList(candidates.map((c) => `n${c.node} has the ${agree(c.voters, 'vote', 'votes')} of ${formatNodeNames(c.voters)}`)).replace(/ and (?=n\d+ has)/, ', and ')}.`,
+      `${joinClauses(candidates.map((c) => `n${c.node} has the ${agree(c.voters, 'vote', 'votes')} of ${formatNodeNames(c.voters)}`))}.`,
     ],
     nodes: candidates.map((c) => c.node),
     captions: Object.fromEntries(candidates.flatMap((c) => c.voters.map((v) => [v, `voted for n${c.node}`]))),

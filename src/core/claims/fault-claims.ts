@@ -20,6 +20,7 @@ import {
   describeShortfall,
   draw,
   nameMessage,
+  nameReceivedMessage,
   nameQuorum,
   nameSlots,
   nodesAndVerb,
@@ -119,7 +120,7 @@ const LOSS_REASONS = {
   down: 'is lost, because its receiver is down',
 } as const;
 
-const DELIVERIES = { delay: 'delayed ', hold: 'held ', duplicate: 'duplicated ', deliver: '', drop: '' } as const;
+const DELIVERIES = { delay: 'delayed', hold: 'held', duplicate: 'duplicated', deliver: '', drop: '' } as const;
 
 const OUTCOMES = {
   ignored: ' and ignores it',
@@ -187,7 +188,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     text:
       micros === before
         ? `${articleAOr('Each')} write waits only for the fastest quorum, whose disks are as fast as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
-        : `A write waits for the fsync of a quorum, which now takes about ${formatDuration(micros)} instead of ${formatDuration(before)}.`,
+        : `${articleAOr('Each')} write waits for the fsync of a quorum, which now takes about ${formatDuration(micros)} instead of ${formatDuration(before)}.`,
   }),
   dropped({ messages }) {
     const first = messages[0]!;
@@ -212,7 +213,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   },
   'resent-copy': ({ message: { from, to } }) => ({ text: `That is a repeated request: n${from} has asked n${to} before.` }),
   'was-queued': ({ message }) => ({
-    text: `n${message.to} is handling ${nameMessage(message).replace(/ to \w+$/, '')}, which was queued during its pause.`,
+    text: `n${message.to} is handling ${nameReceivedMessage(message)}, which was queued during its pause.`,
   }),
   'message-lost': ({ message, why }) => ({
     label: 'Lost',
@@ -221,9 +222,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   }),
   handled: ({ message, action = 'deliver', outcome }) => ({
     label: message.type,
-    text: `${formatClientAndVerb(message.to, 'receives', 'receive')} ${nameMessage(message)
-      .replace(/ to \w+$/, '')
-      .replace(' ', ` ${DELIVERIES[action]}`)}${outcome === null ? '' : OUTCOMES[outcome]}.`,
+    text: `${formatClientAndVerb(message.to, 'receives', 'receive')} ${nameReceivedMessage(message, DELIVERIES[action])}${outcome === null ? '' : OUTCOMES[outcome]}.`,
     nodes: isClient(message.to) ? [] : [message.to],
     slots: message.slot === 0 ? [] : [message.slot],
     messages: draw([message], 'arrived'),

@@ -112,7 +112,10 @@ export interface LogClaims {
   'needs-checkpoint': { node: NodeId; leader: NodeId };
   /** The node has this vote, from a ballot below its promise or its leader's ballot, and does not know what is chosen in the slot. */
   'vote-unconfirmed': SlotVote & { node: NodeId };
-  /** The node gets these entries from a message: chosen entries in Multi-Paxos, and the leader's entries in Raft. It still lacks the earlier slot `gap`. */
+  /**
+   * The node gets these entries from a message: chosen entries in Multi-Paxos, and the leader's entries in Raft. If `gap` is set, the
+   * node still lacks that earlier slot.
+   */
   'catch-up': { node: NodeId; gap?: Slot; entries: readonly SlotEntry[]; messages: readonly MessageRef[] };
   /** The node had the vote `old`, and now has the other entry `entry` in that slot, as a vote or as a chosen entry. */
   replaced: { node: NodeId; old: SlotVote; entry: SlotEntry['entry']; messages: readonly MessageRef[] };
@@ -235,9 +238,9 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   missing: ({ missing }) => wordMissingReplies(missing),
   'not-awaited'({ missing }) {
-    const wording = wordMissingReplies(missing);
-    const text = wording.text[0]!.replace(/\.$/, `, but the quorum is complete without ${agree(missing, `n${missing[0]!.node}`, 'them')}.`);
-    return { captions: wording.captions ?? {}, text };
+    const ending = `, but the quorum is complete without ${agree(missing, `n${missing[0]!.node}`, 'them')}`;
+    const { captions = {}, text } = wordMissingReplies(missing, ending);
+    return { captions, text };
   },
   'round-over': (claim, t) => ({
     text: `That changes nothing for ${nameRound(claim, t)}, for which n${claim.node} needs no more replies.`,
@@ -245,7 +248,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   prospect: (claim, t) => ({
     text: isQuorum(claim.tally)
       ? `For ${nameRound(claim, t)}, n${claim.node} may still get ${nameQuorum(claim.tally.electorates)}, from ${formatNodeNames(claim.tally.nodes)}.`
-      : `For ${nameRound(claim, t)}, n${claim.node} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promises : 'acknowledgments').replace(/^\d/, 'only $&')}.`,
+      : `For ${nameRound(claim, t)}, n${claim.node} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promises : 'acknowledgments', { addsOnly: true })}.`,
   }),
   'lease-wait': ({ leader, slot, holders }) => ({
     label: 'Lease',
@@ -338,7 +341,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `A conflict discards the rest of the log, so n${node} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,
   }),
   'not-chosen': ({ slot, entry, isSafe }, t) => ({
-    text: `${isSafe ? 'That is safe, because ' : 'In this case, '}${nameEntry(entry).replace(/^a /, 'that ')} was never ${t.chosen} ${inSlots([slot], t)}.`,
+    text: `${isSafe ? 'That is safe, because ' : 'In this case, '}${nameEntry(entry, 'that')} was never ${t.chosen} ${inSlots([slot], t)}.`,
   }),
   mismatch: ({ node, slot, term, messages }) => ({
     label: 'Mismatch',

@@ -6,6 +6,7 @@ import {
   formatAddress,
   USER_CLIENT_ID,
   groupBy,
+  truncateText,
   verbatim,
   currentNotation,
   parseNodeName,
@@ -214,7 +215,7 @@ export const nameSlots = (slots: readonly Slot[], { slot }: Pick<Vocabulary, 'sl
   formatSlotRanges(slots).replace(/^slot(s?)/, (_, plural) => (plural === '' ? slot : `${slot}${slot.endsWith('x') ? 'es' : 's'}`));
 
 /** `in slots 7–9`, or `at indexes 7–9`. */
-export const inSlots = (slots: readonly Slot[], t: Vocabulary): string => t.inSlot.replace(t.slot, nameSlots(slots, t));
+export const inSlots = (slots: readonly Slot[], t: Vocabulary): string => `${t.terms.slotPreposition} ${nameSlots(slots, t)}`;
 
 export const slotsOf = (entries: readonly { readonly slot: Slot }[]): Slot[] => entries.map((e) => e.slot);
 
@@ -224,19 +225,23 @@ function keepKeyOfAmbiguousValue(operation: Operation): string {
   return operation.op === 'put' && parseNodeName(operation.value, currentNotation()) !== null ? verbatim(text) : text;
 }
 
-/** A read and a condition are spelled out, because the board has no key for `x?` or `if v1`. */
-export const nameOperation = (operation: Operation): string =>
-  operation.op === 'get'
-    ? `a read of ${formatShortOperation(operation).replace(/\?$/, '')}`
-    : operation.op === 'cas'
-      ? formatShortOperation(operation).replace(/ if v(\d+)$/, ' (if at version $1)')
-      : keepKeyOfAmbiguousValue(operation);
+const MAX_KEY_CHARS = 28;
 
-export function nameEntry(entry: Entry): string {
+export const nameKey = ({ key }: Operation): string => verbatim(truncateText(key, MAX_KEY_CHARS));
+
+/** A read and a condition are spelled out, because the board's legend does not explain `x?` or `if v1`. */
+export function nameOperation(operation: Operation, determiner: 'a' | 'that' = 'a'): string {
+  if (operation.op === 'get') return `${determiner} read of ${nameKey(operation)}`;
+  if (operation.op !== 'cas') return keepKeyOfAmbiguousValue(operation);
+  const { key, value, expect } = operation;
+  return `${keepKeyOfAmbiguousValue({ op: 'put', key, value })} (if at version ${expect})`;
+}
+
+export function nameEntry(entry: Entry, determiner: 'a' | 'that' = 'a'): string {
   if (entry.type === 'configuration') return entry.old === undefined ? 'the new configuration' : 'the joint configuration';
-  if (entry.type === 'noop') return 'a no-op';
+  if (entry.type === 'noop') return `${determiner} no-op`;
   const { commands } = entry;
-  return commands.length === 1 ? nameOperation(commands[0]!.operation) : `a batch of ${commands.length} commands`;
+  return commands.length === 1 ? nameOperation(commands[0]!.operation, determiner) : `${determiner} batch of ${commands.length} commands`;
 }
 
 const MAX_NAMED_ENTRIES = 4;
@@ -247,12 +252,21 @@ export function nameEntries(entries: readonly SlotEntry[]): string {
   return formatWordList(names, MAX_NAMED_ENTRIES);
 }
 
+/** `n1 is paused, and n5 is down`. Unlike a list of words, it has a comma before the last clause. */
+export const joinClauses = (clauses: readonly string[]): string =>
+  clauses.map((clause, i) => (i > 0 && i === clauses.length - 1 ? `and ${clause}` : clause)).join(', ');
+
 /** Capitalizes a sentence, unless it starts with a name or a user's value, such as `n1` or `x=1`. */
 export const sentenceCase = (text: string): string => (/^(?:a|the|you|your) /.test(text) ? capitalize(text) : text);
 
+/** Names a message without its receiver: `the Accept from n1`, or `your delayed Request`. */
+export function nameReceivedMessage({ type, from }: MessageRef, adjective = ''): string {
+  const name = adjective === '' ? type : `${adjective} ${type}`;
+  return from === USER_CLIENT_ID ? `your ${name}` : `the ${name} from ${formatAddress(from)}`;
+}
+
 /** `the Accept from n1 to n2`, or `your Request to n1`. */
-export const nameMessage = ({ type, from, to }: MessageRef): string =>
-  `${from === USER_CLIENT_ID ? `your ${type}` : `the ${type} from ${formatAddress(from)}`} to ${formatAddress(to)}`;
+export const nameMessage = (message: MessageRef): string => `${nameReceivedMessage(message)} to ${formatAddress(message.to)}`;
 
 export const draw = (messages: readonly MessageRef[], fate: DrawnMessage['fate']): DrawnMessage[] =>
   messages.map((message) => ({ message, fate }));
@@ -299,14 +313,15 @@ export function describeQuorum({ nodes, electorates }: Tally): string {
 export const captionQuorum = ({ nodes, electorates }: Tally): string =>
   electorates.length > 1
     ? 'both majorities'
-    : `${nodes.length} of ${electorates[0]!.members.length}: a ${quorumNoun(electorates[0]!).replace(/^Phase . /, '')}`;
+    : `${nodes.length} of ${electorates[0]!.members.length}: a ${electorates[0]!.phase === undefined ? quorumNoun(electorates[0]!) : 'quorum'}`;
 
 /** For a tally that is no quorum, `2 of the 3 that it needs`. Of several electorates, it names the first that falls short. */
-export function describeShortfall({ nodes, electorates }: Tally, noun: string): string {
+export function describeShortfall({ nodes, electorates }: Tally, noun: string, { addsOnly = false } = {}): string {
   const count = (e: Electorate): number => e.members.filter((m) => nodes.includes(m)).length;
   const short = electorates.find((e) => count(e) < e.needed) ?? electorates[0]!;
   const isPlain = electorates.length === 1 && short.members.every((m) => m <= short.members.length);
-  return `${count(short) === 0 ? 'none' : count(short)} of the ${`${short.needed} ${noun}`.trim()} that it needs${isPlain ? '' : ` from ${formatNodeNames(short.members)}`}`;
+  const amount = count(short) === 0 ? 'none' : `${addsOnly ? 'only ' : ''}${count(short)}`;
+  return `${amount} of the ${`${short.needed} ${noun}`.trim()} that it needs${isPlain ? '' : ` from ${formatNodeNames(short.members)}`}`;
 }
 
 const NODE_STATES = {
@@ -340,14 +355,13 @@ function describeMissingGroup(group: readonly MissingReply[]): string {
   return `the ${agree(nodes, type, `${type} messages`)} ${from === to ? 'of' : direction} ${names} ${agree(nodes, singular, plural)}`;
 }
 
-/** Words the reasons for missing replies as one sentence, such as `n1 and n3 are waiting for fsync, and n5 is down.` */
-export function wordMissingReplies(missing: readonly MissingReply[]): Omit<Wording, 'text'> & { readonly text: readonly string[] } {
+/** Words the reasons for missing replies as one sentence, such as `n1 is paused, and n5 is down.` `ending` comes before the period. */
+export function wordMissingReplies(missing: readonly MissingReply[], ending = ''): Wording {
   const keyOf = (m: MissingReply): string => `${m.reason} ${'message' in m ? m.message.type : 'type' in m ? m.type : ''}`;
   const clauses = [...groupBy(missing, keyOf).values()].map(describeMissingGroup);
-  const last = clauses.pop();
   const captions = missing.flatMap((m) => ('message' in m || 'type' in m ? [] : [[m.node, NODE_STATES[m.reason][2]] as const]));
   return {
-    text: last === undefined ? [] : [sentenceCase(`${clauses.length > 0 ? `${clauses.join(', ')}, and ` : ''}${last}.`)],
+    text: clauses.length === 0 ? [] : [sentenceCase(`${joinClauses(clauses)}${ending}.`)],
     messages: missing.flatMap((m) =>
       'message' in m ? draw([m.message], m.reason === 'lost' || m.reason === 'was-down' ? 'lost' : 'late') : [],
     ),

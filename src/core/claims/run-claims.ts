@@ -8,7 +8,7 @@ import {
   describeValues,
   inSlots,
   draw,
-  nameMessage,
+  nameReceivedMessage,
   nodesAndVerb,
   sentenceCase,
   inBallot,
@@ -78,9 +78,7 @@ const UNSAFE_SETTINGS = {
 } as const;
 
 const describeViolation = ({ says, facts }: Violation): string[] =>
-  [`Invariant violated: ${says}`, ...facts.map((fact) => fact.split(/(?<=\.) (?=[A-Z]|[nc]\d)/)[0]!)].map((sentence) =>
-    sentence.replaceAll(' ∅ ', ' a no-op '),
-  );
+  [`Invariant violated: ${says}`, ...facts].map((sentence) => sentence.replaceAll(' ∅ ', ' a no-op '));
 
 const highlightViolation = ({ nodes, slot }: Violation): Omit<Wording, 'text'> => ({ nodes, slots: slot === null ? [] : [slot] });
 
@@ -138,7 +136,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     ),
   }),
   'rule-skipped'({ protocol, ruleSwitch, node, received, unsent, wouldRefuse }) {
-    const what = received === null ? '' : nameMessage(received).replace(/ to n\d+$/, '');
+    const what = received === null ? '' : nameReceivedMessage(received);
     const types = formatWordList([...new Set(unsent.map((m) => m.type))]);
     const difference = wouldRefuse ? `refuse ${what}` : types && `not send ${types} now`;
     return {

@@ -8,7 +8,7 @@ import {
   inSlots,
   nameBallot,
   nameEntry,
-  nameMessage,
+  nameReceivedMessage,
   nameOperation,
   nameSlots,
   nodesAndVerb,
@@ -96,7 +96,7 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     text: `That commits index ${later}, and with it the entry of an earlier term at index ${slot}.`,
   }),
   told: ({ slot, message }, t) => ({
-    text: `n${message.to} learns from ${nameMessage(message).replace(/ from (n\d+) to n\d+$/, ' of $1')} that ${nameSlots([slot], t)} is ${t.chosen}.`,
+    text: `n${message.to} learns from the ${message.type} of n${message.from} that ${nameSlots([slot], t)} is ${t.chosen}.`,
   }),
   role({ node, role, ballot, leader }, t) {
     const named = nameBallot(ballot, t);
@@ -114,7 +114,7 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
   'client-idle': ({ client }) => ({ text: `${formatClientAndVerb(client, 'has', 'have')} not sent a command yet.` }),
   replied: (claim) => ({ text: sentenceCase(`${nameCommand(claim)} got its reply after ${formatDuration(claim.micros)}.`) }),
   'promise-raised': ({ message, ballot }, t) => ({
-    text: `n${message.to} receives ${nameMessage(message).replace(/ to n\d+$/, '')}, and has now ${t.bound(nameBallot(ballot, t))}.`,
+    text: `n${message.to} receives ${nameReceivedMessage(message)}, and has now ${t.bound(nameBallot(ballot, t))}.`,
   }),
   conflicting: ({ nodes, slot, entry }, t) => ({
     text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntry(entry)} as ${t.chosen} there instead.`,

@@ -1,9 +1,8 @@
 // Explains checkpoints that are lost, delayed or wrong.
-import type { NodeId, Slot } from '../../base/index.ts';
+import { groupBy, type NodeId, type Slot } from '../../base/index.ts';
 import type { CommandId } from '../../consensus/index.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
 import { nodeStateReaderOf, type AnyInFlightMessage, type AnyWorld, type DiskRow } from '../sim/index.ts';
-import type { DiskLoss } from './commands/log-tracker.ts';
 import { claim, commandsOf, deliveredMessages, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 import { queuedAt } from './waits.ts';
 
@@ -11,7 +10,7 @@ import { queuedAt } from './waits.ts';
 const MAX_COMPARED_SLOTS = 16;
 
 export const isCheckpointPart = ({ message: { type } }: AnyInFlightMessage): boolean =>
-  type.startsWith('Install') && !/^Installed|Reply$/.test(type);
+  type === 'InstallCheckpoint' || type === 'InstallSnapshot';
 
 function syncedRowsOf(world: AnyWorld, node: NodeId): DiskRow[] {
   const { disk } = world.node(node);
@@ -47,11 +46,18 @@ export function claimErasedCheckpoint(c: StepContext, node: NodeId, slot: Slot):
   return lost === undefined || lost.slot < slot ? [] : [claim(c, 'checkpoint-erased', { node, slot: lost.slot }, [lost.event])];
 }
 
-export function claimInterruptedCheckpoint(c: StepContext, { node, rows }: DiskLoss): Claims {
-  const { world } = c;
-  const slot = world.node(node).node.taking?.index;
-  if (slot === undefined || Math.max(newestCheckpointIn(world, rows), syncedCheckpointOf(world, node)) >= slot) return [];
-  return [claim(c, 'checkpoint-interrupted', { node, slot })];
+/** Names the checkpoints that a crash or a power failure interrupts before they are written. */
+export function claimInterruptedCheckpoints(c: StepContext): Claims {
+  const { world, history, memory } = c;
+  const interrupted = history.diskLosses.flatMap(({ node, rows }) => {
+    const slot = memory.checkpointInProgressBefore(node);
+    if (slot === undefined) return [];
+    const wasWritten = Math.max(newestCheckpointIn(world, rows), syncedCheckpointOf(world, node)) >= slot;
+    return wasWritten ? [] : [{ node, slot }];
+  });
+  return [...groupBy(interrupted, ({ slot }) => slot)].map(([slot, group]) =>
+    claim(c, 'checkpoint-interrupted', { nodes: group.map(({ node }) => node), slot }),
+  );
 }
 
 /** Call for a crash or a power failure. */

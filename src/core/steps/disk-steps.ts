@@ -12,7 +12,7 @@ import { claimUnawareOfRemoval, explainConnectivity, explainLag, reachOf } from 
 import { findFollowed } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, isKnownAsChosen, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 import { canLoseSyncedRows } from '../narration/durability.ts';
-import { claimInterruptedCheckpoint, claimTruncatedRecords } from './checkpoint-steps.ts';
+import { claimInterruptedCheckpoints, claimTruncatedRecords } from './checkpoint-steps.ts';
 
 function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
   const entries: SlotEntry[] = [];
@@ -70,7 +70,7 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
     claim(c, 'crash', { node: id, wasLeader, cause, lostRecords, lost: summarizeLosses(world, [loss]) }),
     ...(kept > 0 && lostRecords === 0 ? [claim(c, 'records-kept', { node: id, records: kept })] : []),
     ...claimTruncatedRecords(c),
-    ...(cause === 'crash' ? claimInterruptedCheckpoint(c, loss) : []),
+    ...claimInterruptedCheckpoints(c),
     ...unfinished,
     ...(votes.length > 0 ? [claim(c, 'chosen-unknown', { votes, isEarlier: true }, choiceEvents)] : []),
     ...reason,
@@ -112,6 +112,7 @@ export function explainPowerFailure(c: StepContext): Claims {
   return [
     ...claimLostRecords(c),
     ...claimTruncatedRecords(c),
+    ...claimInterruptedCheckpoints(c),
     ...(nodes.length === 0 ? [] : [claim(c, 'checkpoints-loaded', { nodes, slots })]),
     ...idea(c, 'lost-commit-index', hasOpenSlots),
   ];

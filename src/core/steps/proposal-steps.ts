@@ -70,8 +70,6 @@ function claimConflict(c: StepContext, entries: readonly SlotEntry[]): Claims {
   if (!isUnsafeConfig(c.world.config)) return [];
   for (const { slot, entry } of entries) {
     const chosen = c.checks.chosen(slot);
-    // A second entry in the same ballot is reported as a violation of invariant I2, not as a conflict with the chosen entry.
-    if (chosen?.ballot !== undefined && sameBallot(chosen.ballot, ballotOf(c.world, c.record.actor))) continue;
     if (chosen !== undefined && !sameEntry(chosen.entry, entry)) return [claim(c, 'chosen', { slot, entry: chosen.entry }, [chosen.event])];
   }
   return [];
@@ -297,7 +295,9 @@ function explainQuorum(c: StepContext, round: Round, isBrief: boolean): Claims {
   const acknowledged = claim(c, 'acknowledged', { ...round, tally, replies }, events);
   if (isBrief) return [{ ...acknowledged, isImplied: true }];
   const obstructed = findMissingReplies(c, round, tally).filter(({ missing: { node, reason } }) =>
-    reason === 'fsync' ? memory.takeExpected({ kind: 'slow-disk', node }) !== null : reason !== 'in-flight' && !reason.startsWith('refus'),
+    reason === 'fsync'
+      ? memory.takeExpected({ kind: 'slow-disk', node }) !== null
+      : reason !== 'in-flight' && reason !== 'refused' && reason !== 'refusal-lost',
   );
   const news = obstructed.filter(
     ({ missing: { node, reason } }) => reason === 'fsync' || memory.takeTopic({ kind: 'absent-member', node, reason }),

@@ -1,7 +1,7 @@
 // The recent past that steps need and the state does not have: what became of each message, earlier roles, and what has been
 // explained.
 import type { Address, EventNumber, NodeId, Slot } from '../../base/index.ts';
-import { type Ballot, type Configuration } from '../../consensus/index.ts';
+import type { Ballot, Configuration } from '../../consensus/index.ts';
 import type { LossReason, SlotEntry } from '../claims/parts.ts';
 import {
   isHeartbeat,
@@ -112,6 +112,7 @@ export class StepMemory<P extends AnyProtocol> {
   readonly commitAnnouncements = new Map<NodeId, FinishedMessage<P>>();
   /** Each node's role before the current event, with the ballot of a candidate or leader. */
   private readonly roles = new Map<NodeId, { readonly role: 'candidate' | 'leader'; readonly ballot: Ballot }>();
+  private readonly checkpointsInProgress = new Map<NodeId, Slot | undefined>();
   private readonly elections = new Map<NodeId, ElectionRecord>();
   private readonly topics = new RecordMap<Topic, EventNumber>();
   private readonly milestones = new RecordMap<Milestone, true>();
@@ -123,7 +124,7 @@ export class StepMemory<P extends AnyProtocol> {
   constructor(world: World<P>, configurations: readonly Configuration[]) {
     this.world = world;
     this.configurations = [...configurations];
-    for (const { id } of world.nodes) this.rereadRole(id);
+    for (const { id } of world.nodes) this.rereadNode(id);
   }
 
   /** Call for every event, before its steps are found. `events` are those of the acting node. */
@@ -156,12 +157,17 @@ export class StepMemory<P extends AnyProtocol> {
 
   /** Call for every event, after its steps are found. */
   finishEvent({ actor, happening, notes }: EventRecord<P>): void {
-    if (happening.kind === 'input') for (const { id } of this.world.nodes) this.rereadRole(id);
-    else if (notes.length > 0 || this.roles.has(actor)) this.rereadRole(actor);
+    if (happening.kind === 'input') for (const { id } of this.world.nodes) this.rereadNode(id);
+    else if (notes.length > 0 || this.roles.has(actor) || this.checkpointInProgressBefore(actor) !== undefined) this.rereadNode(actor);
   }
 
   roleBefore(node: NodeId): { readonly role: 'candidate' | 'leader'; readonly ballot: Ballot } | undefined {
     return this.roles.get(node);
+  }
+
+  /** Returns the slot of the checkpoint that the node was taking before the current event. */
+  checkpointInProgressBefore(node: NodeId): Slot | undefined {
+    return this.checkpointsInProgress.get(node);
   }
 
   electionOf(node: NodeId): ElectionRecord {
@@ -186,7 +192,9 @@ export class StepMemory<P extends AnyProtocol> {
 
   /** Marks the idea as explained. Returns whether it was not. */
   takeIdea(name: IdeaName): boolean {
-    return !this.ideas.has(name) && this.ideas.add(name).has(name);
+    const isNew = !this.ideas.has(name);
+    this.ideas.add(name);
+    return isNew;
   }
 
   /** Leaves an idea that was taken for a later step. */
@@ -214,9 +222,11 @@ export class StepMemory<P extends AnyProtocol> {
     if (message.fate === 'handled' && 'commitIndex' in message.flight.message) this.commitAnnouncements.set(message.flight.to, message);
   }
 
-  private rereadRole(id: NodeId): void {
-    const { status, node } = this.world.node(id);
-    if (node.role === 'follower' || status === 'crashed' || status === 'damaged') this.roles.delete(id);
+  private rereadNode(id: NodeId): void {
+    const { node } = this.world.node(id);
+    const isStopped = this.isStopped(id);
+    this.checkpointsInProgress.set(id, isStopped ? undefined : node.taking?.index);
+    if (node.role === 'follower' || isStopped) this.roles.delete(id);
     else this.roles.set(id, { role: node.role, ballot: nodeStateReaderOf(this.world).ballot(node) });
   }
 }

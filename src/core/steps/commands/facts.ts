@@ -7,22 +7,23 @@ import type { ClientCommand, SlotEntry } from '../../claims/parts.ts';
 /** The event number of a fact that was read from the state at the start of the history. Claims do not cite it. */
 export const BEFORE_HISTORY: EventNumber = -1;
 
-/** Something that happened to a log entry. `ballot` is null for a copy that is no vote: a learned entry, or a part of a checkpoint. */
+/**
+ * Something that happened to a log entry. `ballot` is null for a copy that is no vote: a learned entry, or a part of a checkpoint.
+ * A proposal `isNew` unless the leader adopted the entry or filled a gap with it.
+ */
 export type EntryFact = Readonly<
-  { event: EventNumber } &
-    // `isNew` unless the leader adopted the entry or filled a gap with it.
-    (
-      | { kind: 'proposed'; node: NodeId; ballot: Ballot; isNew: boolean }
-      | { kind: 'written'; node: NodeId; ballot: Ballot | null; waitsForCheckpoint: boolean }
-      | { kind: 'synced'; node: NodeId; ballot: Ballot | null }
-      | { kind: 'erased'; node: NodeId; ballot: Ballot | null; cause: ErasureCause | 'replaced' }
-      // The node refused to store the entry, because it was bound to a higher ballot.
-      | { kind: 'rejected'; node: NodeId }
-      | { kind: 'chosen' }
-      // `results` are in the order of the entry's commands.
-      | { kind: 'applied'; node: NodeId; results: readonly AppliedCommandOutcome[] }
-      | { kind: 'checkpointed'; node: NodeId }
-    )
+  { event: EventNumber } & (
+    | { kind: 'proposed'; node: NodeId; ballot: Ballot; isNew: boolean }
+    | { kind: 'written'; node: NodeId; ballot: Ballot | null; waitsForCheckpoint: boolean }
+    | { kind: 'synced'; node: NodeId; ballot: Ballot | null }
+    | { kind: 'erased'; node: NodeId; ballot: Ballot | null; cause: ErasureCause | 'replaced' }
+    // The node refused to store the entry, because it was bound to a higher ballot.
+    | { kind: 'rejected'; node: NodeId }
+    | { kind: 'chosen' }
+    // `results` are in the order of the entry's commands.
+    | { kind: 'applied'; node: NodeId; results: readonly AppliedCommandOutcome[] }
+    | { kind: 'checkpointed'; node: NodeId }
+  )
 >;
 
 export type FactOfKind<K extends EntryFact['kind']> = Extract<EntryFact, { readonly kind: K }>;

@@ -1,3 +1,4 @@
+// Reads the log entries from the messages of either protocol.
 import type { SlotEntry } from '../../claims/parts.ts';
 import type { AnyMessage } from '../../sim/index.ts';
 

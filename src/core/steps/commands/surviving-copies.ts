@@ -91,14 +91,16 @@ export class SurvivingCopies {
 
   private readDisks(): DiskContents {
     if (this.disks !== null) return this.disks;
-    const { logged, checkpoints }: DiskContents = { logged: new Map(), checkpoints: [] };
+    const logged = new Map<SessionId, Set<number>>();
+    const checkpoints: StateMachineDump[] = [];
     for (const node of this.world.nodes) {
       const { entries, states } = readDisk(this.world, node);
       checkpoints.push(...states);
       for (const { session, sequence } of commandsOf(entries.map((entry) => ({ entry }))))
         logged.set(session, (logged.get(session) ?? new Set<number>()).add(sequence));
     }
-    return (this.disks = { logged, checkpoints });
+    this.disks = { logged, checkpoints };
+    return this.disks;
   }
 }
 
