@@ -1,7 +1,7 @@
 // Formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
 import { formatEventNumber, formatWordList, formatAddress, verbatim, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
-import type { Ballot, OperationResult } from '../../consensus/index.ts';
+import { formatEntry, type Ballot, type Entry, type OperationResult } from '../../consensus/index.ts';
 import type { Violation } from '../sim/types.ts';
 
 /** Title of invariant I10, which `ReadChecker` checks for every protocol. */
@@ -42,6 +42,9 @@ export function nodesInBitmask(mask: number): NodeId[] {
 
 /** Formats nodes as `n1, n2 and n3`, or `no node` for an empty list. */
 export const formatNodesOrNobody = (nodes: readonly NodeId[]): string => formatWordList(nodes.map(formatAddress)) || 'no node';
+
+/** Formats an entry as `x=4` or `a no-op`. It is never shortened, because two conflicting values can differ only at their end. */
+export const formatEntryInFinding = (entry: Entry): string => (entry.type === 'noop' ? 'a no-op' : formatEntry(entry));
 
 export const formatViolationLine = (v: Violation): string =>
   `Event ${formatEventNumber(v.event)} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;

@@ -77,8 +77,7 @@ const UNSAFE_SETTINGS = {
   'disjoint-quorums': 'its Phase 1 and Phase 2 quorums do not always intersect',
 } as const;
 
-const describeViolation = ({ says, facts }: Violation): string[] =>
-  [`Invariant violated: ${says}`, ...facts].map((sentence) => sentence.replaceAll(' ∅ ', ' a no-op '));
+const describeViolation = ({ says, facts }: Violation): string[] => [`Invariant violated: ${says}`, ...facts];
 
 const highlightViolation = ({ nodes, slot }: Violation): Omit<Wording, 'text'> => ({ nodes, slots: slot === null ? [] : [slot] });
 

@@ -2,10 +2,11 @@
 // the first half of I8 (a command takes effect once).
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { formatDigest, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
-import { formatCommandId, formatEntry, sameEntry, type AppliedCommandOutcome, type OperationResult } from '../../../consensus/index.ts';
+import { formatCommandId, sameEntry, type AppliedCommandOutcome, type OperationResult } from '../../../consensus/index.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
 import {
+  formatEntryInFinding,
   makeInvariantFinding,
   formatOperationResult,
   type InvariantFinding,
@@ -121,7 +122,7 @@ export class ApplyChecker {
         ? ['is not chosen', `Slot ${slot} has no quorum`]
         : ['differs from the chosen entry', `A different entry is chosen in slot ${slot}`];
     const summary = `n${node} applies an entry that ${problem}.`;
-    const applies = `n${node} applies ${formatEntry(entry)} in slot ${slot}.`;
+    const applies = `n${node} applies ${formatEntryInFinding(entry)} in slot ${slot}.`;
     return makeInvariantFinding('I6', [node], slot, summary, applies, `${cause}: ${choices.describeVotes(slot)}.`);
   }
 

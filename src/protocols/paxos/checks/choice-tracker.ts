@@ -3,6 +3,7 @@
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { appendAt, phrase, byVocabulary, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
 import {
+  formatEntryInFinding,
   formatEventPrefix,
   makeInvariantFinding,
   nodesInBitmask,
@@ -14,7 +15,6 @@ import {
   compareBallots,
   formatBallot,
   sameBallot,
-  formatEntry,
   sameEntry,
   type Ballot,
   type Vote,
@@ -201,17 +201,17 @@ export class ChosenEntryTracker {
 }
 
 const formatVotes = ({ voters, entry, ballot }: ChosenEntry): string =>
-  `${formatNodesOrNobody(nodesInBitmask(voters))} ${phrase('voted for')} ${formatEntry(entry)} ${phrase('in ballot')} ${formatBallot(ballot)}`;
+  `${formatNodesOrNobody(nodesInBitmask(voters))} ${phrase('voted for')} ${formatEntryInFinding(entry)} ${phrase('in ballot')} ${formatBallot(ballot)}`;
 
 const chosenFact = (slot: Slot, c: ChosenEntry): string =>
-  `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}, with ${phrase('votes:counted')} from ${formatNodesOrNobody(nodesInBitmask(c.voters))} ${phrase('in ballot')} ${formatBallot(c.ballot)}.`;
+  `${formatEventPrefix(c.event)} ${formatEntryInFinding(c.entry)} was chosen in slot ${slot}, with ${phrase('votes:counted')} from ${formatNodesOrNobody(nodesInBitmask(c.voters))} ${phrase('in ballot')} ${formatBallot(c.ballot)}.`;
 
 function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumber): InvariantFinding {
   return makeInvariantFinding(
     'I1',
     nodesInBitmask(c.voters | t.voters),
     slot,
-    `Two entries are chosen in slot ${slot}: ${formatEntry(c.entry)} and ${formatEntry(t.entry)}.`,
+    `Two entries are chosen in slot ${slot}: ${formatEntryInFinding(c.entry)} and ${formatEntryInFinding(t.entry)}.`,
     chosenFact(slot, c),
     chosenFact(slot, { ...t, event }),
   );
@@ -223,8 +223,8 @@ function twoEntriesFinding(slot: Slot, known: Proposal, by: NodeId, entry: Entry
     [known.by, by],
     slot,
     `${phrase('Ballot:attempt')} ${formatBallot(known.ballot)} ${byVocabulary('proposes', 'has')} two different entries in slot ${slot}.`,
-    `${formatEventPrefix(known.event)} n${known.by} proposed or accepted ${formatEntry(known.entry)} for slot ${slot} ${phrase('in ballot')} ${formatBallot(known.ballot)}.`,
-    `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntry(entry)} for the same slot ${phrase('in:ballot')} the same ${phrase('ballot')}.`,
+    `${formatEventPrefix(known.event)} n${known.by} proposed or accepted ${formatEntryInFinding(known.entry)} for slot ${slot} ${phrase('in ballot')} ${formatBallot(known.ballot)}.`,
+    `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntryInFinding(entry)} for the same slot ${phrase('in:ballot')} the same ${phrase('ballot')}.`,
   );
 }
 
@@ -235,7 +235,7 @@ function conflictingProposalFinding(slot: Slot, c: ChosenEntry, { by, ballot, en
     slot,
     `A higher ${byVocabulary('ballot proposes', 'proposal has')} a different entry in slot ${slot}, which is already chosen.`,
     chosenFact(slot, c),
-    `${formatEventPrefix(event)} n${by} proposes ${formatEntry(entry)} in slot ${slot} with the higher ${phrase('ballot')} ${formatBallot(ballot)}.`,
+    `${formatEventPrefix(event)} n${by} proposes ${formatEntryInFinding(entry)} in slot ${slot} with the higher ${phrase('ballot')} ${formatBallot(ballot)}.`,
   );
 }
 

@@ -1,7 +1,8 @@
 // Checks I14. The section “Recoverability” of SPEC.md defines which members are responsible for a slot.
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { formatEntry, nodeBit, nodeBitmask, sameEntry, type Configuration } from '../../../consensus/index.ts';
+import { nodeBit, nodeBitmask, sameEntry, type Configuration } from '../../../consensus/index.ts';
 import {
+  formatEntryInFinding,
   formatEventPrefix,
   formatNodesOrNobody,
   makeInvariantFinding,
@@ -95,7 +96,7 @@ export class PaxosRecoverabilityChecker extends RecoverabilityChecker<MultiPaxos
       `The Phase 1 quorum of ${names} cannot rebuild slot ${slot} from its disks.`,
       chosen === undefined
         ? `Slot ${slot} is chosen.`
-        : `${formatEventPrefix(chosen.event)} ${formatEntry(chosen.entry)} was chosen in slot ${slot}.`,
+        : `${formatEventPrefix(chosen.event)} ${formatEntryInFinding(chosen.entry)} was chosen in slot ${slot}.`,
       `${formatEventPrefix(event)} no disk of this quorum has that entry, or a checkpoint with its effect.${witnessNote}`,
     );
   }

@@ -4,7 +4,6 @@ import { phrase, type EventNumber, type NodeId, type SessionId, type Slot } from
 import {
   formatBallot,
   formatCommandId,
-  formatEntry,
   nodeBitmask,
   type ClientReply,
   type Entry,
@@ -15,6 +14,7 @@ import type { ApplyChecker } from './apply-checker.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 import { summarizeDisk, type DiskSummary } from './promise-checker.ts';
 import {
+  formatEntryInFinding,
   formatEventPrefix,
   encodeBallot,
   makeInvariantFinding,
@@ -98,7 +98,7 @@ export class ReplyChecker {
       if (isCovered || choices.memberships().isQuorum(answer.slot, nodeBitmask(holders.map((n) => n.id)))) continue;
       const name = formatCommandId(session, answer.sequence);
       const summary = `${name} was acknowledged, but is no longer chosen.`;
-      const first = `${formatEventPrefix(answer.event)} ${name} was acknowledged, because ${formatEntry(c.entry)} was chosen in slot ${answer.slot} ${phrase('in ballot')} ${formatBallot(c.ballot)}.`;
+      const first = `${formatEventPrefix(answer.event)} ${name} was acknowledged, because ${formatEntryInFinding(c.entry)} was chosen in slot ${answer.slot} ${phrase('in ballot')} ${formatBallot(c.ballot)}.`;
       return makeInvariantFinding(
         'I9',
         nodes.map((n) => n.id),

@@ -3,7 +3,7 @@
 // in a snapshot.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { formatEntry, sameEntry, type Entry } from '../../../consensus/index.ts';
+import { sameEntry, type Entry } from '../../../consensus/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { RaftLogEntry } from '../algorithm/log.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
@@ -19,7 +19,12 @@ import {
   type ReconstructedLog,
 } from './commit-tracker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
-import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
+import {
+  formatEntryInFinding,
+  makeInvariantFinding,
+  type InvariantFinding,
+  type InvariantCheckCounts,
+} from '../../../core/checks/findings.ts';
 import { RaftRecoverabilityChecker } from './raft-recoverability.ts';
 
 /** An entry that leader `by` has declared committed. With a rule disabled, the declaration can be false. Immutable. */
@@ -62,7 +67,7 @@ const VIOLATION_SUMMARIES = {
   R5: 'Two servers disagree on the entry or the state at the same index.',
 } as const;
 
-const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(entry)} (term ${term})`;
+const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntryInFinding(entry)} (term ${term})`;
 
 /** All Raft invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
 export class RaftChecks implements InvariantChecks {
@@ -351,8 +356,8 @@ export class RaftChecks implements InvariantChecks {
       'R5',
       [first.by, node],
       index,
-      `n${first.by} has applied ${formatEntry(first.entry)} at index ${index}.`,
-      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${formatEntry(entry)}`} there${same ? ', but reaches a different state' : ''}.`,
+      `n${first.by} has applied ${formatEntryInFinding(first.entry)} at index ${index}.`,
+      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${formatEntryInFinding(entry)}`} there${same ? ', but reaches a different state' : ''}.`,
     );
   }
 }

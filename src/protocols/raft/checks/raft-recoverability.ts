@@ -1,7 +1,8 @@
 // Checks R6. The newest committed configuration is responsible for the whole log (see “Recoverability” in SPEC.md).
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { countMembersInMask, formatEntry, nodeBitmask } from '../../../consensus/index.ts';
+import { countMembersInMask, nodeBitmask } from '../../../consensus/index.ts';
 import {
+  formatEntryInFinding,
   formatEventPrefix,
   formatNodesOrNobody,
   makeInvariantFinding,
@@ -75,7 +76,7 @@ export class RaftRecoverabilityChecker extends RecoverabilityChecker<Raft, Commi
       `The majority of ${formatNodesOrNobody(nodes)} cannot rebuild index ${index} from its disks.`,
       committed === undefined
         ? `Index ${index} is committed.`
-        : `${formatEventPrefix(committed.event)} ${formatEntry(committed.entry)} was committed at index ${index}.`,
+        : `${formatEventPrefix(committed.event)} ${formatEntryInFinding(committed.entry)} was committed at index ${index}.`,
       `${formatEventPrefix(event)} no disk of this majority has that entry, or a snapshot with its effect.`,
     );
   }
