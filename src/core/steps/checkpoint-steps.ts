@@ -1,6 +1,7 @@
 // Explains checkpoints that are lost, delayed or wrong.
 import { groupBy, type NodeId, type Slot } from '../../base/index.ts';
 import type { CommandId } from '../../consensus/index.ts';
+import type { Claim, ClaimFields } from '../claims/claim.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
 import { nodeStateReaderOf, type AnyInFlightMessage, type AnyWorld, type DiskRow } from '../sim/index.ts';
 import { claim, commandsOf, deliveredMessages, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
@@ -22,13 +23,25 @@ const newestCheckpointIn = (world: AnyWorld, rows: readonly DiskRow[]): Slot =>
 
 export const syncedCheckpointOf = (world: AnyWorld, node: NodeId): Slot => newestCheckpointIn(world, syncedRowsOf(world, node));
 
-/** Whether a failed fsync has discarded the node's checkpoint of the slot. */
-export function isCheckpointUnwritten(world: AnyWorld, node: NodeId, slot: Slot): boolean {
+/** Whether the disk has the state after the slot. After a retried fsync or a failed battery, a node can be wrong about that. */
+export function hasSavedState(c: StepContext, node: NodeId, slot: Slot): boolean {
+  const { world } = c;
   const { unwritten } = world.node(node).disk;
-  return (
-    unwritten.length > 0 &&
-    syncedRowsOf(world, node).some(({ lsn, record }) => unwritten.includes(lsn) && world.rules.checkpointIn(record) === slot)
-  );
+  const isCheckpoint = ({ lsn, record }: DiskRow): boolean => world.rules.checkpointIn(record) === slot && !unwritten.includes(lsn);
+  return !isWitnessNode(c, node) && syncedRowsOf(world, node).some(isCheckpoint);
+}
+
+/** Call when the acting node has saved its checkpoint of the slot. */
+export function claimCheckpoint(c: StepContext, slot: Slot, values: ClaimFields['checkpoint']['values']): Claim {
+  const { id, node } = c.world.node(c.record.actor);
+  const { appliedIndex } = node;
+  return claim(c, 'checkpoint', {
+    node: id,
+    slot,
+    values,
+    isTruncated: node.log.floor >= slot,
+    ...(appliedIndex < slot && { appliedIndex }),
+  });
 }
 
 /** Call for every event, before its steps are found. */

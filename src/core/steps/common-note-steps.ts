@@ -9,7 +9,7 @@ import { explainApplied } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, isWitnessNode, sentMessages, type Claims, type StepContext } from './step-context.ts';
 import { claimMissed } from './waits.ts';
 import { isCatchUpOf } from './memory-keys.ts';
-import { isCheckpointPart, isCheckpointUnwritten } from './checkpoint-steps.ts';
+import { claimCheckpoint, hasSavedState, isCheckpointPart } from './checkpoint-steps.ts';
 
 export function explainCommonNote(c: StepContext, note: CommonNodeDecision): Claims {
   switch (note.kind) {
@@ -40,15 +40,13 @@ function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
   const checkpointOf = (n: AnySimNode) => nodeStateReaderOf(world).checkpoint(n.node);
   const own = world.node(record.actor);
-  if (isWitnessNode(c, own.id) || isCheckpointUnwritten(world, own.id, slot)) return [];
+  if (!hasSavedState(c, own.id, slot)) return [];
   const isRequested = c.memory.takeExpected({ kind: 'checkpoint', node: own.id, slot }) !== null;
   const isFirst = world.nodes.every((n) => n === own || (checkpointOf(n)?.index ?? 0) < slot);
   if (!isRequested && !(isFirst && c.memory.takeTopic({ kind: 'checkpoint' }))) return [];
   const items = checkpointOf(own)?.index === slot ? checkpointOf(own)!.state?.items : undefined;
-  const fields = { node: own.id, slot, values: items === undefined ? null : shownValues(items), isTruncated: own.node.log.floor >= slot };
-  const { appliedIndex } = own.node;
   return [
-    claim(c, 'checkpoint', { ...fields, ...(appliedIndex < slot && { appliedIndex }) }),
+    claimCheckpoint(c, slot, items === undefined ? null : shownValues(items)),
     ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions')),
   ];
 }

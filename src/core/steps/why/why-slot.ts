@@ -17,6 +17,7 @@ import {
   type Claims,
   type StepContext,
 } from '../step-context.ts';
+import { claimCheckpoint, hasSavedState } from '../checkpoint-steps.ts';
 import { explainWait, findReplies, tallyOpenRound } from '../waits.ts';
 import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
@@ -202,10 +203,8 @@ function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, nod
       found.push([
         claim(c, 'checkpoint-installed', { node, from: e.from, slot: e.index, isWitness: isWitnessNode(c, node), messages: [] }),
       ]);
-    if (e.kind === 'checkpoint' && e.stage === 'saved' && e.index >= slot && !isWitnessNode(c, node))
-      found.push([
-        claim(c, 'checkpoint', { node, slot: e.index, values: null, isTruncated: c.world.node(node).node.log.floor >= e.index }),
-      ]);
+    if (e.kind === 'checkpoint' && e.stage === 'saved' && e.index >= slot && hasSavedState(c, node, e.index))
+      found.push([claimCheckpoint(c, e.index, null)]);
   }
   return found;
 }
