@@ -141,7 +141,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   }),
   input: ({ input }, t) => ({
     label: INPUT_LABELS[input.kind] ?? 'Disk fault',
-    text: describeAppliedInput(input, t).split(/(?<=\.) (?=[A-Z])/, HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2),
+    text: describeAppliedInput(input, t).slice(0, HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2),
     nodes: 'node' in input ? [input.node] : [],
   }),
   'input-refused': ({ why }) => ({ label: 'No effect', text: ['The action changes nothing.', ...(why === null ? [] : [why])] }),

@@ -211,8 +211,7 @@ export function nameOtherBallot(order: 'higher' | 'earlier', ballot: Ballot, t: 
 export const inBallot = (ballot: Ballot, t: Vocabulary): string => `${t.terms.ballotPreposition} ${nameBallot(ballot, t)}`;
 
 /** `slots 7–9`, or `indexes 7–9`. */
-export const nameSlots = (slots: readonly Slot[], { slot }: Pick<Vocabulary, 'slot'>): string =>
-  formatSlotRanges(slots).replace(/^slot(s?)/, (_, plural) => (plural === '' ? slot : `${slot}${slot.endsWith('x') ? 'es' : 's'}`));
+export const nameSlots = (slots: readonly Slot[], { terms }: Pick<Vocabulary, 'terms'>): string => formatSlotRanges(slots, terms.slot);
 
 /** `in slots 7–9`, or `at indexes 7–9`. */
 export const inSlots = (slots: readonly Slot[], t: Vocabulary): string => `${t.terms.slotPreposition} ${nameSlots(slots, t)}`;

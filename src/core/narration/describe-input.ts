@@ -22,8 +22,9 @@ import {
 } from './narration-helpers.ts';
 import type { EventFilterCategory } from './described-event.ts';
 
-type InputText<Input> = (input: Input, t: ProtocolUiStrings) => string;
-type InputTexts = { readonly [K in SimulationInput['kind']]: InputText<Extract<SimulationInput, { kind: K }>> };
+type InputText<Input, Text = string> = (input: Input, t: ProtocolUiStrings) => Text;
+type InputTexts<Text = string> = { readonly [K in SimulationInput['kind']]: InputText<Extract<SimulationInput, { kind: K }>, Text> };
+type Sentences = string | readonly string[];
 
 const INPUT_LABELS: InputTexts = {
   set: ({ field, value }, t) => `Set ${lowercaseFirst(configFieldLabel(field, t))} to ${formatSettingValue(field, value)}`,
@@ -86,7 +87,7 @@ export function describeInputEvent(input: SimulationInput, c: NarrationContext<A
 }
 
 function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>): string | null {
-  const applied = describeAppliedInput(input, protocolUiTextsOf(c.world.config));
+  const applied = describeAppliedInput(input, protocolUiTextsOf(c.world.config)).join(' ');
   const hasEffect = c.record.notes.length > 0;
   switch (input.kind) {
     case 'crash':
@@ -114,7 +115,7 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
   }
 }
 
-const INPUT_EFFECTS: Partial<InputTexts> = {
+const INPUT_EFFECTS: Partial<InputTexts<Sentences>> = {
   set: ({ field, value }, t) =>
     `“${configFieldLabel(field, t)}” is ${typeof value === 'boolean' ? 'turned' : 'set to'} ${formatSettingValue(field, value)}.`,
   'set-node-sync': ({ micros, node }) =>
@@ -124,31 +125,40 @@ const INPUT_EFFECTS: Partial<InputTexts> = {
   'break-rule': ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
   'election-timer': ({ node }) => `n${node}’s election timer is fired manually.`,
   checkpoint: ({ node }, t) => `n${node} is asked to take a ${t.checkpoint}.`,
-  stall: ({ node, micros }) => `n${node}’s disk stalls. The next fsync to complete takes ${formatExactDuration(micros)} longer.`,
+  stall: ({ node, micros }) => [`n${node}’s disk stalls.`, `The next fsync to complete takes ${formatExactDuration(micros)} longer.`],
   'fill-disk': ({ node }) => `n${node}’s disk is full, so its next write will fail.`,
   'free-disk': ({ node }) => `n${node}’s disk has free space again.`,
   'fail-sync': ({ node }) => `n${node}’s current or next fsync will return an error.`,
-  'battery-failure': ({ node }) => `n${node}’s cache battery has failed. Its next crash can lose records that were reported as durable.`,
-  pause: ({ node }) => `n${node} is paused. Its messages and timers are queued until it resumes.`,
+  'battery-failure': ({ node }) => [
+    `n${node}’s cache battery has failed.`,
+    'Its next crash can lose records that were reported as durable.',
+  ],
+  pause: ({ node }) => [`n${node} is paused.`, 'Its messages and timers are queued until it resumes.'],
   resume: ({ node }) => `n${node} resumes and processes its queued events.`,
   'lose-disk': ({ node }, t) => `n${node}’s disk is wiped, so ${t.diskEmptied}.`,
   damage: ({ lsn, node }) => `Record ${lsn} of n${node}’s log is corrupted on disk.`,
-  partition: ({ groups }) => `The network is partitioned: ${groupsText(groups)}. Messages pass only within a group.`,
-  cut: ({ from, to }) =>
-    `Messages from ${formatAddress(from)} to ${formatAddress(to)} are now dropped. The opposite direction is not affected.`,
+  partition: ({ groups }) => [`The network is partitioned: ${groupsText(groups)}.`, 'Messages pass only within a group.'],
+  cut: ({ from, to }) => [
+    `Messages from ${formatAddress(from)} to ${formatAddress(to)} are now dropped.`,
+    'The opposite direction is not affected.',
+  ],
   mend: ({ from, to }) => `The link from ${formatAddress(from)} to ${formatAddress(to)} is healed.`,
-  isolate: ({ node }) => `n${node} is isolated. All messages to and from it are dropped.`,
-  'drop-every': (input) => `Every ${formatStandingLoss(input)} is now dropped. This does not affect other messages.`,
+  isolate: ({ node }) => [`n${node} is isolated.`, 'All messages to and from it are dropped.'],
+  'drop-every': (input) => [`Every ${formatStandingLoss(input)} is now dropped.`, 'This does not affect other messages.'],
   'stop-dropping': (input) => `The standing loss of ${formatStandingLoss(input)} ends.`,
   heal: () => 'All links are healed.',
-  'power-failure': () =>
-    'The power fails. All memory, write caches and messages in flight are lost, and every node restarts from its disk.',
+  'power-failure': () => [
+    'The power fails.',
+    'All memory, write caches and messages in flight are lost, and every node restarts from its disk.',
+  ],
   'go-on': () => 'From here on, a violation does not stop the run.',
 };
 
-/** Describes what an input does, as far as that does not depend on the state of the run. */
-export const describeAppliedInput: InputText<SimulationInput> = (input, t) =>
-  (INPUT_EFFECTS[input.kind] as InputText<SimulationInput> | undefined)?.(input, t) ?? `${describeInput(input, t)}.`;
+/** Returns the sentences that say what an input does, as far as that does not depend on the state of the run. */
+export function describeAppliedInput(input: SimulationInput, t: ProtocolUiStrings): string[] {
+  const describeEffect = INPUT_EFFECTS[input.kind] as InputText<SimulationInput, Sentences> | undefined;
+  return describeEffect === undefined ? [`${describeInput(input, t)}.`] : [describeEffect(input, t)].flat();
+}
 
 /** Explains why a node ignored a forced election or its election timer. */
 export function describeNoElection(node: NodeId, world: AnyWorld): string {

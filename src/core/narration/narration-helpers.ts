@@ -58,9 +58,9 @@ export const formatNodeNames = (nodes: readonly Address[]): string =>
   formatWordList([...nodes].sort((a, b) => a - b).map(formatAddress), 9);
 
 /** Formats slot numbers: `slot 14`, `slots 13 and 15`, `slots 13–20`. */
-export function formatSlotRanges(slots: readonly Slot[]): string {
+export function formatSlotRanges(slots: readonly Slot[], noun = { singular: 'slot', plural: 'slots' }): string {
   const parts = toRanges(slots).flatMap(([a, b]) => (b === a ? [`${a}`] : b === a + 1 ? [`${a}`, `${b}`] : [`${a}–${b}`]));
-  return `${slots.length === 1 ? 'slot' : 'slots'} ${formatWordList(parts, 5)}`;
+  return `${slots.length === 1 ? noun.singular : noun.plural} ${formatWordList(parts, 5)}`;
 }
 
 /** Formats an entry for use in a sentence: `x=4` or `a no-op`. */

@@ -1,7 +1,7 @@
 // Finds the rule that a step shows. It sees only the step's claims and the configuration, and marks a line as executed only if a claim
 // establishes that. An unmarked line may or may not have been executed.
-import type { NodeId } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import type { NodeId, Terms } from '../../base/index.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { formatBallot } from '../../consensus/index.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';
 import { nameEntries, nameEntry, nameOperation, nameSlots, slotsOf, type Tally } from '../claims/parts.ts';
@@ -34,7 +34,7 @@ interface RuleUse {
 }
 
 interface Protocol {
-  readonly slot: string;
+  readonly terms: Terms;
   readonly catalog: RuleCatalog;
 }
 
@@ -147,7 +147,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
 const findUse = <K extends ClaimKind>(claim: Claim<K>, t: Protocol): RuleUse | undefined => RULE_USES[claim.kind]?.(claim, t);
 
 function listUses(claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): readonly RuleUse[] {
-  const protocol = { slot: protocolUiTextsOf(config).slot, catalog };
+  const protocol = { terms: termsOf(config), catalog };
   return claims.flatMap((claim) => findUse(claim, protocol) ?? []).filter((use) => use.rule in catalog);
 }
 
