@@ -107,7 +107,7 @@ function isCounted(scene: Scene): boolean {
 
 function isAboutLogRead({ claims }: Scene): boolean {
   const commands = claims.flatMap((claim): readonly ClientCommand[] => {
-    if (claim.kind === 'request' || claim.kind === 'retry') return claim.commands;
+    if (claim.kind === 'request' || claim.kind === 'retry' || claim.kind === 'pending') return claim.commands;
     return 'session' in claim ? [claim] : [];
   });
   return commands.some(({ operation, mode = 'log' }) => operation.op === 'get' && mode === 'log');

@@ -292,8 +292,9 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
   if (!memory.takeTopic(isUsers ? { kind: 'read', command } : { kind: 'background-read', mode: reply.message.mode })) return [];
   const fields = { ...command, node, by, isStale: reply.message.mode === 'stale', message: toMessageRef(reply) };
   const isWriteToKey = ({ operation: o }: Command): boolean => o.op === 'put' && o.key === command.operation.key;
-  // After a violation, two nodes can have different states at the same index.
-  const isCurrent = fields.isStale && !memory.isPastViolation && reply.message.appliedIndex >= c.checks.lastChosen();
+  // With unsafe settings or after a violation, a node can have applied an entry that is not chosen.
+  const appliesOnlyChosen = !isUnsafeConfig(world.config) && !memory.isPastViolation;
+  const isCurrent = fields.isStale && appliesOnlyChosen && reply.message.appliedIndex >= c.checks.lastChosen();
   const write = fields.isStale ? findChosenCommand(c, reply.message.appliedIndex, isWriteToKey) : null;
   return [
     claim(c, 'local-read', fields, [event ?? record.number, record.number]),
