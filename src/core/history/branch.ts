@@ -158,7 +158,7 @@ export interface DivergingInput {
 }
 
 /** Suggests a name for a branch that adds an action, or that omits it. */
-export const nameAfterAction = (label: string, without: boolean): string => (without ? `Without “${label}”` : label);
+export const suggestBranchName = (action: string, isOmitted: boolean): string => (isOmitted ? `Without “${action}”` : action);
 
 /** Returns the input at a branch's fork point: its own, or else the parent's. Null if neither has an input there. */
 export function findDivergingInput(b: Branch): DivergingInput | null {

@@ -18,7 +18,7 @@ import {
   uninheritedInputs,
   findForkParent,
   RunBranches,
-  nameAfterAction,
+  suggestBranchName,
   type Branch,
   type BranchIdAndName,
   type SavedBranchState,
@@ -394,6 +394,6 @@ export class Timeline {
   private nameOf(action: SimulationInput, without: boolean): string {
     // The name is stored, so it has the default notation.
     const name = withNotation({}, () => this.options.describeAction?.(action, protocolUiTextsOf(this.header.config)));
-    return name === undefined ? `Branch ${this.branches.next}` : nameAfterAction(name, without);
+    return name === undefined ? `Branch ${this.branches.next}` : suggestBranchName(name, without);
   }
 }

@@ -154,7 +154,7 @@ const INPUT_EFFECTS: Partial<InputTexts<Sentences>> = {
   'go-on': () => 'From here on, a violation does not stop the run.',
 };
 
-/** Returns the sentences that say what an input does, as far as that does not depend on the state of the run. */
+/** Describes an input's effect, one sentence per item. Effects that depend on the state of the run are left out. */
 export function describeAppliedInput(input: SimulationInput, t: ProtocolUiStrings): string[] {
   const describeEffect = INPUT_EFFECTS[input.kind] as InputText<SimulationInput, Sentences> | undefined;
   return describeEffect === undefined ? [`${describeInput(input, t)}.`] : [describeEffect(input, t)].flat();

@@ -23,8 +23,8 @@ const newestCheckpointIn = (world: AnyWorld, rows: readonly DiskRow[]): Slot =>
 
 export const syncedCheckpointOf = (world: AnyWorld, node: NodeId): Slot => newestCheckpointIn(world, syncedRowsOf(world, node));
 
-/** Whether the disk has the state after the slot. After a retried fsync or a failed battery, a node can be wrong about that. */
-export function hasSavedState(c: StepContext, node: NodeId, slot: Slot): boolean {
+/** Whether the disk really has the slot's checkpoint, with its state. A retried fsync or a failed battery can mislead the node. */
+export function hasSyncedCheckpoint(c: StepContext, node: NodeId, slot: Slot): boolean {
   const { world } = c;
   const { unwritten } = world.node(node).disk;
   const isCheckpoint = ({ lsn, record }: DiskRow): boolean => world.rules.checkpointIn(record) === slot && !unwritten.includes(lsn);

@@ -9,7 +9,7 @@ import { explainApplied } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, isWitnessNode, sentMessages, type Claims, type StepContext } from './step-context.ts';
 import { claimMissed } from './waits.ts';
 import { isCatchUpOf } from './memory-keys.ts';
-import { claimCheckpoint, hasSavedState, isCheckpointPart } from './checkpoint-steps.ts';
+import { claimCheckpoint, hasSyncedCheckpoint, isCheckpointPart } from './checkpoint-steps.ts';
 
 export function explainCommonNote(c: StepContext, note: CommonNodeDecision): Claims {
   switch (note.kind) {
@@ -40,7 +40,7 @@ function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
   const checkpointOf = (n: AnySimNode) => nodeStateReaderOf(world).checkpoint(n.node);
   const own = world.node(record.actor);
-  if (!hasSavedState(c, own.id, slot)) return [];
+  if (!hasSyncedCheckpoint(c, own.id, slot)) return [];
   const isRequested = c.memory.takeExpected({ kind: 'checkpoint', node: own.id, slot }) !== null;
   const isFirst = world.nodes.every((n) => n === own || (checkpointOf(n)?.index ?? 0) < slot);
   if (!isRequested && !(isFirst && c.memory.takeTopic({ kind: 'checkpoint' }))) return [];

@@ -1,6 +1,6 @@
 // Prepares the names of branches for display. A run stores only their text, in which a node cannot be told from a user's key or words.
 import { currentNotation, isDefaultNotation, verbatim, withNotation } from '../../base/index.ts';
-import { findDivergingInput, nameAfterAction, type Branch, type DivergingInput } from '../../core/history/branch.ts';
+import { findDivergingInput, suggestBranchName, type Branch, type DivergingInput } from '../../core/history/branch.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import type { HasProtocolName } from '../../core/sim/protocol-registry.ts';
@@ -9,7 +9,7 @@ import type { HasProtocolName } from '../../core/sim/protocol-registry.ts';
 const COPY_NUMBER = / \(\d+\)$/;
 
 const suggestName = ({ entry, without }: DivergingInput, config: HasProtocolName): string =>
-  nameAfterAction(describeInput(entry.input, protocolUiTextsOf(config)), without);
+  suggestBranchName(describeInput(entry.input, protocolUiTextsOf(config)), without);
 
 /** Describes the input at a branch's fork point. Returns '' if there is none. */
 export function describeDivergence(branch: Branch, config: HasProtocolName): string {

@@ -17,7 +17,7 @@ import {
   type Claims,
   type StepContext,
 } from '../step-context.ts';
-import { claimCheckpoint, hasSavedState } from '../checkpoint-steps.ts';
+import { claimCheckpoint, hasSyncedCheckpoint } from '../checkpoint-steps.ts';
 import { explainWait, findReplies, tallyOpenRound } from '../waits.ts';
 import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
@@ -203,7 +203,7 @@ function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, nod
       found.push([
         claim(c, 'checkpoint-installed', { node, from: e.from, slot: e.index, isWitness: isWitnessNode(c, node), messages: [] }),
       ]);
-    if (e.kind === 'checkpoint' && e.stage === 'saved' && e.index >= slot && hasSavedState(c, node, e.index))
+    if (e.kind === 'checkpoint' && e.stage === 'saved' && e.index >= slot && hasSyncedCheckpoint(c, node, e.index))
       found.push([claimCheckpoint(c, e.index, null)]);
   }
   return found;

@@ -23,7 +23,7 @@ const ROW_HEIGHT = 1.28;
 const MIN_TARGET_PIXELS = 24;
 
 interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation' | 'since'> {
-  /** The status, and shorter forms of it. */
+  /** Wordings of the status, longest first. The first one that fits is drawn. */
   readonly status: readonly string[];
   readonly tone: 'ok' | 'bad' | 'ink' | 'ink2';
 }
