@@ -27,7 +27,7 @@ import { hasKnownFault } from '../../consensus/known-faults.ts';
 type Scheduled = ScheduledOf<AnyProtocol>;
 type TimerName = AnyProtocol['timer'];
 
-const INCONSISTENT_LOG = 'its log is inconsistent: a failed battery has lost synced records';
+const INCONSISTENT_LOG = 'its log is inconsistent, probably because a failed battery has lost synced records';
 
 /** Earliest time at which the node can act: now, or when it finishes replaying its log. */
 const actsAt = (n: AnySimNode, now: Micros): Micros => Math.max(now, n.readyAt);
