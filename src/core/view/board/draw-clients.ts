@@ -56,10 +56,15 @@ function listCommands({ frame: { clients, answers }, step, t }: BoardScene): Com
   });
   const answered = (answers ?? []).map((answer): CommandRow => {
     const { kind, outcome, micros, ...command } = answer;
+    const isStale = missesWrite(answer, step);
     return {
       ...command,
-      status: [`${outcome}, ${formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000)}`, outcome, kind],
-      tone: missesWrite(answer, step) ? 'bad' : ANSWER_TONES[kind],
+      status: [
+        `${outcome}, ${formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000)}`,
+        outcome,
+        isStale ? 'stale' : kind,
+      ],
+      tone: isStale ? 'bad' : ANSWER_TONES[kind],
     };
   });
   return [pending, answered].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));

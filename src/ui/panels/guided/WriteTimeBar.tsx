@@ -16,7 +16,7 @@ const PLAYBACK_REFRESH_MS = 700;
 const WRITE_TEXTS = {
   last: { label: 'Last write', previous: 'was', description: 'The time from the client’s request to the reply.' },
   current: { label: 'This write', previous: 'was', description: 'The time that the write in progress will take, unless you interfere.' },
-  next: { label: 'A write now', previous: 'last', description: 'The time of a trial write in a copy of this cluster.' },
+  next: { label: 'Trial write', previous: 'last', description: 'The time of a trial write in a copy of this cluster.' },
 } as const;
 
 const PART_DESCRIPTIONS = {
