@@ -1,5 +1,5 @@
 // The label, description, event list topic and timeline marker of each kind of input.
-import { capitalize, formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
+import { formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
 import {
@@ -21,6 +21,7 @@ import {
   type EventDescriptionPart,
 } from './narration-helpers.ts';
 import type { EventFilterCategory } from './described-event.ts';
+import { type ConfigFieldSpec } from '../sim/field-spec.ts';
 
 type InputText<Input, Text = string> = (input: Input, t: ProtocolUiStrings) => Text;
 type InputTexts<Text = string> = { readonly [K in SimulationInput['kind']]: InputText<Extract<SimulationInput, { kind: K }>, Text> };
@@ -179,8 +180,10 @@ function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop
 const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');
 
 /** Returns a setting's label in the protocol's terms. */
-export const configFieldLabel = (field: ConfigFieldName, t: ProtocolUiStrings): string =>
-  CONFIG_FIELDS[field].label.replace(/\bCheckpoint/, capitalize(t.checkpoint)).replace(/\bcheckpoint/, t.checkpoint);
+export function configFieldLabel(field: ConfigFieldName, t: ProtocolUiStrings): string {
+  const { label, labelWith }: ConfigFieldSpec = CONFIG_FIELDS[field];
+  return labelWith?.(t.checkpoint) ?? label;
+}
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */
 function formatSettingValue(field: ConfigFieldName, value: number | string | boolean): string {

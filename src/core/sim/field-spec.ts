@@ -1,4 +1,6 @@
 // Types and builders for the entries of the configuration field tables.
+import { capitalize } from '../../base/index.ts';
+
 export interface NumberFieldSpec {
   readonly type: 'number';
   readonly unit: 'µs' | '%' | 'ppm' | '';
@@ -29,6 +31,8 @@ export type FieldDefinition = (NumberFieldSpec | ChoiceField | FlagField | TextF
   /** The option name in scenarios, as in `sync=3ms`. */
   readonly option?: string;
   readonly label: string;
+  /** Returns the label with a protocol's term for a checkpoint, if the label has that term. */
+  readonly labelWith?: (checkpoint: string) => string;
   /** A one-sentence description of the field's effect. */
   readonly description: string;
   /** False if a change requires a new simulation. By default, a field can change while the simulation runs. */
@@ -74,4 +78,9 @@ export const booleanFieldSpec = (initial: boolean): FlagField => ({ type: 'flag'
 
 export function enumFieldSpec<const Choice extends string>(choices: readonly Choice[], initial: NoInfer<Choice>): ChoiceField<Choice> {
   return { type: 'choice', choices, initial };
+}
+
+export function labelWithCheckpointTerm(write: (checkpoint: string) => string): Pick<FieldDefinition, 'label' | 'labelWith'> {
+  const labelWith = (checkpoint: string): string => capitalize(write(checkpoint));
+  return { label: labelWith('checkpoint'), labelWith };
 }

@@ -3,6 +3,7 @@
 import { CLIENT_FIELDS } from './client-fields.ts';
 import { DISK_FIELDS } from './disk-fields.ts';
 import {
+  labelWithCheckpointTerm,
   enumFieldSpec,
   countFieldSpec,
   booleanFieldSpec,
@@ -170,7 +171,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
   checkpointEvery: {
     ...countFieldSpec(0, 100_000, 50),
     option: 'checkpoint',
-    label: 'Checkpoint interval',
+    ...labelWithCheckpointTerm((checkpoint) => `${checkpoint} interval`),
     description: 'The number of applied slots between checkpoints (0: never).',
     part: 'Checkpoints',
     zero: 'never',
@@ -178,7 +179,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
   checkpointPolicy: {
     ...enumFieldSpec(['own', 'coordinated'], 'own'),
     option: 'checkpoint-policy',
-    label: 'Checkpoint coordination',
+    ...labelWithCheckpointTerm((checkpoint) => `${checkpoint} coordination`),
     description:
       'Own: each node checkpoints and truncates its log independently. Coordinated: the leader picks the slot and tells nodes when to truncate (not in Basic mode, which has no stable leader).',
     part: 'Checkpoints',
@@ -186,7 +187,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
   checkpointMode: {
     ...enumFieldSpec(['blocking', 'background', 'idle'], 'background'),
     option: 'checkpoint-mode',
-    label: 'Checkpoint mode',
+    ...labelWithCheckpointTerm((checkpoint) => `${checkpoint} mode`),
     description:
       'Blocking: the node pauses while it serializes its state. Background: the node keeps running and writes a copy. Idle: like Background, but waits until no entries are being applied.',
     part: 'Checkpoints',
@@ -201,7 +202,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
   checkpointWaitMicros: {
     ...microsFieldSpec(1_000, 60_000_000, 400_000),
     option: 'checkpoint-wait',
-    label: 'Maximum checkpoint wait',
+    ...labelWithCheckpointTerm((checkpoint) => `Maximum ${checkpoint} wait`),
     description:
       'Coordinated: how long the leader waits for slow nodes before truncating with only a quorum. Idle: the maximum delay of a checkpoint.',
     part: 'Checkpoints',
