@@ -14,6 +14,8 @@ import { useUiState, PANELS, type UiState, type SelectedItem } from '../ui/state
 import { closePage, currentFrame, openScenario, renderPage, settle, waitForFrame } from './page-testing.tsx';
 import { findBuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 import { renameBranch, sendSimInput } from '../ui/state/actions.ts';
+import { openTraceFile } from '../ui/state/open-file.ts';
+import { runUntilCondition } from '../ui/state/run-until.ts';
 
 const SCENARIO = 'cluster 5 clients=0\ntimeout n5\nrun until leader n5\ncommand v=add to n5\nrun until acknowledged 1';
 
@@ -175,6 +177,28 @@ it('keeps a key and the user’s words in the name of a branch', async () => {
   expect(screen.getByRole('treeitem', { name: /^Plan n3/ }).textContent).toContain('Plan n3');
   expect(document.body.innerHTML.match(/.{0,60}(Plan S3|S2\?|\u2060)/g)).toBeNull();
   await show({});
+});
+
+it.each([
+  ['crash n2.txt', 'cluster 3\nexplode n1'],
+  ['crash n2.txt', ''],
+  ['crash n2.txt', 'cluster 3\n\0'],
+  ['crash n2.synod.json', '{"format":"synod-trace"}'],
+  ['crash n2.csv', 'a,b\n\0'],
+  ['crash n2.xlsx', 'PK\x03\x04'],
+])('keeps the file name %s in the error for %j', async (name, text) => {
+  await openScenario(`notation names=S1\n${SCENARIO}`);
+  await act(() => openTraceFile(new File([text], name)));
+  await settle();
+  expect(document.body.textContent).toContain(name);
+  expect(document.body.textContent).not.toContain('crash S2');
+});
+
+it('keeps a key in a condition that was not reached', async () => {
+  await openScenario(`notation names=S1\n${findBuiltInScenario('own-value')!.text}`);
+  await act(() => runUntilCondition('chosen 1 del n2 on n3', false));
+  await settle();
+  expect(document.body.textContent).toContain('“chosen 1 del n2 on S3” was not reached');
 });
 
 it('prefers the run’s notation to the user’s, and the user’s to the course’s', async () => {

@@ -1,5 +1,7 @@
 // Parser and printer for conditions. The syntax is documented in docs/reference/scenarios.md, Conditions.
 import {
+  verbatimCommand,
+  verbatim,
   assertNever,
   formatAddress,
   currentNotation,
@@ -11,10 +13,10 @@ import {
   type Notation,
 } from '../../base/index.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
-import { formatBallot, spellOperation } from '../../consensus/index.ts';
+import { protectEntryText, formatBallot, spellOperation } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { EVENT_CONDITIONS, type EventCondition, type EventConditionName } from './occurrences.ts';
-import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
+import { protectPattern, printMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import {
   tryParse,
   NO_OP_KEYWORD,
@@ -307,4 +309,24 @@ function printOccurrence(m: EventCondition): string {
   if (m.who !== null) parts.push(formatAddress(m.who));
   if (m.pattern !== null) parts.push(printMessagePattern(m.pattern));
   return parts.join(' ');
+}
+
+/** Formats a condition for display. No notation converts its keys or values. */
+export const formatCondition = (c: ScenarioCondition): string => printCondition(protectCondition(c));
+
+/** Prepares a stored condition for display. It keeps the user's spelling unless a key or a value needs protection. */
+export function protectConditionText(text: string): string {
+  const parsed = parseCondition(text);
+  if (!parsed.ok) return verbatim(text);
+  const formatted = formatCondition(parsed.value);
+  return formatted === printCondition(parsed.value) ? text : formatted;
+}
+
+function protectCondition(c: ScenarioCondition): ScenarioCondition {
+  if ('of' in c) return { ...c, of: c.of.map(protectCondition) };
+  if ('content' in c) return { ...c, content: c.content && protectEntryText(c.content) };
+  if ('operation' in c) return { ...c, operation: verbatimCommand(c.operation) };
+  if ('pattern' in c) return { ...c, pattern: protectPattern(c.pattern) };
+  if ('moment' in c) return { ...c, moment: { ...c.moment, pattern: c.moment.pattern && protectPattern(c.moment.pattern) } };
+  return c;
 }

@@ -13,7 +13,14 @@ import { NO_OP_KEYWORD } from '../syntax/token-reader.ts';
 import { hasReleasedChecks, type ChosenValueLookup } from '../sim/invariant-checks.ts';
 import { isUnsafeConfig } from '../sim/config.ts';
 
-export { parseCondition, printCondition, toDefaultCondition, withDefaultNotation } from './condition-syntax.ts';
+export {
+  formatCondition,
+  parseCondition,
+  printCondition,
+  protectConditionText,
+  toDefaultCondition,
+  withDefaultNotation,
+} from './condition-syntax.ts';
 
 /** The nodes that must satisfy a condition: any live node, all live nodes, or a specific node. */
 export type ConditionNodeSelector = 'somewhere' | 'everywhere' | NodeId;

@@ -14,7 +14,7 @@ import { formatBallot, protectEntryText } from '../../consensus/index.ts';
 import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
-import { printMessagePattern } from './message-pattern.ts';
+import { formatMessagePattern } from './message-pattern.ts';
 
 /** Returns one sentence without a final period, such as `n2 has applied slot 9`. `reword` changes the text before it is capitalized. */
 export function describeCondition(c: ScenarioCondition, t: ProtocolUiStrings, reword: (text: string) => string = String): string {
@@ -66,7 +66,7 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
     case 'open':
       return `a leader has at least ${pluralize(c.slots, `open ${t.entry}`, `open ${t.entries}`)}`;
     case 'in-flight':
-      return `at least ${pluralize(c.count, 'message')} “${printMessagePattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} in flight`;
+      return `at least ${pluralize(c.count, 'message')} “${formatMessagePattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} in flight`;
     case 'unsynced':
       return `${describeActor(c.node)} has an unsynced record`;
     case 'all-synced':
@@ -161,7 +161,7 @@ const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition
 
 function describeOccurrence({ name, who: by, slot, pattern }: EventCondition, t: ProtocolUiStrings): string {
   const template = occurrencePhrases(t)[name];
-  if (pattern !== null) return `a message “${printMessagePattern(pattern)}” ${template}`;
+  if (pattern !== null) return `a message “${formatMessagePattern(pattern)}” ${template}`;
   const phrase = template.replace(' #', slot === null ? '' : ` ${t.inSlot} ${slot}`);
   return `${describeActor(by, CLIENT_EVENTS.includes(name) ? 'a client' : 'a node')} ${phrase}`;
 }

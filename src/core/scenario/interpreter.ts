@@ -11,9 +11,9 @@ import {
 } from '../sim/index.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
 import { describeMissedViolation, describeEngineFaults } from '../trace/describe-engine-faults.ts';
-import { printCondition, type ScenarioCondition } from './condition.ts';
+import { protectConditionText, formatCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
-import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts';
+import { matchesMessagePattern, formatMessagePattern } from './message-pattern.ts';
 import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './runner.ts';
 import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
@@ -96,10 +96,16 @@ export class ScenarioInterpreter {
         for (let n = 0; n < d.events; n++) this.checkStopReason(this.runner.step());
         return;
       case 'run-until':
-        return this.checkStopReason(this.runner.runUntil(d.condition, d.within), `“${d.text}” did not come`, d.within);
+        return this.checkStopReason(
+          this.runner.runUntil(d.condition, d.within),
+          `“${protectConditionText(d.text)}” did not come`,
+          d.within,
+        );
       case 'expect':
-        if (this.runner.holds(d.condition)) return this.printVerbose(`so it is: ${d.text}`);
-        throw new ScenarioStuckError(`“${d.text}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hint(d.condition)}`);
+        if (this.runner.holds(d.condition)) return this.printVerbose(`so it is: ${protectConditionText(d.text)}`);
+        throw new ScenarioStuckError(
+          `“${protectConditionText(d.text)}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hint(d.condition)}`,
+        );
       case 'show':
         return this.show(d.show, d.nodes);
       default:
@@ -125,7 +131,9 @@ export class ScenarioInterpreter {
     if (c.kind !== 'chosen') return '';
     const inFact: ScenarioCondition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
     const isChosenInFact = this.runner.holds(inFact);
-    return isChosenInFact ? ` By the votes on the disks it is chosen; not every node knows it yet. “${printCondition(inFact)}” holds.` : '';
+    return isChosenInFact
+      ? ` By the votes on the disks it is chosen; not every node knows it yet. “${formatCondition(inFact)}” holds.`
+      : '';
   }
 
   private input(input: SimulationInput): void {
@@ -144,7 +152,7 @@ export class ScenarioInterpreter {
     if (flights.length < nth) {
       const found = flights.length === 0 ? 'No message' : `Only ${flights.length} of ${nth} messages`;
       throw new ScenarioStuckError(
-        `${found} “${printMessagePattern(d.pattern)}” is under way at ${printTimeInMillis(this.runner.clock)} ms.`,
+        `${found} “${formatMessagePattern(d.pattern)}” is under way at ${printTimeInMillis(this.runner.clock)} ms.`,
       );
     }
     for (const { id: flight } of d.which === 'all' ? flights : flights.slice(nth - 1, nth))
@@ -155,7 +163,7 @@ export class ScenarioInterpreter {
     const findSent = ({ sent }: AnyEventRecord) => sent.find((f) => f.from !== f.to && matchesMessagePattern(d.pattern, f));
     const stop = this.runner.runUntilRecord((record) => findSent(record) !== undefined);
     if (stop === null) return findSent(this.runner.last!)!;
-    const subject = `No message “${printMessagePattern(d.pattern)}” was sent`;
+    const subject = `No message “${formatMessagePattern(d.pattern)}” was sent`;
     this.checkStopReason(stop, subject);
     throw new ScenarioStuckError(`${subject}.`);
   }

@@ -1,7 +1,7 @@
 // Message patterns, such as `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4` and `any from n1`. An omitted field matches
 // anything.
 import { formatAddress, type Address, type Slot } from '../../base/index.ts';
-import { formatBallot, sameBallot, spellEntry, spellOperation, type Ballot } from '../../consensus/index.ts';
+import { protectEntryText, formatBallot, sameBallot, spellEntry, spellOperation, type Ballot } from '../../consensus/index.ts';
 import {
   logEntryInMessage,
   MESSAGE_TYPES,
@@ -138,3 +138,9 @@ export function printMessagePattern(p: MessagePattern): string {
   if (p.from !== null || p.to !== null) parts.push(`${name(p.from)} -> ${name(p.to)}`);
   return parts.join(' ');
 }
+
+/** Protects the keys and values in a pattern from a notation. Use the result only for display. */
+export const protectPattern = (p: MessagePattern): MessagePattern => ({ ...p, content: p.content && protectEntryText(p.content) });
+
+/** Formats a pattern for display. No notation converts its keys or values. */
+export const formatMessagePattern = (p: MessagePattern): string => printMessagePattern(protectPattern(p));

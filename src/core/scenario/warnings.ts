@@ -18,9 +18,9 @@ import {
 } from '../sim/limitation.ts';
 import { messageSpecOf, protocolSendsMessage } from '../sim/messages/table.ts';
 import { describeLimitation, findReadModeLimitation, findSettingLimitation } from '../sim/setting-limitations.ts';
-import { parseCondition, printCondition, type ScenarioCondition } from './condition.ts';
+import { parseCondition, formatCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective } from './directive.ts';
-import { printMessagePattern, makeMessagePattern, type MessagePattern } from './message-pattern.ts';
+import { formatMessagePattern, makeMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
 import { CONFIG_OPTION_NAMES, EXACT_TIMING_CONFIG, printOptionValue } from './options.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
@@ -146,7 +146,7 @@ function checkPattern(pattern: MessagePattern, configs: Configs, seesOwnMessages
     findWrongEnd(pattern) ??
     findInAll(configs, (c) => findMissingClient(from, c) ?? findMissingClient(to, c)) ??
     findInAll(configs, protocolHelpOf(config).limitations?.messages[type] ?? (spec?.kind === 'checkpoint' ? needsCheckpoints : undefined));
-  return impossible(printMessagePattern(pattern), 'match', found);
+  return impossible(formatMessagePattern(pattern), 'match', found);
 }
 
 function findWrongEnd({ type, from, to }: MessagePattern): Limitation | null {
@@ -173,7 +173,7 @@ function checkCondition(c: ScenarioCondition, configs: Configs): readonly string
   if (c.kind === 'in-flight') return checkPattern(c.pattern, configs);
   if (c.kind === 'moment' && c.moment.pattern !== null) return checkPattern(c.moment.pattern, configs, c.moment.name !== 'sent');
   const found = findInAll(configs, (config) => findWrongSubject(c, config)) ?? findInAll(configs, conditionRule(c, configs[0]!));
-  return impossible(printCondition(c), 'hold', found);
+  return impossible(formatCondition(c), 'hold', found);
 }
 
 /** Checks that the node or client that the condition names can do what the condition asks. */

@@ -1,6 +1,6 @@
 // Handlers that open and save runs, and manage the runs stored in this browser. A new run replaces the open one only once it is ready, so a
 // failed open changes nothing.
-import { notationOf, printNotation, titleToFileName } from '../../base/index.ts';
+import { verbatim, notationOf, printNotation, titleToFileName } from '../../base/index.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations, pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
@@ -134,11 +134,13 @@ async function timelineFromChallenge(context: HandlerContext, name: string, text
   const { title, from, notation, ...assignment } = unwrapOrReject(parseChallenge(text, name));
   if (from.kind === 'file')
     throw new UserFacingError(
-      `${name} starts from another file, ${from.name}. Include its text after “from below”, or use a built-in scenario.`,
+      `${verbatim(name)} starts from another file, ${verbatim(from.name)}. Include its text after “from below”, or use a built-in scenario.`,
     );
   const start = await loadChallengeStart(from);
   if (start === undefined)
-    throw new UserFacingError(`${name}: found world:${from.kind === 'world' ? from.id : ''}; expected the ID of a built-in scenario.`);
+    throw new UserFacingError(
+      `${verbatim(name)}: found world:${from.kind === 'world' ? from.id : ''}; expected the ID of a built-in scenario.`,
+    );
   const created = isScenarioFile(start)
     ? await timelineFromScenario(context, title, start)
     : unwrapOrReject(await timelineFromTrace(context, name, start));

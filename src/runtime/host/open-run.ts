@@ -57,7 +57,9 @@ export async function timelineFromTrace(
   await loadAlgorithmsOf(file.value.run.header.config.engine);
   const replayed = await replayTraceFile(context, file.value);
   context.sender.opened();
-  return replayed.ok ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at }) : errorResult(`${name}: ${replayed.error}`);
+  return replayed.ok
+    ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at })
+    : errorResult(`${verbatim(name)}: ${replayed.error}`);
 }
 
 export async function timelineFromHeader(
@@ -170,11 +172,12 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
   const opened = await timelineFromTrace(context, name, text);
   if (!opened.ok) {
     const error = `${opened.error} “${verbatim(title)}” was opened instead.`;
-    context.sender.notice({ id: 'open', tone: 'error', title: `${name} was not opened`, text: error });
+    context.sender.notice({ id: 'open', tone: 'error', title: `${verbatim(name)} was not opened`, text: error });
     return timelineFromScenario(context, title, scenario);
   }
   const { timeline, note } = opened.value;
-  if (note !== null) context.sender.notice({ id: 'opened', tone: 'warning', title: `${name} was only partly opened`, text: note });
+  if (note !== null)
+    context.sender.notice({ id: 'opened', tone: 'warning', title: `${verbatim(name)} was only partly opened`, text: note });
   if (event !== null) timeline.seek(event);
   return { ...opened.value, at: timeline.shown.at };
 }

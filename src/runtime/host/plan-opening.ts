@@ -12,6 +12,7 @@ import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { findChallengeWarnings, openTraceOrScenario } from '../traces/open-source.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
+import { verbatim } from '../../base/index.ts';
 
 export type OpenScenarioOrTraceRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;
 
@@ -92,11 +93,11 @@ async function planChallenge(request: Extract<OpenScenarioOrTraceRequest, { type
   if (start === undefined) return { engine: ENGINE_VERSION, request };
   const namedByStart = declaredEngineVersion(start);
   if (named !== null && namedByStart !== null && named !== namedByStart)
-    throw new UserFacingError(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
+    throw new UserFacingError(`${verbatim(name)}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
   if (isScenarioFile(start)) return planScenario(request, title, named === null ? start : appendEngineDirective(start, named), challenge);
   const engine = resolveEngineVersion(detectTraceEngine(start));
   const file = readTrace(start);
-  if (!file.ok) throw new UserFacingError(`${name}: ${withChallengeLineNumbers(file.error, from)}`);
+  if (!file.ok) throw new UserFacingError(`${verbatim(name)}: ${withChallengeLineNumbers(file.error, from)}`);
   const notices = warningNotices(findChallengeWarnings(challenge.goals, start));
   if (!isFrozenEngine(engine)) return { engine, request, notices };
   const trace = openTraceOrScenario({ name, text: start });

@@ -39,7 +39,7 @@ async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean): Pro
   }
   const opened = await replaceRun(verbatim(file.name), async () => {
     if (!read.ok) throw new Error(read.error);
-    const wrongKind = (await import('../../runtime/files/file-kinds.ts')).describeWrongKind(read.value, file.name, [
+    const wrongKind = (await import('../../runtime/files/file-kinds.ts')).describeWrongKind(read.value, verbatim(file.name), [
       'trace',
       'scenario',
       'challenge',
@@ -57,8 +57,8 @@ async function readText(file: ImportedFile): Promise<Result<string>> {
   try {
     const { cleanImportedText, decodeTextFile } = await import('../../runtime/files/file-text.ts');
     return file instanceof Blob
-      ? decodeTextFile(new Uint8Array(await file.arrayBuffer()), file.name)
-      : cleanImportedText(file.text, file.name);
+      ? decodeTextFile(new Uint8Array(await file.arrayBuffer()), verbatim(file.name))
+      : cleanImportedText(file.text, verbatim(file.name));
   } catch (error) {
     // The file was moved or deleted, or is not readable.
     return errorResult(errorMessageOf(error));

@@ -24,7 +24,7 @@ export async function runUntilCondition(condition: string, watch: boolean): Prom
   const speed = watch ? useRunState.getState().speed : null;
   try {
     const { reached } = await engine.request('run-until', { condition, speed });
-    if (!reached) notifyNotReached(condition);
+    if (!reached) await notifyNotReached(condition);
     return reached;
   } catch (error) {
     if (!(error instanceof EngineLostError))
@@ -33,13 +33,14 @@ export async function runUntilCondition(condition: string, watch: boolean): Prom
   }
 }
 
-function notifyNotReached(condition: string): void {
+async function notifyNotReached(condition: string): Promise<void> {
   const { frame } = useRunState.getState();
   const reason =
     (frame?.violation ?? null) === null
       ? 'The run was interrupted, or the condition did not hold within 100,000 events.'
       : `The run stopped first, because ${violatedInvariantName(frame)} is violated.`;
-  showNotice({ id: 'until', title: `“${condition}” was not reached`, text: reason });
+  const { protectConditionText } = await import('../../core/scenario/condition-syntax.ts');
+  showNotice({ id: 'until', title: `“${protectConditionText(condition)}” was not reached`, text: reason });
 }
 
 /** Rules D1–D3: advances to the node's next write and crashes the node before the write is synced. */

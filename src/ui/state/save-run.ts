@@ -1,4 +1,4 @@
-import { errorMessageOf } from '../../base/index.ts';
+import { verbatim, errorMessageOf } from '../../base/index.ts';
 import { downloadText } from './download.ts';
 import { engine } from './engine-client.ts';
 import { showNotice } from './notices.ts';
@@ -11,7 +11,7 @@ export async function saveRunAsFile(): Promise<void> {
     markRunSaved();
     showNotice({
       id: 'saved',
-      title: `Saved as ${name}`,
+      title: `Saved as ${verbatim(name)}`,
       text: 'The file contains the run’s settings and all your actions. Opening it on any device reproduces exactly the same run.',
     });
   } catch (error) {

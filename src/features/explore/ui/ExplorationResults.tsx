@@ -23,6 +23,7 @@ import {
 import { playExploredPath, raiseExplorationBound, type ExplorationStart, type ExplorationState } from '../state/exploration.ts';
 import { invariantNameOf } from '../../../core/view/labels.ts';
 import { protectEntryText } from '../../../consensus/index.ts';
+import { protectConditionText } from '../../../core/scenario/condition.ts';
 
 /** A link can ask for any slot bound. */
 const MAX_LISTED_SLOTS = 1_000;
@@ -32,7 +33,8 @@ const scrollToTop = (element: HTMLElement | null): void => void element?.scrollI
 
 /** A tree of each open slot with the values that it can still hold. Each leaf has a shortest path, which can be played as a branch. */
 export function ExplorationResults({ from, report }: { readonly from: ExplorationStart; readonly report: ExplorationReport }) {
-  const { shown, firstSlot, bounds, condition } = report;
+  const { shown, firstSlot, bounds } = report;
+  const condition = report.condition && protectConditionText(report.condition);
   const t = protocolUiTextsOf(report);
   const slots = Array.from({ length: Math.min(bounds.slots - firstSlot + 1, MAX_LISTED_SLOTS) }, (_, i) => firstSlot + i);
   const violations = shown.filter(({ what }) => what.kind === 'violation');

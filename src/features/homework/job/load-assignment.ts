@@ -10,6 +10,7 @@ import { builtInScenarioText } from '../../../core/scenario/built-in-scenarios.t
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
 import { readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { UserFacingError, unwrapOrReject, isUserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { verbatim } from '../../../base/index.ts';
 
 export interface GradableAssignment extends GradingChallenge, HomeworkAssignment {
   readonly title: string;
@@ -41,9 +42,9 @@ export async function loadAssignment(name: string, text: string, readOtherFile: 
  */
 export function readGradingAssignment(name: string, text: string, readOtherFile: (file: string) => string): GradableAssignment {
   if (!isTraceText(text)) return assignmentFromChallenge(name, text, readOtherFile);
-  const found = findAssignmentInTrace(unwrapOrReject(readTrace(text), `${name}: `));
+  const found = findAssignmentInTrace(unwrapOrReject(readTrace(text), `${verbatim(name)}: `));
   if (found === null)
-    throw new UserFacingError(`${name} is a run without an assignment; expected one with a question and goals, or a challenge.`);
+    throw new UserFacingError(`${verbatim(name)} is a run without an assignment; expected one with a question and goals, or a challenge.`);
   return found;
 }
 
@@ -66,10 +67,10 @@ function assignmentFromChallenge(name: string, text: string, readOtherFile: (fil
   const engine = named ?? inScenario;
   if (inScenario !== null && inScenario !== engine)
     throw new UserFacingError(
-      `${name}, line ${fromLine}: the scenario names engine ${inScenario}; expected the challenge’s engine ${engine}.`,
+      `${verbatim(name)}, line ${fromLine}: the scenario names engine ${inScenario}; expected the challenge’s engine ${engine}.`,
     );
   const unknown = engine === null ? null : unknownEngineError(engine);
-  if (unknown !== null) throw new UserFacingError(`${name}: ${unknown}`);
+  if (unknown !== null) throw new UserFacingError(`${verbatim(name)}: ${unknown}`);
   return { ...assignment, title: title === '' ? name : title, engine, scenario, world: from.kind === 'world' ? from.id : null };
 }
 

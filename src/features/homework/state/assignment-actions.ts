@@ -67,7 +67,7 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
   downloadText(name, saved.text);
   showNotice({
     id: 'handed-in',
-    title: `Saved as ${name}`,
+    title: `Saved as ${verbatim(name)}`,
     text: 'This file contains your run, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.',
   });
 }

@@ -36,7 +36,7 @@ async function importMultipleFiles({ files, folders }: DroppedFiles): Promise<vo
       ? `“${verbatim(folder.name)}” is a folder.`
       : all.length > 1
         ? `${all.length} files were selected, but only one run can be open at a time.`
-        : `${all[0]?.name ?? 'The file'} is an archive without submissions.`;
+        : `${verbatim(all[0]?.name ?? 'The file')} is an archive without submissions.`;
   const action = all.length === 0 ? undefined : { label: 'Grade as submissions', run: () => void addSubmissions(read) };
   showImportError(`${problem} ${EXPECTED_INPUT_HINT}`, action);
 }

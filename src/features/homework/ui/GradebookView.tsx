@@ -51,7 +51,7 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
             : `${verbatim(fileName)}: ${describeGradebook(gradebook)}`}
         </p>
       </div>
-      <ErrorMessage text={gradebookError} />
+      <ErrorMessage text={verbatim(gradebookError)} />
       {gradebook !== null && rows.length === 0 && <p>Now drop the submissions.</p>}
       {gradebook !== null && assignment !== null && scores.length > 0 && stage === 'done' && (
         <FillForm key={fileName} gradebook={gradebook} title={assignment.title} scores={scores} />
@@ -80,7 +80,7 @@ function FillForm({ gradebook, title, scores }: ScoresProps & { readonly title: 
         <Status className="grades-warning">
           {plan === null
             ? `No single column is named “${verbatim(title)}”. Choose the grade column.`
-            : `${plan.problem.message} ${plan.problem.setting === 'maxGrade' ? 'Enter the grade for full points.' : 'Choose it under Locked rows.'}`}
+            : `${verbatim(plan.problem.message)} ${plan.problem.setting === 'maxGrade' ? 'Enter the grade for full points.' : 'Choose it under Locked rows.'}`}
         </Status>
       )}
     </>

@@ -87,10 +87,10 @@ function IgnoredFilesTable({ files }: { readonly files: readonly RosterEntry[] }
         <tbody>
           {files.map(({ id, student, path, refusal }) => (
             <tr key={id}>
-              <th scope="row">{student || fileNameOf(path)}</th>
+              <th scope="row">{verbatim(student || fileNameOf(path))}</th>
               <td className="grades-file">
-                {refusal}
-                <small>{path}</small>
+                {verbatim(refusal)}
+                <small>{verbatim(path)}</small>
               </td>
             </tr>
           ))}

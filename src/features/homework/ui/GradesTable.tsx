@@ -74,7 +74,7 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
   if (error !== '')
     return (
       <td colSpan={Math.max(1, goals.length)} className="grades-refused">
-        {error}
+        {row.graded === null ? verbatim(error) : error}
       </td>
     );
   if (goals.length === 0) return <td>Not graded yet</td>;
@@ -127,7 +127,7 @@ function Notes({ row }: { readonly row: GradeRow }) {
     <>
       {similarities.map((text) => (
         <span key={text} className="grades-flag">
-          <Copy className="kit-icon" aria-hidden /> {text}
+          <Copy className="kit-icon" aria-hidden /> {verbatim(text)}
         </span>
       ))}
       {flags.map((text) => (
@@ -144,9 +144,11 @@ function Notes({ row }: { readonly row: GradeRow }) {
       {graded?.altered === true && <span>The assignment in this file was modified.</span>}
       {late && <span>Late.</span>}
       {otherFiles.length > 0 && (
-        <span>Also submitted {otherFiles.length === 1 ? fileNameOf(otherFiles[0]!) : pluralize(otherFiles.length, 'other file')}.</span>
+        <span>
+          Also submitted {otherFiles.length === 1 ? verbatim(fileNameOf(otherFiles[0]!)) : pluralize(otherFiles.length, 'other file')}.
+        </span>
       )}
-      {row.sharesName && <small className="grades-file">{row.path}</small>}
+      {row.sharesName && <small className="grades-file">{verbatim(row.path)}</small>}
       {row.mayBeAssignment && (
         <Button size="sm" onClick={() => selectFileAsAssignment(row.id)}>
           Use as the assignment

@@ -155,8 +155,8 @@ function describeSource({ source: { assignment, points } }: EarlierMarks, newMax
   const { title, question = '', answerPoints } = assignment ?? {};
   const oldMax = points ?? answerPoints;
   return [
-    `You marked the same answers of the same students in ${title === undefined ? 'an assignment whose title was not recorded' : `“${title}”`}.`,
-    question === '' ? '' : `Its question was “${truncateText(question, MAX_QUOTED_CHARACTERS)}”.`,
+    `You marked the same answers of the same students in ${title === undefined ? 'an assignment whose title was not recorded' : `“${verbatim(title)}”`}.`,
+    question === '' ? '' : `Its question was “${verbatim(truncateText(question, MAX_QUOTED_CHARACTERS))}”.`,
     oldMax === newMax
       ? `The marks are out of ${newMax}.`
       : `The marks were out of ${oldMax ?? 'an unknown maximum'}. They will count out of ${newMax}, without scaling.`,

@@ -84,7 +84,7 @@ async function importLesson(pending: QueuedLessonImport, resolveConflict: Resolv
   }
   const { name, text } = pending;
   const { lesson, errors, warnings } = parseLesson(text);
-  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${name} was not opened`, errors[0]!.message);
+  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${verbatim(name)} was not opened`, errors[0]!.message);
   const before = useUserLessons.getState().lessons;
   const id = await store(name, lesson?.id ?? UNTITLED_LESSON_NAME, text, resolveConflict);
   if (id === null) return useUiState.setState({ drawer });
@@ -92,7 +92,7 @@ async function importLesson(pending: QueuedLessonImport, resolveConflict: Resolv
   if (errors.length > 0) {
     openLessonEditor(id);
     const details = `Line ${errors[0]!.line}: ${errors[0]!.message} The lesson is open in the editor.`;
-    return showImportError(`${name} has ${pluralize(errors.length, 'error')}`, details);
+    return showImportError(`${verbatim(name)} has ${pluralize(errors.length, 'error')}`, details);
   }
   await openLessonStop(parseUserLesson(id)!.lesson!, 0);
   if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);
@@ -102,7 +102,7 @@ async function importLesson(pending: QueuedLessonImport, resolveConflict: Resolv
     showNotice({
       id: 'opened',
       tone: 'warning',
-      title: `${name} has ${pluralize(warnings.length, 'warning')}`,
+      title: `${verbatim(name)} has ${pluralize(warnings.length, 'warning')}`,
       text: `Line ${warning.line}: ${warning.message}`,
       action: { label: 'Edit the lesson', run: () => openLessonEditor(id) },
     });

@@ -5,6 +5,7 @@ import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { MAX_WORKBOOK_BYTES } from '../../../runtime/files/workbook.ts';
 import { readTableFile } from './read-table-file.ts';
 import { showTableInput, showTableMessage, useTableEditor } from './table-editor.ts';
+import { verbatim } from '../../../base/index.ts';
 
 /** Returns null if the file holds something else, such as a run or a scenario, despite its extension. */
 export async function openTableFile(file: File): Promise<OpenRunResult | null> {
@@ -14,7 +15,7 @@ export async function openTableFile(file: File): Promise<OpenRunResult | null> {
     .arrayBuffer()
     .catch(() => null);
   if (content === null) return null;
-  const read = await readTableFile(new Uint8Array(content), file.name, useTableEditor.getState().grid.protocol);
+  const read = await readTableFile(new Uint8Array(content), verbatim(file.name), useTableEditor.getState().grid.protocol);
   if (read === null) return null;
   if (read.ok) {
     showTableInput(read.value);

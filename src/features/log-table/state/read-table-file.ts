@@ -1,5 +1,5 @@
 // Reads a table of logs from a text file or a workbook, for the page and the CLI.
-import { formatWordList, errorResult, ok, type Result } from '../../../base/index.ts';
+import { verbatim, formatWordList, errorResult, ok, type Result } from '../../../base/index.ts';
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, TEXT_TOO_LONG } from '../../../core/table/table-text.ts';
 import { classifyText, describeBinaryFile, describeWrongKind, type FileKind } from '../../../runtime/files/file-kinds.ts';
@@ -40,7 +40,7 @@ async function readFirstSheet(bytes: Uint8Array, name: string, protocol: Protoco
   const sheets = await readWorkbook(bytes, name);
   if (!sheets.ok) return sheets;
   const [sheet, ...others] = sheets.value;
-  const place = `${name}, sheet “${sheet!.name}”`;
+  const place = `${name}, sheet “${verbatim(sheet!.name)}”`;
   // Without line breaks in the cells, each line has the number of its row.
   const rows = sheet!.rows.map((row) => row.map((cell) => cell.replace(/[\r\n]+/g, ' ')));
   const text = sheetToCsv({ rows }, '\t');

@@ -1,6 +1,6 @@
 // "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
 import { create } from 'zustand';
-import { sameJson, formatWordList, pluralize } from '../../../base/index.ts';
+import { verbatim, sameJson, formatWordList, pluralize } from '../../../base/index.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/notices.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -52,7 +52,11 @@ export const backUpEverything = (): Promise<void> =>
     const name = `synod-backup-${new Date().toLocaleDateString('sv')}.json`;
     downloadFile(name, file);
     const contents = describe(runs.length, items) || 'only your preferences';
-    report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup contains ${contents}.`, problems);
+    report(
+      problems.length === 0 ? `Saved as ${verbatim(name)}` : `${verbatim(name)} may be incomplete`,
+      `The backup contains ${contents}.`,
+      problems,
+    );
   });
 
 /** Merges a backup into this browser's data. Resolves to an error message if the file was rejected, otherwise to null. */
@@ -60,7 +64,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
   whileBusy('Restoring the backup', async () => {
     const read = await readBackup(file);
     if (!read.ok) {
-      showNotice({ id: 'backup', tone: 'error', title: `${name} was not restored`, text: `${read.error} Nothing was changed.` });
+      showNotice({ id: 'backup', tone: 'error', title: `${verbatim(name)} was not restored`, text: `${read.error} Nothing was changed.` });
       return read.error;
     }
     const { runs, items, preferences, damaged } = read.value;

@@ -2,12 +2,12 @@
 // plus the actions that could not be performed and why.
 import { formatExactDuration, isClient, type EventNumber, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
-import { conditionHolds, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
+import { conditionHolds, formatCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { findCurrentLeader, highestLogSlot } from '../../../core/sim/reader.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader, AnyWorld } from '../../../core/sim/types.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
-import { matchesMessagePattern, printMessagePattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
+import { matchesMessagePattern, formatMessagePattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import type { ActionDirective } from '../../../core/scenario/print-directive.ts';
 
 /** An action that was performed in the alternative run. */
@@ -191,7 +191,7 @@ class ScriptReplayer {
   private describeMissedTrigger(step: WhatIfStep, predicate: string): string {
     const condition = this.mappedCondition(step);
     const warnings = findConditionWarnings(condition, { header: this.moment.world.header, journal: this.journal });
-    return [`“${printCondition(condition)}” ${predicate}.`, ...warnings].join(' ');
+    return [`“${formatCondition(condition)}” ${predicate}.`, ...warnings].join(' ');
   }
 
   /** Advances time by `step.after`, then runs `step.then` more events at that time. Stops before the trigger turns false. */
@@ -253,7 +253,7 @@ function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number)
   const matching = world.flights().filter((f) => matchesMessagePattern(action.pattern, f));
   const nth = typeof action.which === 'number' ? action.which : 1;
   const flights = action.which === 'all' ? matching : matching.slice(nth - 1, nth);
-  if (flights.length === 0) return `No message “${printMessagePattern(action.pattern)}” is in flight at that time.`;
+  if (flights.length === 0) return `No message “${formatMessagePattern(action.pattern)}” is in flight at that time.`;
   return flights.map(({ id: flight }): SimulationInput =>
     action.act === 'delay' ? { kind: 'delay', flight, byMicros: action.byMicros } : { kind: action.act, flight },
   );

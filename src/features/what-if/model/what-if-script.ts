@@ -16,7 +16,7 @@ import {
 } from '../../../base/index.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
 import { MESSAGE_ROLES } from '../../../core/sim/protocol-texts.ts';
-import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
+import { formatCondition, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { formatOrdinal, printDirective, printRunHeader, type ActionDirective } from '../../../core/scenario/print-directive.ts';
 import { protocolOfMessage, type SimulationInput } from '../../../core/sim/index.ts';
@@ -111,7 +111,7 @@ function describeTriggerCondition(c: ScenarioCondition): string {
     case 'all':
       return formatWordList(c.of.map(describeTriggerCondition));
     default:
-      return `“${printCondition(c)}” holds`;
+      return `“${formatCondition(c)}” holds`;
   }
 }
 
