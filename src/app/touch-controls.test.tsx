@@ -150,3 +150,17 @@ it('applies a burst of arrow keys as one input', async () => {
   await act(() => vi.advanceTimersByTimeAsync(1_000));
   expect(inputs).toEqual([{ kind: 'set', field: 'syncMicros', value: 1_300 }]);
 });
+
+it('measures the trial write again after each event of an election, but not after a heartbeat', async () => {
+  const countReports = () => vi.mocked(engine).request.mock.calls.filter(([type]) => type === 'write-time').length;
+  const changeFrame = (change: object) =>
+    act(() => Promise.resolve(useRunState.setState(({ frame }) => ({ frame: { ...frame!, ...change } }))));
+  show();
+  await screen.findByText('137 ms');
+  const initial = countReports();
+  await changeFrame({ event: 1 });
+  expect(countReports()).toBe(initial + 1);
+  await changeFrame({ event: 2, leader: { node: 1 } });
+  await changeFrame({ event: 3 });
+  expect(countReports()).toBe(initial + 2);
+});
