@@ -24,7 +24,7 @@ import {
 } from '../../../ui/panels/controls/field-values.ts';
 import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { protectConditionText, parseCondition } from '../../../core/scenario/condition.ts';
+import { parseCondition } from '../../../core/scenario/condition.ts';
 import type { ScriptActionDescription } from '../job/what-if.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
@@ -186,7 +186,7 @@ function ActionList() {
                   icon={Pencil}
                   label={`Edit the trigger of “${action.description}”`}
                   disabled={busy}
-                  onClick={() => setCondition(i, notate(protectConditionText(action.when)))}
+                  onClick={() => setCondition(i, notate(action.when))}
                 />
               </span>
             ) : (
@@ -209,7 +209,7 @@ function CustomCondition({ action, index }: { readonly action: ScriptActionDescr
       <TextField
         label={`Trigger of “${action.description}”`}
         bare
-        autoFocus={first === notate(protectConditionText(action.when))}
+        autoFocus={first === notate(action.when)}
         placeholder="acknowledged 3"
         value={text}
         disabled={busy}
