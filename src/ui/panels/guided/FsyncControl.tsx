@@ -35,8 +35,8 @@ async function applyDraft({ syncMicros, event }: FsyncDraft): Promise<void> {
   const resets = frame.nodes.map(({ id }): SimulationInput => ({ kind: 'set-node-sync', node: id, micros: null }));
   showNotice({
     id: 'own-latencies',
-    title: 'No disk uses this latency',
-    text: 'Each has its own.',
+    title: 'No disk changed',
+    text: 'Each has its own latency.',
     action: { label: 'Apply to all disks', run: () => void sendSimInputs(resets) },
   });
 }
