@@ -314,7 +314,7 @@ function printOccurrence(m: EventCondition): string {
 /** Formats a condition for display. No notation converts its keys or values. */
 export const formatCondition = (c: ScenarioCondition): string => printCondition(protectCondition(c));
 
-/** Prepares a stored condition for display. It keeps the user's spelling unless a key or a value needs protection. */
+/** Like `formatCondition`, for the text of a condition. The text is reformatted only if a key or a value needs `verbatim`. */
 export function protectConditionText(text: string): string {
   const parsed = parseCondition(text);
   if (!parsed.ok) return verbatim(text);

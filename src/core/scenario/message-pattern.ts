@@ -139,7 +139,7 @@ export function printMessagePattern(p: MessagePattern): string {
   return parts.join(' ');
 }
 
-/** Protects the keys and values in a pattern from a notation. Use the result only for display. */
+/** Marks keys and values as `verbatim`, so that a key `n2` is not displayed as the node `S2`. Use the result only for display. */
 export const protectPattern = (p: MessagePattern): MessagePattern => ({ ...p, content: p.content && protectEntryText(p.content) });
 
 /** Formats a pattern for display. No notation converts its keys or values. */

@@ -31,8 +31,8 @@ export type FieldDefinition = (NumberFieldSpec | ChoiceField | FlagField | TextF
   /** The option name in scenarios, as in `sync=3ms`. */
   readonly option?: string;
   readonly label: string;
-  /** Returns the label with a protocol's term for a checkpoint, if the label has that term. */
-  readonly labelWith?: (checkpoint: string) => string;
+  /** Set if the label depends on the protocol: "Checkpoint interval" in Multi-Paxos is "Snapshot interval" in Raft. */
+  readonly formatLabel?: (checkpointTerm: string) => string;
   /** A one-sentence description of the field's effect. */
   readonly description: string;
   /** False if a change requires a new simulation. By default, a field can change while the simulation runs. */
@@ -80,7 +80,7 @@ export function enumFieldSpec<const Choice extends string>(choices: readonly Cho
   return { type: 'choice', choices, initial };
 }
 
-export function labelWithCheckpointTerm(write: (checkpoint: string) => string): Pick<FieldDefinition, 'label' | 'labelWith'> {
-  const labelWith = (checkpoint: string): string => capitalize(write(checkpoint));
-  return { label: labelWith('checkpoint'), labelWith };
+export function labelWithCheckpointTerm(template: (checkpointTerm: string) => string): Pick<FieldDefinition, 'label' | 'formatLabel'> {
+  const formatLabel = (checkpointTerm: string): string => capitalize(template(checkpointTerm));
+  return { label: formatLabel('checkpoint'), formatLabel };
 }
