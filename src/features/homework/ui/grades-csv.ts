@@ -6,6 +6,7 @@ import { feedbackOf, inNotationOf } from '../gradebook/scores.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGradingGoals, type GradeRow } from './grade-rows.ts';
 import { toReleasedWording } from './released-goal-headings.ts';
+import { removeGuards } from '../../../base/index.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
@@ -38,7 +39,7 @@ export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCr
     ['same answer as', (r) => r.sameAnswer.join(', ')],
     ['assignment changed', (r) => (r.graded?.altered === true ? 'yes' : '')],
     ['written answer', (r) => r.graded?.answer],
-    ['why', (r) => r.graded?.grade.why ?? r.refusal],
+    ['why', (r) => removeGuards(r.graded?.grade.why ?? r.refusal)],
     ['student ID', (r) => r.studentId],
     ['other files', (r) => r.otherFiles.join(', ')],
     ['variant ID', (r) => r.graded?.variantId],
