@@ -65,7 +65,7 @@ test('the start page, a crash, and each kind of selection', { tag: '@shared' }, 
   await expectNoViolations(lab, '[role="dialog"]');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+S');
-  for (const format of ['Video', 'Metrics']) {
+  for (const format of ['Video', 'For other tools']) {
     await page.getByRole('radio', { name: format }).click();
     await expectNoViolations(lab, '[role="dialog"]');
   }

@@ -47,13 +47,15 @@ test('no export that people read has a default node name', { tag: '@soak' }, asy
     ['Figure for print', 'SVG'],
     ['Figure for print', 'TikZ'],
     ['Slides', 'SVG'],
-    ['Picture for each message', 'SVG'],
-    ['ShiViz log'],
-    ['Trace events'],
-    ['Mermaid diagram'],
   ]) {
     for (const choice of choices) await choose(choice);
     await expectCourseNames('Export', choices.join(' '));
+  }
+  await choose('For other tools');
+  for (const name of ['Picture for each message', 'ShiViz log', 'Perfetto timeline', 'Mermaid diagram']) {
+    await dialog.getByRole('combobox', { name: 'Format' }).click();
+    await page.getByRole('option', { name }).click();
+    await expectCourseNames('Export', name);
   }
   await page.keyboard.press('Escape');
   await lab.command('Exams and handouts…');

@@ -32,7 +32,7 @@ test(
     const { name, text } = await lab.download(() =>
       page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Export', exact: true }).click(),
     );
-    expect(name).toBe('a-story.md');
+    expect(name).toBe('a-story-student-copy.md');
     await page.keyboard.press('Escape');
 
     await dropFiles(page, [[name, text]]);

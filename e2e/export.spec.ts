@@ -29,6 +29,13 @@ async function chooseFormat(dialog: Locator, format: string): Promise<void> {
   while (!(await target.isChecked())) await dialog.page().keyboard.press('ArrowDown');
 }
 
+async function chooseOtherFormat(dialog: Locator, format: string): Promise<void> {
+  await chooseFormat(dialog, 'For other tools');
+  await dialog.getByRole('combobox', { name: 'Format' }).press('Enter');
+  await dialog.page().getByRole('option', { name: format, exact: true }).press('Enter');
+  await expect(dialog.getByRole('combobox', { name: 'Format' })).toBeFocused();
+}
+
 /** Selects an option in a horizontal radio group with the arrow keys. */
 async function pickOption(dialog: Locator, label: string, option: string): Promise<void> {
   const radios = dialog.getByRole('radiogroup', { name: label });
@@ -81,6 +88,7 @@ test('exports the current space-time diagram as a figure in every format', { tag
 test('exports an image of the current state as SVG and PNG', { tag: '@shared' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const frame = await lab.frame();
+  await chooseFormat(dialog, 'Picture');
   const svg = await downloadExport(dialog);
   expect(svg.name).toBe(`a-run-to-export-event-${frame.event}.svg`);
   const text = svg.bytes.toString('utf8');
@@ -104,7 +112,7 @@ test('exports an image of the current state as SVG and PNG', { tag: '@shared' },
 test('exports a captioned image per message, and rejects a range with too many', { tag: '@soak' }, async ({ lab }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
-  await chooseFormat(dialog, 'Picture for each message');
+  await chooseOtherFormat(dialog, 'Picture for each message');
   await setField(dialog, 'From event', event - 40);
   const zip = await downloadExport(dialog);
   const files = unzipSync(zip.bytes);
@@ -198,16 +206,16 @@ test('exports every text format and the standalone page', { tag: '@soak' }, asyn
   const { event } = await lab.frame();
   for (const { title, extension } of EXPORT_FORMATS)
     await test.step(title, async () => {
-      await chooseFormat(dialog, title);
+      await chooseOtherFormat(dialog, title);
       const { name, bytes } = await downloadExport(dialog);
       expect(name).toBe(`a-run-to-export${extension}`);
       expect(bytes.length).toBeGreaterThan(100);
     });
-  await chooseFormat(dialog, 'Event log');
+  await chooseOtherFormat(dialog, 'Event log');
   await setField(dialog, 'Up to event', 20);
   const lines = (await downloadExport(dialog)).bytes.toString('utf8').trim().split('\n');
   expect(lines.every((l) => typeof JSON.parse(l) === 'object')).toBe(true);
-  await chooseFormat(dialog, 'Standalone page');
+  await chooseFormat(dialog, 'Web page');
   const page = await downloadExport(dialog);
   expect(page.name).toBe('a-run-to-export.html');
   expect(page.bytes.length).toBeLessThan(MAX_STANDALONE_PAGE_BYTES);

@@ -306,6 +306,7 @@ test('slides and video are exported from the bookmarks, including their question
   await page.locator('body').press('Shift+S');
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByRole('radio', { name: 'Slides', exact: true }).click();
+  await dialog.getByRole('radio', { name: 'Teacher copy' }).click();
   await expect(dialog.getByRole('radio', { name: 'Steps and bookmarks' })).toBeChecked();
   await dialog.getByRole('radio', { name: 'Bookmarks', exact: true }).click();
   await expect(dialog).toContainText('3 of 3 bookmarks selected');

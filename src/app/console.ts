@@ -32,7 +32,7 @@ export interface BrowserConsoleApi {
   readonly storedRows: (node: number, from: number, count: number) => Promise<EngineReplies['stored-rows']>;
   readonly save: () => Promise<EngineReplies['save']>;
   /** Returns the HTML of a standalone page that contains this run, by default with its presenter notes. */
-  readonly standAlone: (options?: StandalonePageOptions) => Promise<string>;
+  readonly standAlone: (options?: StandalonePageOptions & { readonly teacherCopy?: boolean }) => Promise<string>;
   /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
   readonly runUntil: (condition: string) => Promise<EngineReplies['run-until']>;
   /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
@@ -59,10 +59,12 @@ const CONSOLE_API: BrowserConsoleApi = {
   events: (from: number, count: number) => engine.request('events', { from, count }),
   storedRows: (node: number, from: number, count: number) => engine.request('stored-rows', { node, from, count }),
   save: () => engine.request('save'),
-  async standAlone(options?: StandalonePageOptions): Promise<string> {
+  async standAlone(options): Promise<string> {
     const { makeStandalonePage } = await import('../ui/state/standalone-export.ts');
     const { text } = await engine.request('save');
-    return (await makeStandalonePage(text, useRunState.getState().run?.title ?? '', { teacherCopy: true, ...options })).text();
+    const { toStudentTrace } = await import('../core/scenario/student-copy.ts');
+    const trace = (options?.teacherCopy ?? true) ? text : toStudentTrace(text);
+    return (await makeStandalonePage(trace, useRunState.getState().run?.title ?? '', options)).text();
   },
   runUntil: (condition: string) => engine.request('run-until', { condition, speed: null }),
   killEngine: (powerFailure = false) => engine.restart({ powerFailure }),

@@ -1,16 +1,106 @@
-// Removes the presenter notes from a trace before it is given to students.
+// Makes the copy of a run that students receive. It edits the lines of the trace, so the copy keeps its engine, version and digests.
+import type { EventNumber } from '../../base/index.ts';
 import type { Bookmark } from '../history/run-annotations.ts';
+import type { RunBranch } from '../history/run.ts';
 import { parseAssignment } from './assignment.ts';
 
-/** A bookmark's text is the presenter's notes, unless it holds an assignment. Its answer stays hidden until the student has answered. */
-const toStudentBookmark = (bookmark: Bookmark): Bookmark =>
-  parseAssignment(bookmark.text) === null ? { ...bookmark, text: '' } : bookmark;
+export type Audience = 'students' | 'teacher';
 
-/** `trace` must be a valid trace file. Only its bookmark lines change, so it keeps its engine, version and digests. */
-export const toStudentTrace = (trace: string): string =>
-  trace.replaceAll(/[^\r\n]+/g, (text) => {
+/** What a student copy can leave out: of a run, its presenter notes and abandoned branches; the answers of slides; a lesson's comments. */
+export type PrivateContent = 'notes' | 'branches' | 'answers' | 'comments';
+
+interface RunOutline {
+  readonly bookmarks: readonly Bookmark[];
+  /** Parents come before their children. */
+  readonly branches: readonly Omit<RunBranch, 'tip'>[];
+  readonly current: number;
+}
+
+type TraceLine =
+  | { readonly type?: undefined; readonly scripted?: number }
+  | { readonly type: 'disk' | 'row' }
+  | ({ readonly type: 'branch' } & RunBranch)
+  | ({ readonly type: 'bookmark' } & Bookmark)
+  | { readonly type: 'input' | 'digest'; readonly branch: number; readonly event: EventNumber }
+  | { readonly type: 'end'; readonly current: number; readonly lines: number };
+
+const holdsAssignment = ({ text }: Bookmark): boolean => parseAssignment(text) !== null;
+
+/** A bookmark's text is the presenter's notes, unless it holds an assignment. */
+export const hasPresenterNotes = (bookmark: Bookmark): boolean => bookmark.text !== '' && !holdsAssignment(bookmark);
+
+/** Returns an empty list if the student copy equals the run. */
+export function listPrivateContent(run: RunOutline): PrivateContent[] {
+  return [
+    ...(run.bookmarks.some(hasPresenterNotes) ? (['notes'] as const) : []),
+    ...(findAbandonedBranches(run).size > 0 ? (['branches'] as const) : []),
+  ];
+}
+
+/**
+ * Removes the presenter notes from a valid trace. The CLI and the console keep every branch, which is their released behavior, so abandoned
+ * branches are removed only on request.
+ */
+export function toStudentTrace(trace: string, { removesAbandonedBranches = false } = {}): string {
+  const withoutNotes = trace.replaceAll(/[^\r\n]+/g, (text) => {
     if (!text.includes('"bookmark"')) return text;
-    const line = JSON.parse(text) as Bookmark & { readonly type?: string };
-    // The reader takes a raw U+FFFD as evidence of a wrong encoding.
-    return line.type === 'bookmark' ? JSON.stringify(toStudentBookmark(line)).replaceAll('\ufffd', '\\ufffd') : text;
+    const line = JSON.parse(text) as TraceLine;
+    return line.type === 'bookmark' && hasPresenterNotes(line) ? printLine({ ...line, text: '' }) : text;
   });
+  return removesAbandonedBranches ? removeAbandonedBranches(withoutNotes) : withoutNotes;
+}
+
+/** The reader takes a raw U+FFFD as evidence of a wrong encoding. */
+const printLine = (line: TraceLine): string => JSON.stringify(line).replaceAll('\ufffd', '\\ufffd');
+
+/**
+ * A branch of a lecture is abandoned if it is not current and has no bookmark after its last needed child forks. The result maps its ID to
+ * that child, which replaces the abandoned events, or to null if it has none. A run without bookmarks or with an assignment is no lecture.
+ */
+function findAbandonedBranches({ bookmarks, branches, current }: RunOutline): ReadonlyMap<number, number | null> {
+  const successors = new Map<number, number | null>();
+  if (bookmarks.length === 0 || bookmarks.some(holdsAssignment)) return successors;
+  for (const { id, forkEvent } of branches.toReversed()) {
+    const children = branches.filter((child) => child.parent === id && successors.get(child.id) !== null);
+    const last = children.toSorted((a, b) => a.forkEvent - b.forkEvent).at(-1);
+    const isNeeded = id === current || bookmarks.some(({ branch, event }) => branch === id && event > (last?.forkEvent ?? -1));
+    if (!isNeeded && (last === undefined || last.forkEvent >= forkEvent)) successors.set(id, last?.id ?? null);
+  }
+  return successors;
+}
+
+function removeAbandonedBranches(trace: string): string {
+  let lines = trace.match(/[^\r\n]+/g)!.map((text) => JSON.parse(text) as TraceLine);
+  const abandoned = findAbandonedBranches({
+    bookmarks: lines.filter((line) => line.type === 'bookmark'),
+    branches: lines.filter((line) => line.type === 'branch'),
+    current: lines.find((line) => line.type === 'end')!.current,
+  });
+  if (abandoned.size === 0) return trace;
+  for (const [id, successor] of abandoned)
+    lines = successor === null ? lines.filter((line) => branchIdOf(line) !== id) : mergeIntoParent(lines, successor);
+  return lines.map((line, index) => `${printLine(line.type === 'end' ? { ...line, lines: index } : line)}\n`).join('');
+}
+
+const branchIdOf = (line: TraceLine): number | null => (line.type === 'branch' ? line.id : 'branch' in line ? line.branch : null);
+
+/** Replaces the parent's events after the fork with the child's. The merged branch has the parent's ID and the child's name. */
+function mergeIntoParent(lines: readonly TraceLine[], childId: number): TraceLine[] {
+  const branches = lines.filter((line) => line.type === 'branch');
+  const child = branches.find(({ id }) => id === childId)!;
+  const parentId = child.parent!;
+  const kept = lines.filter((line) => {
+    if (line.type !== 'input' && line.type !== 'digest') return line !== child;
+    // An input belongs to the event that follows it, and a digest to the event before it.
+    const isBeforeFork = line.type === 'input' ? line.event < child.forkEvent : line.event <= child.forkEvent;
+    return line.branch !== (isBeforeFork ? childId : parentId);
+  });
+  const rootInputs = kept.filter((line) => line.type === 'input' && line.branch === branches[0]!.id).length;
+  return kept.map((line): TraceLine => {
+    if (line.type === undefined) return (line.scripted ?? 0) > rootInputs ? { ...line, scripted: rootInputs } : line;
+    if (line.type === 'end') return line.current === childId ? { ...line, current: parentId } : line;
+    if (line.type !== 'branch') return 'branch' in line && line.branch === childId ? { ...line, branch: parentId } : line;
+    if (line.id === parentId) return { ...line, name: child.name, tip: child.tip };
+    return line.parent === childId ? { ...line, parent: parentId } : line;
+  });
+}

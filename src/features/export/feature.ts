@@ -5,21 +5,28 @@ import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import type { ExportDialogOptions } from './state/export-state.ts';
 
-export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | 'exportSlides' | 'exportFigure' }> = {
+export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | 'exportPage' | 'exportSlides' | 'exportFigure' }> = {
   dialogs: { export: lazyComponent(async () => (await import('./ui/ExportDialog.tsx')).ExportDialog) },
   commands: {
     export: {
       label: 'Export…',
       icon: FileOutput,
-      tooltip: 'Images, slides, figures for print, video, or data for other tools.',
-      menu: { name: 'Share', order: 12 },
+      tooltip: 'Video, pictures, figures for print, a lesson, or data for other tools.',
+      menu: { name: 'Share', order: 20 },
       shortcut: { key: 'Shift+S', group: 'Page' },
       before: 'link',
       run: () => openDialog('export'),
     },
+    exportPage: {
+      label: 'Save as a web page…',
+      tooltip: 'One HTML file that plays this run offline.',
+      menu: { name: 'Share', order: 12 },
+      run: () => openExportDialog({ format: 'page' }),
+    },
     exportSlides: {
       label: 'Export slides…',
       tooltip: 'One slide for each step or bookmark.',
+      menu: { name: 'Share', order: 13 },
       run: () => openExportDialog({ format: 'slides' }),
     },
     exportFigure: {

@@ -107,8 +107,7 @@ export async function saveAsWebPage(item: SharedItem): Promise<void> {
     const { title, fragment, page } = await buildLink(item);
     const { trace = '', event = null, fragment: opened = fragment } = page ?? {};
     const name = `${titleToFileName(title, item.subject)}.html`;
-    // The link's trace is already the copy that the user chose.
-    downloadFile(name, await makeStandalonePage(trace, title, { event, fragment: withPageNotation(opened), teacherCopy: true }));
+    downloadFile(name, await makeStandalonePage(trace, title, { event, fragment: withPageNotation(opened) }));
     const text = `The file opens the ${item.subject} in a browser, without a server or a network. Send it, or upload it to your learning platform.`;
     notify({ tone: 'info', title: `Saved as ${verbatim(name)}`, text });
   } catch (error) {

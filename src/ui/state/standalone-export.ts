@@ -1,17 +1,13 @@
 // Exports a run as a standalone page. The template is fetched on demand from the app's folder; a standalone page uses its own source.
 import { buildStandalonePage, STANDALONE_HTML_FILENAME, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
-import { toStudentTrace } from '../../core/scenario/student-copy.ts';
 import { standalonePageData } from './standalone.ts';
 
-export interface StandalonePageOptions extends Omit<EmbeddedRun, 'trace' | 'title'> {
-  /** Keeps the presenter notes of bookmarks. */
-  readonly teacherCopy?: boolean;
-}
+export type StandalonePageOptions = Omit<EmbeddedRun, 'trace' | 'title'>;
 
 /** Builds a self-contained HTML file that plays the trace. Throws a user-facing error if the template cannot be loaded. */
 export async function makeStandalonePage(trace: string, title: string, options: StandalonePageOptions = {}): Promise<Blob> {
   const template = standalonePageData?.source ?? (await fetchTemplate());
-  const filled = buildStandalonePage(template, { ...options, title, trace: options.teacherCopy === true ? trace : toStudentTrace(trace) });
+  const filled = buildStandalonePage(template, { ...options, title, trace });
   if (!filled.ok) throw new Error(filled.error);
   return new Blob([filled.value], { type: 'text/html;charset=utf-8' });
 }

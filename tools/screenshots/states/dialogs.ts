@@ -9,6 +9,13 @@ async function openExportDialog(t: PageDriver, format: string): Promise<Locator>
   return t.exportDialog(format);
 }
 
+async function openOtherFormat(t: PageDriver, name: string): Promise<Locator> {
+  const dialog = await openExportDialog(t, 'For other tools');
+  await dialog.getByRole('combobox', { name: 'Format' }).click();
+  await t.page.getByRole('option', { name }).click();
+  return dialog;
+}
+
 const scrollToEnd = (dialog: Locator): Promise<void> => dialog.locator('.kit-dialog-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
 
 async function openBranchComparison(t: PageDriver): Promise<Locator> {
@@ -91,19 +98,19 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-export-picture': async (t) => void (await openExportDialog(t, 'Picture')),
   'dialog-export-figure': async (t) => void (await openExportDialog(t, 'Figure for print')),
   'dialog-export-slides': async (t) => void (await openExportDialog(t, 'Slides')),
-  'dialog-export-messages': async (t) => void (await openExportDialog(t, 'Picture for each message')),
+  'dialog-export-messages': async (t) => void (await openOtherFormat(t, 'Picture for each message')),
   'dialog-export-film': async (t) => void (await openExportDialog(t, 'Video')),
   'dialog-export-film-end': async (t) => scrollToEnd(await openExportDialog(t, 'Video')),
-  'dialog-export-page': async (t) => void (await openExportDialog(t, 'Standalone page')),
-  'dialog-export-text': async (t) => void (await openExportDialog(t, 'Event log')),
-  'dialog-export-metrics': async (t) => void (await openExportDialog(t, 'Metrics')),
+  'dialog-export-page': async (t) => void (await openExportDialog(t, 'Web page')),
+  'dialog-export-text': async (t) => void (await openExportDialog(t, 'For other tools')),
+  'dialog-export-metrics': async (t) => void (await openOtherFormat(t, 'Metrics')),
   'dialog-export-done': async (t) => {
-    const dialog = await openExportDialog(t, 'Event log');
+    const dialog = await openExportDialog(t, 'For other tools');
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
     await expect(dialog.getByRole('status')).toContainText('is in your downloads');
   },
   'dialog-export-refused': async (t) => {
-    const dialog = await openExportDialog(t, 'Picture for each message');
+    const dialog = await openOtherFormat(t, 'Picture for each message');
     await t.key('Escape');
     await expect(dialog).toHaveCount(0);
     await t.until('acknowledged 140');

@@ -61,9 +61,9 @@ export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
     await expect(question).toHaveCount(0);
   },
   'dialog-export-lecture': (t) => openLectureExport(t, 'Slides'),
-  'dialog-export-student-copy': async (t) => {
+  'dialog-export-teacher-copy': async (t) => {
     await openLectureExport(t, 'Slides');
-    await t.page.getByRole('radio', { name: 'Student copy' }).click();
+    await t.page.getByRole('radio', { name: 'Teacher copy' }).click();
   },
   'dialog-export-lecture-video': (t) => openLectureExport(t, 'Video'),
 };

@@ -30,7 +30,7 @@ export const EXPORT_FORMATS = [
   },
   {
     id: 'chrome',
-    title: 'Trace events',
+    title: 'Perfetto timeline',
     extension: '.trace.json',
     mime: 'application/json',
     sentence: 'A track for each node and client with syncs, requests and messages, for Perfetto and chrome://tracing.',

@@ -10,11 +10,12 @@ vi.mock('../../../ui/state/download.ts', () => ({ downloadFile: (name: string) =
 vi.mock('./page-fonts.ts', () => ({ listPageFonts: () => [] }));
 
 const downloads: string[] = [];
+const COPY = { audience: 'teacher', privateContent: [] } as const;
 const JOB: ExportJob = { kind: 'text', format: 'csv', from: 0, to: 9, every: 1000 };
 
 async function begin(): Promise<FakeJobWorker<'exportFile'>> {
   const worker = FakeJobWorker.install<'exportFile'>();
-  void startExport(JOB);
+  void startExport(JOB, COPY);
   await vi.waitUntil(() => worker.input, { interval: 1 });
   return worker;
 }
@@ -74,7 +75,7 @@ describe('an export', () => {
     let resolveRequest: (value: never) => void = () => undefined;
     vi.spyOn(engine, 'request').mockReturnValue(new Promise((resolve) => (resolveRequest = resolve)));
     const worker = FakeJobWorker.install();
-    const started = startExport(JOB);
+    const started = startExport(JOB, COPY);
     cancelExport();
     resolveRequest({ text: '' } as never);
     await started;
@@ -84,13 +85,13 @@ describe('an export', () => {
   it('does not start while another is running', async () => {
     await begin();
     const worker = FakeJobWorker.install();
-    await startExport(JOB);
-    await startMainThreadExport(() => Promise.reject(new Error('never asked')));
+    await startExport(JOB, COPY);
+    await startMainThreadExport(() => Promise.reject(new Error('never asked')), COPY);
     expect([worker.input, stage().stage]).toEqual([null, 'working']);
   });
 
   it('shows the error of a main-thread export', async () => {
-    await startMainThreadExport(() => Promise.reject(new Error('The template is not beside this page.')));
+    await startMainThreadExport(() => Promise.reject(new Error('The template is not beside this page.')), COPY);
     expect(stage()).toEqual({ stage: 'failed', error: 'The template is not beside this page.' });
   });
 });

@@ -6,7 +6,9 @@ import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { showNotice } from '../../../ui/state/notices.ts';
-import type { SlidesAudience } from '../model/lecture-slides.ts';
+import type { Audience } from '../../../core/scenario/student-copy.ts';
+import { describeCopy, fileNameOfCopy, omitsContent, traceFor, type SharedCopy } from '../../../ui/state/shared-copy.ts';
+import { markRunSaved } from '../../../ui/state/unsaved-changes.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -18,7 +20,7 @@ import { listPageFonts } from './page-fonts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 
-export type ExportFormatId = 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
+export type ExportFormatId = 'trace' | 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
 
 /** `sequence`: the steps and bookmarks of an event range. `events`: an event range at a fixed speed, for video only. */
 export type ExportContent = 'sequence' | 'bookmarks' | 'steps' | 'events';
@@ -35,16 +37,15 @@ const VECTOR_FORMAT = standalonePageData === null ? 'pdf' : 'svg';
 /** Options chosen in the export dialog, retained while the page is open. */
 export interface ExportDialogOptions {
   readonly format: ExportFormatId;
+  /** Returns to `students` when the format changes or the dialog closes, so that a teacher copy is always a deliberate choice. */
+  readonly audience: Audience;
   readonly pictureAs: Exclude<ImageFileFormat, 'tikz'>;
   readonly pictureView: BoardView;
   readonly figureAs: ImageFileFormat;
   readonly figureView: BoardView;
   readonly figure: { readonly question: boolean; readonly title: boolean; readonly caption: boolean };
-  readonly slidesAudience: SlidesAudience;
   readonly slidesView: BoardView;
   readonly boardOnly: boolean;
-  /** Whether a standalone page includes the presenter notes. */
-  readonly teacherCopy: boolean;
   readonly slidesAs: Exclude<ImageFileFormat, 'tikz'>;
   readonly videoAs: VideoFormat;
   /** The preferred content of slides and video. The run and the format may not offer it. */
@@ -67,16 +68,15 @@ export interface ExportDialogOptions {
 }
 
 const DEFAULT_OPTIONS: ExportDialogOptions = {
-  format: 'picture',
+  format: 'trace',
+  audience: 'students',
   pictureAs: 'svg',
   pictureView: 'both',
   figureAs: VECTOR_FORMAT,
   figureView: 'log',
   figure: { question: false, title: false, caption: false },
-  slidesAudience: 'presenter',
   slidesView: 'both',
   boardOnly: false,
-  teacherCopy: false,
   slidesAs: VECTOR_FORMAT,
   videoAs: 'mp4',
   content: 'sequence',
@@ -97,23 +97,35 @@ export const useExportState = create(() => ({ options: DEFAULT_OPTIONS, status: 
 
 export function updateExportOptions(change: Partial<ExportDialogOptions>): void {
   useExportState.setState((s) => ({
-    options: { ...s.options, ...change },
+    options: { ...s.options, ...(change.format !== undefined && { audience: 'students' }), ...change },
     status: s.status.stage === 'working' ? s.status : { stage: 'idle' },
   }));
 }
 
+export const resetExportAudience = (): void => useExportState.setState((s) => ({ options: { ...s.options, audience: 'students' } }));
+
 const slot = new LatestJobController();
 
 /** Exports in a worker. Errors are shown in the dialog, or in a notice if it is closed. */
-export const startExport = (job: ExportJob): Promise<void> =>
-  runExport('Reading the run', async (signal) => {
-    const { text: trace } = job.kind === 'image' ? { text: '' } : await engine.request('save');
+export const startExport = (job: ExportJob, copy: SharedCopy): Promise<void> =>
+  runExport('Reading the run', copy, async (signal) => {
+    const trace = job.kind === 'image' ? '' : traceFor(copy.audience, (await engine.request('save')).text);
     const request = { title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() };
     return runJob('exportFile', request, { signal, onProgress: (progress) => setStatus({ stage: 'working', ...progress }) });
   });
 
 /** Runs an export on the main thread, such as a standalone page. */
-export const startMainThreadExport = (createFile: () => Promise<ExportResult>): Promise<void> => runExport('Building the page', createFile);
+export const startMainThreadExport = (createFile: () => Promise<ExportResult>, copy: SharedCopy): Promise<void> =>
+  runExport('Building the page', copy, createFile);
+
+/** Only a complete copy counts as saving the run. */
+export const startTraceExport = (copy: SharedCopy): Promise<void> =>
+  runExport('Reading the run', copy, async (signal) => {
+    const { name, text } = await engine.request('save');
+    signal.throwIfAborted();
+    if (!omitsContent(copy)) markRunSaved();
+    return { name, file: new Blob([traceFor(copy.audience, text)], { type: 'application/json' }), note: '' };
+  });
 
 /** Cancels the export without writing a file. */
 export function cancelExport(): void {
@@ -121,12 +133,14 @@ export function cancelExport(): void {
   setStatus({ stage: 'idle' });
 }
 
-async function runExport(firstPhase: string, createFile: (signal: AbortSignal) => Promise<ExportResult>): Promise<void> {
+async function runExport(firstPhase: string, copy: SharedCopy, createFile: (signal: AbortSignal) => Promise<ExportResult>): Promise<void> {
   if (useExportState.getState().status.stage === 'working') return;
   setStatus({ stage: 'working', phase: firstPhase, done: 0, total: 0 });
   await slot.run(
     async ({ signal }) => {
-      const { name, file, note } = await createFile(signal);
+      const { file, ...result } = await createFile(signal);
+      const name = fileNameOfCopy(result.name, copy);
+      const note = `${describeCopy(copy)} ${result.note}`.trim();
       signal.throwIfAborted();
       downloadFile(name, file);
       setStatus({ stage: 'done', name, bytes: file.size, note });

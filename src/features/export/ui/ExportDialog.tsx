@@ -1,6 +1,6 @@
-// Dialog that exports the run as images, a video, a standalone page or text for other tools.
+// Dialog that exports the run as a trace, images, a video, a standalone page or text for other tools.
 import { RadioGroup } from 'radix-ui';
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-queries.ts';
@@ -10,6 +10,8 @@ import {
   updateExportOptions,
   startExport,
   startMainThreadExport,
+  startTraceExport,
+  resetExportAudience,
   useExportState,
   type ExportJobStatus,
   type ExportFormatId,
@@ -18,11 +20,11 @@ import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { latestSimFrame } from '../../../ui/state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
+import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { contentOf, buildExportJob, buildStandaloneHtmlExport, type ExportSettings } from './export-job.ts';
+import { contentOf, copyOf, buildExportJob, buildStandaloneHtmlExport, type ExportSettings } from './export-job.ts';
 import { ContentField, SlideFields, SlideList } from './LectureFields.tsx';
 import { MomentPreview } from './ImagePreview.tsx';
 import { useSlideEdits } from '../state/slide-edits.ts';
@@ -31,69 +33,23 @@ import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
-import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
+import { AudienceField } from '../../../ui/panels/AudienceField.tsx';
+import { MAIN_FORMATS, OTHER_FORMATS } from './export-formats.ts';
 import { FigureFields, ImageFormatFields, PictureFields, ThemeAndLogFields } from './ImageFields.tsx';
 import { eventRangeEndingAt, EventRangeFields } from './RangeFields.tsx';
 import { useExportImage, type ExportImage } from './use-export-image.ts';
 import type { EventRange } from '../job/export-types.ts';
 import './export.css';
 
-type FormatDescription = { readonly id: ExportFormatId; readonly title: string; readonly sentence: string };
-
-const EXPORT_FORMAT_GROUPS: readonly { readonly title: string; readonly formats: readonly FormatDescription[] }[] = [
-  {
-    title: 'For teaching',
-    formats: [
-      {
-        id: 'picture',
-        title: 'Picture',
-        sentence: 'The current moment as a color slide: the cluster, the log, the space–time diagram or a chart.',
-      },
-      {
-        id: 'figure',
-        title: 'Figure for print',
-        sentence: 'A black-and-white figure for an exam or a paper, with text of at least 8 pt at text width.',
-      },
-      {
-        id: 'slides',
-        title: 'Slides',
-        sentence: 'One slide per step and bookmark, as a PDF or as images. Presenter notes are left out.',
-      },
-      {
-        id: 'messages',
-        title: 'Picture for each message',
-        sentence: 'A ZIP file with one captioned picture per message.',
-      },
-      {
-        id: 'video',
-        title: 'Video',
-        sentence: 'The run’s steps and bookmarks, or a range of events, as MP4, WebM or GIF.',
-      },
-      {
-        id: 'page',
-        title: 'Standalone page',
-        sentence: 'One HTML file that contains Synod and this run, and works offline.',
-      },
-      {
-        id: 'lesson',
-        title: 'Lesson',
-        sentence: 'A Markdown lesson with one step per bookmark. Open the file in Synod to take the lesson or to add questions.',
-      },
-    ],
-  },
-  { title: 'For other tools', formats: EXPORT_FORMATS },
-];
-
 /** Formats that must start at the first event, because the tools that read them need all earlier events. */
 const FULL_HISTORY_FORMATS: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
-
-const ALL_EXPORT_FORMATS = EXPORT_FORMAT_GROUPS.flatMap((g) => g.formats);
 
 /** By default, an export by steps covers this many events on each side of the playhead, and all bookmarks. */
 const STEP_RANGE_EVENTS = 1_000;
 
 export function ExportDialog() {
   const [frame] = useState(latestSimFrame);
+  useEffect(() => resetExportAudience, []);
   if (frame === null) return <Dialog title="Export" text="The cluster is still starting. Try again in a moment." />;
   return <ExportForm frame={frame} />;
 }
@@ -125,8 +81,12 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const settings: ExportSettings = { options, range, theme, speed, frame, image: still.image, bookmarks, edits, hasSteps };
   const phone = useLayoutMode() === 'phone';
   const job = buildExportJob(settings);
-  const start = (): void =>
-    void (job === null ? startMainThreadExport(() => buildStandaloneHtmlExport(settings, title)) : startExport(job));
+  const copy = copyOf(settings);
+  const start = (): void => {
+    if (job !== null) void startExport(job, copy);
+    else if (options.format === 'trace') void startTraceExport(copy);
+    else void startMainThreadExport(() => buildStandaloneHtmlExport(settings, title), copy);
+  };
   return (
     <Dialog
       title="Export"
@@ -137,7 +97,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
           {working ? (
             <Button onClick={cancelExport}>Cancel the export</Button>
           ) : (
-            <Button variant="primary" disabled={job === null && options.format !== 'page'} onClick={start}>
+            <Button variant="primary" disabled={job === null && options.format !== 'page' && options.format !== 'trace'} onClick={start}>
               Export
             </Button>
           )}
@@ -147,7 +107,8 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
       <div className="export" data-phone={phone || undefined}>
         <ExportFormatField isPhone={phone} />
         <section className="export-options" aria-label="Options">
-          <p className="export-sentence">{ALL_EXPORT_FORMATS.find((f) => f.id === options.format)?.sentence}</p>
+          <FormatSummary format={options.format} />
+          <AudienceField copy={copy} onChange={(audience) => updateExportOptions({ audience })} />
           <FormatOptions settings={settings} still={still} tip={tip} onRange={setRange} />
         </section>
       </div>
@@ -169,7 +130,7 @@ function FormatOptions({ settings, still, tip, onRange }: FormatOptionsProps) {
   if (options.format === 'picture') return <PictureFields still={still} theme={theme} />;
   if (options.format === 'figure') return <FigureFields still={still} />;
   if (options.format === 'page') return <PageFields />;
-  if (options.format === 'lesson') return null;
+  if (options.format === 'trace' || options.format === 'lesson') return null;
   if (options.format === 'slides' || options.format === 'video')
     return (
       <>
@@ -224,7 +185,7 @@ function CsvIntervalField() {
 }
 
 function PageFields() {
-  const { opensAt, embed, teacherCopy } = useExportState((s) => s.options);
+  const { opensAt, embed } = useExportState((s) => s.options);
   return (
     <>
       <Segmented
@@ -238,12 +199,6 @@ function PageFields() {
         checked={embed}
         sentence="Hides the header and menus, for embedding in a slide or another page."
         onChange={(on) => updateExportOptions({ embed: on })}
-      />
-      <ToggleSwitch
-        label="Teacher’s copy"
-        checked={teacherCopy}
-        sentence="Includes the text of your bookmarks, which only you see in a lecture. Leave this off for students."
-        onChange={(on) => updateExportOptions({ teacherCopy: on })}
       />
     </>
   );
@@ -276,25 +231,38 @@ function describeStage(status: Exclude<ExportJobStatus, { stage: 'failed' }>): s
   return status.total === 0 ? `${status.phase}.` : `${status.phase}: ${formatInteger(status.done)} of ${formatInteger(status.total)}.`;
 }
 
+const OTHER_ENTRY = { id: 'other', title: 'For other tools' } as const;
+
+const toOptions = <Id extends string>(formats: readonly { readonly id: Id; readonly title: string }[]): ChoiceOption<Id>[] =>
+  formats.map(({ id, title }) => ({ value: id, label: title }));
+
 function ExportFormatField({ isPhone }: { readonly isPhone: boolean }) {
-  const format = useExportState((s) => s.options.format);
-  const choose = (id: string): void => updateExportOptions({ format: id as ExportFormatId });
-  const options = ALL_EXPORT_FORMATS.map(({ id, title }) => ({ value: id, label: title }));
-  if (isPhone) return <Select label="What to export" value={format} options={options} onChange={choose} />;
+  const entry = useExportState((s) => (MAIN_FORMATS.find(({ id }) => id === s.options.format) ?? OTHER_ENTRY).id);
+  const choose = (id: string): void =>
+    updateExportOptions({ format: id === OTHER_ENTRY.id ? OTHER_FORMATS[0]!.id : (id as ExportFormatId) });
+  const options = toOptions([...MAIN_FORMATS, OTHER_ENTRY]);
+  if (isPhone) return <Select label="What to export" value={entry} options={options} onChange={choose} />;
   return (
-    <RadioGroup.Root className="export-formats" aria-label="What to export" value={format} onValueChange={choose}>
-      {EXPORT_FORMAT_GROUPS.map((group) => (
-        <div key={group.title} role="group" aria-label={group.title}>
-          <p className="kit-fine-print export-group">{group.title}</p>
-          {group.formats.map((f) => (
-            <Tooltip key={f.id} text={f.sentence} side="right">
-              <RadioGroup.Item value={f.id} className="export-format">
-                {f.title}
-              </RadioGroup.Item>
-            </Tooltip>
-          ))}
-        </div>
+    <RadioGroup.Root className="export-formats" aria-label="What to export" value={entry} onValueChange={choose}>
+      {options.map(({ value, label }) => (
+        <RadioGroup.Item key={value} value={value} className="export-format">
+          {label}
+        </RadioGroup.Item>
       ))}
     </RadioGroup.Root>
+  );
+}
+
+function FormatSummary({ format }: { readonly format: ExportFormatId }) {
+  const main = MAIN_FORMATS.find(({ id }) => id === format);
+  if (main !== undefined) return <p className="export-sentence">{main.sentence}</p>;
+  return (
+    <Select
+      label="Format"
+      value={format}
+      options={toOptions(OTHER_FORMATS)}
+      sentence={OTHER_FORMATS.find(({ id }) => id === format)!.sentence}
+      onChange={(id) => updateExportOptions({ format: id })}
+    />
   );
 }

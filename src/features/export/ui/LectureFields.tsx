@@ -13,11 +13,11 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
-import { listLectureItems, listStills, precedesProposals, slideKeyOf, type SlidesAudience } from '../model/lecture-slides.ts';
+import { listLectureItems, listStills, precedesProposals, slideKeyOf } from '../model/lecture-slides.ts';
 import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
 import { updateExportOptions, type ExportContent } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, updateSlideEdits } from '../state/slide-edits.ts';
-import { effectiveSlidesAudience, contentOf, listContents, offersStudentCopy, type ExportSettings } from './export-job.ts';
+import { effectiveSlidesAudience, contentOf, listContents, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField, ViewField } from './ImageFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
@@ -44,12 +44,6 @@ export function ContentField({ settings }: { readonly settings: ExportSettings }
     />
   );
 }
-
-const AUDIENCE_HINTS: Readonly<Record<SlidesAudience, string>> = {
-  presenter: 'Each question has a slide without its answer, followed by a slide with the answer.',
-  students:
-    'Leaves out the answers. What follows a question usually shows the outcome, so it is left out too, through the next bookmark that asks nothing. Check the pictures, which can still hint at an answer.',
-};
 
 function BoardFields({ settings: { options, edits, frame } }: { readonly settings: ExportSettings }) {
   const { slot } = useProtocolTexts();
@@ -80,28 +74,17 @@ function BoardFields({ settings: { options, edits, frame } }: { readonly setting
 }
 
 export function SlideFields({ settings }: { readonly settings: ExportSettings }) {
-  const { slidesAs: as, slidesAudience: audience } = settings.options;
+  const { slidesAs: as } = settings.options;
   return (
-    <>
-      {offersStudentCopy(settings) && (
-        <Segmented
-          label="Purpose"
-          value={audience}
-          options={{ presenter: 'For presenting', students: 'Student copy' }}
-          sentence={AUDIENCE_HINTS[audience]}
-          onChange={(slidesAudience) => updateExportOptions({ slidesAudience })}
-        />
-      )}
-      <div className="export-pair">
-        <FileFormatField
-          formats={['pdf', 'png', 'svg']}
-          value={as}
-          sentence={as === 'pdf' ? 'One page per slide.' : 'Numbered images in a ZIP file.'}
-          onChange={(slidesAs) => updateExportOptions({ slidesAs })}
-        />
-        <ExportThemeField theme={settings.theme} />
-      </div>
-    </>
+    <div className="export-pair">
+      <FileFormatField
+        formats={['pdf', 'png', 'svg']}
+        value={as}
+        sentence={as === 'pdf' ? 'One page per slide.' : 'Numbered images in a ZIP file.'}
+        onChange={(slidesAs) => updateExportOptions({ slidesAs })}
+      />
+      <ExportThemeField theme={settings.theme} />
+    </div>
   );
 }
 

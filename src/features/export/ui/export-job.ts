@@ -1,5 +1,7 @@
 // Converts the export dialog's settings into a worker job or a standalone page.
 import { engine } from '../../../ui/state/engine-client.ts';
+import { listPrivateRunContent, traceFor, type SharedCopy } from '../../../ui/state/shared-copy.ts';
+import { hasPresenterNotes, type PrivateContent } from '../../../core/scenario/student-copy.ts';
 import type { ExportContent, ExportDialogOptions } from '../state/export-state.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -58,6 +60,7 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
       const video = { kind: 'video', as: videoAs, speed, fps, width, ...range, ...style } as const;
       return content === 'events' ? video : { ...video, source };
     }
+    case 'trace':
     case 'page':
       return null;
     case 'lesson':
@@ -84,19 +87,31 @@ export function contentOf(settings: ContentSettings): ExportContent {
 }
 
 /** Only slides with questions have a student copy. */
-export const offersStudentCopy = (settings: ContentSettings): boolean =>
+const offersStudentCopy = (settings: ContentSettings): boolean =>
   settings.options.format === 'slides' &&
   contentOf(settings) !== 'steps' &&
   settings.bookmarks.some(({ question }) => question !== undefined);
 
 export const effectiveSlidesAudience = (settings: ContentSettings): SlidesAudience =>
-  offersStudentCopy(settings) ? settings.options.slidesAudience : 'presenter';
+  offersStudentCopy(settings) && settings.options.audience === 'students' ? 'students' : 'presenter';
+
+export const copyOf = (settings: ExportSettings): SharedCopy => ({
+  audience: settings.options.audience,
+  privateContent: listPrivateExportContent(settings),
+});
+
+function listPrivateExportContent(settings: ExportSettings): readonly PrivateContent[] {
+  const { format } = settings.options;
+  if (format === 'trace' || format === 'page') return listPrivateRunContent();
+  if (format === 'lesson') return settings.bookmarks.some(hasPresenterNotes) ? ['notes'] : [];
+  return offersStudentCopy(settings) ? ['answers'] : [];
+}
 
 /** Builds a standalone HTML file of the open run. */
 export async function buildStandaloneHtmlExport({ options, frame }: ExportSettings, title: string): Promise<ExportResult> {
   const { makeStandalonePage } = await import('../../../ui/state/standalone-export.ts');
   const { name, text } = await engine.request('save');
   const event = options.opensAt === 'shown' ? frame.event : null;
-  const file = await makeStandalonePage(text, title, { event, embed: options.embed, teacherCopy: options.teacherCopy });
+  const file = await makeStandalonePage(traceFor(options.audience, text), title, { event, embed: options.embed });
   return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'The file works offline in any browser.' };
 }

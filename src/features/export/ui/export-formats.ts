@@ -1,0 +1,37 @@
+// The formats of the export dialog, in its order.
+import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
+import type { ExportFormatId } from '../state/export-state.ts';
+
+interface FormatDescription {
+  readonly id: ExportFormatId;
+  readonly title: string;
+  readonly sentence: string;
+}
+
+export const MAIN_FORMATS: readonly FormatDescription[] = [
+  { id: 'trace', title: 'Trace file', sentence: 'The run’s settings, actions and bookmarks. Open the file in Synod to replay the run.' },
+  { id: 'page', title: 'Web page', sentence: 'One HTML file that contains Synod and this run, and works offline.' },
+  { id: 'slides', title: 'Slides', sentence: 'One slide per step and bookmark, as a PDF or as images. Presenter notes are left out.' },
+  { id: 'video', title: 'Video', sentence: 'The run as MP4, WebM or GIF. Presenter notes are left out.' },
+  {
+    id: 'picture',
+    title: 'Picture',
+    sentence: 'The current moment as a color slide: the cluster, the log, the space–time diagram or a chart.',
+  },
+  {
+    id: 'figure',
+    title: 'Figure for print',
+    sentence: 'A black-and-white figure for an exam or a paper, with text of at least 8 pt at text width.',
+  },
+  {
+    id: 'lesson',
+    title: 'Lesson',
+    sentence: 'A Markdown lesson with one step per bookmark. Open the file in Synod to take the lesson or to add questions.',
+  },
+];
+
+/** The dialog has one entry for all of these, with a list. */
+export const OTHER_FORMATS: readonly FormatDescription[] = [
+  ...EXPORT_FORMATS,
+  { id: 'messages', title: 'Picture for each message', sentence: 'A ZIP file with one captioned picture per message.' },
+];
