@@ -120,6 +120,45 @@ test('the embed code shows the run inside another page', async ({ lab, page, ser
   await expect.poll(() => page.frames()[1]!.evaluate(() => window.synod.run()?.title)).toBe('A calm cluster');
 });
 
+test('a frame whose sandbox blocks workers offers the address instead', async ({ page, server, baseURL }) => {
+  const address = `${baseURL}#course=lecture`;
+  server.files = new Map([['index.html', Buffer.from(`<!doctype html><iframe sandbox="allow-scripts" src="${address}"></iframe>`)]]);
+  await page.goto(server.address);
+  const frame = page.frameLocator('iframe');
+  await expect(frame.getByRole('link', { name: 'Open it in a new tab' })).toHaveAttribute('href', address);
+  await expect(frame.getByLabel('Address')).toHaveValue(address);
+});
+
+test('the front page lists the material, opens it, and is where Back leads', async ({ lab, page, server, publish }) => {
+  const figure = (width: number): string => `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="90"/>`;
+  await publish({ ...COURSE, 'course.txt': `publish 강의.svg\n${COURSE['course.txt']}`, '강의.svg': figure(160) });
+  await page.goto(server.address);
+  const links = page.getByRole('list', { name: 'Material' }).getByRole('link');
+  await expect(page.getByRole('heading')).toHaveText('Distributed Systems');
+  await expect(page).toHaveTitle('Distributed Systems · Synod');
+  await expect(links).toHaveText([/^강의Picture/, /^The first lecture/, /^Majorities/, /^A new leader/]);
+
+  await links.first().click();
+  await expect(page.getByRole('img', { name: '강의' })).toHaveJSProperty('naturalWidth', 160);
+  await publish({ '강의.svg': figure(200) });
+  await page.reload();
+  await expect(page.getByRole('img', { name: '강의' })).toHaveJSProperty('naturalWidth', 200);
+  await page.goBack();
+
+  await links.nth(2).click();
+  await expect(lab.lessonHeading('One leader')).toBeVisible();
+  await page.goBack();
+  await links.last().click();
+  await expect(lab.lessonHeading('A new leader')).toBeVisible();
+  await page.getByRole('link', { name: 'Distributed Systems' }).click();
+  await expect(links).toHaveCount(4);
+  await page.reload();
+  await page.waitForFunction(() => window.synod?.ready());
+  await expect(page).toHaveURL(`${server.address}#course`);
+  await page.getByRole('button', { name: 'Open the laboratory' }).click();
+  await expect(lab.lessonHeading('A new leader')).toBeVisible();
+});
+
 test('index.html explains itself when it is opened from a disk', async ({ page }) => {
   await page.goto(pathToFileURL(`${ROOT}index.html`).href);
   await expect(page.getByRole('listitem')).toHaveText([/npm start/]);

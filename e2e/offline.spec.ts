@@ -146,8 +146,6 @@ test('a page in the HTTP cache from an old build is not mistaken for the new one
   await open(page, site);
   await cached(page);
   site.files = makeMinimalSiteFiles('2');
-  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  await cached(page, '2');
   await page.goto('about:blank');
   await page.goto(site.address);
   await expect(page.getByText('build 2')).toBeVisible();

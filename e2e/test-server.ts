@@ -52,7 +52,7 @@ export class TestServer {
 
   #answer(request: IncomingMessage, response: ServerResponse): void {
     const path = new URL(request.url!, this.address).pathname;
-    const name = path.startsWith('/lab/') ? path.slice(5) || 'index.html' : path;
+    const name = decodeURIComponent(path.startsWith('/lab/') ? path.slice(5) || 'index.html' : path);
     this.requested.push(name);
     if (this.intercept(request, response, name)) return;
     // Add the trailing slash, as static servers do for a folder.

@@ -63,7 +63,7 @@ test('a teacher publishes a course, a student works through it, and a correction
   });
 
   await page.goto(`${server.address}#course=homework-9`);
-  await expect(lab.notice('“homework-9” was not opened')).toBeVisible();
+  await expect(page.getByRole('alert').getByText('This course has no “homework-9”.')).toBeVisible();
 
   await test.step('a republished course is current at once, although the student has an offline copy', async () => {
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);

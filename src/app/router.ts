@@ -2,6 +2,7 @@
 // run: `trace` contains a whole run, `world` names a stored or built-in run, and `event` is the position. Every other parameter belongs to
 // a feature's route. The router also restores a history entry for Back and Forward.
 import { titleToUrlSlug, formatInteger, parseEventNumber, parseFragment, verbatim, type FragmentParams } from '../base/index.ts';
+import { closeCoursePage } from '../features/learn/state/course-page.ts';
 import { hasStartedFreshRun } from '../features/runs/state/recovery.ts';
 import type { StoredRunSummary } from '../runtime/host/protocol.ts';
 import { seekToEvent } from '../ui/state/actions.ts';
@@ -49,10 +50,13 @@ async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> 
 function followLink(hash: string): Promise<boolean> {
   const params = parseAddress(hash);
   setEmbedMode(params.has('embed'));
+  if (!params.has('course')) closeCoursePage();
   return runTransition(() => navigate(params));
 }
 
 async function restore(to: HistoryEntry, from: HistoryEntry): Promise<void> {
+  // The course's front page hides the run, and its address says all that it shows.
+  if (to.place.dialog === 'course') return void (await followLink(location.hash));
   const position = parseFragment(to.position);
   setEmbedMode(position.has('embed'));
   if (!isSameRunOrLesson(currentPlace(), to.place)) await runTransition(() => restoreRunOrLesson(to));

@@ -1,6 +1,7 @@
 // Formats the page's title and URL fragment, such as `#world=the-leader-dies&event=1204`. At the latest event the fragment includes `&now`,
 // so a reload resumes instead of seeking. page-history.ts writes the fragment, and router.ts reads it.
 import { titleToUrlSlug, formatInteger, formatTime, formatFragment } from '../base/index.ts';
+import { announcedCourse } from '../features/learn/state/announced-course.ts';
 import { assignedBookmark } from '../ui/state/bookmark-queries.ts';
 import { useRunState, type RunState } from '../ui/state/run-state.ts';
 import { isUserLessonId } from '../features/lessons/state/user-lessons.ts';
@@ -38,5 +39,7 @@ export function formatPageAddress(): string | null {
 }
 
 export function updatePageTitle(): void {
-  document.title = useUiState.getState().lecture === 'hall' ? AUDIENCE_PAGE_TITLE : formatPageTitle(useRunState.getState());
+  const { dialog, lecture } = useUiState.getState();
+  if (dialog === 'course' && announcedCourse !== null) document.title = `${announcedCourse.title} · Synod`;
+  else document.title = lecture === 'hall' ? AUDIENCE_PAGE_TITLE : formatPageTitle(useRunState.getState());
 }

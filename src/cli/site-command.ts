@@ -1,5 +1,6 @@
 // `synod site`: validates a course folder, and writes the app and the course as a static site.
 import { isAbsolute, relative } from 'node:path';
+import { listCourseEntries } from '../features/learn/model/course.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { resolveCurrentDist } from './built-page.ts';
@@ -7,7 +8,7 @@ import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { printStderr, printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { readCourse } from './site/read-course.ts';
-import { requireSiteFolder, writeSite } from './site/write-site.ts';
+import { describeRemovedMaterial, requireSiteFolder, writeSite } from './site/write-site.ts';
 import { resolveLinks } from './input-protection.ts';
 
 const NO_LIST_NOTICE =
@@ -29,9 +30,14 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
       );
       return EXIT_CODES.problemFound;
     }
-    if (course?.items.length === 0) printStderr(`warning: ${folder} has no run, lesson or assignment to publish.`);
-    if (out !== null) writeSite(resolveCurrentDist(), course, out);
-    for (const { id, kind, title } of course?.items ?? []) printStdout(`${`#course=${id}`.padEnd(32)} ${kind}: ${title}`);
+    const entries = course === null ? null : listCourseEntries(course);
+    if (entries?.length === 0) printStderr(`warning: ${folder} has no run, lesson or assignment to publish.`);
+    if (out !== null) {
+      const removal = describeRemovedMaterial(out, course);
+      writeSite(resolveCurrentDist(), course, out, reading?.mediaFiles);
+      if (removal !== null) printStderr(`warning: ${removal}`);
+    }
+    for (const { id, kind, title } of entries ?? []) printStdout(`${`#course=${id}`.padEnd(32)} ${kind}: ${title}`);
     if (out === null) printStderr('The course has no errors. To write the site, add --out FOLDER.');
     else printStderr(`Wrote the site to ${out}. Upload this folder to a web server, or preview it with the command lab --site ${out}.`);
     return EXIT_CODES.success;

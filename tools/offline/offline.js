@@ -54,7 +54,7 @@ async function servePage(event, forceCached) {
   const isCacheComplete = (await matchCache(SCOPE, CACHE_NAME)) !== undefined;
   // The browser may have evicted the cache.
   event.waitUntil(isCacheComplete ? deleteOldCaches() : fillCache().catch(() => undefined));
-  if (!isCacheComplete) return fetch(event.request);
+  if (!isCacheComplete) return revalidatePage(event.request);
   if (forceCached) return cachedPageResponse();
   const timeout = new Promise((resolve) => setTimeout(resolve, SERVER_TIMEOUT_MS));
   const response = await Promise.race([fetchPage(event.request).catch(() => undefined), timeout]);
@@ -63,14 +63,14 @@ async function servePage(event, forceCached) {
   return response.status < 400 ? response : cachedPageResponse(response.status);
 }
 
+/** Always asks the server. A page in the HTTP cache may be from a build whose files are gone, or that does not know a newer address. */
+const revalidatePage = (request) => fetch(request, { cache: 'no-cache' });
+
 /** Fetches the page and reads its whole body, since a server may stall partway through. */
 async function fetchPage(request) {
-  const response = await fetch(request);
-  if (!response.ok || (await response.clone().text()) === PAGE_HTML) return response;
-  // The page is from another build: a newer one, or a stale one from the HTTP cache whose files are gone from the server. Revalidate it.
-  const revalidated = await fetch(request, { cache: 'no-cache' });
-  await revalidated.clone().text();
-  return revalidated;
+  const response = await revalidatePage(request);
+  if (response.ok) await response.clone().text();
+  return response;
 }
 
 /** Builds a response from the embedded page. If the server returned an error, its status is passed to the page in `data-refusal`. */

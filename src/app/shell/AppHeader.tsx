@@ -25,7 +25,7 @@ import { useIsHiddenByQuestion } from '../../ui/state/open-question.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 import './header.css';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
-import { FeatureSlot } from '../../ui/kit/FeatureSlot.tsx';
+import { announcedCourse } from '../../features/learn/state/announced-course.ts';
 import { NoticeLine } from './PageNotices.tsx';
 import { StatusRow } from './StatusBanners.tsx';
 
@@ -61,13 +61,18 @@ export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
         <div className="shell-titles">
           <h1 translate="no">Synod</h1>
           <p className="shell-tagline">
-            Multi-Paxos and Raft<span>, step by step</span>
+            {announcedCourse === null ? (
+              <>
+                Multi-Paxos and Raft<span>, step by step</span>
+              </>
+            ) : (
+              <a href="#course">{verbatim(announcedCourse.title)}</a>
+            )}
           </p>
           <p className="shell-run-title" title={shownTitle}>
             {shownTitle}
           </p>
         </div>
-        <NoticeBoundary>{isGuided && <FeatureSlot slot="BoardHint" />}</NoticeBoundary>
         <NoticeBoundary>{isGuided && <StatusRow place="header" />}</NoticeBoundary>
         {isGuided && <NoticeLine />}
       </div>

@@ -31,6 +31,7 @@ import { runEngineTask, type ProgressReporter } from '../progress-reporter.ts';
 import { recordScenarioTrace } from '../run-command.ts';
 import { withOptionNotation } from '../run-notation.ts';
 import { lastLessonStopPerRun } from '../../features/lessons/model/stop-scenario.ts';
+import { titleOfFile } from './item-names.ts';
 import { removeAuthorNotes } from './lesson-text.ts';
 
 export interface Material {
@@ -103,7 +104,7 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
   const cursor = (await loadTraceOperations(source)).walk(source);
   cursor.to(end ?? cursor.end, () => undefined);
   const bookmark = {
-    title: (title === path ? run.title : title).slice(0, ANNOTATION_LIMITS.bookmarkTitle),
+    title: (title === path ? run.title || titleOfFile(path) : title).slice(0, ANNOTATION_LIMITS.bookmarkTitle),
     text: printAssignment(assignment),
   };
   const digests = truncatedRunDigests(cursor.moment.world.digest(), cursor.event);

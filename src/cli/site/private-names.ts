@@ -7,6 +7,7 @@ const SOLUTION = '(solutions?|answers?|solved)';
 
 const COMMON_PATTERNS = [
   /\banswer ?keys?\b/,
+  /\bnotes for the teacher$/,
   new RegExp(`^${SOLUTION}( \\d+)*$`),
   new RegExp(`\\b(model|sample|reference) ${SOLUTION}\\b`),
   new RegExp(`\\b${SOLUTION} ((to|of|for) )?(the )?${COURSEWORK}\\b`),
@@ -30,6 +31,9 @@ export function isPrivateName(name: string): boolean {
 
 export const isPrivateTitle = (title: string): boolean =>
   TITLE_LABEL.test(title) || COMMON_PATTERNS.some((pattern) => pattern.test(toWords(title)));
+
+export const findTitleDoubt = (title: string): string | null =>
+  isPrivateTitle(title) ? `its title, “${title}”, suggests that it is not for students.` : null;
 
 /** True for “DRAFT, do not publish”, but not for “Draft a plan”. */
 export const isDraftNotice = (paragraph: string): boolean => /^\W*draft\s*($|[^\s\p{L}])/iu.test(paragraph);

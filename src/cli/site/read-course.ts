@@ -1,9 +1,8 @@
 // Decides which files of a course folder are published. Without a list, a doubtful file is left out. A listed file is never left out: a
 // doubt about it is a warning, and a file that must not be published is an error.
 import { statSync } from 'node:fs';
-import { basename } from 'node:path';
-import { notationOf, printNotation, titleToLessonId } from '../../base/index.ts';
-import type { Course, CourseItem } from '../../features/learn/model/course.ts';
+import { notationOf, printNotation } from '../../base/index.ts';
+import { isCourseMedia, MEDIA_FOLDER, type Course, type CourseEntry, type CourseItem } from '../../features/learn/model/course.ts';
 import { isUserFacingError, UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { printStderr } from '../output.ts';
@@ -13,26 +12,25 @@ import { SETTINGS_FILE } from './course-settings.ts';
 import { isMarkdownFile, prepareMaterial, type Material } from './prepare-material.ts';
 import { readInputText } from '../files.ts';
 import { findSolvedAssignment } from './find-solution.ts';
+import { itemNameOf, nameItem } from './item-names.ts';
+import { isMediaFile, MEDIA_EXTENSIONS } from './media-formats.ts';
+import { prepareMedia, type PreparedMedia } from './prepare-media.ts';
 import { hasLessonSyntax, isDraftLesson } from './lesson-text.ts';
-import { isDraftNotice, isPrivateName, isPrivateTitle } from './private-names.ts';
+import { findTitleDoubt, isDraftNotice, isPrivateName } from './private-names.ts';
 
 export interface CourseReading {
   readonly course: Course;
+  /** The content of each media file, by its path in the site. */
+  readonly mediaFiles: ReadonlyMap<string, Buffer>;
   readonly hasList: boolean;
   /** One line for each file or folder that is not published, with the reason. */
   readonly omissions: readonly string[];
   readonly errors: readonly string[];
 }
 
-type PreparedFile = CourseFile & Material;
+type PreparedFile = CourseFile & (Material | PreparedMedia);
 
 const MATERIAL_EXTENSION = /(\.synod)?\.(md|markdown|json|jsonl|synod|scenario|challenge|txt)$/i;
-
-/** Two leading digits only set the order, so that reordering a course keeps its addresses. */
-const itemNameOf = (path: string): string =>
-  basename(path)
-    .replace(MATERIAL_EXTENSION, '')
-    .replace(/^\d\d[-_. ]+(?=.)/, '');
 
 export async function readCourse(folder: string, reporter: ProgressReporter): Promise<CourseReading> {
   const { settings, files, unlistedPaths, errors: listErrors } = selectCourseFiles(folder);
@@ -58,31 +56,69 @@ export async function readCourse(folder: string, reporter: ProgressReporter): Pr
     }
   }
 
-  const itemsByPath = new Map<string, CourseItem>();
+  const materials = prepared.flatMap((file) => ('item' in file ? file : (file.embedded ?? [])));
+  const published: PreparedFile[] = [];
   for (const file of prepared) {
-    const { path, entry, item } = file;
+    const material = 'item' in file ? file : file.embedded;
     try {
-      const solved = entry?.allowsSolution === true ? null : await findSolvedAssignment(file, prepared, reporter);
-      if (solved === null) itemsByPath.set(path, requireDistinct(path, { id: titleToLessonId(itemNameOf(path)), ...item }, itemsByPath));
+      const solved =
+        material === null || file.entry?.allowsSolution === true ? null : await findSolvedAssignment(material, materials, reporter);
+      if (solved === null) published.push(file);
       else exclude(file, `it solves the assignment “${solved.item.title}”. If students may see it, list it with publish-solution.`);
     } catch (error) {
       reportError(file, error);
     }
   }
+
   const { title, notation, list } = settings;
-  for (const [path, item] of itemsByPath) warnOfOtherNotation(path, item, notation);
-  return { course: { title, notation, items: [...itemsByPath.values()] }, hasList: list !== null, omissions, errors };
+  const paths = published.map(({ path }) => path);
+  const entriesByPath = new Map<string, CourseEntry>();
+  const mediaFiles = new Map<string, Buffer>();
+  for (const file of published) {
+    try {
+      const entry = requireDistinct(file.path, toCourseEntry(file, paths), entriesByPath);
+      entriesByPath.set(file.path, entry);
+      if ('item' in file) warnOfOtherNotation(file.path, file.item, notation);
+      else mediaFiles.set(MEDIA_FOLDER + entry.id, file.content);
+    } catch (error) {
+      reportError(file, error);
+    }
+  }
+  const entries = [...entriesByPath.values()];
+  const items = entries.filter((entry): entry is CourseItem => !isCourseMedia(entry));
+  return {
+    course: { title, notation, items, media: entries.filter(isCourseMedia) },
+    mediaFiles,
+    hasList: list !== null,
+    omissions,
+    errors,
+  };
+}
+
+function toCourseEntry(file: PreparedFile, paths: readonly string[]): CourseEntry {
+  const { id, defaultTitle } = nameItem(file.path, paths);
+  if ('item' in file) return { id, ...file.item, title: file.item.title || defaultTitle };
+  const url = `${MEDIA_FOLDER}${encodeURIComponent(id)}?v=${file.checksum}`;
+  return { id, kind: file.kind, title: defaultTitle, url, bytes: file.content.length, position: paths.indexOf(file.path) };
 }
 
 /** Returns the reason instead if the file is not published. Doubts come before validation, so that an unfinished draft is no error. */
-async function prepareFile({ path, entry }: CourseFile, reporter: ProgressReporter): Promise<Material | string> {
+async function prepareFile({ path, entry }: CourseFile, reporter: ProgressReporter): Promise<Material | PreparedMedia | string> {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats?.isDirectory() === true) return 'it is a subfolder.';
-  if (!MATERIAL_EXTENSION.test(path) || stats?.isFile() === false) return 'it is not a run, a lesson or an assignment.';
+  if (!(MATERIAL_EXTENSION.test(path) || isMediaFile(path)) || stats?.isFile() === false)
+    return `it is not a run, a lesson or an assignment.${entry === null ? '' : ` Other files must be one of ${MEDIA_EXTENSIONS.join(', ')}.`}`;
   const checksNames = entry?.allowsSolution !== true;
 
   const nameDoubt = checksNames && isPrivateName(itemNameOf(path)) ? 'its name suggests that it is not for students.' : null;
   if (entry === null && nameDoubt !== null) return nameDoubt;
+
+  if (isMediaFile(path)) {
+    if (entry === null) return `a file of this kind is published only if ${SETTINGS_FILE} lists it.`;
+    const media = await prepareMedia(path, reporter);
+    if (typeof media !== 'string') printDoubts(path, [nameDoubt, checksNames ? media.answersDoubt : null, media.notesDoubt]);
+    return media;
+  }
 
   const text = readInputText(path);
   const contentDoubt = isMarkdownFile(path, text) ? findMarkdownDoubt(text) : null;
@@ -91,15 +127,18 @@ async function prepareFile({ path, entry }: CourseFile, reporter: ProgressReport
   const material = await prepareMaterial(path, text, reporter);
   if (typeof material === 'string') return material;
   const { title, description } = material.item;
-  const titleDoubt = checksNames && isPrivateTitle(title) ? `its title, “${title}”, suggests that it is not for students.` : null;
+  const titleDoubt = checksNames ? findTitleDoubt(title) : null;
   if (entry === null && titleDoubt !== null) return titleDoubt;
 
   const summaryDoubt = isDraftNotice(description) ? 'its first paragraph marks it as a draft.' : null;
   if (entry === null && summaryDoubt !== null) return summaryDoubt;
 
-  for (const doubt of [nameDoubt, contentDoubt, titleDoubt, summaryDoubt])
-    if (doubt !== null) printStderr(`${path}: warning: it is listed, but ${doubt}`);
+  printDoubts(path, [nameDoubt, contentDoubt, titleDoubt, summaryDoubt]);
   return material;
+}
+
+function printDoubts(path: string, doubts: readonly (string | null)[]): void {
+  for (const doubt of doubts) if (doubt !== null) printStderr(`${path}: warning: it is listed, but ${doubt}`);
 }
 
 function findMarkdownDoubt(text: string): string | null {
@@ -107,18 +146,18 @@ function findMarkdownDoubt(text: string): string | null {
   return hasLessonSyntax(text) ? null : 'it is Markdown without a scenario or other lesson syntax.';
 }
 
-function warnOfOtherNotation(name: string, { kind, text }: CourseItem, line: string): void {
+function warnOfOtherNotation(name: string, { kind, text }: Material['item'], line: string): void {
   const own = kind === 'Lesson' ? {} : notationOf(readTraceOrThrow({ name, text }).run.notation);
   if (printNotation({ ...notationOf(line), ...own }) !== printNotation({ ...own, ...notationOf(line) }))
     printStderr(`${name}: warning: its own notation, ${printNotation(own)}, takes precedence over that of ${SETTINGS_FILE}.`);
 }
 
-function requireDistinct(path: string, item: CourseItem, others: ReadonlyMap<string, CourseItem>): CourseItem {
+function requireDistinct(path: string, item: CourseEntry, others: ReadonlyMap<string, CourseEntry>): CourseEntry {
   if (item.id === '') throw new UserFacingError(`${path} has no letter or digit in its name, which becomes its address. Rename it.`);
   for (const [otherPath, { id, kind, title }] of others) {
     if (id === item.id) throw new UserFacingError(`${path} has the same address as ${otherPath}, #course=${id}. Rename one of them.`);
     // A student's browser tells lessons and assignments apart by their titles.
-    if (kind !== 'Run' && kind === item.kind && title === item.title)
+    if ((kind === 'Lesson' || kind === 'Assignment') && kind === item.kind && title === item.title)
       throw new UserFacingError(`${path} has the same title as ${otherPath}, “${title}”. Change one of the titles.`);
   }
   return item;

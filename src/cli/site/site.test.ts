@@ -4,13 +4,15 @@ import { describe, expect, it, vi } from 'vitest';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import type { Run } from '../../core/history/run.ts';
 import { findAssignmentInTrace } from '../../features/homework/job/load-assignment.ts';
-import type { Course } from '../../features/learn/model/course.ts';
+import { findByCourseId, listCourseEntries, type Course } from '../../features/learn/model/course.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { withProgress } from '../progress-reporter.ts';
 import { runCli, useTempFolder } from '../testing.ts';
 import { readCourse } from './read-course.ts';
-import { writeSite } from './write-site.ts';
+import { describeRemovedMaterial, writeSite } from './write-site.ts';
 import { parseLesson } from '../../features/lessons/model/parse-lesson.ts';
+import { buildStandalonePage } from '../../core/trace/standalone-page.ts';
+import { PdfFile } from '../../runtime/pdf/pdf-file.ts';
 import { AVAILABLE_ENGINES } from '../../runtime/engines/load.ts';
 
 const START = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\n';
@@ -20,7 +22,7 @@ const LESSON = `# Majorities\n\n<!-- SECRET -->\nTwo of three. <!-- SECRET -->\n
 
 const { at } = useTempFolder();
 
-function makeFolder(files: Readonly<Record<string, string>>): string {
+function makeFolder(files: Readonly<Record<string, string | Uint8Array>>): string {
   const folder = at(crypto.randomUUID());
   mkdirSync(folder);
   for (const [name, text] of Object.entries(files)) {
@@ -89,7 +91,7 @@ describe('a course folder', () => {
       'ada.synod.json: it contains work on an ass',
       'backup.json: it is a backup.',
       'exam-key.md: its name suggests that it is ',
-      'exam.pdf: it is not a run, a lesson or an ',
+      'exam.pdf: a file of this kind is published',
       'grades.txt: it looks like a gradebook.',
       'homework_Solution2.md: its name suggests t',
       'old: it is a subfolder.',
@@ -178,9 +180,10 @@ describe('the list in course.txt', () => {
     ['publish C:\\lecture.txt', 'inside the course folder'],
     ['publish old', 'is a folder'],
     ['publish course.txt', 'cannot list itself'],
-    ['publish old/exam.pdf', 'it is not a run'],
+    ['publish old/exam.pdf', 'does not have the format that its extension .pdf names'],
+    ['publish slides.zip', 'Other files must be one of .pdf, '],
   ])('rejects %j', async (list, message) => {
-    const { errors } = await read({ 'course.txt': list, 'lecture.txt': START, 'old/exam.pdf': '%PDF' });
+    const { errors } = await read({ 'course.txt': list, 'lecture.txt': START, 'old/exam.pdf': 'Text', 'slides.zip': '' });
     expect(errors).toEqual([expect.stringContaining(message)]);
   });
 
@@ -258,6 +261,62 @@ describe('Markdown in a folder without a list', () => {
   });
 });
 
+describe('names', () => {
+  it('give a title to an item that has none, and keep their numbers if they collide', async () => {
+    const untitled = CHALLENGE.replace('title Elect n3\n', '');
+    const { course, errors } = await read({ '01-lecture.txt': START, '02-lecture.txt': START, 'hw_1.txt': untitled });
+    expect(errors).toEqual([]);
+    expect(course.items.map(({ id, title }) => `${id}: ${title}`)).toEqual(['lecture: 01 lecture', '02-lecture: 02 lecture', 'hw-1: Hw 1']);
+  });
+
+  it.each(['강의', 'Übung', 'ガイド'])('open as typed: %s', async (name) => {
+    const { items } = (await read({ [`${name}.txt`]: START })).course;
+    expect(findByCourseId(items, name)?.title).toBe(name);
+  });
+});
+
+describe('media files', () => {
+  const TEMPLATE = '<html><title></title><script type="application/x-ndjson" id="synod-run"></script>';
+  const toPage = (trace: string): string => {
+    const page = buildStandalonePage(TEMPLATE, { title: 'A', trace });
+    return page.ok ? page.value : page.error;
+  };
+  const check = (name: string, content: string | Uint8Array): ReturnType<typeof runCli> =>
+    runCli(['site', makeFolder({ 'course.txt': `publish hw.txt\npublish ${name}`, 'hw.txt': CHALLENGE, [name]: content })]);
+
+  it('are published only if listed, in their place, and with the extension in their address', async () => {
+    const list = 'publish a.SVG\npublish a.txt\npublish a.gif';
+    const { course, mediaFiles } = await read({
+      'course.txt': list,
+      'a.SVG': '<svg/>',
+      'a.txt': START,
+      'a.gif': 'GIF89a',
+      'b.svg': '<svg/>',
+    });
+    expect(listCourseEntries(course).map(({ id }) => id)).toEqual(['a.svg', 'a', 'a.gif']);
+    expect([...mediaFiles.keys()]).toEqual(['media/a.svg', 'media/a.gif']);
+  });
+
+  it.each([
+    ['Failover', true, /it shows the answers/],
+    ['Prüfung (1): answer key', false, /its title, “Prüfung \(1\): answer key”/],
+    ['Failover', false, /^The course has no errors/],
+  ])('reports a PDF titled %s, with answers: %s', async (title, showsAnswers, message) => {
+    const font = readFileSync('node_modules/dejavu-fonts-ttf/ttf/DejaVuSansMono.ttf');
+    const pdf = await new PdfFile(title, { regular: font, bold: font, mono: font }, showsAnswers).finish();
+    expect((await check('a.pdf', new Uint8Array(await pdf.arrayBuffer()))).err).toMatch(message);
+  });
+
+  it('checks the run in a web page for notes and solutions', async () => {
+    const trace = await record(START);
+    const withNote = (text: string): string =>
+      editTrace(trace, ({ current }) => ({ bookmarks: [{ branch: current, event: 3, title: '1 < 2', text }] }));
+    expect((await check('a.html', toPage(withNote('')))).err).not.toContain('warning');
+    expect((await check('a.html', toPage(withNote('SECRET')))).err).toContain('it contains private notes');
+    expect((await check('a.html', toPage(await record(SOLUTION)))).err).toContain('it solves the assignment');
+  });
+});
+
 describe('the site', () => {
   const APP = { 'index.html': '<html><head></head>', 'offline.js': 'const PAGE = "<html><head></head>";', 'assets/a.js': 'a' };
   const COURSE: Course = { title: '"A" <b> $& \\', notation: 'names=S1', items: [] };
@@ -268,6 +327,14 @@ describe('the site', () => {
     const page = readFileSync(join(out, 'index.html'), 'utf8');
     expect(page).toBe('<html><head><meta name="synod-course" content="&quot;A&quot; &lt;b&gt; $&amp; \\" data-notation="names=S1"></head>');
     expect(readFileSync(join(out, 'offline.js'), 'utf8')).toBe(`const PAGE = ${JSON.stringify(page)};`);
+  });
+
+  it('names the course or the addresses that a new version removes', async () => {
+    const [out, { course }] = [at('shrinking'), await read({ 'a.txt': START })];
+    writeSite(makeFolder(APP), course, out);
+    expect(describeRemovedMaterial(out, course)).toBeNull();
+    expect(describeRemovedMaterial(out, COURSE)).toBe('the site no longer has #course=a.');
+    expect(describeRemovedMaterial(out, null)).toContain('“Course material” was removed');
   });
 
   it('replaces and deletes only its own files', () => {

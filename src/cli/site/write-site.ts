@@ -1,8 +1,9 @@
 // Writes the built app and a course to a folder. It replaces and deletes only files that an earlier call has written there.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { parseJsonWithSchema } from '../../core/trace/schema.ts';
 import { escapeHtml } from '../../core/trace/standalone-page.ts';
-import { COURSE_FILE, type Course } from '../../features/learn/model/course.ts';
+import { COURSE_FILE, CourseSchema, listCourseEntries, type Course } from '../../features/learn/model/course.ts';
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { rejectInputAsOutput } from '../input-protection.ts';
 
@@ -23,10 +24,28 @@ export function requireSiteFolder(folder: string): void {
     throw new UserFacingError(`${folder} has files that Synod did not write, such as ${other}. Choose a new or empty folder.`);
 }
 
-export function writeSite(appFolder: string, course: Course | null, folder: string): void {
+/** Says what the site in `folder` loses if `course` replaces its course. Returns null if every address keeps working. */
+export function describeRemovedMaterial(folder: string, course: Course | null): string | null {
+  const path = join(folder, COURSE_FILE);
+  const earlier = existsSync(path) ? parseJsonWithSchema(CourseSchema, path, readFileSync(path, 'utf8')) : null;
+  if (earlier?.ok !== true) return null;
+  if (course === null)
+    return `no course was given, so “${earlier.value.title}” was removed from ${folder}. To restore it, repeat the command with the course's folder.`;
+  const ids = new Set(listCourseEntries(course).map(({ id }) => id));
+  const removed = listCourseEntries(earlier.value).filter(({ id }) => !ids.has(id));
+  return removed.length === 0 ? null : `the site no longer has ${removed.map(({ id }) => `#course=${id}`).join(', ')}.`;
+}
+
+export function writeSite(
+  appFolder: string,
+  course: Course | null,
+  folder: string,
+  mediaFiles: ReadonlyMap<string, Buffer> = new Map(),
+): void {
   requireSiteFolder(folder);
   const files = new Map<string, Buffer | string>(listFiles(appFolder).map((name) => [name, readFileSync(join(appFolder, name))]));
   if (course !== null) addCourse(files, course);
+  for (const [name, content] of mediaFiles) files.set(name, content);
   mkdirSync(folder, { recursive: true });
   const listPath = join(folder, FILE_LIST);
   const listed = new Set(existsSync(listPath) ? readFileSync(listPath, 'utf8').split(/\r?\n/) : []);

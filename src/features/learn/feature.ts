@@ -3,10 +3,18 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { opensDrawer } from '../../ui/state/commands.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { announcedCourse, applyCourseNotation } from './state/announced-course.ts';
+import { showCoursePageAtStart } from './state/course-page.ts';
+import { LazyCoursePage } from './ui/LazyCoursePage.tsx';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
 import { runTransition } from '../../ui/state/transitions.ts';
 
-export const learnManifest: Feature<{ drawers: 'lessons'; commands: 'continuePath' | 'lessons'; routes: 'notation' | 'course' }> = {
+export const learnManifest: Feature<{
+  dialogs: 'course';
+  drawers: 'lessons';
+  commands: 'continuePath' | 'lessons';
+  routes: 'notation' | 'course';
+}> = {
+  dialogs: { course: LazyCoursePage },
   drawers: {
     lessons: {
       title: 'Learning path',
@@ -30,7 +38,10 @@ export const learnManifest: Feature<{ drawers: 'lessons'; commands: 'continuePat
       ...opensDrawer('lessons'),
     },
   },
-  start: () => void applyCourseNotation(),
+  start: () => {
+    applyCourseNotation();
+    showCoursePageAtStart();
+  },
   routes: { notation: () => Promise.resolve(applyCourseNotation), course: async () => (await import('./state/course.ts')).openCourseLink },
   routesWithOwnRun: ['course'],
   BoardHint: GettingStartedHint,

@@ -103,6 +103,7 @@ const ZIP = 'PK\u0003\u0004';
 const COMPOUND_FILE = '\u00d0\u00cf\u0011\u00e0';
 const SAVE_AS_TEXT = 'plain text. Save it as “Plain text (.txt)”';
 const SAVE_AS_WORKBOOK = 'another format. Save it as .xlsx or CSV';
+const SAVE_AS_ANY = 'another format. Save it as .xlsx, CSV or plain text';
 const UNPACK = 'a file from it. Unpack it first';
 
 export const WORKBOOK_FORMAT: BinaryFormat = {
@@ -116,8 +117,14 @@ export const WORKBOOK_FORMAT: BinaryFormat = {
 const BINARY_FORMATS: readonly BinaryFormat[] = [
   WORKBOOK_FORMAT,
   { prefix: ZIP, contents: /^xl\/workbook\.bin$/m, label: 'a binary Excel workbook (.xlsb)', expected: SAVE_AS_WORKBOOK },
+  {
+    prefix: ZIP,
+    contents: /^(?=[^]*\n\[Content_Types\]\.xml)[^]*[\n/]workbook\d*\.xml(\n|$)/i,
+    label: 'an Excel workbook with an unusual structure',
+    expected: 'a standard one. Open it in a spreadsheet program, and save it again as .xlsx or CSV',
+  },
   { prefix: ZIP, contents: /^word\/document\d*\.xml$/m, label: 'a Word document', expected: SAVE_AS_TEXT },
-  { prefix: ZIP, contents: /^\[Content_Types\]\.xml/m, label: 'an Office document', expected: SAVE_AS_TEXT },
+  { prefix: ZIP, contents: /^\[Content_Types\]\.xml/m, label: 'an Office document', expected: SAVE_AS_ANY },
   { prefix: ZIP, contents: /^mimetype.*opendocument\.spreadsheet/, label: 'an OpenDocument spreadsheet', expected: SAVE_AS_WORKBOOK },
   { prefix: ZIP, contents: /^mimetype.*opendocument/, label: 'an OpenDocument file', expected: SAVE_AS_TEXT },
   {
@@ -135,7 +142,7 @@ const BINARY_FORMATS: readonly BinaryFormat[] = [
   },
   { prefix: COMPOUND_FILE, contents: /^WordDocument$/m, label: 'a Word document', expected: SAVE_AS_TEXT },
   { prefix: COMPOUND_FILE, contents: /^(Workbook|Book)$/m, label: 'an Excel 97–2003 workbook (.xls)', expected: SAVE_AS_WORKBOOK },
-  { prefix: COMPOUND_FILE, label: 'an Office document', expected: 'another format. Save it as .xlsx, CSV or plain text' },
+  { prefix: COMPOUND_FILE, label: 'an Office document', expected: SAVE_AS_ANY },
   { prefix: '{\\rtf', label: 'formatted text (RTF)', expected: SAVE_AS_TEXT },
   { prefix: '\u001f\u008b', label: 'a compressed file', expected: UNPACK },
   { prefix: 'Rar!', label: 'a RAR archive', expected: UNPACK },

@@ -112,6 +112,9 @@ test.each([
   ],
   [zipOf({ 'word/document.xml': '', '[Content_Types].xml': '' }), 'x is a Word document;'],
   [zipOf({ 'xl/workbook.xml': '', '[Content_Types].xml': '' }), 'x is an Excel workbook;'],
+  [zipOf({ 'workbook.xml': '', '[Content_Types].xml': '' }), 'save it again as .xlsx'],
+  [zipOf({ 'book.xml': '', '[Content_Types].xml': '' }), 'Save it as .xlsx, CSV or plain text'],
+  [zipOf({ 'ada/workbook.xml': '' }), 'x is a ZIP archive;'],
 ])('other office formats are named, with advice: %#', (bytes, message) => {
   expect(describeBinaryFile(bytes, 'x')).toContain(message);
 });

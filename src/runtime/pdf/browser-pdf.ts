@@ -9,8 +9,8 @@ import type { VectorImage } from '../../core/view/drawing/shapes.ts';
 
 export const createDocumentPdf = async (document: PrintDocument): Promise<Blob> => writeDocumentPdf(document, await loadFonts());
 
-export const createImagesPdf = async (title: string, images: Iterable<VectorImage>): Promise<Blob> =>
-  writeImagesPdf(title, images, await loadFonts());
+export const createImagesPdf = async (title: string, images: Iterable<VectorImage>, showsAnswers = false): Promise<Blob> =>
+  writeImagesPdf(title, images, await loadFonts(), showsAnswers);
 
 async function loadFonts(): Promise<PdfFonts> {
   const [regular, bold, mono] = await Promise.all([

@@ -4,6 +4,7 @@ import { splitByColor, type PathShape, type RectShape, type TextShape, type Vect
 import { ANCHOR_SHARES } from '../../core/view/drawing/text-width.ts';
 import { shapePathData } from '../../core/view/drawing/to-svg.ts';
 import { expandPngIfNeeded, type PngDecoder } from './expand-png.ts';
+import { ANSWERS_KEYWORD, PDF_CREATOR } from './pdf-info.ts';
 import { PdfTypesetter, SearchableDocument, type PdfFonts } from './pdf-text.ts';
 
 interface OpenedImage {
@@ -16,8 +17,8 @@ interface OpenedImage {
 }
 
 /** Writes one page for each image, of exactly the image's size. */
-export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fonts: PdfFonts): Promise<Blob> {
-  const file = new PdfFile(title, fonts);
+export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fonts: PdfFonts, showsAnswers = false): Promise<Blob> {
+  const file = new PdfFile(title, fonts, showsAnswers);
   for (const image of images) {
     file.addPage(image.width, image.height);
     file.drawImage(image, 0, 0, 1);
@@ -35,9 +36,9 @@ export class PdfFile {
   readonly text: PdfTypesetter;
   readonly #pdf: SearchableDocument;
 
-  constructor(title: string, fonts: PdfFonts) {
+  constructor(title: string, fonts: PdfFonts, showsAnswers = false) {
     // An empty font name keeps PDFKit from loading Helvetica, which is not bundled.
-    const info = { Title: title, Creator: 'Synod' };
+    const info = { Title: title, Creator: PDF_CREATOR, ...(showsAnswers && { Keywords: ANSWERS_KEYWORD }) };
     this.#pdf = new SearchableDocument({ autoFirstPage: false, font: '', pdfVersion: '1.7', displayTitle: true, info });
     this.text = new PdfTypesetter(this.#pdf, fonts);
   }

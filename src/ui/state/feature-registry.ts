@@ -136,7 +136,7 @@ export interface FeatureHooks {
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
 
   readonly guide?: InstructionPanelSpec;
-  /** Rendered below the cluster in All panels, and in the header of the guided view. */
+  /** Rendered below the cluster in All panels. */
   readonly BoardHint?: ComponentType;
   /** If the finished work is on the learning path or in the course, marks it as done. Shows a button for the path's next item. */
   readonly PathItemEnd?: ComponentType<FinishedWork>;

@@ -12,8 +12,8 @@ export async function exportImageFile({ as, scale, picture }: ImageExportJob): P
   return { file: new Blob([toTikz(picture)], { type: 'application/x-tex' }), extension: '.tex', note: '' };
 }
 
-export const encodePdf = async (title: string, pages: Iterable<VectorImage>): Promise<Blob> =>
-  (await import('../../../runtime/pdf/browser-pdf.ts')).createImagesPdf(title, pages);
+export const encodePdf = async (title: string, pages: Iterable<VectorImage>, showsAnswers = false): Promise<Blob> =>
+  (await import('../../../runtime/pdf/browser-pdf.ts')).createImagesPdf(title, pages, showsAnswers);
 
 async function encodeImage(picture: VectorImage, as: 'svg' | 'png', scale: number): Promise<Blob> {
   if (as === 'svg') return new Blob([toSvg(picture)], { type: 'image/svg+xml' });

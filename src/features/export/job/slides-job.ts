@@ -28,7 +28,8 @@ export async function exportLectureSlides(
       }
   }
   const note = `${pluralize(count, 'slide')} from ${describePauses(pauses)}.`;
-  if (as === 'pdf') return { file: await encodePdf(title, drawSlides()), extension: '.pdf', note };
+  const showsAnswers = pauses.some(({ stills }) => stills.some(({ shown }) => shown.question !== null && shown.revealed));
+  if (as === 'pdf') return { file: await encodePdf(title, drawSlides(), showsAnswers), extension: '.pdf', note };
   const zip = new ImageZipWriter(count, as, RASTER_SCALE);
   for (const slide of drawSlides()) await zip.addImage(slide);
   return { file: zip.end(), extension: '.zip', note };

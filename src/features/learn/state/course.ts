@@ -9,12 +9,13 @@ import { dismissNotice, showNotice } from '../../../ui/state/notices.ts';
 import { openTraceFile } from '../../../ui/state/open-file.ts';
 import { openStoredRun } from '../../../ui/state/open-run.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { closeDrawer, openDrawer } from '../../../ui/state/ui-state.ts';
+import { closeDrawer } from '../../../ui/state/ui-state.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { resumeLesson } from '../../lessons/state/player.ts';
 import { queueLessonImport, useUserLessons, type UserLesson } from '../../lessons/state/user-lessons.ts';
-import { COURSE_FILE, CourseSchema, type Course, type CourseItem } from '../model/course.ts';
+import { COURSE_FILE, CourseSchema, findByCourseId, type Course, type CourseItem } from '../model/course.ts';
 import { announcedCourse, applyCourseNotation } from './announced-course.ts';
+import { closeCoursePage, showCoursePage } from './course-page.ts';
 import { markPathItemDone, showAssignment } from './path-progress.ts';
 import { runTransition } from '../../../ui/state/transitions.ts';
 
@@ -49,15 +50,17 @@ async function fetchCachedCourse(): Promise<Course | null> {
   return course;
 }
 
-/** Opens `#course=ID`. Without an ID, opens the list. A run opens at `event`, or else at its start. */
+/** Opens `#course=ID`. The front page shows any ID that is not an item's. A run opens at `event`, or else at its start. */
 export async function openCourseLink(id: string, params: FragmentParams = new Map()): Promise<boolean> {
   const course = await runTransition(loadCourse);
-  const item = course?.items.find((each) => each.id === id.toLowerCase());
-  if (item !== undefined) return openCourseItem(item, parseEventNumber(params.get('event')) ?? 0);
-  const text = useCourse.getState().error || 'It may have been renamed or removed. The course’s material is listed under Learn.';
-  if (course === null || id !== '')
-    showNotice({ id: 'open', tone: 'error', title: `“${verbatim(truncateText(id, 60) || 'The course')}” was not opened`, text });
-  if (course !== null) openDrawer('lessons');
+  const item = findByCourseId(course?.items ?? [], id);
+  if (item !== undefined) return openCourseItem(item, parseEventNumber(params.get('event')) ?? 0).finally(closeCoursePage);
+  if (course !== null || announcedCourse !== null) {
+    showCoursePage(id);
+    return true;
+  }
+  const text = useCourse.getState().error;
+  showNotice({ id: 'open', tone: 'error', title: `“${verbatim(truncateText(id, 60) || 'The course')}” was not opened`, text });
   return false;
 }
 

@@ -1,4 +1,4 @@
-// Points first-time visitors to the site's course, or else to the first lesson. Disappears once a lesson has been started or the hint is dismissed.
+// Points first-time visitors to the first lesson. Disappears once a lesson has been started or the hint is dismissed.
 import { GraduationCap, X } from 'lucide-react';
 import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
@@ -14,18 +14,12 @@ export function GettingStartedHint() {
   // A standalone page or an assignment provides its own instructions.
   const guided = useInstructionPanel() !== null || standalonePageData !== null;
   const loaded = useUserLessons((own) => own.loaded);
-  // In the guided view, the story is the place to start, and its ending leads to the lessons.
-  const leavesItToStory = useUiState((c) => c.view === 'guided') && announcedCourse === null;
-  if (!loaded || !isNewUser || guided || leavesItToStory) return null;
+  if (!loaded || !isNewUser || guided || announcedCourse !== null) return null;
   return (
     <div className="kit-row first-step" role="group" aria-label="Where to start">
       <GraduationCap className="kit-icon" aria-hidden />
-      <p>{announcedCourse?.title ?? 'New to Paxos?'}</p>
-      {announcedCourse === null ? (
-        <CommandButton command="continuePath" label="Start lesson 1" tooltip="Begin here if Paxos is new to you." size="sm" />
-      ) : (
-        <CommandButton command="lessons" label="Open the course" size="sm" />
-      )}
+      <p>New to Paxos?</p>
+      <CommandButton command="continuePath" label="Start lesson 1" tooltip="Begin here if Paxos is new to you." size="sm" />
       <ToolButton icon={X} label="Dismiss" onClick={() => useUiState.setState({ knowsStart: true })} />
     </div>
   );

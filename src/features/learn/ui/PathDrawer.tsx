@@ -22,7 +22,7 @@ import { findMissedReviewQuestions, type ReviewQuestionCard } from '../../lesson
 import { useUserLessons, type UserLesson } from '../../lessons/state/user-lessons.ts';
 import { BlockMarkdown } from '../../lessons/ui/LessonProse.tsx';
 import { ReviewQuestions } from '../../lessons/ui/LessonSummary.tsx';
-import type { CourseItem } from '../model/course.ts';
+import { isCourseMedia, listCourseEntries, type CourseItem } from '../model/course.ts';
 import { findUnfinishedItem, inOwnWording, lessonToPathItem, PATH_ITEMS, PATH_UNITS, type PathItem } from '../model/learning-path.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import { findStoredLesson, loadCourse, openCourseLink, progressIdOf, useCourse } from '../state/course.ts';
@@ -197,14 +197,25 @@ export function CourseSection() {
   useEffect(() => void (announcedCourse !== null && loadCourse()), []);
   const title = (course ?? announcedCourse)?.title;
   if (title === undefined) return null;
+  const entries = course === null ? [] : listCourseEntries(course);
   const placeholder = course === null ? error || 'Loading the course…' : 'No material has been published yet.';
   return (
     <Section title={verbatim(title)}>
-      {!course?.items.length && <p className="kit-sentence">{placeholder}</p>}
+      {entries.length === 0 && <p className="kit-sentence">{placeholder}</p>}
       <ol className="kit-stack-tight course-items">
-        {course?.items.map((item) => (
-          <CourseCard key={item.id} item={item} />
-        ))}
+        {entries.map((entry) =>
+          isCourseMedia(entry) ? (
+            <ListCard
+              key={entry.id}
+              title={verbatim(entry.title)}
+              description=""
+              status={entry.kind}
+              onOpen={() => void openCourseLink(entry.id)}
+            />
+          ) : (
+            <CourseCard key={entry.id} item={entry} />
+          ),
+        )}
       </ol>
     </Section>
   );
