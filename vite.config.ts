@@ -12,7 +12,7 @@ import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/standalone/buil
 
 const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissions,ui}/**/*.test.{ts,tsx}'];
 /** A DOM or a mocked module would outlive its test file in a shared worker. */
-const ISOLATED = findTestFiles(['src/ui', 'src/app', 'src/features'], /@vitest-environment|vi\.(mock|doMock)\(/);
+const ISOLATED = findTestFiles(['src/ui', 'src/app', 'src/features', 'src/cli'], /@vitest-environment|vi\.(mock|doMock)\(/);
 const TESTS = {
   environment: 'node',
   setupFiles: ['tools/property-test-seed.ts', 'src/protocols/register/all.ts'],

@@ -42,6 +42,7 @@ async function prepareTeacherRun(lab: LabPage): Promise<string> {
   await bookmark.getByRole('button', { name: 'Done' }).click();
   await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.text)).toEqual([PRESENTER_NOTES]);
   await page.keyboard.press('Shift+L');
+  await lab.chooseCopy('Student copy');
   await expect(lab.notice('Link copied')).toBeVisible();
   return page.evaluate(() => navigator.clipboard.readText());
 }

@@ -67,6 +67,8 @@ test('a Markdown lesson is rendered without comments or remote images, and saved
   await lab.notice('quorums.md has 1 warning').getByRole('button', { name: 'Edit the lesson' }).click();
   const drawer = lab.drawer('Write a lesson');
   await expect(drawer.getByRole('region', { name: 'Warnings' })).toContainText('Line 12. Warning: The image');
-  const saved = await lab.download(() => drawer.getByRole('button', { name: 'Save as a file' }).click());
+  await drawer.getByRole('button', { name: 'Save as a file' }).click();
+  const saved = await lab.download(() => lab.chooseCopy('Student copy'));
+  expect(saved.text).not.toContain('private');
   expect(saved.text).toMatch(/^- Engine: \d+$/m);
 });

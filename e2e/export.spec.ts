@@ -4,6 +4,7 @@ import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/formats.ts';
 import { MAX_STANDALONE_PAGE_BYTES } from '../src/core/trace/standalone-page.ts';
+import { detectBinaryFormat } from '../src/runtime/files/file-kinds.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 const WORLD = `
@@ -157,6 +158,7 @@ test('WebM and GIF videos have the duration shown in the dialog', async ({ lab, 
   await pickOption(dialog, 'File', 'WebM');
   const webm = await downloadExport(dialog);
   expect(webm.bytes.subarray(0, 4).toString('hex')).toBe('1a45dfa3');
+  expect(detectBinaryFormat(webm.bytes)).toBe('a video');
   const metadata = await page.evaluate(
     async (bytes) => {
       const video = document.createElement('video');

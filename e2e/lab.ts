@@ -254,6 +254,15 @@ export class LabPage {
     return { name: file.suggestedFilename(), bytes, text: bytes.toString() };
   }
 
+  /** Confirms the dialog that offers the student and the teacher copy. */
+  async chooseCopy(name: 'Student copy' | 'Teacher copy'): Promise<void> {
+    await this.page.getByRole('radio', { name }).click();
+    await this.page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^(Save|Copy the link)$/ })
+      .click();
+  }
+
   leaderStatus(): Locator {
     return this.page.locator('.cluster-panel .kit-panel-note');
   }

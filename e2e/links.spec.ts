@@ -195,7 +195,7 @@ test('dropping a folder, several files or a binary file is rejected', { tag: '@s
   ]);
   await expect(errorNotice).toHaveText(/^2 files were selected/);
   await drop([['cat.png', [0x89, 0x50, 0x4e, 0x47, 0xff, 0xd8]]]);
-  await expect(errorNotice.last()).toHaveText('cat.png is a picture; expected a text.');
+  await expect(errorNotice.last()).toHaveText('cat.png is a picture; expected a text. Open it in a browser or an image viewer.');
   await drop([]);
   await expect(page.getByTestId('drop-zone')).toHaveCount(0);
 });

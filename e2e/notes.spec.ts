@@ -61,6 +61,7 @@ test('the author and bookmarks are saved in the file and appear when it is opene
   await annotateRun(lab);
   const downloading = page.waitForEvent('download');
   await lab.choose('Share', 'Save the run as a file');
+  await lab.chooseCopy('Teacher copy');
   const text = await readFile(await (await downloading).path(), 'utf8');
 
   const student = new LabPage(await browser.newPage({ viewport: { width: 390, height: 844 } }));
@@ -88,11 +89,12 @@ test('a link and a standalone page have presenter notes only in the teacher’s 
   await lab.openPaused();
   await annotateRun(lab);
   await lab.choose('Share', 'Copy a link to this run');
-  const offer = lab.notice('The link leaves out your presenter notes').getByRole('button', { name: 'Copy a teacher’s link' });
-  await expect(offer).toBeVisible();
+  await lab.chooseCopy('Student copy');
+  await expect(lab.notice('Link copied')).toContainText('The student copy leaves out your presenter notes.');
   expect(await linkedTrace()).toContain('Two answers');
   expect(await linkedTrace()).not.toContain(NOTES);
-  await offer.click();
+  await lab.choose('Share', 'Copy a link to this run');
+  await lab.chooseCopy('Teacher copy');
   await expect.poll(linkedTrace).toContain(NOTES);
   for (const teacherCopy of [false, true]) {
     const hasNotes = await page.evaluate(async ([on, notes]) => (await window.synod.standAlone({ teacherCopy: on })).includes(notes), [

@@ -129,6 +129,7 @@ async function playToEnd(lab: LabPage, last: TraceDigest): Promise<void> {
 async function downloadRun(lab: LabPage): Promise<string> {
   const downloading = lab.page.waitForEvent('download');
   await lab.page.keyboard.press('s');
+  if ((await lab.run()).bookmarks.length > 0) await lab.chooseCopy('Teacher copy');
   return readFile(await (await downloading).path(), 'utf8');
 }
 

@@ -19,7 +19,8 @@ test('a lecture is prepared and saved, and then presented in two windows with a 
   await lab.nextUntil('times out');
   await addBookmark(page, TIMEOUT);
   await (await lab.openDrawer('Notes and bookmarks')).getByLabel('Title').fill('Lecture 5');
-  const file = await lab.download(() => lab.choose('Share', 'Save the run as a file'));
+  await lab.choose('Share', 'Save the run as a file');
+  const file = await lab.download(() => lab.chooseCopy('Teacher copy'));
   expect(file.name).toBe('lecture-5.synod.json');
 
   const lecturer = await openInNewProfile();

@@ -18,7 +18,8 @@ test('a teacher publishes a course, a student works through it, and a correction
   await test.step('the site has the listed files, and nothing private', async () => {
     const teacher = await openInNewProfile('#world=failover');
     await addBookmark(teacher.page, { title: 'Where lecture 4 begins', notes: PRIVATE_TEXT });
-    const run = await teacher.download(() => teacher.choose('Share', 'Save the run as a file'));
+    await teacher.choose('Share', 'Save the run as a file');
+    const run = await teacher.download(() => teacher.chooseCopy('Teacher copy'));
     expect(run.text).toContain(PRIVATE_TEXT);
     const output = await publish({
       ...COURSE,

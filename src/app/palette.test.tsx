@@ -41,6 +41,15 @@ describe('the palette’s entries', () => {
     ['start over', 'Command start'],
     ['reset', 'Command start'],
     ['7 nodes', 'Setting nodes'],
+    ['trace', 'Command save'],
+    ['export trace', 'Command save'],
+    ['export a trace', 'Command save'],
+    ['download', 'Command save'],
+    ['download slides', 'Command exportSlides'],
+    ['export', 'Command export'],
+    ['export web page', 'Command exportPage'],
+    ['open trace', 'Command open'],
+    ['perfetto', 'Command export'],
     ['phantom', 'Lesson phantom'],
   ])('for “%s” have %s among the first five', (query, expected) => {
     const first = rankMatches(ENTRIES, query).slice(0, 5);

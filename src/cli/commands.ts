@@ -165,7 +165,7 @@ export const COMMANDS = {
       event,
       ...FIGURE_OPTIONS,
       notation,
-      studentCopy: flag('html: omit the presenter notes of bookmarks'),
+      studentCopy: flag('html, lesson: omit the presenter notes of bookmarks'),
       regex: text(
         'R',
         'regular expression',

@@ -2,6 +2,7 @@
 import { runInNewContext } from 'node:vm';
 import { applyRunNotation, withOptionNotation } from './run-notation.ts';
 import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
+import { toStudentTrace } from '../core/scenario/student-copy.ts';
 import { toSvg } from '../core/view/drawing/to-svg.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
@@ -49,10 +50,7 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     }
     if (format === 'html')
       return writeOutput(out, [await (await import('./site/prepare-material.ts')).renderStandalonePage(options, reporter)], reporter);
-    if (format === 'lesson') {
-      const trace = readTraceSource(files[0]!, branch, ['trace']);
-      return writeOutput(out, [traceToLessonText({ ...trace, text: withOptionNotation(trace.text) })], reporter);
-    }
+    if (format === 'lesson') return writeOutput(out, [renderLesson(options)], reporter);
     const input = readTraceSource(files[0]!, branch, format === 'svg' ? ['trace', 'scenario', 'log'] : undefined);
     if (looksLikeVectorClockLog(input.text)) return writeLog(input.text);
     const source = await withEngineVersion(input);
@@ -62,6 +60,17 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     await streamEngineTask(out, traces.write(source, { format, every }), reporter);
   });
   return EXIT_CODES.success;
+}
+
+function renderLesson({ files, studentCopy }: CommandOptions<'export'>): string {
+  const source = readTraceSource(files[0]!, null, ['trace']);
+  const text = withOptionNotation(source.text);
+  const complete = traceToLessonText({ ...source, text });
+  const withoutNotes = traceToLessonText({ ...source, text: toStudentTrace(text) });
+  // Released scripts rely on the notes being included, so the default cannot change.
+  if (!studentCopy && withoutNotes !== complete)
+    printStderr('The lesson contains the presenter notes of its bookmarks. Use --student-copy to omit them.');
+  return studentCopy ? withoutNotes : complete;
 }
 
 const hasFigureOptions = ({ givenKeys }: CommandOptions<'export'>): boolean => givenKeys.some((key) => key in FIGURE_OPTIONS);

@@ -4,7 +4,7 @@ import { focusNextRegion } from '../../ui/kit/focus.ts';
 import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';
 import type { DrawerName } from '../../ui/state/feature-registry.ts';
-import { saveRunAsFile } from '../../ui/state/save-run.ts';
+import { shareRunAsFile } from '../../ui/state/save-run.ts';
 import { copyRunLink } from '../../ui/state/share.ts';
 import { cycleTheme, openDialog, toggleDrawer } from '../../ui/state/ui-state.ts';
 
@@ -37,22 +37,25 @@ export const PAGE_COMMANDS = {
   save: {
     label: 'Save the run as a file',
     icon: Download,
+    tooltip: 'A trace file, which Synod replays exactly.',
+    keywords: 'export download trace json',
     menu: { name: 'Share', order: 11 },
     shortcut: { key: 'S', group: 'Page' },
-    run: saveRunAsFile,
+    run: shareRunAsFile,
   },
   link: {
     label: 'Copy a link to this run',
     icon: Link,
-    tooltip: 'Also offers embed code (an iframe) and a web page as one file.',
+    tooltip: 'Also offers embed code (an iframe).',
     menu: { name: 'Share', order: 10 },
     shortcut: { key: 'Shift+L', group: 'Page' },
-    run: () => copyRunLink(),
+    run: copyRunLink,
   },
   open: {
     label: 'Open a file…',
     icon: FolderOpen,
     tooltip: 'A saved run, scenario, lesson or ShiViz log.',
+    keywords: 'import load upload trace',
     menu: { name: 'Scenarios', order: 31 },
     shortcut: { key: 'O', group: 'Page' },
     run: openFilePicker,

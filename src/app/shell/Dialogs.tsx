@@ -6,11 +6,14 @@ import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { closeDialog, useUiState } from '../../ui/state/ui-state.ts';
 import { featureRegistry } from '../../ui/state/feature-registry.ts';
 import { useLinkDialog } from '../../ui/state/share.ts';
+import { closeAudiencePrompt, useAudiencePrompt } from '../../ui/state/audience-prompt.ts';
 
+const AudienceDialog = lazyComponent(async () => (await import('./AudienceDialog.tsx')).AudienceDialog);
 const LinkDialog = lazyComponent(async () => (await import('./LinkDialog.tsx')).LinkDialog);
 
 export function Dialogs(): ReactNode {
   const link = useLinkDialog((state) => state.link);
+  const prompt = useAudiencePrompt((state) => state.prompt);
   const name = useUiState((c) => c.dialog);
   return (
     <>
@@ -22,6 +25,11 @@ export function Dialogs(): ReactNode {
       {link !== null && (
         <NoticeBoundary onError={() => useLinkDialog.setState({ link: null })}>
           <LinkDialog link={link} />
+        </NoticeBoundary>
+      )}
+      {prompt !== null && (
+        <NoticeBoundary onError={() => (closeAudiencePrompt(), prompt.onError?.())}>
+          <AudienceDialog prompt={prompt} />
         </NoticeBoundary>
       )}
       <FeatureSlot slot="Overlay" />

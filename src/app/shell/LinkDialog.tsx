@@ -16,9 +16,10 @@ import {
   formatEmbedCode,
   isPageLocal,
   LOCAL_LINK_ADVICE,
-  saveAsWebPage,
+  saveLinkAsWebPage,
   urlOf,
 } from '../../ui/state/share-actions.ts';
+import { describeCopy } from '../../ui/state/shared-copy.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import './link-dialog.css';
 
@@ -31,12 +32,12 @@ export function LinkDialog({ link }: { readonly link: BuiltLink }) {
   const isCopyDenied = useLinkDialog((state) => state.isCopyDenied);
   const savePage = (): void => {
     close();
-    void saveAsWebPage({ ...link, build: () => link });
+    void saveLinkAsWebPage(link);
   };
   return (
     <Dialog
       title={`Link to this ${link.subject}`}
-      text={`${link.description} ${describeChatLinkLimits(url.length)}`.trimEnd()}
+      text={[link.description, describeCopy(link.copy), describeChatLinkLimits(url.length)].filter(Boolean).join(' ')}
       onClose={close}
       actions={
         <Button icon={FileCode} onClick={savePage}>

@@ -1,5 +1,4 @@
-// Inspects the source of a lesson before it is published, and removes the parts that only its author should read.
-import { sameJson } from '../../base/index.ts';
+// Inspects the source of a lesson before it is published.
 import { firstContentLine } from '../../core/syntax/detect-format.ts';
 import { DiagnosticCollector } from '../../features/lessons/model/diagnostics.ts';
 import { readFrontMatter } from '../../features/lessons/model/front-matter.ts';
@@ -27,35 +26,4 @@ export function isDraftLesson(text: string): boolean {
   const lines = splitLessonLines(text);
   const { length } = readFrontMatter(lines, new DiagnosticCollector());
   return lines.slice(0, length).some((line) => DRAFT_LINE.test(line));
-}
-
-/** Removes the comments of a valid lesson, and the front matter that it does not use. */
-export function removeAuthorNotes(text: string, title: string): string {
-  return removeHtmlComments(removeUnusedFrontMatter(removeScenarioComments(text), title));
-}
-
-function removeScenarioComments(text: string): string {
-  const commentLines = new Set<number>();
-  for (const block of readLessonBlocks(text, new DiagnosticCollector())) {
-    if (block.kind !== 'scenario') continue;
-    for (const [offset, line] of block.text.split('\n').entries()) if (line.trim().startsWith('#')) commentLines.add(block.line + offset);
-  }
-  if (commentLines.size === 0) return text;
-  return splitLessonLines(text)
-    .filter((_, index) => !commentLines.has(index + 1))
-    .join('\n');
-}
-
-function removeUnusedFrontMatter(text: string, title: string): string {
-  const { length, values } = readFrontMatter(splitLessonLines(text.replaceAll('\u00a0', ' ')), new DiagnosticCollector());
-  if (length === 0) return text;
-  const used = [...values].filter(([key, value]) => key !== 'title' || value.text === title);
-  const fields = used.map(([key, value]) => `${key.replaceAll(' ', '-')}: ${JSON.stringify(value.text)}`);
-  return ['---', ...fields, '---', ...splitLessonLines(text).slice(length)].join('\n');
-}
-
-function removeHtmlComments(text: string): string {
-  // The pattern also matches in code, where the lesson shows the text.
-  const withoutComments = text.replaceAll(/^[^\S\n]*<!--(?:(?!-->)[^])*-->[^\S\n]*\n|<!--[^]*?-->/gm, '');
-  return sameJson(parseLesson(withoutComments).lesson, parseLesson(text).lesson) ? withoutComments : text;
 }

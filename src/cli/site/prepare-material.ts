@@ -32,7 +32,7 @@ import { recordScenarioTrace } from '../run-command.ts';
 import { withOptionNotation } from '../run-notation.ts';
 import { lastLessonStopPerRun } from '../../features/lessons/model/stop-scenario.ts';
 import { titleOfFile } from './item-names.ts';
-import { removeAuthorNotes } from './lesson-text.ts';
+import { toStudentLesson } from '../../features/lessons/model/student-lesson.ts';
 
 export interface Material {
   /** What students receive. */
@@ -73,7 +73,7 @@ async function prepareLesson(path: string, text: string): Promise<Material> {
   if (read.lesson === null || mistakes.length > 0)
     throw new UserFacingError(mistakes.map(({ line, message }) => `${path}:${line}: ${message}`).join('\n'));
   printLessonWarnings(path, read);
-  const published = removeAuthorNotes(text, read.lesson.title);
+  const published = toStudentLesson(text);
   if (/<!--|-->/.test(published)) printStderr(`${path}: warning: some comments could not be removed, so students can read them.`);
   return {
     item: { kind: 'Lesson', title: read.lesson.title, description: read.lesson.about, text: withEngineVersionField(published, engine) },

@@ -1,7 +1,9 @@
+import fc from 'fast-check';
+import { collectBranchInputs, type Run, type RunBranch } from '../history/run.ts';
 import { expect, it } from 'vitest';
 import type { Bookmark } from '../history/run-annotations.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
-import { toStudentTrace } from './student-copy.ts';
+import { listPrivateContent, toStudentTrace } from './student-copy.ts';
 import { readTrace, writeTrace } from '../trace/trace-file.ts';
 
 const answers = [
@@ -27,4 +29,58 @@ it('removes presenter notes, and keeps titles, questions, assignments and the ru
   const copy = toStudentTrace(traceWith(BOOKMARKS));
   expect(copy).toBe(traceWith(expected));
   expect(readTrace(copy).ok).toBe(true);
+});
+
+function readRun(trace: string): Run {
+  const read = readTrace(trace);
+  if (!read.ok) throw new Error(read.error);
+  return read.value.run;
+}
+
+const BASE = readRun(traceWith([]));
+const BRANCH_EVENTS = 4;
+
+/** Each branch crashes a node of its own at each of its events, so the inputs identify a path. */
+const branchedRuns = fc
+  .tuple(fc.array(fc.tuple(fc.nat(), fc.nat(BRANCH_EVENTS), fc.nat(2 * BRANCH_EVENTS)), { minLength: 1, maxLength: 7 }), fc.nat())
+  .map(([shapes, current]): Run => {
+    const branches: RunBranch[] = [];
+    const bookmarks: Bookmark[] = [];
+    for (const [id, [parentIndex, forkOffset, bookmarkOffset]] of shapes.entries()) {
+      const parent = branches[parentIndex % id];
+      const forkEvent = parent === undefined ? 0 : parent.forkEvent + forkOffset;
+      branches.push({ id, name: `b${id}`, parent: parent?.id ?? null, forkEvent, tip: forkEvent + BRANCH_EVENTS });
+      if (bookmarkOffset < BRANCH_EVENTS) bookmarks.push({ branch: id, event: forkEvent + 1 + bookmarkOffset, title: `m${id}`, text: '' });
+    }
+    const journal = branches.map(({ id, forkEvent }) => {
+      const events = Array.from({ length: BRANCH_EVENTS }, (_, i) => forkEvent + i);
+      return [id, events.map((event) => ({ event, at: event, input: { kind: 'crash', node: id + 1 } as const }))] as const;
+    });
+    const header = { ...BASE.header, scripted: BRANCH_EVENTS };
+    return { ...BASE, header, branches, bookmarks, journal: new Map(journal), current: current % branches.length };
+  });
+
+it('removes abandoned branches, and keeps the current branch and the path to every bookmark', () => {
+  const pathsOf = (run: Run): unknown => [
+    collectBranchInputs(run, run.current),
+    Object.fromEntries(run.bookmarks.map(({ title, branch, event }) => [title, collectBranchInputs(run, branch).slice(0, event)])),
+  ];
+  fc.assert(
+    fc.property(branchedRuns, (run) => {
+      const trace = writeTrace(run, new Map());
+      const copy = toStudentTrace(trace, { removesAbandonedBranches: true });
+      expect(pathsOf(readRun(copy))).toEqual(pathsOf(run));
+      expect(listPrivateContent(run)).toEqual(copy === trace ? [] : ['branches']);
+      expect(listPrivateContent(readRun(copy))).toEqual([]);
+    }),
+    { numRuns: 500 },
+  );
+});
+
+it('keeps every branch of a run without bookmarks, and of an assignment', () => {
+  const branches = [...BASE.branches, { id: 1, name: 'Attempt', parent: 0, forkEvent: 3 }];
+  const contents = [[], BOOKMARKS.slice(1), BOOKMARKS.slice(0, 1)].map((bookmarks) =>
+    listPrivateContent({ bookmarks, branches, current: 0 }),
+  );
+  expect(contents).toEqual([[], [], ['notes', 'branches']]);
 });

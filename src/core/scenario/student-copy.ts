@@ -69,13 +69,19 @@ function findAbandonedBranches({ bookmarks, branches, current }: RunOutline): Re
   return successors;
 }
 
+const parseLines = (trace: string): TraceLine[] => trace.match(/[^\r\n]+/g)!.map((text) => JSON.parse(text) as TraceLine);
+
+const outlineOf = (lines: readonly TraceLine[]): RunOutline => ({
+  bookmarks: lines.filter((line) => line.type === 'bookmark'),
+  branches: lines.filter((line) => line.type === 'branch'),
+  current: lines.find((line) => line.type === 'end')!.current,
+});
+
+export const readRunOutline = (trace: string): RunOutline => outlineOf(parseLines(trace));
+
 function removeAbandonedBranches(trace: string): string {
-  let lines = trace.match(/[^\r\n]+/g)!.map((text) => JSON.parse(text) as TraceLine);
-  const abandoned = findAbandonedBranches({
-    bookmarks: lines.filter((line) => line.type === 'bookmark'),
-    branches: lines.filter((line) => line.type === 'branch'),
-    current: lines.find((line) => line.type === 'end')!.current,
-  });
+  let lines = parseLines(trace);
+  const abandoned = findAbandonedBranches(outlineOf(lines));
   if (abandoned.size === 0) return trace;
   for (const [id, successor] of abandoned)
     lines = successor === null ? lines.filter((line) => branchIdOf(line) !== id) : mergeIntoParent(lines, successor);

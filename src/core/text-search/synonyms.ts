@@ -60,6 +60,7 @@ export const SYNONYM_GROUPS: readonly SynonymGroup[] = [
   { terms: ['benchmark', 'sweep', 'measure'] },
   { terms: ['space time', 'sequence diagram', 'lamport diagram'] },
   { terms: ['scenario', 'world', 'preset', 'example'] },
+  { terms: ['export', 'download', 'save'] },
   { terms: ['assignment', 'homework'], related: ['submission', 'grade'] },
   { terms: ['user guide', 'manual', 'docs', 'documentation'], related: ['help'] },
   { terms: ['start over', 'reset', 'rewind', 'to the start'], related: ['browse scenarios'] },

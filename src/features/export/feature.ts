@@ -12,6 +12,7 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
       label: 'Export…',
       icon: FileOutput,
       tooltip: 'Video, pictures, figures for print, a lesson, or data for other tools.',
+      keywords: 'image gif mp4 png svg csv shiviz perfetto mermaid edn itf',
       menu: { name: 'Share', order: 20 },
       shortcut: { key: 'Shift+S', group: 'Page' },
       before: 'link',
@@ -20,6 +21,7 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
     exportPage: {
       label: 'Save as a web page…',
       tooltip: 'One HTML file that plays this run offline.',
+      keywords: 'standalone',
       menu: { name: 'Share', order: 12 },
       run: () => openExportDialog({ format: 'page' }),
     },

@@ -7,6 +7,11 @@ import { normalizeImportedText, stripAnsiColors } from '../../core/scenario/clea
 import { isDirective } from '../../core/scenario/directive.ts';
 import { firstContentLine, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
+import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
+
+const REPLAY_ADVICE = 'For a file that Synod replays, choose Share > Save the run as a file in the page.';
+const VIEW_PICTURE = 'Open it in a browser or an image viewer.';
+const PLAY_VIDEO = 'Open it in a browser or a video player.';
 
 const FILE_KINDS = {
   trace: { label: 'a saved run', advice: 'Open it in the page, or use “synod show”. For “synod check”, export it with “--format events”.' },
@@ -29,6 +34,17 @@ const FILE_KINDS = {
   table: { label: 'a table of logs', advice: 'Paste it under Scenarios > Start from a table of logs in the page, or use “synod table”.' },
   gradebook: { label: 'a gradebook', advice: 'Add it under Teach > Grade submissions in the page, or use “synod grade --gradebook”.' },
   csv: { label: 'CSV', advice: 'Synod reads CSV as a table of logs (“synod table”), or as a gradebook or marks (“synod grade”).' },
+  chrome: { label: 'a Perfetto timeline', advice: `Open it at ui.perfetto.dev or in chrome://tracing. ${REPLAY_ADVICE}` },
+  itf: { label: 'an ITF trace', advice: `Open it in a tool that reads Apalache’s Informal Trace Format. ${REPLAY_ADVICE}` },
+  mermaid: {
+    label: 'a Mermaid diagram',
+    advice: `Paste it at mermaid.live, or into a Markdown code block of type mermaid. ${REPLAY_ADVICE}`,
+  },
+  metrics: { label: 'a table of metrics', advice: `Open it in a spreadsheet program. ${REPLAY_ADVICE}` },
+  tikz: { label: 'a TikZ figure', advice: 'Include it in a LaTeX document with \\input.' },
+  svg: { label: 'an SVG picture', advice: VIEW_PICTURE },
+  moodle: { label: 'a Moodle XML file', advice: 'Import it into a question bank in Moodle.' },
+  page: { label: 'a web page saved by Synod', advice: 'Open it in a browser. To get its run as a file, save the run there.' },
 } as const;
 
 export type FileKind = keyof typeof FILE_KINDS;
@@ -52,8 +68,35 @@ const GRADEBOOK_CELLS = /[,;:\t]"?[\w.+-]+@[a-z][\w.-]*\.[a-z]{2,}"?[,;:\t]|^"?(
 /** Two rows of at least three cells. In prose, a space follows the comma. */
 const CSV_ROWS = /^(?:[^,;\t\n]*(?:[,;\t](?! )[^,;\t\n]*){2,}\n){2}/;
 
+/** How the exports that Synod does not read begin. */
+const EXPORT_SIGNATURES: readonly (readonly [FileKind, RegExp])[] = [
+  ['chrome', /^\{\s*("displayTimeUnit":\s*"\w+",\s*)?"traceEvents":/],
+  ['itf', /^\{\s*"vars":\s*\[[^\]]*\],\s*"states":/],
+  ['mermaid', /^sequenceDiagram\s/i],
+  ['metrics', /^"?from_micros"?[,;\t] ?"?events\b/],
+  ['tikz', /^% Add \\usepackage\{tikz\b/],
+  ['svg', /^(<\?xml[^>]*>\s*)?<svg\s/],
+  ['moodle', /^<\?xml[^>]*>\s*<quiz>/],
+  ['page', new RegExp(`^<!doctype html>[^]*id="${EMBEDDED_RUN_ELEMENT_ID}"`, 'i')],
+];
+
+function classifyExport(text: string): FileKind | null {
+  const start = text.slice(0, MAX_SCENARIO_CHARACTERS).trimStart();
+  return EXPORT_SIGNATURES.find(([, signature]) => signature.test(start))?.[0] ?? null;
+}
+
+/** Returns the error message for an HTML or XML file. */
+export function describeMarkupFile(text: string, name: string): string {
+  const kind = classifyExport(text);
+  return kind === null
+    ? `${name} is a page or a picture (HTML or XML); expected plain text.`
+    : `${name} ${describeFileKind(kind)}; expected plain text. ${FILE_KINDS[kind].advice}`;
+}
+
 /** Returns null if the kind is not evident. */
 export function classifyText(text: string): FileKind | null {
+  const exported = classifyExport(text);
+  if (exported !== null) return exported;
   const start = stripAnsiColors(text.slice(0, MAX_SCENARIO_CHARACTERS));
   if (looksLikeVectorClockLog(start)) return 'log';
   const cleaned = normalizeImportedText(start);
@@ -91,11 +134,15 @@ export function describeWrongKind(text: string, name: string, accepted: readonly
 export interface BinaryFormat {
   /** The file's leading bytes, as characters. */
   readonly prefix: string;
+  /** The number of bytes before `prefix`. */
+  readonly offset?: number;
   /** Tells apart formats that share a container. Tested on the result of `listContents`. */
   readonly contents?: RegExp;
   /** A noun phrase, such as "a PDF". */
   readonly label: string;
   readonly expected?: string;
+  /** Where the file opens, if Synod exports this format. */
+  readonly advice?: string;
 }
 
 const ZIP = 'PK\u0003\u0004';
@@ -147,8 +194,11 @@ const BINARY_FORMATS: readonly BinaryFormat[] = [
   { prefix: '\u001f\u008b', label: 'a compressed file', expected: UNPACK },
   { prefix: 'Rar!', label: 'a RAR archive', expected: UNPACK },
   { prefix: '7z\u00bc\u00af', label: 'a 7z archive', expected: UNPACK },
-  { prefix: '%PDF-', label: 'a PDF', expected: 'a text file. Copy the text from it' },
-  { prefix: '\u0089PNG', label: 'a picture' },
+  { prefix: '%PDF-', label: 'a PDF', expected: 'a text file', advice: 'Open it in a PDF viewer, and copy any text that you need.' },
+  { prefix: '\u0089PNG', label: 'a picture', advice: VIEW_PICTURE },
+  { prefix: 'GIF89a', label: 'a picture', advice: VIEW_PICTURE },
+  { prefix: 'ftypisom', offset: 4, label: 'a video', advice: PLAY_VIDEO },
+  { prefix: '\u001aE\u00df\u00a3', label: 'a video', advice: PLAY_VIDEO },
   { prefix: '\u00ff\u00d8\u00ff', label: 'a picture' },
 ];
 
@@ -159,7 +209,7 @@ const COMPOUND_ENTRY = { bytes: 128, nameLengthOffset: 64, typeOffset: 66, strea
 /** `bytes` may be only the start of the file. The format of a ZIP is then less specific, unless its `paths` are given. */
 export function findBinaryFormat(bytes: Uint8Array, paths: readonly string[] = []): BinaryFormat | undefined {
   const head = String.fromCharCode(...bytes.subarray(0, HEAD_BYTES));
-  const candidates = BINARY_FORMATS.filter(({ prefix }) => head.startsWith(prefix));
+  const candidates = BINARY_FORMATS.filter(({ prefix, offset }) => head.startsWith(prefix, offset));
   const contents = candidates.length > 1 ? [...listContents(bytes, head), ...paths].join('\n') : '';
   return candidates.find((format) => format.contents?.test(contents) ?? true);
 }
@@ -169,8 +219,19 @@ export const detectBinaryFormat = (bytes: Uint8Array): string | null => findBina
 
 /** Returns an error message if the file has a known format that is not text, otherwise null. */
 export function describeBinaryFile(bytes: Uint8Array, name: string): string | null {
+  if (isPictureArchive(bytes)) return `${name} is a ZIP archive of pictures. Unpack it, and open them in a browser or a slide program.`;
   const format = findBinaryFormat(bytes);
-  return format === undefined ? null : `${name} is ${format.label}; expected ${format.expected ?? 'a text'}.`;
+  return format === undefined
+    ? null
+    : `${name} is ${format.label}; expected ${format.expected ?? 'a text'}. ${format.advice ?? ''}`.trimEnd();
+}
+
+/** Recognizes exported slides and message pictures by their numbered file names. `bytes` must be the whole file. */
+export function isPictureArchive(bytes: Uint8Array): boolean {
+  if (String.fromCharCode(...bytes.subarray(0, ZIP.length)) !== ZIP) return false;
+  const names = listContents(bytes, ZIP).slice(1);
+  const pictures = names.filter((name) => !/^index\.(html|md)$/.test(name));
+  return pictures.length > 0 && pictures.every((name) => /^\d{1,4}(-event-\d+)?\.(svg|png)$/.test(name));
 }
 
 /** Lists the names in a container. For a ZIP, the list begins with the start of the first entry, which in OpenDocument is the media type. */

@@ -36,7 +36,7 @@ describe('a file', () => {
     [latin1('PK\u0003\u0004.........homework/a.synod.json'), 'x is a ZIP archive'],
     [latin1('%PDF-1.7'), 'x is a PDF'],
     [latin1('{\\rtf1\\ansi title'), 'x is formatted text (RTF)'],
-    [utf8('<!doctype html>\n<title>A</title><script type="application/x-ndjson" id="synod-run">'), 'x is a page that plays a run'],
+    [utf8('<!doctype html>\n<title>A</title><script type="application/x-ndjson" id="synod-run">'), 'x is a web page saved by Synod'],
     [utf8('<!DOCTYPE html><title>Log in</title>'), 'x is a page or a picture'],
     [utf8('https://example.org/synod/#trace=abc&event=4'), 'x holds a link'],
     [utf8('[InternetShortcut]\r\nURL=https://example.org/#trace=abc'), 'x holds a link'],

@@ -9,11 +9,10 @@ import {
   errorResult,
   type Result,
 } from '../../base/index.ts';
-import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import { EMBEDDED_JSON, normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
-import { classifyText, describeBinaryFile } from './file-kinds.ts';
+import { classifyText, describeBinaryFile, describeMarkupFile } from './file-kinds.ts';
 
 /** Number of leading characters inspected to detect a file's type. */
 const SNIFF_LENGTH = 4_000;
@@ -67,12 +66,7 @@ export function cleanImportedText(text: string, name: string, { checksLength = f
     return errorResult(
       `${name} is one line, and all of it a title; expected a line for each thing that the scenario says. Its line breaks are lost.`,
     );
-  if (head.startsWith('<'))
-    return errorResult(
-      plain.includes(`id="${EMBEDDED_RUN_ELEMENT_ID}"`)
-        ? `${name} is a page that plays a run; expected the run itself. Open the page in a browser, and save the run there as a file.`
-        : `${name} is a page or a picture (HTML or XML); expected plain text.`,
-    );
+  if (head.startsWith('<')) return errorResult(describeMarkupFile(plain, name));
   if (!isTooLong || limit === null || checksLength) return ok(plain);
   return errorResult(
     `${name} has ${formatInteger(text.length)} characters; expected at most ${formatInteger(limit.characters)} for ${limit.label}.`,

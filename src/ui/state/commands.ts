@@ -29,6 +29,8 @@ export interface AppCommand {
   readonly icon?: LucideIcon;
   /** One short sentence. Menus show it below the label. */
   readonly tooltip?: AppCommandText;
+  /** Further words by which Search finds the command. */
+  readonly keywords?: string;
   readonly menu?: MenuPlacement;
   /** The drawer that `run` opens. If that drawer is already open, the command's shortcut closes it. */
   readonly drawer?: DrawerName;

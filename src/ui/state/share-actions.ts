@@ -11,6 +11,8 @@ import {
   verbatim,
 } from '../../base/index.ts';
 import { escapeHtml } from '../../core/trace/standalone-page.ts';
+import { chooseCopy } from './audience-prompt.ts';
+import { describeCopy, fileNameOfCopy } from './shared-copy.ts';
 import { downloadFile } from './download.ts';
 import { EngineLostError } from './engine-client.ts';
 import { findLinkReach } from './link-address.ts';
@@ -63,24 +65,17 @@ function notifyFailure(title: string, error: unknown): void {
   if (!(error instanceof EngineLostError)) notify({ tone: 'error', title, text: errorMessageOf(error) });
 }
 
-export async function reportCopy(pending: Promise<BuiltLink>, isCopied: boolean, copyTeacherLink: () => void): Promise<void> {
+export async function reportCopy(pending: Promise<BuiltLink | null>, isCopied: boolean): Promise<void> {
   const link = await pending.catch((error: unknown) => notifyFailure('Could not create a link', error));
-  if (link === undefined) return;
+  if (link === undefined || link === null) return;
   const url = urlOf(link);
-  const savePage = { label: 'Save as a web page', run: () => void saveAsWebPage({ ...link, build: () => link }) };
+  const savePage = { label: 'Save as a web page', run: () => void saveLinkAsWebPage(link) };
   if (url.length > MAX_LINK_LENGTH) {
     const title = `The ${link.subject} is too large for a link`;
     return notify({ tone: 'warning', title, text: describeExcessLength(url), action: link.saveFile, otherActions: [savePage] });
   }
   if (isCopied) notifyCopied(link, url, savePage);
   else useLinkDialog.setState({ link, isCopyDenied: true });
-  if (link.omitsPresenterNotes === true)
-    showNotice({
-      id: 'student-link',
-      title: 'The link leaves out your presenter notes',
-      text: 'Bookmarks keep their titles and questions, but not their text.',
-      action: { label: 'Copy a teacher’s link', run: copyTeacherLink },
-    });
 }
 
 function notifyCopied(link: BuiltLink, url: string, savePage: NoticeAction): void {
@@ -88,14 +83,19 @@ function notifyCopied(link: BuiltLink, url: string, savePage: NoticeAction): voi
   const reach = describeLimitedReach(url);
   if (reach !== null) {
     const otherActions = [openDialog('Set the course address…'), savePage, openDialog('Embed…')];
-    return notify({ tone: 'warning', title: `Link copied, but it ${reach}`, text: LOCAL_LINK_ADVICE, otherActions });
+    return notify({
+      tone: 'warning',
+      title: `Link copied, but it ${reach}`,
+      text: `${LOCAL_LINK_ADVICE} ${describeCopy(link.copy)}`.trimEnd(),
+      otherActions,
+    });
   }
   const chatWarning = describeChatLinkLimits(url.length);
   const address = isPageLocal() ? `It leads to ${verbatim(url.replace(/#.*/, ''))}, your course address.` : '';
   notify({
     tone: 'info',
     title: 'Link copied',
-    text: [link.description, address, chatWarning].filter(Boolean).join(' '),
+    text: [describeCopy(link.copy), link.description, address, chatWarning].filter(Boolean).join(' '),
     action: chatWarning === '' ? undefined : link.saveFile,
     otherActions: [openDialog('Embed…'), isPageLocal() ? openDialog('Change the address…') : savePage],
   });
@@ -103,13 +103,23 @@ function notifyCopied(link: BuiltLink, url: string, savePage: NoticeAction): voi
 
 /** Downloads a standalone page that opens the item. */
 export async function saveAsWebPage(item: SharedItem): Promise<void> {
+  await chooseCopy({
+    title: `Save the ${item.subject} as a web page`,
+    confirmLabel: 'Save',
+    privateContent: (await item.listPrivateContent?.()) ?? [],
+    share: (copy) => saveLinkAsWebPage(buildLink(item, copy)),
+  });
+}
+
+/** The page holds the same copy as the link. */
+export async function saveLinkAsWebPage(link: BuiltLink | Promise<BuiltLink>): Promise<void> {
   try {
-    const { title, fragment, page } = await buildLink(item);
+    const { title, fragment, page, subject, copy } = await link;
     const { trace = '', event = null, fragment: opened = fragment } = page ?? {};
-    const name = `${titleToFileName(title, item.subject)}.html`;
+    const name = fileNameOfCopy(`${titleToFileName(title, subject)}.html`, copy);
     downloadFile(name, await makeStandalonePage(trace, title, { event, fragment: withPageNotation(opened) }));
-    const text = `The file opens the ${item.subject} in a browser, without a server or a network. Send it, or upload it to your learning platform.`;
-    notify({ tone: 'info', title: `Saved as ${verbatim(name)}`, text });
+    const text = `The file opens the ${subject} in a browser, without a server or a network.${copy.audience === 'students' ? ' Send it, or upload it to your learning platform.' : ''}`;
+    notify({ tone: 'info', title: `Saved as ${verbatim(name)}`, text: `${describeCopy(copy)} ${text}`.trimStart() });
   } catch (error) {
     notifyFailure('The web page was not saved', error);
   }

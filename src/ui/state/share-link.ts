@@ -3,13 +3,14 @@
 import { formatFragment, errorResult, type Result } from '../../base/index.ts';
 import { deflateText, fromBase64url, inflateText, toBase64url } from '../../core/trace/compression.ts';
 import { parseAssignment } from '../../core/scenario/assignment.ts';
-import { toStudentTrace } from '../../core/scenario/student-copy.ts';
+import type { Audience } from '../../core/scenario/student-copy.ts';
 import { engine } from './engine-client.ts';
 import { showNotice } from './notices.ts';
 import { openTraceFile } from './open-file.ts';
 import type { OpenRunResult } from './open-run.ts';
 import { useRunState } from './run-state.ts';
 import type { LinkContent } from './share.ts';
+import { traceFor } from './shared-copy.ts';
 import { useUrlParams } from './url-params.ts';
 
 /** Maximum time to block the main thread: less than half of an animation frame. */
@@ -29,14 +30,14 @@ async function runInTimeSlices<T>(work: Generator<unknown, T>): Promise<T> {
 
 const LINKED_RUN_NAME = 'The linked run';
 
-export async function buildRunLink(isTeacherCopy: boolean): Promise<LinkContent> {
+export async function buildRunLink(audience: Audience): Promise<LinkContent> {
   const { text, event } = await engine.request('link');
-  const shared = isTeacherCopy ? text : toStudentTrace(text);
+  const shared = traceFor(audience, text);
   const { run } = useRunState.getState();
   const params = useUrlParams.getState();
   const link = await buildTraceLink(run?.title ?? '', shared, event, formatFragment(params));
   const isPlainRun = Object.values(params).every((value) => value === null) && !run?.bookmarks.some((b) => parseAssignment(b.text));
-  return { ...link, supportsEmbedMode: isPlainRun, omitsPresenterNotes: shared !== text };
+  return { ...link, supportsEmbedMode: isPlainRun };
 }
 
 /** `fragment` has further parameters for the link. */

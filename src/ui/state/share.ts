@@ -1,9 +1,12 @@
 // The one way to copy a link. The rest of sharing loads on demand, but the clipboard write starts at once, within the user gesture.
 import { create } from 'zustand';
 import type { EventNumber } from '../../base/index.ts';
+import type { Audience, PrivateContent } from '../../core/scenario/student-copy.ts';
+import { chooseCopy } from './audience-prompt.ts';
+import type { SharedCopy } from './shared-copy.ts';
 import { writeToClipboard } from './clipboard.ts';
 import type { NoticeAction } from './run-state.ts';
-import { saveRunAsFile } from './save-run.ts';
+import { shareRunAsFile } from './save-run.ts';
 
 export interface LinkContent {
   readonly title: string;
@@ -13,7 +16,6 @@ export interface LinkContent {
   readonly page?: { readonly trace: string; readonly event: EventNumber | null; readonly fragment: string };
   /** Whether the item can be shown without the header and the instruction panels. */
   readonly supportsEmbedMode?: boolean;
-  readonly omitsPresenterNotes?: boolean;
 }
 
 export interface SharedItem {
@@ -21,12 +23,16 @@ export interface SharedItem {
   readonly subject: string;
   /** A sentence about what the link contains or opens. */
   readonly description: string;
-  readonly build: () => LinkContent | Promise<LinkContent>;
+  /** Lists what only the teacher copy contains. If there is anything, the user chooses a copy. */
+  readonly listPrivateContent?: () => readonly PrivateContent[] | Promise<readonly PrivateContent[]>;
+  readonly build: (audience: Audience) => LinkContent | Promise<LinkContent>;
   /** Saves the item in its own file format. */
   readonly saveFile?: NoticeAction;
 }
 
-export interface BuiltLink extends SharedItem, LinkContent {}
+export interface BuiltLink extends SharedItem, LinkContent {
+  readonly copy: SharedCopy;
+}
 
 /** The link that the link dialog shows. */
 export const useLinkDialog = create<{ readonly link: BuiltLink | null; readonly isCopyDenied: boolean }>()(() => ({
@@ -35,18 +41,38 @@ export const useLinkDialog = create<{ readonly link: BuiltLink | null; readonly 
 }));
 
 /** Copies a link to the run at the playhead. */
-export const copyRunLink = (isTeacherCopy = false): Promise<void> =>
+export const copyRunLink = (): Promise<void> =>
   copyShareLink({
     subject: 'run',
-    description: 'The link contains the whole run, and opens a copy of it at the same event.',
-    build: async () => (await import('./share-link.ts')).buildRunLink(isTeacherCopy),
-    saveFile: { label: 'Save the run as a file', run: () => void saveRunAsFile() },
+    description: 'The link contains the run, and opens a copy of it at the same event.',
+    listPrivateContent: async () => (await import('./shared-copy.ts')).listPrivateRunContent(),
+    build: async (audience) => (await import('./share-link.ts')).buildRunLink(audience),
+    saveFile: { label: 'Save the run as a file', run: () => void shareRunAsFile() },
   });
 
-export async function copyShareLink(item: SharedItem): Promise<void> {
-  const [link, actions] = [buildLink(item), import('./share-actions.ts')];
-  const isCopied = await writeToClipboard(link.then(async (built) => (await actions).getCopyableUrl(built)));
-  await (await actions).reportCopy(link, isCopied, () => void copyRunLink(true));
+export const copyShareLink = (item: SharedItem): Promise<void> => copyLink(buildLinkOrAsk(item));
+
+/** Resolves to null if the user must choose a copy first. That click then starts another clipboard write. */
+async function buildLinkOrAsk(item: SharedItem): Promise<BuiltLink | null> {
+  const privateContent = (await item.listPrivateContent?.()) ?? [];
+  if (privateContent.length === 0) return buildLink(item, { audience: 'students', privateContent });
+  const title = `Copy a link to this ${item.subject}`;
+  await chooseCopy({ title, confirmLabel: 'Copy the link', privateContent, share: (copy) => copyLink(buildLink(item, copy)) });
+  return null;
 }
 
-export const buildLink = async (item: SharedItem): Promise<BuiltLink> => ({ ...item, ...(await item.build()) });
+async function copyLink(link: Promise<BuiltLink | null>): Promise<void> {
+  const actions = import('./share-actions.ts');
+  const url = link.then(async (built) => {
+    if (built === null) throw new Error('No copy has been chosen yet.');
+    return (await actions).getCopyableUrl(built);
+  });
+  const isCopied = await writeToClipboard(url);
+  await (await actions).reportCopy(link, isCopied);
+}
+
+export const buildLink = async (item: SharedItem, copy: SharedCopy): Promise<BuiltLink> => ({
+  ...item,
+  ...(await item.build(copy.audience)),
+  copy,
+});

@@ -1,6 +1,14 @@
 // The student and teacher copies in the page: what they contain, and how their files and notices tell them apart.
-import { formatWordList } from '../../base/index.ts';
-import { listPrivateContent, toStudentTrace, type Audience, type PrivateContent } from '../../core/scenario/student-copy.ts';
+import { formatWordList, verbatim } from '../../base/index.ts';
+import {
+  listPrivateContent,
+  readRunOutline,
+  toStudentTrace,
+  type Audience,
+  type PrivateContent,
+} from '../../core/scenario/student-copy.ts';
+import { downloadText } from './download.ts';
+import { showNotice } from './notices.ts';
 import { useRunState } from './run-state.ts';
 
 export interface SharedCopy {
@@ -11,7 +19,7 @@ export interface SharedCopy {
 
 const CONTENT_NAMES: Readonly<Record<PrivateContent, string>> = {
   notes: 'your presenter notes',
-  branches: 'other branches that have no bookmark',
+  branches: 'the branches that no bookmark needs',
   answers: 'the answers',
   comments: 'your comments',
 };
@@ -20,6 +28,8 @@ export function listPrivateRunContent(): readonly PrivateContent[] {
   const { run } = useRunState.getState();
   return run === null ? [] : listPrivateContent({ ...run, current: run.branches.find(({ current }) => current)!.id });
 }
+
+export const listPrivateTraceContent = (trace: string): readonly PrivateContent[] => listPrivateContent(readRunOutline(trace));
 
 export const traceFor = (audience: Audience, trace: string): string =>
   audience === 'teacher' ? trace : toStudentTrace(trace, { removesAbandonedBranches: true });
@@ -36,3 +46,16 @@ export function describeCopy({ audience, privateContent }: SharedCopy): string {
 /** A student copy has a name of its own, so that it never overwrites the teacher's file. */
 export const fileNameOfCopy = (name: string, copy: SharedCopy): string =>
   omitsContent(copy) ? name.replace(/(-student-copy)?((?:\.synod)?\.\w+)$/, '-student-copy$2') : name;
+
+/** Downloads `text`, which is already the chosen copy. If the copies differ, a notice says which one the file holds. */
+export function downloadCopy(completeName: string, text: string, copy: SharedCopy, type?: string): void {
+  const name = fileNameOfCopy(completeName, copy);
+  downloadText(name, text, type);
+  if (copy.privateContent.length === 0) return;
+  const isStudentCopy = copy.audience === 'students';
+  showNotice({
+    id: 'saved',
+    title: isStudentCopy ? 'Student copy saved' : 'Teacher copy saved',
+    text: `${describeCopy(copy)}${isStudentCopy ? ' To keep them in a file, also save a teacher copy.' : ''} ${verbatim(name)} is in your downloads.`,
+  });
+}

@@ -16,7 +16,8 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController, type TaskSignals } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { type ExplorationOptions, explorationFragment, parseExplorationFragment } from '../model/exploration-link.ts';
-import { downloadText } from '../../../ui/state/download.ts';
+import { shareTraceFile } from '../../../ui/state/save-run.ts';
+import { listPrivateTraceContent, traceFor } from '../../../ui/state/shared-copy.ts';
 import { compressLinkPayload } from '../../../ui/state/share-link.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { makeMeasurementLinkHandler } from '../../sweep/state/measurement-links.ts';
@@ -140,8 +141,15 @@ export const copyExplorationLink = ({ trace, event, options }: ExplorationStart)
   copyShareLink({
     subject: 'exploration',
     description: 'The link contains the run, the starting event and the bounds, so it explores the same states.',
-    build: async () => ({ title: 'Exploration', fragment: explorationFragment(await compressLinkPayload(trace), event, options) }),
-    saveFile: { label: 'Save the run as a file', run: () => downloadText(`explored-from-event-${event}.synod.json`, trace) },
+    listPrivateContent: () => listPrivateTraceContent(trace),
+    build: async (audience) => ({
+      title: 'Exploration',
+      fragment: explorationFragment(await compressLinkPayload(traceFor(audience, trace)), event, options),
+    }),
+    saveFile: {
+      label: 'Save the run as a file',
+      run: () => void shareTraceFile({ name: `explored-from-event-${event}.synod.json`, text: trace }),
+    },
   });
 
 export const openExplorationLink = makeMeasurementLinkHandler(parseExplorationFragment, (options) => {

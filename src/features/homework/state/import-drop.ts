@@ -1,6 +1,6 @@
 // Handles dropped files as student submissions. Loaded for every file drop, so it imports the grading code lazily.
 import type { DroppedFiles } from '../../../ui/state/feature-registry.ts';
-import { EXPECTED_INPUT_HINT, showImportError } from '../../../ui/state/open-file.ts';
+import { EXPECTED_INPUT_HINT, openTraceFile, showImportError } from '../../../ui/state/open-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { SPREADSHEET_NAME } from '../submissions/submission-names.ts';
 import { verbatim } from '../../../base/index.ts';
@@ -28,6 +28,14 @@ async function importMultipleFiles({ files, folders }: DroppedFiles): Promise<vo
   const all = await collectDroppedFiles(files, folders);
   const isLarge = all.reduce((bytes, { size }) => bytes + size, 0) > LARGE_DROP_BYTES;
   if (isLarge || useUiState.getState().dialog === 'grades' || (await hasGradebook(all))) return importSubmissionFiles(all);
+  const { isPictureArchive } = await import('../../../runtime/files/file-kinds.ts');
+  // The general reader says where exported slides open.
+  if (
+    all.length === 1 &&
+    files.length === 1 &&
+    isPictureArchive(new Uint8Array(await files[0]!.arrayBuffer().catch(() => new ArrayBuffer(0))))
+  )
+    return void (await openTraceFile(files[0]!));
   const read = await readSubmissionFiles(all);
   if (containsSubmissions(read)) return addSubmissions(read);
   const [folder] = folders;

@@ -1,6 +1,9 @@
 // Lesson editor support: the starter example, saving and sharing, and the live preview, which reloads when a stop's scenario changes.
 import doc from '../../../../docs/reference/lessons.md?raw';
-import { downloadText } from '../../../ui/state/download.ts';
+import type { Audience, PrivateContent } from '../../../core/scenario/student-copy.ts';
+import { chooseCopy } from '../../../ui/state/audience-prompt.ts';
+import { downloadCopy } from '../../../ui/state/shared-copy.ts';
+import { toStudentLesson } from '../model/student-lesson.ts';
 import { dismissNotice } from '../../../ui/state/notices.ts';
 import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson } from '../model/guide.ts';
@@ -38,18 +41,30 @@ const defaultTitle = (n: number): string => (n === 1 ? 'My lesson' : `My lesson 
 
 export const lessonNameFromText = (text: string): string => parseLesson(text).lesson?.id ?? UNTITLED_LESSON_NAME;
 
+const listPrivateLessonContent = (text: string): readonly PrivateContent[] => (toStudentLesson(text) === text ? [] : ['comments']);
+
+const lessonFor = (audience: Audience, text: string): string => (audience === 'teacher' ? text : toStudentLesson(text));
+
 export function downloadLesson(id: string): void {
   const own = findUserLesson(id);
-  if (own !== undefined) void withLessonEngineVersion(id, own.text).then((text) => downloadText(`${own.name}.md`, text, 'text/markdown'));
+  if (own === undefined) return;
+  void chooseCopy({
+    title: 'Save the lesson as a file',
+    confirmLabel: 'Save',
+    privateContent: listPrivateLessonContent(own.text),
+    share: async (copy) =>
+      downloadCopy(`${own.name}.md`, await withLessonEngineVersion(id, lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
+  });
 }
 
 /** `text` may have edits that are not stored yet. */
 export const toSharedLesson = (id: string, text: string): SharedItem => ({
   subject: 'lesson',
   description: 'The link contains the whole lesson, and opens a copy of it.',
-  build: async () => ({
+  listPrivateContent: () => listPrivateLessonContent(text),
+  build: async (audience) => ({
     title: parseLesson(text).lesson?.title ?? 'Lesson',
-    fragment: await formatLessonFragment(await withLessonEngineVersion(id, text)),
+    fragment: await formatLessonFragment(await withLessonEngineVersion(id, lessonFor(audience, text))),
   }),
   saveFile: { label: 'Save the lesson as a file', run: () => downloadLesson(id) },
 });

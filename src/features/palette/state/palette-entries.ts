@@ -60,11 +60,11 @@ function listCommandEntries(): readonly PaletteEntry[] {
   return [...new Set([...inMenus, ...featureRegistry.commands.keys()])]
     .map((id) => [id, getCommand(id)] as const)
     .filter(([id, { shortcut }]) => !KEYBOARD_ONLY_COMMANDS.includes(id) && shortcut?.key.endsWith('1-9') !== true)
-    .map(([id, { label, tooltip = '', shortcut, menu, needs, isEnabled }]) => ({
+    .map(([id, { label, tooltip = '', keywords = '', shortcut, menu, needs, isEnabled }]) => ({
       id,
       kind: 'Command',
       title: menu === undefined ? resolveAppCommandText(shortcut?.description ?? label, texts) : label,
-      keywords: `${label} ${menu?.name ?? ''}`,
+      keywords: `${label} ${menu?.name ?? ''} ${keywords}`,
       description: findLockReason(state, needs) ?? resolveAppCommandText(tooltip, texts),
       command: id,
       disabled: isEnabled?.(state) === false || findLockReason(state, needs) !== undefined,

@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../ui/state/actions.ts';
+import { shareTraceFile } from '../../../ui/state/save-run.ts';
 import { downloadText } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { showNotice } from '../../../ui/state/notices.ts';
@@ -79,10 +80,12 @@ async function undoRemoval(run: StoredRunSummary, records: readonly unknown[]): 
   showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });
 }
 
-/** Downloads a run as a trace file without opening it. Returns whether the download started. */
-export const downloadRunFromList = (run: StoredRunSummary): Promise<boolean> =>
+/** Downloads a run as a trace file without opening it. Returns whether the run could be read. */
+export const downloadRunFromList = (run: StoredRunSummary, { offersStudentCopy = false } = {}): Promise<boolean> =>
   withRunBusy(run, async () => {
     const file = await requestOrShowError('The run was not saved', () => engine.request('save-run', { run: run.id }));
-    if (file !== null) downloadText(file.name, file.text);
-    return file !== null;
+    if (file === null) return false;
+    if (offersStudentCopy) await shareTraceFile(file);
+    else downloadText(file.name, file.text);
+    return true;
   });

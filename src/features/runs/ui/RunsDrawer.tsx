@@ -187,7 +187,7 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
           label={`Save “${verbatim(title)}” as a file`}
           tooltip="Save as a file"
           disabled={busy}
-          onClick={() => void downloadRunFromList(run)}
+          onClick={() => void downloadRunFromList(run, { offersStudentCopy: true })}
         />
         <ToolButton
           icon={Trash2}

@@ -1,0 +1,29 @@
+// Offers the student and the teacher copy before a link is copied or a file is saved. It opens above any other dialog.
+import { useState } from 'react';
+import type { Audience } from '../../core/scenario/student-copy.ts';
+import { Button } from '../../ui/kit/Button.tsx';
+import { Dialog } from '../../ui/kit/Dialog.tsx';
+import { AudienceField } from '../../ui/panels/AudienceField.tsx';
+import { closeAudiencePrompt, type AudiencePrompt } from '../../ui/state/audience-prompt.ts';
+
+export function AudienceDialog({ prompt }: { readonly prompt: AudiencePrompt }) {
+  const [audience, setAudience] = useState<Audience>('students');
+  const copy = { audience, privateContent: prompt.privateContent };
+  const confirm = (): void => {
+    closeAudiencePrompt();
+    void prompt.share(copy);
+  };
+  return (
+    <Dialog
+      title={prompt.title}
+      onClose={closeAudiencePrompt}
+      actions={
+        <Button variant="primary" data-first onClick={confirm}>
+          {prompt.confirmLabel}
+        </Button>
+      }
+    >
+      <AudienceField copy={copy} onChange={setAudience} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,205 @@
+// @vitest-environment happy-dom
+// @module-tag slow
+// Plants a marker in every private field, and searches for it in everything that the page shares. cli/student-copies.test.ts covers the CLI.
+import { readFileSync } from 'node:fs';
+import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { useExportState, updateExportOptions, type ExportFormatId } from '../features/export/state/export-state.ts';
+import { copyExplorationLink, useExploration } from '../features/explore/state/exploration.ts';
+import { downloadAssignment, toSharedAssignment } from '../features/homework/state/assignment-actions.ts';
+import { useAssignmentDraft } from '../features/homework/state/assignment-draft.ts';
+import { downloadLesson, toSharedLesson } from '../features/lessons/state/authoring.ts';
+import { addUserLesson } from '../features/lessons/state/lesson-edits.ts';
+import { downloadRunFromList } from '../features/runs/state/stored-runs.ts';
+import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
+import { findMarkers, LESSON_MARKERS, MARKED_LESSON, makeMarkedLecture, RUN_MARKERS } from '../runtime/traces/marker-testing.ts';
+import { listMenuSections, runCommand } from '../ui/state/commands.ts';
+import { engine } from '../ui/state/engine-client.ts';
+import { useRunState } from '../ui/state/run-state.ts';
+import { saveRunAsFile } from '../ui/state/save-run.ts';
+import { saveAsWebPage } from '../ui/state/share-actions.ts';
+import { copyShareLink, useLinkDialog } from '../ui/state/share.ts';
+import { closeDialog } from '../ui/state/ui-state.ts';
+import { describeUnsavedChanges, useReplaceRunPrompt } from '../ui/state/unsaved-changes.ts';
+import { importDroppedFiles } from './drop-and-paste.ts';
+import { WORKER_JOB_LOADERS } from './jobs.ts';
+import { closePage, renderPage, settle } from './page-testing.tsx';
+
+/** Downloads and copied links. */
+const outputs = vi.hoisted((): File[] => []);
+vi.mock('../ui/state/download.ts', () => {
+  const download = (name: string, content: string | Blob): number => outputs.push(new File([content], name));
+  return { downloadText: download, downloadFile: download };
+});
+vi.mock('../features/export/state/page-fonts.ts', () => ({ listPageFonts: () => [] }));
+// Node has no canvas, so a video is the list of the shapes that were painted.
+const painted = vi.hoisted(() => new Set<string>());
+vi.mock('../runtime/paint-shapes.ts', () => ({
+  makeCanvas: () => ({}),
+  paintImage: (_context: unknown, image: unknown) => painted.add(JSON.stringify(image)),
+}));
+vi.mock('../features/export/job/gif.ts', () => ({
+  makeGifEncoder: () => ({ add: () => undefined, end: () => new Blob(['GIF89a', ...painted]) }),
+}));
+
+const LECTURE = makeMarkedLecture();
+
+const click = async (name: string | RegExp, role = 'button'): Promise<boolean> => fireEvent.click(await screen.findByRole(role, { name }));
+const markersOf = async (file: File): Promise<string[]> => findMarkers(new Uint8Array(await file.arrayBuffer()));
+const isSaved = (): boolean => describeUnsavedChanges(useRunState.getState().run, useReplaceRunPrompt.getState().saved) === '';
+const lastNotice = (): string | undefined => useRunState.getState().notices.at(-1)?.text;
+
+async function takeOutput(): Promise<File> {
+  await waitFor(() => expect(outputs, JSON.stringify(useExportState.getState().status)).toHaveLength(1));
+  await settle();
+  return outputs.pop()!;
+}
+
+/** Starts an action that asks for a copy, and accepts the default unless `copy` is given. */
+async function share(start: () => unknown, copy?: 'Teacher copy'): Promise<File> {
+  act(() => void start());
+  await settle();
+  expect(outputs).toEqual([]);
+  if (copy !== undefined) await click(copy, 'radio');
+  await click(/^(Save|Copy the link|Export)$/);
+  return takeOutput();
+}
+
+function openExport(format: ExportFormatId): void {
+  updateExportOptions({ format });
+  runCommand('export');
+}
+
+beforeAll(async () => {
+  vi.stubGlobal('ClipboardItem', undefined);
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response(readFileSync('tools/standalone/template.html', 'utf8'))));
+  vi.spyOn(navigator.clipboard, 'writeText').mockImplementation((text) => Promise.resolve(void outputs.push(new File([text], 'link'))));
+  serveJobsInProcess(WORKER_JOB_LOADERS);
+  // PDF and PNG are drawn from the same shapes as SVG and TikZ.
+  updateExportOptions({ slidesAs: 'svg', figureAs: 'tikz', videoAs: 'gif', fps: { gif: 2, mp4: 2, webm: 2 } });
+  await renderPage('cluster 3');
+  await act(() => engine.request('open-trace', { name: 'lecture', text: LECTURE }));
+  await settle();
+});
+beforeEach(() =>
+  act(() => {
+    closeDialog();
+    useLinkDialog.setState({ link: null });
+    useRunState.setState({ notices: [] });
+    useReplaceRunPrompt.setState({ saved: '' });
+  }),
+);
+afterAll(closePage);
+
+interface ExpectedExport {
+  /** The markers in the teacher copy, if the dialog offers one. */
+  readonly teacher?: readonly string[];
+  /** Where Synod says that the file opens, or null if Synod opens it. */
+  readonly opensIn: string | null;
+}
+
+const EXPORTS: Readonly<Record<ExportFormatId, ExpectedExport>> = {
+  trace: { teacher: RUN_MARKERS, opensIn: null },
+  page: { teacher: RUN_MARKERS, opensIn: 'Open it in a browser' },
+  slides: { teacher: [], opensIn: 'slide program' },
+  video: { opensIn: 'image viewer' },
+  picture: { opensIn: 'image viewer' },
+  figure: { opensIn: 'LaTeX' },
+  lesson: { teacher: ['note'], opensIn: null },
+  messages: { opensIn: 'slide program' },
+  events: { opensIn: 'synod check' },
+  shiviz: { opensIn: null },
+  chrome: { opensIn: 'ui.perfetto.dev' },
+  mermaid: { opensIn: 'mermaid.live' },
+  history: { opensIn: 'synod check' },
+  edn: { opensIn: 'synod check' },
+  itf: { opensIn: 'Apalache' },
+  csv: { opensIn: 'spreadsheet' },
+};
+
+it('covers every entry of the Share menu and every export format', async () => {
+  const { MAIN_FORMATS, OTHER_FORMATS } = await import('../features/export/ui/export-formats.ts');
+  expect(listMenuSections('Share')).toEqual([['link', 'save', 'exportPage', 'exportSlides'], ['export']]);
+  expect([...MAIN_FORMATS, ...OTHER_FORMATS].map(({ id }) => id).sort()).toEqual(Object.keys(EXPORTS).sort());
+});
+
+it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student copy by default, and is recognized', async (format) => {
+  const { teacher, opensIn } = EXPORTS[format];
+  const file = await share(() => openExport(format));
+  expect(await markersOf(file)).toEqual([]);
+  expect(file.name.split('-student-copy')).toHaveLength(teacher === undefined ? 1 : 2);
+  expect(isSaved()).toBe(false);
+  if (teacher === undefined) expect(screen.queryByRole('radio', { name: 'Teacher copy' })).toBeNull();
+  else expect(await markersOf(await share(() => openExport(format), 'Teacher copy'))).toEqual(teacher);
+  expect(isSaved()).toBe(format === 'trace');
+  act(closeDialog);
+  expect(useExportState.getState().options.audience).toBe('students');
+  if (opensIn === null) return;
+  await act(() => importDroppedFiles({ files: [file], folders: [] }));
+  expect(lastNotice()).toContain(opensIn);
+});
+
+it('marks the run as saved only when the file has the notes', async () => {
+  expect((await share(() => runCommand('save'))).name).toBe('lecture-student-copy.synod.json');
+  expect([isSaved(), lastNotice()]).toEqual([false, expect.stringMatching(/leaves out your presenter notes.*also save a teacher copy/)]);
+  expect((await share(() => runCommand('save'), 'Teacher copy')).name).toBe('lecture.synod.json');
+  expect([isSaved(), lastNotice()]).toEqual([true, expect.stringContaining('includes your presenter notes')]);
+});
+
+it('saves everything without asking when the run is about to be lost', async () => {
+  await act(saveRunAsFile);
+  expect(await markersOf(await takeOutput())).toEqual(RUN_MARKERS);
+  expect(lastNotice()).toContain('presenter notes');
+});
+
+describe('only the teacher copy has the markers', () => {
+  const addLesson = (): string => addUserLesson({ name: 'quorums', text: MARKED_LESSON });
+  const saveFromList = async (): Promise<boolean> =>
+    downloadRunFromList(
+      (await engine.request('runs')).find(({ title }) => title === 'Lecture')!,
+      { offersStudentCopy: true },
+    );
+  const exploration = { trace: LECTURE, branch: 2, event: 1, at: 0, options: useExploration.getState().options };
+
+  it.each<[string, readonly string[], () => unknown]>([
+    ['a run’s file', RUN_MARKERS, () => runCommand('save')],
+    ['a file from My runs', RUN_MARKERS, saveFromList],
+    ['an exploration’s link', RUN_MARKERS, () => copyExplorationLink(exploration)],
+    ['a lesson’s file', LESSON_MARKERS, () => downloadLesson(addLesson())],
+    ['a lesson’s link', LESSON_MARKERS, () => copyShareLink(toSharedLesson(addLesson(), MARKED_LESSON))],
+    ['a lesson’s web page', LESSON_MARKERS, () => saveAsWebPage(toSharedLesson(addLesson(), MARKED_LESSON))],
+  ])('%s', async (_name, markers, start) => {
+    expect(await markersOf(await share(start))).toEqual([]);
+    expect(await markersOf(await share(start, 'Teacher copy'))).toEqual(markers);
+  });
+
+  it.each([undefined, 'Teacher copy'] as const)('a run’s link, with its embed code and web page: %s', async (copy) => {
+    const markers = copy === undefined ? [] : RUN_MARKERS;
+    expect(await markersOf(await share(() => runCommand('link'), copy))).toEqual(markers);
+    await click('Embed…');
+    await click('Copy: Embed code');
+    expect(await markersOf(await takeOutput())).toEqual(markers);
+    fireEvent.click(screen.getAllByRole('button', { name: 'Save as a web page' }).at(-1)!);
+    expect(await markersOf(await takeOutput())).toEqual(markers);
+  });
+});
+
+it('an assignment has nothing private of the run that it was made from', async () => {
+  const draft = { ...useAssignmentDraft.getState(), goals: [{ condition: 'leader n3', points: 1 }], hasVariants: false };
+  const item = toSharedAssignment(draft);
+  for (const start of [() => downloadAssignment(draft), () => copyShareLink(item), () => saveAsWebPage(item)]) {
+    await act(async () => void (await start()));
+    expect(await markersOf(await takeOutput())).toEqual([]);
+  }
+});
+
+it('a student copy replays to the same state on one branch, and is shared again without a question', async () => {
+  const { digest } = await engine.request('digest');
+  const text = await (await share(() => runCommand('save'))).text();
+  expect(await act(() => engine.request('open-trace', { name: 'copy', text }))).toMatchObject({ note: null });
+  await settle();
+  expect(await engine.request('digest')).toMatchObject({ digest });
+  expect(useRunState.getState().run!.branches).toHaveLength(1);
+  act(() => runCommand('save'));
+  expect((await takeOutput()).name).toBe('lecture.synod.json');
+});

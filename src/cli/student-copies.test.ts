@@ -1,0 +1,87 @@
+// @module-tag slow
+// Plants a marker in every private field, and searches for it in everything that the CLI exports or publishes.
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { toStudentTrace } from '../core/scenario/student-copy.ts';
+import { findMarkers, makeMarkedLecture, MARKED_CHALLENGE, MARKED_LESSON, RUN_MARKERS } from '../runtime/traces/marker-testing.ts';
+import { CLI_EXPORT_FORMAT_IDS } from './commands.ts';
+import { runCli, useTempFolder } from './testing.ts';
+
+const { at } = useTempFolder();
+
+vi.mock('./built-page.ts', async (importOriginal) => ({
+  ...(await importOriginal<object>()),
+  resolveDistFile: () => 'tools/standalone/template.html',
+  resolveCurrentDist: () => at('dist'),
+}));
+
+/** Released commands keep every branch of a run. */
+const BRANCH_MARKERS = ['branch', 'input'];
+
+interface ExpectedExport {
+  readonly byDefault?: readonly string[];
+  readonly inStudentCopy?: readonly string[];
+  readonly opensIn: string;
+}
+
+const EXPORTS: Readonly<Record<(typeof CLI_EXPORT_FORMAT_IDS)[number], ExpectedExport>> = {
+  events: { opensIn: 'synod check' },
+  shiviz: { opensIn: 'open it in the page' },
+  chrome: { opensIn: 'ui.perfetto.dev' },
+  mermaid: { opensIn: 'mermaid.live' },
+  history: { opensIn: 'synod check' },
+  edn: { opensIn: 'synod check' },
+  itf: { opensIn: 'Apalache' },
+  csv: { opensIn: 'spreadsheet' },
+  svg: { opensIn: 'image viewer' },
+  // The text of a PDF is encoded as glyphs. It is drawn from the same shapes as TikZ.
+  pdf: { opensIn: 'PDF viewer' },
+  tikz: { opensIn: 'LaTeX' },
+  html: { byDefault: RUN_MARKERS, inStudentCopy: BRANCH_MARKERS, opensIn: 'Open it in a browser' },
+  lesson: { byDefault: ['note'], opensIn: 'synod lesson' },
+};
+
+beforeAll(() => {
+  for (const folder of ['course', 'dist']) mkdirSync(at(folder));
+  copyFileSync('index.html', at('dist/index.html'));
+  writeFileSync(at('course/lecture.synod.json'), makeMarkedLecture());
+  writeFileSync(at('course/lesson.md'), MARKED_LESSON);
+  writeFileSync(at('course/homework.txt'), MARKED_CHALLENGE);
+  writeFileSync(at('course/course.txt'), '# SECRETsetting\npublish lecture.synod.json\npublish lesson.md\npublish homework.txt\n');
+});
+
+async function exportFile(name: string, format: string, ...flags: string[]): Promise<{ markers: string[]; warns: boolean }> {
+  const { code, err } = await runCli(['export', at(`course/${name}`), '--format', format, '--out', at(format), ...flags]);
+  expect(code, err).toBe(0);
+  return { markers: findMarkers(readFileSync(at(format))), warns: err.includes('Use --student-copy') };
+}
+
+it.each(CLI_EXPORT_FORMAT_IDS)('the %s export has notes only with a warning, and is recognized', async (format) => {
+  const { byDefault = [], inStudentCopy = [], opensIn } = EXPORTS[format];
+  expect(await exportFile('lecture.synod.json', format)).toEqual({ markers: byDefault, warns: byDefault.includes('note') });
+  expect(await exportFile('lecture.synod.json', format, '--student-copy')).toEqual({ markers: inStudentCopy, warns: false });
+  for (const command of ['show', 'verify', 'run', 'table', 'check', 'lesson'].filter((name) => opensIn !== `synod ${name}`)) {
+    if (command === 'table' && format === 'lesson') continue; // A lesson may contain a table.
+    const { out, err } = await runCli([command, at(format)]);
+    expect.soft(out + err, command).toContain(opensIn);
+  }
+});
+
+it.each(['lesson.md', 'homework.txt'])('the web page of %s has nothing private', async (name) => {
+  expect(await exportFile(name, 'html')).toEqual({ markers: [], warns: false });
+});
+
+it('a site has no notes or comments, and other branches only with a warning', async () => {
+  const publish = async (): Promise<{ markers: string[]; warns: boolean }> => {
+    const { code, out, err } = await runCli(['site', at('course'), '--out', at('site')]);
+    expect(code, out + err).toBe(0);
+    const files = readdirSync(at('site'), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+    const contents = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name)));
+    for (const text of ['Who leads?', 'n1 leads.', 'Make n3 the leader.']) expect(contents.join()).toContain(text);
+    return { markers: contents.flatMap(findMarkers), warns: err.includes('students can see its 2 branches') };
+  };
+  expect(await publish()).toEqual({ markers: BRANCH_MARKERS, warns: true });
+  writeFileSync(at('course/lecture.synod.json'), toStudentTrace(makeMarkedLecture(), { removesAbandonedBranches: true }));
+  expect(await publish()).toEqual({ markers: [], warns: false });
+});
