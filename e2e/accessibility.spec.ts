@@ -9,7 +9,7 @@ import { dropFiles } from './drop-files.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 const DRAWERS = ['Learning path', 'Disks', 'My runs'];
-const SOAK_DRAWERS = ['Scenarios', 'Cluster', 'Network', 'Clients', 'Break a rule', 'Invariants', 'Metrics', 'Notes and bookmarks', 'Help'];
+const SOAK_DRAWERS = ['Scenarios', 'Cluster', 'Network', 'Clients', 'Break a rule', 'Invariants', 'Metrics', 'Lecture and notes', 'Help'];
 const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
@@ -130,16 +130,16 @@ test("the explorer's form and results", { tag: '@shared' }, async ({ lab, page }
   await expectNoViolations(lab, '.drawer');
 });
 
-test('the bookmark dialog, card and list', { tag: ['@shared', '@soak'] }, async ({ lab, page }) => {
+test('the bookmark editor, card and list', { tag: ['@shared', '@soak'] }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('b');
-  const dialog = page.getByRole('dialog', { name: 'Bookmark' });
-  await dialog.getByLabel('Text').fill('What do they know?');
-  await expectNoViolations(lab, '[role="dialog"]');
-  await dialog.getByRole('button', { name: 'Done' }).click();
+  await page.getByRole('textbox', { name: 'Private note' }).fill('What do they know?');
+  await lab.button('Ask a question').click();
+  await expectNoViolations(lab, '.caption-editor');
+  await lab.button('Done').click();
   await expect(page.getByRole('region', { name: 'Bookmark', exact: true })).toContainText('What do they know?');
   await expectNoViolations(lab, '.bookmark-card');
-  await expect((await lab.openDrawer('Notes and bookmarks')).getByRole('list', { name: /^Bookmarks/ })).toBeVisible();
+  await expect((await lab.openDrawer('Lecture and notes')).getByRole('list', { name: 'Steps of the lecture' })).toBeVisible();
   await expectNoViolations(lab, '.drawer');
 });
 

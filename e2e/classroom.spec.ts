@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser } from '@playwright/test';
 import { expect, LabPage, test, findPageText, watchErrors } from './lab.ts';
+import { addBookmark } from './sample-lecture.ts';
 
 const CHALLENGE = [
   'title Mend the gap, and bring n5 back',
@@ -27,7 +28,7 @@ async function prepareTeacherRun(lab: LabPage): Promise<string> {
   const { page } = lab;
   await lab.openPaused();
   await page.keyboard.press('Shift+Digit9');
-  const runDrawer = lab.drawer('Notes and bookmarks');
+  const runDrawer = lab.drawer('Lecture and notes');
   await runDrawer.getByLabel('Author').focus();
   await page.keyboard.type('A. Teacher');
   await runDrawer.getByRole('textbox', { name: 'Notes' }).focus();
@@ -35,12 +36,7 @@ async function prepareTeacherRun(lab: LabPage): Promise<string> {
   await page.keyboard.press('Tab');
   await expect.poll(async () => (await lab.run()).notes).toBe(NOTES);
   await page.locator('.step-play').focus();
-  await page.keyboard.press('b');
-  const bookmark = page.getByRole('dialog', { name: 'Bookmark' });
-  await bookmark.getByLabel('Title').fill(QUESTION);
-  await bookmark.getByLabel('Text').fill(PRESENTER_NOTES);
-  await bookmark.getByRole('button', { name: 'Done' }).click();
-  await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.text)).toEqual([PRESENTER_NOTES]);
+  await addBookmark(page, { title: QUESTION, notes: PRESENTER_NOTES });
   await page.keyboard.press('Shift+L');
   await lab.chooseCopy('Student copy');
   await expect(lab.notice('Link copied')).toBeVisible();
@@ -57,7 +53,7 @@ async function submitAsStudent(browser: Browser, link: string, author: string, s
     await lab.waitUntilPaused();
     await expect(findPageText(lab.page, QUESTION).first()).toBeVisible();
     expect((await lab.run()).bookmarks.map((b) => b.text)).toEqual(['']);
-    const runDrawer = await lab.openDrawer('Notes and bookmarks');
+    const runDrawer = await lab.openDrawer('Lecture and notes');
     await expect(runDrawer.getByRole('textbox', { name: 'Notes' })).toHaveValue(NOTES);
     await runDrawer.getByLabel('Author').fill(author);
     await runDrawer.getByLabel('Author').blur();

@@ -76,7 +76,7 @@ test('an assignment that is saved as a web page opens ready to work, and its sub
   await dialog.getByRole('switch', { name: 'A variant for each student' }).uncheck();
   await saveDownload(dialog.getByRole('button', { name: 'Save as a file' }), at('task.synod.json'));
   await lab.open(await saveDownload(dialog.getByRole('button', { name: 'Save as a web page' }), at('task.html')));
-  await expect(lab.drawer('Notes and bookmarks')).toHaveCount(0);
+  await expect(lab.drawer('Lecture and notes')).toHaveCount(0);
   await solveAndSubmit(lab, 5, at('ada.synod.json'));
   expect(await synod('grade', at('task.synod.json'), at('ada.synod.json'))).toContain('Every goal is reached');
 });

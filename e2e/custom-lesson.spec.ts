@@ -2,6 +2,7 @@
 import { dropFiles } from './drop-files.ts';
 import { expect, test } from './lab.ts';
 import { stepUntilVisible } from './lesson-steps.ts';
+import { addBookmark } from './sample-lecture.ts';
 
 test(
   'a file with mistakes opens in the editor, and a run with bookmarks exports as a playable lesson',
@@ -14,14 +15,7 @@ test(
     await page.keyboard.press('Escape');
 
     await lab.world('title A story\ncluster 3 exact seed=1\ntimeout n1\nrun until leader n1');
-    const bookmark = async (title: string, body: string): Promise<void> => {
-      await page.keyboard.press('b');
-      const dialog = page.getByRole('dialog');
-      await dialog.getByLabel('Title').fill(title);
-      await dialog.getByLabel('Text').fill(body);
-      await page.keyboard.press('Escape');
-      await expect(dialog).toHaveCount(0);
-    };
+    const bookmark = (title: string, explanation: string) => addBookmark(page, { title, explanation, notes: '' });
     await bookmark('n1 leads', 'See who promised.');
     await page.evaluate(() => window.synod.input({ kind: 'crash', node: 1 }));
     await lab.until('leader n2 or leader n3');

@@ -79,7 +79,7 @@ const DRAWERS_BY_MENU: Readonly<Record<string, readonly string[]>> = {
   Scenarios: ['Scenarios', 'My runs'],
   Experiment: ['Cluster', 'Network', 'Disks', 'Clients', 'Break a rule'],
   Analyze: ['Invariants', 'Metrics'],
-  Teach: ['Notes and bookmarks', 'Write a lesson'],
+  Teach: ['Lecture and notes', 'Write a lesson'],
 };
 
 const MAX_NEXT_PRESSES = 50;

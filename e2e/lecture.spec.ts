@@ -297,6 +297,7 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
 
 test('slides and video are exported from the bookmarks, including their questions', { tag: '@soak' }, async ({ lab, page }) => {
   await prepareSampleLecture(lab);
+  await (await lab.openDrawer('Lecture and notes')).getByRole('switch', { name: 'Skip the other steps' }).click();
   const downloadExport = async (): Promise<{ readonly name: string; readonly bytes: Buffer }> => {
     const downloading = page.waitForEvent('download');
     await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Export', exact: true }).click();
@@ -307,9 +308,7 @@ test('slides and video are exported from the bookmarks, including their question
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByRole('radio', { name: 'Slides', exact: true }).click();
   await dialog.getByRole('radio', { name: 'Teacher copy' }).click();
-  await expect(dialog.getByRole('radio', { name: 'Steps and bookmarks' })).toBeChecked();
-  await dialog.getByRole('radio', { name: 'Bookmarks', exact: true }).click();
-  await expect(dialog).toContainText('3 of 3 bookmarks selected');
+  await expect(dialog).toContainText('Step 1 of 3');
   const pdf = await downloadExport();
   expect([pdf.name, pdf.bytes.subarray(0, 5).toString('latin1')]).toEqual(['the-leader-dies-in-class-lecture.pdf', '%PDF-']);
   await dialog.getByRole('radio', { name: 'SVG' }).click();
@@ -319,12 +318,10 @@ test('slides and video are exported from the bookmarks, including their question
   expect(slides[0]).not.toContain('promises from a majority');
   expect(slides[1]).toContain('promises from a majority');
   await dialog.getByRole('radio', { name: 'Student copy' }).click();
-  await expect(dialog).toContainText('2 of 2 bookmarks selected');
+  await expect(dialog).toContainText('Step 1 of 2');
   const copy = await downloadExport();
   expect([copy.name, Object.keys(unzipSync(copy.bytes))]).toEqual(['the-leader-dies-in-class-student-copy.zip', ['1.svg', '2.svg']]);
   await dialog.getByRole('radio', { name: 'Video', exact: true }).click();
-  await dialog.getByRole('combobox', { name: 'Speed' }).click();
-  await page.getByRole('option', { name: /^1×/ }).click();
   const videoFile = await downloadExport();
   expect(videoFile.name).toMatch(/^the-leader-dies-in-class-lecture\.(mp4|webm)$/);
   const seconds = await page.evaluate(
@@ -336,6 +333,6 @@ test('slides and video are exported from the bookmarks, including their question
     },
     [[...videoFile.bytes], videoFile.name.endsWith('mp4') ? 'video/mp4' : 'video/webm'] as const,
   );
-  const shown = Number(/About (\d+) seconds/.exec((await dialog.textContent())!)![1]);
+  const shown = Number(/(\d+\.\d) seconds/.exec((await dialog.textContent())!)![1]);
   expect(Math.abs(seconds - shown)).toBeLessThan(1.5);
 });

@@ -86,17 +86,7 @@ test('a link from an earlier release opens unchanged, works in every drawer, con
   await lab.waitUntilPaused();
   // State from an older engine version lacks newer fields, but every drawer must still render. Page errors fail the test.
   await lab.card(2).click();
-  for (const name of [
-    'Cluster',
-    'Network',
-    'Disks',
-    'Clients',
-    'Break a rule',
-    'Invariants',
-    'Metrics',
-    'Notes and bookmarks',
-    'My runs',
-  ]) {
+  for (const name of ['Cluster', 'Network', 'Disks', 'Clients', 'Break a rule', 'Invariants', 'Metrics', 'Lecture and notes', 'My runs']) {
     await lab.openDrawer(name);
     await expect(page.locator('body'), name).not.toContainText(/undefined|NaN|Broken on purpose/);
   }

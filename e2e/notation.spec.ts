@@ -18,7 +18,7 @@ run until leader n2
 
 const DRAWERS = ['Cluster', 'Network', 'Disks', 'Clients', 'Break a rule', 'Invariants', 'Metrics', 'Scenarios', 'My runs', 'Help'];
 const COMMANDS = [
-  'Notes and bookmarks',
+  'Lecture and notes',
   'Model checker',
   'Random testing',
   'Legend',

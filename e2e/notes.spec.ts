@@ -3,15 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { inflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
-
-async function addBookmark(page: Page, title: string, text: string): Promise<void> {
-  await page.locator('body').press('b');
-  const dialog = page.getByRole('dialog', { name: 'Bookmark' });
-  await dialog.getByLabel('Title').fill(title);
-  await dialog.getByLabel('Text').fill(text);
-  await dialog.getByRole('button', { name: 'Done' }).click();
-  await expect(dialog).toHaveCount(0);
-}
+import { addBookmark } from './sample-lecture.ts';
 
 const card = (page: Page) => page.getByRole('region', { name: 'Bookmark', exact: true });
 const titles = async (lab: LabPage): Promise<string[]> => (await lab.run()).bookmarks.map((b) => b.title);
@@ -20,15 +12,15 @@ const titles = async (lab: LabPage): Promise<string[]> => (await lab.run()).book
 async function annotateRun(lab: LabPage): Promise<void> {
   const { page } = lab;
   await lab.world(HEALTHY_SCENARIO);
-  const drawer = await lab.openDrawer('Notes and bookmarks');
-  await expect(drawer.getByText('No bookmarks yet')).toBeVisible();
+  const drawer = await lab.openDrawer('Lecture and notes');
+  await expect(drawer.getByText('Select the steps that your class should see.')).toBeVisible();
   await drawer.getByLabel('Author').fill('Ada');
   await drawer.getByRole('textbox', { name: 'Notes' }).fill('For the second hour.\nAsk first.');
   await expect.poll(async () => (await lab.run()).notes).toBe('For the second hour.\nAsk first.');
   await drawer.getByRole('textbox', { name: 'Notes' }).blur();
-  await addBookmark(page, 'Two answers', 'What did they cost?');
+  await addBookmark(page, { title: 'Two answers', notes: 'What did they cost?' });
   await lab.until('acknowledged 6');
-  await addBookmark(page, 'Six <b>answers</b>', '');
+  await addBookmark(page, { title: 'Six <b>answers</b>', notes: '' });
   await expect.poll(() => titles(lab)).toEqual(['Two answers', 'Six <b>answers</b>']);
 }
 
@@ -41,14 +33,15 @@ test('bookmarks can be named, navigated, edited, removed and restored, and survi
   await page.reload();
   await lab.ready();
   expect([(await lab.run()).author, await titles(lab)]).toEqual(['Ada', ['Two answers', 'Six <b>answers</b>']]);
-  const list = page.getByRole('list', { name: 'Bookmarks of the current branch' });
+  const list = page.getByRole('list', { name: 'Steps of the lecture' });
   await list.getByRole('button', { name: /^Two answers/ }).click();
-  await expect(card(page)).toContainText('What did they cost?');
-  await page.locator('body').press('b');
-  await page.getByRole('dialog', { name: 'Bookmark' }).getByLabel('Title').fill('Two are done');
+  await expect(page.getByRole('textbox', { name: 'Private note' })).toHaveValue('What did they cost?');
+  await page.getByRole('region', { name: 'Edit this step' }).getByLabel('Caption').fill('Two are done');
   await page.keyboard.press('Enter');
   await expect(card(page)).toContainText('Two are done');
-  await list.getByRole('button', { name: 'Remove “Two are done”' }).click();
+  await lab.button('Edit this bookmark').click();
+  await lab.button('Remove this bookmark').click();
+  await lab.button('Done').click();
   await expect.poll(() => titles(lab)).toEqual(['Six <b>answers</b>']);
   await lab.notice('The bookmark was removed').getByRole('button', { name: 'Undo' }).click();
   await expect.poll(() => titles(lab)).toEqual(['Two are done', 'Six <b>answers</b>']);

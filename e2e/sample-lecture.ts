@@ -13,6 +13,7 @@ run until acknowledged 3
 interface SampleStop {
   readonly title: string;
   readonly notes: string;
+  readonly explanation?: string;
   readonly ask?: string;
   /** Answer choices for the stop's question, with the correct choice first. */
   readonly answers?: readonly string[];
@@ -36,21 +37,26 @@ export const SAMPLE_STOPS: readonly [SampleStop, SampleStop, SampleStop] = [
   },
 ];
 
-export async function addBookmark(page: Page, { title, notes, ask, answers = [], why = '' }: SampleStop): Promise<void> {
+export async function addBookmark(page: Page, { title, notes, explanation, ask, answers = [], why = '' }: SampleStop): Promise<void> {
   await page.locator('body').press('b');
-  const dialog = page.getByRole('dialog', { name: 'Bookmark' });
-  await dialog.getByLabel('Title').fill(title);
-  await dialog.getByLabel('Text').fill(notes);
+  const editor = page.getByRole('region', { name: 'Edit this step' });
+  await editor.getByLabel('Caption').fill(title);
+  await editor.getByLabel('Private note').fill(notes);
+  if (explanation !== undefined) await editor.getByLabel('Explanation for the class').fill(explanation);
   if (ask !== undefined) {
-    await dialog.getByRole('button', { name: 'Ask a question here' }).click();
-    await dialog.getByLabel('Question text').fill(ask);
-    if (answers.length === 3) await dialog.getByRole('button', { name: 'Add an answer' }).click();
-    for (const [i, text] of answers.entries()) await dialog.getByLabel(`Answer ${'ABC'[i]}`, { exact: true }).fill(text);
-    if (answers.length > 0) await dialog.getByLabel('Answer A is right').check();
-    await dialog.getByLabel('Why').fill(why);
+    await editor.getByRole('button', { name: 'Ask a question' }).click();
+    await editor.getByLabel('Question text').fill(ask);
+    for (const [i, text] of answers.entries()) await editor.getByLabel(`Answer ${'ABC'[i]}`, { exact: true }).fill(text);
+    if (answers.length > 0) await editor.getByLabel('Answer A is right').check();
+    await editor.getByLabel('Why').fill(why);
   }
-  await dialog.getByRole('button', { name: 'Done' }).click();
-  await expect(dialog).toHaveCount(0);
+  await editor.getByRole('button', { name: 'Done' }).click();
+  await expect(editor).toHaveCount(0);
+  await page.waitForFunction(
+    ([caption, text, reason]) =>
+      window.synod.run()!.bookmarks.some((b) => b.title === caption && b.text === text && (b.question?.why ?? '') === reason),
+    [title, notes, why],
+  );
 }
 
 /** Creates a run with three bookmarks and leaves the playhead at the third. */

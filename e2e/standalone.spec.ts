@@ -156,8 +156,11 @@ for (const [name, makeRun] of [
     await expect(page.locator('.shell-run-title')).toHaveText(recorded.title);
     if (makeRun === recordRandomRun) {
       // The notes and bookmark must appear as plain text.
-      await expect(lab.drawer('Notes and bookmarks').getByRole('textbox', { name: 'Notes' })).toHaveValue(HOSTILE);
-      await expect(lab.drawer('Notes and bookmarks').locator('.notes-title')).toHaveText(HOSTILE);
+      await expect(lab.notice('Notes on this run')).toBeVisible();
+      await expect(page.locator('#drawer')).toHaveCount(0);
+      await expect((await lab.openDrawer('Lecture and notes')).getByRole('textbox', { name: 'Notes' })).toHaveValue(HOSTILE);
+      await expect(lab.drawer('Lecture and notes').locator('.notes-step:has(:checked)')).toHaveText(HOSTILE);
+      await lab.button('Close Lecture and notes').click();
     } else await expect(page.locator('#drawer')).toHaveCount(0);
     await playToEnd(lab, recorded.last);
     expect(parseRun(await downloadRun(lab))).toEqual(parseRun(recorded.trace));

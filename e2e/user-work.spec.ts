@@ -27,7 +27,7 @@ test('a lesson and notes survive dropped files and a closed tab, and move to ano
   await second.page.close({ runBeforeUnload: true });
   await expect(editorOf(lab)).toHaveValue(lessonText('Last words'));
 
-  await (await lab.openDrawer('Notes and bookmarks')).getByRole('textbox', { name: 'Notes' }).pressSequentially('Exam');
+  await (await lab.openDrawer('Lecture and notes')).getByRole('textbox', { name: 'Notes' }).pressSequentially('Exam');
   await page.reload();
   await lab.ready();
   await expect.poll(async () => (await lab.run()).notes).toBe('Exam');
@@ -50,7 +50,7 @@ test('restarting a lesson keeps a run with notes, and clearing the answers can b
   const player = await beginLesson(lab, lesson);
   await answerLessonStop(player, lesson, 0, true);
   await expect(player).toContainText('step 2 of');
-  await (await lab.openDrawer('Notes and bookmarks')).getByRole('textbox', { name: 'Notes' }).fill('Ask about this');
+  await (await lab.openDrawer('Lecture and notes')).getByRole('textbox', { name: 'Notes' }).fill('Ask about this');
   await expect.poll(async () => (await lab.run()).notes).toBe('Ask about this');
   await (await lab.openDrawer('Learning path')).getByRole('button', { name: `Restart: ${lesson.title}` }).click();
   await lab.notice('Your answers were cleared').getByRole('button', { name: 'Undo' }).click();

@@ -12,15 +12,17 @@ test('a teacher exports chosen steps as slides, and the log as a figure for a qu
   await test.step('the selected steps and their captions survive a reload', async () => {
     await page.keyboard.press('Shift+S');
     await choose('Slides');
-    await dialog.getByRole('button', { name: 'Select none' }).click();
-    await dialog.getByRole('checkbox', { name: /^Include 2:/ }).check();
-    await dialog.getByLabel('Caption 2', { exact: true }).fill('Who may lead?');
-    await expect(dialog.getByRole('img', { name: 'Who may lead?' })).toBeVisible();
+    await lab.button('Select steps and edit captions').click();
+    await lab.drawer('Lecture and notes').getByRole('checkbox').nth(1).check();
+    await expect(page.getByRole('switch', { name: 'Skip the other steps' })).toBeChecked();
+    await page.getByRole('textbox', { name: 'Caption' }).fill('Who may lead?');
+    await lab.button('Done').click();
     await page.reload();
     await lab.ready();
     await page.keyboard.press('Shift+S');
     await choose('Slides');
-    await expect(dialog).toContainText(/1 of \d+ steps selected/);
+    await expect(dialog).toContainText('Step 1 of 1');
+    await expect(dialog.getByRole('img', { name: 'Who may lead?' })).toBeVisible();
   });
 
   await test.step('the slides follow the selection', async () => {

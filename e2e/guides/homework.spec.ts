@@ -110,7 +110,7 @@ test('a class goes from the assignment link to the filled gradebook', async ({ l
   await lab.next();
   await lab.button('Back').click();
   await expect(lab.headline()).toHaveText('The leader n5 crashes.');
-  const runDrawer = await lab.openDrawer('Notes and bookmarks');
+  const runDrawer = await lab.openDrawer('Lecture and notes');
   await runDrawer.getByRole('textbox', { name: 'Notes' }).fill(SECRET);
   await runDrawer.getByRole('textbox', { name: 'Notes' }).blur();
   await expect.poll(async () => (await lab.run()).notes).toBe(SECRET);

@@ -18,14 +18,16 @@ test('a lecture is prepared and saved, and then presented in two windows with a 
   await lab.button('Reveal').click();
   await lab.nextUntil('times out');
   await addBookmark(page, TIMEOUT);
-  await (await lab.openDrawer('Notes and bookmarks')).getByLabel('Title').fill('Lecture 5');
+  await (await lab.openDrawer('Lecture and notes')).getByLabel('Title').fill('Lecture 5');
+  await page.getByRole('switch', { name: 'Skip the other steps' }).click();
+  await expect.poll(async () => (await lab.run()).lecture).toBe('bookmarks');
   await lab.choose('Share', 'Save the run as a file');
   const file = await lab.download(() => lab.chooseCopy('Teacher copy'));
   expect(file.name).toBe('lecture-5.synod.json');
 
   const lecturer = await openInNewProfile();
   await dropFiles(lecturer.page, [[file.name, file.bytes]]);
-  await expect(lecturer.notice('This run is already under way')).toBeVisible();
+  await expect(lecturer.page.getByRole('region', { name: 'Bookmark', exact: true })).toContainText(CRASH.ask);
   const [projector] = await Promise.all([lecturer.page.waitForEvent('popup'), lecturer.choose('Teach', 'Present on two screens')]);
   const errors = watchErrors(projector);
   const notes = lecturer.page.getByRole('region', { name: 'Lecture', exact: true });
@@ -40,11 +42,11 @@ test('a lecture is prepared and saved, and then presented in two windows with a 
     for (const hidden of [CRASH.notes, CRASH.why, TIMEOUT.title]) await expect(projector.locator('body')).not.toContainText(hidden);
   });
 
-  await test.step('the remote reveals the answer and moves by steps, in either window', async () => {
+  await test.step('the remote reveals the answer and moves between the selected steps, in either window', async () => {
     await lecturer.page.keyboard.press('PageDown');
     await expect(question.locator('[data-verdict="right"]')).toContainText(CRASH.answers[0]!);
     await projector.keyboard.press('PageDown');
-    await expect(caption).toContainText('now chosen');
+    await expect(caption).toHaveText(TIMEOUT.title);
     await projector.keyboard.press('PageUp');
     await expect(question).toContainText(CRASH.why);
   });

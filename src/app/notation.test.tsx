@@ -3,7 +3,7 @@
 // Chooses a notation on the page, and checks what is displayed, stored and accepted as input.
 import { act, fireEvent, screen } from '@testing-library/react';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
+import { editDisplayedStep } from '../features/bookmarks/state/bookmarks.ts';
 import { featureRegistry, type DialogName, type DrawerName } from '../ui/state/feature-registry.ts';
 import { COURSE_NOTATION, findDefaultNotation, KEPT_ELEMENTS } from '../base/notation/testing.ts';
 import { setCurrentNotation, printNotation, USER_CLIENT_ID } from '../base/index.ts';
@@ -103,7 +103,7 @@ describe('nothing is in the default notation', () => {
     await openScenario(
       `notation ${printNotation(COURSE_NOTATION)}\n${SCENARIO}\ncrash n5\nrun until election\nrestart n5\ncommand sub\nrun until in flight 1 Accept`,
     );
-    await act(() => bookmarkCurrentEvent());
+    await act(() => editDisplayedStep());
   });
 
   it.each([...featureRegistry.drawers.keys()].filter((name) => !EXEMPT.includes(name)))('in the %s drawer', (drawer) =>

@@ -5,7 +5,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import type { ComponentProps } from 'react';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ruleSwitchesOf } from '../core/sim/switches.ts';
-import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
+import { editDisplayedStep } from '../features/bookmarks/state/bookmarks.ts';
 import type * as ChoiceControls from '../ui/kit/ChoiceControls.tsx';
 import type { TooltipProps } from '../ui/kit/Tooltip.tsx';
 import { formatRuleName } from '../ui/panels/controls/field-values.ts';
@@ -112,8 +112,7 @@ function expectRaftWording(): void {
 beforeAll(async () => {
   await renderPage(SCENARIO);
   expect(currentFrame().config.protocol).toBe('raft');
-  // The bookmark dialog shows nothing without a bookmark to edit.
-  await bookmarkCurrentEvent();
+  await editDisplayedStep();
 });
 afterAll(closePage);
 

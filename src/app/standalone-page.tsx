@@ -2,7 +2,7 @@
 // then seeks to the requested event.
 import './standalone-fonts.css';
 import { createRoot } from 'react-dom/client';
-import { parseFragment } from '../base/index.ts';
+import { truncateText, verbatim, parseFragment } from '../base/index.ts';
 import { assignedBookmark } from '../ui/state/bookmark-queries.ts';
 import { showNotice } from '../ui/state/notices.ts';
 import { useRunState } from '../ui/state/run-state.ts';
@@ -15,7 +15,6 @@ import { connectEngine } from '../ui/state/connect.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import type { FallbackRun } from '../runtime/host/protocol.ts';
-import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
 import { describeUnsavedChanges, markRunSaved, useReplaceRunPrompt } from '../ui/state/unsaved-changes.ts';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
@@ -23,6 +22,7 @@ import { isSelfContainedLink, navigate, startRouter } from './router.ts';
 import { startFeatures } from './features.ts';
 import { runTransition } from '../ui/state/transitions.ts';
 import { setViewedRun } from '../ui/state/saved-run.ts';
+import { goToLectureStart } from '../ui/state/play-from-start.ts';
 
 const trace = standalonePageData?.trace ?? null;
 const event = standalonePageData?.event ?? null;
@@ -49,13 +49,14 @@ async function startEngine(lecture: string | null): Promise<void> {
   markRunSaved(); // The standalone HTML file already contains the run.
   const assignment = assignedBookmark(useRunState.getState().run);
   if (assignment === undefined) {
-    openNotesIfPresent();
+    await goToLectureStart(event);
     if (trace !== null) setViewedRun(useRunState.getState().run?.id ?? null);
   } else if (event === null) await goToBookmark(assignment);
   const hasOwnLink = isSelfContainedLink(parseFragment(location.hash));
   await startRouter();
   if (!hasOwnLink) await keepDialogDuring(() => navigate(parseFragment(fragment)));
   if (!useUiState.getState().embed) showStandaloneNotice();
+  if (assignment === undefined) showNotesIfPresent();
   warnOnUnsavedChanges();
   markStartupComplete();
 }
@@ -69,11 +70,18 @@ function showStandaloneNotice(): void {
   });
 }
 
-/** Opens the notes drawer if the run has notes or bookmarks. Skipped on phones, where the drawer would cover the log. */
-function openNotesIfPresent(): void {
+const MAX_SHOWN_NOTES = 400;
+
+function showNotesIfPresent(): void {
   const { run } = useRunState.getState();
-  if (run === null || (run.notes === '' && run.bookmarks.length === 0) || isPhoneLayout()) return;
-  openDrawer('notes');
+  if (run === null || run.notes === '' || useUiState.getState().embed) return;
+  const action = { label: 'Read all', run: () => openDrawer('notes') };
+  showNotice({
+    id: 'notes',
+    title: 'Notes on this run',
+    text: verbatim(truncateText(run.notes, MAX_SHOWN_NOTES)),
+    ...(run.notes.length > MAX_SHOWN_NOTES && { action }),
+  });
 }
 
 /** Makes the browser confirm before closing a page with unsaved changes. */

@@ -252,11 +252,11 @@ it('restores a bookmark typed just before closing, but never over a newer text',
   const bookmark = await first.engine.request('put-bookmark', { bookmark: { branch: 1, event: 0, title: 'Start', text: '' } });
   let drafts = {};
   const second = await reload(first, () => {
-    void first.saveBookmark(bookmark, { title: 'Start', text: 'typed', question: null, view: 'both' });
+    void first.saveBookmarkEdits(bookmark, { text: 'typed' }, bookmark);
     drafts = { ...localStorage };
   });
   expect(second.run().bookmarks[0]!.text).toBe('typed');
-  await second.saveBookmark(bookmark, { title: 'Start', text: 'newer', question: null, view: 'both' });
+  await second.saveBookmarkEdits(bookmark, { text: 'newer' }, bookmark);
   expect((await reload(second, () => Object.assign(localStorage, drafts))).run().bookmarks[0]!.text).toBe('newer');
 });
 

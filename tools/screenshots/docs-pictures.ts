@@ -15,7 +15,7 @@ export const ANIMATION = 'failover.gif';
 export const DOCS_PICTURES: Readonly<Record<string, string>> = {
   'all-panels.png': 'cluster-filling',
   'assignment-editor.png': 'dialog-assign-solved',
-  'bookmark.png': 'dialog-bookmark-question',
+  'bookmark.png': 'lecture-editor',
   'branches.png': 'dialog-compare',
   'exam.png': 'practice-exam',
   'figure.png': 'dialog-export-diagram',

@@ -17,6 +17,7 @@ import {
   type SelectedItem,
 } from '../../ui/state/ui-state.ts';
 import { closeWhy, useWhyQuestion } from '../../ui/state/why-question.ts';
+import { closeCaptionEditor, useCaptionEditor } from '../../ui/state/lecture-mode.ts';
 
 export const VIEW_COMMANDS = {
   guidedView: {
@@ -84,12 +85,13 @@ export function findAdjacentMessageId(
   return order.at(next % order.length)!.id;
 }
 
-/** Handles Escape by dismissing one thing: the audience view, a focused field, the answer to "Why?", the selection or the drawer. */
+/** Handles Escape by dismissing one thing: the audience view, a focused field, the editor, the answer to "Why?", the selection or the drawer. */
 function handleEscape(): void {
   const focused = document.activeElement ?? document.body;
   const { selection, drawer, lecture } = useUiState.getState();
   if (lecture === 'hall') runCommand('endLecture');
   else if (focused instanceof HTMLElement && focused.matches('input, textarea')) leaveField(focused);
+  else if (useCaptionEditor.getState().isOpen) closeCaptionEditor();
   else if (drawer !== null && focused.closest('#drawer') !== null) closeDrawer();
   else if (useWhyQuestion.getState().open !== null) closeWhy();
   else if (selection !== null) selectItem(null);

@@ -13,6 +13,7 @@ import { captionKeyOf, explainFrame } from '../../ui/panels/guided/explain-frame
 import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { capitalize, verbatim } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/speed.ts';
+import { captionOf } from '../../core/view/board/sequence.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed' | 'tempo'>;
 
@@ -108,7 +109,9 @@ function eventAnnouncement(): string {
   // In an assignment, goals, options and hints follow the question. `parseAssignment` would add the engine to the first load.
   const [text = '', ...goals] = bookmark.text.split(/^goal /m);
   const shownText = goals.length > 0 ? text : verbatim(text);
-  return `Bookmark: ${verbatim(bookmark.title)}. ${shownText.trim()} ${sentence}`;
+  if (bookmark.explanation !== undefined)
+    return `Bookmark: ${captionOf(latest.state!.frame?.board?.step ?? null, bookmark)} ${shownText.trim()} ${verbatim(bookmark.explanation)}`;
+  return `Bookmark: ${bookmark.generatedTitle ? '' : `${verbatim(bookmark.title)}. `}${shownText.trim()} ${sentence}`;
 }
 
 function markersAnnouncement(): string {

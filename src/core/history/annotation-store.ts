@@ -1,5 +1,9 @@
 import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import {
+  type LectureContent,
+  type BookmarkLocation,
+  compareBookmarkPositions,
+  bookmarkKeyOf,
   ANNOTATION_LIMITS,
   pickBookmarkFields,
   pickAnnotations,
@@ -20,25 +24,32 @@ export class AnnotationStore {
   title: string;
   author: string;
   notes: string;
+  privateNotes: string;
   notation: string;
+  lecture: LectureContent | undefined;
   private readonly placed = new Map<string, BookmarkWithTime>();
-  /** Bookmarks whose event has not been executed yet. */
-  private readonly pending = new Map<string, Bookmark>();
+  /** Bookmarks whose event has not been executed yet, by branch and event. */
+  private readonly pending = new Map<string, readonly Bookmark[]>();
 
-  constructor({ title, author, notes, bookmarks, notation = '' }: RunAnnotations) {
+  constructor({ title, author, notes, privateNotes = '', bookmarks, lecture, notation = '' }: RunAnnotations) {
     this.title = title;
     this.author = author;
     this.notes = notes;
+    this.privateNotes = privateNotes;
     this.notation = notation;
-    for (const b of bookmarks) this.pending.set(keyOf(b.branch, b.event), b);
+    this.lecture = lecture;
+    for (const b of bookmarks) {
+      const key = keyOf(b.branch, b.event);
+      this.pending.set(key, [...(this.pending.get(key) ?? []), b]);
+    }
     for (const b of bookmarks) this.resolveTime(b.branch, 0, 0);
   }
 
   /** Returns the annotations as plain data, with bookmarks sorted by branch and event. */
   about(): RunAnnotations {
-    const { title, author, notes, notation } = this;
-    const bookmarks = [...this.placed.values(), ...this.pending.values()].sort(compareBookmarks).map(pickBookmarkFields);
-    return pickAnnotations({ title, author, notes, notation, bookmarks });
+    const { title, author, notes, privateNotes, notation, lecture } = this;
+    const bookmarks = [...this.placed.values(), ...this.unplaced()].sort(compareBookmarks).map(pickBookmarkFields);
+    return pickAnnotations({ title, author, notes, privateNotes, notation, bookmarks, ...(lecture && { lecture }) });
   }
 
   /** Returns the bookmarks whose time is known, sorted by branch and event. */
@@ -47,22 +58,23 @@ export class AnnotationStore {
   }
 
   at(branch: number, event: EventNumber): BookmarkWithTime | undefined {
-    return this.placed.get(keyOf(branch, event));
+    return [...this.placed.values()].find((b) => b.branch === branch && b.event === event);
   }
 
   /** Adds a bookmark, or replaces the bookmark at the same point. */
   put(bookmark: BookmarkWithTime): Result<null> {
-    const key = keyOf(bookmark.branch, bookmark.event);
+    const key = bookmarkKeyOf(bookmark);
     if (!this.placed.has(key) && this.placed.size >= ANNOTATION_LIMITS.bookmarks)
       return errorResult(`The run has ${ANNOTATION_LIMITS.bookmarks} bookmarks; remove one before you add another.`);
     this.placed.set(key, bookmark);
     return ok(null);
   }
 
-  remove(branch: number, event: EventNumber): Result<BookmarkWithTime> {
-    const found = this.at(branch, event);
+  remove(location: BookmarkLocation): Result<BookmarkWithTime> {
+    const { branch, event } = location;
+    const found = this.placed.get(bookmarkKeyOf(location));
     if (found === undefined) return errorResult(`There is no bookmark at event ${event} of branch ${branch}.`);
-    this.placed.delete(keyOf(branch, event));
+    this.placed.delete(bookmarkKeyOf(location));
     return ok(found);
   }
 
@@ -71,24 +83,25 @@ export class AnnotationStore {
     const found = this.pending.size === 0 ? undefined : this.pending.get(keyOf(branch, event));
     if (found === undefined) return;
     this.pending.delete(keyOf(branch, event));
-    this.placed.set(keyOf(branch, event), { ...found, at: time });
+    for (const bookmark of found) this.placed.set(bookmarkKeyOf(bookmark), { ...bookmark, at: time });
   }
 
   /** Returns the bookmarks whose event has not been executed yet. */
   unplaced(): readonly Bookmark[] {
-    return [...this.pending.values()];
+    return [...this.pending.values()].flat();
   }
 
   /** Drops the bookmarks of a deleted branch. */
   forget(branch: number): void {
-    for (const bookmarks of [this.placed, this.pending]) for (const [key, b] of bookmarks) if (b.branch === branch) bookmarks.delete(key);
+    for (const [key, b] of this.placed) if (b.branch === branch) this.placed.delete(key);
+    for (const b of this.unplaced()) if (b.branch === branch) this.pending.delete(keyOf(branch, b.event));
   }
 
-  /** Call after restoring a run. Moves bookmarks whose event was never executed into the run's notes. */
+  /** Call after restoring a run. Moves bookmarks whose event was never executed into the run's private notes. */
   settle(): void {
-    this.notes = appendBookmarksToNotes(this.notes, [...this.pending.values()].sort(compareBookmarks));
+    this.privateNotes = appendBookmarksToNotes(this.privateNotes, this.unplaced().toSorted(compareBookmarks));
     this.pending.clear();
   }
 }
 
-const compareBookmarks = (a: Bookmark, b: Bookmark): number => a.branch - b.branch || a.event - b.event;
+const compareBookmarks = (a: Bookmark, b: Bookmark): number => a.branch - b.branch || compareBookmarkPositions(a, b);

@@ -48,7 +48,7 @@ export function* restoreTimeline(
   return ok(t);
 }
 
-// Finds the virtual times of bookmarks that the replay skipped. Bookmarks with no matching event move to the run's notes.
+// Finds the virtual times of bookmarks that the replay skipped. Bookmarks with no matching event move to the run's private notes.
 function placeBookmarks(t: Timeline): void {
   for (const { branch: id, event } of t.annotations.unplaced()) {
     const branch = t.branches.get(id);

@@ -1,4 +1,4 @@
-// User-written annotations of a run: title, author, notes, bookmarks and notation. They are stored and exported with the run but never
+// User-written annotations of a run: title, author, notes, the lecture and notation. They are stored and exported with the run but never
 // affect the simulation.
 import type { EventNumber } from '../../base/index.ts';
 import type { Conclusion } from './question-conclusions.ts';
@@ -7,21 +7,40 @@ import type { Conclusion } from './question-conclusions.ts';
 export const BOARD_VIEWS = ['both', 'cluster', 'log', 'space-time', 'chart'] as const;
 export type BoardView = (typeof BOARD_VIEWS)[number];
 
-/** Marks the point after `event` events of a branch. */
+/** What a lecture shows: only the bookmarks, or also the steps between them. */
+export const LECTURE_CONTENTS = ['bookmarks', 'steps'] as const;
+export type LectureContent = (typeof LECTURE_CONTENTS)[number];
+
+/** A selected step of the run's lecture, or the plain state after `event` events of a branch. */
 export interface Bookmark {
   /** Branch ID. If several branches share the bookmarked event, this is the oldest branch. */
   readonly branch: number;
   readonly event: EventNumber;
-  /** The bookmark's title, which the audience sees during a lecture. */
+  /** The caption, which the class sees. */
   readonly title: string;
-  /** The bookmark's body, which serves as presenter notes during a lecture. */
+  /** Set until the teacher edits the title. The step's headline is then shown instead, so that it follows the notation. */
+  readonly generatedTitle?: true;
+  /** Public text below the caption. It replaces the step's explanation, even if it is empty. */
+  readonly explanation?: string;
+  /** The teacher's private note, or an assignment. */
   readonly text: string;
   readonly question?: BookmarkQuestion;
   /** The board's content at this bookmark. Defaults to `both`. */
   readonly view?: BoardView;
   /** Which of the event's steps the board draws. If absent, the board draws the plain state. */
   readonly step?: number;
+  /** Set if the teacher has deselected the step. Only the editor shows such a bookmark. */
+  readonly skipped?: true;
 }
+
+export type BookmarkLocation = Pick<Bookmark, 'branch' | 'event' | 'step'>;
+
+/** Orders the bookmarks of one branch path. */
+export const compareBookmarkPositions = (a: Omit<BookmarkLocation, 'branch'>, b: Omit<BookmarkLocation, 'branch'>): number =>
+  a.event - b.event || (a.step ?? 0) - (b.step ?? 0);
+
+/** A run has at most one bookmark with each key. */
+export const bookmarkKeyOf = ({ branch, event, step = 0 }: BookmarkLocation): string => `${branch}.${event}${step === 0 ? '' : `.${step}`}`;
 
 /** A question asked at a bookmark, before the run continues. */
 export interface BookmarkQuestion {
@@ -43,8 +62,12 @@ export interface RunAnnotations {
   readonly title: string;
   readonly author: string;
   readonly notes: string;
-  /** Sorted by branch and event. At most one bookmark per point. */
+  /** The text of bookmarks whose event no longer exists. It is private, because it has their notes and answers. */
+  readonly privateNotes?: string;
+  /** Sorted by branch, event and step. */
   readonly bookmarks: readonly Bookmark[];
+  /** Set once the teacher has selected steps. The run then opens at its first bookmark. Without it, a lecture shows all steps. */
+  readonly lecture?: LectureContent;
   /** The notation in which the run is displayed, in the syntax of `parseNotation`. */
   readonly notation?: string;
 }
@@ -57,6 +80,7 @@ export const ANNOTATION_LIMITS = {
   bookmarks: 200,
   bookmarkTitle: 120,
   bookmarkText: 2_000,
+  explanation: 400,
   ask: 200,
   answers: 6,
   answer: 120,
@@ -67,16 +91,37 @@ export const makeRunAnnotations = (title: string, notation = ''): RunAnnotations
   pickAnnotations({ title, author: '', notes: '', bookmarks: [], notation });
 
 /** Copies only the annotation fields from a larger object. */
-export const pickAnnotations = ({ title, author, notes, bookmarks, notation = '' }: RunAnnotations): RunAnnotations => ({
+export const pickAnnotations = ({
+  title,
+  author,
+  notes,
+  privateNotes,
+  bookmarks,
+  lecture,
+  notation = '',
+}: RunAnnotations): RunAnnotations => ({
   title,
   author,
   notes,
   bookmarks,
   ...(notation !== '' && { notation }),
+  ...(lecture && { lecture }),
+  ...(privateNotes && { privateNotes }),
 });
 
 /** Copies only the bookmark fields from a larger object. */
-export const pickBookmarkFields = ({ branch, event, title, text, question, view, step }: Bookmark): Bookmark => ({
+export const pickBookmarkFields = ({
+  branch,
+  event,
+  title,
+  text,
+  question,
+  view,
+  step,
+  generatedTitle,
+  explanation,
+  skipped,
+}: Bookmark): Bookmark => ({
   branch,
   event,
   title,
@@ -84,6 +129,9 @@ export const pickBookmarkFields = ({ branch, event, title, text, question, view,
   ...(question === undefined ? {} : { question }),
   ...(view === undefined ? {} : { view }),
   ...(step === undefined ? {} : { step }),
+  ...(generatedTitle && { generatedTitle }),
+  ...(explanation === undefined ? {} : { explanation }),
+  ...(skipped && { skipped }),
 });
 
 /** Formats a bookmark's question and answers as one line. Returns '' if there is no question. */
@@ -93,11 +141,11 @@ export function formatBookmarkQuestion({ question }: Bookmark): string {
   return [question.ask, answers, question.why].filter(Boolean).join(' — ');
 }
 
-/** Returns the notes with the text of bookmarks whose event no longer exists, as far as it fits. */
-export function appendBookmarksToNotes(notes: string, orphaned: readonly Bookmark[]): string {
-  let extended = notes;
+/** Returns the private notes with the text of bookmarks whose event no longer exists, as far as it fits. */
+export function appendBookmarksToNotes(notes: string | undefined, orphaned: readonly Bookmark[]): string {
+  let extended = notes ?? '';
   for (const b of orphaned) {
-    const body = [b.text, formatBookmarkQuestion(b)].filter(Boolean).join('\n');
+    const body = [b.explanation, b.text, formatBookmarkQuestion(b)].filter(Boolean).join('\n');
     const paragraph = `${extended === '' ? '' : '\n\n'}Bookmark at event ${b.event}, “${b.title}”${body === '' ? '.' : `: ${body}`}`;
     if (extended.length + paragraph.length <= ANNOTATION_LIMITS.notes) extended += paragraph;
   }

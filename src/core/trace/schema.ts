@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { errorResult, ok, formatAddress, USER_CLIENT_ID, parseNotation, type Result } from '../../base/index.ts';
 import type { ReadMode } from '../../consensus/index.ts';
-import { BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
+import { LECTURE_CONTENTS, BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import {
   ALL_RULE_SWITCHES,
@@ -171,7 +171,11 @@ export const bookmarkSchema = v.strictObject({
   question: v.exactOptional(questionSchema),
   view: v.exactOptional(v.picklist(BOARD_VIEWS)),
   step: v.exactOptional(integer(0, 99)),
+  generatedTitle: v.exactOptional(v.literal(true)),
+  explanation: v.exactOptional(singleLineText(ANNOTATION_LIMITS.explanation)),
+  skipped: v.exactOptional(v.literal(true)),
 });
+export const lectureSchema = v.picklist(LECTURE_CONTENTS);
 export const notationSchema = v.pipe(
   singleLineText(400),
   v.check((line) => parseNotation(line).ok, 'expected a notation, such as names=S1 ballots=2.5'),
@@ -182,6 +186,8 @@ export const annotationsSchema = v.strictObject({
   notes: runNotesSchema,
   bookmarks: boundedArray(bookmarkSchema, ANNOTATION_LIMITS.bookmarks),
   notation: v.exactOptional(notationSchema),
+  lecture: v.exactOptional(lectureSchema),
+  privateNotes: v.exactOptional(runNotesSchema),
 });
 
 /** Validates a configuration with `parseWorldConfig` and passes its error message through. `toOutput` also gets the unparsed value. */

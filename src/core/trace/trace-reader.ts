@@ -2,7 +2,7 @@
 // follow their parents, inputs and digests are ordered and within their branch, and the end line is last with a correct count.
 import * as v from 'valibot';
 import { formatInteger } from '../../base/index.ts';
-import { ANNOTATION_LIMITS, pickAnnotations, type Bookmark } from '../history/run-annotations.ts';
+import { compareBookmarkPositions, ANNOTATION_LIMITS, pickAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import { MAX_BRANCHES, type TraceDigest } from '../history/branch.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import {
@@ -17,6 +17,7 @@ import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog
 import { quoteForError, isJsonObject, rejectTrace, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
 import {
+  lectureSchema,
   authorSchema,
   bookmarkSchema,
   branchSchema,
@@ -44,6 +45,8 @@ export const traceHeaderLineSchema = v.strictObject({
   author: authorSchema,
   notes: runNotesSchema,
   notation: v.exactOptional(notationSchema),
+  lecture: v.exactOptional(lectureSchema),
+  privateNotes: v.exactOptional(runNotesSchema),
   scripted: v.exactOptional(count),
   student: v.exactOptional(studentIdSchema),
   seed: count,
@@ -221,8 +224,9 @@ export class TraceReader {
     const first = branch.parent === null ? 0 : branch.forkEvent + 1; // A bookmark at the event where a branch forks belongs to the parent branch.
     if (bookmark.event < first || bookmark.event > branch.tip)
       this.reject(`found a bookmark at event ${bookmark.event}; expected one from ${first} to ${branch.tip}, of branch ${branch.id}.`);
-    const last = bookmarks.at(-1)?.event ?? -1;
-    if (bookmark.event <= last) this.reject(`found a bookmark at event ${bookmark.event} after one at ${last}; expected a later one.`);
+    const last = bookmarks.at(-1);
+    if (last !== undefined && compareBookmarkPositions(bookmark, last) <= 0)
+      this.reject(`found a bookmark at event ${bookmark.event} after one at ${last.event}; expected a later one.`);
     bookmarks.push(bookmark);
   }
 

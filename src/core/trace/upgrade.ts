@@ -24,7 +24,11 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
     ...['drop-every', 'stop-dropping', 'break-rule'].map(inputKind),
     ...['adopt-any-vote', 'forget-vote-ballot', 'vote-keeps-promise', 'count-old-promise', 'trust-heartbeat-commit'].map(ruleSwitch),
   ],
-  7: [...['hide', 'script', 'logFloor'].map(field), ...['checkpoint', 'fail-sync'].map(inputKind), ruleSwitch('retry-fsync')],
+  7: [
+    ...['hide', 'script', 'logFloor', 'lecture', 'privateNotes', 'generatedTitle', 'explanation', 'skipped'].map(field),
+    ...['checkpoint', 'fail-sync'].map(inputKind),
+    ruleSwitch('retry-fsync'),
+  ],
 };
 
 function listSyntax(line: JsonObject): readonly string[] {

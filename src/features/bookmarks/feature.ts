@@ -1,4 +1,4 @@
-// Bookmarks, and a run's title, author and notes.
+// Prepares a run's lecture: its bookmarks, title, author and notes.
 import { BookmarkPlus } from 'lucide-react';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { BookmarkSlot } from '../../ui/panels/guided/Explanation.tsx';
@@ -6,22 +6,20 @@ import { isRunEditable, opensDrawer } from '../../ui/state/commands.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 
 export const bookmarksManifest: Feature<{
-  dialogs: 'bookmark';
   drawers: 'notes';
   commands: 'notes' | 'bookmark' | 'bookmarkNext' | 'bookmarkBack';
 }> = {
-  dialogs: { bookmark: lazyComponent(async () => (await import('./ui/BookmarkDialog.tsx')).BookmarkDialog) },
   drawers: {
     notes: {
-      title: 'Notes and bookmarks',
+      title: 'Lecture and notes',
       Content: lazyComponent(async () => (await import('./ui/NotesDrawer.tsx')).NotesDrawer),
     },
   },
   commands: {
     notes: {
-      label: 'Notes and bookmarks',
-      tooltip: 'This run’s title, author, notes and bookmarks.',
-      menu: { name: 'Teach', order: 12 },
+      label: 'Lecture and notes',
+      tooltip: 'Select steps, and add captions, questions and private notes.',
+      menu: { name: 'Teach', order: 10 },
       ...opensDrawer('notes'),
     },
     bookmark: {
@@ -30,7 +28,7 @@ export const bookmarksManifest: Feature<{
       shortcut: { key: 'B', group: 'Time', description: 'Bookmark this moment, or edit its bookmark', inAudienceView: false },
       before: 'undo',
       isEnabled: isRunEditable,
-      run: async () => (await import('./state/bookmarks.ts')).bookmarkCurrentEvent(),
+      run: async () => (await import('./state/bookmarks.ts')).editDisplayedStep(),
     },
     bookmarkNext: {
       label: 'Next bookmark',
@@ -45,5 +43,6 @@ export const bookmarksManifest: Feature<{
       run: async () => (await import('./state/bookmarks.ts')).goToAdjacentBookmark(-1),
     },
   },
+  CaptionEditor: lazyComponent(async () => (await import('./ui/CaptionEditor.tsx')).CaptionEditor),
   BoardHint: BookmarkSlot,
 };

@@ -4,6 +4,7 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import type { ExportDialogOptions } from './state/export-state.ts';
+import { readLocalJson, STORAGE_AREAS } from '../../ui/state/local-storage.ts';
 
 export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | 'exportPage' | 'exportSlides' | 'exportFigure' }> = {
   dialogs: { export: lazyComponent(async () => (await import('./ui/ExportDialog.tsx')).ExportDialog) },
@@ -27,7 +28,7 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
     },
     exportSlides: {
       label: 'Export slides…',
-      tooltip: 'One slide for each step or bookmark.',
+      tooltip: 'One slide for each step of the lecture.',
       menu: { name: 'Share', order: 13 },
       run: () => openExportDialog({ format: 'slides' }),
     },
@@ -35,6 +36,10 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
       label: 'Export a figure for print…',
       run: () => openExportDialog({ format: 'figure' }),
     },
+  },
+  start: () => {
+    if (STORAGE_AREAS.some((area) => readLocalJson('synod form slides', area)))
+      void import('./state/migrate-slide-edits.ts').then(({ watchSlideEdits }) => watchSlideEdits());
   },
   exportDiagram: (span) => openExportDialog({ format: 'figure', figureView: 'space-time', pictureView: 'space-time', span }),
 };

@@ -144,12 +144,15 @@ export const actionHandlers = {
 
   notation: (context, { notation }) => annotate(context, { notation }),
 
-  about: (context, { title, author, notes }) => annotate(context, { title, author, notes }),
+  lecture: (context, { lecture }) => annotate(context, { lecture }),
+
+  about: (context, { title, author, notes, privateNotes }) =>
+    annotate(context, { title, author, notes, ...(privateNotes !== undefined && { privateNotes }) }),
 
   'put-bookmark': (context, { bookmark }) => updateMetadata(context, ({ timeline }) => unwrapOrReject(timeline.putBookmark(bookmark))),
 
-  'remove-bookmark': (context, { branch, event }) =>
-    updateMetadata(context, ({ timeline }) => unwrapOrReject(timeline.annotations.remove(branch, event))),
+  'remove-bookmark': (context, location) =>
+    updateMetadata(context, ({ timeline }) => unwrapOrReject(timeline.annotations.remove(location))),
 } satisfies Partial<RequestHandlerMap>;
 
 // Saves a branch change and the current branch's last event, so that the run reopens on that branch.

@@ -10,6 +10,7 @@ import {
   nodeIdSchema,
 } from '../../core/trace/value-schemas.ts';
 import {
+  lectureSchema,
   authorSchema,
   bookmarkSchema,
   journalEntrySchema,
@@ -213,14 +214,15 @@ const requestSchema = v.variant('type', [
     tip: eventNumberSchema,
   }),
   withoutFields('undo'),
-  withFields('about', { title: runTitle, author: authorSchema, notes: runNotesSchema }),
+  withFields('about', { title: runTitle, author: authorSchema, notes: runNotesSchema, privateNotes: v.exactOptional(runNotesSchema) }),
   // Sets the notation for which the worker writes its sentences.
   withFields('display-notation', { notation: notationSchema }),
   // Replaces the run's notation. An empty line removes it.
   withFields('notation', { notation: notationSchema }),
-  // Adds a bookmark, or replaces the text of the bookmark at that event.
+  withFields('lecture', { lecture: lectureSchema }),
+  // Adds a bookmark, or replaces the bookmark at that step.
   withFields('put-bookmark', { bookmark: bookmarkSchema }),
-  withFields('remove-bookmark', { branch, event: eventNumberSchema }),
+  withFields('remove-bookmark', { branch, event: eventNumberSchema, step: bookmarkSchema.entries.step }),
   // Checks whether the client history up to the displayed event is linearizable (invariant I10).
   withoutFields('check-history'),
   // Returns the current branch's metrics over time, up to its last event.

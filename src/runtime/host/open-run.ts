@@ -114,8 +114,9 @@ const commonRunStoreOptions = (context: HandlerContext): Omit<OpenStoreOptions, 
 export async function updateRunListEntry({ run, library }: HandlerContext): Promise<void> {
   if (run === null || run.recorder.readOnly) return;
   const { timeline: t, recorder } = run;
-  const { title, author, notes, bookmarks } = t.annotations.about();
-  const touched = t.userInputCount > 0 || t.branches.size > 1 || author !== '' || notes !== '' || bookmarks.length > 0;
+  const { title, author, notes, privateNotes, bookmarks } = t.annotations.about();
+  const touched =
+    t.userInputCount > 0 || t.branches.size > 1 || author !== '' || notes !== '' || privateNotes !== undefined || bookmarks.length > 0;
   await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched });
 }
 

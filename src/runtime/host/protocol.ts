@@ -1,7 +1,7 @@
 // Messages between the page and the engine worker. Every request gets exactly one reply with its ID, carrying a value or an error. The page
 // imports only the types in this file from the worker. The requests are declared in check-request.ts.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
-import type { Bookmark } from '../../core/history/run-annotations.ts';
+import type { Bookmark, LectureContent } from '../../core/history/run-annotations.ts';
 import type { TrendSeries } from '../../core/metrics/trend.ts';
 import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { DescribedEvent, TimelineMarker } from '../../core/narration/described-event.ts';
@@ -241,6 +241,8 @@ export interface RunViewModel {
   readonly notation?: string;
   /** The student ID, if the run is a variant of an assignment. */
   readonly student?: string;
+  readonly privateNotes?: string;
+  readonly lecture?: LectureContent;
   /** Bookmarks of all branches, sorted by branch and event. */
   readonly bookmarks: readonly BookmarkViewModel[];
   readonly session: string;

@@ -97,7 +97,7 @@ class EngineRouter {
     else
       this.reject(
         message,
-        `This run uses engine ${current.version}, which does not support that. First replay the run on the current engine, under Teach > Notes and bookmarks.`,
+        `This run uses engine ${current.version}, which does not support that. First replay the run on the current engine, under Teach > Lecture and notes.`,
       );
   }
 

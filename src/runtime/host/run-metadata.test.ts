@@ -102,7 +102,7 @@ describe('run metadata', () => {
     expect(metadataOf(page)).toEqual(before);
   });
 
-  it('moves a bookmark beyond the last matching digest into the notes', { tags: ['slow'] }, async () => {
+  it('moves a bookmark beyond the last matching digest into the private notes', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(4500);
@@ -111,9 +111,10 @@ describe('run metadata', () => {
     await put(page, at(page, 1500, 'Later', 'Here it is decided.'));
     const { name, text } = await page.request('save');
     const { note } = await page.request('open-trace', { name, text: text.replace(/("event":2000,"digest":")./, '$1f') });
-    expect(note).toMatch(/only up to event 1000, .* One later bookmark was moved to the notes\.$/);
+    expect(note).toMatch(/only up to event 1000, .* One later bookmark was moved to the private notes\.$/);
     expect(page.run.bookmarks.map((b) => b.event)).toEqual([500]);
-    expect(page.run.notes).toBe('Bookmark at event 1500, “Later”: Here it is decided.');
+    expect(page.run.notes).toBe('');
+    expect(page.run.privateNotes).toBe('Bookmark at event 1500, “Later”: Here it is decided.');
   });
 
   it('returns a removed bookmark so that it can be restored', async () => {

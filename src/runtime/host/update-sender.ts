@@ -202,7 +202,7 @@ const knownFaultNotice = (notices: readonly string[]): Notice => ({
   id: 'known-fault',
   tone: 'info',
   title: 'A known fault of an earlier engine',
-  text: `${notices.join(' ')} To see the run without the fault, replay it on engine ${ENGINE_VERSION}, under Teach > Notes and bookmarks.`,
+  text: `${notices.join(' ')} To see the run without the fault, replay it on engine ${ENGINE_VERSION}, under Teach > Lecture and notes.`,
 });
 
 export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
@@ -237,6 +237,8 @@ function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewMo
     notes: t.annotations.notes,
     ...(t.annotations.notation !== '' && { notation: t.annotations.notation }),
     ...(t.header.student !== undefined && { student: t.header.student }),
+    ...(t.annotations.lecture && { lecture: t.annotations.lecture }),
+    ...(t.annotations.privateNotes !== '' && { privateNotes: t.annotations.privateNotes }),
     bookmarks: t.annotations.bookmarks(),
     session: recorder.session,
     tipEvent: t.tipEvent,

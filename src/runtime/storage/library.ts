@@ -185,9 +185,16 @@ export function makeMemoryRunList(): RunList {
 }
 
 /** Whether the run has actions, branches, notes or bookmarks beyond those of its scenario. */
-function hasUserChanges({ author, notes, bookmarks, branches, journal, header }: RunWithoutDisks): boolean {
+function hasUserChanges({ author, notes, privateNotes, bookmarks, branches, journal, header }: RunWithoutDisks): boolean {
   const inputs = [...journal.values()].reduce((sum, entries) => sum + entries.length, 0);
-  return author !== '' || notes !== '' || bookmarks.length > 0 || branches.length > 1 || inputs > (header.scripted ?? 0);
+  return (
+    author !== '' ||
+    notes !== '' ||
+    privateNotes !== undefined ||
+    bookmarks.length > 0 ||
+    branches.length > 1 ||
+    inputs > (header.scripted ?? 0)
+  );
 }
 
 /** Whether opening a built-in scenario and playing it reproduces exactly this run. */

@@ -89,7 +89,9 @@ function formatHeader({ title, course, file }: OpenedTraceOrScenario): string {
   for (const b of branches)
     lines.push(`branch ${b.name}: from event ${b.forkEvent} to ${b.tip}${b.id === current ? ', the current one' : ''}`);
   for (const b of bookmarks) {
-    const entry = [`bookmark after event ${b.event}: ${b.title}`, b.text, formatBookmarkQuestion(b)].filter(Boolean).join('\n');
+    const entry = [`bookmark after event ${b.event}: ${b.title}`, b.explanation, b.text, formatBookmarkQuestion(b)]
+      .filter(Boolean)
+      .join('\n');
     lines.push(entry.replaceAll('\n', '\n  '));
   }
   return `${lines.join('\n')}\n`;

@@ -83,9 +83,13 @@ class BranchMigration {
     this.parts = parts;
     this.forkEvent = moment.event;
     const scripted = old.parent === null ? (run.header.scripted ?? 0) : 0;
+    const bookmarks = run.bookmarks.filter((b) => b.branch === old.id);
     // Within one event, handle bookmarks and forks before inputs.
     this.stops = [
-      ...run.bookmarks.filter((b) => b.branch === old.id).map((b) => ({ event: b.event, act: () => this.migrateBookmark(b) })),
+      ...[...new Set(bookmarks.map(({ event }) => event))].map((event) => ({
+        event,
+        act: () => this.migrateBookmarks(bookmarks.filter((b) => b.event === event)),
+      })),
       ...run.branches.filter((b) => b.parent === old.id).map((b) => ({ event: b.forkEvent, act: () => this.fork(b.id) })),
       ...(run.journal.get(old.id) ?? []).map((e, i) => ({ event: e.event, act: () => this.input(e, i < scripted) })),
     ].sort((a, b) => a.event - b.event);
@@ -151,11 +155,12 @@ class BranchMigration {
     return tried !== null && !tried.worldNotes.some((n) => n.kind === 'refused');
   }
 
-  private migrateBookmark(bookmark: Bookmark): void {
+  /** The bookmarks of one event stay together. */
+  private migrateBookmarks(bookmarks: readonly Bookmark[]): void {
     const last = this.bookmarks.at(-1)?.event ?? (this.old.parent === null ? -1 : this.forkEvent);
     while (this.tip <= last && this.step() !== null);
-    if (this.tip > last) this.bookmarks.push({ ...bookmark, event: this.tip });
-    else this.orphanedBookmarks.push(bookmark);
+    if (this.tip > last) this.bookmarks.push(...bookmarks.map((bookmark) => ({ ...bookmark, event: this.tip })));
+    else this.orphanedBookmarks.push(...bookmarks);
   }
 
   private fork(id: number): void {
@@ -200,7 +205,7 @@ function buildResult(run: Run, branches: readonly BranchMigration[]): MigrationR
   const orphaned = branches.flatMap((b) => b.orphanedBookmarks);
   const migrated: Run = {
     ...run,
-    notes: appendBookmarksToNotes(run.notes, orphaned),
+    privateNotes: appendBookmarksToNotes(run.privateNotes, orphaned),
     bookmarks: branches.flatMap((b) => b.bookmarks),
     header,
     branches: branches.map(({ old, forkEvent, tip }) => ({ ...old, forkEvent, tip })),

@@ -10,7 +10,7 @@ type BoardRequest = Omit<Extract<EngineRequest, { type: 'board' }>, 'type'>;
 
 /** A lesson step or bookmark overrides the user's choice. */
 function chooseBoardView({ lessonHighlight, lecture, boardView }: UiState, { run, frame }: RunState): BoardView {
-  const bookmark = run === null || frame === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame.event);
+  const bookmark = run === null || frame === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame);
   return (lecture === 'off' ? lessonHighlight?.view : undefined) ?? bookmark?.view ?? boardView;
 }
 

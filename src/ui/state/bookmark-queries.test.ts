@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
-import { bookmarkAt, bookmarksOnBranchPath, bookmarksOnOtherBranches, findAdjacentBookmark } from './bookmark-queries.ts';
+import { bookmarkAt, bookmarksOnBranchPath, branchOfEvent, findAdjacentBookmark } from './bookmark-queries.ts';
 
 const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
 const bookmark = (branchId: number, event: number) => ({
@@ -20,12 +20,12 @@ const titles = (list: readonly { readonly title: string }[]): string[] => list.m
 describe('bookmarks', () => {
   it("on the current path include ancestors' bookmarks up to the fork, in order", () => {
     expect(titles(bookmarksOnBranchPath(run))).toEqual(['1/40', '1/100', '2/130', '3/155']);
-    expect(titles(bookmarksOnOtherBranches(run))).toEqual(['1/120', '2/160']);
+    expect([0, 100, 101, 150, 151].map((event) => branchOfEvent(run, event))).toEqual([1, 1, 2, 2, 3]);
   });
   it('can be navigated from any event', () => {
-    expect(findAdjacentBookmark(run, 40, 1)?.title).toBe('1/100');
-    expect(findAdjacentBookmark(run, 120, -1)?.title).toBe('1/100');
-    expect(findAdjacentBookmark(run, 155, 1)).toBeUndefined();
-    expect([bookmarkAt(run, 130)?.title, bookmarkAt(run, 120)]).toEqual(['2/130', undefined]);
+    expect(findAdjacentBookmark(run, { event: 40 }, 1)?.title).toBe('1/100');
+    expect(findAdjacentBookmark(run, { event: 120 }, -1)?.title).toBe('1/100');
+    expect(findAdjacentBookmark(run, { event: 155 }, 1)).toBeUndefined();
+    expect([bookmarkAt(run, { event: 130 })?.title, bookmarkAt(run, { event: 120 })]).toEqual(['2/130', undefined]);
   });
 });

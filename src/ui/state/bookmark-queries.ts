@@ -1,6 +1,8 @@
 // Finds a run's bookmarks by branch and position.
 import type { EventNumber } from '../../base/index.ts';
 import type { BookmarkViewModel, BranchViewModel, RunViewModel } from '../../runtime/host/protocol.ts';
+import { compareBookmarkPositions, type BookmarkLocation } from '../../core/history/run-annotations.ts';
+import { sequenceAround, type SequenceFrame } from '../../core/view/board/sequence.ts';
 
 type Run = Pick<RunViewModel, 'bookmarks' | 'branches'>;
 
@@ -19,25 +21,33 @@ function currentPathOf(branches: readonly BranchViewModel[]): ReadonlyMap<number
 export const isOnCurrentBranchPath = ({ branches }: Run, { branch, event }: Pick<BookmarkViewModel, 'branch' | 'event'>): boolean =>
   event <= (currentPathOf(branches).get(branch) ?? -1);
 
-/** Returns the bookmarks on the current branch and on its ancestors up to each fork, in event order. */
-export function bookmarksOnBranchPath({ bookmarks, branches }: Run): readonly BookmarkViewModel[] {
+/** Returns the oldest branch on the current path that has the event. */
+export const branchOfEvent = ({ branches }: Run, event: EventNumber): number =>
+  [...currentPathOf(branches)].findLast(([, last]) => event <= last)![0];
+
+/** Returns the bookmarks on the current branch and on its ancestors up to each fork, in order. */
+export function bookmarksOnBranchPath({ bookmarks, branches }: Run, { includeSkipped = false } = {}): readonly BookmarkViewModel[] {
   const path = currentPathOf(branches);
-  return bookmarks.filter((b) => b.event <= (path.get(b.branch) ?? -1)).sort((a, b) => a.event - b.event);
+  return bookmarks.filter((b) => b.event <= (path.get(b.branch) ?? -1) && (includeSkipped || !b.skipped)).sort(compareBookmarkPositions);
 }
 
-/** Returns the bookmarks that are only on other branches. */
-export function bookmarksOnOtherBranches(run: Run): readonly BookmarkViewModel[] {
-  const onPath = new Set(bookmarksOnBranchPath(run));
-  return run.bookmarks.filter((b) => !onPath.has(b));
+export const bookmarkAt = (run: Run, frame: SequenceFrame): BookmarkViewModel | undefined =>
+  sequenceAround(frame, bookmarksOnBranchPath(run)).current?.stop ?? undefined;
+
+/** Returns the next or previous bookmark in the current branch's history, relative to the displayed step. */
+export function findAdjacentBookmark(run: Run, frame: SequenceFrame, direction: 1 | -1): BookmarkViewModel | undefined {
+  const [current, step] = [bookmarkAt(run, frame), frame.board?.step];
+  const order = (b: BookmarkViewModel): number => b.event - frame.event || (step ? (b.step ?? 0) - step.index : 0);
+  const others = bookmarksOnBranchPath(run).filter((b) => b !== current);
+  return direction === 1 ? others.find((b) => order(b) > 0) : others.findLast((b) => order(b) < 0);
 }
 
-export const bookmarkAt = (run: Run, event: EventNumber): BookmarkViewModel | undefined =>
-  bookmarksOnBranchPath(run).find((b) => b.event === event);
-
-/** Returns the next or previous bookmark in the current branch's history, relative to `event`. */
-export function findAdjacentBookmark(run: Run, event: EventNumber, direction: 1 | -1): BookmarkViewModel | undefined {
-  const path = bookmarksOnBranchPath(run);
-  return direction === 1 ? path.find((b) => b.event > event) : path.findLast((b) => b.event < event);
+/** Returns where the class starts, or undefined if the run is no lecture. A run with questions must not open on their answers. */
+export function findLectureStart(run: RunViewModel | null): BookmarkLocation | undefined {
+  if (run === null || assignedBookmark(run) !== undefined) return undefined;
+  const bookmarks = bookmarksOnBranchPath(run);
+  if (run.lecture !== undefined) return bookmarks[0];
+  return bookmarks.some(({ question }) => question !== undefined) ? { branch: branchOfEvent(run, 0), event: 0 } : undefined;
 }
 
 /** Returns the bookmark that appears to hold an assignment. Only `parseAssignment` can tell for certain. */

@@ -138,6 +138,8 @@ export interface FeatureHooks {
   readonly guide?: InstructionPanelSpec;
   /** Rendered below the cluster in All panels. */
   readonly BoardHint?: ComponentType;
+  /** Takes the caption's place while the user edits the lecture. */
+  readonly CaptionEditor?: ComponentType;
   /** If the finished work is on the learning path or in the course, marks it as done. Shows a button for the path's next item. */
   readonly PathItemEnd?: ComponentType<FinishedWork>;
   /** Rendered as a sibling of the open dialog. */

@@ -49,7 +49,7 @@ async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean): Pro
     markRunSaved();
     if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${verbatim(file.name)} was only partly opened`, text: note });
   });
-  if (opened.ok && offersPlayback) (await import('./play-from-start.ts')).offerPlayFromStart();
+  if (opened.ok && offersPlayback) await (await import('./play-from-start.ts')).showOpenedRun();
   return opened;
 }
 

@@ -2,9 +2,8 @@
 // share this state, and every view that could give away the answer reads it.
 import { create } from 'zustand';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
-import { sequenceAround } from '../../core/view/board/sequence.ts';
 import type { BookmarkViewModel } from '../../runtime/host/protocol.ts';
-import { bookmarksOnBranchPath } from './bookmark-queries.ts';
+import { bookmarkAt } from './bookmark-queries.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { useRunState, type RunState } from './run-state.ts';
 import { hiddenByQuestion } from '../../core/view/board/conclusions.ts';
@@ -47,7 +46,7 @@ export const useHiddenConclusions = (): readonly Conclusion[] | null => useOpenQ
 
 export function findCurrentBookmark({ run, frame }: Pick<RunState, 'run' | 'frame'>): BookmarkViewModel | null {
   if (run === null || frame === null || run.bookmarks.length === 0) return null;
-  return sequenceAround(frame, bookmarksOnBranchPath(run)).current?.stop ?? null;
+  return bookmarkAt(run, frame) ?? null;
 }
 
 /** The index of the chosen answer, or `revealed` if the answer was shown without a choice. */

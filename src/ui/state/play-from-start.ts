@@ -1,12 +1,32 @@
-// A file or a link opens where its author left it, usually at the end of the run. This notice offers to watch the run from its start.
+// A lecture opens at its start. Any other file or link opens where its author left it, with an offer to watch it from the start.
+import type { EventNumber } from '../../base/index.ts';
 import { parseAssignment } from '../../core/scenario/assignment.ts';
 import { seekToEvent } from './actions.ts';
 import { runCommand } from './commands.ts';
 import { dismissNotice, showNotice } from './notices.ts';
 import { useRunState } from './run-state.ts';
 import { useUiState } from './ui-state.ts';
+import { findLectureStart } from './bookmark-queries.ts';
+import { goToBookmark } from './step-playback.ts';
+import { engine } from './engine-client.ts';
 
-export function offerPlayFromStart(): void {
+/** Shows a run that has just been opened. `event` is the position that its link names. */
+export async function showOpenedRun(event: EventNumber | null = null): Promise<void> {
+  if (await goToLectureStart(event)) return;
+  // An event past the end seeks to the end.
+  if (event !== null) await engine.request('seek', { event }).catch(() => undefined);
+  offerPlayFromStart();
+}
+
+/** Resolves to false if the run is no lecture, or if a link names another `event`. */
+export async function goToLectureStart(event: EventNumber | null = null): Promise<boolean> {
+  const start = findLectureStart(useRunState.getState().run);
+  if (start === undefined || (event ?? start.event) !== start.event) return false;
+  await goToBookmark(start);
+  return true;
+}
+
+function offerPlayFromStart(): void {
   const { run, frame } = useRunState.getState();
   const { embed, lecture } = useUiState.getState();
   if (run === null || frame === null || frame.event === 0 || embed || lecture !== 'off') return;

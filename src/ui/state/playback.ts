@@ -1,10 +1,10 @@
 // Play and Pause, and where playback stops by itself.
-import { compareStepPositions, type StepPosition } from '../../core/view/board/step.ts';
+import type { StepPosition } from '../../core/view/board/step.ts';
 import { requestOrShowError } from './actions.ts';
-import { bookmarksOnBranchPath } from './bookmark-queries.ts';
+import { findAdjacentBookmark } from './bookmark-queries.ts';
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
-import { getCurrentBookmark, revealAnswer } from './open-question.ts';
+import { revealAnswer } from './open-question.ts';
 import { useRunState } from './run-state.ts';
 import { isViewingSavedRun } from './saved-run.ts';
 import { useSequenceGuide } from './sequence-guide.ts';
@@ -46,12 +46,8 @@ function findNextBookmark(): StepPosition | undefined {
   const { run } = useRunState.getState();
   const frame = latestSimFrame();
   if (run === null || frame === null) return undefined;
-  const position = { event: frame.event, index: frame.board?.step?.index ?? Infinity };
-  const current = getCurrentBookmark()?.bookmark;
-  return bookmarksOnBranchPath(run)
-    .filter((bookmark) => bookmark !== current)
-    .map(({ event, step = 0 }) => ({ event, index: step }))
-    .find((stop) => compareStepPositions(stop, position) > 0);
+  const next = findAdjacentBookmark(run, frame, 1);
+  return next && { event: next.event, index: next.step ?? 0 };
 }
 
 export async function pausePlayback(): Promise<void> {

@@ -2,7 +2,7 @@
 // engine confirms it, and is sent again when the run is next opened.
 import * as v from 'valibot';
 import { sameJson, jsonChecksum } from '../../base/index.ts';
-import { pickBookmarkFields, type RunAnnotations, type Bookmark } from '../../core/history/run-annotations.ts';
+import { bookmarkKeyOf, pickBookmarkFields, type RunAnnotations, type Bookmark } from '../../core/history/run-annotations.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { engine, EngineLostError } from './engine-client.ts';
 import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from './local-storage.ts';
@@ -18,15 +18,15 @@ const Draft = v.object({
 });
 
 const prefixOf = (run: RunViewModel): string => `synod.draft.${run.session}.`;
+const draftKeyOf = (run: RunViewModel, text: RunText): string => prefixOf(run) + ('event' in text ? bookmarkKeyOf(text) : 'about');
 
 function storedVersion({ title, author, notes, bookmarks }: RunViewModel, text: RunText): string {
   if (!('event' in text)) return jsonChecksum({ title, author, notes });
-  return jsonChecksum(bookmarks.map(pickBookmarkFields).find((b) => b.branch === text.branch && b.event === text.event));
+  return jsonChecksum(bookmarks.map(pickBookmarkFields).find((b) => bookmarkKeyOf(b) === bookmarkKeyOf(text)));
 }
 
 /** Resolves to true when the text is stored. Rejects like `engine.request`. */
-export async function saveRunAnnotation(run: RunViewModel, text: RunText): Promise<true> {
-  const key = prefixOf(run) + ('event' in text ? `${text.branch}.${text.event}` : 'about');
+export async function saveRunAnnotation(run: RunViewModel, text: RunText, key = draftKeyOf(run, text)): Promise<true> {
   const earlier = readLocalJson(key);
   const draft = {
     text,
@@ -58,7 +58,7 @@ function resendDrafts(run: RunViewModel | null): void {
   for (const key of listLocalKeys(prefixOf(run))) {
     const draft = readLocalJson(key);
     if (v.is(Draft, draft) && draft.replaces.includes(storedVersion(run, draft.text)))
-      saveRunAnnotation(run, draft.text).catch((error: unknown) => console.warn('A draft was not restored:', error));
+      saveRunAnnotation(run, draft.text, key).catch((error: unknown) => console.warn('A draft was not restored:', error));
     else removeLocalItem(key);
   }
 }

@@ -53,9 +53,7 @@ export async function openRunLink(packed: string, event: number | null): Promise
   const text = await decompressLinkPayload(packed, LINKED_RUN_NAME);
   if (!text.ok) return text;
   const opened = await openTraceFile({ name: LINKED_RUN_NAME, text: text.value });
-  // An event past the end seeks to the end.
-  if (opened.ok && event !== null) await engine.request('seek', { event }).catch(() => undefined);
-  if (opened.ok) (await import('./play-from-start.ts')).offerPlayFromStart();
+  if (opened.ok) await (await import('./play-from-start.ts')).showOpenedRun(event);
   return opened;
 }
 

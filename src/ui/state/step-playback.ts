@@ -1,20 +1,21 @@
 // Moves through a run's sequence of steps and stops, one at a time.
 import { create } from 'zustand';
-import type { Bookmark } from '../../core/history/run-annotations.ts';
+import type { BookmarkLocation } from '../../core/history/run-annotations.ts';
 import type { Violation } from '../../core/sim/types.ts';
 import { sequenceAround } from '../../core/view/board/sequence.ts';
 import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
 import { requestOrShowError, seekToEvent, stepPlayhead, switchBranch } from './actions.ts';
-import { bookmarksOnBranchPath, isOnCurrentBranchPath } from './bookmark-queries.ts';
+import { findAdjacentBookmark, bookmarksOnBranchPath, isOnCurrentBranchPath } from './bookmark-queries.ts';
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
-import { dismissNotice } from './notices.ts';
+import { showNotice, dismissNotice } from './notices.ts';
 import { revealAnswer } from './open-question.ts';
 import { scopeToRun } from './run-scope.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { useSequenceGuide, type StepTarget } from './sequence-guide.ts';
 import { afterTransitions } from './transitions.ts';
 import { pausePlayback } from './playback.ts';
+import { isFollowingSelection } from './lecture-mode.ts';
 
 /** `hasControls` is true while the page shows the step controls, so that the arrow keys move by steps. */
 export const useStepPlayback = create<{ readonly hasControls: boolean }>()(() => ({ hasControls: false }));
@@ -33,21 +34,35 @@ let lastMove = Promise.resolve(true);
  */
 export async function moveInSequence(to: StepTarget): Promise<boolean> {
   // Each move starts from the frame that the previous one produced, so that fast presses cannot pass a stop.
-  lastMove = lastMove.then(async () => (to === 'next' && revealAnswer()) || moveTo(await preferAdjacentStop(to)));
+  lastMove = lastMove.then(async () => (to === 'next' && revealAnswer()) || moveToTarget(to));
   return lastMove;
 }
 
-/** Returns the position of the stop that comes before the adjacent step, or else `to`. */
-async function preferAdjacentStop(to: StepTarget): Promise<StepTarget> {
+/** A stop that comes before the adjacent step takes precedence. */
+async function moveToTarget(to: StepTarget): Promise<boolean> {
   const { run, playing } = useRunState.getState();
-  const stops = run === null ? [] : bookmarksOnBranchPath(run);
-  if (typeof to !== 'string' || stops.length === 0) return to;
+  if (typeof to !== 'string' || run === null || run.bookmarks.length === 0) return moveTo(to);
   if (playing) await pausePlayback(); // The frames of a fast run list no steps.
   const frame = latestSimFrame();
-  if (frame === null) return to;
-  const { earlier, later } = sequenceAround(frame, stops);
+  if (frame === null) return moveTo(to);
+  if (isFollowingSelection({ run, frame })) {
+    const bookmark = findAdjacentBookmark(run, frame, to === 'next' ? 1 : -1);
+    if (bookmark !== undefined) return moveTo({ event: bookmark.event, index: bookmark.step ?? 0 });
+    if (to === 'next' && useSequenceGuide.getState().guide === null) notifyLectureEnd();
+    return false;
+  }
+  const { earlier, later } = sequenceAround(frame, bookmarksOnBranchPath(run));
   const item = to === 'next' ? later[0] : earlier.at(-1);
-  return item?.step === null ? { event: item.event, index: item.index } : to;
+  return moveTo(item?.step === null ? { event: item.event, index: item.index } : to);
+}
+
+function notifyLectureEnd(): void {
+  showNotice({
+    id: 'lecture-end',
+    title: 'End of the lecture',
+    text: 'Go back, or try an action of your own.',
+    action: { label: 'Continue the run', run: () => void moveTo('next') },
+  });
 }
 
 async function moveTo(to: StepTarget): Promise<boolean> {
@@ -66,10 +81,9 @@ async function moveTo(to: StepTarget): Promise<boolean> {
 /** Does what Next, Back or a marker of the step bar does. Resolves to false if there is nowhere to go. */
 export function showStep(to: StepTarget): Promise<boolean> {
   dismissNotice('forked');
+  dismissNotice('lecture-end');
   return afterTransitions(() => (useSequenceGuide.getState().guide?.move ?? moveInSequence)(to));
 }
-
-export type BookmarkLocation = Pick<Bookmark, 'branch' | 'event' | 'step'>;
 
 /** Moves to a bookmark, switching branches if necessary. */
 export async function goToBookmark({ branch, event, step }: BookmarkLocation): Promise<void> {

@@ -16,8 +16,18 @@ interface ReplacePromptState {
 export const useReplaceRunPrompt = create<ReplacePromptState>()(() => ({ question: null, saved: '' }));
 
 /** Fingerprint of a run's user content. Excludes playback progress, which is reproducible. */
-const contentFingerprint = ({ session, acts, branches, title, author, notes, bookmarks }: RunViewModel): string =>
-  JSON.stringify([session, acts, branches.map((b) => [b.id, removeGuards(b.name)]), title, author, notes, bookmarks]);
+const contentFingerprint = ({ session, acts, branches, title, author, notes, privateNotes, bookmarks, lecture }: RunViewModel): string =>
+  JSON.stringify([
+    session,
+    acts,
+    branches.map((b) => [b.id, removeGuards(b.name)]),
+    title,
+    author,
+    notes,
+    privateNotes,
+    bookmarks,
+    lecture,
+  ]);
 
 export function markRunSaved(): void {
   const { run } = useRunState.getState();
@@ -27,7 +37,7 @@ export function markRunSaved(): void {
 /** Describes the user's unsaved changes, or returns '' if there are none. A run that was only played is reproducible and has none. */
 export function describeUnsavedChanges(run: RunViewModel | null, saved: string): string {
   if (run === null || run.readOnly || contentFingerprint(run) === saved) return '';
-  const hasAnnotations = run.author !== '' || run.notes !== '' || run.bookmarks.length > 0;
+  const hasAnnotations = run.author !== '' || run.notes !== '' || run.privateNotes !== undefined || run.bookmarks.length > 0;
   if (run.acts === 0 && run.branches.length < 2 && !hasAnnotations) return '';
   const parts = [`${formatInteger(run.tipEvent)} events`];
   if (run.acts > 0) parts.push('your actions');

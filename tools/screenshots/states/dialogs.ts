@@ -184,12 +184,6 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await dialog.getByRole('button', { name: 'Compare' }).click();
     await expect(dialog.locator('.two-clusters .board-picture text').first()).toBeVisible();
   },
-  'dialog-bookmark': async (t) => {
-    await t.world('leader-dies');
-    const dialog = await t.dialog('b');
-    await dialog.getByLabel('Title').fill('Three slots are open');
-    await dialog.getByLabel('Text').fill('Which of them may have been chosen? Who can know it?');
-  },
   'dialog-imported-log': async (t) => {
     await t.open();
     const execution = 'a {"a":1} sends Prepare\nb {"a":1,"b":1} promises\na {"a":2,"b":1} becomes the leader\n';

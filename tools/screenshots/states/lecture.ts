@@ -36,9 +36,9 @@ async function openLectureExport(t: PageDriver, format: 'Slides' | 'Video'): Pro
 }
 
 export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
-  'dialog-bookmark-question': async (t) => {
+  'lecture-editor': async (t) => {
     await openPreparedLecture(t);
-    await t.dialog('b');
+    await t.key('b');
   },
   'lecture-desk': async (t) => void (await presentInTwoWindows(t)),
   'lecture-no-bookmarks': async (t) => {

@@ -3,26 +3,18 @@ import { expect } from '@playwright/test';
 import { LabPage } from '../../../e2e/lab.ts';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 import { createBranchedRun } from './branched-run.ts';
-
-async function addBookmark(t: PageDriver, title: string, text: string): Promise<void> {
-  const dialog = await t.dialog('b');
-  await dialog.getByLabel('Title').fill(title);
-  await dialog.getByLabel('Text').fill(text);
-  await dialog.getByRole('button', { name: 'Done' }).click();
-  await expect(dialog).toHaveCount(0);
-}
+import { addBookmark } from '../../../e2e/sample-lecture.ts';
 
 async function addSampleBookmarks(t: PageDriver): Promise<void> {
   await t.world('leader-dies');
-  await addBookmark(t, 'Three slots are open', 'Which of them may have been chosen already? Who can know it?');
+  await addBookmark(t.page, { title: 'Three slots are open', notes: 'Which of them may have been chosen already? Who can know it?' });
   await t.until('candidacy');
-  await addBookmark(t, 'An election starts', '');
+  await addBookmark(t.page, { title: 'An election starts', notes: '' });
   await t.until('filling');
-  await addBookmark(
-    t,
-    'A gap is filled with a no-op',
-    'Why may the new leader write here what it likes?\nWhat would have to be on a disk for it to be bound?',
-  );
+  await addBookmark(t.page, {
+    title: 'A gap is filled with a no-op',
+    notes: 'Why may the new leader write here what it likes?\nWhat would have to be on a disk for it to be bound?',
+  });
 }
 
 async function seekIntoPast(t: PageDriver): Promise<void> {

@@ -25,6 +25,7 @@ import { findColoredRanges, findNameColors, type NameColors } from './caption-co
 import type { Step } from './step.ts';
 import { withoutAnswers } from './without-answers.ts';
 import { hiddenByQuestion } from './conclusions.ts';
+import { captionOf } from './sequence.ts';
 
 export interface LectureSlideContent {
   readonly sentence: string;
@@ -52,13 +53,15 @@ export interface LectureSlideOptions {
 /** Returns the content for a position of the sequence. A bookmark's title is the headline, and the step's explanation follows it. */
 export function composeSlide(
   step: Step | null,
-  bookmark: Pick<Bookmark, 'title' | 'question'> | null,
+  bookmark: Pick<Bookmark, 'title' | 'generatedTitle' | 'explanation' | 'question'> | null,
   revealed: boolean,
 ): LectureSlideContent {
-  const sentence = bookmark === null ? (step?.headline ?? '') : verbatim(bookmark.title);
+  // The step's own headline often states the answer.
+  const sentence = bookmark?.generatedTitle && bookmark.question && !revealed ? 'Question' : captionOf(step, bookmark);
   const isRepeated = (text: string): boolean => text === bookmark?.title || notate(text) === notate(sentence);
   const reasons = step === null ? [] : [step.headline, ...step.sentences].filter((text) => !isRepeated(text));
-  return { sentence, reason: reasons.join(' '), question: verbatimQuestion(bookmark?.question) ?? null, revealed };
+  const reason = bookmark?.explanation === undefined ? reasons.join(' ') : verbatim(bookmark.explanation);
+  return { sentence, reason, question: verbatimQuestion(bookmark?.question) ?? null, revealed };
 }
 
 /** Protects the texts of a bookmark's question from the notation. */
@@ -154,8 +157,8 @@ export function drawLectureSlide(
 const MIN_CAPTION_PREFIX = 20;
 
 /**
- * A new bookmark's title is the caption of its step or event, or the start of that caption, which often states the answer. Stored bookmarks
- * do not record who wrote their titles, so only the text can tell.
+ * A new bookmark's title is the caption of its step or event, or the start of that caption, which often states the answer. Bookmarks before
+ * trace version 7 do not record who wrote their titles, so only the text can tell.
  */
 function isGeneratedCaption(title: string, { board, sentence }: Frame): boolean {
   const start = title.replace(/…$/, '');

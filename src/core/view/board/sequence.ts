@@ -1,5 +1,5 @@
 // The sequence of a run: its steps, with a teacher's stops attached. The step bar, lectures, lessons and exports all move through it.
-import type { EventNumber } from '../../../base/units.ts';
+import { verbatim, type EventNumber } from '../../../base/index.ts';
 import type { BoardFrame, StepMarker } from './board-frame.ts';
 import { compareStepPositions, type StepPosition } from './step.ts';
 
@@ -9,6 +9,12 @@ export interface Stop {
   /** Which of the event's steps has the stop. The default is the first, and an index beyond the last means the last. */
   readonly step?: number;
   readonly title: string;
+  readonly generatedTitle?: true | undefined;
+}
+
+/** Returns the teacher's caption, or else the step's headline. */
+export function captionOf(step: Pick<StepMarker, 'headline'> | null, stop: Pick<Stop, 'title' | 'generatedTitle'> | null): string {
+  return step !== null && (stop === null || stop.generatedTitle) ? step.headline : verbatim(stop?.title ?? '');
 }
 
 /** A step, a stop, or both. A stop at an event without steps is a position of its own. */
@@ -21,7 +27,9 @@ export interface SequenceItem<S extends Stop = Stop, T extends StepPosition = St
 export function attachStops<S extends Stop, T extends StepPosition>(steps: readonly T[], stops: readonly S[]): SequenceItem<S, T>[] {
   const items = steps.map((step): SequenceItem<S, T> => ({ event: step.event, index: step.index, step, stop: null }));
   for (const stop of stops) {
-    const at = items.findLastIndex(({ event, index }) => event === stop.event && index <= (stop.step ?? 0));
+    const at = items.findLastIndex(
+      ({ event, index, step }) => event === stop.event && (step === null ? index === (stop.step ?? 0) : index <= (stop.step ?? 0)),
+    );
     if (at >= 0) items[at] = { ...items[at]!, stop };
     else items.push({ event: stop.event, index: stop.step ?? 0, step: null, stop });
   }
@@ -35,7 +43,7 @@ export interface NearbySequence<S extends Stop = Stop> {
   readonly later: readonly SequenceItem<S>[];
 }
 
-interface SequenceFrame {
+export interface SequenceFrame {
   readonly event: EventNumber;
   /** Absent in All panels and on engine 3. The sequence then has only the stops. */
   readonly board?: Pick<BoardFrame, 'earlier' | 'later'> & { readonly step: StepMarker | null };
@@ -60,7 +68,7 @@ export function sequenceUpToQuestion<S extends Stop>(
   stops: readonly S[],
   isUnanswered: (stop: S) => boolean,
 ): NearbySequence<S> {
-  const masked = stops.map((stop) => (isUnanswered(stop) ? { ...stop, title: 'Question' } : stop));
+  const masked = stops.map((stop) => (isUnanswered(stop) ? { ...stop, title: 'Question', generatedTitle: undefined } : stop));
   const sequence = sequenceAround(frame, masked);
   const last = sequence.later.findIndex(({ stop }) => stop !== null && isUnanswered(stop));
   return last < 0 ? sequence : { ...sequence, later: sequence.later.slice(0, last + 1) };

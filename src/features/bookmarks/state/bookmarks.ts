@@ -1,141 +1,154 @@
 // Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notification. Loaded
 // lazily.
-import { create } from 'zustand';
-import { formatInteger, verbatim, notate } from '../../../base/index.ts';
-import { pickBookmarkFields, type BoardView, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import { formatInteger, notate, sameJson, verbatim } from '../../../base/index.ts';
+import {
+  bookmarkKeyOf,
+  pickBookmarkFields,
+  type Bookmark,
+  type BookmarkLocation,
+  type LectureContent,
+} from '../../../core/history/run-annotations.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
+import { sequenceAround, type SequenceItem } from '../../../core/view/board/sequence.ts';
+import type { Frame } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
-import { bookmarkAt, findAdjacentBookmark } from '../../../ui/state/bookmark-queries.ts';
-import { showNotice } from '../../../ui/state/notices.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
-import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
+import { bookmarksOnBranchPath, branchOfEvent, findAdjacentBookmark } from '../../../ui/state/bookmark-queries.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
+import { latestSimFrame } from '../../../ui/state/frame-source.ts';
+import { useCaptionEditor } from '../../../ui/state/lecture-mode.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { pausePlayback } from '../../../ui/state/playback.ts';
 import { saveRunAnnotation } from '../../../ui/state/run-drafts.ts';
-import { goToBookmark, type BookmarkLocation } from '../../../ui/state/step-playback.ts';
-
-const MAX_TITLE_LENGTH = 120;
-
-export const useEditedBookmark = create<{ readonly location: BookmarkLocation | null }>()(() => ({ location: null }));
+import { isOnFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
+import { goToBookmark, moveInSequence } from '../../../ui/state/step-playback.ts';
+import {
+  applyBookmarkEdits,
+  hasTeacherContent,
+  makeStepBookmark,
+  stripControlChars,
+  suggestBookmarkTitle,
+  type BookmarkEdits,
+} from '../model/edit-bookmark.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
 
 export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
   const { run, frame } = useRunState.getState();
   if (run === null || frame === null) return;
-  const to = findAdjacentBookmark(run, frame.event, direction);
+  const to = findAdjacentBookmark(run, frame, direction);
   if (to !== undefined) return goToBookmark(to);
   const none = run.bookmarks.length === 0;
   const title = none ? 'There are no bookmarks' : direction === 1 ? 'There is no later bookmark' : 'There is no earlier bookmark';
   showNotice({
     id: 'key',
     title,
-    text: none ? 'Press B to bookmark the current moment.' : 'Teach > Notes and bookmarks lists all bookmarks.',
+    text: none ? 'Press B to bookmark the current moment.' : 'Teach > Lecture and notes lists all bookmarks.',
   });
 }
 
-/** Opens the editor for the bookmark at the displayed event, first creating and storing one if necessary. */
-export async function bookmarkCurrentEvent(): Promise<void> {
-  const { run, frame, playing } = useRunState.getState();
-  const current = run?.branches.find((b) => b.current);
-  if (run === null || frame === null || current === undefined) return;
-  const { event } = frame;
+export const findDisplayedBookmark = (run: RunViewModel, frame: Frame): Bookmark | null =>
+  sequenceAround(frame, bookmarksOnBranchPath(run, { includeSkipped: true })).current?.stop ?? null;
+
+/** Returns an unedited bookmark for the displayed step or state. */
+export function makeDisplayedBookmark(run: RunViewModel, { event, board, sentence }: Frame): Bookmark {
+  const branch = branchOfEvent(run, event);
+  const bookmark = board?.step
+    ? makeStepBookmark(branch, board.step)
+    : { branch, event, title: suggestBookmarkTitle(notate(sentence)), text: '' };
+  return { ...bookmark, ...(board && board.view !== 'both' && { view: board.view }) };
+}
+
+const findStoredBookmark = (location: BookmarkLocation): Bookmark | undefined =>
+  useRunState.getState().run?.bookmarks.find((b) => bookmarkKeyOf(b) === bookmarkKeyOf(location));
+
+const putBookmark = async (bookmark: Bookmark): Promise<boolean> =>
+  (await requestOrShowError('Could not save the bookmark', () =>
+    engine.request('put-bookmark', { bookmark: pickBookmarkFields(bookmark) }),
+  )) !== null;
+
+const withoutSkipped = ({ skipped: _skipped, ...bookmark }: Bookmark): Bookmark => bookmark;
+
+/** Bookmarks the displayed step, and opens the editor. */
+export async function editDisplayedStep(): Promise<void> {
+  const { run, frame: displayed, playing } = useRunState.getState();
+  if (run === null || displayed === null) return;
   if (playing) {
-    await requestOrShowError('Could not pause', () => engine.request('pause'));
-    await seekToEvent(event);
+    await pausePlayback();
+    await seekToEvent(displayed.event);
   }
-  const existing = bookmarkAt(run, event);
-  if (existing !== undefined) return openBookmarkEditor(existing);
-  const step = playing ? null : (frame.board?.step ?? null);
-  const view = frame.board?.view ?? 'both';
-  const bookmark: Bookmark = {
-    branch: current.id,
-    event,
-    title: suggestBookmarkTitle(notate(step?.headline ?? frame.sentence)),
-    text: '',
-    ...(view !== 'both' && { view }),
-    ...(step !== null && { step: step.index }),
-  };
-  const put = await requestOrShowError('Could not add the bookmark', () => engine.request('put-bookmark', { bookmark }));
-  if (put !== null) openBookmarkEditor(put);
+  const frame = latestSimFrame() ?? displayed;
+  const existing = findDisplayedBookmark(run, frame);
+  const isSelected = existing !== null && !existing.skipped;
+  if (isSelected || (await putBookmark(withoutSkipped(existing ?? makeDisplayedBookmark(run, frame)))))
+    useCaptionEditor.setState({ isOpen: true, needsFocus: true });
 }
 
-/** Returns as many whole sentences as fit in a title. */
-export function suggestBookmarkTitle(description: string): string {
-  const text = toSingleLine(description);
-  if (text.length <= MAX_TITLE_LENGTH) return text;
-  const head = text.slice(0, MAX_TITLE_LENGTH);
-  const end = head.lastIndexOf('. ');
-  return end > 0 ? head.slice(0, end + 1) : `${head.slice(0, Math.max(1, head.lastIndexOf(' ')))}…`;
-}
+/** Edits that have been sent. A change that reads the stored bookmark must wait for them. */
+let pendingSave: Promise<unknown> = Promise.resolve();
 
-export function openBookmarkEditor({ branch, event }: BookmarkLocation): void {
-  useEditedBookmark.setState({ location: { branch, event } });
-  openDialog('bookmark');
-}
-
-export interface BookmarkFields {
-  readonly title: string;
-  readonly text: string;
-  readonly question: BookmarkQuestion | null;
-  readonly view: BoardView;
-}
-
-/** Saves a bookmark's fields. An empty title keeps the old title, and an empty question is omitted. */
-export async function saveBookmark(b: Bookmark, { title, text, question, view }: BookmarkFields): Promise<void> {
-  const normalized = question === null ? null : normalizeQuestion(question);
-  const bookmark: Bookmark = {
-    branch: b.branch,
-    event: b.event,
-    title: toSingleLine(title) || b.title,
-    text: stripControlChars(text),
-    ...(normalized === null ? {} : { question: normalized }),
-    ...(view === 'both' ? {} : { view }),
-    ...(b.step === undefined ? {} : { step: b.step }),
-  };
+/** Saves edits of the bookmark at `location`. If there is none, the first change creates it from `blank`. */
+export async function saveBookmarkEdits(location: BookmarkLocation, edits: BookmarkEdits, blank: Bookmark): Promise<void> {
   const { run } = useRunState.getState();
-  if (run === null || JSON.stringify(bookmark) === JSON.stringify(pickBookmarkFields(b))) return;
-  await requestOrShowError('Could not save the bookmark', () => saveRunAnnotation(run, bookmark));
+  const stored = findStoredBookmark(location) ?? blank;
+  const bookmark = applyBookmarkEdits(stored, edits, blank);
+  if (run === null || sameJson(bookmark, pickBookmarkFields(stored))) return;
+  pendingSave = requestOrShowError('Could not save the bookmark', () => saveRunAnnotation(run, bookmark));
+  await pendingSave;
 }
 
-/** Removes empty answers. Returns null if the question text is empty. */
-function normalizeQuestion({ ask, answers, why, hide }: BookmarkQuestion): BookmarkQuestion | null {
-  if (toSingleLine(ask) === '') return null;
-  const filled = answers.map((a) => ({ ...a, text: toSingleLine(a.text) })).filter((a) => a.text !== '');
-  return { ask: toSingleLine(ask), answers: filled, why: toSingleLine(why), ...(hide && { hide }) };
+export async function setLectureContent(lecture: LectureContent): Promise<void> {
+  await requestOrShowError('Could not change the lecture', () => engine.request('lecture', { lecture }));
 }
 
-export async function removeBookmark({ branch, event }: BookmarkLocation): Promise<void> {
-  closeDialog();
-  const { run } = useRunState.getState();
-  const text = run?.bookmarks.find((b) => b.branch === branch && b.event === event)?.text ?? '';
+/** Adds a step to the lecture, and shows it. A step ahead of the run is executed first. */
+export async function selectStep({ event, index, step, stop }: SequenceItem<Bookmark>): Promise<void> {
+  await pendingSave;
+  if (!(await moveInSequence({ event, index }))) return;
+  const run = useRunState.getState().run!;
+  const { boardView: view } = useUiState.getState();
+  const bookmark = stop ?? { ...makeStepBookmark(branchOfEvent(run, event), step!), ...(view !== 'both' && { view }) };
+  const isStored = await putBookmark(withoutSkipped(findStoredBookmark(bookmark) ?? bookmark));
+  if (isStored && run.lecture === undefined) await setLectureContent('bookmarks');
+}
+
+/** Takes a step out of the lecture, but keeps what the teacher has written for it. */
+export async function deselectStep(location: BookmarkLocation): Promise<void> {
+  await pendingSave;
+  const bookmark = findStoredBookmark(location);
+  if (bookmark === undefined) return;
+  const canBeSkipped = !isOnFrozenEngine() && parseAssignment(bookmark.text) === null;
+  await (canBeSkipped && hasTeacherContent(bookmark) ? putBookmark({ ...bookmark, skipped: true }) : removeBookmark(bookmark));
+}
+
+export async function removeBookmark({ branch, event, step, text }: Bookmark): Promise<void> {
   // Without the bookmark, a solver would start unrecorded, and the submission would lack its assignment.
   if (parseAssignment(text) !== null)
     return showNotice({ id: 'bookmark', title: 'This bookmark cannot be removed', text: 'It holds the run’s assignment.' });
-  const removed = await requestOrShowError('Could not remove the bookmark', () => engine.request('remove-bookmark', { branch, event }));
-  if (removed === null) return;
-  const bookmark = pickBookmarkFields(removed);
+  const location = { branch, event, ...(step !== undefined && { step }) };
+  const removed = await requestOrShowError('Could not remove the bookmark', () => engine.request('remove-bookmark', location));
+  if (removed === null || !hasTeacherContent(removed)) return;
   showNotice({
-    id: `bookmark:${branch}:${event}`,
+    id: `bookmark:${bookmarkKeyOf(removed)}`,
     title: 'The bookmark was removed',
     text: `“${verbatim(removed.title)}”, at event ${formatInteger(event)}.`,
-    action: {
-      label: 'Undo',
-      run: () => void requestOrShowError('Could not restore the bookmark', () => engine.request('put-bookmark', { bookmark })),
-    },
+    action: { label: 'Undo', run: () => void putBookmark(removed) },
   });
 }
 
 /** Saves the run's title, author and notes, and resolves to true on success. An empty title keeps the old title. */
-export async function saveRunMetadata(run: RunViewModel, title: string, author: string, notes: string): Promise<boolean> {
+export async function saveRunMetadata(
+  run: RunViewModel,
+  title: string,
+  author: string,
+  notes: string,
+  privateNotes?: string,
+): Promise<boolean> {
   const fields = {
     title: stripControlChars(title).trim() || run.title,
     author: stripControlChars(author).trim(),
     notes: stripControlChars(notes),
+    ...(privateNotes !== undefined && { privateNotes: stripControlChars(privateNotes) }),
   };
-  if (fields.title === run.title && fields.author === run.author && fields.notes === run.notes) return true;
+  if (fields.title === run.title && fields.author === run.author && fields.notes === run.notes && privateNotes === undefined) return true;
   return (await requestOrShowError('Could not save the notes', () => saveRunAnnotation(run, fields))) !== null;
 }
-
-const toSingleLine = (text: string): string => stripControlChars(text.replaceAll(/\s+/g, ' ')).trim();
-
-/** Removes control characters and lone surrogates, which pasted text may contain. */
-export const stripControlChars = (text: string): string => text.replace(/[^\P{Cc}\n\t]|\p{Surrogate}/gu, '');

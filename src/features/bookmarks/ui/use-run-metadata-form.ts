@@ -5,7 +5,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 
-export type RunMetadataFields = Pick<RunViewModel, 'title' | 'author' | 'notes'>;
+export type RunMetadataFields = Pick<RunViewModel, 'title' | 'author' | 'notes' | 'privateNotes'>;
 
 interface RunMetadataForm {
   readonly values: RunMetadataFields;
@@ -16,15 +16,15 @@ interface RunMetadataForm {
 
 export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
   const [typed, setTyped] = useState<Partial<RunMetadataFields>>({});
-  const save = async ({ title, author, notes }: Partial<RunMetadataFields>): Promise<boolean> => {
+  const save = async ({ title, author, notes, privateNotes }: Partial<RunMetadataFields>): Promise<boolean> => {
     const now = useRunState.getState().run;
     if (now === null || now.session !== run.session || now.readOnly) return false;
-    return saveRunMetadata(now, title ?? now.title, author ?? now.author, notes ?? now.notes);
+    return saveRunMetadata(now, title ?? now.title, author ?? now.author, notes ?? now.notes, privateNotes);
   };
   const isClean = Object.keys(typed).length === 0;
   useAutosave(typed, (fields) => void (isClean || save(fields)));
   return {
-    values: { title: run.title, author: run.author, notes: run.notes, ...typed },
+    values: { ...run, ...typed },
     change: (fields: Partial<RunMetadataFields>) => {
       // Save on the first keystroke: a run that the user has annotated is never evicted from storage.
       if (isClean) void save(fields);

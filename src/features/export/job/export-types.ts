@@ -2,10 +2,11 @@
 import type { EventNumber, Micros } from '../../../base/index.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
-import type { SlideEdits, SlidesAudience } from '../model/lecture-slides.ts';
+import type { SlidesAudience } from '../model/lecture-slides.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
+import type { LogViewport } from '../../../core/view/project-log.ts';
 
 /** Each bound is the number of events executed so far. */
 export interface EventRange {
@@ -43,7 +44,8 @@ export interface MessagePicturesJob extends ExportImageStyle, EventRange {
 
 /** The pauses of a lecture: its bookmarks alone, or the steps of a range of events with the bookmarks in `stops` attached. */
 export type LectureSource = ({ readonly bookmarks: readonly Bookmark[] } | (EventRange & { readonly stops?: readonly Bookmark[] })) & {
-  readonly edits?: SlideEdits;
+  /** The slots that every pause shows. By default, they follow the steps. */
+  readonly slots?: LogViewport | null;
   /** The view of pauses whose bookmark names none. The default is the cluster and the log. */
   readonly view?: BoardView;
 };

@@ -1,6 +1,6 @@
 // Reads the positions at which slides or a video pause from a run: its steps, its bookmarks, or both.
 import { pluralize } from '../../../base/index.ts';
-import type { BoardView } from '../../../core/history/run-annotations.ts';
+import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
 import { isQuestionSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -21,15 +21,20 @@ interface PauseOnBoard extends LecturePause {
 export function listPauses(source: LectureSource, cursor: RunCursor, audience: SlidesAudience): readonly PauseOnBoard[] {
   const bookmarks =
     'bookmarks' in source ? source.bookmarks : source.stops?.filter(({ event }) => event >= source.from && event <= source.to);
-  const steps = 'bookmarks' in source ? [] : readSteps(cursor, source.from, source.to);
-  const pauses = listLecturePauses(steps, bookmarks ?? [], audience, source.edits);
+  const steps = 'bookmarks' in source ? readBookmarkedSteps(cursor, source.bookmarks) : readSteps(cursor, source.from, source.to);
+  const pauses = listLecturePauses(steps, bookmarks ?? [], audience, 'bookmarks' in source);
   if (pauses.length === 0) throw new UserFacingError('No step is selected.');
   return pauses.map((pause) => ({
     ...pause,
     stepIndex: pause.stop === null ? pause.index : (pause.stop.step ?? null),
     view: pause.stop?.view ?? source.view ?? 'both',
-    slots: source.edits?.slots ?? undefined,
+    slots: source.slots ?? undefined,
   }));
+}
+
+function readBookmarkedSteps(cursor: RunCursor, bookmarks: readonly Bookmark[]): Step[] {
+  const events = new Set(bookmarks.filter(({ step }) => step !== undefined).map(({ event }) => event));
+  return [...events].flatMap((event) => [...(cursor.steps?.(event, event) ?? [])]);
 }
 
 function readSteps(cursor: RunCursor, from: number, to: number): Step[] {
@@ -54,7 +59,4 @@ export function seekToPause(cursor: RunCursor, pause: PauseOnBoard, shown: Lectu
   return { ...cursor.frame(), ...(board && { board }) };
 }
 
-export function describePauses(pauses: readonly LecturePause[]): string {
-  const [steps, bookmarks] = [pauses.filter(({ step }) => step !== null).length, pauses.filter(({ stop }) => stop !== null).length];
-  return [...(steps > 0 ? [pluralize(steps, 'step')] : []), ...(bookmarks > 0 ? [pluralize(bookmarks, 'bookmark')] : [])].join(' and ');
-}
+export const describePauses = (pauses: readonly LecturePause[]): string => pluralize(pauses.length, 'step');

@@ -5,13 +5,15 @@ import { convertRunToLessonText } from '../../lessons/model/run-to-lesson.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 import { isFrozenEngine } from '../../../core/sim/engines.ts';
+import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 
 /** Throws if the run uses a frozen engine or cannot be converted. */
 export function traceToLessonText(source: TraceOperationInput): string {
   const engine = detectTraceEngine(source.text);
   if (isFrozenEngine(engine))
     throw new UserFacingError(`${source.name} is a run of an earlier engine, ${engine}. Replay it on the current engine to make a lesson.`);
-  const text = convertRunToLessonText(readTraceOrThrow(source).run);
+  const cursor = makeRunCursor(source);
+  const text = convertRunToLessonText(readTraceOrThrow(source).run, (event) => [...cursor.steps!(event, event)]);
   if (!text.ok) throw new UserFacingError(text.error);
   return text.value;
 }

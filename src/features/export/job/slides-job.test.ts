@@ -9,7 +9,7 @@ import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { TextShape } from '../../../core/view/drawing/shapes.ts';
 import type { RunCursor } from '../../../runtime/engines/engine.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
-import { NO_SLIDE_EDITS, slideKeyOf, type SlideEdits, type SlidesAudience } from '../model/lecture-slides.ts';
+import type { SlidesAudience } from '../model/lecture-slides.ts';
 import { exportLectureSlides } from './slides-job.ts';
 
 const openFailover = (): RunCursor => makeRunCursor({ name: 'test', text: `${DEFAULT_SCENARIO.text}\nrun 150ms` });
@@ -109,9 +109,8 @@ it.each([2, 4])('shows a reason of %i long sentences in full', (count) => {
 
 describe('edited slides', () => {
   const steps = [...openFailover().steps!(noOp.event - 12, noOp.event + 12)];
-  const keys = steps.map((step) => slideKeyOf({ ...step, step, stop: null }));
-  async function exportEdited(edits: Partial<SlideEdits>, more = {}, stops: Bookmark[] = []): Promise<string[]> {
-    const source = { from: noOp.event - 12, to: noOp.event + 12, stops, edits: { ...NO_SLIDE_EDITS, ...edits } };
+  async function exportEdited(options: object, more = {}, stops: Bookmark[] = []): Promise<string[]> {
+    const source = { from: noOp.event - 12, to: noOp.event + 12, stops, ...options };
     const job = { kind: 'slides', as: 'svg', theme: 'light', source, audience: 'presenter', ...more } as const;
     const { file } = await exportLectureSlides(job, 'My run', openFailover(), () => undefined);
     return Object.values(unzipSync(new Uint8Array(await file.arrayBuffer()))).map((bytes) => strFromU8(bytes));
@@ -119,13 +118,17 @@ describe('edited slides', () => {
   const visibleTexts = (svg: string): string[] => [...svg.matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text]) => text!);
 
   it('have only the selected steps, numbered without gaps, and the edited captions', async () => {
-    const slides = await exportEdited({ skipped: keys.slice(2), captions: { [keys[0]!]: ' ', [keys[1]!]: 'Who <leads>?' } });
+    const [first, second] = steps.map(({ event, index }) => ({ branch: 1, event, step: index, text: '' }));
+    const slides = await exportSlides([
+      { ...first!, title: 'Outdated', generatedTitle: true },
+      { ...second!, title: 'Who <leads>?', explanation: 'My words.' },
+    ]);
     expect(slides.map((svg) => visibleTexts(svg).join(' '))).toEqual([
       expect.stringContaining(steps[0]!.headline),
-      expect.stringMatching(/^Who &lt;leads&gt;\? /),
+      expect.stringMatching(/^Who &lt;leads&gt;\? My words\./),
     ]);
     expect(visibleTexts(slides[1]!)).toContain('2 / 2');
-    await expect(exportEdited({ skipped: keys })).rejects.toThrow('No step is selected.');
+    await expect(exportSlides([])).rejects.toThrow('No step is selected.');
   });
 
   it.each([

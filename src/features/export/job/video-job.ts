@@ -20,6 +20,7 @@ import {
 import type { ExportedFile, LectureSource, VideoExportJob } from './export-types.ts';
 import { makeGifEncoder } from './gif.ts';
 import { describePauses, listPauses, seekToPause } from './lecture-pauses.ts';
+import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 
 export const exportVideo = (job: VideoExportJob, cursor: RunCursor, report: ProgressCallback): Promise<ExportedFile> =>
   job.source === undefined ? exportAtFixedSpeed(job, cursor, report) : exportLecture(job, job.source, cursor, report);
@@ -91,7 +92,7 @@ export function* generateVideoFrames(
   }
 }
 
-/** Between bookmarks the run plays at the chosen speed. Steps follow each other with the motion of the guided view. */
+/** Steps follow each other with the motion of the guided view. Engine 3 has none, so it plays between bookmarks at the chosen speed. */
 async function exportLecture(
   job: VideoExportJob,
   source: LectureSource,
@@ -101,15 +102,13 @@ async function exportLecture(
   const { fps, speed } = job;
   const pauses = listPauses(source, cursor, 'presenter');
   const ahead = cursor.fork();
-  const times = 'bookmarks' in source ? pauses.map(({ event }) => (ahead.to(event, report), ahead.at)) : [];
+  const times = cursor.motion === undefined ? pauses.map(({ event }) => (ahead.to(event, report), ahead.at)) : [];
   const transitions = times.slice(1).map((to, i) => ({ from: times[i]!, to, speed, fps }));
   const stills = pauses.flatMap((pause) => pause.stills);
   const motionSeconds =
-    'bookmarks' in source
+    cursor.motion === undefined
       ? []
       : pauses.map((pause, i) => {
-          // The previous caption would be false during the events of skipped steps, so the video cuts.
-          if (pause.followsSkipped) return 0;
           const frame = seekToPause(ahead, pause, pause.stills[0]!.shown, report);
           return scheduleArrival(ahead, pauses[i - 1]?.event, frame).seconds + ENTRY_SECONDS;
         });
@@ -139,7 +138,9 @@ async function exportLecture(
         const elapsed = (motionSeconds[i]! * k) / frames;
         // The previous step's text stays until the board has shown the events.
         const captioned = elapsed < schedule.seconds ? previous! : { frame, shown };
-        const { sentence, reason = '' } = captioned.shown;
+        // It would be false during the events of skipped steps.
+        const isBlank = captioned === previous && skipsSteps(previous.frame, pause);
+        const { sentence, reason = '' } = isBlank ? { sentence: '' } : captioned.shown;
         const animate = (scene: BoardScene): BoardScene => sceneDuringMotion(schedule, previous?.frame ?? frame, scene, elapsed);
         await add(frame, { ...shown, sentence, reason }, { view, animate, captionFrame: captioned.frame });
       }
@@ -152,6 +153,11 @@ async function exportLecture(
       await add(next.frame, { ...previous!.shown, sentence: next.frame.sentence }, { view, t: next.t });
   }
   return video.end(`${seconds.toFixed(1)} seconds, from ${describePauses(pauses)}.`);
+}
+
+function skipsSteps({ board }: Frame, destination: StepPosition): boolean {
+  const next = board?.later[0];
+  return next === undefined || compareStepPositions(next, destination) < 0;
 }
 
 /** Returns the motion from the event `from` to `frame`, at which the cursor is. Without `from`, the motion is empty. */

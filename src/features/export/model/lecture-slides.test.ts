@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Step } from '../../../core/view/board/step.ts';
-import { listLecturePauses, NO_SLIDE_EDITS, slideKeyOf, type SlidesAudience } from './lecture-slides.ts';
+import { listLecturePauses, type SlidesAudience } from './lecture-slides.ts';
 
 const steps = [1, 3, 5, 7, 9].map((event) => ({ event, index: 0, headline: `Step ${event}.`, sentences: ['Why.'] }) as unknown as Step);
 const question = { ask: 'Which?', answers: [], why: 'That one.' };
@@ -21,17 +21,18 @@ it('leaves the answer, the steps after a question and their outcome out of a stu
   expect(slidesFor('students').map((s) => s.sentence)).toEqual(['Step 1.', 'Asked', 'Step 7.', 'Step 9.']);
 });
 
-it('marks each pause that follows skipped steps, where a video cuts', () => {
-  const skipped = listLecturePauses(steps, [], 'presenter').slice(1, 3).map(slideKeyOf);
-  const pauses = listLecturePauses(steps, [], 'presenter', { ...NO_SLIDE_EDITS, skipped });
-  expect(pauses.map((p) => `${p.event} ${p.followsSkipped}`)).toEqual(['1 false', '7 true', '9 false']);
+it('shows only the selected steps, each with its explanation', () => {
+  const pauses = listLecturePauses(steps, bookmarks, 'presenter', true);
+  expect(pauses.map(({ event, stills }) => [event, stills[0]!.shown.reason])).toEqual([
+    [3, 'Step 3. Why.'],
+    [6, ''],
+  ]);
 });
 
-it('shows a part of a routine write only with a bookmark or a caption, or if the reply is out of range', () => {
+it('shows a part of a routine write only with a bookmark, or if the reply is out of range', () => {
   const folded = steps.map((step) => (step.event < 7 ? { ...step, foldedInto: 7 } : step));
-  const captions = { [slideKeyOf(listLecturePauses(steps, [], 'presenter')[2]!)]: 'Chosen' };
   const eventsOf = (...args: Parameters<typeof listLecturePauses>) => listLecturePauses(...args).map(({ step }) => step!.event);
   expect(eventsOf(folded, [], 'presenter')).toEqual([7, 9]);
-  expect(eventsOf(folded, bookmarks.slice(0, 1), 'presenter', { ...NO_SLIDE_EDITS, captions })).toEqual([3, 5, 7, 9]);
+  expect(eventsOf(folded, bookmarks.slice(0, 1), 'presenter')).toEqual([3, 7, 9]);
   expect(eventsOf(folded.slice(0, 2), [], 'presenter')).toEqual([1, 3]);
 });

@@ -22,9 +22,6 @@ import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 
 export type ExportFormatId = 'trace' | 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
 
-/** `sequence`: the steps and bookmarks of an event range. `events`: an event range at a fixed speed, for video only. */
-export type ExportContent = 'sequence' | 'bookmarks' | 'steps' | 'events';
-
 export type ExportJobStatus =
   | { readonly stage: 'idle' }
   | ({ readonly stage: 'working' } & ExportProgress)
@@ -48,8 +45,8 @@ export interface ExportDialogOptions {
   readonly boardOnly: boolean;
   readonly slidesAs: Exclude<ImageFileFormat, 'tikz'>;
   readonly videoAs: VideoFormat;
-  /** The preferred content of slides and video. The run and the format may not offer it. */
-  readonly content: ExportContent;
+  /** Whether a video plays a range of events at a fixed speed, instead of the lecture. */
+  readonly hasFixedSpeed: boolean;
   readonly scale: number;
   /** If null, the export uses the page's theme. */
   readonly theme: ImageTheme | null;
@@ -79,7 +76,7 @@ const DEFAULT_OPTIONS: ExportDialogOptions = {
   boardOnly: false,
   slidesAs: VECTOR_FORMAT,
   videoAs: 'mp4',
-  content: 'sequence',
+  hasFixedSpeed: false,
   scale: 2,
   theme: null,
   log: true,

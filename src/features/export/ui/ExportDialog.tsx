@@ -3,7 +3,7 @@ import { RadioGroup } from 'radix-ui';
 import { useEffect, useMemo, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
-import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-queries.ts';
+import { findLectureStart, bookmarksOnBranchPath } from '../../../ui/state/bookmark-queries.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import {
   cancelExport,
@@ -25,9 +25,9 @@ import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { contentOf, copyOf, buildExportJob, buildStandaloneHtmlExport, type ExportSettings } from './export-job.ts';
-import { ContentField, SlideFields, SlideList } from './LectureFields.tsx';
+import { ContentField, SlideFields, SlidePreview } from './LectureFields.tsx';
 import { MomentPreview } from './ImagePreview.tsx';
-import { useSlideEdits } from '../state/slide-edits.ts';
+import { useSlideSlots } from '../state/slide-draft.ts';
 import { VideoFields, nearestVideoSpeed } from './VideoFields.tsx';
 import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
@@ -64,11 +64,13 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const [partialRange, setPartialRange] = useState<EventRange>(() => eventRangeEndingAt(frame.event));
   const [fullRange, setFullRange] = useState<EventRange>({ from: 0, to: tip });
   const [stepRange, setStepRange] = useState<EventRange>(() => ({
-    from: Math.min(Math.max(0, frame.event - STEP_RANGE_EVENTS), bookmarks[0]?.event ?? tip),
+    from: (run?.lecture && bookmarks[0]?.event) ?? Math.min(Math.max(0, frame.event - STEP_RANGE_EVENTS), bookmarks[0]?.event ?? tip),
     to: Math.max(Math.min(tip, frame.event + STEP_RANGE_EVENTS), bookmarks.at(-1)?.event ?? 0),
   }));
   const hasSteps = useFrozenEngine() === null;
-  const isBySteps = (options.format === 'slides' || options.format === 'video') && contentOf({ options, bookmarks, hasSteps }) !== 'events';
+  const isSelection = run?.lecture === 'bookmarks';
+  const isBySteps =
+    (options.format === 'slides' || options.format === 'video') && contentOf({ options, bookmarks, hasSteps, isSelection }) !== 'events';
   const [range, setRange] = FULL_HISTORY_FORMATS.has(options.format)
     ? [fullRange, setFullRange]
     : isBySteps
@@ -76,9 +78,9 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
       : [partialRange, setPartialRange];
   const theme = options.theme ?? resolvedPageTheme();
   const still = useExportImage(frame, title, theme);
-  const edits = useSlideEdits();
+  const slots = useSlideSlots();
   const speed = options.speed ?? nearestVideoSpeed(playbackSpeed);
-  const settings: ExportSettings = { options, range, theme, speed, frame, image: still.image, bookmarks, edits, hasSteps };
+  const settings: ExportSettings = { options, range, theme, speed, frame, image: still.image, bookmarks, slots, hasSteps, isSelection };
   const phone = useLayoutMode() === 'phone';
   const job = buildExportJob(settings);
   const copy = copyOf(settings);
@@ -135,7 +137,7 @@ function FormatOptions({ settings, still, tip, onRange }: FormatOptionsProps) {
     return (
       <>
         <ContentField settings={settings} />
-        {contentOf(settings) === 'events' ? <MomentPreview settings={settings} /> : <SlideList settings={settings} />}
+        {contentOf(settings) === 'events' ? <MomentPreview settings={settings} /> : <SlidePreview settings={settings} />}
         {options.format === 'slides' ? <SlideFields settings={settings} /> : <VideoFields settings={settings} />}
         {contentOf(settings) !== 'bookmarks' && fields}
       </>
@@ -186,14 +188,19 @@ function CsvIntervalField() {
 
 function PageFields() {
   const { opensAt, embed } = useExportState((s) => s.options);
+  const isLecture = useRunState(({ run }) => findLectureStart(run) !== undefined);
   return (
     <>
-      <Segmented
-        label="Starting point"
-        value={opensAt}
-        options={{ shown: 'Current moment', start: 'Start of the run' }}
-        onChange={(at) => updateExportOptions({ opensAt: at })}
-      />
+      {isLecture ? (
+        <p className="kit-sentence">The page opens at the start of the lecture.</p>
+      ) : (
+        <Segmented
+          label="Starting point"
+          value={opensAt}
+          options={{ shown: 'Current moment', start: 'Start of the run' }}
+          onChange={(at) => updateExportOptions({ opensAt: at })}
+        />
+      )}
       <ToggleSwitch
         label="Guided view only"
         checked={embed}

@@ -1,55 +1,46 @@
-// Options of slides and video: what they follow, how they draw the board, and their steps and bookmarks, each with a checkbox and a caption.
+// Options of slides and video: a preview of the run's lecture, and how they draw the board.
 import { useMemo, useState } from 'react';
-import { notate, pluralize } from '../../../base/index.ts';
-import { ANNOTATION_LIMITS, type Bookmark } from '../../../core/history/run-annotations.ts';
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { SequenceItem } from '../../../core/view/board/sequence.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import { Button } from '../../../ui/kit/Button.tsx';
+import { IconButton, Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
-import { TextField } from '../../../ui/kit/Field.tsx';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
-import { listLectureItems, listStills, precedesProposals, slideKeyOf } from '../model/lecture-slides.ts';
+import { listLectureItems, listStills, precedesProposals } from '../model/lecture-slides.ts';
 import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
-import { updateExportOptions, type ExportContent } from '../state/export-state.ts';
-import { MAX_SLIDE_SLOTS, updateSlideEdits } from '../state/slide-edits.ts';
-import { effectiveSlidesAudience, contentOf, listContents, type ExportSettings } from './export-job.ts';
+import { updateExportOptions } from '../state/export-state.ts';
+import { MAX_SLIDE_SLOTS, setSlideSlots } from '../state/slide-draft.ts';
+import { effectiveSlidesAudience, contentOf, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField, ViewField } from './ImageFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
 import type { EventRange } from '../job/export-types.ts';
+import { closeDialog, openDrawer } from '../../../ui/state/ui-state.ts';
 
 const DEFAULT_SLOTS = 6;
 
-const CONTENT_LABELS: Readonly<Record<ExportContent, string>> = {
-  sequence: 'Steps and bookmarks',
-  bookmarks: 'Bookmarks',
-  steps: 'Steps',
-  events: 'Fixed speed',
-};
-
-export function ContentField({ settings }: { readonly settings: ExportSettings }) {
-  const contents = listContents(settings);
-  if (contents.length < 2) return null;
+export function ContentField({ settings: { options, hasSteps, bookmarks } }: { readonly settings: ExportSettings }) {
+  if (options.format !== 'video' || (!hasSteps && bookmarks.length === 0)) return null;
   return (
     <Segmented
       label="Content"
-      value={contentOf(settings)}
-      options={contents.map((value) => ({ value, label: CONTENT_LABELS[value] }))}
-      onChange={(content) => updateExportOptions({ content })}
+      value={options.hasFixedSpeed ? 'events' : 'steps'}
+      options={{ steps: 'Steps', events: 'Fixed speed' }}
+      onChange={(content) => updateExportOptions({ hasFixedSpeed: content === 'events' })}
     />
   );
 }
 
-function BoardFields({ settings: { options, edits, frame } }: { readonly settings: ExportSettings }) {
+function BoardFields({ settings: { options, slots, frame } }: { readonly settings: ExportSettings }) {
   const { slot } = useProtocolTexts();
-  const range = edits.slots && { first: edits.slots.firstSlot ?? 1, last: (edits.slots.firstSlot ?? 1) + edits.slots.slots - 1 };
-  const setRange = (next: SlotRange | null): void =>
-    updateSlideEdits({ slots: next && { firstSlot: next.first, slots: next.last - next.first + 1 } });
+  const range = slots && { first: slots.firstSlot ?? 1, last: (slots.firstSlot ?? 1) + slots.slots - 1 };
+  const setRange = (next: SlotRange | null): void => setSlideSlots(next && { firstSlot: next.first, slots: next.last - next.first + 1 });
   const last = Math.max(DEFAULT_SLOTS, frame.log.last);
   return (
     <div className="export-options">
@@ -90,67 +81,45 @@ export function SlideFields({ settings }: { readonly settings: ExportSettings })
 
 type Item = SequenceItem<Bookmark>;
 
-export function SlideList({ settings }: { readonly settings: ExportSettings }) {
-  const { range, bookmarks, edits } = settings;
-  const content = contentOf(settings);
-  const { reply: steps, error } = useLatestReply(JSON.stringify([range, content === 'bookmarks']), async () =>
-    content === 'bookmarks' ? [] : loadSteps(range),
-  );
-  const [focusedKey, setFocusedKey] = useState('');
+export function SlidePreview({ settings }: { readonly settings: ExportSettings }) {
+  const { range, bookmarks } = settings;
+  const isSelection = contentOf(settings) === 'bookmarks';
+  const { reply: steps, error } = useLatestReply(JSON.stringify([range, isSelection]), async () => (isSelection ? [] : loadSteps(range)));
+  const [position, setPosition] = useState(0);
   if (error !== '') return <p role="alert">{error}</p>;
   if (steps === null) return null;
   if (steps.length > MAX_EXPORTED_STEPS)
     return <p role="alert">{`These events have more than ${MAX_EXPORTED_STEPS} steps. Choose fewer events.`}</p>;
-  const isInRange = ({ event }: Bookmark): boolean => content === 'bookmarks' || (event >= range.from && event <= range.to);
-  const items = listLectureItems(
-    steps,
-    content === 'steps' ? [] : bookmarks.filter(isInRange),
-    effectiveSlidesAudience(settings),
-    settings.edits,
-  );
-  const keys = items.map(slideKeyOf);
-  const focused = items[keys.indexOf(focusedKey)] ?? items[0];
-  if (focused === undefined) return <p role="alert">These events have no steps. Choose more events.</p>;
-  const setIncluded = (changed: readonly string[], isIncluded: boolean): void =>
-    updateSlideEdits({ skipped: [...edits.skipped.filter((key) => !changed.includes(key)), ...(isIncluded ? [] : changed)] });
-  const count = keys.filter((key) => !edits.skipped.includes(key)).length;
+  const stops = bookmarks.filter(({ event }) => isSelection || (event >= range.from && event <= range.to));
+  const items = listLectureItems(steps, stops, effectiveSlidesAudience(settings));
+  const index = Math.min(position, items.length - 1);
+  if (index < 0) return <p role="alert">These events have no steps. Choose more events.</p>;
   return (
     <>
       <div className="kit-actions">
-        <Button size="sm" onClick={() => setIncluded(keys, count < keys.length)}>
-          {count < keys.length ? 'Select all' : 'Select none'}
+        <Button size="sm" onClick={() => (closeDialog(), openDrawer('notes'))}>
+          Select steps and edit captions
         </Button>
-        <p className="kit-sentence">{`${count} of ${pluralize(keys.length, content === 'bookmarks' ? 'bookmark' : 'step')} selected. Empty a caption to restore it.`}</p>
+        <span className="kit-spacer" />
+        <IconButton
+          icon={ChevronLeft}
+          size="sm"
+          label="Preview the previous step"
+          disabled={index === 0}
+          onClick={() => setPosition(index - 1)}
+        />
+        <p className="kit-sentence">{`Step ${index + 1} of ${items.length}`}</p>
+        <IconButton
+          icon={ChevronRight}
+          size="sm"
+          label="Preview the next step"
+          disabled={index === items.length - 1}
+          onClick={() => setPosition(index + 1)}
+        />
       </div>
-      <ol className="export-slides" aria-label="Steps to export">
-        {items.map((item, i) => {
-          const [key, original] = [keys[i]!, item.stop?.title ?? notate(item.step!.headline)];
-          return (
-            <li key={key} data-current={item === focused || undefined} onFocus={() => setFocusedKey(key)}>
-              <label>
-                <input
-                  type="checkbox"
-                  aria-label={`Include ${i + 1}: ${original}`}
-                  checked={!edits.skipped.includes(key)}
-                  onChange={(e) => setIncluded([key], e.target.checked)}
-                />
-                {i + 1}
-              </label>
-              <TextField
-                bare
-                label={`Caption ${i + 1}`}
-                maxLength={ANNOTATION_LIMITS.bookmarkTitle}
-                placeholder={original}
-                value={edits.captions[key] ?? original}
-                onChange={(e) => updateSlideEdits({ captions: { ...edits.captions, [key]: e.target.value } })}
-              />
-            </li>
-          );
-        })}
-      </ol>
       <div className="export-figure">
         <BoardFields settings={settings} />
-        <ItemPreview item={focused} settings={settings} />
+        <ItemPreview item={items[index]!} settings={settings} />
       </div>
     </>
   );
@@ -168,9 +137,9 @@ async function loadSteps({ from, to }: EventRange): Promise<StepMarker[]> {
 
 /** Shows the item's first slide. A frozen engine has no request for the frame of another event, so a job replays its run. */
 function ItemPreview({ item, settings }: { readonly item: Item; readonly settings: ExportSettings }) {
-  const { edits, options, theme, hasSteps } = settings;
+  const { slots, options, theme, hasSteps } = settings;
   const view = item.stop?.view ?? options.slidesView;
-  const request = { event: item.event, stepIndex: item.index, view, ...(edits.slots && { log: edits.slots }) };
+  const request = { event: item.event, stepIndex: item.index, view, ...(slots && { log: slots }) };
   const { reply } = useLatestReply(JSON.stringify([request, item.stop]), async () => {
     if (hasSteps) return { item, view, frame: await engine.request('frame-at', request) };
     return { item, view, frame: await runJob('replayFrame', { text: (await engine.request('save')).text, event: item.event }) };
@@ -180,10 +149,10 @@ function ItemPreview({ item, settings }: { readonly item: Item; readonly setting
     if (reply === null) return null;
     const { frame, item: loaded } = reply;
     const [{ board }, { stop }] = [frame, loaded];
-    const { shown } = listStills({ ...loaded, step: loaded.step && board!.step }, edits)[0]!;
+    const { shown } = listStills({ ...loaded, step: loaded.step !== null || stop?.step !== undefined ? board!.step : null })[0]!;
     const hidesStep = board && stop !== null && stop.step === undefined && !(stop.question !== undefined && precedesProposals(board));
     const shownFrame = hidesStep ? { ...frame, board: { ...board, step: null } } : frame;
     return drawLectureSlide(shownFrame, shown, { theme, view: reply.view, isBoardOnly });
-  }, [reply, edits, theme, isBoardOnly]);
+  }, [reply, theme, isBoardOnly]);
   return picture && <ImagePreview picture={picture} />;
 }

@@ -35,8 +35,8 @@ export function VideoFields({ settings }: { readonly settings: ExportSettings })
   const { videoAs: as, fps, width } = options;
   const content = contentOf(settings);
   // A video of steps sets its own pace.
-  const hasSpeed = content === 'events' || content === 'bookmarks';
-  const pauses = listLecturePauses([], bookmarks, 'presenter', settings.edits);
+  const hasSpeed = content === 'events' || !settings.hasSteps;
+  const pauses = listLecturePauses([], bookmarks, 'presenter');
   const [from, to] = content === 'bookmarks' ? [pauses[0]?.event ?? 0, pauses.at(-1)?.event ?? 0] : [range.from, range.to];
   const times = useLatestReply(`${from} ${to} ${hasSpeed}`, async () =>
     hasSpeed ? { from: await timeOf(from), to: await timeOf(to) } : null,
@@ -92,11 +92,11 @@ const timeOf = async (event: number): Promise<Micros> =>
 
 /** Describes the video's duration and frame count, with a warning if it exceeds the limit. */
 function describeLength(times: { readonly from: Micros; readonly to: Micros }, settings: ExportSettings): string {
-  const { options, speed, bookmarks, edits } = settings;
+  const { options, speed, bookmarks } = settings;
   const as = options.videoAs;
   const plan = { ...times, speed, fps: options.fps[as] };
   if (contentOf(settings) === 'bookmarks') {
-    const pauses = listLecturePauses([], bookmarks, 'presenter', edits);
+    const pauses = listLecturePauses([], bookmarks, 'presenter');
     const stills = pauses.flatMap((pause) => pause.stills);
     const seconds = stills.reduce((sum, still) => sum + still.seconds, (times.to - times.from) / 1_000_000 / speed);
     return `About ${formatInteger(Math.round(seconds))} seconds, from ${pluralize(pauses.length, 'bookmark')}.`;

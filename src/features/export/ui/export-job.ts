@@ -2,13 +2,16 @@
 import { engine } from '../../../ui/state/engine-client.ts';
 import { listPrivateRunContent, traceFor, type SharedCopy } from '../../../ui/state/shared-copy.ts';
 import { hasPresenterNotes, type PrivateContent } from '../../../core/scenario/student-copy.ts';
-import type { ExportContent, ExportDialogOptions } from '../state/export-state.ts';
+import type { ExportDialogOptions } from '../state/export-state.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { LogViewport } from '../../../core/view/project-log.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ExportJob, ExportResult, EventRange } from '../job/export-types.ts';
-import type { SlideEdits, SlidesAudience } from '../model/lecture-slides.ts';
+import type { SlidesAudience } from '../model/lecture-slides.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
+import { findLectureStart } from '../../../ui/state/bookmark-queries.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 
 export interface ExportSettings {
   readonly options: ExportDialogOptions;
@@ -21,7 +24,9 @@ export interface ExportSettings {
   readonly image: VectorImage | null;
   /** Bookmarks on the run's current branch. */
   readonly bookmarks: readonly Bookmark[];
-  readonly edits: SlideEdits;
+  /** Whether the run's lecture skips the steps without a bookmark. */
+  readonly isSelection: boolean;
+  readonly slots: LogViewport | null;
   /** False for a run of a frozen engine. */
   readonly hasSteps: boolean;
 }
@@ -31,10 +36,10 @@ const FIGURE_PNG_SCALE = 6;
 
 /** Returns null if the format does not use the worker, or its data is not ready. */
 export function buildExportJob(settings: ExportSettings): ExportJob | null {
-  const { options, range, theme, speed, frame, image, bookmarks, edits } = settings;
+  const { options, range, theme, speed, frame, image, bookmarks, slots } = settings;
   const content = contentOf(settings);
-  const pauses = content === 'bookmarks' ? { bookmarks } : { ...range, stops: content === 'sequence' ? bookmarks : [] };
-  const source = { ...pauses, edits, view: options.slidesView };
+  const pauses = content === 'bookmarks' ? { bookmarks } : { ...range, stops: bookmarks };
+  const source = { ...pauses, slots, view: options.slidesView };
   const style = { theme, log: options.log };
   const { pictureAs, scale, videoAs } = options;
   switch (options.format) {
@@ -70,27 +75,20 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
   }
 }
 
-type ContentSettings = Pick<ExportSettings, 'options' | 'bookmarks' | 'hasSteps'>;
+type ContentSettings = Pick<ExportSettings, 'options' | 'bookmarks' | 'hasSteps' | 'isSelection'>;
 
-/** Returns the contents that the run and the format offer, the default first. */
-export const listContents = ({ options, bookmarks, hasSteps }: ContentSettings): ExportContent[] => [
-  ...(bookmarks.length > 0 && hasSteps ? (['sequence'] as const) : []),
-  ...(bookmarks.length > 0 ? (['bookmarks'] as const) : []),
-  ...(hasSteps ? (['steps'] as const) : []),
-  ...(options.format === 'video' ? (['events'] as const) : []),
-];
+/** `sequence`: the steps and bookmarks of an event range. `events`: an event range at a fixed speed, for video only. */
+type ExportContent = 'sequence' | 'bookmarks' | 'events';
 
-/** Slides of a frozen engine's run without bookmarks fall back to steps, and the export then explains why it has none. */
-export function contentOf(settings: ContentSettings): ExportContent {
-  const contents = listContents(settings);
-  return contents.includes(settings.options.content) ? settings.options.content : (contents[0] ?? 'steps');
+/** Slides of a frozen engine's run without bookmarks fall back to the sequence, and the export then explains why it has none. */
+export function contentOf({ options, bookmarks, hasSteps, isSelection }: ContentSettings): ExportContent {
+  if (options.format === 'video' && (options.hasFixedSpeed || (!hasSteps && bookmarks.length === 0))) return 'events';
+  return bookmarks.length > 0 && (isSelection || !hasSteps) ? 'bookmarks' : 'sequence';
 }
 
 /** Only slides with questions have a student copy. */
 const offersStudentCopy = (settings: ContentSettings): boolean =>
-  settings.options.format === 'slides' &&
-  contentOf(settings) !== 'steps' &&
-  settings.bookmarks.some(({ question }) => question !== undefined);
+  settings.options.format === 'slides' && settings.bookmarks.some(({ question }) => question !== undefined);
 
 export const effectiveSlidesAudience = (settings: ContentSettings): SlidesAudience =>
   offersStudentCopy(settings) && settings.options.audience === 'students' ? 'students' : 'presenter';
@@ -111,7 +109,7 @@ function listPrivateExportContent(settings: ExportSettings): readonly PrivateCon
 export async function buildStandaloneHtmlExport({ options, frame }: ExportSettings, title: string): Promise<ExportResult> {
   const { makeStandalonePage } = await import('../../../ui/state/standalone-export.ts');
   const { name, text } = await engine.request('save');
-  const event = options.opensAt === 'shown' ? frame.event : null;
+  const event = options.opensAt === 'shown' && findLectureStart(useRunState.getState().run) === undefined ? frame.event : null;
   const file = await makeStandalonePage(traceFor(options.audience, text), title, { event, embed: options.embed });
   return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'The file works offline in any browser.' };
 }

@@ -97,7 +97,7 @@ export async function startAssignmentDraft(): Promise<void> {
   const start = { session: run.session, event: frame.event, original: null };
   if (draft.edited && !draft.shared) return useAssignmentDraft.setState(start);
   const blank = { ...EMPTY, ...start, title: run.title.slice(0, 120) };
-  const bookmark = bookmarkAt(run, frame.event);
+  const bookmark = bookmarkAt(run, frame) ?? bookmarkAt(run, { event: frame.event });
   if (bookmark === undefined) return useAssignmentDraft.setState(blank);
   const existing = parseAssignment(bookmark.text);
   if (existing === null) return useAssignmentDraft.setState({ ...blank, title: bookmark.title, question: questionOf(bookmark) });
@@ -124,8 +124,8 @@ function toEditedText(text: string): string {
   return withDefaultNodeNames(named) === text ? named : text;
 }
 
-/** Returns the bookmark's question without revealing the right answer, or the bookmark's text if it has no question. */
-function questionOf({ text, question }: BookmarkViewModel): string {
-  if (question === undefined) return text;
+/** Returns the bookmark's question without revealing the right answer, or else its public text. */
+function questionOf({ explanation = '', question }: BookmarkViewModel): string {
+  if (question === undefined) return explanation;
   return [question.ask, ...question.answers.map((a) => `– ${a.text}`)].join('\n');
 }

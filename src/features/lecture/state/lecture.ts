@@ -1,6 +1,7 @@
 // Lecture mode. One key goes through the run's steps, and at a bookmark with a question it first reveals the answer. Loaded when a lecture
 // starts.
 import { create } from 'zustand';
+import type { BookmarkLocation } from '../../../core/history/run-annotations.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { bookmarksOnBranchPath, findAdjacentBookmark } from '../../../ui/state/bookmark-queries.ts';
 import { reportDisplayError } from '../../../ui/state/error-reports.ts';
@@ -9,11 +10,12 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { getCurrentBookmark, respondToBookmark, revealAnswer, useBookmarkResponses } from '../../../ui/state/open-question.ts';
 import { frameSource, latestSimFrame } from '../../../ui/state/frame-source.ts';
 import { useSequenceGuide, type StepTarget } from '../../../ui/state/sequence-guide.ts';
-import { goToBookmark, moveInSequence, type BookmarkLocation } from '../../../ui/state/step-playback.ts';
+import { goToBookmark, moveInSequence } from '../../../ui/state/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import type { LessonResumePoint } from './lesson-lecture.ts';
 import { closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';
 import { pausePlayback } from '../../../ui/state/playback.ts';
+import { closeCaptionEditor } from '../../../ui/state/lecture-mode.ts';
 
 /** A move that skipped steps or changed the branch or the run. Back reverses it as a whole. */
 interface Jump {
@@ -46,11 +48,12 @@ export async function startLecture(where: 'two' | 'one', opened: Window | null):
   else closeProjector();
   if (lecture === 'off') initLecture();
   useUiState.setState({ lecture: where === 'two' ? 'desk' : 'hall', drawer: null });
+  closeCaptionEditor();
   selectPhoneLessonTab();
   if (lecture === 'off') await enqueueMove(showBeginning);
 }
 
-/** A lecture begins at the playhead, but not later than the first bookmark. */
+/** A prepared lecture begins at its first bookmark. Any other run begins there or at the playhead, whichever is earlier. */
 async function showBeginning(): Promise<boolean> {
   useBookmarkResponses.setState({}, true);
   await pausePlayback();
@@ -60,7 +63,7 @@ async function showBeginning(): Promise<boolean> {
   const stop = lesson ? (await import('./lesson-lecture.ts')).getActiveLessonStop() : null;
   const [first] = bookmarksOnBranchPath(run);
   if (stop !== null) await presentLessonRun(stop).then(leaveLesson);
-  else if (first !== undefined && first.event <= frame.event) await goToBookmark(first);
+  else if (first !== undefined && (run.lecture !== undefined || first.event <= frame.event)) await goToBookmark(first);
   return true;
 }
 
@@ -138,7 +141,7 @@ export function findUpcomingBookmark(): BookmarkViewModel | undefined {
   const { plannedBranch } = useLecture.getState();
   const passed = bookmarksOnBranchPath(run).filter(({ event }) => event <= frame.event);
   const planned = bookmarksOnBranchPath({ ...run, branches: run.branches.map((b) => ({ ...b, current: b.id === plannedBranch })) });
-  return findAdjacentBookmark(run, frame.event, 1) ?? (passed.every((b) => planned.includes(b)) ? planned[passed.length] : undefined);
+  return findAdjacentBookmark(run, frame, 1) ?? (passed.every((b) => planned.includes(b)) ? planned[passed.length] : undefined);
 }
 
 let lastMove = Promise.resolve(true);

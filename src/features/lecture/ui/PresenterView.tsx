@@ -4,9 +4,8 @@ import { ArrowLeft, ArrowRight, Eye, MonitorUp, Pencil, Presentation, SkipForwar
 import { verbatimQuestion } from '../../../core/view/board/draw-slide.ts';
 import { verbatim } from '../../../base/index.ts';
 import { formatTime } from '../../../base/units.ts';
-import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
+import { CommandIconButton, CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
-import { openBookmarkEditor } from '../../bookmarks/state/bookmarks.ts';
 import { endLecture, findUpcomingBookmark, skipToNextBookmark, useLecture, type LectureState } from '../state/lecture.ts';
 import { useAudience, useProjector } from '../state/projector.ts';
 import { startPresenting } from '../state/projector-window.ts';
@@ -16,6 +15,7 @@ import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { captionOf } from '../../../core/view/board/sequence.ts';
 import './lecture.css';
 
 export function PresenterView() {
@@ -91,14 +91,13 @@ function ProjectorStatus() {
 }
 
 function PresenterNotes({ bookmark, isOpen, readOnly }: CurrentBookmark & { readonly readOnly: boolean }) {
-  const [title, text, question] = [verbatim(bookmark.title), verbatim(bookmark.text), verbatimQuestion(bookmark.question)];
+  const step = useRunState(({ frame }) => frame?.board?.step ?? null);
+  const [title, text, question] = [captionOf(step, bookmark), verbatim(bookmark.text), verbatimQuestion(bookmark.question)];
   return (
     <section aria-label="Now">
       <h2 className="desk-sentence">
         {title}
-        {!readOnly && (
-          <IconButton icon={Pencil} label="Edit this bookmark" variant="quiet" size="sm" onClick={() => openBookmarkEditor(bookmark)} />
-        )}
+        {!readOnly && <CommandIconButton command="bookmark" icon={Pencil} label="Edit this bookmark" variant="quiet" size="sm" />}
       </h2>
       {text !== '' && <p className="desk-text">{text}</p>}
       {question !== undefined && (

@@ -1,13 +1,15 @@
 // Exports a run with bookmarks as lesson text. Each bookmark becomes a lesson stop with the same text and question, and the inputs between
 // bookmarks become scenario lines.
-import { ok, errorResult, titleToLessonId, type Result, type Micros } from '../../../base/index.ts';
+import { notate, type EventNumber, ok, errorResult, titleToLessonId, type Result, type Micros } from '../../../base/index.ts';
 import type { Bookmark, BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { ScenarioTranscriber } from '../../../core/scenario/scenario-transcriber.ts';
 import { tryParse, printMicros } from '../../../core/syntax/token-reader.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
+import type { Step } from '../../../core/view/board/step.ts';
 import { escapeInlineMarkdown, escapeParagraph } from './escape-markdown.ts';
+import { composeSlide } from '../../../core/view/board/draw-slide.ts';
 
 /** Virtual milliseconds per real second. At this speed a round trip on the default network takes two seconds. */
 const DEFAULT_SPEED_MILLIS = 10;
@@ -17,8 +19,11 @@ const MAX_SEGMENT_SECONDS = 10;
 const LINE_WIDTH = 120;
 
 /** Fails if the run has no bookmarks or contains something that the scenario language cannot express. */
-export function convertRunToLessonText(run: Run): Result<string> {
-  const bookmarks = bookmarksOf(run);
+export function convertRunToLessonText(run: Run, stepsAt: (event: EventNumber) => readonly Step[] = () => []): Result<string> {
+  const bookmarks = bookmarksOf(run).map((bookmark) => {
+    const hasStepText = bookmark.step !== undefined && (run.lecture !== undefined || bookmark.generatedTitle);
+    return withCaptionAsText(bookmark, (hasStepText && stepsAt(bookmark.event).findLast(({ index }) => index <= bookmark.step!)) || null);
+  });
   if (bookmarks.length === 0) return errorResult('The run has no bookmarks. Each bookmark becomes a lesson step; press B to add one.');
   const written = tryParse('The run', () => segmentsTo(toFlattenedRun(run), bookmarks));
   if (!written.ok) return written;
@@ -39,13 +44,22 @@ export function convertRunToLessonText(run: Run): Result<string> {
   return ok(`${blocks.filter((block) => block !== '').join('\n\n')}\n`);
 }
 
+/** Gives a bookmark the texts that the board shows for it. As there, whatever could answer its question comes after the answer. */
+function withCaptionAsText(bookmark: Bookmark, step: Step | null): Bookmark {
+  const { sentence, reason = '' } = composeSlide(step, bookmark, true);
+  const { question, generatedTitle, title, text } = bookmark;
+  if (question === undefined) return { ...bookmark, title: notate(sentence), text: [notate(reason), text].filter(Boolean).join('\n') };
+  const why = [question.why, generatedTitle && notate(sentence), notate(reason)].filter(Boolean).join(' ');
+  return { ...bookmark, title: generatedTitle ? 'Question' : title, question: { ...question, why } };
+}
+
 /** Returns the bookmarks of the current branch, and those of its ancestors up to each fork point. */
 function bookmarksOf({ bookmarks, branches, current }: Run): readonly Bookmark[] {
   const collected: Bookmark[] = [];
   let limit = Infinity;
   for (let b = branches.find((x) => x.id === current); b !== undefined; b = branches.find((x) => x.id === b!.parent)) {
     const { id } = b;
-    collected.push(...bookmarks.filter((m) => m.branch === id && m.event <= limit));
+    collected.push(...bookmarks.filter((m) => m.branch === id && m.event <= limit && !m.skipped));
     limit = Math.min(limit, b.forkEvent);
   }
   return collected.sort((a, b) => a.event - b.event);

@@ -1,5 +1,5 @@
 // A bookmark's caption, text and question, in place of the step's caption. Choosing an answer reveals the right one.
-import { Eye, Pencil } from 'lucide-react';
+import { Eye, Lock, Pencil } from 'lucide-react';
 import { verbatim } from '../../../base/index.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { composeSlide, slideTexts, verbatimQuestion } from '../../../core/view/board/draw-slide.ts';
@@ -22,7 +22,9 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
   const { headline, reason } = slideTexts(composeSlide(frame.board?.step ?? null, bookmark, !isOpen), frame);
   const question = verbatimQuestion(bookmark.question);
   // An assignment's goals are stored in the bookmark's text as scenario syntax, which is not for display.
-  const text = parseAssignment(bookmark.text)?.question ?? verbatim(bookmark.text);
+  const assignment = parseAssignment(bookmark.text);
+  // A color could give away the answer to an open question.
+  const colors = isOpen ? undefined : explainFrame(frame, false).colors;
   const answers = (question?.answers ?? []).map(({ text: content, right }, i) => ({
     content,
     isChosen: i === response,
@@ -30,7 +32,7 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
   }));
   const choices =
     answers.length > 0 ? (
-      <AnswerList answers={answers} labels="digits" isLocked={!isOpen} onChoose={(i) => respondToBookmark(bookmark, i)} />
+      <AnswerList answers={answers} labels="letters" isLocked={!isOpen} onChoose={(i) => respondToBookmark(bookmark, i)} />
     ) : (
       <Button icon={Eye} aria-disabled={!isOpen || undefined} onClick={() => respondToBookmark(bookmark, 'revealed')}>
         Show the answer
@@ -39,7 +41,9 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
   return (
     <QuestionCaption label="Bookmark" className="bookmark-text" answers={question === undefined ? null : choices}>
       <header className="kit-row">
-        <h2>{headline}</h2>
+        <h2>
+          <ColoredText text={headline} colors={colors} />
+        </h2>
         {!isReadOnly && !embed && (
           <CommandIconButton command="bookmark" icon={Pencil} label="Edit this bookmark" variant="quiet" size="sm" />
         )}
@@ -50,10 +54,16 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
           <Status>{isOpen ? '' : question.why}</Status>
         </>
       )}
-      {text !== '' && <p>{text}</p>}
+      {assignment !== null && <p>{assignment.question}</p>}
       {reason !== '' && (
         <p>
-          <ColoredText text={reason} colors={explainFrame(frame, false).colors} />
+          <ColoredText text={reason} colors={colors} />
+        </p>
+      )}
+      {assignment === null && bookmark.text !== '' && (
+        <p className="bookmark-note">
+          <Lock role="img" aria-label="Private note" />
+          {verbatim(bookmark.text)}
         </p>
       )}
     </QuestionCaption>

@@ -1,7 +1,7 @@
 // The bar of episodes. Each step has a cell that lasts until the next step. A click goes to the step, and a drag moves through time.
 import { useLayoutEffect, useRef, useState, type MouseEvent, type PointerEvent, type ReactNode } from 'react';
-import { verbatim, type Micros } from '../../../base/index.ts';
-import type { NearbySequence, SequenceItem } from '../../../core/view/board/sequence.ts';
+import type { Micros } from '../../../base/index.ts';
+import { captionOf, type NearbySequence, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
 import { seekTime } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
@@ -33,7 +33,7 @@ interface EpisodeBarProps {
 }
 
 const labelOf = ({ step, stop }: SequenceItem): string =>
-  stop !== null ? verbatim(stop.title) : [step!.label, step!.command].filter(Boolean).join(' ');
+  stop !== null ? captionOf(step, stop) : [step!.label, step!.command].filter(Boolean).join(' ');
 
 export function EpisodeBar({ sequence, chapters, isTimed }: EpisodeBarProps): ReactNode {
   const ref = useRef<HTMLOListElement>(null);

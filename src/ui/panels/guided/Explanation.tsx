@@ -13,6 +13,8 @@ import { returnToQuestion, useWhyQuestion } from '../../state/why-question.ts';
 import { explainFrame } from './explain-frame.ts';
 import { GlossaryText } from './GlossaryText.tsx';
 import { StoryControls } from './StoryControls.tsx';
+import { useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture-mode.ts';
+import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 
 const BookmarkText = lazyComponent(async () => (await import('./BookmarkText.tsx')).BookmarkText);
 const WaitingRunHint = lazyComponent(async () => (await import('./WaitingRunHint.tsx')).WaitingRunHint);
@@ -26,14 +28,22 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
   const embed = useUiState((c) => c.embed);
   const panel = useInstructionPanel();
   const why = useWhyQuestion((s) => s.open);
+  const isEditing = useIsEditingCaption();
+  const isFollowing = useIsFollowingSelection();
   if (why?.isAway === false)
     return (
       <Suspense>
         <WhyCard answer={why.answer} />
       </Suspense>
     );
+  if (isEditing && !playing && why === null)
+    return (
+      <section className="explanation" aria-label="Explanation" data-part="now">
+        <FeatureSlot slot="CaptionEditor" />
+      </section>
+    );
   const Caption = (embed ? undefined : panel?.Caption) ?? Fragment;
-  const isAtEnd = !playing && !isHidden && frame?.board?.later.every(({ kind }) => kind === 'summary') === true;
+  const isAtEnd = !playing && !isHidden && !isFollowing && frame?.board?.later.every(({ kind }) => kind === 'summary') === true;
   return (
     <section className="explanation" aria-label="Explanation" data-part="now">
       <Suspense>
@@ -50,7 +60,7 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
             Back to the question
           </Button>
         )}
-        {why === null && !isHidden && panel === null && <StoryControls />}
+        {why === null && !isHidden && panel === null && !isFollowing && <StoryControls />}
       </div>
       {children}
     </section>
@@ -97,6 +107,9 @@ export function BookmarkSlot({ children }: { readonly children?: ReactNode }) {
   const isCard = children === undefined;
   const showsQuestion = current?.bookmark.question !== undefined && !(isCard && isInLecture);
   const isInPanel = useInstructionPanel()?.showsBookmarks === true && !showsQuestion;
+  const isEditing = useIsEditingCaption();
+  const playing = useRunState((s) => s.playing);
+  if (isCard && !isGuided && isEditing && !playing) return <FeatureSlot slot="CaptionEditor" />;
   if (current === null || isInPanel || (isCard && isGuided)) return children;
   const text = <BookmarkText {...current} />;
   return <Suspense>{isCard ? <div className="bookmark-card">{text}</div> : text}</Suspense>;

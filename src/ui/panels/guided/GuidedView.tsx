@@ -17,6 +17,7 @@ import { BOARD_VIEW_LABELS } from './board-view-labels.ts';
 import { Explanation } from './Explanation.tsx';
 import './guided.css';
 import { notifyEngineTooOld } from '../../state/engine-limits.ts';
+import { useIsEditingCaption } from '../../state/lecture-mode.ts';
 
 const Pseudocode = lazyComponent(async () => (await import('./Pseudocode.tsx')).Pseudocode);
 
@@ -30,6 +31,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const hasSteps = useRunState((s) => s.frame?.board !== undefined);
   const isFrozen = useRunState(isOnFrozenEngine);
   const questionRoom = useRunState(findQuestionRoom);
+  const isEditing = useIsEditingCaption();
   const isInLesson = useUiState((c) => c.lesson !== '' && !c.embed);
   const isAsking = useWhyQuestion((s) => s.open?.isAway === false);
   const isAtLessonStop = useUiState((c) => c.isAtLessonStop);
@@ -48,7 +50,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
     },
   };
   return (
-    <div className="guided" data-short={isPhone || undefined} data-question-room={isInLesson ? 'short' : questionRoom}>
+    <div className="guided" data-short={isPhone || undefined} data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}>
       <section className="guided-board" aria-label="Cluster and log" data-part="board">
         <Board canAsk={!hidesBallots && !isReading} plain={isAtLessonStop} {...(showsRule && { view: 'both' })} />
         {showsRule && (

@@ -1,9 +1,9 @@
 // The footer of the guided view: the playback controls and the bar of episodes.
 import { useLayoutEffect, type ReactNode } from 'react';
 import { Maximize2, SkipBack } from 'lucide-react';
-import { mayHaveNextStep, sequenceUpToQuestion } from '../../../core/view/board/sequence.ts';
+import { type NearbySequence, mayHaveNextStep, sequenceUpToQuestion } from '../../../core/view/board/sequence.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { bookmarksOnBranchPath } from '../../state/bookmark-queries.ts';
+import { findAdjacentBookmark, bookmarksOnBranchPath } from '../../state/bookmark-queries.ts';
 import { isUnanswered, useBookmarkResponses, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
@@ -13,6 +13,7 @@ import { PlaybackControls } from '../transport/PlaybackControls.tsx';
 import { EpisodeBar } from './EpisodeBar.tsx';
 import './step-bar.css';
 import { useLayoutMode } from '../../kit/layout-mode.ts';
+import { useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture-mode.ts';
 
 export function StepBar(): ReactNode {
   const frame = useRunState((s) => s.frame);
@@ -28,12 +29,18 @@ export function StepBar(): ReactNode {
   }, []);
   const responses = useBookmarkResponses();
   const bookmarks = run === null ? [] : bookmarksOnBranchPath(run);
-  const sequence =
-    guide?.sequence ?? sequenceUpToQuestion(frame ?? { event: 0 }, bookmarks, (bookmark) => isUnanswered(bookmark, responses));
+  const isEditing = useIsEditingCaption();
+  const isFollowing = useIsFollowingSelection();
+  const nearby = sequenceUpToQuestion(frame ?? { event: 0 }, bookmarks, (bookmark) => !isEditing && isUnanswered(bookmark, responses));
+  const sequence = guide?.sequence ?? (isFollowing ? withOnlyStops(nearby) : nearby);
+  const hasPrevious = isFollowing
+    ? findAdjacentBookmark(run!, frame!, -1) !== undefined
+    : !frame?.board?.recentStep || sequence.earlier.length > 0;
+  const start = isFollowing ? bookmarks[0] : undefined;
   return (
     <div className="step-bar">
       <PlaybackControls
-        hasPrevious={guide?.hasPrevious ?? (!frame?.board?.recentStep || sequence.earlier.length > 0)}
+        hasPrevious={guide?.hasPrevious ?? hasPrevious}
         hasNext={guide?.hasNext ?? (sequence.later.length > 0 || mayHaveNextStep(frame?.board))}
       />
       {!isPhone && (
@@ -42,15 +49,21 @@ export function StepBar(): ReactNode {
           label="Go to the start"
           keys="start"
           variant="quiet"
-          onClick={() => void showStep({ event: 0, index: 0 })}
+          onClick={() => void showStep({ event: start?.event ?? 0, index: start?.step ?? 0 })}
         />
       )}
       <EpisodeBar
         sequence={hidesStepsAhead ? { ...sequence, later: [] } : sequence}
-        chapters={frame?.board?.story?.chapters ?? []}
+        chapters={isFollowing ? [] : (frame?.board?.story?.chapters ?? [])}
         isTimed={guide?.sequence === undefined}
       />
       {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
     </div>
   );
 }
+
+const withOnlyStops = ({ earlier, current, later }: NearbySequence): NearbySequence => ({
+  earlier: earlier.filter(({ stop }) => stop !== null),
+  current,
+  later: later.filter(({ stop }) => stop !== null),
+});

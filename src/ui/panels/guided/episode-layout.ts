@@ -35,14 +35,15 @@ export const episodeStartOf = ({ chapter, items }: Episode): StepPosition | unde
 const titleWidthOf = ({ title }: Episode): number => GAP + Math.min(MAX_TITLE_WIDTH, estimateTextWidth(title, TITLE_SIZE) + ITEM_WIDTH);
 const itemsWidthOf = ({ items }: Episode): number => GAP + items.length * ITEM_WIDTH;
 
-/** A stop begins an episode with its own title. */
+/** A stop with a title of its own begins an episode. */
 export function groupByEpisode(items: readonly SequenceItem[]): Episode[] {
   const episodes: { readonly title: string; readonly items: SequenceItem[] }[] = [];
   let name = '';
   for (const item of items) {
     const last = episodes.at(-1);
-    if (last !== undefined && item.stop === null && item.step!.episode === name) last.items.push(item);
-    else episodes.push({ title: item.stop === null ? item.step!.episode : verbatim(item.stop.title), items: [item] });
+    const stop = item.step !== null && item.stop?.generatedTitle ? null : item.stop;
+    if (last !== undefined && stop === null && item.step!.episode === name) last.items.push(item);
+    else episodes.push({ title: stop === null ? item.step!.episode : verbatim(stop.title), items: [item] });
     name = item.step?.episode ?? name;
   }
   return episodes;

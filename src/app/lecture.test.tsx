@@ -1,0 +1,167 @@
+// @vitest-environment happy-dom
+// @module-tag slow
+// Prepares a lecture on the page, and checks what the run stores and what its readers get.
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { traceToLessonText } from '../features/export/job/lesson.ts';
+import { migrateSlideEdits } from '../features/export/state/migrate-slide-edits.ts';
+import { useSlideDraft } from '../features/export/state/slide-draft.ts';
+import { sendSimInput } from '../ui/state/actions.ts';
+import { engine } from '../ui/state/engine-client.ts';
+import { chooseNotation } from '../ui/state/notation.ts';
+import { openTraceFile } from '../ui/state/open-file.ts';
+import { useRunState } from '../ui/state/run-state.ts';
+import { showStep } from '../ui/state/step-playback.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
+import { markRunSaved } from '../ui/state/unsaved-changes.ts';
+import { closePage, currentFrame, openScenario, renderPage, settle } from './page-testing.tsx';
+
+const SCENARIO = `cluster 5 clients=0 seed=1
+timeout n1
+run until leader n1
+command x=1 to n1
+run until voted 1 on n2
+crash n1
+run until leader
+run 50ms`;
+
+const run = () => useRunState.getState().run!;
+const position = () => [currentFrame().event, currentFrame().board!.step?.index];
+const selection = () => run().bookmarks.map(({ event, step }) => [event, step]);
+const caption = () => screen.getByRole('region', { name: 'Explanation' }).textContent;
+const checkboxes = () => within(screen.getByRole('list', { name: 'Steps of the lecture' })).getAllByRole('checkbox');
+const listSteps = () => engine.request('steps-between', { from: 0, to: run().tipEvent });
+
+async function perform(action: () => unknown): Promise<void> {
+  await act(async () => void (await action()));
+  await settle();
+}
+const click = (name: string) => perform(() => fireEvent.click(screen.getByRole('button', { name })));
+async function toggle(...rows: number[]): Promise<void> {
+  for (const row of rows) await perform(() => fireEvent.click(checkboxes()[row]!));
+}
+async function type(name: string, value: string): Promise<void> {
+  const field = screen.getByRole('textbox', { name });
+  fireEvent.change(field, { target: { value } });
+  await perform(() => fireEvent.blur(field));
+}
+async function reopenFromFile(): Promise<void> {
+  const file = await engine.request('save');
+  markRunSaved();
+  await perform(() => openTraceFile(file, { offersPlayback: true }));
+}
+
+beforeAll(() => renderPage(SCENARIO));
+afterAll(closePage);
+beforeEach(async () => {
+  await perform(() => chooseNotation(''));
+  await openScenario(SCENARIO);
+  await perform(() => useUiState.setState({ view: 'guided', drawer: 'notes' }));
+});
+
+it('opens at the first selected step, and Next and Back visit exactly the selection, even within one event', async () => {
+  const second = (await listSteps()).findIndex(({ index }) => index > 0);
+  await toggle(second, 1, second - 1, second + 2);
+  const selected = selection();
+  expect(selected).toHaveLength(4);
+  expect(selected[1]![0]).toBe(selected[2]![0]);
+  await click('Done');
+  await reopenFromFile();
+  for (const [to, expected] of [
+    ['next', selected],
+    ['previous', selected.toReversed()],
+  ] as const) {
+    for (const step of expected) {
+      expect(position()).toEqual(step);
+      await perform(() => showStep(to));
+    }
+    expect(position()).toEqual(expected.at(-1));
+  }
+});
+
+it('shows every step while editing, on request, and after an action of the user', async () => {
+  const steps = await listSteps();
+  const expectNextStep = async () => {
+    await perform(() => showStep({ event: steps[1]!.event, index: 0 }));
+    await perform(() => showStep('next'));
+    expect(position()).toEqual([steps[2]!.event, steps[2]!.index]);
+  };
+  await toggle(1, 6);
+  await expectNextStep();
+  await perform(() => fireEvent.click(screen.getByRole('switch', { name: 'Skip the other steps' })));
+  await click('Done');
+  await expectNextStep();
+  await perform(() => engine.request('lecture', { lecture: 'bookmarks' }));
+  await perform(() => sendSimInput({ kind: 'crash', node: 5 }));
+  await perform(() => engine.request('pause'));
+  const [before] = position();
+  await perform(() => showStep('next'));
+  expect(position()[0]).toBeGreaterThan(before!);
+  expect(run().branches.at(-1)!.current).toBe(true);
+});
+
+it('keeps the texts of a deselected step, but neither shows nor exports them', async () => {
+  await toggle(1, 2, 3);
+  await type('Caption', 'My caption');
+  await type('Private note', 'My note');
+  await toggle(2, 3);
+  expect(run().bookmarks).toMatchObject([{ generatedTitle: true }, { title: 'My caption', text: 'My note', skipped: true }]);
+  expect(traceToLessonText(await engine.request('save'))).not.toContain('My ');
+  await click('Done');
+  expect(caption()).not.toContain('My ');
+  await perform(() => useUiState.setState({ drawer: 'notes' }));
+  await toggle(3);
+  await click('Done');
+  expect(caption()).toContain('My caption');
+});
+
+it('saves an edit at its own step if the user moves on at once, and selects no step that was only viewed', async () => {
+  await perform(() => showStep('previous'));
+  const edited = position();
+  fireEvent.change(screen.getByRole('textbox', { name: 'Explanation for the class' }), { target: { value: 'Look.' } });
+  for (let i = 0; i < 2; i++) await perform(() => showStep('previous'));
+  expect(selection()).toEqual([edited]);
+  expect(run().bookmarks[0]!.explanation).toBe('Look.');
+});
+
+it('converts an unedited caption to a later notation, and hides it during its question', async () => {
+  await toggle(1);
+  await click('Ask a question');
+  await type('Question text', 'Who starts?');
+  await click('Done');
+  await perform(() => chooseNotation('names=S1'));
+  expect(caption()).not.toMatch(/[nS]1/);
+  await click('Show the answer');
+  expect(caption()).toContain('S1');
+  expect(caption()).not.toContain('n1');
+});
+
+it('opens a run with questions but no selection at its start', async () => {
+  const question = { ask: 'Why?', answers: [], why: 'Because.' };
+  await perform(() => engine.request('put-bookmark', { bookmark: { branch: 1, event: 20, title: 'Asked', text: '', question } }));
+  await reopenFromFile();
+  expect(currentFrame().event).toBe(0);
+});
+
+it('moves the slide edits of 0.2.0 into the run', async () => {
+  const steps = await listSteps();
+  const keys = steps.map(({ event, index, kind }) => `${event} ${index} ${kind}`);
+  await perform(() => engine.request('put-bookmark', { bookmark: { branch: 1, event: steps[2]!.event, title: 'Old', text: 'Note' } }));
+  const slots = { firstSlot: 1, slots: 3 };
+  useSlideDraft.setState({
+    run: run().id,
+    skipped: [keys[0]!, ...keys.slice(3)],
+    captions: { [keys[2]!]: 'New', [keys[4]!]: 'Unused' },
+    slots,
+  });
+  await perform(() => migrateSlideEdits(run()));
+  expect(run()).toMatchObject({
+    lecture: 'bookmarks',
+    bookmarks: [
+      { event: steps[1]!.event, generatedTitle: true },
+      { title: 'New', text: 'Note\nEarlier caption: Old' },
+      { title: 'Unused', skipped: true },
+    ],
+  });
+  expect(useSlideDraft.getState()).toEqual({ run: run().id, skipped: [], captions: {}, slots });
+});

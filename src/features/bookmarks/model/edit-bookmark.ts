@@ -1,0 +1,78 @@
+// Creates the bookmark of a step, and applies a teacher's edits to it.
+import { notate } from '../../../base/index.ts';
+import {
+  ANNOTATION_LIMITS,
+  pickBookmarkFields,
+  type BoardView,
+  type Bookmark,
+  type BookmarkQuestion,
+} from '../../../core/history/run-annotations.ts';
+import type { StepMarker } from '../../../core/view/board/board-frame.ts';
+
+export const makeStepBookmark = (branch: number, { event, index, headline }: StepMarker): Bookmark => ({
+  branch,
+  event,
+  title: suggestBookmarkTitle(notate(headline)),
+  text: '',
+  step: index,
+  generatedTitle: true,
+});
+
+/** Returns as many whole sentences as fit in a title. */
+export function suggestBookmarkTitle(description: string): string {
+  const text = toSingleLine(description);
+  if (text.length <= ANNOTATION_LIMITS.bookmarkTitle) return text;
+  const head = text.slice(0, ANNOTATION_LIMITS.bookmarkTitle);
+  const end = head.lastIndexOf('. ');
+  return end > 0 ? head.slice(0, end + 1) : `${head.slice(0, Math.max(1, head.lastIndexOf(' ')))}…`;
+}
+
+/** Whether removing the bookmark could lose something that the teacher has written or chosen. */
+export const hasTeacherContent = ({ generatedTitle, explanation, text, question, view }: Bookmark): boolean =>
+  !generatedTitle || text !== '' || (explanation ?? question ?? view) !== undefined;
+
+/** The fields that the teacher has changed, as typed. */
+export interface BookmarkEdits {
+  readonly title?: string;
+  readonly explanation?: string;
+  readonly text?: string;
+  readonly question?: BookmarkQuestion | null;
+  readonly view?: BoardView;
+}
+
+/** An empty title restores that of `blank`, the step's unedited bookmark. A question without text is omitted. */
+export function applyBookmarkEdits(bookmark: Bookmark, edits: BookmarkEdits, blank: Bookmark): Bookmark {
+  const { question, view = 'both', explanation, text } = { ...bookmark, ...edits };
+  const { branch, event, step, skipped } = bookmark;
+  const { title, generatedTitle } = edits.title === undefined ? bookmark : readTitle(edits.title, blank);
+  const normalized = question && normalizeQuestion(question);
+  return pickBookmarkFields({
+    branch,
+    event,
+    title,
+    text: stripControlChars(text),
+    ...(normalized && { question: normalized }),
+    ...(view !== 'both' && { view }),
+    ...(step !== undefined && { step }),
+    ...(generatedTitle && { generatedTitle }),
+    ...(explanation !== undefined && { explanation: toSingleLine(explanation.slice(0, ANNOTATION_LIMITS.explanation)) }),
+    ...(skipped && { skipped }),
+  });
+}
+
+function readTitle(typed: string, blank: Bookmark): Pick<Bookmark, 'title' | 'generatedTitle'> {
+  const title = suggestBookmarkTitle(typed);
+  return title === '' || title === blank.title ? blank : { title };
+}
+
+/** Removes empty answers. Returns null if the question text is empty. */
+function normalizeQuestion({ ask, answers, why, hide }: BookmarkQuestion): BookmarkQuestion | null {
+  if (toSingleLine(ask) === '') return null;
+  const filled = answers.map((a) => ({ ...a, text: toSingleLine(a.text) })).filter((a) => a.text !== '');
+  return { ask: toSingleLine(ask), answers: filled, why: toSingleLine(why), ...(hide && { hide }) };
+}
+
+const toSingleLine = (text: string): string => stripControlChars(text.replaceAll(/\s+/g, ' ')).trim();
+
+/** Removes control characters and lone surrogates, which pasted text may contain. */
+export const stripControlChars = (text: string): string => text.replace(/[^\P{Cc}\n\t]|\p{Surrogate}/gu, '');

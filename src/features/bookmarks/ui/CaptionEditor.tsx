@@ -1,0 +1,152 @@
+// Edits the displayed step's caption, explanation, private note and question, in the caption's place. Changes are saved as the user types.
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { ChevronDown, Lock, MessageCircleQuestionMark, Trash2 } from 'lucide-react';
+import { verbatim, notate } from '../../../base/index.ts';
+import { ANNOTATION_LIMITS, BOARD_VIEWS, bookmarkKeyOf, type BoardView, type Bookmark } from '../../../core/history/run-annotations.ts';
+import { parseAssignment } from '../../../core/scenario/assignment.ts';
+import { composeSlide } from '../../../core/view/board/draw-slide.ts';
+import type { Step } from '../../../core/view/board/step.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { Menu } from '../../../ui/kit/Menu.tsx';
+import { useAutosave } from '../../../ui/kit/use-autosave.ts';
+import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
+import { closeCaptionEditor, useCaptionEditor } from '../../../ui/state/lecture-mode.ts';
+import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
+import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
+import { applyBookmarkEdits, type BookmarkEdits } from '../model/edit-bookmark.ts';
+import { findDisplayedBookmark, makeDisplayedBookmark, removeBookmark, saveBookmarkEdits } from '../state/bookmarks.ts';
+import { NEW_QUESTION, QuestionFields } from './QuestionFields.tsx';
+import './caption-editor.css';
+
+export function CaptionEditor(): ReactNode {
+  const run = useRunState((s) => s.run);
+  const frame = useRunState((s) => s.frame);
+  if (run === null || frame === null) return null;
+  const blank = makeDisplayedBookmark(run, frame);
+  const props = { session: run.session, blank, stored: findDisplayedBookmark(run, frame), step: frame.board?.step ?? null };
+  return <CaptionForm key={`${run.session} ${bookmarkKeyOf(blank)}`} {...props} />;
+}
+
+interface CaptionFormProps {
+  readonly session: string;
+  readonly blank: Bookmark;
+  readonly stored: Bookmark | null;
+  readonly step: Step | null;
+}
+
+function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactNode {
+  const bookmark = stored ?? blank;
+  const [edits, setEdits] = useState<BookmarkEdits>({});
+  const edit = (change: BookmarkEdits): void => setEdits((before) => ({ ...before, ...change }));
+  const saveNow = useAutosave(edits, (typed) => {
+    if (useRunState.getState().run?.session === session) void saveBookmarkEdits(bookmark, typed, blank);
+  });
+  const titleField = useRef<HTMLTextAreaElement>(null);
+  const { needsFocus } = useCaptionEditor();
+  useLayoutEffect(() => {
+    if (!needsFocus) return;
+    titleField.current!.focus();
+    titleField.current!.select();
+    useCaptionEditor.setState({ needsFocus: false });
+  }, [needsFocus]);
+  // Engine 3 stores only a title and a note.
+  const isFrozen = useFrozenEngine() !== null;
+  // The text of an assignment holds its hints, its rule for solvers and the record of their use.
+  const isAssignment = edits.text === undefined && parseAssignment(bookmark.text) !== null;
+  const { sentence, reason = '' } = composeSlide(step, applyBookmarkEdits(bookmark, edits, blank), true);
+  const { question = null, text, view = 'both' } = { ...bookmark, ...edits };
+  // Without a stored explanation, the step's headline would move below the new caption.
+  const editTitle = (title: string): void => {
+    const explanation = edits.explanation ?? notate(reason);
+    edit({ title, ...(bookmark.generatedTitle && explanation.length <= ANNOTATION_LIMITS.explanation && { explanation }) });
+  };
+  const remove = (): void => {
+    saveNow();
+    setEdits({});
+    void removeBookmark(bookmark);
+  };
+  return (
+    <section className="caption-editor" aria-label="Edit this step" onBlur={saveNow}>
+      <div className="caption-editor-texts">
+        <textarea
+          ref={titleField}
+          className="caption-editor-title"
+          aria-label="Caption"
+          rows={1}
+          maxLength={ANNOTATION_LIMITS.bookmarkTitle}
+          placeholder={verbatim(blank.title)}
+          value={edits.title ?? notate(sentence)}
+          onChange={(e) => editTitle(e.target.value)}
+          onKeyDown={finishOnEnter}
+        />
+        {!isFrozen && (
+          <textarea
+            className="caption-editor-explanation"
+            aria-label="Explanation for the class"
+            rows={1}
+            maxLength={ANNOTATION_LIMITS.explanation}
+            placeholder="Explanation for the class"
+            value={edits.explanation ?? notate(reason)}
+            onChange={(e) => edit({ explanation: e.target.value })}
+            onKeyDown={finishOnEnter}
+          />
+        )}
+        {!isAssignment && (
+          <label className="caption-editor-note">
+            <Lock className="kit-icon" aria-hidden />
+            <textarea
+              aria-label="Private note"
+              rows={1}
+              maxLength={ANNOTATION_LIMITS.bookmarkText}
+              placeholder="Private note, left out of the student copy"
+              value={text}
+              onChange={(e) => edit({ text: e.target.value })}
+            />
+          </label>
+        )}
+      </div>
+      {question !== null && <QuestionFields question={question} onChange={(changed) => edit({ question: changed })} />}
+      <div className="caption-editor-tools">
+        {!isFrozen && question === null && (
+          <Button size="sm" icon={MessageCircleQuestionMark} onClick={() => edit({ question: NEW_QUESTION })}>
+            Ask a question
+          </Button>
+        )}
+        {!isFrozen && <ViewMenu view={view} onChange={(changed) => edit({ view: changed })} />}
+        <IconButton icon={Trash2} size="sm" variant="quiet" label="Remove this bookmark" disabled={stored === null} onClick={remove} />
+        <span className="kit-spacer" />
+        <Button size="sm" onClick={finishEditing}>
+          Done
+        </Button>
+      </div>
+    </section>
+  );
+}
+
+function ViewMenu({ view, onChange }: { readonly view: BoardView; readonly onChange: (view: BoardView) => void }): ReactNode {
+  return (
+    <Menu items={BOARD_VIEWS.map((each) => ({ label: BOARD_VIEW_LABELS[each], checked: each === view, run: () => onChange(each) }))}>
+      <Button size="sm" variant="quiet" aria-label={`Board: ${BOARD_VIEW_LABELS[view]}`}>
+        {BOARD_VIEW_LABELS[view]}
+        <ChevronDown className="kit-icon" aria-hidden />
+      </Button>
+    </Menu>
+  );
+}
+
+function leaveEditor(): void {
+  document.getElementById('main')?.focus();
+  closeCaptionEditor();
+}
+
+function finishEditing(): void {
+  leaveEditor();
+  const { drawer, view } = useUiState.getState();
+  if (drawer === 'notes' && view === 'guided') closeDrawer();
+}
+
+function finishOnEnter(event: KeyboardEvent): void {
+  if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+  event.preventDefault();
+  leaveEditor();
+}

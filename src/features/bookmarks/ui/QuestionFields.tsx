@@ -1,0 +1,113 @@
+// Edits a bookmark's question: its text, the answers, which of them are right, the reason, and what the board hides.
+import type { ReactNode } from 'react';
+import { ChevronDown, X } from 'lucide-react';
+import { CONCLUSIONS, type Conclusion } from '../../../core/history/question-conclusions.ts';
+import { ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import { hiddenByQuestion } from '../../../core/view/board/conclusions.ts';
+import { answerOptionLetter } from '../../../core/view/labels.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { Menu } from '../../../ui/kit/Menu.tsx';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+
+interface QuestionFieldsProps {
+  readonly question: BookmarkQuestion;
+  readonly onChange: (question: BookmarkQuestion | null) => void;
+}
+
+const EMPTY_ANSWER: BookmarkAnswer = { text: '', right: false };
+export const NEW_QUESTION: BookmarkQuestion = { ask: '', answers: [EMPTY_ANSWER, EMPTY_ANSWER], why: '' };
+
+export function QuestionFields({ question, onChange }: QuestionFieldsProps): ReactNode {
+  const { ask, why } = question;
+  // The last field is always empty, so typing adds an answer. Empty answers are not stored.
+  const answers = [...question.answers, ...(question.answers.at(-1)?.text === '' ? [] : [EMPTY_ANSWER])].slice(
+    0,
+    ANNOTATION_LIMITS.answers,
+  );
+  const setAnswer = (index: number, change: Partial<BookmarkAnswer>): void =>
+    onChange({ ...question, answers: answers.map((a, i) => (i === index ? { ...a, ...change } : a)) });
+  const filled = answers.filter(({ text }) => text.trim() !== '');
+  return (
+    <div className="caption-editor-question" role="group" aria-label="Question">
+      <input
+        aria-label="Question text"
+        autoFocus={question === NEW_QUESTION}
+        maxLength={ANNOTATION_LIMITS.ask}
+        placeholder="Question, such as “Who leads next?”"
+        value={ask}
+        onChange={(e) => onChange({ ...question, ask: e.target.value })}
+      />
+      <ol aria-label="Answers">
+        {answers.map(({ text, right }, i) => (
+          <li key={i} className="kit-row">
+            <input
+              aria-label={`Answer ${answerOptionLetter(i)}`}
+              maxLength={ANNOTATION_LIMITS.answer}
+              placeholder={`Answer ${answerOptionLetter(i)}`}
+              value={text}
+              onChange={(e) => setAnswer(i, { text: e.target.value })}
+            />
+            <label>
+              <input
+                type="checkbox"
+                aria-label={`Answer ${answerOptionLetter(i)} is right`}
+                checked={right}
+                onChange={(e) => setAnswer(i, { right: e.target.checked })}
+              />
+              right
+            </label>
+          </li>
+        ))}
+      </ol>
+      <input
+        aria-label="Why"
+        maxLength={ANNOTATION_LIMITS.why}
+        placeholder={filled.length === 0 ? 'The answer, shown when you reveal it' : 'Why, shown with the right answer'}
+        value={why}
+        onChange={(e) => onChange({ ...question, why: e.target.value })}
+      />
+      <div className="kit-row">
+        <HiddenConclusionsMenu hidden={hiddenByQuestion(question)} onChange={(hide) => onChange({ ...question, hide })} />
+        <p className="kit-sentence kit-spacer" data-tone="bad">
+          {describeMissingPart({ ...question, answers: filled })}
+        </p>
+        <IconButton icon={X} size="sm" variant="quiet" label="Remove the question" onClick={() => onChange(null)} />
+      </div>
+    </div>
+  );
+}
+
+function describeMissingPart({ ask, answers, why }: BookmarkQuestion): string {
+  if (ask.trim() === '') return answers.length > 0 || why !== '' ? 'Not saved without a question.' : '';
+  return answers.length > 1 && !answers.some(({ right }) => right) ? 'No answer is marked as right.' : '';
+}
+
+interface HiddenConclusionsMenuProps {
+  readonly hidden: readonly Conclusion[];
+  readonly onChange: (hidden: readonly Conclusion[]) => void;
+}
+
+function HiddenConclusionsMenu({ hidden, onChange }: HiddenConclusionsMenuProps): ReactNode {
+  const labels: Readonly<Record<Conclusion, string>> = {
+    chosen: `What is ${useProtocolTexts().chosen}`,
+    state: 'Applied values',
+    outcomes: 'Outcomes of commands',
+    timers: 'Election timers',
+    waiting: 'Messages that wait for fsync',
+    quorums: 'Who has a quorum',
+    decisions: 'This step’s decisions',
+  };
+  const items = CONCLUSIONS.map((conclusion) => ({
+    label: labels[conclusion],
+    checked: hidden.includes(conclusion),
+    run: () => onChange(CONCLUSIONS.filter((each) => hidden.includes(each) !== (each === conclusion))),
+  }));
+  return (
+    <Menu items={items}>
+      <Button size="sm" variant="quiet">
+        Hide until answered
+        <ChevronDown className="kit-icon" aria-hidden />
+      </Button>
+    </Menu>
+  );
+}

@@ -1,0 +1,43 @@
+// Moves the slide edits of version 0.2.0 into their run when it is next opened. The draft stays until the run has stored them.
+import { ANNOTATION_LIMITS, bookmarkKeyOf, pickBookmarkFields } from '../../../core/history/run-annotations.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { requestOrShowError } from '../../../ui/state/actions.ts';
+import { bookmarksOnBranchPath, branchOfEvent } from '../../../ui/state/bookmark-queries.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { isOnFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
+import { parseSlideKey, slideEditsToBookmarks } from '../model/slide-edits.ts';
+import { useSlideDraft } from './slide-draft.ts';
+
+/** The export dialog listed the steps of this many events on each side of the playhead. */
+const LISTED_EVENTS = 1_000;
+
+export function watchSlideEdits(): void {
+  const migrate = (run: RunViewModel | null): void => {
+    if (run !== null) void requestOrShowError('Could not move your slide edits into the run', () => migrateSlideEdits(run));
+  };
+  migrate(useRunState.getState().run);
+  useRunState.subscribe(({ run }, before) => run?.token !== before.run?.token && migrate(run));
+}
+
+export async function migrateSlideEdits(run: RunViewModel): Promise<void> {
+  const draft = useSlideDraft.getState();
+  const events = [...draft.skipped, ...Object.keys(draft.captions)].map((key) => parseSlideKey(key).event);
+  // Edits beyond the tip belong to another branch.
+  if (draft.run !== run.id || run.readOnly || events.length === 0 || Math.max(...events) > run.tipEvent) return;
+  const range = { from: Math.max(0, Math.min(...events) - LISTED_EVENTS), to: Math.min(run.tipEvent, Math.max(...events) + LISTED_EVENTS) };
+  const steps = isOnFrozenEngine() ? [] : await engine.request('steps-between', range);
+  const existing = bookmarksOnBranchPath(run, { includeSkipped: true });
+  const convert = (skipped: readonly string[]) =>
+    slideEditsToBookmarks({ ...draft, skipped }, steps, existing, (event) => branchOfEvent(run, event));
+  const fits = new Set([...run.bookmarks, ...convert(draft.skipped)].map(bookmarkKeyOf)).size <= ANNOTATION_LIMITS.bookmarks;
+  const skipped = fits && !isOnFrozenEngine() ? draft.skipped : [];
+  if (useRunState.getState().run?.session !== run.session) return;
+  await Promise.all([
+    ...convert(skipped).map((bookmark) => engine.request('put-bookmark', { bookmark: pickBookmarkFields(bookmark) })),
+    ...(skipped.length > 0 ? [engine.request('lecture', { lecture: 'bookmarks' })] : []),
+  ]);
+  useSlideDraft.setState({ skipped: [], captions: {} });
+  const warning = skipped.length < draft.skipped.length ? 'This run cannot store your selection of steps, so select them again. ' : '';
+  showNotice({ id: 'slide-edits', title: 'Your slide edits are now part of this run', text: `${warning}See Teach > Lecture and notes.` });
+}
