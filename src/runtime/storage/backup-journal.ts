@@ -43,11 +43,11 @@ export async function openBackupJournal(files: FileDirectory): Promise<BackupJou
   const opened: SyncFileHandle[] = [];
   try {
     for (const name of ALL_BACKUP_FILES) opened.push(await files.open(name));
+    return new BackupJournal(opened as [SyncFileHandle, SyncFileHandle, SyncFileHandle]);
   } catch (thrown) {
     for (const file of opened) file.close();
     throw thrown;
   }
-  return new BackupJournal(opened as [SyncFileHandle, SyncFileHandle, SyncFileHandle]);
 }
 
 export class BackupJournal {
