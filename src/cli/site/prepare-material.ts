@@ -67,6 +67,14 @@ export async function prepareMaterial(path: string, text: string, reporter: Prog
   return kind === null ? 'it is not a run, a lesson or an assignment.' : `it ${describeFileKind(kind)}.`;
 }
 
+/** Gives an untitled run the default title, in the list and in its trace. */
+export function withTitle({ item, engine }: Material, defaultTitle: string): Material['item'] {
+  if (item.kind !== 'Run' || item.title !== '') return item;
+  const title = defaultTitle.slice(0, ANNOTATION_LIMITS.title);
+  const { run, digests } = readTraceOrThrow({ name: title, text: item.text });
+  return { ...item, title, text: writeTrace({ ...run, title }, digests, engine) };
+}
+
 async function prepareLesson(path: string, text: string): Promise<Material> {
   const read = parseLesson(text);
   const { mistakes, engine = ENGINE_VERSION } = await validateLessonOnAnyEngine(path, read);

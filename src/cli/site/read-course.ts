@@ -9,7 +9,7 @@ import { printStderr } from '../output.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
 import { selectCourseFiles, type CourseFile } from './course-files.ts';
 import { SETTINGS_FILE } from './course-settings.ts';
-import { isMarkdownFile, prepareMaterial, type Material } from './prepare-material.ts';
+import { isMarkdownFile, prepareMaterial, withTitle, type Material } from './prepare-material.ts';
 import { readInputText } from '../files.ts';
 import { findSolvedAssignment } from './find-solution.ts';
 import { itemNameOf, nameItem } from './item-names.ts';
@@ -97,7 +97,7 @@ export async function readCourse(folder: string, reporter: ProgressReporter): Pr
 
 function toCourseEntry(file: PreparedFile, paths: readonly string[]): CourseEntry {
   const { id, defaultTitle } = nameItem(file.path, paths);
-  if ('item' in file) return { id, ...file.item, title: file.item.title || defaultTitle };
+  if ('item' in file) return { id, ...withTitle(file, defaultTitle) };
   const url = `${MEDIA_FOLDER}${encodeURIComponent(id)}?v=${file.checksum}`;
   return { id, kind: file.kind, title: defaultTitle, url, bytes: file.content.length, position: paths.indexOf(file.path) };
 }

@@ -269,6 +269,11 @@ describe('names', () => {
     expect(course.items.map(({ id, title }) => `${id}: ${title}`)).toEqual(['lecture: 01 lecture', '02-lecture: 02 lecture', 'hw-1: Hw 1']);
   });
 
+  it.each(AVAILABLE_ENGINES)('become the title in a trace of engine %i, which still verifies', async (engine) => {
+    const { text } = (await read({ 'week-1.txt': `engine ${engine}\ncluster 3\nrun until leader\n` })).course.items[0]!;
+    expect(await read({ 'other.json': text })).toMatchObject({ errors: [], course: { items: [{ title: 'Week 1' }] } });
+  });
+
   it.each(['강의', 'Übung', 'ガイド'])('open as typed: %s', async (name) => {
     const { items } = (await read({ [`${name}.txt`]: START })).course;
     expect(findByCourseId(items, name)?.title).toBe(name);
