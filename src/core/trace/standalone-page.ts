@@ -38,8 +38,7 @@ export function buildStandalonePage(template: string, run: EmbeddedRun): Result<
 /** Returns the trace that `buildStandalonePage` embedded, or '' if the page has none. */
 export function findEmbeddedTrace(page: string): string {
   const from = page.indexOf(RUN_BEGINS);
-  const escaped = from < 0 ? '' : page.slice(page.indexOf('>', from) + 1, page.indexOf(RUN_ENDS, from));
-  return escaped.replaceAll(/\\(u003c|.)/g, (escape, code) => (code === 'u003c' ? '<' : escape));
+  return from < 0 ? '' : page.slice(page.indexOf('>', from) + 1, page.indexOf(RUN_ENDS, from));
 }
 
 /** Replaces the text between the delimiters `begins` and `ends`. Returns null if either is missing. */

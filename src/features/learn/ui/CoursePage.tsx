@@ -12,7 +12,7 @@ import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { findByCourseId, isCourseMedia, listCourseEntries, type CourseEntry, type CourseMedia } from '../model/course.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import { courseFragmentOf, useCoursePage } from '../state/course-page.ts';
-import { progressIdOf, useCourse } from '../state/course.ts';
+import { loadCourse, progressIdOf, useCourse } from '../state/course.ts';
 import './course-page.css';
 
 const ICONS = {
@@ -35,6 +35,8 @@ export function CoursePage() {
   const media = findByCourseId(course?.media ?? [], requestedId);
   const title = verbatim((course ?? announcedCourse)?.title ?? '');
   const page = useRef<HTMLDivElement>(null);
+  // The router loads the course too, but only after the stored run has opened, which can be slow.
+  useEffect(() => void (useCourse.getState().course === null && loadCourse()), []);
   // The link that had the focus is gone after a change between the list and a file.
   useEffect(() => page.current?.focus(), [requestedId]);
   return (
@@ -48,6 +50,7 @@ export function CoursePage() {
             event.preventDefault();
             page.current?.focus();
           }}
+          onCloseAutoFocus={() => document.activeElement === document.body && document.getElementById('main')?.focus()}
           onEscapeKeyDown={() => (media === undefined ? closeDialog() : location.assign(`#${courseFragmentOf('')}`))}
         >
           {media === undefined ? (
