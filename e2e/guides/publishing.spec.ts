@@ -43,12 +43,6 @@ test('a teacher publishes a course, a student works through it, and a correction
     grades: [{ author: 'Ada', verdict: 'passed' }],
   });
 
-  await test.step('the address opens a new copy, and offers the earlier work', async () => {
-    await page.goto(`${server.address}#course=homework-1`);
-    await lab.notice('You have worked on this assignment before').getByRole('button', { name: 'Continue my earlier work' }).click();
-    await expect(page.locator('.assignment')).toContainText('1 of 1 goal reached');
-  });
-
   await test.step('Learn lists the material, and a lesson only once', async () => {
     await (await lab.openDrawer('Learning path')).getByRole('button', { name: 'Majorities', exact: true }).click();
     await expect(lab.lessonHeading('One leader')).toBeVisible();

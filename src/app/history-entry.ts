@@ -22,7 +22,7 @@ const HistoryEntry = v.object({
   pageLoad: v.number(),
   openedBy: v.picklist(['link', 'run', 'dialog', 'sheet']),
   place: PagePlace,
-  /** URL fragment of the run and playhead. The address bar differs from it in a lesson or an exercise. */
+  /** URL fragment of the run and playhead. The address bar differs from it in a lesson, an exercise or a course item. */
   position: v.string(),
 });
 export type HistoryEntry = v.InferOutput<typeof HistoryEntry>;

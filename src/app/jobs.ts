@@ -28,11 +28,13 @@ export const WORKER_JOB_LOADERS = {
   writeWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).buildWhatIfExport,
 };
 
-/** Jobs that access the browser's storage. The standalone page stores nothing and omits them. */
+/** Jobs for stored runs. The standalone page stores nothing and omits them. */
 export const STORAGE_JOB_LOADERS = {
   rescueRun: async () => (await import('../features/runs/job/rescue.ts')).exportStoredRunTrace,
   exportRuns: async () => (await import('../features/runs/job/rescue.ts')).exportRunRecords,
   importRuns: async () => (await import('../features/runs/job/rescue.ts')).importRunRecords,
+  findCourseCopies: async () => (await import('../features/learn/job/find-copies.ts')).findCourseCopies,
+  correctRun: async () => (await import('../features/learn/job/correct-run.ts')).correctRun,
 };
 
 type AllJobs = typeof WORKER_JOB_LOADERS & typeof STORAGE_JOB_LOADERS;

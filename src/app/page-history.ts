@@ -9,6 +9,7 @@ import { makeThrottle } from '../ui/state/throttle.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
 import { nextHistoryEntry, parseHistoryEntry, shouldSkipHistoryEntry, type HistoryEntry, type PagePlace } from './history-entry.ts';
 import { formatPageAddress, formatPageHash, updatePageTitle } from './url-sync.ts';
+import { useOpenCourseItem } from '../features/learn/state/open-item.ts';
 
 /** Browsers reject more than 100 URL updates in 30 seconds. */
 const PLAYBACK_UPDATE_INTERVAL_MS = 700;
@@ -112,7 +113,7 @@ export function startPageHistory(handlers: NavigationHandlers): Promise<boolean>
   const pageHistory = new PageHistory(handlers, stored ?? adoptLink(0));
   const { recordSoon, recordLater } = pageHistory;
   for (const event of ['popstate', 'hashchange']) window.addEventListener(event, () => pageHistory.handleNavigation());
-  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, usePendingLesson]) store.subscribe(recordSoon);
+  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, usePendingLesson, useOpenCourseItem]) store.subscribe(recordSoon);
   useUiState.subscribe((now, before) => {
     const fields = ['lesson', 'lessonAt', 'dialog', 'drawer', 'embed', 'lecture'] as const;
     if (fields.some((field) => now[field] !== before[field])) recordSoon();

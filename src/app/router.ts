@@ -23,12 +23,13 @@ import { currentPlace, startPageHistory, wasWrittenByThisPage } from './page-his
 import { findDrawer, listFeatureHooks, featureRegistry } from '../ui/state/feature-registry.ts';
 import type { BuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 import { runTransition } from '../ui/state/transitions.ts';
+import { announcedCourse } from '../features/learn/state/announced-course.ts';
 
 /** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
 export const startRouter = (): Promise<boolean> => keepDialogDuring(() => startPageHistory({ load, followLink, restore }));
 
-/** A link that the user appends to the address of a lesson or an exercise replaces that address. */
-const parseAddress = (hash: string): FragmentParams => parseFragment(hash.replace(/^#(lesson|practise|question)=[^#]*(?=#)/, ''));
+/** A link that the user appends to the address of a lesson, an exercise or a course item replaces that address. */
+const parseAddress = (hash: string): FragmentParams => parseFragment(hash.replace(/^#(lesson|practise|question|course)=[^#]*(?=#)/, ''));
 
 const wasLoadedByReload = (): boolean =>
   (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).some(({ type }) => type === 'reload');
@@ -37,13 +38,19 @@ async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> 
   const address = parseAddress(hash);
   // Chromium loses `history.state` if the page calls `replaceState` during a reload, so a null entry can also mean a reload.
   const isLink = entry === null && !wasLoadedByReload() && !(wasTabReloaded && isProjectorPage);
-  if (isLink) return navigate(address, hasStartedFreshRun());
+  const navigated = await (isLink ? navigate(address, hasStartedFreshRun()) : resumeAfterReload(address, hash, entry));
+  if (isProjectorPage || (announcedCourse === null && !address.has('course'))) return navigated;
+  const { resumeCourseItem } = await import('../features/learn/state/course.ts');
+  return (await resumeCourseItem(isLink || hasStartedFreshRun() ? new Map() : address)) || navigated;
+}
+
+async function resumeAfterReload(address: FragmentParams, hash: string, entry: HistoryEntry | null): Promise<boolean> {
   // After a reload, a lesson resumes in its stored run. Opening the lesson's address again would discard the student's actions.
   const isRunStored = useRunState.getState().run?.storage.kind === 'indexeddb';
   if (address.has('lesson') && (!isRunStored || address.get('lesson') !== useUiState.getState().lesson)) return navigate(address);
   const position = entry?.position ?? (address.has('lesson') ? '' : hash);
   const navigated = await navigate(parseFragment(position), wasTabReloaded || standalonePageData !== null || hasStartedFreshRun());
-  if (hash !== position && !address.has('lesson')) await openFeatureRoutes(address);
+  if (hash !== position && !address.has('lesson') && !address.get('course')) await openFeatureRoutes(address);
   return navigated;
 }
 

@@ -49,6 +49,7 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
     ...(await import('../features/lessons/state/content.ts')),
     ...(await import('../ui/state/engine-client.ts')),
     ...(await import('../features/lessons/state/lesson-edits.ts')),
+    ...(await import('../features/lessons/state/update-lesson.ts')),
     ...(await import('../features/lessons/state/user-lessons.ts')),
     ...(await import('../ui/state/run-state.ts')),
     ...(await import('../features/runs/state/stored-runs.ts')),

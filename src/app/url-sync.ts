@@ -7,6 +7,7 @@ import { useRunState, type RunState } from '../ui/state/run-state.ts';
 import { isUserLessonId } from '../features/lessons/state/user-lessons.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
+import { useOpenCourseItem } from '../features/learn/state/open-item.ts';
 
 /** Page title in the audience view, where the run's title could reveal the outcome. */
 export const AUDIENCE_PAGE_TITLE = 'Synod, for the class';
@@ -29,11 +30,13 @@ export function formatPageHash(): string | null {
   return `#${formatFragment({ world, assignment, event: frame.event, now: live, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
 }
 
-/** Returns the fragment of the open exercise or built-in lesson, which replaces the run's fragment in the address bar. Null otherwise. */
+/** Returns the fragment of the open exercise, course item or built-in lesson, or null. It replaces the run's fragment in the address bar. */
 export function formatPageAddress(): string | null {
   const { dialog, lesson, lessonAt, embed, lecture } = useUiState.getState();
   const dialogFragment = useDialogFragments.getState()[dialog ?? ''] ?? null;
   if (dialogFragment !== null) return `#${dialogFragment}`;
+  const course = useOpenCourseItem.getState().id;
+  if (course !== null && lecture === 'off') return `#${formatFragment({ course, embed })}`;
   if (lesson === '' || isUserLessonId(lesson) || lecture !== 'off') return null;
   return `#${formatFragment({ lesson, step: (lessonAt?.stop ?? 0) + 1, embed })}`;
 }

@@ -28,6 +28,7 @@ import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { announcedCourse } from '../../features/learn/state/announced-course.ts';
 import { NoticeLine } from './PageNotices.tsx';
 import { StatusRow } from './StatusBanners.tsx';
+import { FRAME_STORAGE_WARNING, isInForeignFrame } from '../../ui/state/storage-persistence.ts';
 
 // Five nodes in a ring, with one sending to the others.
 const RING = [1, 2, 3, 4, 5].map((n) => {
@@ -181,9 +182,11 @@ const STORAGE_STATUSES = {
   },
   memory: { text: 'Not saved', detail: 'This run is in memory only, and is lost when the tab closes.', isWarning: true },
   indexeddb: { text: 'Saved on this device', detail: 'This run is stored in the browser and survives a browser crash.' },
+  framed: { text: 'Saved for this site', detail: FRAME_STORAGE_WARNING, isWarning: true },
 } as const satisfies Record<string, StorageStatus>;
 
 function storageStatusOf({ run }: RunState): StorageStatus | null {
   if (run === null) return null;
-  return STORAGE_STATUSES[run.readOnly ? 'readOnly' : standalonePageData === null ? run.storage.kind : 'standalone'];
+  const storage = run.storage.kind === 'indexeddb' && isInForeignFrame() ? 'framed' : run.storage.kind;
+  return STORAGE_STATUSES[run.readOnly ? 'readOnly' : standalonePageData === null ? storage : 'standalone'];
 }

@@ -73,3 +73,8 @@ export function describeStoragePersistence(persisted: boolean | null): string {
     ? 'Safari deletes runs when you have not used this site for about a week. Save the ones that you need as files.'
     : 'The browser may delete any run when the disk is nearly full, so back up the runs that you need.';
 }
+
+/** Browsers partition the storage of a frame by the embedding site. `frameElement` is null if the parent has another origin. */
+export const isInForeignFrame = (): boolean => window.parent !== window && window.frameElement === null;
+
+export const FRAME_STORAGE_WARNING = 'Continue your work here: the browser may store it only for the site that embeds this page.';

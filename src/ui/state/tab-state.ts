@@ -2,7 +2,7 @@
 // unloads, because the worker is about to be stopped.
 import * as v from 'valibot';
 import type { LastViewedPosition, RunStartOptions, RunViewModel } from '../../runtime/host/protocol.ts';
-import { readLocalJson, STORAGE_AREAS, writeLocalJson, type StorageArea } from './local-storage.ts';
+import { listLocalKeys, readLocalJson, STORAGE_AREAS, writeLocalJson, type StorageArea } from './local-storage.ts';
 
 /** Path of the folder that serves this page. Stored runs are scoped to it. */
 export const appBasePath = (): string => (typeof document === 'undefined' ? '/' : new URL('.', document.baseURI).pathname);
@@ -78,3 +78,6 @@ export function onOtherTabClosed(listener: (run: string) => void): void {
     if (now !== null && now.tokens.at(-1) !== before?.tokens.at(-1)) listener(now.run);
   });
 }
+
+/** Whether this browser has used Synod under another path of the same origin. */
+export const hasVisitedOtherSite = (): boolean => listLocalKeys('synod /').some((key) => key.endsWith(' left') && key !== storageKey());

@@ -11,6 +11,8 @@ import { buildTraceLink } from '../../../ui/state/share-link.ts';
 import type { SharedItem } from '../../../ui/state/share.ts';
 import { printDraft, useAssignmentDraft, type AssignmentDraft } from './assignment-draft.ts';
 import { pausePlayback } from '../../../ui/state/playback.ts';
+import { setRunOrigin, findRunOrigin } from '../../lessons/state/run-origins.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 
 export const requestAssignment = (draft: AssignmentDraft): Promise<EngineReplies['assignment']> =>
   engine.request('assignment', { title: draft.title.trim() || 'An assignment', text: printDraft(draft) });
@@ -55,7 +57,9 @@ export async function openVariant(title: string, student: string): Promise<void>
   const text = await requestOrShowError('Your variant could not be created', async () =>
     runJob('makeVariant', { trace: (await engine.request('save')).text, student }),
   );
-  if (text !== null) await openTraceFile({ name: title, text });
+  const origin = findRunOrigin(useRunState.getState().run?.id);
+  if (text === null || !(await openTraceFile({ name: title, text })).ok) return;
+  if (origin !== null) setRunOrigin(useRunState.getState().run!.id, origin);
 }
 
 /** Downloads the run as a submission file named after the student. */

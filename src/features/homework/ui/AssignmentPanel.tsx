@@ -29,6 +29,7 @@ import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { buildGradeRows } from './grade-rows.ts';
 import { engine, EngineLostError } from '../../../ui/state/engine-client.ts';
+import { FRAME_STORAGE_WARNING, isInForeignFrame } from '../../../ui/state/storage-persistence.ts';
 import './homework.css';
 
 function SubmissionNavBar() {
@@ -61,7 +62,8 @@ export function AssignmentPanel() {
   const run = useRunState((s) => s.run);
   const assignment = bookmark === null ? null : parseAssignment(bookmark.text);
   if (bookmark === null || run === null || assignment === null) return null;
-  return <OpenAssignment run={run} bookmark={bookmark} assignment={assignment} />;
+  // With the key, neither the typed text nor the reached goals of one run are applied to another.
+  return <OpenAssignment key={run.session} run={run} bookmark={bookmark} assignment={assignment} />;
 }
 
 interface OpenAssignmentProps {
@@ -114,8 +116,7 @@ function OpenAssignment({ run, bookmark, assignment }: OpenAssignmentProps) {
         />
       </header>
       <SubmissionNavBar />
-      {/* The key resets the form when another run is opened, so that text typed for one run is never saved to another. */}
-      <AssignmentForm key={run.session} run={run} bookmark={bookmark} assignment={assignment} progress={progress} />
+      <AssignmentForm run={run} bookmark={bookmark} assignment={assignment} progress={progress} />
     </section>
   );
 }
@@ -208,7 +209,10 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
           >
             Save submission
           </Button>
-          <p className="kit-sentence">Nothing is uploaded. Give the saved file to your teacher.</p>
+          <p className="kit-sentence">
+            Nothing is uploaded. Give the saved file to your teacher.
+            {isInForeignFrame() && run.storage.kind === 'indexeddb' && ` ${FRAME_STORAGE_WARNING}`}
+          </p>
         </footer>
       )}
     </form>

@@ -3,21 +3,24 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import { parseEventNumber, truncateText, verbatim, type FragmentParams } from '../../../base/index.ts';
 import { requestLessonFocus } from '../../../ui/kit/focus.ts';
-import { seekToEvent } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/notices.ts';
-import { openTraceFile } from '../../../ui/state/open-file.ts';
-import { openStoredRun } from '../../../ui/state/open-run.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { closeDrawer } from '../../../ui/state/ui-state.ts';
-import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
-import { resumeLesson } from '../../lessons/state/player.ts';
-import { queueLessonImport, useUserLessons, type UserLesson } from '../../lessons/state/user-lessons.ts';
-import { COURSE_FILE, CourseSchema, findByCourseId, type Course, type CourseItem } from '../model/course.ts';
+import { leaveLesson, useUiState, closeDrawer } from '../../../ui/state/ui-state.ts';
+import { findByCourseId, COURSE_FILE, CourseSchema, type Course, type CourseItem } from '../model/course.ts';
 import { announcedCourse, applyCourseNotation } from './announced-course.ts';
-import { closeCoursePage, showCoursePage } from './course-page.ts';
-import { markPathItemDone, showAssignment } from './path-progress.ts';
-import { runTransition } from '../../../ui/state/transitions.ts';
+import { showAssignment } from './path-progress.ts';
+import { afterTransitions, runTransition } from '../../../ui/state/transitions.ts';
+import { useOpenCourseItem } from './open-item.ts';
+import { openCourseLesson } from './course-lessons.ts';
+import { showCourseRunAt, correctOpenRun, openCourseRun } from './course-runs.ts';
+import { isCourseMigrated, migrateCourseWork } from './migrate-course.ts';
+import { findRunOrigin } from '../../lessons/state/run-origins.ts';
+import { findUserLesson } from '../../lessons/state/user-lessons.ts';
+import { appBasePath, hasVisitedOtherSite } from '../../../ui/state/tab-state.ts';
+import { preferenceAutosave } from '../../../ui/state/preferences.ts';
+import { showCoursePage, closeCoursePage } from './course-page.ts';
+import { findOpenOrigin, originOf } from './course-origin.ts';
 
 /** After this time, the browser's cached copy is used. */
 const SERVER_TIMEOUT_MS = 10_000;
@@ -50,11 +53,17 @@ async function fetchCachedCourse(): Promise<Course | null> {
   return course;
 }
 
+async function loadAndMigrateCourse(): Promise<Course | null> {
+  const course = await loadCourse();
+  if (course !== null) await migrateCourseWork(course);
+  return course;
+}
+
 /** Opens `#course=ID`. The front page shows any ID that is not an item's. A run opens at `event`, or else at its start. */
 export async function openCourseLink(id: string, params: FragmentParams = new Map()): Promise<boolean> {
-  const course = await runTransition(loadCourse);
+  const course = await runTransition(loadAndMigrateCourse);
   const item = findByCourseId(course?.items ?? [], id);
-  if (item !== undefined) return openCourseItem(item, parseEventNumber(params.get('event')) ?? 0).finally(closeCoursePage);
+  if (item !== undefined) return runTransition(() => openCourseItem(item, parseEventNumber(params.get('event')))).finally(closeCoursePage);
   if (course !== null || announcedCourse !== null) {
     showCoursePage(id);
     return true;
@@ -64,51 +73,72 @@ export async function openCourseLink(id: string, params: FragmentParams = new Ma
   return false;
 }
 
-/** Returns the student's copy of a lesson of the course, if it is the current version. */
-export const findStoredLesson = ({ text }: CourseItem): UserLesson | undefined =>
-  useUserLessons.getState().lessons.find((lesson) => lesson.text === text);
-
-/** The key of an item's stored progress. A lesson shares it with the student's copy. */
-export const progressIdOf = (item: CourseItem): string =>
-  item.kind === 'Lesson' ? (findStoredLesson(item)?.id ?? '') : `course:${item.id}`;
-
-/** Does nothing unless the site's course has an assignment with this title. */
-export async function markCourseAssignmentDone(title: string): Promise<void> {
-  const course = useCourse.getState().course ?? (announcedCourse && (await loadCourse()));
-  const item = course?.items.find((each) => each.kind === 'Assignment' && each.title === title);
-  if (item !== undefined) markPathItemDone({ id: progressIdOf(item) });
-}
-
-async function openCourseItem(item: CourseItem, event: number): Promise<boolean> {
-  const { kind, title, text } = item;
-  if (kind === 'Lesson') {
-    const lesson = parseUserLesson(findStoredLesson(item)?.id ?? '')?.lesson ?? null;
-    if (lesson === null) queueLessonImport({ kind: 'text', name: 'The course’s lesson', text, linked: true });
-    else await resumeLesson(lesson);
-    return true;
-  }
-  if (kind === 'Assignment') requestLessonFocus();
-  if (!(await openTraceFile({ name: title, text })).ok) return false;
-  if (kind === 'Assignment') {
-    showAssignment();
-    await offerEarlierWork();
-  } else {
+async function openCourseItem(item: CourseItem, event: number | null): Promise<boolean> {
+  if (item.kind === 'Lesson') return openCourseLesson(item);
+  if (item.kind === 'Assignment') requestLessonFocus();
+  if (!(await openCourseRun(item))) return false;
+  if (item.kind === 'Assignment') showAssignment();
+  else {
     closeDrawer();
-    await seekToEvent(Math.min(event, useRunState.getState().run?.tipEvent ?? 0));
+    await showPublishedBranch(item);
+    await showCourseRunAt(event);
   }
   return true;
 }
 
-/** An assignment always opens in its published version. The student's earlier run may belong to an older one, so it is only offered. */
-async function offerEarlierWork(): Promise<void> {
-  const runs = await engine.request('runs').catch(() => []);
-  const { run } = useRunState.getState();
-  const earlier = runs.find(({ title, events }) => title === run?.title && events > run.tipEvent);
-  if (earlier === undefined) return;
-  showNotice({
-    id: 'earlier-work',
-    title: 'You have worked on this assignment before',
-    text: 'This is a new copy. Your earlier work is in My runs.',
-    action: { label: 'Continue my earlier work', run: () => void openStoredRun(earlier.id, earlier.title) },
+async function showPublishedBranch({ text }: CourseItem): Promise<void> {
+  const otherBranches = useRunState.getState().run?.branches.filter(({ current }) => !current) ?? [];
+  if (otherBranches.length === 0) return;
+  const published = (await import('../../../core/trace/trace-file.ts')).readTrace(text);
+  const branch = otherBranches.find(({ id }) => published.ok && id === published.value.run.current);
+  if (branch !== undefined) await engine.request('switch-branch', { branch: branch.id }).catch(() => null);
+}
+
+/**
+ * Brings the work that the page resumed at load up to date. `reloaded` is the address of a reloaded page, whose item opens again if the
+ * page resumed something else. Returns true if a course item is open.
+ */
+export async function resumeCourseItem(reloaded: FragmentParams): Promise<boolean> {
+  await leaveLessonOfOtherSite();
+  if (!isCourseMigrated()) await loadAndMigrateCourse();
+  const id = reloaded.get('course') ?? '';
+  if (id !== '' && id !== useOpenCourseItem.getState().id) await openCourseLink(id, reloaded);
+  else await correctOpenItem();
+  // My runs, the Back button and closing the course's front page all show a copy without its address.
+  const correctSoon = (): void => void afterTransitions(correctOpenItem);
+  useUiState.subscribe((now, before) => now.dialog === null && before.dialog !== null && correctSoon());
+  useRunState.subscribe(({ run }, before) => {
+    if (run?.id !== before.run?.id && findRunOrigin(run?.id) !== null) correctSoon();
   });
+  return useOpenCourseItem.getState().id !== null;
+}
+
+/** Returns the open item if the course has another version of it. */
+function findCorrection(course: Course | null): CourseItem | undefined {
+  const origin = findOpenOrigin();
+  const item = course?.items.find(({ id, kind }) => id === origin?.item && (kind === 'Lesson') === (useUiState.getState().lesson !== ''));
+  return item && originOf(item).version !== origin?.version ? item : undefined;
+}
+
+/** Waits for a later call while a dialog or a lecture would hide the announcement. */
+async function correctOpenItem(): Promise<void> {
+  const [{ dialog, lecture }, { course }] = [useUiState.getState(), useCourse.getState()];
+  if (findOpenOrigin() === null || dialog !== null || lecture !== 'off') return;
+  if (course !== null && findCorrection(course) === undefined) return;
+  await runTransition(async () => {
+    // Versions have no order, and another tab may have applied a newer course than this tab has loaded.
+    const item = findCorrection(await loadCourse());
+    if (item !== undefined) await (item.kind === 'Lesson' ? openCourseLesson(item) : correctOpenRun(item));
+  });
+}
+
+/** The open lesson is a preference, which all sites of an origin share. */
+async function leaveLessonOfOtherSite(): Promise<void> {
+  const { lesson: id, lessonRuns } = useUiState.getState();
+  const lesson = findUserLesson(id);
+  if (lesson === undefined || lesson.origin?.site === appBasePath() || !hasVisitedOtherSite()) return;
+  if ((await engine.request('runs').catch(() => [])).some((run) => run.id === lessonRuns[id]?.run)) return;
+  preferenceAutosave.on = false;
+  leaveLesson();
+  preferenceAutosave.on = true;
 }

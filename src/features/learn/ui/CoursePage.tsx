@@ -12,7 +12,8 @@ import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { findByCourseId, isCourseMedia, listCourseEntries, type CourseEntry, type CourseMedia } from '../model/course.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import { courseFragmentOf, useCoursePage } from '../state/course-page.ts';
-import { loadCourse, progressIdOf, useCourse } from '../state/course.ts';
+import { loadCourse, useCourse } from '../state/course.ts';
+import { progressIdOf } from '../state/course-origin.ts';
 import './course-page.css';
 
 const ICONS = {

@@ -25,8 +25,9 @@ import { ReviewQuestions } from '../../lessons/ui/LessonSummary.tsx';
 import { isCourseMedia, listCourseEntries, type CourseItem } from '../model/course.ts';
 import { findUnfinishedItem, inOwnWording, lessonToPathItem, PATH_ITEMS, PATH_UNITS, type PathItem } from '../model/learning-path.ts';
 import { announcedCourse } from '../state/announced-course.ts';
-import { findStoredLesson, loadCourse, openCourseLink, progressIdOf, useCourse } from '../state/course.ts';
+import { loadCourse, openCourseLink, useCourse } from '../state/course.ts';
 import { openPathItem, showAssignment } from '../state/path-progress.ts';
+import { belongsToCourse, progressIdOf } from '../state/course-origin.ts';
 import '../../lessons/ui/lesson.css';
 import './path.css';
 
@@ -140,8 +141,8 @@ function PathCard({ item, isNext = false, children }: PathCardProps) {
 
 function UserLessons() {
   // A lesson of the course is stored when it is opened, but is listed with the course.
-  const items = useCourse(({ course }) => course?.items);
-  const lessons = useUserLessons((own) => own.lessons).filter((own) => !own.imported || !items?.some((i) => findStoredLesson(i) === own));
+  const { course } = useCourse();
+  const lessons = useUserLessons((own) => own.lessons).filter((own) => !belongsToCourse(own, course));
   return (
     <Section title="My lessons">
       {lessons.length === 0 && <p className="kit-sentence">Write a lesson in Markdown, or open a lesson file.</p>}
@@ -166,6 +167,7 @@ const COPY_LABELS = {
   conflict: 'Second version, from editing in two tabs',
   backup: 'Second version, from a backup',
   file: 'Second version, from a file or link',
+  correction: 'Earlier version, from before your teacher’s correction',
 } as const;
 
 function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson }) {

@@ -5,8 +5,9 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import type { FinishedWork } from '../../../ui/state/feature-registry.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { findUnfinishedItem, inOwnWording, PATH_ITEMS, type PathItem } from '../model/learning-path.ts';
-import { markCourseAssignmentDone } from '../state/course.ts';
 import { markPathItemDone, openPathItem } from '../state/path-progress.ts';
+import { useOpenCourseItem } from '../state/open-item.ts';
+import { assignmentProgressId } from '../state/course-origin.ts';
 import './path.css';
 
 const nameOf = (item: PathItem): string => (item.kind === 'Lesson' ? item.id : item.kind === 'Exercise' ? item.level.id : item.title);
@@ -15,7 +16,8 @@ export function PathItemEnd({ kind, name }: FinishedWork) {
   const item = PATH_ITEMS.find((each) => each.kind === kind && nameOf(each) === name);
   const next = useUiState((c) => item && findUnfinishedItem(c.lessons, item));
   useEffect(() => item && markPathItemDone(item), [item]);
-  useEffect(() => void (kind === 'Assignment' && markCourseAssignmentDone(name)), [kind, name]);
+  const courseItem = useOpenCourseItem(({ id }) => (kind === 'Assignment' ? id : null));
+  useEffect(() => void (courseItem !== null && markPathItemDone({ id: assignmentProgressId(courseItem) })), [courseItem]);
   if (next === undefined) return null;
   return (
     <Button className="path-next" variant="primary" icon={ArrowRight} onClick={() => void openPathItem(next)}>

@@ -12,6 +12,7 @@ import { useCourse } from '../state/course.ts';
 import { continuePath, markPathItemDone } from '../state/path-progress.ts';
 import { CourseSection, PathDrawer } from './PathDrawer.tsx';
 import { PathItemEnd } from './PathItemEnd.tsx';
+import { useOpenCourseItem } from '../state/open-item.ts';
 
 vi.mock('../../../ui/state/open-file.ts', () => ({ openTraceFile: vi.fn() }));
 vi.mock('../../lessons/state/player.ts', () => ({ restartLesson: vi.fn(), resumeLesson: vi.fn() }));
@@ -64,7 +65,8 @@ it('marks a solved assignment of the site’s course as done', async () => {
   );
   useCourse.setState({ course: { title: 'Distributed systems', notation: '', items } });
   render(<CourseSection />);
-  render(<PathItemEnd kind="Assignment" name="Second" />);
+  useOpenCourseItem.setState({ id: 'second' });
+  render(<PathItemEnd kind="Assignment" name="A variant’s title" />);
   expect((await screen.findByLabelText('Done')).closest('li')!.textContent).toBe('Second');
-  expect(Object.keys(useUiState.getState().lessons)).toEqual(['course:second']);
+  expect(Object.keys(useUiState.getState().lessons)).toEqual(['course:/second']);
 });

@@ -93,8 +93,8 @@ function showItems(items: ContentItemMap): void {
 
 function reportEdit(key: string, value: unknown): void {
   const editedKind = contentKindFromKey(key);
-  // Merely opening a lesson stores its text and a position.
-  const isOwnWork = value !== null && editedKind !== 'position' && toRecordOrEmpty(value)['imported'] !== true;
+  // Merely opening a lesson stores its text and a position, and opening a published run stores its origin.
+  const isOwnWork = value !== null && !['position', 'origin'].includes(editedKind) && toRecordOrEmpty(value)['imported'] !== true;
   if (isOwnWork) useStoragePersistence.setState({ editedKind });
 }
 

@@ -33,19 +33,6 @@ export function deleteUserLesson(lessonId: string, title: string): void {
   });
 }
 
-/** Replaces a lesson with the text of the file or link named `source`. Returns the lesson's ID. */
-export function replaceUserLesson({ id, ...before }: UserLesson, text: string, source: string): string {
-  const after = { ...before, text, imported: true };
-  lessonContentStore.edit(`lesson/${id}`, before, after);
-  showNotice({
-    id: `replaced:${randomId()}`,
-    title: 'The lesson was replaced',
-    text: `${source} replaced the stored version.`,
-    action: { label: 'Undo', run: () => lessonContentStore.edit(`lesson/${id}`, after, before) },
-  });
-  return id;
-}
-
 /** Name given to a lesson without a readable title. Lessons with this name are never treated as versions of each other. */
 export const UNTITLED_LESSON_NAME = 'without-a-title';
 
@@ -53,7 +40,7 @@ export type LessonImportPlan = { readonly action: 'add' } | { readonly action: '
 
 /** Decides what to do with a lesson from a file or link. Only a lesson that was never edited here is replaced without asking. */
 export function planLessonImport(name: string, text: string): LessonImportPlan {
-  const versions = useUserLessons.getState().lessons.filter((lesson) => lesson.name === name);
+  const versions = useUserLessons.getState().lessons.filter((lesson) => lesson.name === name && lesson.origin === undefined);
   const same = versions.find((lesson) => normalize(lesson.text) === normalize(text));
   if (same !== undefined) return { action: 'open', stored: same };
   const stored = versions.find((lesson) => lesson.id === useUiState.getState().writing) ?? versions.at(-1);

@@ -7,13 +7,14 @@ import { showNotice } from '../../../ui/state/notices.ts';
 import { LESSONS } from '../model/index.ts';
 import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
-import { addUserLesson, planLessonImport, replaceUserLesson, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
+import { addUserLesson, planLessonImport, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
 import { usePendingLesson, useUserLessons, type QueuedLessonImport } from '../state/user-lessons.ts';
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { openLessonStop } from '../state/player.ts';
 import { openLessonEditor } from '../state/authoring.ts';
+import { replaceUserLesson } from '../state/update-lesson.ts';
 
 type ConflictChoice = 'cancel' | 'replace' | 'keep-both';
 

@@ -3,6 +3,16 @@ import * as v from 'valibot';
 import { sameJson, jsonChecksum } from '../../../base/index.ts';
 import { CountSchema, LessonPosition } from '../preferences.ts';
 
+/** The published item that a lesson or a run is a copy of. */
+const CourseOriginSchema = v.object({
+  /** The site's URL path. */
+  site: v.string(),
+  item: v.string(),
+  /** A checksum of the published text, or '' if that text is unknown. */
+  version: v.string(),
+});
+export type CourseOrigin = v.InferOutput<typeof CourseOriginSchema>;
+
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {
   lesson: v.object({
@@ -11,11 +21,15 @@ const SCHEMAS = {
     text: v.string(),
     /** The text came from a file or link and has not been edited since. */
     imported: v.optional(v.boolean()),
-    /** Set on a duplicate of a lesson: whether it came from an edit conflict, a restored user data backup or an imported file. */
-    copy: v.optional(v.picklist(['conflict', 'backup', 'file'])),
+    /** Set on a duplicate of a lesson: whether it came from an edit conflict, a backup, an imported file or a teacher's correction. */
+    copy: v.optional(v.picklist(['conflict', 'backup', 'file', 'correction'])),
     /** Milliseconds since 1970. Orders the list of lessons. */
     created: v.optional(v.number()),
+    /** An edit removes the origin, so a correction never overwrites the user's text. */
+    origin: v.optional(CourseOriginSchema),
   }),
+  /** Keyed by run. `trace` is the published text, which tells the student's work from the teacher's. */
+  origin: v.object({ ...CourseOriginSchema.entries, trace: v.string() }),
   /** Keyed by lesson: the furthest lesson stop reached, and the answer chosen at each stop. */
   progress: v.object({ stop: CountSchema, answers: v.record(v.string(), CountSchema), done: v.boolean() }),
   /** Keyed by lesson: the stored run in which the user left the lesson. */

@@ -1,0 +1,176 @@
+// A published item keeps its address, and a student's work survives corrections, other courses and an upgrade.
+import { readFileSync } from 'node:fs';
+import type { BrowserContext } from '@playwright/test';
+import {
+  answerLesson,
+  CORRECTED_FILES,
+  COURSE_FILES,
+  elect,
+  expectHomework,
+  expectLessonAnswer,
+  listBookmarks,
+  visit,
+  writeAnswer,
+} from './course-work.ts';
+import { LabPage, watchErrors } from './lab.ts';
+import { expect, test as base } from './new-user.ts';
+import { ASSIGNMENT, COURSE_FIXTURES, saveDownload, START, synod, type CourseFixtures } from './sample-course.ts';
+import { addBookmark } from './sample-lecture.ts';
+import { TestServer } from './test-server.ts';
+
+const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
+
+const TEACHER_BOOKMARK = 'The value is chosen';
+const CORRECTED_BOOKMARK = 'Every server knows the value';
+const correctLecture = (trace: string): string => trace.replace(TEACHER_BOOKMARK, CORRECTED_BOOKMARK);
+
+/** Returns the lecture's trace. */
+async function buildLecture(teacher: LabPage): Promise<string> {
+  await teacher.openWorld(`title The first lecture\n${START}`);
+  await addBookmark(teacher.page, { title: TEACHER_BOOKMARK, notes: 'A private note' });
+  return (await teacher.page.evaluate(() => window.synod.save())).text;
+}
+
+async function expectDoneItems(lab: LabPage, count: number): Promise<void> {
+  const drawer = await lab.openDrawer('Learning path');
+  await expect(drawer.getByRole('button', { name: 'A new leader', exact: true })).toBeVisible();
+  await expect(drawer.getByRole('img', { name: 'Done' })).toHaveCount(count);
+  await expect(drawer.getByRole('button', { name: /^Edit: / })).toHaveCount(0);
+}
+
+test('corrections reach a student who has started, and no work is lost', async ({
+  lab: teacher,
+  at,
+  server,
+  publish,
+  openInNewProfile,
+}) => {
+  const lecture = await buildLecture(teacher);
+  await publish({ ...COURSE_FILES, 'lecture.synod.json': lecture });
+  const addressOf = (id: string): string => `${server.address}#course=${id}`;
+  for (const id of ['homework', 'lesson', 'lecture']) {
+    await visit(teacher, addressOf(id));
+    expect(teacher.page.url()).toBe(addressOf(id));
+  }
+  const student = await openInNewProfile(teacher.page.url());
+  const { page } = student;
+
+  await test.step('the student starts all three', async () => {
+    await elect(student, 3);
+    await addBookmark(page, { title: 'My experiment', notes: 'Ask about this.' });
+    await visit(student, addressOf('lesson'));
+    await answerLesson(student);
+    await visit(student, addressOf('homework'));
+    await writeAnswer(student);
+    await visit(student, addressOf('homework'));
+    await elect(student, 5);
+    await expectHomework(page, '1 of 1');
+  });
+
+  await publish({ ...CORRECTED_FILES, 'lecture.synod.json': correctLecture(lecture) });
+
+  await test.step('a reload corrects the assignment', async () => {
+    await page.reload();
+    await expect(student.notice('Your teacher changed the question and the goals')).toBeVisible();
+    await expectHomework(page, '1 of 2');
+    await expect(page).toHaveURL(addressOf('homework'));
+    await expectDoneItems(student, 0);
+    await elect(student, 4);
+    await page.getByLabel('Your name').fill('Ada');
+    await saveDownload(student.button('Save submission'), at('ada.synod.json'));
+    expect(await synod('grade', at('course/homework.txt'), at('ada.synod.json'))).toContain('Every goal is reached');
+  });
+
+  await test.step('their addresses correct the lesson and the lecture', async () => {
+    await visit(student, addressOf('lesson'));
+    await expect(student.notice('Your teacher changed a question')).toContainText('Step 3 has a changed question');
+    await expectLessonAnswer(page, 'Quorums step 3 of 4');
+    await visit(student, addressOf('lecture'));
+    expect(await listBookmarks(student)).toEqual([CORRECTED_BOOKMARK, 'My experiment']);
+    expect((await student.run()).acts).toBe(1);
+    await expectDoneItems(student, 1);
+  });
+
+  await test.step('the plain address reports another starting run, and the earlier work stays reachable', async () => {
+    await visit(student, addressOf('homework'));
+    await publish({
+      'homework.txt': ASSIGNMENT.replace('x=1', 'x=2'),
+      'lesson.md': CORRECTED_FILES['lesson.md'].replace('Certainly', 'Yes'),
+    });
+    await visit(student, server.address);
+    await page.keyboard.press('Escape');
+    await expectHomework(page, '0 of 1');
+    await student.notice('Your teacher changed the starting run').getByRole('button', { name: 'Open my earlier work' }).click();
+    await expectHomework(page, '2 of 2');
+  });
+
+  await test.step('a question that lost the student’s option is asked again', async () => {
+    await page.goto(addressOf('lesson'));
+    await expect(student.notice('Your teacher changed a question')).toContainText('Step 3 has a new or changed question to answer');
+    await expect(page.locator('.answer', { hasText: 'Yes' })).toBeEnabled();
+    await (await student.openDrawer('Learning path')).getByRole('button', { name: 'Continue Quorums' }).click();
+    await expectLessonAnswer(page, 'step 3 of 4');
+  });
+});
+
+const readRecord = (name: string): string =>
+  readFileSync(new URL(`../compat/pins/testdata/releases/4e22f16/${name}`, import.meta.url), 'utf8');
+
+test('a profile of release 4e22f16 opens whole, and shares nothing with another course', async ({ browser, server, publish }) => {
+  const releasedCourse = readRecord('course.json');
+  const lecture = (JSON.parse(releasedCourse) as { items: { id: string; text: string }[] }).items.find(({ id }) => id === 'lecture')!.text;
+  await publish({ ...COURSE_FILES, 'lecture.synod.json': lecture });
+  const files = [...server.files, ['course.json', Buffer.from(releasedCourse)] as const];
+  server.files = new Map([...files, ...files.map(([name, file]) => [`/other/${name}`, file] as const)]);
+  const storageState = JSON.parse(readRecord('profile.json')) as Awaited<ReturnType<BrowserContext['storageState']>>;
+  storageState.origins[0]!.origin = new URL(server.address).origin;
+  const profile = await browser.newContext({ storageState });
+  const page = await profile.newPage();
+  const [student, errors] = [new LabPage(page), watchErrors(page)];
+
+  const expectOtherCourseUntouched = async (): Promise<void> => {
+    const other = new URL('/other/index.html', server.address).href;
+    await visit(student, `${other}#event=0`);
+    await expect(page.locator('.lesson')).toHaveCount(0);
+    await visit(student, `${other}#course=lesson`);
+    await expect(page.locator('.lesson-where')).toContainText('step 1 of 3');
+  };
+  const expectWork = async (bookmark: string, goals: string, step: string): Promise<void> => {
+    await visit(student, `${server.address}#course=lecture`);
+    expect(await listBookmarks(student)).toEqual([bookmark, 'My experiment']);
+    await page.goto(`${server.address}#course=homework`);
+    await expectHomework(page, goals);
+    expect(await student.digest()).toMatchObject({ disksMatchStore: true });
+    await page.goto(`${server.address}#course=lesson`);
+    await expectLessonAnswer(page, step);
+  };
+
+  await expectOtherCourseUntouched();
+  await visit(student, `${server.address}#course=lesson`);
+  await expectDoneItems(student, 1);
+  await expectWork(TEACHER_BOOKMARK, '1 of 1', 'step 2 of 3');
+  await expectOtherCourseUntouched();
+  await expectDoneItems(student, 0);
+  await publish({ ...CORRECTED_FILES, 'lecture.synod.json': correctLecture(lecture) });
+  await expectWork(CORRECTED_BOOKMARK, '1 of 2', 'step 3 of 4');
+  await profile.close();
+  expect(errors).toEqual([]);
+});
+
+test('a variant in a frame of another site says where it is stored, and is resumed there', async ({ page, server, publish }) => {
+  await publish({ 'course.txt': 'publish homework.txt\n', 'homework.txt': ASSIGNMENT.replace('from below', 'variants on\nfrom below') });
+  const html = `<!doctype html><link rel="icon" href="data:,"><iframe src="${server.address}#course=homework" width="1300" height="620"></iframe>`;
+  const platform = await new TestServer(new Map([['index.html', Buffer.from(html)]])).start();
+  try {
+    await page.goto(platform.address);
+    const frame = page.frameLocator('iframe');
+    await frame.getByLabel('Student ID').fill('ada');
+    await frame.getByRole('button', { name: 'Start my variant' }).click();
+    await expect(frame.locator('.assignment')).toContainText('only for the site that embeds this page');
+    await page.goto('about:blank');
+    await page.goto(platform.address);
+    await expect(frame.locator('.assignment')).toContainText('Variant for student ID ada');
+  } finally {
+    await platform.stop();
+  }
+});
