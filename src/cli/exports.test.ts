@@ -41,7 +41,7 @@ describe('a request redirected to the leader', () => {
 describe('a sequence diagram', () => {
   it('includes manually dropped messages', () => {
     const lines = linesOf(courseOf(`${WITH_LEADER}command x=1 to n1\nrun until open 1\ndrop Accept 1 n1 -> n2\nrun 100ms\n`), 'mermaid');
-    expect(lines).toContain('  n1-xn2: Accept 1.n1 slot 1 x=1');
+    expect(lines).toContain('  n1-xn2: Accept 1.n1, slot 1: x=1');
   });
 
   it.each([
@@ -51,14 +51,14 @@ describe('a sequence diagram', () => {
     ['style=a:b#', 'style=a#58;b#35;'],
   ])('keeps the value in %s from being read as markup', (command, label) => {
     expect(linesOf(courseOf(`${WITH_LEADER}command ${command} to n1\nrun 50ms\n`), 'mermaid')).toContain(
-      `  n1->>n2: Accept 1.n1 slot 1 ${label}`,
+      `  n1->>n2: Accept 1.n1, slot 1: ${label}`,
     );
   });
 
   it('shows the votes that a promise reports', () => {
     const voted = 'command v=x to n1\nrun until open 1\ndrop Accept n1 -> n2\nrun until synced 1 on n3\ncrash n1\n';
     const lines = linesOf(courseOf(`${WITH_LEADER}${voted}timeout n2\nrun until leader n2\n`), 'mermaid');
-    expect(lines).toContain('  n3->>n2: Promise 2.n2 from slot 1 reports slot 1 (1.n1, v=x)');
+    expect(lines).toContain('  n3->>n2: Promise 2.n2, slot 1: v=x (1.n1)');
   });
 });
 

@@ -61,7 +61,7 @@ const protocolTerms = perVocabulary((): Readonly<Record<ProtocolName, Readonly<R
       'A snapshot of the state machine at a slot. It replaces the log up to that slot, and a follower that is far behind installs one from another node.',
     chosen: `An entry is chosen when a quorum has ${phrase('voted for')} it ${phrase('in:ballot')} one ${phrase('ballot')}, even if no node knows that yet. A chosen entry never changes.`,
     gap: 'A slot that is still open although a later slot is in use. No entry after a gap can be applied until the gap is filled.',
-    'no-op': `An entry that does nothing. A new leader proposes a no-op to fill a gap for which its quorum reported no ${phrase('vote')}. Events and exports abbreviate it as ∅.`,
+    'no-op': `An entry that does nothing. A new leader proposes a no-op to fill a gap for which its quorum reported no ${phrase('vote')}. Events and data exports abbreviate it as ∅.`,
     Prepare: `The Phase 1 request, in which a candidate asks the nodes to promise its ${phrase('ballot')} and to report their ${phrase('votes')}.`,
     promise: `A node’s commitment not to ${phrase('vote:verb')} ${phrase('in:ballot')} any lower ${phrase('ballot')}, in any slot. The Promise message also reports the node’s earlier ${phrase('votes')}.`,
     slot: 'A position in the replicated log.',
@@ -75,7 +75,7 @@ const protocolTerms = perVocabulary((): Readonly<Record<ProtocolName, Readonly<R
     index: 'A position in the replicated log. A Raft log has no gaps.',
     'joint consensus': 'A transitional configuration in which decisions need a majority of both the old and the new members.',
     'no-op':
-      'An entry that does nothing. A new leader appends a no-op, so that the entries of earlier terms are committed with it. Events and exports abbreviate it as ∅.',
+      'An entry that does nothing. A new leader appends a no-op, so that the entries of earlier terms are committed with it. Events and data exports abbreviate it as ∅.',
     snapshot:
       'A copy of the state machine at an index. It replaces the log up to that index, and a follower that is far behind installs the leader’s snapshot.',
     term: 'A numbered period that begins with an election. t3 is term 3. A term has at most one leader.',

@@ -13,9 +13,18 @@ function drawEnd(text: string) {
 it('tells an election in order, with a label for every message and a key for the marks that occur', () => {
   const { image } = drawEnd('cluster 3 exact clients=0\ncrash n3\ntimeout n1\nrun until leader n1');
   expect(image.description).toMatch(
-    /^n3: crashes\. n1: candidate 1\.n1\. n1 sends Prepare 1\.n1 to n2 and n3 \(lost\)\. n2 sends Promise to n1\. n1: leader 1\.n1\. /,
+    /^n3: crashes\. n1: candidate 1\.n1\. n1 sends Prepare 1\.n1 to n2 and n3 \(lost\)\. n2 sends Promise 1\.n1, nothing to report, to n1\. n1: leader 1\.n1\. /,
   );
-  expect(textsOf(image).slice(0, 8)).toEqual(['n1', 'n2', 'n3', 'crashes', 'candidate 1.n1', 'Prepare 1.n1', 'Promise', 'leader 1.n1']);
+  expect(textsOf(image).slice(0, 8)).toEqual([
+    'n1',
+    'n2',
+    'n3',
+    'crashes',
+    'candidate 1.n1',
+    'Prepare 1.n1',
+    'Promise 1.n1, nothing to report',
+    'leader 1.n1',
+  ]);
   expect(textsOf(image).join(' ')).toMatch(/not to scale.*dashed.*A cross marks a lost message/);
   expect(textsOf(drawEnd('cluster 3 exact clients=0\ntimeout n1\nrun until leader n1').image).join(' ')).not.toMatch(/dashed|cross/);
 });

@@ -13,6 +13,7 @@ import {
 import { crossPath, toPath } from '../view/board/cluster-layout.ts';
 import { vectorLength, lineShape, pathShape, rectShape, textShape, type Point, type ImageShape } from '../view/drawing/shapes.ts';
 import { estimateTextWidth, wrapToWidth } from '../view/drawing/text-width.ts';
+import { nameMessage } from '../view/labels.ts';
 import { broadcastKeyOf } from '../view/space-time/labels.ts';
 import { isMessageLost, clipMessage, type DiagramEvent, type DiagramMessage, type SpaceTimeData } from '../view/space-time/model.ts';
 import {
@@ -28,6 +29,7 @@ const { ink, line, surface } = PRINT_COLORS;
 const HEADER_HEIGHT = 13;
 /** With its note and a caption, the figure fits on one page. */
 const MAX_ROWS_HEIGHT = 460;
+const SEND_HEIGHT = 12.5;
 const ARRIVAL_HEIGHT = 3.5;
 const ARROW_STYLE = { stroke: ink, width: 0.6 };
 
@@ -97,7 +99,8 @@ function listRows({ from, to, flights, events }: SpaceTimeData): Row[] {
   const sends = new Map<string, SendRow>();
   for (const message of shown) {
     const key = `${message.sentAt} ${broadcastKeyOf(message)}`;
-    const row: SendRow = sends.get(key) ?? { kind: 'send', at: message.sentAt, event: message.sentBy ?? -1, height: 12.5, messages: [] };
+    const height = SEND_HEIGHT + (wrapLabel(message).length - 1) * NOTE_LINE_HEIGHT;
+    const row: SendRow = sends.get(key) ?? { kind: 'send', at: message.sentAt, event: message.sentBy ?? -1, height, messages: [] };
     sends.set(key, row);
     row.messages.push(message);
   }
@@ -135,11 +138,11 @@ function keepLatestRows(rows: readonly Row[]): Row[] {
 function describeRow(row: Row): string[] {
   if (row.kind === 'note') return [row.node === null ? row.lines.join(' ') : `${formatAddress(row.node)}: ${row.lines.join(' ')}.`];
   if (row.kind === 'end') return [];
-  const { from, label } = row.messages[0]!;
+  const first = row.messages[0]!;
   const receivers = row.messages.map(
     (m) => `${formatAddress(m.to)}${isMessageLost(m) ? ' (lost)' : m.end === 'arrived' ? '' : ' (in flight)'}`,
   );
-  return [`${formatAddress(from)} sends ${label} to ${formatWordList(receivers)}.`];
+  return [`${formatAddress(first.from)} sends ${nameMessage(first)} to ${formatWordList(receivers)}.`];
 }
 
 const drawDashedLine = (x: number, top: number, bottom: number): ImageShape[] =>
@@ -158,14 +161,21 @@ function drawArrow(message: DiagramMessage, start: Point, target: Point, columnW
   return [lineShape(start.x, start.y, x, y, ARROW_STYLE), end];
 }
 
+const wrapLabel = ({ label }: DiagramMessage): readonly string[] => wrapToWidth(label, TEXT_SIZE, FIGURE_WIDTH - 4, Infinity);
+
 /** Draws a label just above the start of its arrows, on the side to which most of them go. */
-function drawLabel(messages: readonly DiagramMessage[], xOf: (address: Address) => number, y: number): ImageShape {
-  const { from, label } = messages[0]!;
-  const [text = ''] = wrapToWidth(label, TEXT_SIZE, FIGURE_WIDTH - 4, 1);
-  const width = estimateTextWidth(text, TEXT_SIZE);
+function drawLabel(messages: readonly DiagramMessage[], xOf: (address: Address) => number, y: number): ImageShape[] {
+  const { from } = messages[0]!;
+  const lines = wrapLabel(messages[0]!);
+  const width = Math.max(...lines.map((text) => estimateTextWidth(text, TEXT_SIZE)));
   const goesRight = messages.filter(({ to }) => xOf(to) > xOf(from)).length * 2 >= messages.length;
   const left = keepInFigure(goesRight ? xOf(from) + 3 : xOf(from) - 3 - width, width);
-  return textShape(left, y - 2, text, TEXT_SIZE, ink, { halo: surface });
+  // A wider fallback font then extends the label away from the right edge.
+  const anchor = left < xOf(from) && left + width / 2 > FIGURE_WIDTH / 2 ? 'end' : 'start';
+  const x = anchor === 'end' ? left + width : left;
+  return lines.map((text, i) =>
+    textShape(x, y - 2 - (lines.length - 1 - i) * NOTE_LINE_HEIGHT, text, TEXT_SIZE, ink, { halo: surface, anchor }),
+  );
 }
 
 function drawNote(lines: readonly string[], center: number, bottom: number): ImageShape[] {

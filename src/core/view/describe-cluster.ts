@@ -23,6 +23,7 @@ import type {
   QuorumStatus,
   SideViewModel,
 } from './frame.ts';
+import { nameMessage } from './labels.ts';
 import { formatStandingLoss } from '../sim/standing-loss.ts';
 
 /** Maximum number of messages listed individually. */
@@ -164,7 +165,7 @@ function diskSentences({ disk }: NodeViewModel): string[] {
   return sentences;
 }
 
-const describeHeldMessage = (h: HeldMessageViewModel): string => `${h.label} to ${formatAddress(h.to)}`;
+const describeHeldMessage = (h: HeldMessageViewModel): string => `${h.label} (to ${formatAddress(h.to)})`;
 
 export function describeCuts(frame: Frame): string[] {
   const has = (a: Address, b: Address): boolean => frame.cuts.some(([from, to]) => from === a && to === b);
@@ -190,9 +191,9 @@ function flightsSentence(frame: Frame): string {
   return `${pluralize(frame.flightCount, 'message is', 'messages are')} in flight: ${listed.join('; ')}${frame.flightCount > listed.length ? '; and more' : ''}.`;
 }
 
-/** Describes a message, such as `Accept 14 no-op from n3 to n2`. */
+/** Describes a message, such as `Accept 2.n3, slot 14: no-op, from n3 to n2`. */
 export const describeInFlightMessage = (f: MessageViewModel): string =>
-  `${f.label}${f.ballot !== null && !f.label.includes(f.ballot.text) ? ` in ${f.ballot.text}` : ''} from ${formatAddress(f.from)} to ${formatAddress(f.to)}${f.duplicate ? ', a duplicate' : ''}${f.waits === undefined ? '' : ', waiting for you to deliver it'}`;
+  `${nameMessage(f)} from ${formatAddress(f.from)} to ${formatAddress(f.to)}${f.duplicate ? ', a duplicate' : ''}${f.waits === undefined ? '' : ', waiting for you to deliver it'}`;
 
 /** Formats a client's status, such as `waiting 31 ms`, `no reply · try 2` or `answered`. */
 export function formatClientStatus(c: ClientViewModel, t: Micros): string {

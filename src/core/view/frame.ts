@@ -162,9 +162,9 @@ export interface MessageViewModel {
   readonly answer: boolean;
   /** The ballot that determines the message's color. Null for client and catch-up messages. */
   readonly ballot: BallotViewModel | null;
-  /** Short label, such as `Accept 14 no-op`, `Promise` or `x=4`. */
+  /** The label as one line, such as `Accept 2.n1, slot 14: no-op`. */
   readonly label: string;
-  /** The fields of the label on the board. Absent in view data from engine version 3. */
+  /** The fields of the label. Absent in view data from engine version 3. */
   readonly content?: MessageContent;
   readonly sentAt: Micros;
   /** Scheduled arrival time, even for a lost message. Progress along the path at time t is (t - sentAt) / (arrivesAt - sentAt). */

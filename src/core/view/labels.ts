@@ -1,7 +1,7 @@
 // Short labels for ballots, commands, log cells and answer options, and the constructors of log cells that all protocols share.
 import { pluralize } from '../../base/index.ts';
 import { formatBallot, formatCommandId, formatEntry, type Ballot, type Entry } from '../../consensus/index.ts';
-import type { BallotViewModel, CheckpointContents, DiskRecordViewModel, Frame, LogCellViewModel } from './frame.ts';
+import type { BallotViewModel, CheckpointContents, DiskRecordViewModel, Frame, LogCellViewModel, MessageViewModel } from './frame.ts';
 import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 
 /** Number of colors that Raft terms cycle through, since a term has no owner. */
@@ -72,3 +72,9 @@ export const toEntryRecord = (entry: Entry, ballot: LogCellViewModel['ballot']):
   label: spellOutCell(makeLogCell('voted', entry, ballot)),
   ballot,
 });
+
+/** Names a message before “from” or “to”. The label of engine 3, which has no typed content, can lack the type and the ballot. */
+export function nameMessage({ label, content, type, ballot }: Pick<MessageViewModel, 'label' | 'content' | 'type' | 'ballot'>): string {
+  if (content !== undefined) return content.detail === null ? label : `${label},`;
+  return `${label}${label.startsWith(type) ? '' : ` (${type})`}${ballot === null || label.includes(ballot.text) ? '' : ` in ${ballot.text}`}`;
+}

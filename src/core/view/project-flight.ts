@@ -15,6 +15,7 @@ import {
   type MessageKind,
   type OutgoingMessage,
 } from '../sim/index.ts';
+import { formatMessageLabel } from '../sim/messages/label.ts';
 import type { MessageViewModel, MessageShape, HeldMessageViewModel } from './frame.ts';
 import { toBallotViewModel, entryCommandName } from './labels.ts';
 import { frameBuilderOf } from './protocol-view.ts';
@@ -25,7 +26,6 @@ export const MAX_MESSAGES_PER_FRAME = 240;
 export const toMessageFrame = (world: AnyWorld, f: AnyInFlightMessage): MessageViewModel => ({
   ...toMessageAppearance(world, f),
   sentBy: f.sentBy,
-  content: messageContentOf(f.message),
   ...(f.fate === 'arrive' ? {} : { lostAt: f.endsAt }),
   fields: messageSpecOf(f.message).fields(f.message),
 });
@@ -43,7 +43,7 @@ export function toMessageFrames(world: AnyWorld, flights: readonly AnyInFlightMe
 }
 
 /** Display fields common to in-flight and past messages. */
-export type MessageAppearance = Omit<MessageViewModel, 'sentBy' | 'lostAt' | 'waits' | 'fields' | 'content'>;
+export type MessageAppearance = Omit<MessageViewModel, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
 
 export function toMessageAppearance(world: AnyWorld, f: AnyInFlightMessage): MessageAppearance {
   const m = f.message;
@@ -55,7 +55,8 @@ export function toMessageAppearance(world: AnyWorld, f: AnyInFlightMessage): Mes
     shape: frameBuilderOf(world).flightShape?.(world, f) ?? SHAPE_BY_KIND[messageKindOf(m)],
     answer: messageSpecOf(m).isReply === true,
     ballot: messageBallot(m),
-    label: messageSpecOf(m).label(m).replace(/ ∅$/, ' no-op'),
+    label: formatMessageLabel(m),
+    content: messageContentOf(m),
     sentAt: f.sentAt,
     arrivesAt: f.arrivesAt,
     duplicate: f.copyOf !== undefined,
@@ -67,7 +68,7 @@ export function toMessageAppearance(world: AnyWorld, f: AnyInFlightMessage): Mes
 export const toHeldMessageViewModel = ({ to, message }: OutgoingMessage<AnyProtocol>): HeldMessageViewModel => ({
   to,
   type: message.type,
-  label: messageSpecOf(message).label(message),
+  label: formatMessageLabel(message),
   ballot: messageBallot(message),
 });
 

@@ -14,7 +14,6 @@ import { operationValue } from './content.ts';
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Request: {
     kind: 'client',
-    label: (m) => (m.operation.op === 'put' ? `set ${formatOperation(m.operation)}` : formatOperation(m.operation)),
     name: (m) => `Request (${formatCommandId(m.session, m.sequence)})`,
     detail: (m) => ({ kind: 'command', value: operationValue(m.operation) }),
     line: (m) => `Request ${formatCommandId(m.session, m.sequence)} ${formatOperation(m.operation)}${modeSuffix(m.mode)}`,
@@ -28,12 +27,8 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Reply: {
     kind: 'client',
     isReply: true,
-    label: (m) => replyText(m.result),
     name: (m) => `Reply (${formatCommandId(m.session, m.sequence)})`,
-    detail: (m) => ({
-      kind: 'result',
-      value: m.result.value === undefined ? replyText(m.result).toLowerCase() : `got ${verbatim(m.result.value)}`,
-    }),
+    detail: (m) => ({ kind: 'result', value: replyText(m.result) }),
     line: (m) =>
       `Reply ${formatCommandId(m.session, m.sequence)} ${printOperationResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
     fields: (m) => [
@@ -52,7 +47,6 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Redirect: {
     kind: 'client',
     isReply: true,
-    label: (m) => (m.leader === 0 ? 'Redirect: no leader' : `Redirect to n${m.leader}`),
     name: (m) => `Redirect (${formatCommandId(m.session, m.sequence)})`,
     detail: (m) => ({ kind: 'leader', node: m.leader }),
     line: (m) => `Redirect ${formatCommandId(m.session, m.sequence)} to ${m.leader === 0 ? 'nobody' : formatAddress(m.leader)}`,
@@ -78,9 +72,9 @@ const modeSuffix = (mode: ReadMode): string => (mode === 'log' ? '' : ` (${mode}
 
 // Version 0 means that the key is absent. A successful delete also returns version 0.
 function replyText({ value, version, ok }: OperationResult): string {
-  if (value !== undefined) return `= ${value}`;
-  if (version === 0 && ok !== true) return 'Absent';
-  return ok === false ? 'Refused' : 'Done';
+  if (value !== undefined) return `got ${verbatim(value)}`;
+  if (version === 0 && ok !== true) return 'absent';
+  return ok === false ? 'refused' : 'done';
 }
 
 /** Describes a result when the operation that produced it is not known. */

@@ -1,4 +1,4 @@
-// A message's content, as typed fields. The board builds a message's label from these, whether it is in flight or part of a step.
+// A message's content, as typed fields. Every label is built from these, whether the message is in flight or part of a step.
 import { verbatim, type NodeId, type Slot } from '../../../base/index.ts';
 import {
   formatShortEntry,
@@ -44,7 +44,7 @@ const MAX_CHECKPOINT_KEYS = 6;
 export const operationValue = (operation: Operation): string =>
   operation.op === 'get' ? `read ${verbatim(operation.key)}` : formatShortOperation(operation);
 
-function entryValue(entry: Entry): string {
+export function entryValue(entry: Entry): string {
   if (entry.type === 'noop') return 'no-op';
   return entry.type === 'commands' && entry.commands.length === 1 ? operationValue(entry.commands[0]!.operation) : formatShortEntry(entry);
 }

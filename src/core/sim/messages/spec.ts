@@ -15,9 +15,7 @@ export interface MessageSpec<M> {
   readonly isReply?: true;
   /** True if the message has no payload and therefore counts as a heartbeat. */
   isEmpty?(m: M): boolean;
-  /** Short label for diagrams: `Accept 14 x=4`. */
-  label(m: M): string;
-  /** What the label on the board says below the type and the ballot. Defaults to the slot. */
+  /** What the label says after the type and the ballot. Defaults to the slot. */
   detail?(m: M): MessageDetail | null;
   /** Name for use in a sentence, as in "n1's `Accept (14, 2.n1, x=4)`". Defaults to the message type. */
   name?(m: M): string;

@@ -4,7 +4,7 @@ import { isClient, formatAddress, notate, type Address, type Micros, type NodeId
 import { formatOperation, formatSession } from '../../../consensus/index.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../sim/index.ts';
 import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
-import { exportedMessageLabel } from './labels.ts';
+import { formatMessageLabel } from '../../sim/messages/label.ts';
 
 interface TraceEvent extends Track {
   readonly name: string;
@@ -89,7 +89,7 @@ export class ChromeTraceWriter implements ExportWriter {
   }
 
   private arrow({ id, from, to, message }: AnyInFlightMessage, at: Micros, end: 's' | 'f'): readonly TraceEvent[] {
-    const name = exportedMessageLabel(message);
+    const name = formatMessageLabel(message);
     const position = { ...trackOf(end === 's' ? from : to), ts: this.uniqueTimestamp(at) };
     const verb = end === 's' ? `send ${name} to ${formatAddress(to)}` : `${name} from ${formatAddress(from)}`;
     return [

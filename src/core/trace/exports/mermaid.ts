@@ -1,7 +1,7 @@
 // Exports a run as a Mermaid sequence diagram. Delivered and lost messages are arrows; crashes, elections and chosen slots are notes.
 // Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
 import { formatAddress, notate, pluralize, type EventNumber } from '../../../base/index.ts';
-import { formatBallot, formatEntry } from '../../../consensus/index.ts';
+import { formatBallot } from '../../../consensus/index.ts';
 import {
   initialMembers,
   isHeartbeat,
@@ -13,7 +13,8 @@ import {
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
 import { isEventDeferred, type ExportWriter } from './replay-events.ts';
-import { exportedMessageLabel } from './labels.ts';
+import { entryValue } from '../../sim/messages/content.ts';
+import { formatMessageLabel } from '../../sim/messages/label.ts';
 import { recoveredNodes } from '../../narration/recovery.ts';
 
 /** Mermaid's default limit is 50,000 characters. */
@@ -57,7 +58,7 @@ function linesOf(r: NormalizedEventRecord, t: ProtocolUiStrings): readonly strin
     const by = r.noteActors?.[i] ?? r.actor;
     if (n.kind === 'recovered' && restarted.includes(by)) lines.push(note(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
     else if (n.kind === 'elected') lines.push(note(by, `leads ${t.ballotPreposition} ${formatBallot(n.ballot)}`));
-    else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, `${t.slot} ${n.slot} ${t.chosen}: ${formatEntry(n.entry)}`));
+    else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, `${t.slot} ${n.slot} ${t.chosen}: ${entryValue(n.entry)}`));
   });
   return lines;
 }
@@ -65,7 +66,7 @@ function linesOf(r: NormalizedEventRecord, t: ProtocolUiStrings): readonly strin
 const arrow = ({ from, to, message }: AnyInFlightMessage, line: '->>' | '-x'): readonly string[] =>
   from === to || isHeartbeat(message)
     ? []
-    : [`${formatAddress(from)}${line}${formatAddress(to)}: ${escapeMermaid(exportedMessageLabel(message))}`];
+    : [`${formatAddress(from)}${line}${formatAddress(to)}: ${escapeMermaid(formatMessageLabel(message))}`];
 
 const note = (node: number, label: string): string => `Note over ${formatAddress(node)}: ${escapeMermaid(label)}`;
 

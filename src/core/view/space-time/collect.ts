@@ -1,7 +1,7 @@
 // Builds space-time diagram data while a time range is replayed. If there are too many messages to draw, keeps those nearest to the focus
 // time and marks the range as truncated.
 import { appendAt, isClient, type EventNumber, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
-import { formatCommandId, formatOperation, type Ballot } from '../../../consensus/index.ts';
+import { formatCommandId, type Ballot } from '../../../consensus/index.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
 import { causingEventOf } from '../../narration/described-event.ts';
@@ -15,6 +15,7 @@ import {
   type AnyWorld,
   type NodeEvent,
 } from '../../sim/index.ts';
+import { operationValue } from '../../sim/messages/content.ts';
 import { toBallotViewModel } from '../labels.ts';
 import { toMessageAppearance } from '../project-flight.ts';
 import { DiskSyncCollector } from './collect-disks.ts';
@@ -214,7 +215,7 @@ export class SpaceTimeCollector {
   }
 
   private startOperation({ client, session, sequence, operation }: ClientCommand, from: Micros): void {
-    const [command, label] = [formatCommandId(session, sequence), formatOperation(operation)];
+    const [command, label] = [formatCommandId(session, sequence), operationValue(operation)];
     this.openOperations.set(session, { client, command, label, from, to: null, answeredBy: null });
   }
 

@@ -19,16 +19,16 @@ import {
   type SpaceTimeData,
   type NodeStateSpan,
 } from './model.ts';
+import { nameMessage } from '../labels.ts';
 
 /** Maximum number of messages, syncs or events listed individually. */
 const MAX_LISTED = 40;
 
-/** Describes a message, such as `n1’s Accept 14 x=4 to n2: sent at 402.730 ms, arrived at 412.611 ms, after 9.88 ms.` */
+/** Describes a message, such as `n1’s Accept 1.n1, slot 14: x=4, to n2: sent at 402.730 ms, arrived at 412.611 ms, after 9.88 ms.` */
 export function describeDiagramMessage(f: DiagramMessage): string {
-  const subject = `${f.from === USER_CLIENT_ID ? 'Your' : formatPossessive(f.from)} ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${formatAddress(f.to)}`;
-  const ballot = f.ballot === null || f.label.includes(f.ballot.text) ? '' : ` in ${f.ballot.text}`;
+  const subject = `${f.from === USER_CLIENT_ID ? 'Your' : formatPossessive(f.from)} ${nameMessage(f)} to ${formatAddress(f.to)}`;
   const copy = f.duplicate ? ', a duplicate' : '';
-  return `${subject}${ballot}${copy}: sent at ${formatTime(f.sentAt)} ms, ${describeOutcome(f)}.`;
+  return `${subject}${copy}: sent at ${formatTime(f.sentAt)} ms, ${describeOutcome(f)}.`;
 }
 
 function describeOutcome(f: DiagramMessage): string {

@@ -133,22 +133,30 @@ class LabelPlacer {
     this.#place({ kind: 'slots', event }, text, event.at, boxes, 1);
   }
 
-  /** Returns whether the message or its broadcast has a label. */
+  /** Returns whether the message or its broadcast has a label. A key label without room keeps only the type and the ballot. */
   placeMessage(flight: DiagramMessage, isKey: boolean): boolean {
+    const { label, content, ballot } = flight;
+    // The words of an empty Promise would take the room of the Accept that follows it.
+    const isEmptyReport = content?.detail?.kind === 'votes' && content.detail.count === 0;
+    if (!isEmptyReport && this.#placeMessageText(flight, isKey, label)) return true;
+    return isKey && content !== undefined && this.#placeMessageText(flight, isKey, [content.name, ballot?.text].filter(Boolean).join(' '));
+  }
+
+  #placeMessageText(flight: DiagramMessage, isKey: boolean, text: string): boolean {
     const key = broadcastKeyOf(flight);
     if (this.#labeledBroadcasts.has(key)) return true;
     const layout = this.#layout;
     const segment = messageSegmentOf(layout, { scale: this.#scale, x: -layout.gutter }, flight);
     if (segment === null || Math.abs(segment.x1 - segment.x0) + Math.abs(segment.y1 - segment.y0) < MIN_LABELED_LENGTH) return false;
     const { left: min, playhead } = this.#limits;
-    const width = estimateTextWidth(flight.label, layout.unit);
+    const width = estimateTextWidth(text, layout.unit);
     const max = playhead - layout.unit * PLAYHEAD_GAP - width - 0.01;
     const points = pointsBetweenLanes(flight, segment, layout).filter(({ x }) => x >= min && x <= playhead);
     // A key label may also start or end on its line.
     const boxes = (isKey ? [0.5, 0.05, 0.95] : [0.5]).flatMap((share) =>
       points.map(({ x, y }) => this.#lineBox(Math.min(max, Math.max(min + 1, x - width * share)), y, width)),
     );
-    const isPlaced = this.#place({ kind: 'message', flight, isKey }, flight.label, flight.sentAt, boxes);
+    const isPlaced = this.#place({ kind: 'message', flight, isKey }, text, flight.sentAt, boxes);
     if (isPlaced) this.#labeledBroadcasts.add(key);
     return isPlaced;
   }

@@ -17,7 +17,6 @@ const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => [
 export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage>> = {
   PreVote: {
     kind: 'phase1',
-    label: (m) => `Pre-vote ${formatBallot(m.ballot)}`,
     name: (m) => `Pre-vote request for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     line: (m) => `PreVote ${formatBallot(m.ballot)}`,
     fields: (m) => [[`Proposed ${phrase('ballot')}`, formatBallot(m.ballot)]],
@@ -25,7 +24,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   PreVoteReply: {
     kind: 'phase1',
     isReply: true,
-    label: (m) => (m.granted ? 'Pre-vote: yes' : 'Pre-vote: no'),
     name: (m) => `Pre-vote reply (${m.granted ? 'yes' : 'no'}) for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     detail: (m) => ({ kind: 'answer', isGranted: m.granted }),
     line: (m) =>
@@ -38,7 +36,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   TakeOver: {
     kind: 'phase1',
-    label: () => 'TakeOver',
     line: (m) => `TakeOver ${formatBallot(m.ballot)}`,
     fields: (m) => [
       [`Resigned ${phrase('ballot')}`, formatBallot(m.ballot)],
@@ -48,7 +45,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   Prepare: {
     kind: 'phase1',
     startsElection: true,
-    label: (m) => `Prepare ${formatBallot(m.ballot)}`,
     name: (m) => `Prepare for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     line: (m) => `Prepare ${formatBallot(m.ballot)} from slot ${m.firstSlot}`,
     fields: (m) => [ballotField(m), ['First slot', `${m.firstSlot}, the first that the candidate does not know to be chosen`]],
@@ -57,7 +53,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'phase1',
     isReply: true,
     voteReport: (m) => m,
-    label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${pluralize(m.votes.length, phrase('vote:short'))}`),
     name: (m) => `Promise for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     detail: (m) => votesDetail(m.votes),
     line: (m) => {
@@ -71,7 +66,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'phase1',
     isReply: true,
     inheritsKind: true,
-    label: (m) => `Reject ${formatBallot(m.refused)}`,
     detail: (m) => ({ kind: 'promised', ballot: m.promised }),
     line: (m) => `Reject ${formatBallot(m.refused)}, promised ${formatBallot(m.promised)}`,
     fields: (m) => [
@@ -82,7 +76,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Accept: {
     kind: 'phase2',
-    label: (m) => `Accept ${m.slot} ${formatEntry(m.entry)}`,
     name: (m) => `Accept (${m.slot}, ${formatBallot(m.ballot)}, ${formatShortEntry(m.entry)})`,
     detail: (m) => entriesDetail(m.slot, [m.entry]),
     line: (m) => `Accept ${m.slot} ${formatBallot(m.ballot)} ${formatEntry(m.entry)}`,
@@ -98,7 +91,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   Accepted: {
     kind: 'phase2',
     isReply: true,
-    label: (m) => `Accepted ${m.slot}`,
     name: (m) => `Accepted for slot ${m.slot} (${phrase('ballot')} ${formatBallot(m.ballot)})`,
     line: (m) => `Accepted ${m.slot} ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Slot', String(m.slot)]],
@@ -106,7 +98,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Heartbeat: {
     kind: 'heartbeat',
-    label: () => 'Heartbeat',
     name: (m) => `heartbeat (${phrase('ballot')} ${formatBallot(m.ballot)})`,
     line: (m) =>
       `Heartbeat ${formatBallot(m.ballot)} commit ${m.commitIndex}${m.checkpointAt === 0 ? '' : ` checkpoint at ${m.checkpointAt}`}`,
@@ -120,21 +111,18 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   HeartbeatAck: {
     kind: 'heartbeat',
     isReply: true,
-    label: () => 'Heartbeat reply',
     name: () => 'heartbeat reply',
     line: (m) => `HeartbeatAck ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Applied up to', formatSlotProgress(m.appliedIndex)], ['Round', String(m.round)]],
   },
   Probe: {
     kind: 'heartbeat',
-    label: () => 'Probe',
     line: () => 'Probe',
     fields: () => [],
   },
   ProbeReply: {
     kind: 'heartbeat',
     isReply: true,
-    label: () => 'ProbeReply',
     line: (m) => `ProbeReply ${formatBallot(m.ballot)}${m.connected ? ' connected' : ''}`,
     fields: (m) => {
       if (m.ballot.round === 0) return [];
@@ -147,14 +135,12 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   LeaseRequest: {
     kind: 'lease',
-    label: () => 'LeaseRequest',
     line: (m) => `LeaseRequest ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Sent at', `${formatDuration(m.sentAt)} on the follower’s clock`]],
   },
   LeaseGrant: {
     kind: 'lease',
     isReply: true,
-    label: () => 'LeaseGrant',
     detail: (m) => ({ kind: 'answer', isGranted: m.lastsMicros > 0 }),
     line: (m) =>
       m.lastsMicros === 0 ? `LeaseGrant ${formatBallot(m.ballot)} refused` : `LeaseGrant ${formatBallot(m.ballot)} up to ${m.upTo}`,
@@ -167,7 +153,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   CatchUpRequest: {
     kind: 'catch-up',
-    label: (m) => `CatchUpRequest ${m.fromSlot}`,
     detail: (m) => ({ kind: 'from-slot', slot: m.fromSlot }),
     line: (m) => `CatchUpRequest from slot ${m.fromSlot}`,
     fields: (m) => [['From slot', String(m.fromSlot)]],
@@ -177,8 +162,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'catch-up',
     isReply: true,
     copiedEntries: (m) => m.entries,
-    label: (m) =>
-      m.entries.length === 1 ? `CatchUpReply ${m.fromSlot}` : `CatchUpReply ${m.fromSlot}–${m.fromSlot + m.entries.length - 1}`,
     detail: (m) => entriesDetail(m.fromSlot, m.entries),
     line: (m) => `CatchUpReply from slot ${m.fromSlot} [${m.entries.map(formatEntry).join(', ')}]`,
     fields: (m) => [
@@ -190,7 +173,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   InstallCheckpoint: {
     kind: 'checkpoint',
-    label: (m) => `Checkpoint ${m.checkpoint.index}`,
     name: (m) => `checkpoint at slot ${m.checkpoint.index}`,
     detail: (m) => checkpointDetail(m.checkpoint),
     line: (m) => `InstallCheckpoint ${formatCheckpointSummary(m.checkpoint)}`,
@@ -200,7 +182,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   Installed: {
     kind: 'checkpoint',
     isReply: true,
-    label: (m) => `Installed ${m.index}`,
     name: (m) => `Installed for slot ${m.index}`,
     line: (m) => `Installed ${m.index}`,
     fields: (m) => [['Checkpoint', `slot ${m.index}`]],
@@ -208,7 +189,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   CheckpointAt: {
     kind: 'checkpoint',
-    label: (m) => `Checkpoint at ${m.index}`,
     name: (m) => `CheckpointAt for slot ${m.index}`,
     line: (m) => `CheckpointAt ${m.index} ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Checkpoint at', `slot ${m.index}`]],
@@ -217,7 +197,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   CheckpointDone: {
     kind: 'checkpoint',
     isReply: true,
-    label: (m) => `Checkpoint ${m.index} done`,
     name: (m) => `CheckpointDone for slot ${m.index}`,
     line: (m) => `CheckpointDone ${m.index}`,
     fields: (m) => [['Checkpoint', `slot ${m.index}`]],
@@ -226,7 +205,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   CheckpointSaved: {
     kind: 'checkpoint',
     toSelf: true,
-    label: (m) => `Checkpoint ${m.checkpoint.index} saved`,
     name: (m) => `checkpoint at slot ${m.checkpoint.index}`,
     line: (m) => `CheckpointSaved ${m.checkpoint.index}`,
     fields: (m) => checkpointFields(m.checkpoint),
@@ -234,7 +212,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Truncate: {
     kind: 'checkpoint',
-    label: (m) => `Truncate ${m.index}`,
     name: (m) => `Truncate for slot ${m.index}`,
     detail: (m) => ({ kind: 'up-to-slot', slot: m.index }),
     line: (m) => `Truncate ${m.index} ${formatBallot(m.ballot)}`,
@@ -245,7 +222,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'membership',
     isReply: true,
     inheritsKind: true,
-    label: (m) => formatMembers(m.members),
     line: (m) => `Members ${formatMembers(m.members)} of slot ${m.slot}`,
     fields: (m) => [
       ['Members', formatNodeList(m.members)],

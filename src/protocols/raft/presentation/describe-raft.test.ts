@@ -5,7 +5,7 @@ import { formatMessageWithSender } from '../../../core/narration/narration-helpe
 import { runScenario } from '../../../core/scenario/testing.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { isClient } from '../../../base/units.ts';
-import { messageSpecOf } from '../../../core/sim/messages/table.ts';
+import { formatMessageLabel } from '../../../core/sim/messages/label.ts';
 import { makeAnyWorld } from '../../../core/sim/world.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
 import { RAFT_UI_STRINGS } from '../definition.ts';
@@ -23,7 +23,7 @@ it('gives each message the same name on the stage and in sentences, and uses no 
     const record = entry === undefined ? world.step()! : world.apply(entry.input, entry.at);
     expect(describeEvent(record, world).text).not.toMatch(PAXOS_WORDS);
     for (const { from, message } of record.sent.filter((f) => !isClient(f.from) && !isClient(f.to))) {
-      const name = firstWord(messageSpecOf(message).label(message));
+      const name = firstWord(formatMessageLabel(message));
       expect(firstWord(formatMessageWithSender(message, from).replace(/^\S+ /, ''))).toBe(name);
       names.add(name);
     }

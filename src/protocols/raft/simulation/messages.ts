@@ -36,7 +36,6 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase1',
     startsElection: true,
     alias: { type: 'PreVote', applies: (m) => m.pre },
-    label: (m) => `${m.pre ? 'Pre-vote' : 'RequestVote'} t${m.term}`,
     name: (m) => `${m.pre ? 'Pre-vote request' : 'RequestVote'} for term ${m.term}`,
     line: (m) => `RequestVote t${m.term}${m.pre ? ' pre' : ''} last ${m.lastIndex} t${m.lastTerm}`,
     fields: (m) => [
@@ -48,7 +47,6 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase1',
     isReply: true,
     alias: { type: 'PreVoteReply', applies: (m) => m.pre },
-    label: (m) => `${m.pre ? 'Pre-vote' : 'Vote'}: ${m.granted ? 'yes' : 'no'}`,
     name: (m) => `${m.pre ? 'Pre-vote reply' : 'Vote'} (${m.granted ? 'yes' : 'no'}) for term ${m.election}`,
     detail: (m) => ({ kind: 'answer', isGranted: m.granted }),
     line: (m) => `Vote t${m.election}${m.pre ? ' pre' : ''} ${m.granted ? 'yes' : 'no'}`,
@@ -61,7 +59,6 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   },
   TimeoutNow: {
     kind: 'phase1',
-    label: () => 'TimeoutNow',
     line: (m) => `TimeoutNow t${m.term}`,
     fields: (m) => [['Term', String(m.term)]],
   },
@@ -69,7 +66,6 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase2',
     isEmpty: (m) => m.entries.length === 0,
     alias: { type: 'Heartbeat', applies: (m) => m.entries.length === 0 },
-    label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `AppendEntries ${formatEntries(m)}`),
     name: (m) => (m.entries.length === 0 ? `heartbeat (term ${m.term})` : `AppendEntries (${formatEntries(m)})`),
     detail: (m) =>
       entriesDetail(
@@ -91,8 +87,6 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase2',
     isReply: true,
     isEmpty: (m) => m.match === 0 && m.refused === null,
-    label: (m) =>
-      m.refused !== null ? `AppendReply: no match at ${m.refused.prevIndex}` : m.match === 0 ? 'AppendReply' : `AppendReply ${m.match}`,
     name: (m) => (m.match === 0 ? 'AppendReply' : `AppendReply for index ${m.match}`),
     detail: (m) => (m.refused === null ? null : { kind: 'mismatch', slot: m.refused.prevIndex }),
     line: (m) =>
@@ -110,14 +104,12 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase2',
     isReply: true,
     toSelf: true,
-    label: (m) => `Appended ${m.index}`,
     line: (m) => `Appended ${m.index} t${m.term}`,
     fields: (m) => [['Own log on disk up to', upTo(m.index)]],
     slot: (m) => m.index,
   },
   InstallSnapshot: {
     kind: 'checkpoint',
-    label: (m) => `InstallSnapshot ${m.snapshot.index}`,
     name: (m) => `InstallSnapshot (index ${m.snapshot.index})`,
     detail: (m) => checkpointDetail(m.snapshot),
     line: (m) => `InstallSnapshot t${m.term} ${m.snapshot.index} (${m.snapshot.bytes} bytes)`,
@@ -127,7 +119,6 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   SnapshotSaved: {
     kind: 'checkpoint',
     toSelf: true,
-    label: (m) => `SnapshotSaved ${m.snapshot.index}`,
     line: (m) => `SnapshotSaved ${m.snapshot.index}`,
     fields: snapshotFields,
     slot: (m) => m.snapshot.index,

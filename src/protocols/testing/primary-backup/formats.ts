@@ -12,7 +12,6 @@ const MESSAGES: MessageTable<Exclude<PrimaryBackupMessage, ClientMessage>> = {
   Replicate: {
     kind: 'phase2',
     isEmpty: (m) => m.entries.length === 0,
-    label: () => 'Replicate',
     line: (m) => `Replicate after ${m.after} [${m.entries.map(formatEntry).join(', ')}]`,
     fields: (m) => [['After', String(m.after)]],
     slot: (m) => m.after + 1,
@@ -20,7 +19,6 @@ const MESSAGES: MessageTable<Exclude<PrimaryBackupMessage, ClientMessage>> = {
   Stored: {
     kind: 'phase2',
     isReply: true,
-    label: () => 'Stored',
     line: (m) => `Stored ${m.index}`,
     fields: () => [],
     slot: (m) => m.index,

@@ -40,7 +40,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
           <svg className="kit-icon" viewBox="-8 -8 16 16" aria-hidden>
             <path d={messageShapePath(f.shape, 4.8)} fill={f.answer ? 'currentcolor' : 'none'} stroke="currentcolor" strokeWidth={1.6} />
           </svg>
-          <span translate="no">{f.label.startsWith(f.type) ? f.type : `${f.type} (${f.label})`}</span>
+          <span translate="no">{f.label.startsWith(f.type) ? f.type : `${f.type} (${f.content?.name ?? f.label})`}</span>
           {f.duplicate && <span className="inspector-tag">duplicate</span>}
         </p>
         <p className="inspector-way">
