@@ -14,7 +14,7 @@ import { ACTION_GROUPS } from './allowed-actions.ts';
 import { applyAssignmentOption, withDefaultNodeNames, type AssignmentOptions, type HomeworkAssignment } from './assignment.ts';
 import { toDefaultCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
-import { readMicros } from '../syntax/token-reader.ts';
+import { readMicros, toFileError } from '../syntax/token-reader.ts';
 
 export interface ParsedChallenge extends HomeworkAssignment {
   readonly title: string;
@@ -84,7 +84,7 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
       if (from.kind === 'below') break;
     } else if (word === 'goal') {
       const goal = toDefaultCondition(rest, notationOf(notation));
-      if (!goal.ok) return errorResult(`${location}: ${goal.error}`);
+      if (!goal.ok) return errorResult(`${location}: ${toFileError(goal.error, notationOf(notation))}`);
       goals.push(goal.value);
     } else if (word === 'by' && readMicros(rest) !== null) by = readMicros(rest);
     else {

@@ -3,7 +3,7 @@
 import { MAX_SCENARIO_CHARACTERS, ok, errorResult, notationOf, type Result, type Notation } from '../../base/index.ts';
 import { DEFAULT_CONFIG, newestEngineWith, type RunHeader, type WorldConfig } from '../sim/index.ts';
 import { isDirective, parseDirective, type ScenarioDirective } from './directive.ts';
-import { tryParse, TokenReader, isPlainValue } from '../syntax/token-reader.ts';
+import { tryParse, TokenReader, isPlainValue, toFileError } from '../syntax/token-reader.ts';
 import type { HoldsLine } from '../table/holds-line.ts';
 import { holdsLinesToDisks } from './initial-disks.ts';
 import { hasTerms } from '../table/log-table.ts';
@@ -134,7 +134,7 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   if (isPlainCommandLine(text)) state.notation = { values: 'plain', ...state.notation };
   const where = `Line ${line}`;
   const read = tryParse(where, () => parseDirective(new TokenReader(text, state.nodes, state.notation), state.nodes));
-  if (!read.ok) return read;
+  if (!read.ok) return errorResult(toFileError(read.error, state.notation));
   const d = read.value;
   const misplacement = describeMisplacement(d, state);
   if (misplacement !== null) return errorResult(`${where}: found ${misplacement}.`);

@@ -5,7 +5,9 @@ import {
   ok,
   ms,
   USER_CLIENT_ID,
+  currentNotation,
   notate,
+  verbatim,
   parseBallotIn,
   parseNodeName,
   type Result,
@@ -35,6 +37,9 @@ export function tryParse<T>(where: string, read: () => T): Result<T> {
     throw error;
   }
 }
+
+/** Writes a syntax error in the file's notation. The reader's notation must not convert it, because the file does not accept that one. */
+export const toFileError = (error: string, notation: Notation): string => verbatim(notate(error, notation));
 
 /** Tracks the settings parsed from one scenario line, so that a later token cannot overwrite an earlier value. */
 export class DuplicateSettingGuard {
@@ -164,7 +169,10 @@ export class TokenReader {
   private expectedNodeText(): string {
     const text =
       this.nodes === MAX_NODE_ID ? 'a node, such as n3' : this.nodes === 1 ? 'n1, the only node' : `a node, n1 to n${this.nodes}`;
-    return notate(text, this.notation);
+    const { names = 'n1' } = currentNotation();
+    const isUndeclared = (word: string): boolean => parseNodeName(word, {}) === null && parseNodeName(word, { names }) !== null;
+    const needsLine = this.notation.names === undefined && this.list.some(isUndeclared);
+    return `${notate(text, this.notation)}${needsLine ? `, or the line “notation names=${names}” at the start` : ''}`;
   }
 
   private readNode(word: string): NodeId | null {

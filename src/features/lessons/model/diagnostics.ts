@@ -1,5 +1,5 @@
 // Collects the errors and warnings found while parsing a lesson.
-import { truncateText } from '../../../base/index.ts';
+import { truncateText, verbatim } from '../../../base/index.ts';
 
 export interface LessonDiagnostic {
   /** One-based line number. */
@@ -16,8 +16,9 @@ export class DiagnosticCollector {
   readonly errors: LessonDiagnostic[] = [];
   readonly warnings: LessonDiagnostic[] = [];
 
+  /** An error quotes the lesson's syntax, so the reader's notation must not convert it. */
   error(line: number, message: string): void {
-    this.errors.push({ line, message });
+    this.errors.push({ line, message: verbatim(message) });
   }
 
   warn(line: number, message: string): void {

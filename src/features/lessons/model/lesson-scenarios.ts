@@ -36,7 +36,10 @@ export function parseLessonStopTransition(lines: readonly SourceLine[], first: b
 export function declaredNotation(lines: readonly string[]): Notation {
   const declaring = lines.filter((text) => /^\s*(notation|cluster)\s/.test(text) || isPlainCommandLine(text));
   const read = parseScenarioWithoutDisks(declaring.map((text) => text.replace(/\s+to\s.*/, '')).join('\n'));
-  return read.ok ? read.value.notation : {};
+  if (read.ok) return read.value.notation;
+  // An error in another line does not undo a `notation` line.
+  const explicit = declaring.filter((text) => /^\s*notation\s/.test(text));
+  return explicit.length < declaring.length ? declaredNotation(explicit) : {};
 }
 
 // Parse errors are reported later, when the complete scenario is parsed.

@@ -6,9 +6,11 @@ import { downloadCopy } from '../../../ui/state/shared-copy.ts';
 import { toStudentLesson } from '../model/student-lesson.ts';
 import { dismissNotice } from '../../../ui/state/notices.ts';
 import { withEngineVersionField } from '../model/engine-field.ts';
-import { extractExampleLesson } from '../model/guide.ts';
+import { extractExampleLesson, toExampleIn } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
-import { titleToLessonId } from '../../../base/index.ts';
+import { notationOf, titleToLessonId } from '../../../base/index.ts';
+import { withNotationLines } from '../model/notation-line.ts';
+import { useNotation } from '../../../ui/state/notation.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
@@ -31,7 +33,7 @@ export function createLessonFromExample(): string {
   const names = new Set(useUserLessons.getState().lessons.map((l) => l.name));
   let n = 1;
   while (names.has(titleToLessonId(defaultTitle(n)))) n++;
-  const text = EXAMPLE_LESSON_TEXT.replace(/^# .*/, `# ${defaultTitle(n)}`);
+  const text = toExampleIn(notationOf(useNotation.getState().chosen), EXAMPLE_LESSON_TEXT).replace(/^# .*/, `# ${defaultTitle(n)}`);
   const id = addUserLesson({ name: lessonNameFromText(text), text });
   openLessonEditor(id);
   return id;
@@ -53,7 +55,7 @@ export function downloadLesson(id: string): void {
     confirmLabel: 'Save',
     privateContent: listPrivateLessonContent(own.text),
     share: async (copy) =>
-      downloadCopy(`${own.name}.md`, await withLessonEngineVersion(id, lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
+      downloadCopy(`${own.name}.md`, await toPortableText(id, lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
   });
 }
 
@@ -64,14 +66,17 @@ export const toSharedLesson = (id: string, text: string): SharedItem => ({
   listPrivateContent: () => listPrivateLessonContent(text),
   build: async (audience) => ({
     title: parseLesson(text).lesson?.title ?? 'Lesson',
-    fragment: await formatLessonFragment(await withLessonEngineVersion(id, lessonFor(audience, text))),
+    fragment: await formatLessonFragment(await toPortableText(id, lessonFor(audience, text))),
   }),
   saveFile: { label: 'Save the lesson as a file', run: () => downloadLesson(id) },
 });
 
-/** Returns the lesson text to save or share, with the engine version that the lesson runs on. */
-const withLessonEngineVersion = async (id: string, text: string): Promise<string> =>
-  withEngineVersionField(text, (await selectLessonEngine(id)).engine);
+/** Returns the lesson text to save or share, with the engine version and the notation of its preview. */
+async function toPortableText(id: string, text: string): Promise<string> {
+  // The open run's own notation does not apply to the lesson's other runs.
+  const notation = { ...useNotation.getState().course, ...notationOf(useUiState.getState().notation) };
+  return withNotationLines(withEngineVersionField(text, (await selectLessonEngine(id)).engine), notation);
+}
 
 /** Whether the preview shows the lesson stop with an up-to-date scenario, or is playing toward the next step. */
 export function isLessonStopPreviewed(id: string, stop: number): boolean {

@@ -3,13 +3,14 @@ import { useEffect, useRef, useState, memo, type KeyboardEvent, type RefObject }
 import { Download, FileCode, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { estimateLessonMinutes } from '../model/index.ts';
+import { withNeededNotationLines } from '../model/notation-line.ts';
 import type { LessonParseResult } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { editUserLesson } from '../state/lesson-edits.ts';
 import { useUserLessons, type UserLesson } from '../state/user-lessons.ts';
 import { saveAsWebPage } from '../../../ui/state/share-actions.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
-import { pluralize } from '../../../base/index.ts';
+import { currentNotation, pluralize, verbatim } from '../../../base/index.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
@@ -76,17 +77,21 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   // Without unsaved edits, the editor shows the stored text, which a dropped file or another tab may change.
   const { text } = draft ?? stored;
   const setText = (typed: string): void => setDraft((before) => ({ base: before?.base ?? stored, text: typed }));
+  const field = useRef<HTMLTextAreaElement>(null);
   const saveNow = useAutosave(draft, (unsaved) => {
     if (unsaved === null) return;
-    editUserLesson(unsaved.base, lessonNameFromText(unsaved.text), unsaved.text);
+    const saved = withNeededNotationLines(unsaved.text, currentNotation());
+    if (saved !== unsaved.text && field.current?.value === unsaved.text) insertAddedLines(field.current, saved);
+    editUserLesson(unsaved.base, lessonNameFromText(saved), saved);
     setDraft(null);
   });
   const parsed = parseUserLesson(id)!;
   const stop = Math.max(0, parsed.stopLines.filter((start) => start <= line).length - 1);
   const runResult = useLivePreview(id, parsed, stop);
-  const errors = runResult === null ? parsed.errors : [...parsed.errors, runResult];
+  // The cached errors may have been protected for another notation.
+  const syntaxErrors = parsed.errors.map((error) => ({ ...error, message: verbatim(error.message) }));
+  const errors = runResult === null ? syntaxErrors : [...syntaxErrors, runResult];
   const phone = useLayoutMode() === 'phone';
-  const field = useRef<HTMLTextAreaElement>(null);
   return (
     <div className="writing">
       <div className="kit-actions">
@@ -168,6 +173,15 @@ function ProblemList({ lesson, errors, warnings, onSelectLine }: LessonParseResu
       </ol>
     </section>
   );
+}
+
+/** `text` is the field's value with more lines. Setting the whole value would move the cursor to the end. */
+function insertAddedLines(field: HTMLTextAreaElement, text: string): void {
+  let offset = 0;
+  for (const line of text.split(/(?<=\n)/)) {
+    if (!field.value.startsWith(line, offset)) field.setRangeText(line, offset, offset, 'preserve');
+    offset += line.length;
+  }
 }
 
 /** Selects a line and scrolls it into view. */
