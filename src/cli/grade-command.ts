@@ -39,7 +39,10 @@ import { summarizeSubmission } from '../features/homework/job/grading.ts';
 import { toBaseAssignment } from '../features/homework/job/variants.ts';
 import { printStderr, printJson } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
-import { findChallengeWarnings } from '../runtime/traces/open-source.ts';
+import { notate, notationOf, withNotation } from '../base/index.ts';
+import { protectConditionText } from '../core/scenario/condition-syntax.ts';
+import { describeGoalResults } from '../runtime/traces/grade.ts';
+import { findChallengeWarnings, readRunSettings } from '../runtime/traces/open-source.ts';
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { makeUnusableSubmission } from '../features/homework/submissions/submission-content.ts';
@@ -100,7 +103,9 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
     gradebook === null || plan === null || out === null ? null : await writeGradebook(gradebook, plan, scores, out, isCsvGradebook);
   const summary = filled?.summary ?? '';
   if (!json) process.stdout.write(sanitizeForTerminal(formatGradeTable(challenge, grades) + listOtherFiles(otherFiles) + summary));
-  printJson({ challenge: challenge.title, grades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });
+  // Scripts rely on null points for a refused run, even if its written answer has a mark.
+  const jsonGrades = grades.map((grade) => (grade.verdict === 'refused' ? { ...grade, points: null } : grade));
+  printJson({ challenge: challenge.title, grades: jsonGrades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });
   return grades.every((g) => g.verdict === 'passed') ? EXIT_CODES.success : EXIT_CODES.problemFound;
 }
 
@@ -168,7 +173,15 @@ const oneLine = (text: string): string => text.replaceAll('\n', ' ');
 const listOtherFiles = (files: readonly OtherFile[]): string =>
   files.length === 0 ? '' : `\nOther files, not graded:\n${files.map(({ file, why }) => `${oneLine(`${file}  ${why}`)}\n`).join('')}`;
 
-function formatGradeTable({ title }: GradableAssignment, grades: readonly GradeRow[]): string {
+/** Returns a grade's reason with its conditions in the current notation. The JSON keeps the default one. */
+function formatReason({ verdict, goals, forbiddenAction, why }: TraceGrade): string {
+  if (verdict !== 'failed') return why;
+  const results = describeGoalResults(goals.map((result) => ({ ...result, goal: protectConditionText(result.goal) })));
+  return notate([forbiddenAction ?? [], results].flat().join(' '));
+}
+
+function formatGradeTable({ title, scenario, notation: line }: GradableAssignment, grades: readonly GradeRow[]): string {
+  const notation = { ...readRunSettings(scenario)?.notation, ...notationOf(line) };
   const width = Math.max(5, ...grades.map((g) => g.trace.length));
   const authorWidth = Math.min(40, Math.max(0, ...grades.map((g) => g.author.length)));
   const authorCell = (author: string): string => (authorWidth === 0 ? '' : `  ${author.slice(0, 40).padEnd(Math.max(6, authorWidth))}`);
@@ -176,8 +189,9 @@ function formatGradeTable({ title }: GradableAssignment, grades: readonly GradeR
     const last = Math.max(...g.goals.map((goal) => goal.at ?? -1));
     const time = g.verdict === 'passed' ? printTimeInMillis(last) : '–';
     const points = g.points === null ? '–' : `${g.points}/${g.maxPoints}`;
+    const reason = withNotation(notation, () => formatReason(g));
     const notes = describeGradeNotes(g, g.solversUsed, g.emptyAnswer);
-    return `${g.trace.padEnd(width)}${authorCell(g.author)}  ${g.verdict.padEnd(7)}  ${String(g.acts).padStart(4)}  ${time.padStart(10)}  ${points.padStart(8)}  ${[...notes, g.why].join(' ')}`;
+    return `${g.trace.padEnd(width)}${authorCell(g.author)}  ${g.verdict.padEnd(7)}  ${String(g.acts).padStart(4)}  ${time.padStart(10)}  ${points.padStart(8)}  ${[...notes, reason].join(' ')}`;
   });
   return `${[title, `${'trace'.padEnd(width)}${authorCell('author')}  verdict  acts          ms    points  why`, ...rows.map(oneLine)].join('\n')}\n`;
 }

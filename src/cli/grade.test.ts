@@ -51,6 +51,14 @@ describe('grade', () => {
     }
   });
 
+  it('prints conditions in the assignment’s notation, and keeps the default one in JSON', async () => {
+    const goals = 'goal voted 2 2.5 cmp on S5\ngoal chosen 1 del n2';
+    writeFileSync(at('course'), `notation names=S1 ballots=2.5 values=plain\nfrom world:leader-dies\n${goals}\n`);
+    const { out } = await runCli(['grade', at('course'), 'world:leader-dies']);
+    expect(out).toContain('Not reached: voted 2 2.5 cmp on S5; chosen 1 del n2 in fact.');
+    expect(parseLastLine(out).grades[0]!.why).toContain('voted 2 2.n5 v=cmp on n5');
+  });
+
   it('shows the author, and rejects a trace whose digests do not match the replay', async () => {
     const text = readFileSync(at('full'), 'utf8');
     writeFileSync(at('ada'), text.replace('"author":""', '"author":"Ada L."'));

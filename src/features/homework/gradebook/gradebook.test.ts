@@ -16,6 +16,14 @@ const MARKED = { answer: 'Because.', mark: { ...NO_MARK, points: 2, comment: '=G
 const ADA = submission('Ada Lovelace', '11', MARKED);
 
 describe('a Moodle grading worksheet', () => {
+  it('gets the written mark of a refused run with the reason, and no grade without a mark', () => {
+    const grade = { ...ADA.grade, verdict: 'refused' as const, goals: [], why: 'The run forks early.' };
+    const marked = fill(WORKSHEET, [{ ...ADA, grade }]);
+    expect(marked.filled).toEqual([{ student: 'Ada Lovelace', grade: 25 }]);
+    expect(marked.text).toContain('Points: 2 of 8<br>No goal counts. The run forks early.<br>Written answer: 2 of 4');
+    expect(fill(WORKSHEET, [{ ...ADA, grade, mark: NO_MARK }])).toMatchObject({ text: WORKSHEET, skipped: [{ why: grade.why }] });
+  });
+
   it('changes only in the grade and feedback cells of matched students', () => {
     const result = fill(WORKSHEET, [ADA, submission('Ben Müller', '12'), submission('Cem Kaya', '13'), submission('Eve Stray', '99')]);
     expect(result.text).toBe(

@@ -1,5 +1,5 @@
 // Turns the grades of a class into points, for the page and the CLI.
-import { currentNotation, formatWordList, notate, notationOf, withNotation } from '../../../base/index.ts';
+import { currentNotation, formatWordList, notate, notationOf, removeGuards, withNotation } from '../../../base/index.ts';
 import { LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
 import { pointsOfGoal, SOLVER_NAMES, type SolverId } from '../../../core/scenario/assignment.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
@@ -39,10 +39,10 @@ export interface Score {
   readonly goalPoints: number;
   /** Null if the written answer is not marked. */
   readonly answerPoints: number | null;
-  /** Null if the submission cannot be graded. */
+  /** Null if the run cannot be graded and no mark counts. */
   readonly points: number | null;
   readonly maxPoints: number;
-  /** Lines with the total, and the points for each goal and for the written answer. Empty if the submission cannot be graded. */
+  /** Lines with the total, and the points for each goal and for the written answer. Empty if `points` is null. */
   readonly breakdown: string;
   readonly comment: string;
   /** True if the written answer is worth points and has no mark yet. */
@@ -79,14 +79,16 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
     const { student = null, by } = matches[i] ?? {};
     const idCheck = status === 'rejected' && mark.idAccepted ? 'accepted' : status;
     const grade = idCheck === 'rejected' ? rejectGrade(input.grade, problem) : input.grade;
-    const isGraded = grade.verdict !== 'refused';
+    const isRefused = grade.verdict === 'refused';
+    // By marking the answer of a refused run, the teacher decides that it counts. A rejected ID needs a decision of its own.
+    const isGraded = !isRefused || (idCheck !== 'rejected' && maxAnswerPoints > 0 && mark.points !== null);
     const goalPoints = sumGoalPoints(assignment, (index) => (grade.goals[index]?.event ?? null) !== null);
     const answerPoints = mark.points === null ? null : Math.min(mark.points, maxAnswerPoints);
     const points = roundPoints(goalPoints + (answerPoints ?? 0));
     const answerRemark = answer.trim() === '' ? ' (empty)' : answerPoints === null ? ' (not marked)' : '';
     const breakdown = [
       `${BREAKDOWN_PREFIX}${points} of ${maxPointsOf(assignment)}`,
-      ...describeGoalPoints(assignment, input),
+      ...(isRefused ? [`No goal counts. ${removeGuards(grade.why)}`] : describeGoalPoints(assignment, input)),
       ...(maxAnswerPoints > 0 ? [`Written answer: ${answerPoints ?? 0} of ${maxAnswerPoints}${answerRemark}`] : []),
     ];
     return {

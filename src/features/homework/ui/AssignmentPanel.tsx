@@ -75,7 +75,8 @@ interface OpenAssignmentProps {
 function OpenAssignment({ run, bookmark, assignment }: OpenAssignmentProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => focusLessonIfAllowed(heading.current), [run.session]);
-  const progress = useReachedGoals(assignment, bookmark.event);
+  const goals = useReachedGoals(assignment, bookmark.event);
+  const progress = isOnCurrentBranchPath(run, bookmark) ? goals : OFF_BRANCH;
   const { event } = bookmark;
   useLayoutEffect(() => {
     // The steps ahead would show the outcome of an action, which the student is asked to work out.
@@ -128,7 +129,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
   const { author, notes } = values;
   const { answerPoints = 0 } = assignment;
   const readOnly = run.readOnly || isReviewing;
-  const isOffBranch = !isOnCurrentBranchPath(run, bookmark);
+  const { isOffBranch = false } = progress;
   const needsVariant = assignment.variants !== undefined && run.student === undefined && !isReviewing;
   const [asksForId, setAsksForId] = useState(needsVariant && run.acts === 0);
   if (asksForId)
@@ -242,7 +243,7 @@ function AssignmentRules({ assignment, isReviewing }: { readonly assignment: Hom
 /** Shows the status of each goal of an assignment. */
 function GoalChecklist({ assignment, progress }: { readonly assignment: HomeworkAssignment; readonly progress: ReachedGoals }) {
   const { goals, by } = assignment;
-  const { reached, error } = progress;
+  const { reached, error, isOffBranch } = progress;
   const tip = useRunState((s) => s.run?.tipAt ?? 0);
   const words = useProtocolTexts();
   const showsPoints = assignment.points !== undefined || assignment.answerPoints !== undefined;
@@ -261,7 +262,7 @@ function GoalChecklist({ assignment, progress }: { readonly assignment: Homework
               <span>
                 {describeGoal(goal, words)}
                 <small>
-                  {event === null ? 'Not reached yet' : 'Reached'}
+                  {isOffBranch ? 'Does not count on this branch' : event === null ? 'Not reached yet' : 'Reached'}
                   {showsPoints && ` · ${formatPoints(pointsOfGoal(assignment, i))}`}
                 </small>
               </span>
@@ -321,7 +322,11 @@ function Hints({ hints }: { readonly hints: readonly string[] }) {
 interface ReachedGoals {
   readonly reached: readonly GoalProgress[];
   readonly error: string;
+  /** Set on a branch that forks before the assignment's start, where no goal counts. */
+  readonly isOffBranch?: true;
 }
+
+const OFF_BRANCH: ReachedGoals = { reached: [], error: '', isOffBranch: true };
 
 const countReachedGoals = ({ reached }: ReachedGoals): number => reached.filter(({ event }) => event !== null).length;
 

@@ -79,6 +79,12 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
           Open
         </Button>
       </h4>
+      {gradingErrorOf(row) !== '' && (
+        <p className="kit-sentence">
+          {gradingErrorOf(row)}
+          {max > 0 && score?.idCheck !== 'rejected' && ' If you give a mark, it counts, with no points for the goals.'}
+        </p>
+      )}
       {variantQuestion !== question && (
         <details className="kit-sentence">
           <summary>The question in this student’s variant</summary>
