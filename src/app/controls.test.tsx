@@ -120,6 +120,7 @@ describe('the other drawers', () => {
     await waitFor(() => expect(currentFrame().nodes).toHaveLength(7));
     await waitFor(() => expect(document.querySelectorAll('[data-card]')).toHaveLength(7));
     await pause();
+    expect((await engine.request('save')).text).toContain('{"kind":"campaign","node":1}');
   });
 
   it('ask before a rule is disabled, and then show a warning', async () => {

@@ -15,7 +15,7 @@ it('has at most 25 entries in the task menus', () => {
 
 it('sorts the entries of all features into sections', () => {
   expect(listMenuSections('Scenarios')).toEqual([
-    ['worlds', 'votes'],
+    ['worlds', 'votes', 'newRun'],
     ['runs', 'open'],
   ]);
   expect(listMenuSections('Compare')).toEqual([['whatIf', 'measure', 'branches', 'compare']]);

@@ -1,8 +1,8 @@
-// Commands that start a new run from the settings of the open run.
+// Commands that start a new run.
 import type { BuiltInScenario } from '../../core/scenario/first-visit-scenarios.ts';
 import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
-import { openAndPlayScenario, openNewCluster } from '../../ui/state/open-run.ts';
+import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../core/sim/protocol-registry.ts';
 import { runTransition } from '../../ui/state/transitions.ts';
@@ -10,6 +10,13 @@ import { runTransition } from '../../ui/state/transitions.ts';
 const SEED_RANGE = 100_000;
 
 export const RUN_COMMANDS = {
+  newRun: {
+    label: 'New run',
+    tooltip: 'Five nodes and a leader. You add the commands and faults.',
+    menu: { name: 'Scenarios', order: 12 },
+    isEnabled: isRunReady,
+    run: openNewRun,
+  },
   rerun: {
     label: 'New run with these settings',
     tooltip: 'Starts an empty cluster with the same seed.',
@@ -25,6 +32,13 @@ export const RUN_COMMANDS = {
   usePaxos: protocolCommand(DEFAULT_PROTOCOL, 10),
   useRaft: protocolCommand('raft', 11),
 } satisfies Record<string, AppCommand>;
+
+/** Only the protocol is kept. The long client timeout keeps retries out of a failover. */
+async function openNewRun(): Promise<void> {
+  const protocol = useRunState.getState().frame?.config.protocol ?? DEFAULT_PROTOCOL;
+  const cluster = `cluster 5 protocol=${protocol} clients=0 pre-vote=no client-timeout=600ms`;
+  await openScenarioPaused(`New ${protocolInfoOf({ protocol }).texts.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`);
+}
 
 async function rerun(nextSeed: (seed: number) => number): Promise<void> {
   const { run, frame } = useRunState.getState();

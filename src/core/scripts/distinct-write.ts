@@ -17,6 +17,6 @@ export function makeDistinctWrite(world: AnyWorld, earlierInputs: readonly Input
   const operations = [...sent, ...commandsOf(votes).map(({ operation }) => operation)];
   const usedValues = new Set(operations.flatMap((operation) => ('value' in operation ? [operation.value] : [])));
   let number = sent.length + 1;
-  while (usedValues.has(String(number))) number++;
+  while (usedValues.has(numberedWrite(number).value)) number++;
   return numberedWrite(number);
 }

@@ -1,10 +1,10 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { MAX_BRANCHES } from '../../core/history/branch.ts';
 import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import type { Step } from '../../core/view/board/step.ts';
 import { finishStory, openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
 import type { HostTestPage } from './testing.ts';
-import { formatDuration } from '../../base/format.ts';
+import { formatDuration, notate, setCurrentNotation } from '../../base/index.ts';
 
 /** Each term, and the words that define it. */
 const DEFINITIONS = {
@@ -54,6 +54,16 @@ describe.each([
     }
     expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['handled', 'dropped', repairKind, 'checkpoint-installed']));
     for (const step of steps) expect(step.sentences.join(' ').length, textOf(step)).toBeLessThanOrEqual(130);
+  });
+
+  it('uses plain values in a course that has them', async () => {
+    const page = await openStory(id);
+    onTestFinished(() => setCurrentNotation({}));
+    await page.request('display-notation', { notation: 'values=plain' });
+    const text = notate((await readAll(page)).map(textOf).join('\n'));
+    expect(storyOf(page).status).toBe('finished');
+    expect(text).toContain('its own variable to add');
+    expect(text).not.toMatch(/\b[vxyz]\b/);
   });
 
   it('defines each term in the step that first uses it', async () => {

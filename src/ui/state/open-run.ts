@@ -100,6 +100,8 @@ export const openStoredRun = (run: string, title: string, options?: OpenRunOptio
 
 interface NewClusterOptions extends PlayOptions {
   readonly at?: Micros;
+  /** Lets n1 start the first election, so that no other candidate competes with it. */
+  readonly electsLeader?: boolean;
   /** Replaces the engine of the run that the configuration was taken from. */
   readonly version?: WorldConfig['engine'];
 }
@@ -108,10 +110,10 @@ interface NewClusterOptions extends PlayOptions {
 export async function openNewCluster(
   title: string,
   config: WorldConfig,
-  { at = 0, version = newestEngineWith(config.switches), ...playOptions }: NewClusterOptions = {},
+  { at = 0, electsLeader = false, version = newestEngineWith(config.switches), ...playOptions }: NewClusterOptions = {},
 ): Promise<OpenRunResult> {
   return replaceRun('The new run', async () => {
-    await engine.request('open-config', { title, config: { ...config, engine: version }, at });
+    await engine.request('open-config', { title, config: { ...config, engine: version }, at, electsLeader });
     await playOrPause(playOptions);
   });
 }

@@ -1,5 +1,4 @@
 // Starts the scripts behind the action buttons, and the chapters of the story.
-import { numberedWrite } from '../../core/scripts/numbered-write.ts';
 import type { ScriptId } from '../../core/sim/script-mark.ts';
 import { notifyForked, refuseBeforeAssignment, requestOrShowError, sendCommand, sendSimInput } from './actions.ts';
 import { engine } from './engine-client.ts';
@@ -53,6 +52,7 @@ async function runOnFrozenEngine(script: ScriptId): Promise<void> {
   const refuse = (text: string): void => showNotice({ id: 'script', title: FAILURE_TITLE, text });
   if (script === 'gap') return notifyEngineTooOld();
   if (script === 'send') {
+    const { numberedWrite } = await import('../../core/scripts/numbered-write.ts');
     lastWriteNumber = Math.max(lastWriteNumber, frame.log.last) + 1;
     return sendCommand(numberedWrite(lastWriteNumber));
   }

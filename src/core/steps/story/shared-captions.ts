@@ -1,5 +1,6 @@
 // The captions that both protocols use.
 import { nameEntries, nameOperation } from '../../claims/parts.ts';
+import { BARE_VALUE_KEY } from '../../syntax/token-reader.ts';
 import { caption, hasClaim, type Caption, type CaptionContext } from './caption.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { WriteComparison } from './slow-write.ts';
@@ -27,11 +28,11 @@ export const FSYNC = caption('vote', ({ node, waits }) =>
   waits ? `fsync makes a write safe on disk. Until it ends, a crash could erase the write, so n${node} does not reply yet.` : null,
 );
 
-export const ANSWER = caption('answered', ({ message, operation }) =>
-  operation.op === 'put'
-    ? `n${message.from} has applied the command: it has set its own ${verbatim(operation.key)} to ${verbatim(operation.value)}.`
-    : null,
-);
+export const ANSWER = caption('answered', ({ message, operation }) => {
+  if (operation.op !== 'put') return null;
+  const variable = operation.key === BARE_VALUE_KEY ? 'variable' : verbatim(operation.key);
+  return `n${message.from} has applied the command: it has set its own ${variable} to ${verbatim(operation.value)}.`;
+});
 
 function describeSlowDisks(comparison: WriteComparison | null): string {
   if (comparison === null) return `If all disks get slower, your reply comes later. A slow minority does not hold it up.`;

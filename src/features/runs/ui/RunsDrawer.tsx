@@ -1,11 +1,10 @@
 // "My runs" drawer: lists all runs stored in this browser, most recently used first.
 import { useEffect, useState } from 'react';
-import { Archive, ArchiveRestore, FolderClock, Globe, Download, Pencil, Trash2 } from 'lucide-react';
+import { Archive, ArchiveRestore, FolderClock, Plus, Download, Pencil, Trash2 } from 'lucide-react';
 import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { useOtherTabs } from '../../../ui/state/other-tabs.ts';
 import { backUpEverything, useBackupStatus } from '../state/backup.ts';
-import { openDrawer } from '../../../ui/state/ui-state.ts';
 import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
 import {
   refreshStoredRuns,
@@ -77,9 +76,7 @@ export function RunsDrawer() {
     <div className="kit-stack-loose">
       <p className="runs-intro">Each scenario, lesson or file that you open creates a run, which is stored in this browser.</p>
       <div className="kit-actions">
-        <Button icon={Globe} onClick={() => openDrawer('worlds')}>
-          New run
-        </Button>
+        <CommandButton command="newRun" icon={Plus} />
         <CommandButton command="open" label="Open a run file" tooltip="Open a run that was saved as a file" />
       </div>
       <div className="kit-actions">

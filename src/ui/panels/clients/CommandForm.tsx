@@ -2,8 +2,9 @@
 import { useState, useEffect, useRef, type ChangeEvent } from 'react';
 import { Send, Check, CircleDashed, Hourglass } from 'lucide-react';
 import { shallow } from 'zustand/shallow';
-import { BARE_VALUE_KEY } from '../../../core/syntax/token-reader.ts';
-import { ok, errorResult, USER_CLIENT_ID, currentNotation, type Result, type Micros } from '../../../base/index.ts';
+import { numberedWrite } from '../../../core/scripts/numbered-write.ts';
+import { useNotation } from '../../state/notation.ts';
+import { ok, errorResult, USER_CLIENT_ID, notationOf, type Result, type Micros } from '../../../base/index.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { ReadMode, Operation } from '../../../consensus/index.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -30,14 +31,12 @@ const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: st
   },
 ];
 
-const INITIAL_FIELDS: CommandFields = { op: 'put', key: 'x', value: '1', expect: '0' };
-const PLAIN_FIELDS: CommandFields = { ...INITIAL_FIELDS, key: BARE_VALUE_KEY, value: 'add' };
-
 export function CommandForm() {
   const session = useRunState((s) => s.run?.session);
+  const values = useNotation((s) => notationOf(s.displayed).values);
   return (
     <Section title="Send a command">
-      <Form />
+      <Form key={values} />
       <RecentCommands key={session} />
     </Section>
   );
@@ -67,7 +66,7 @@ function ReadModeSelect({ mode, onChange }: { readonly mode: ReadMode; readonly 
 }
 
 function Form() {
-  const [fields, setFields] = useState<CommandFields>(currentNotation().values === 'plain' ? PLAIN_FIELDS : INITIAL_FIELDS);
+  const [fields, setFields] = useState<CommandFields>({ ...numberedWrite(1), expect: '0' });
   const [to, setTo] = useState(0);
   const [mode, setMode] = useState<ReadMode>('log');
   const [submitted, setSubmitted] = useState(false);

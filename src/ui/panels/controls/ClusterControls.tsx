@@ -181,7 +181,9 @@ function NewWorldBar() {
   const broken = isUnsafeConfig(config);
   const begin = async (): Promise<void> => {
     setConfirming(false);
-    const opened = await openNewCluster(formatRunTitleFromConfig(config), config, { isRequested: true });
+    // A seed or a preferred leader that the user has chosen decides the first election.
+    const electsLeader = config.nodes !== running.nodes && config.seed === running.seed && config.preferredLeader === 0;
+    const opened = await openNewCluster(formatRunTitleFromConfig(config), config, { isRequested: true, electsLeader });
     setError(opened.ok ? '' : opened.error);
     if (opened.ok) clearConfigDraft();
   };

@@ -1,11 +1,11 @@
 // Lists the built-in scenarios by group. Only search results and the open scenario show their descriptions, to keep the list short.
 import { useState } from 'react';
-import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
+import { Play, RotateCcw, Table2 } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
 import { BUILT_IN_SCENARIOS, wordScenarioText, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { openScenarioPaused } from '../../state/open-run.ts';
-import { openDialog, openDrawer } from '../../state/ui-state.ts';
+import { openDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TextField } from '../../kit/Field.tsx';
@@ -32,13 +32,6 @@ export function ScenariosDrawer() {
           value={search}
           onChange={(e) => setSearch(e.target.value)}
         />
-        <Button
-          icon={SlidersHorizontal}
-          tooltip="Set up your own cluster, network, disks and clients"
-          onClick={() => openDrawer('cluster')}
-        >
-          New
-        </Button>
       </div>
       <Button size="sm" variant="quiet" icon={Table2} onClick={() => openDialog('votes')}>
         Start from a table of logs

@@ -1,0 +1,70 @@
+// @vitest-environment happy-dom
+// @module-tag slow
+// Builds a run and edits a lesson in a course's notation.
+import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { setCurrentNotation } from '../base/index.ts';
+import { openLessonEditor } from '../features/lessons/state/authoring.ts';
+import { addUserLesson } from '../features/lessons/state/lesson-edits.ts';
+import { useUserLessons } from '../features/lessons/state/user-lessons.ts';
+import { downloadText } from '../ui/state/download.ts';
+import { engine } from '../ui/state/engine-client.ts';
+import { chooseNotation } from '../ui/state/notation.ts';
+import { openTraceFile } from '../ui/state/open-file.ts';
+import { chooseMenuEntry, closePage, currentFrame, openScenario, renderPage, runUntil, settle } from './page-testing.tsx';
+
+vi.mock('../ui/state/download.ts');
+
+const NOTATION = 'names=S1 values=plain';
+
+beforeAll(async () => {
+  await renderPage('cluster 3');
+  act(() => chooseNotation(NOTATION));
+});
+afterAll(() => {
+  closePage();
+  setCurrentNotation({});
+});
+
+it.each(['', 'protocol=raft'])('New run has five nodes and a leader, and Send sends plain values (%s)', async (setting) => {
+  await openScenario(`cluster 3 ${setting}`);
+  const { protocol } = currentFrame().config;
+  await chooseMenuEntry('Scenarios', 'New run');
+  await waitFor(() => expect(currentFrame().nodes).toHaveLength(5));
+  await settle();
+  expect(currentFrame()).toMatchObject({ config: { protocol }, leader: { node: 1 } });
+  expect(currentFrame().nodes.filter(({ role }) => role === 'follower')).toHaveLength(4);
+  for (const count of [1, 2]) {
+    await act(() => engine.request('run-script', { script: 'send', asChapter: false }));
+    await runUntil(`acknowledged ${count}`);
+  }
+  expect((await engine.request('save')).text).toMatch(/"key":"v","value":"add".*"key":"v","value":"cmp"/s);
+});
+
+it('a branch that forks before the assignment reaches no goal', async () => {
+  await act(() =>
+    openTraceFile(new File(['title T\ngoal crashed n2\nfrom below\ncluster 3\ntimeout n1\nrun until leader n1'], 'task.txt')),
+  );
+  await screen.findByText('Not reached yet');
+  await act(() => engine.request('seek-time', { at: 0 }));
+  await act(() => engine.request('input', { input: { kind: 'crash', node: 2 } }));
+  await runUntil('leader');
+  await screen.findByText('Does not count on this branch');
+  expect(screen.getByText('0 of 1 goal reached')).toBeDefined();
+});
+
+it('the lesson editor saves the notation, and declares it when the author types one of its names', async () => {
+  const text = '# T\n\nAbout.\n\n## One\n\n```scenario\ncluster 3\ntimeout n1\n```\n\nText.\n';
+  useUserLessons.setState({ loaded: true });
+  act(() => openLessonEditor(addUserLesson({ name: 't', text })));
+  const field = await screen.findByLabelText<HTMLTextAreaElement>('Lesson source');
+  fireEvent.click(screen.getByRole('button', { name: 'Save as a file' }));
+  await waitFor(() =>
+    expect(downloadText).toHaveBeenCalledWith('t.md', expect.stringContaining(`notation ${NOTATION}\n`), 'text/markdown'),
+  );
+  fireEvent.change(field, { target: { value: text.replace('n1', 'S1') } });
+  field.setSelectionRange(text.indexOf('n1') + 2, text.indexOf('n1') + 2);
+  await waitFor(() => expect(field.value).toContain(`notation ${NOTATION}\ncluster 3`));
+  expect(field.value.slice(0, field.selectionStart)).toMatch(/timeout S1$/);
+  expect(field.getAttribute('aria-invalid')).toBe('false');
+});
