@@ -72,7 +72,7 @@ test('the author and bookmarks are saved in the file and appear when it is opene
   await student.page.close();
 });
 
-test('a link and a standalone page have presenter notes only in the teacher’s copy', async ({ lab, page, context }) => {
+test('a link and a standalone page have private notes only in the teacher’s copy', async ({ lab, page, context }) => {
   const NOTES = 'What did they cost?';
   const linkedTrace = async (): Promise<string> => {
     const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -83,7 +83,7 @@ test('a link and a standalone page have presenter notes only in the teacher’s 
   await annotateRun(lab);
   await lab.choose('Share', 'Copy a link to this run');
   await lab.chooseCopy('Student copy');
-  await expect(lab.notice('Link copied')).toContainText('The student copy leaves out your presenter notes.');
+  await expect(lab.notice('Link copied')).toContainText('The student copy leaves out your private notes.');
   expect(await linkedTrace()).toContain('Two answers');
   expect(await linkedTrace()).not.toContain(NOTES);
   await lab.choose('Share', 'Copy a link to this run');

@@ -31,7 +31,7 @@ export interface BrowserConsoleApi {
   readonly events: (from: number, count: number) => Promise<EngineReplies['events']>;
   readonly storedRows: (node: number, from: number, count: number) => Promise<EngineReplies['stored-rows']>;
   readonly save: () => Promise<EngineReplies['save']>;
-  /** Returns the HTML of a standalone page that contains this run, by default with its presenter notes. */
+  /** Returns the HTML of a standalone page that contains this run, by default with its private notes. */
   readonly standAlone: (options?: StandalonePageOptions & { readonly teacherCopy?: boolean }) => Promise<string>;
   /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
   readonly runUntil: (condition: string) => Promise<EngineReplies['run-until']>;

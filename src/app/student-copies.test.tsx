@@ -141,15 +141,15 @@ it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student co
 
 it('marks the run as saved only when the file has the notes', async () => {
   expect((await share(() => runCommand('save'))).name).toBe('lecture-student-copy.synod.json');
-  expect([isSaved(), lastNotice()]).toEqual([false, expect.stringMatching(/leaves out your presenter notes.*also save a teacher copy/)]);
+  expect([isSaved(), lastNotice()]).toEqual([false, expect.stringMatching(/leaves out your private notes.*also save a teacher copy/)]);
   expect((await share(() => runCommand('save'), 'Teacher copy')).name).toBe('lecture.synod.json');
-  expect([isSaved(), lastNotice()]).toEqual([true, expect.stringContaining('includes your presenter notes')]);
+  expect([isSaved(), lastNotice()]).toEqual([true, expect.stringContaining('includes your private notes')]);
 });
 
 it('saves everything without asking when the run is about to be lost', async () => {
   await act(saveRunAsFile);
   expect(await markersOf(await takeOutput())).toEqual(RUN_MARKERS);
-  expect(lastNotice()).toContain('presenter notes');
+  expect(lastNotice()).toContain('private notes');
 });
 
 describe('only the teacher copy has the markers', () => {

@@ -165,7 +165,7 @@ export const COMMANDS = {
       event,
       ...FIGURE_OPTIONS,
       notation,
-      studentCopy: flag('html, lesson: omit the presenter notes of bookmarks'),
+      studentCopy: flag('html, lesson: omit private notes'),
       regex: text(
         'R',
         'regular expression',

@@ -69,7 +69,7 @@ function renderLesson({ files, studentCopy }: CommandOptions<'export'>): string 
   const withoutNotes = traceToLessonText({ ...source, text: toStudentTrace(text) });
   // Released scripts rely on the notes being included, so the default cannot change.
   if (!studentCopy && withoutNotes !== complete)
-    printStderr('The lesson contains the presenter notes of its bookmarks. Use --student-copy to omit them.');
+    printStderr('The lesson contains the private notes of its bookmarks. Use --student-copy to omit them.');
   return studentCopy ? withoutNotes : complete;
 }
 

@@ -1,5 +1,5 @@
 // Validates a file and converts it for publishing, in a course or as a standalone page. The copy in a course names its engine, and has
-// neither the file's comments nor presenter notes.
+// neither the file's comments nor private notes.
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { currentNotation, formatFragment, formatWordList, notationOf, printNotation, truncateText } from '../../base/index.ts';
@@ -169,6 +169,6 @@ async function readContent({ files, event, studentCopy }: CommandOptions<'export
   const withoutNotes = toStudentTrace(trace);
   // Released scripts rely on the notes being included, so the default cannot change.
   if (!studentCopy && withoutNotes !== trace)
-    printStderr('The page contains the presenter notes of its bookmarks. Use --student-copy to omit them.');
+    printStderr('The page contains private notes or deselected steps. Use --student-copy to omit them.');
   return { title, trace: studentCopy ? withoutNotes : trace, event };
 }

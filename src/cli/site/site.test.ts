@@ -46,7 +46,7 @@ function editTrace(text: string, edit: (run: Run) => Partial<Run>): string {
 }
 
 describe('a course folder', () => {
-  it('is published in order, without comments and presenter notes', async () => {
+  it('is published in order, without comments and private notes', async () => {
     const lecture = editTrace(await record(`title Lecture\n${START}`), ({ current }) => ({
       bookmarks: [{ branch: current, event: 3, title: 'Prepare', text: 'SECRET' }],
     }));

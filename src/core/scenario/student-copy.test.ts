@@ -24,7 +24,7 @@ function traceWith(bookmarks: readonly Bookmark[]): string {
   return writeTrace({ ...annotations, header, branches, journal: new Map([[0, journal]]), current: 0 }, new Map());
 }
 
-it('removes presenter notes, and keeps titles, questions, assignments and the run', () => {
+it('removes private notes, and keeps titles, questions, assignments and the run', () => {
   const expected = [{ ...BOOKMARKS[0]!, text: '' }, BOOKMARKS[1]!];
   const copy = toStudentTrace(traceWith(BOOKMARKS));
   expect(copy).toBe(traceWith(expected));
@@ -83,4 +83,8 @@ it('keeps every branch of a run without bookmarks, and of an assignment', () => 
     listPrivateContent({ bookmarks, branches, current: 0 }),
   );
   expect(contents).toEqual([[], [], ['notes', 'branches']]);
+});
+
+it('removes the private notes of a run without bookmarks', () => {
+  expect(readRun(toStudentTrace(writeTrace({ ...BASE, privateNotes: 'The answer is n1.' }, new Map())))).toEqual(BASE);
 });

@@ -6,10 +6,11 @@ import { parseAssignment } from './assignment.ts';
 
 export type Audience = 'students' | 'teacher';
 
-/** What a student copy can leave out: of a run, its presenter notes and abandoned branches; the answers of slides; a lesson's comments. */
-export type PrivateContent = 'notes' | 'branches' | 'answers' | 'comments';
+/** What a student copy can leave out. `answers` applies to slides, `comments` to a lesson, and the others to a run. */
+export type PrivateContent = 'notes' | 'deselected' | 'branches' | 'answers' | 'comments';
 
 interface RunOutline {
+  readonly privateNotes?: string | undefined;
   readonly bookmarks: readonly Bookmark[];
   /** Parents come before their children. */
   readonly branches: readonly Omit<RunBranch, 'tip'>[];
@@ -17,7 +18,7 @@ interface RunOutline {
 }
 
 type TraceLine =
-  | { readonly type?: undefined; readonly scripted?: number }
+  | { readonly type?: undefined; readonly scripted?: number; readonly privateNotes?: string }
   | { readonly type: 'disk' | 'row' }
   | ({ readonly type: 'branch' } & RunBranch)
   | ({ readonly type: 'bookmark' } & Bookmark)
@@ -26,28 +27,38 @@ type TraceLine =
 
 const holdsAssignment = ({ text }: Bookmark): boolean => parseAssignment(text) !== null;
 
-/** A bookmark's text is the presenter's notes, unless it holds an assignment. */
-export const hasPresenterNotes = (bookmark: Bookmark): boolean => bookmark.text !== '' && !holdsAssignment(bookmark);
+/** A bookmark's text is a private note, unless it holds an assignment. */
+export const hasPrivateNote = (bookmark: Bookmark): boolean => bookmark.text !== '' && !holdsAssignment(bookmark);
 
 /** Returns an empty list if the student copy equals the run. */
 export function listPrivateContent(run: RunOutline): PrivateContent[] {
   return [
-    ...(run.bookmarks.some(hasPresenterNotes) ? (['notes'] as const) : []),
+    ...((run.privateNotes ?? '') !== '' || run.bookmarks.some(hasPrivateNote) ? (['notes'] as const) : []),
+    ...(run.bookmarks.some(({ skipped }) => skipped) ? (['deselected'] as const) : []),
     ...(findAbandonedBranches(run).size > 0 ? (['branches'] as const) : []),
   ];
 }
 
 /**
- * Removes the presenter notes from a valid trace. The CLI and the console keep every branch, which is their released behavior, so abandoned
- * branches are removed only on request.
+ * Removes the private notes and deselected bookmarks from a valid trace. The CLI and the console keep every branch, which is their released
+ * behavior, so abandoned branches are removed only on request.
  */
 export function toStudentTrace(trace: string, { removesAbandonedBranches = false } = {}): string {
-  const withoutNotes = trace.replaceAll(/[^\r\n]+/g, (text) => {
-    if (!text.includes('"bookmark"')) return text;
-    const line = JSON.parse(text) as TraceLine;
-    return line.type === 'bookmark' && hasPresenterNotes(line) ? printLine({ ...line, text: '' }) : text;
-  });
-  return removesAbandonedBranches ? removeAbandonedBranches(withoutNotes) : withoutNotes;
+  if (!/"(bookmark|privateNotes)"/.test(trace)) return trace;
+  const original = parseLines(trace);
+  const outline = outlineOf(original);
+  if (listPrivateContent(outline).every((kind) => kind === 'branches' && !removesAbandonedBranches)) return trace;
+  let lines = original.flatMap(toStudentLines);
+  for (const [id, successor] of removesAbandonedBranches ? findAbandonedBranches(outline) : [])
+    lines = successor === null ? lines.filter((line) => branchIdOf(line) !== id) : mergeIntoParent(lines, successor);
+  return lines.map((line, index) => `${printLine(line.type === 'end' ? { ...line, lines: index } : line)}\n`).join('');
+}
+
+function toStudentLines(line: TraceLine): TraceLine[] {
+  if (line.type === 'bookmark') return line.skipped ? [] : [hasPrivateNote(line) ? { ...line, text: '' } : line];
+  if (line.type !== undefined) return [line];
+  const { privateNotes: _privateNotes, ...header } = line;
+  return [header];
 }
 
 /** The reader takes a raw U+FFFD as evidence of a wrong encoding. */
@@ -57,7 +68,8 @@ const printLine = (line: TraceLine): string => JSON.stringify(line).replaceAll('
  * A branch of a lecture is abandoned if it is not current and has no bookmark after its last needed child forks. The result maps its ID to
  * that child, which replaces the abandoned events, or to null if it has none. A run without bookmarks or with an assignment is no lecture.
  */
-function findAbandonedBranches({ bookmarks, branches, current }: RunOutline): ReadonlyMap<number, number | null> {
+function findAbandonedBranches({ branches, current, ...run }: RunOutline): ReadonlyMap<number, number | null> {
+  const bookmarks = run.bookmarks.filter(({ skipped }) => !skipped);
   const successors = new Map<number, number | null>();
   if (bookmarks.length === 0 || bookmarks.some(holdsAssignment)) return successors;
   for (const { id, forkEvent } of branches.toReversed()) {
@@ -69,24 +81,16 @@ function findAbandonedBranches({ bookmarks, branches, current }: RunOutline): Re
   return successors;
 }
 
-const parseLines = (trace: string): TraceLine[] => trace.match(/[^\r\n]+/g)!.map((text) => JSON.parse(text) as TraceLine);
+const parseLines = (trace: string): TraceLine[] => trace.match(/\S[^\r\n]*/g)!.map((text) => JSON.parse(text) as TraceLine);
 
 const outlineOf = (lines: readonly TraceLine[]): RunOutline => ({
+  privateNotes: lines.find((line) => line.type === undefined)!.privateNotes,
   bookmarks: lines.filter((line) => line.type === 'bookmark'),
   branches: lines.filter((line) => line.type === 'branch'),
   current: lines.find((line) => line.type === 'end')!.current,
 });
 
 export const readRunOutline = (trace: string): RunOutline => outlineOf(parseLines(trace));
-
-function removeAbandonedBranches(trace: string): string {
-  let lines = parseLines(trace);
-  const abandoned = findAbandonedBranches(outlineOf(lines));
-  if (abandoned.size === 0) return trace;
-  for (const [id, successor] of abandoned)
-    lines = successor === null ? lines.filter((line) => branchIdOf(line) !== id) : mergeIntoParent(lines, successor);
-  return lines.map((line, index) => `${printLine(line.type === 'end' ? { ...line, lines: index } : line)}\n`).join('');
-}
 
 const branchIdOf = (line: TraceLine): number | null => (line.type === 'branch' ? line.id : 'branch' in line ? line.branch : null);
 

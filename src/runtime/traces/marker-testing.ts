@@ -1,6 +1,6 @@
 // Material with a marker `SECRETname` in every private field, and a search for the markers in compressed outputs.
 import { inflateSync, strFromU8, unzipSync } from 'fflate';
-import { makeRunAnnotations } from '../../core/history/run-annotations.ts';
+import type { Bookmark, RunAnnotations } from '../../core/history/run-annotations.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { fromBase64url } from '../../core/trace/compression.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
@@ -9,7 +9,7 @@ import { unwrapOrReject } from '../host/rejected-error.ts';
 
 const START = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\n';
 
-export const RUN_MARKERS = ['branch', 'input', 'note'];
+export const RUN_MARKERS = ['branch', 'deselected', 'input', 'note', 'run'];
 
 /** A lecture whose first attempt was abandoned after the election. */
 export function makeMarkedLecture(): string {
@@ -19,13 +19,35 @@ export function makeMarkedLecture(): string {
   const { header, journal, startEvent: tip } = kept!;
   const forkEvent = journal.at(-1)!.event;
   const question = { ask: 'Who leads?', answers: [], why: 'n1 has a majority.' };
+  // `Required` makes a new field a type error here. Give it a marker if it is private.
+  const deselected: Required<Bookmark> = {
+    branch: 1,
+    event: forkEvent + 1,
+    step: 0,
+    view: 'log',
+    skipped: true,
+    generatedTitle: true,
+    title: 'SECRETdeselected',
+    explanation: 'SECRETdeselected',
+    text: 'SECRETnote',
+    question: { ...question, ask: 'SECRETdeselected' },
+  };
+  const annotations: Required<RunAnnotations> = {
+    title: 'Lecture',
+    author: '',
+    notes: '',
+    privateNotes: 'SECRETrun',
+    notation: '',
+    lecture: 'bookmarks',
+    bookmarks: [
+      { branch: 1, event: forkEvent, title: 'Elected', text: 'SECRETnote', question },
+      deselected,
+      { branch: 2, event: tip, title: 'Chosen', explanation: 'Two of three have voted.', text: 'SECRETnote' },
+    ],
+  };
   return writeTrace(
     {
-      ...makeRunAnnotations('Lecture'),
-      bookmarks: [
-        { branch: 1, event: forkEvent, title: 'Elected', text: 'SECRETnote', question },
-        { branch: 2, event: tip, title: 'Chosen', text: 'SECRETnote' },
-      ],
+      ...annotations,
       header: { ...header, scripted: journal.length },
       branches: [
         { id: 1, name: 'SECRETbranch', parent: null, forkEvent: 0, tip: abandoned!.startEvent },

@@ -24,12 +24,12 @@ async function withOpenRun(save: (file: SavedTrace) => void | Promise<void>): Pr
   }
 }
 
-const hasBookmarks = (trace: string): boolean => trace.includes('"type":"bookmark"');
+const mayHavePrivateContent = (trace: string): boolean => /"type":"bookmark"|"privateNotes":/.test(trace);
 
 function saveCompleteTrace({ name, text }: SavedTrace, onSaved?: () => void): void {
   downloadText(name, text);
   onSaved?.();
-  const notes = hasBookmarks(text) ? ', including any presenter notes' : '';
+  const notes = mayHavePrivateContent(text) ? ', including any private notes' : '';
   showNotice({
     id: 'saved',
     title: `Saved as ${verbatim(name)}`,
@@ -40,7 +40,7 @@ function saveCompleteTrace({ name, text }: SavedTrace, onSaved?: () => void): vo
 /** Offers the student copy first. `onSaved` runs only if the file holds the complete run. */
 export async function shareTraceFile(file: SavedTrace, onSaved?: () => void): Promise<void> {
   const saveComplete = (): void => saveCompleteTrace(file, onSaved);
-  const copies = hasBookmarks(file.text) ? await import('./shared-copy.ts').catch(() => undefined) : undefined;
+  const copies = mayHavePrivateContent(file.text) ? await import('./shared-copy.ts').catch(() => undefined) : undefined;
   if (copies === undefined) return saveComplete();
   await chooseCopy({
     title: 'Save the run as a file',

@@ -18,7 +18,8 @@ export interface SharedCopy {
 }
 
 const CONTENT_NAMES: Readonly<Record<PrivateContent, string>> = {
-  notes: 'your presenter notes',
+  notes: 'your private notes',
+  deselected: 'your text for deselected steps',
   branches: 'the branches that no bookmark needs',
   answers: 'the answers',
   comments: 'your comments',

@@ -1,8 +1,8 @@
 // Input, progress and result of the export job.
 import type { EventNumber, Micros } from '../../../base/index.ts';
+import type { Audience } from '../../../core/scenario/student-copy.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
-import type { SlidesAudience } from '../model/lecture-slides.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
@@ -56,7 +56,7 @@ export interface LectureSlidesJob {
   readonly as: 'pdf' | 'svg' | 'png';
   readonly theme: ImageTheme;
   readonly source: LectureSource;
-  readonly audience: SlidesAudience;
+  readonly audience: Audience;
   readonly isBoardOnly?: boolean;
 }
 

@@ -1,5 +1,6 @@
 // Reads the positions at which slides or a video pause from a run: its steps, its bookmarks, or both.
 import { pluralize } from '../../../base/index.ts';
+import type { Audience } from '../../../core/scenario/student-copy.ts';
 import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
 import { isQuestionSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
 import type { Step } from '../../../core/view/board/step.ts';
@@ -7,7 +8,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
-import { listLecturePauses, precedesProposals, type LecturePause, type SlidesAudience } from '../model/lecture-slides.ts';
+import { listLecturePauses, precedesProposals, type LecturePause } from '../model/lecture-slides.ts';
 import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
 import type { LectureSource } from './export-types.ts';
 
@@ -18,7 +19,7 @@ interface PauseOnBoard extends LecturePause {
   readonly slots: LogViewport | undefined;
 }
 
-export function listPauses(source: LectureSource, cursor: RunCursor, audience: SlidesAudience): readonly PauseOnBoard[] {
+export function listPauses(source: LectureSource, cursor: RunCursor, audience: Audience): readonly PauseOnBoard[] {
   const bookmarks =
     'bookmarks' in source ? source.bookmarks : source.stops?.filter(({ event }) => event >= source.from && event <= source.to);
   const steps = 'bookmarks' in source ? readBookmarkedSteps(cursor, source.bookmarks) : readSteps(cursor, source.from, source.to);

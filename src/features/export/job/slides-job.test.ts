@@ -1,6 +1,7 @@
 // @module-tag slow
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
+import type { Audience } from '../../../core/scenario/student-copy.ts';
 import { ANNOTATION_LIMITS, BOARD_VIEWS, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { findTextCollisions, textsOf } from '../../../core/print/figure-testing.ts';
 import { flattenShapes } from '../../../core/print/flatten-shapes.ts';
@@ -9,7 +10,6 @@ import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { TextShape } from '../../../core/view/drawing/shapes.ts';
 import type { RunCursor } from '../../../runtime/engines/engine.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
-import type { SlidesAudience } from '../model/lecture-slides.ts';
 import { exportLectureSlides } from './slides-job.ts';
 
 const openFailover = (): RunCursor => makeRunCursor({ name: 'test', text: `${DEFAULT_SCENARIO.text}\nrun 150ms` });
@@ -19,7 +19,7 @@ const AT_ELECTION: Bookmark = { branch: 0, event: noOp.event, title: 'A new lead
 const ANSWER = /no-op|∅|global view|proposes|Accepted 8 to n1/i;
 
 /** Returns the SVG of each slide, which includes its alt text. */
-async function exportSlides(bookmarks: readonly Bookmark[], audience: SlidesAudience = 'presenter'): Promise<string[]> {
+async function exportSlides(bookmarks: readonly Bookmark[], audience: Audience = 'teacher'): Promise<string[]> {
   const job = { kind: 'slides', as: 'svg', theme: 'light', source: { bookmarks }, audience } as const;
   const { file } = await exportLectureSlides(job, '共识', openFailover(), () => undefined);
   return Object.values(unzipSync(new Uint8Array(await file.arrayBuffer()))).map((bytes) => strFromU8(bytes));
@@ -111,7 +111,7 @@ describe('edited slides', () => {
   const steps = [...openFailover().steps!(noOp.event - 12, noOp.event + 12)];
   async function exportEdited(options: object, more = {}, stops: Bookmark[] = []): Promise<string[]> {
     const source = { from: noOp.event - 12, to: noOp.event + 12, stops, ...options };
-    const job = { kind: 'slides', as: 'svg', theme: 'light', source, audience: 'presenter', ...more } as const;
+    const job = { kind: 'slides', as: 'svg', theme: 'light', source, audience: 'teacher', ...more } as const;
     const { file } = await exportLectureSlides(job, 'My run', openFailover(), () => undefined);
     return Object.values(unzipSync(new Uint8Array(await file.arrayBuffer()))).map((bytes) => strFromU8(bytes));
   }

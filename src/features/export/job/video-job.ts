@@ -100,7 +100,7 @@ async function exportLecture(
   report: ProgressCallback,
 ): Promise<ExportedFile> {
   const { fps, speed } = job;
-  const pauses = listPauses(source, cursor, 'presenter');
+  const pauses = listPauses(source, cursor, 'teacher');
   const ahead = cursor.fork();
   const times = cursor.motion === undefined ? pauses.map(({ event }) => (ahead.to(event, report), ahead.at)) : [];
   const transitions = times.slice(1).map((to, i) => ({ from: times[i]!, to, speed, fps }));

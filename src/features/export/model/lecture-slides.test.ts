@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import type { Audience } from '../../../core/scenario/student-copy.ts';
 import type { Step } from '../../../core/view/board/step.ts';
-import { listLecturePauses, type SlidesAudience } from './lecture-slides.ts';
+import { listLecturePauses } from './lecture-slides.ts';
 
 const steps = [1, 3, 5, 7, 9].map((event) => ({ event, index: 0, headline: `Step ${event}.`, sentences: ['Why.'] }) as unknown as Step);
 const question = { ask: 'Which?', answers: [], why: 'That one.' };
@@ -8,10 +9,10 @@ const bookmarks = [
   { branch: 1, event: 3, step: 0, title: 'Asked', text: '', question },
   { branch: 1, event: 6, title: 'Outcome', text: '' },
 ];
-const slidesFor = (audience: SlidesAudience) => listLecturePauses(steps, bookmarks, audience).flatMap((p) => p.stills.map((s) => s.shown));
+const slidesFor = (audience: Audience) => listLecturePauses(steps, bookmarks, audience).flatMap((p) => p.stills.map((s) => s.shown));
 
 it('keeps every step around the bookmarks, and shows a question only at its own step', () => {
-  const slides = slidesFor('presenter');
+  const slides = slidesFor('teacher');
   expect(slides.map((s) => s.sentence)).toEqual(['Step 1.', 'Asked', 'Asked', 'Step 5.', 'Outcome', 'Step 7.', 'Step 9.']);
   expect(slides.filter((s) => s.question !== null).map((s) => s.revealed)).toEqual([false, true]);
   expect(slides[2]!.reason).toBe('Step 3. Why.');
@@ -22,7 +23,7 @@ it('leaves the answer, the steps after a question and their outcome out of a stu
 });
 
 it('shows only the selected steps, each with its explanation', () => {
-  const pauses = listLecturePauses(steps, bookmarks, 'presenter', true);
+  const pauses = listLecturePauses(steps, bookmarks, 'teacher', true);
   expect(pauses.map(({ event, stills }) => [event, stills[0]!.shown.reason])).toEqual([
     [3, 'Step 3. Why.'],
     [6, ''],
@@ -32,7 +33,7 @@ it('shows only the selected steps, each with its explanation', () => {
 it('shows a part of a routine write only with a bookmark, or if the reply is out of range', () => {
   const folded = steps.map((step) => (step.event < 7 ? { ...step, foldedInto: 7 } : step));
   const eventsOf = (...args: Parameters<typeof listLecturePauses>) => listLecturePauses(...args).map(({ step }) => step!.event);
-  expect(eventsOf(folded, [], 'presenter')).toEqual([7, 9]);
-  expect(eventsOf(folded, bookmarks.slice(0, 1), 'presenter')).toEqual([3, 7, 9]);
-  expect(eventsOf(folded.slice(0, 2), [], 'presenter')).toEqual([1, 3]);
+  expect(eventsOf(folded, [], 'teacher')).toEqual([7, 9]);
+  expect(eventsOf(folded, bookmarks.slice(0, 1), 'teacher')).toEqual([3, 7, 9]);
+  expect(eventsOf(folded.slice(0, 2), [], 'teacher')).toEqual([1, 3]);
 });

@@ -1,11 +1,10 @@
 // Decides which slides the items of a sequence become, in a presentation and in a student copy.
+import type { Audience } from '../../../core/scenario/student-copy.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { BoardFrame, StepMarker } from '../../../core/view/board/board-frame.ts';
 import { composeSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
 import { attachStops, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import { readingSeconds, stepSeconds, type Step } from '../../../core/view/board/step.ts';
-
-export type SlidesAudience = 'presenter' | 'students';
 
 /** A slide, and how long a video shows it. */
 interface Still {
@@ -25,7 +24,7 @@ export interface LecturePause extends SequenceItem<Bookmark, Step> {
 export function listLectureItems<T extends StepMarker>(
   steps: readonly T[],
   bookmarks: readonly Bookmark[],
-  audience: SlidesAudience,
+  audience: Audience,
   isSelection = false,
 ): SequenceItem<Bookmark, T>[] {
   // A part of a routine write gets a slide only if the teacher has added something to it, or the lecture ends within the write.
@@ -37,7 +36,7 @@ export function listLectureItems<T extends StepMarker>(
     const asks = stop?.question !== undefined;
     const showsOutcome = followsQuestion && !asks;
     if (stop !== null) followsQuestion = asks;
-    return audience === 'presenter' || !showsOutcome;
+    return audience === 'teacher' || !showsOutcome;
   });
 }
 
@@ -45,7 +44,7 @@ export function listLectureItems<T extends StepMarker>(
 export function listLecturePauses(
   steps: readonly Step[],
   bookmarks: readonly Bookmark[],
-  audience: SlidesAudience,
+  audience: Audience,
   isSelection = false,
 ): LecturePause[] {
   return listLectureItems(steps, bookmarks, audience, isSelection).map((item) => ({

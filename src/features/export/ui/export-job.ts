@@ -1,13 +1,12 @@
 // Converts the export dialog's settings into a worker job or a standalone page.
 import { engine } from '../../../ui/state/engine-client.ts';
 import { listPrivateRunContent, traceFor, type SharedCopy } from '../../../ui/state/shared-copy.ts';
-import { hasPresenterNotes, type PrivateContent } from '../../../core/scenario/student-copy.ts';
+import { hasPrivateNote, type Audience, type PrivateContent } from '../../../core/scenario/student-copy.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ExportJob, ExportResult, EventRange } from '../job/export-types.ts';
-import type { SlidesAudience } from '../model/lecture-slides.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { findLectureStart } from '../../../ui/state/bookmark-queries.ts';
@@ -90,8 +89,8 @@ export function contentOf({ options, bookmarks, hasSteps, isSelection }: Content
 const offersStudentCopy = (settings: ContentSettings): boolean =>
   settings.options.format === 'slides' && settings.bookmarks.some(({ question }) => question !== undefined);
 
-export const effectiveSlidesAudience = (settings: ContentSettings): SlidesAudience =>
-  offersStudentCopy(settings) && settings.options.audience === 'students' ? 'students' : 'presenter';
+export const effectiveSlidesAudience = (settings: ContentSettings): Audience =>
+  offersStudentCopy(settings) && settings.options.audience === 'students' ? 'students' : 'teacher';
 
 export const copyOf = (settings: ExportSettings): SharedCopy => ({
   audience: settings.options.audience,
@@ -101,7 +100,7 @@ export const copyOf = (settings: ExportSettings): SharedCopy => ({
 function listPrivateExportContent(settings: ExportSettings): readonly PrivateContent[] {
   const { format } = settings.options;
   if (format === 'trace' || format === 'page') return listPrivateRunContent();
-  if (format === 'lesson') return settings.bookmarks.some(hasPresenterNotes) ? ['notes'] : [];
+  if (format === 'lesson') return settings.bookmarks.some(hasPrivateNote) ? ['notes'] : [];
   return offersStudentCopy(settings) ? ['answers'] : [];
 }
 

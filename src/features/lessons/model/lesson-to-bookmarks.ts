@@ -37,7 +37,7 @@ function withNotes(bookmark: StopBookmark, { title, text, question }: StopBookma
   return { ...bookmark, text: joinNotes([bookmark.text, `${title}.`, text, ...questionNotes(question)]) };
 }
 
-/** Moves the question into the presenter notes, because bookmarks in engine version 3 hold neither questions nor views. */
+/** Moves the question into the private notes, because bookmarks in engine version 3 hold neither questions nor views. */
 export function withQuestionInSpeakerNotes({ question, view: _view, ...bookmark }: StopBookmark): StopBookmark {
   return { ...bookmark, text: joinNotes([bookmark.text, ...questionNotes(question)]) };
 }
