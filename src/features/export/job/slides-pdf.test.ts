@@ -8,7 +8,7 @@ import { exportLectureSlides } from './slides-job.ts';
 afterEach(() => void vi.unstubAllGlobals());
 
 it.each([
-  ['presenter', ANSWERS_KEYWORD],
+  ['teacher', ANSWERS_KEYWORD],
   ['students', ''],
 ] as const)('a PDF for the %s says whether it has answer slides', async (audience, keywords) => {
   vi.stubGlobal('fetch', async (font: URL) => new Response(readFileSync(font)));

@@ -36,7 +36,7 @@ export function VideoFields({ settings }: { readonly settings: ExportSettings })
   const content = contentOf(settings);
   // A video of steps sets its own pace.
   const hasSpeed = content === 'events' || !settings.hasSteps;
-  const pauses = listLecturePauses([], bookmarks, 'presenter');
+  const pauses = listLecturePauses([], bookmarks, 'teacher');
   const [from, to] = content === 'bookmarks' ? [pauses[0]?.event ?? 0, pauses.at(-1)?.event ?? 0] : [range.from, range.to];
   const times = useLatestReply(`${from} ${to} ${hasSpeed}`, async () =>
     hasSpeed ? { from: await timeOf(from), to: await timeOf(to) } : null,
@@ -96,7 +96,7 @@ function describeLength(times: { readonly from: Micros; readonly to: Micros }, s
   const as = options.videoAs;
   const plan = { ...times, speed, fps: options.fps[as] };
   if (contentOf(settings) === 'bookmarks') {
-    const pauses = listLecturePauses([], bookmarks, 'presenter');
+    const pauses = listLecturePauses([], bookmarks, 'teacher');
     const stills = pauses.flatMap((pause) => pause.stills);
     const seconds = stills.reduce((sum, still) => sum + still.seconds, (times.to - times.from) / 1_000_000 / speed);
     return `About ${formatInteger(Math.round(seconds))} seconds, from ${pluralize(pauses.length, 'bookmark')}.`;
