@@ -49,6 +49,7 @@ const SHARED_FEATURES = [
   'lessons',
   'export',
   'homework',
+  'log-table',
   'exam',
   'practice',
   'learn',

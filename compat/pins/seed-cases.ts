@@ -1,14 +1,14 @@
 // The seeds and student IDs that `record.ts` records. The tests read their cases from the records, so this list may change.
 import { readdirSync, readFileSync } from 'node:fs';
 import { formatQuestionSettings } from '../../src/features/exam/model/exam-request.ts';
-import { formatQuestionKind, listQuestionKinds } from '../../src/features/exam/model/question.ts';
+import { formatQuestionKind, listQuestionKinds, QUESTION_EDITIONS } from '../../src/features/exam/model/question.ts';
 import { listRecipes } from '../../src/features/exam/model/recipes.ts';
 import { PRACTICE_LEVELS } from '../../src/features/practice/model/exercise.ts';
 import { EXERCISE_EDITIONS } from '../../src/features/practice/model/random-run.ts';
 import { TEST_DATA_DIR } from './releases.ts';
 import type { SeedCase, SeedRequest } from './seeds.ts';
 
-const QUESTIONS = listQuestionKinds().map(formatQuestionKind);
+const QUESTIONS = listQuestionKinds(1).map(formatQuestionKind);
 const SUBMISSIONS_DIR = 'compat/released/engine-6/assignments';
 /** Runs of the built-in assignments with variants, and two assignments of a teacher. */
 const ASSIGNMENT_FILES = [
@@ -30,12 +30,14 @@ const SLOW: readonly SeedRequest[] = [
   ...QUESTIONS.flatMap((question) =>
     [0, 999_999_999].map((seed): SeedRequest => ({ kind: 'exam', questions: [question], variants: 4, seed })),
   ),
-  ...listQuestionKinds()
-    .flatMap((kind) => listRecipes(kind, 2))
-    .map(({ kind, target }) => formatQuestionSettings({ ...kind, target, draw: 2 }))
-    .map((question): SeedRequest => ({ kind: 'exam', questions: [question], variants: 2, seed: 7, edition: 2 })),
-  ...QUESTIONS.map((question): SeedRequest => ({ kind: 'question', question, seed: 7, edition: 2 })),
-  { kind: 'exam', questions: ['raft', 'multi-paxos'], variants: 2, seed: 2027, edition: 2 },
+  ...QUESTION_EDITIONS.slice(1).flatMap((edition): SeedRequest[] => [
+    ...listQuestionKinds(edition)
+      .flatMap((kind) => listRecipes(kind, edition))
+      .map(({ kind, target }) => formatQuestionSettings({ ...kind, target, draw: 2 }))
+      .map((question): SeedRequest => ({ kind: 'exam', questions: [question], variants: 2, seed: 7, edition })),
+    ...listQuestionKinds(edition).map((kind): SeedRequest => ({ kind: 'question', question: formatQuestionKind(kind), seed: 7, edition })),
+    { kind: 'exam', questions: ['raft', 'multi-paxos'], variants: 2, seed: 2027, edition },
+  ]),
   { kind: 'exam', questions: [], variants: 4, seed: 2027 },
   { kind: 'exam', questions: ['raft'], variants: 4, seed: 2027 },
   // Repeated kinds get different misconceptions, and this many variants exhaust the tables of an easy kind.

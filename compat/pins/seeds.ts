@@ -67,7 +67,11 @@ export function generateFacts(generators: Generators, request: SeedRequest): str
     case 'question':
       return [
         describeQuestion(
-          generators.generatePracticeQuestion(generators.parseExamQuestions([request.question])[0]!, request.seed, request.edition),
+          generators.generatePracticeQuestion(
+            generators.parseExamQuestions([request.question], request.edition)[0]!,
+            request.seed,
+            request.edition,
+          ),
         ),
       ];
     case 'exam': {

@@ -1,6 +1,7 @@
 // `synod exam`: generates variants of an exam with an answer key.
 import { randomInt } from 'node:crypto';
 import { extname, format as formatPath, parse as parsePath } from 'node:path';
+import { currentNotation, DEFAULT_NOTATION, notate } from '../base/index.ts';
 import type { PrintDocument } from '../core/print/document.ts';
 import { toLatex } from '../core/print/to-latex.ts';
 import { buildAnswerKey, buildExamSheets } from '../features/exam/model/exam-documents.ts';
@@ -11,9 +12,10 @@ import {
   MAX_EXAM_TITLE_LENGTH,
   type ExamFormat,
   type ExamRequest,
+  type QuestionSettings,
 } from '../features/exam/model/exam-request.ts';
-import { generateVariants, type ExamVariant } from '../features/exam/model/exam.ts';
-import { MAX_QUESTION_SEED, QUESTION_EDITIONS } from '../features/exam/model/question.ts';
+import { findExamProblem, generateVariants, type ExamVariant } from '../features/exam/model/exam.ts';
+import { LATEST_QUESTION_EDITION, MAX_QUESTION_SEED, QUESTION_EDITIONS } from '../features/exam/model/question.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
@@ -21,6 +23,7 @@ import { parseExamQuestions } from './exam-options.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isSameFile, rejectInputAsOutput } from './input-protection.ts';
+import { readSubject } from './table-command.ts';
 
 const FORMATS_BY_EXTENSION: Readonly<Record<string, ExamFormat>> = { '.tex': 'latex', '.xml': 'moodle' };
 
@@ -30,7 +33,7 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
   const request: ExamRequest = {
     title: options.heading,
     edition,
-    questions: parseExamQuestions(files, edition),
+    questions: await Promise.all(parseExamQuestions(files, edition).map(readCustomTable)),
     variants: options.variants,
     seed: options.seed ?? randomInt(MAX_QUESTION_SEED),
     format: options.format ?? FORMATS_BY_EXTENSION[extname(out ?? '').toLowerCase()] ?? DEFAULT_EXAM.format,
@@ -38,6 +41,8 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
     duplex,
   };
   checkUsage(request, options);
+  const problem = findExamProblem(request);
+  if (problem !== null) throw new UserFacingError(notate(problem));
   const keyFile = request.format === 'moodle' ? null : (key ?? defaultKeyFile(out!));
   if (keyFile !== null && isSameFile(keyFile, out ?? '-'))
     throw new UserFacingError(`${keyFile} is named for both the sheets and the answer key; expected two files.`);
@@ -57,9 +62,23 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
   await withProgress('exam', progress, work, { unit: 'variants' });
   if (options.seed === null) printStderr(`The seed is ${request.seed}. Keep it private: anyone who has it can generate the answers.`);
   if (options.seed === null && !options.givenKeys.includes('edition'))
-    printStderr('For a new exam, add --edition 2: its variants need the same reasoning, and its options are harder to guess.');
+    printStderr(
+      `For a new exam, add --edition ${LATEST_QUESTION_EDITION}: its variants need the same reasoning, and its options are harder to guess.`,
+    );
   if (keyFile !== null && key === null) printStderr(`The answer key is in ${keyFile}.`);
   return EXIT_CODES.success;
+}
+
+async function readCustomTable(question: QuestionSettings): Promise<QuestionSettings> {
+  const { tableFile, protocol } = question;
+  if (tableFile === undefined) return question;
+  // The exam's names replace those of the table, and the reader reports that.
+  const notation = { ...DEFAULT_NOTATION, ...currentNotation() };
+  const { subject } = await readSubject({ files: [tableFile], protocol, notation, branch: null, event: null, json: false });
+  if ('ballots' in subject) throw new UserFacingError(`${tableFile} has rows of messages; expected a table of logs.`);
+  if (subject.protocol !== protocol)
+    throw new UserFacingError(`${tableFile} is for ${subject.protocol}; expected a table for ${protocol}.`);
+  return { ...question, table: subject };
 }
 
 function checkUsage({ questions, title, format }: ExamRequest, { out, key }: CommandOptions<'exam'>): void {

@@ -7,38 +7,60 @@ import {
   standardQuestions,
   type QuestionSettings,
 } from '../features/exam/model/exam-request.ts';
-import { formatQuestionKind, QUESTION_DIFFICULTIES, QUESTION_TOPICS, type QuestionEdition } from '../features/exam/model/question.ts';
+import {
+  formatQuestionKind,
+  LATEST_QUESTION_EDITION,
+  listTopics,
+  QUESTION_DIFFICULTIES,
+  QUESTION_TOPICS,
+  type QuestionEdition,
+} from '../features/exam/model/question.ts';
 import { beliefOf, listRecipes } from '../features/exam/model/recipes.ts';
 import { protocolNames } from '../core/sim/protocol-catalog.ts';
 import { UsageError } from './arguments.ts';
 
 /**
- * Parses arguments of the form `PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…]`. Without a topic, an argument stands for one question on each.
+ * Parses arguments of the form `PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…]`. Without a topic, an argument stands for one question on each
+ * standard topic. The caller reads the file of a `table=` setting.
  * @throws UsageError
  */
 export const parseExamQuestions = (args: readonly string[], edition: QuestionEdition = 1): readonly QuestionSettings[] =>
   args.length === 0 ? DEFAULT_EXAM.questions : args.flatMap((arg) => parseQuestions(arg, edition));
 
 function parseQuestions(arg: string, edition: QuestionEdition): QuestionSettings[] {
-  const parts = arg.split(':');
+  // A path may contain colons, so it is the rest of the argument.
+  const [settings = '', tableFile] = arg.split(/:table=(.*)/s);
+  const parts = settings.split(':');
   const take = <T extends string>(choices: readonly T[]): T | undefined => {
     const choice = choices.find((each) => each === parts[0]);
     if (choice !== undefined) parts.shift();
     return choice;
   };
-  const [protocol, topic, difficulty = 'medium'] = [take(protocolNames()), take(QUESTION_TOPICS), take(QUESTION_DIFFICULTIES)];
+  const [protocol, topic, givenDifficulty] = [take(protocolNames()), take(QUESTION_TOPICS), take(QUESTION_DIFFICULTIES)];
   if (protocol === undefined || (topic === undefined && parts.some((part) => !/^(open$|points=|draw=)/.test(part))))
     throw new UsageError(
       `${arg} is not a question; expected a protocol (${protocolNames().join(', ')}), then optionally a topic (${QUESTION_TOPICS.join(', ')}) and a difficulty (${QUESTION_DIFFICULTIES.join(', ')}), as in raft:elected:hard.`,
     );
+  if (topic !== undefined && !listTopics(protocol).includes(topic))
+    throw new UsageError(`${arg} has a topic that ${protocol} lacks; expected one of ${listTopics(protocol).join(', ')}.`);
+  const difficulty = givenDifficulty ?? 'medium';
+  const applySettings = (kind: QuestionSettings): QuestionSettings =>
+    parts.reduce((question, part) => applySetting(question, part, arg, edition), kind);
+  if (tableFile !== undefined) {
+    if (topic === undefined || tableFile === '' || givenDifficulty !== undefined || parts.some((part) => !/^(open$|points=)/.test(part)))
+      throw new UsageError(`${arg} is not a question about a custom table; expected PROTOCOL:TOPIC[:points=N]:table=FILE.`);
+    return [{ ...applySettings({ protocol, topic, difficulty }), isOpen: true, tableFile }];
+  }
+  if (topic !== undefined && !listTopics(protocol, edition).includes(topic))
+    throw new UsageError(`${arg} has a topic that edition ${edition} lacks; expected --edition ${LATEST_QUESTION_EDITION}.`);
   const kinds = topic === undefined ? standardQuestions(protocol, difficulty) : [{ protocol, topic, difficulty }];
-  const questions = kinds.map((kind) => parts.reduce((question, part) => applySetting(question, part, arg), kind as QuestionSettings));
+  const questions = kinds.map(applySettings);
   if (edition === 1 && questions.some(({ target, draw }) => target !== undefined || draw !== undefined))
-    throw new UsageError(`${arg} chooses a misconception or a draw, which edition 1 cannot do; expected --edition 2.`);
+    throw new UsageError(`${arg} chooses a misconception or a draw, which edition 1 cannot do; expected --edition 2 or later.`);
   return questions;
 }
 
-function applySetting(question: QuestionSettings, part: string, arg: string): QuestionSettings {
+function applySetting(question: QuestionSettings, part: string, arg: string, edition: QuestionEdition): QuestionSettings {
   const add = <Key extends keyof QuestionSettings>(key: Key, value: QuestionSettings[Key] | null, expected: string): QuestionSettings => {
     if (value === null || value === undefined) throw new UsageError(`${arg} has “${part}”; expected ${expected}`);
     if (key in question) throw new UsageError(`${arg} has “${part}” after another setting of that kind; expected only one.`);
@@ -50,7 +72,7 @@ function applySetting(question: QuestionSettings, part: string, arg: string): Qu
     const draw = Number(/^draw=(\d+)$/.exec(part)?.[1]);
     return add('draw', draw >= 1 && draw <= MAX_QUESTION_DRAW ? draw : null, `a draw from 1 to ${MAX_QUESTION_DRAW}.`);
   }
-  const recipes = listRecipes(question, 2);
+  const recipes = listRecipes(question, edition === 1 ? LATEST_QUESTION_EDITION : edition);
   const choices = recipes.map((recipe) => `\n  ${formatMisconceptionId(recipe.target)}: ${beliefOf(recipe)}`).join('');
   const target = recipes.find((recipe) => formatMisconceptionId(recipe.target) === part)?.target;
   return add('target', target, `points=N, draw=N, open, or a misconception of ${formatQuestionKind(question)}:${choices}`);

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -38,6 +38,25 @@ it('writes the sheets and a separate key, in the format of the file name', async
   expect(read('quiz-key.tex')).toContain('seed 4711');
 });
 
+it('asks about a custom table, and keeps its answer off the sheets', async () => {
+  writeFileSync(at('gap.txt'), 'S1 1:a 1:b 1:c\nS2 1:a - 1:c\nS3 - - -');
+  const { code, err } = await runCli(['exam', `multi-paxos:gaps:points=3:table=${at('gap.txt')}`, '--out', at('a.tex')]);
+  expect([code, err]).toEqual([0, expect.stringContaining('S1 is now n1')]);
+  expect(read('a-key.tex')).toMatch(/op possible: slot 2\./);
+  expect(read('a.tex')).not.toMatch(/op possible|gap\.txt/);
+});
+
+it.each([
+  ['multi-paxos:chosen', 'a.tex', 'Question 1 has no key. The state is impossible.'],
+  ['raft:possible', 'a.tex', 'is for multi-paxos; expected a table for raft.'],
+  ['multi-paxos:possible', 'table.tex', 'table.tex'],
+])('writes nothing for %s about an impossible table, with --out %s', async (question, out, message) => {
+  const text = 'promised 1\n1 1:a\n1 1:b\n1 -';
+  writeFileSync(at('table.tex'), text);
+  const { code, err } = await runCli(['exam', `${question}:table=${at('table.tex')}`, '--out', at(out)]);
+  expect([code, err, readdirSync(folder), read('table.tex')]).toEqual([3, expect.stringContaining(message), ['table.tex'], text]);
+});
+
 it('draws a new seed for each exam, and reports it so that the exam can be repeated', async () => {
   const args = ['exam', 'raft:elected', '--format', 'moodle'];
   const [first, second] = [await runCli(args), await runCli(args)];
@@ -68,12 +87,16 @@ it.each([
   [['--format', 'docx'], 'expected one of pdf, latex, moodle'],
   [['raft:hard:elected'], 'raft:hard:elected is not a question'],
   [['raft', 'raft', 'raft:lost'], 'The exam has 11 questions; expected at most 10.'],
-  [['raft:chosen:old-term-majority'], 'which edition 1 cannot do; expected --edition 2.'],
+  [['raft:chosen:old-term-majority'], 'which edition 1 cannot do; expected --edition 2 or later.'],
   [['raft:chosen:easy:old-term-majority', '--edition', '2'], 'a misconception of raft:chosen:easy:\n  all-servers: Every server'],
   [['raft:lost:draw=0', '--edition', '2'], 'expected a draw from 1 to 9999.'],
   [['raft:points=-1'], 'expected 0 to 1000 points.'],
   [['raft:points=1:points=2'], 'expected only one.'],
-  [['--edition', '3'], '--edition is 3; expected 1 to 2.'],
+  [['--edition', '4'], '--edition is 4; expected 1 to 3.'],
+  [['multi-paxos:gaps'], 'a topic that edition 1 lacks; expected --edition 3.'],
+  [['raft:gaps', '--edition', '3'], 'a topic that raft lacks'],
+  [['raft:table=a.md'], 'expected PROTOCOL:TOPIC[:points=N]:table=FILE.'],
+  [['raft:lost:hard:table=a.md'], 'expected PROTOCOL:TOPIC[:points=N]:table=FILE.'],
   [['--variants', '101'], '--variants is 101; expected 1 to 100.'],
   [['--heading', 'x'.repeat(101)], '--heading is too long'],
 ])('rejects exam %j', async (args, message) => {

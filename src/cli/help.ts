@@ -16,9 +16,10 @@ const PLACEHOLDER_HELP: Readonly<Record<string, string>> = {
   EVENTS: `a file of event lines of any size (docs/reference/event-lines.md), a Synod or Jepsen client history (docs/reference/client-histories.md), or - for standard input`,
   COURSE: `a folder of runs, lessons and assignments (docs/reference/course-folder.md)`,
   FORMAT: CLI_EXPORT_FORMAT_IDS.join(', '),
-  QUESTION: `PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…], such as raft:elected:hard; without a topic, one question on each (default: multi-paxos:medium).
-             Topics: ${QUESTION_TOPICS.join(', ')}. Difficulties: ${QUESTION_DIFFICULTIES.join(', ')}.
-             Settings: points=N, open (a written answer), and in edition 2 draw=N and a misconception (docs/reference/exams.md)`,
+  QUESTION: `PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…], such as raft:elected:hard; without a topic, one question on each except gaps (default: multi-paxos:medium).
+             Topics: ${QUESTION_TOPICS.join(', ')} (multi-paxos, from edition 3). Difficulties: ${QUESTION_DIFFICULTIES.join(', ')}.
+             Settings: points=N, open (a written answer), and from edition 2 draw=N and a misconception (docs/reference/exams.md).
+             PROTOCOL:TOPIC[:points=N]:table=FILE asks about your own table of logs, or the end of a run`,
   KIND: HANDOUT_FORMATS.map(({ id }) => id).join(', '),
   LESSON: `a lesson file (docs/reference/lessons.md), or - for standard input; handout also accepts a built-in lesson’s ID, such as leader-dies (default: all lessons)`,
 };

@@ -69,7 +69,9 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
 }
 
 /** Prints how a text was read on standard error. */
-async function readSubject(options: CommandOptions<'table'>): Promise<ReadSubject> {
+export async function readSubject(
+  options: Pick<CommandOptions<'table'>, 'files' | 'branch' | 'event' | 'protocol' | 'json' | 'notation'>,
+): Promise<ReadSubject> {
   const { files, branch, event, protocol } = options;
   const name = files[0]!;
   const fromRun = async (source: TraceOperationInput): Promise<ReadSubject> => ({

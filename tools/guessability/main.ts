@@ -8,11 +8,14 @@ import {
   LATEST_QUESTION_EDITION,
   listQuestionKinds,
   QUESTION_EDITIONS,
+  type QuestionEdition,
+  QUESTION_DIFFICULTIES,
   type ExamQuestion,
 } from '../../src/features/exam/model/question.ts';
 import { listRecipes, type QuestionRecipe } from '../../src/features/exam/model/recipes.ts';
 import { readArgumentsOrExit } from '../arguments.ts';
 import { FIXED_STRATEGIES, meanOf, memorize, MEMORIZERS, scoreStrategy } from './strategies.ts';
+import { TABLE_TRICKS } from './table-tricks.ts';
 
 const USAGE = `npm run guessability -- [--edition N] [--seed N] [--exams N] [--only TEXT]
 
@@ -23,9 +26,9 @@ const USAGE = `npm run guessability -- [--edition N] [--seed N] [--exams N] [--o
 
 const VARIANTS = 25;
 
-function parseKindFilter(option: ParsedOption): string {
+function parseKindFilter(option: ParsedOption, edition: QuestionEdition): string {
   const text = parseTextOption(option, 'text');
-  const names = listQuestionKinds().map(formatQuestionKind);
+  const names = listQuestionKinds(edition).map(formatQuestionKind);
   return names.some((name) => name.includes(text)) ? text : throwInvalidValue(option, `a part of one of ${names.join(', ')}`);
 }
 
@@ -33,13 +36,13 @@ const options = readArgumentsOrExit(USAGE, (args) => {
   const given = parseArguments(args, { command: 'guessability', flags: [], values: ['--edition', '--seed', '--exams', '--only'] }).options;
   const read = <T>(name: string, parse: (option: ParsedOption) => T): T | undefined =>
     given.filter((option) => option.name === name).map(parse)[0];
+  const edition =
+    read('--edition', (option) => QUESTION_EDITIONS[parseCountOption(option, 1, QUESTION_EDITIONS.length) - 1]) ?? LATEST_QUESTION_EDITION;
   return {
-    edition:
-      read('--edition', (option) => QUESTION_EDITIONS[parseCountOption(option, 1, QUESTION_EDITIONS.length) - 1]) ??
-      LATEST_QUESTION_EDITION,
+    edition,
     seed: read('--seed', (option) => parseCountOption(option, 1, 999_000_000)) ?? 1,
     exams: read('--exams', (option) => parseCountOption(option, 1, 100)) ?? 2,
-    only: read('--only', parseKindFilter) ?? '',
+    only: read('--only', (option) => parseKindFilter(option, edition)) ?? '',
   };
 });
 
@@ -92,7 +95,7 @@ function formatRow(title: string, group: readonly Sample[]): string {
 
 console.log('| Topic | Questions | Memorized texts | With the misconception fixed | Best memorizer | Best fixed strategy |');
 console.log('|---|---|---|---|---|---|');
-const kinds = listQuestionKinds().filter((kind) => formatQuestionKind(kind).includes(options.only));
+const kinds = listQuestionKinds(options.edition).filter((kind) => formatQuestionKind(kind).includes(options.only));
 const samples: Sample[] = [];
 for (const topic of new Set(kinds.map((kind) => `${kind.protocol}:${kind.topic}`))) {
   const recipes = kinds.filter((kind) => formatQuestionKind(kind).startsWith(topic)).flatMap((kind) => listRecipes(kind, options.edition));
@@ -101,3 +104,16 @@ for (const topic of new Set(kinds.map((kind) => `${kind.protocol}:${kind.topic}`
   console.log(formatRow(`\`${topic}\``, group));
 }
 console.log(formatRow('All', samples));
+
+for (const [topic, tricksAfter] of Object.entries(TABLE_TRICKS)) {
+  const columns = QUESTION_DIFFICULTIES.flatMap((difficulty) => {
+    const group = samples.filter(({ recipe }) => formatQuestionKind(recipe.kind) === `${topic}:${difficulty}`);
+    const tricks = tricksAfter(group.flatMap((sample) => sample.memorized));
+    return group.length === 0 ? [] : [{ difficulty, tricks, taken: group.flatMap((sample) => sample.taken) }];
+  });
+  if (columns.length === 0) continue;
+  console.log(`\n| Trick for \`${topic}\` | ${columns.map(({ difficulty, taken }) => `${difficulty} (${taken.length})`).join(' | ')} |`);
+  console.log(`|---|${'---|'.repeat(columns.length)}`);
+  for (const name of Object.keys(columns[0]!.tricks))
+    console.log(`| ${name} | ${columns.map(({ tricks, taken }) => percent(meanOf(scoreStrategy(tricks[name]!, taken)))).join(' | ')} |`);
+}

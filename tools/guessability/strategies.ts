@@ -6,7 +6,7 @@ export type GuessingStrategy = (question: ExamQuestion) => readonly number[];
 
 const textsOf = ({ options }: ExamQuestion): string[] => options.map((option) => option.text);
 const wordsOf = (text: string): string[] => text.toLowerCase().split(/[ ,]+/);
-const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
+export const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 const countSharedStart = (a: string, b: string): number => [...wordsOf(a), null].findIndex((word, index) => word !== wordsOf(b)[index]);
 /** Replaces each score with the number of lower scores. */
@@ -46,7 +46,7 @@ export const FIXED_STRATEGIES: readonly (readonly [string, GuessingStrategy])[] 
 /** Describes each option. A student who memorizes earlier keys counts how often an option with each description was correct. */
 type OptionDescriber = (question: ExamQuestion) => readonly string[];
 
-const withoutValueNames = (text: string): string => text.replaceAll(/\b[E-Z]\b/g, 'X');
+const withoutValueNames = (text: string): string => text.replaceAll(/\b[E-Z]\b|^[a-z]{3}(?= in )/g, 'X');
 
 export const MEMORIZERS: Readonly<Record<string, OptionDescriber>> = {
   text: (question) => textsOf(question).map(withoutValueNames),

@@ -6,7 +6,7 @@ import { hasTerms, type LogTable, type TableEntry } from './log-table.ts';
 import { formatTableBallot } from './table-value.ts';
 import type { TableClaim, TableDecision, TableSolver } from './table-solver.ts';
 
-type TableQuestion = TableClaim['kind'];
+type TableQuestion = Exclude<TableClaim['kind'], 'noOp'>;
 
 /** A decided claim. Consecutive slots with the same pattern of entries and the same verdicts share their findings. */
 export interface TableFinding extends TableDecision {
@@ -53,7 +53,7 @@ export function answerTable(given: LogTable, solver: TableSolver): readonly Tabl
 }
 
 /** The solvers compare values and copy them into their reasons, so this keeps a notation from converting a value in any answer. */
-function protectValues(table: LogTable): LogTable {
+export function protectValues(table: LogTable): LogTable {
   const protect = (entry: TableEntry | null): TableEntry | null => (entry?.value ? { ...entry, value: verbatim(entry.value) } : entry);
   return { ...table, rows: table.rows.map((row) => ({ ...row, entries: row.entries.map(protect) })) };
 }

@@ -4,6 +4,12 @@ import { formatNodeList, type NodeId, type Slot } from '../../base/index.ts';
 import type { LogTable } from './log-table.ts';
 import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
 
+export interface TableElection {
+  readonly leader: NodeId;
+  /** A Phase 1 quorum that includes the leader. */
+  readonly quorum: readonly NodeId[];
+}
+
 export type TableClaim =
   /** Some run of the protocol reaches the table. */
   | { readonly kind: 'possible' }
@@ -13,6 +19,8 @@ export type TableClaim =
   | { readonly kind: 'elected'; readonly node: NodeId; readonly round?: number }
   /** The next leader can propose (keep) this node's entry in the slot. With a null node: it finds the slot free. */
   | { readonly kind: 'proposed'; readonly node: NodeId | null; readonly slot: Slot }
+  /** The next leader, which fills gaps with no-ops, can propose a no-op in the slot. `election` fixes the leader and its promises. */
+  | { readonly kind: 'noOp'; readonly slot: Slot; readonly election?: TableElection }
   /** A different entry can still be chosen (committed) in the slot. */
   | { readonly kind: 'lost'; readonly node: NodeId; readonly slot: Slot };
 

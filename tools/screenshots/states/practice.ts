@@ -48,8 +48,11 @@ export const PRACTICE_SCREENSHOTS: ScreenshotSetups = {
     await t.lab.choose('Teach', 'Exams and handouts');
     await t.page.getByRole('radio', { name: 'Generated exam' }).click();
     // The seed is random by default.
+    await t.page.getByText('Repeat an earlier exam').click();
     await t.page.getByLabel('Seed', { exact: true }).fill('7');
     await t.page.keyboard.press('Enter');
+    await t.page.getByText('Repeat an earlier exam').click();
+    await t.page.getByRole('radio', { name: 'Generated exam' }).scrollIntoViewIfNeeded();
     await expect(t.page.getByRole('dialog').getByRole('table')).toHaveCount(5);
   },
   'practice-handouts': async (t) => {

@@ -3,11 +3,13 @@ import { strToU8, zipSync } from 'fflate';
 import { titleToUrlSlug } from '../../../base/index.ts';
 import type { PrintDocument } from '../../../core/print/document.ts';
 import { toLatex } from '../../../core/print/to-latex.ts';
+import { printMarkdownTable } from '../../../core/table/table-text.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { buildAnswerKey, buildExamSheets } from '../model/exam-documents.ts';
 import { renderExamMoodleXml } from '../model/exam-moodle.ts';
 import { examTitleOf, type ExamContent, type ExamRequest } from '../model/exam-request.ts';
-import { generateVariants, type ExamVariant } from '../model/exam.ts';
+import { findExamProblem, generateVariants, previewVariants, type ExamVariant, type PreviewVariant } from '../model/exam.ts';
 import { generatePracticeQuestion } from '../model/generate-question.ts';
 import type { ExamQuestion, PracticeQuestionId } from '../model/question.ts';
 
@@ -24,10 +26,12 @@ export interface ExamFile {
 export const createPracticeQuestion = ({ kind, seed, edition }: PracticeQuestionId): ExamQuestion =>
   generatePracticeQuestion(kind, seed, edition);
 
-export const previewExam = (content: ExamContent): ExamVariant[] => [...generateVariants(content)];
+export const previewExam = (content: ExamContent): PreviewVariant[] => [...previewVariants(content)];
 
 /** The sheets and the key are saved together, because the key cannot be generated again once the seed is lost. */
 export async function createExamFile(request: ExamRequest, context: JobContext<ExamProgress>): Promise<ExamFile> {
+  const problem = findExamProblem(request);
+  if (problem !== null) throw new UserFacingError(problem);
   const variants: ExamVariant[] = [];
   await context.drive(generateVariants(request), (variant) => {
     variants.push(variant);
@@ -40,8 +44,13 @@ export async function createExamFile(request: ExamRequest, context: JobContext<E
   context.emit({ stage: 'sheets', variantsDone: variants.length });
   const sheets = await render(buildExamSheets(request, variants));
   context.emit({ stage: 'key', variantsDone: variants.length });
-  const key = await render(buildAnswerKey(request, variants));
-  const archive = zipSync({ [`${name}.${extension}`]: sheets, [`${name}-key.${extension}`]: key });
+  // The command in the answer key reads the custom tables from these files.
+  const questions = request.questions.map((each, index) => (each.table ? { ...each, tableFile: `question-${index + 1}.md` } : each));
+  const tableFiles = questions.flatMap(({ table, tableFile }) =>
+    table ? [[tableFile!, strToU8(printMarkdownTable(table))] as const] : [],
+  );
+  const key = await render(buildAnswerKey({ ...request, questions }, variants));
+  const archive = zipSync({ [`${name}.${extension}`]: sheets, [`${name}-key.${extension}`]: key, ...Object.fromEntries(tableFiles) });
   return { name: `${name}-${request.format}.zip`, blob: new Blob([archive as Uint8Array<ArrayBuffer>], { type: 'application/zip' }) };
 }
 

@@ -56,6 +56,14 @@ export function chosenVote(rows: readonly Votes[], slot: number): Vote | undefin
   );
 }
 
+export const promisersIn = (prompt: string): number[] => numbersIn(prompt.split('promises from only')[1] ?? '');
+
+export function noOpSlots(quorum: readonly Votes[]): number[] {
+  const log = upTo(Math.max(...quorum.map((row) => row.length))).map((slot) => adoptedValue(quorum, slot));
+  while (log.at(-1) === 'free') log.pop();
+  return upTo(log.length).filter((slot) => ['free', 'no-op'].includes(log[slot - 1]!));
+}
+
 function solvePaxos({ kind, table, prompt }: ExamQuestion): (option: string) => boolean {
   const rows = toVotes(table);
   const slots = upTo(rows[0]!.length);
@@ -69,6 +77,9 @@ function solvePaxos({ kind, table, prompt }: ExamQuestion): (option: string) => 
         const chosen = chosenVote([...rows, []], slot);
         if (chosen !== undefined && chosen.round < round && chosen.value !== value) return true;
         if (rows.some((row) => row[slot - 1]?.round === round && row[slot - 1]!.value !== value)) return true;
+        const completed = chosenVote([...rows, slots.map(() => ({ round, value }))], slot);
+        if (completed?.round === round && rows.some((row) => (row[slot - 1]?.round ?? 0) > round && row[slot - 1]!.value !== value))
+          return true;
         throw new Error(`${option} is neither clearly possible nor clearly impossible.`);
       };
     // In the history found above, the table shows every vote, so a slot without a visible majority is not chosen.
@@ -96,6 +107,8 @@ function solvePaxos({ kind, table, prompt }: ExamQuestion): (option: string) => 
       const outcomes = majoritiesOf(rows).map((quorum) => adoptedValue(quorum, numbersIn(prompt).at(-1)!));
       return (option) => sameSet(option.match(/\b([A-Z]|free)\b/g)!, outcomes);
     }
+    case 'gaps':
+      return (option) => sameSet(numbersIn(option), noOpSlots(promisersIn(prompt).map((node) => rows[node - 1]!)));
     // If every majority adopts the value, all new votes are for that value, so later elections cannot change the outcome.
     case 'lost': {
       const own = rows[numbersIn(prompt)[0]! - 1]!;
@@ -226,6 +239,8 @@ function solveRaft({ kind, table, prompt }: ExamQuestion): (option: string) => b
       const outcomes = logs.filter((log) => canWin(log, logs)).map((log) => termAt(log, first));
       return (option) => sameSet([...numbersIn(option), ...(/no entry/i.test(option) ? [0] : [])], outcomes);
     }
+    case 'gaps':
+      throw new Error('A Raft log has no gaps.');
     case 'lost': {
       const log = logs[first - 1]!;
       const lastSafe =

@@ -1,4 +1,4 @@
-// Chooses a state and its options in edition 2, in such a way that the options do not reveal the answer (docs/reference/exams.md#options).
+// Chooses a state and its options from edition 2 on, in such a way that the options do not reveal the answer (docs/reference/exams.md#options).
 import { assert, pickRandom, shuffled, type RandomStream } from '../../../base/index.ts';
 import { fitsForm, type ItemSet, type QuestionDraft } from './question-template.ts';
 import { formatQuestionKind, type ExamQuestion } from './question.ts';

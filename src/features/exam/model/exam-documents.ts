@@ -12,7 +12,14 @@ import {
 } from '../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../core/print/grid-figure.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
-import { examTitleOf, formatQuestionSettings, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
+import {
+  describeDifficulty,
+  examTitleOf,
+  formatQuestionSettings,
+  showsOptions,
+  type ExamRequest,
+  type QuestionSettings,
+} from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
 import { correctOptionOf, describeMisconception, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { formatAlternatives } from './sampling.ts';
@@ -24,6 +31,10 @@ const VARIANTS_PER_TABLE = 10;
 const KEY_LINE_LENGTH = 100;
 /** The space after a column's longest text, in characters. */
 const COLUMN_PADDING = 4;
+/** Leaves most of a line to the solver's long reasons for a custom table. */
+const MAX_CUSTOM_COLUMN_LENGTH = 16;
+/** A table that is wider than this many points goes above its prompt. */
+const MAX_SIDE_TABLE_WIDTH = 280;
 
 const paragraph = (text: PrintText): PrintBlock => ({ kind: 'paragraph', text });
 const heading = (level: 1 | 2 | 3, text: string): PrintBlock => ({ kind: 'heading', level, text });
@@ -58,19 +69,18 @@ export function buildExamSheets(request: ExamRequest, variants: readonly ExamVar
   return notateDocument({ title, paper: request.paper, duplex: request.duplex, sections });
 }
 
-/** The table is beside the text, which saves about a third of the paper. */
+/** A narrow table is beside the text, which saves about a third of the paper. */
 function renderQuestion(request: ExamRequest, question: ExamQuestion, index: number): PrintBlock[] {
   const settings = request.questions[index]!;
   const options: PrintBlock = { kind: 'options', options: question.options.map((option) => option.text) };
-  return [
-    heading(3, `Question ${index + 1}${describePoints(request, [settings])}`),
-    paragraph(question.setup),
-    {
-      kind: 'sideFigure',
-      image: drawLogTableFigure(question.table),
-      blocks: [paragraph(settings.isOpen === true ? question.openPrompt : question.prompt), ...(showsOptions(settings) ? [options] : [])],
-    },
+  const image = drawLogTableFigure(question.table);
+  const blocks = [
+    paragraph(settings.isOpen === true ? question.openPrompt : question.prompt),
+    ...(showsOptions(settings) ? [options] : []),
   ];
+  const body: PrintBlock[] =
+    image.width > MAX_SIDE_TABLE_WIDTH ? [{ kind: 'figure', image }, ...blocks] : [{ kind: 'sideFigure', image, blocks }];
+  return [heading(3, `Question ${index + 1}${describePoints(request, [settings])}`), paragraph(question.setup), ...body];
 }
 
 /** The first section is for the teacher. Each further section solves one variant, and can be given to students after the exam. */
@@ -90,10 +100,12 @@ export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVari
   return notateDocument({ title, paper: request.paper, duplex: request.duplex, compact: true, sections: [overview, ...solutions] });
 }
 
+const quoteArgument = (text: string): string => (/^[\w:=./-]+$/.test(text) ? text : `"${text}"`);
+
 function formatCommand({ edition, questions, variants, seed }: ExamRequest): string {
   const notation = isDefaultNotation(currentNotation()) ? '' : ` --notation "${printNotation(currentNotation())}"`;
   const options = `${edition === 1 ? '' : ` --edition ${edition}`}${notation} --variants ${variants} --seed ${seed}`;
-  return `synod exam ${questions.map(formatQuestionSettings).join(' ')}${options} --out exam.pdf`;
+  return `synod exam ${questions.map(formatQuestionSettings).map(quoteArgument).join(' ')}${options} --out exam.pdf`;
 }
 
 function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]): PrintBlock[] {
@@ -104,11 +116,17 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]):
     // In edition 1, the other misconceptions differ between the variants.
     const others = edition === 1 ? [] : variants[0]![index]!.exposedMisconceptions.filter((belief) => belief !== targets[0]);
     const also = others.length === 0 ? '' : ` A student also fails by believing ${quote(others)}.`;
-    const text = `${protocolUiTextsOf(settings).title}, ${settings.difficulty}. Misconception: ${quote(targets)}.${also}`;
+    const details =
+      settings.table === undefined
+        ? `Misconception: ${quote(targets)}.${also}`
+        : `Answer in every variant: ${correctOptionOf(variants[0]![index]!).text}`;
+    const text = `${protocolUiTextsOf(settings).title}, ${describeDifficulty(settings)}. ${details}`;
     return labeled(`${topicTitleOf(settings)}${describePoints(request, [settings])}.`, text);
   };
-  const shortAnswer = (question: ExamQuestion, index: number): string =>
-    showsOptions(questions[index]!) ? optionLabel(question.correctIndex) : correctOptionOf(question).text;
+  const shortAnswer = (question: ExamQuestion, index: number): string => {
+    if (questions[index]!.table !== undefined) return 'See above';
+    return showsOptions(questions[index]!) ? optionLabel(question.correctIndex) : correctOptionOf(question).text;
+  };
   const answerRows = variants.map((variant, index) => [String(index + 1), ...variant.map(shortAnswer)]);
   const header = ['Var.', ...questions.map((_, index) => `Q${index + 1}`)];
   const widths = [1, ...questions.map((settings) => (showsOptions(settings) ? 1 : 3))];
@@ -131,7 +149,9 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]):
 function renderSolution(question: ExamQuestion, settings: QuestionSettings): PrintBlock[] {
   const steps = question.solution.map((step) => [step.label, step.isInAnswer ? boldText(step.verdict) : step.verdict, step.reason]);
   const rows = [SOLUTION_HEADINGS, ...steps];
-  const widthOf = (column: number): number => maxOf(rows.map((row) => toSpans(row[column]!)[0]!.text.length)) + COLUMN_PADDING;
+  const maxLength = settings.table === undefined ? Infinity : MAX_CUSTOM_COLUMN_LENGTH;
+  const widthOf = (column: number): number =>
+    Math.min(maxLength, maxOf(rows.map((row) => toSpans(row[column]!)[0]!.text.length))) + COLUMN_PADDING;
   const widths = [widthOf(0), widthOf(1), KEY_LINE_LENGTH - widthOf(0) - widthOf(1)];
   const hasLetters = showsOptions(settings);
   const mistakes = question.options.flatMap(({ text, misconception }, index) =>

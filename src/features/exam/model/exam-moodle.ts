@@ -10,7 +10,7 @@ import {
 } from '../../../core/print/moodle-xml.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
-import { examTitleOf, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
+import { describeDifficulty, examTitleOf, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
 import { correctOptionOf, describeWrongOption, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { toTableGrid } from './table-grid.ts';
@@ -27,14 +27,17 @@ export function renderExamMoodleXml(request: ExamRequest, variants: readonly Exa
   const pad = (number: number, last: number): string => String(number).padStart(String(last).length, '0');
   const categories = request.questions.map((settings, index) => {
     const name = `Question ${pad(index + 1, request.questions.length)}`;
+    const isCustom = settings.table !== undefined;
     const info = paragraph(
-      `${request.edition === 1 ? 'Variants' : 'Equally hard variants'} of one question. Add one random question from this category to the quiz.`,
+      isCustom
+        ? 'One question for all students.'
+        : `${request.edition === 1 ? 'Variants' : 'Equally hard variants'} of one question. Add one random question from this category to the quiz.`,
     );
-    const questions = variants.map((variant, i) => {
+    const questions = (isCustom ? variants.slice(0, 1) : variants).map((variant, i) => {
       const id = allocateId(`exam-q${index + 1}-v${i + 1}`);
-      return renderQuestion(variant[index]!, settings, id, `${name}, variant ${pad(i + 1, variants.length)}`);
+      return renderQuestion(variant[index]!, settings, id, isCustom ? name : `${name}, variant ${pad(i + 1, variants.length)}`);
     });
-    const path = [examName, `${name}: ${topicTitleOf(settings)} (${settings.difficulty})`];
+    const path = [examName, `${name}: ${topicTitleOf(settings)} (${describeDifficulty(settings)})`];
     return renderMoodleCategory(path, info) + questions.join('');
   });
   return MOODLE_XML_START + categories.join('') + MOODLE_XML_END;
@@ -70,11 +73,11 @@ function renderSolution(question: ExamQuestion): string {
 }
 
 function renderLogTable(table: LogTable): string {
-  const { promisedHeading, slotHeading, slots, rows } = toTableGrid(table);
-  const headings = ['Node', ...(promisedHeading === null ? [] : [promisedHeading]), ...slots.map((slot) => `${slotHeading} ${slot}`)];
-  const body = rows.map(({ node, promised, cells }) => {
+  const { stateHeadings, slotHeading, slots, rows } = toTableGrid(table);
+  const headings = ['Node', ...stateHeadings, ...slots.map((slot) => `${slotHeading} ${slot}`)];
+  const body = rows.map(({ node, state, cells }) => {
     const entries = cells.map((cell) => (cell === null ? '' : cell.value === null ? cell.ballot : `${cell.value} in ${cell.ballot}`));
-    return [node, ...(promised === null ? [] : [promised]), ...entries].map(toHtml);
+    return [node, ...state, ...entries].map(toHtml);
   });
   return renderTable(headings, body, 'center');
 }

@@ -1,11 +1,14 @@
 // The settings of an exam and their limits. This module is small, so that forms and the command-line help need not load the generator.
-import { formatQuestionKind, QUESTION_TOPICS, type QuestionDifficulty, type QuestionEdition, type QuestionKind } from './question.ts';
+import { formatQuestionKind, STANDARD_TOPICS, type QuestionDifficulty, type QuestionEdition, type QuestionKind } from './question.ts';
+import { maxOf } from '../../../base/index.ts';
+import { quorumOptionsOf, type LogTable } from '../../../core/table/log-table.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export const MAX_EXAM_VARIANTS = 100;
 export const MAX_EXAM_QUESTIONS = 10;
 export const MAX_QUESTION_DRAW = 9_999;
 export const MAX_EXAM_TITLE_LENGTH = 100;
+const MAX_CUSTOM_TABLE_SLOTS = 20;
 
 export const EXAM_FORMATS = ['pdf', 'latex', 'moodle'] as const;
 export type ExamFormat = (typeof EXAM_FORMATS)[number];
@@ -19,6 +22,10 @@ export interface QuestionSettings extends QuestionKind {
   readonly points?: number;
   /** Whether students write and justify their answer, instead of marking an option. */
   readonly isOpen?: boolean;
+  /** A custom table, which every variant shows. Such a question is always open, has no target or draw, and ignores the difficulty. */
+  readonly table?: LogTable;
+  /** The file from which the command line reads the custom table. */
+  readonly tableFile?: string;
 }
 
 export interface ExamRequest {
@@ -36,9 +43,9 @@ export interface ExamRequest {
 /** The settings on which the generated questions depend. Without an edition, they are those of edition 1. */
 export type ExamContent = Pick<ExamRequest, 'questions' | 'variants' | 'seed'> & { readonly edition?: QuestionEdition };
 
-/** One question on each topic. */
+/** One question on each standard topic. */
 export const standardQuestions = (protocol: ProtocolName, difficulty: QuestionDifficulty): QuestionKind[] =>
-  QUESTION_TOPICS.map((topic) => ({ protocol, topic, difficulty }));
+  STANDARD_TOPICS.map((topic) => ({ protocol, topic, difficulty }));
 
 export const DEFAULT_EXAM: Omit<ExamRequest, 'seed'> = {
   title: 'Consensus exam',
@@ -58,7 +65,9 @@ export const formatMisconceptionId = (id: string): string => id.replaceAll(/[A-Z
 
 /** Formats a question as an argument of `synod exam`, such as `raft:lost:hard:old-term-majority:points=2:open`. */
 export function formatQuestionSettings(question: QuestionSettings): string {
-  const { target, draw = 1, points, isOpen = false } = question;
+  const { target, draw = 1, points, isOpen = false, tableFile } = question;
+  if (tableFile !== undefined)
+    return `${question.protocol}:${question.topic}${points === undefined ? '' : `:points=${points}`}:table=${tableFile}`;
   const parts = [
     target && formatMisconceptionId(target),
     draw > 1 && `draw=${draw}`,
@@ -68,5 +77,18 @@ export function formatQuestionSettings(question: QuestionSettings): string {
   return [formatQuestionKind(question), ...parts.filter(Boolean)].join(':');
 }
 
-/** The options of a question about possible states are the states to judge, so they stay even if the answer is written. */
-export const showsOptions = ({ topic, isOpen = false }: QuestionSettings): boolean => !isOpen || topic === 'possible';
+/** The options of a generated question about possible states are the states to judge, so they stay even if the answer is written. */
+export const showsOptions = ({ topic, table, isOpen = false }: QuestionSettings): boolean =>
+  table === undefined && (!isOpen || topic === 'possible');
+
+export const describeDifficulty = ({ table, difficulty }: QuestionSettings): string => (table === undefined ? difficulty : 'custom table');
+
+/** Returns the reason why no question can show the table, or null. */
+export function findCustomTableProblem(table: LogTable): string | null {
+  const slots = maxOf(table.rows.map((row) => row.entries.length));
+  if (table.rows.every((row) => row.entries.every((entry) => entry === null))) return 'The logs are empty; expected at least one entry.';
+  if (slots > MAX_CUSTOM_TABLE_SLOTS)
+    return `The table has ${slots} columns of entries; expected at most ${MAX_CUSTOM_TABLE_SLOTS} in an exam.`;
+  const options = quorumOptionsOf(table);
+  return options.length === 0 ? null : `The table uses ${options.join(', ')}; expected majority quorums and no witnesses in an exam.`;
+}

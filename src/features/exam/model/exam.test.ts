@@ -15,7 +15,7 @@ const REQUEST: ExamRequest = { ...DEFAULT_EXAM, questions: standardQuestions('ra
 const VARIANTS = [...generateVariants(REQUEST)];
 
 describe('variants', () => {
-  it.each(listQuestionKinds().map((kind) => [formatQuestionKind(kind), kind] as const))(
+  it.each(listQuestionKinds(1).map((kind) => [formatQuestionKind(kind), kind] as const))(
     'of %s in edition 1 have one target and differ by more than names',
     { tags: ['soak'] },
     (_, kind) => {
@@ -218,8 +218,8 @@ describe('edition 2', () => {
   });
 });
 
-describe.each([1, 2] as const)('with ballots as one number, edition %i', (edition) => {
-  const kinds = listQuestionKinds().filter(({ protocol, difficulty }) => protocol === 'multi-paxos' && difficulty === 'medium');
+describe.each([1, 2, 3] as const)('with ballots as one number, edition %i', (edition) => {
+  const kinds = listQuestionKinds(edition).filter(({ protocol, difficulty }) => protocol === 'multi-paxos' && difficulty === 'medium');
   const contentOf = ({ table, correctIndex, options }: ExamQuestion): unknown => [
     table,
     correctIndex,

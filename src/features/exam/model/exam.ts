@@ -1,5 +1,6 @@
 // An exam is a list of questions, generated in several variants from one seed.
-import { assert, makeRandomStream, shuffled, type RandomStream } from '../../../base/index.ts';
+import { assert, makeRandomStream, ok, shuffled, type RandomStream, type Result } from '../../../base/index.ts';
+import { makeCustomQuestion } from './custom-question.ts';
 import type { ExamContent } from './exam-request.ts';
 import { makeQuestionGenerator } from './generate-question.ts';
 import { correctOptionOf, formatQuestionKind, type ExamQuestion } from './question.ts';
@@ -13,8 +14,35 @@ export type ExamVariant = readonly ExamQuestion[];
 /** Easy kinds have few different tables. After this many attempts, a question only needs a table that is not identical to another. */
 const MAX_REDRAWS = 20;
 
-/** Yields the variants in order. A variant does not depend on the title or on the number of variants. */
+/** A variant in which a question about a custom table may be refused. */
+export type PreviewVariant = readonly Result<ExamQuestion>[];
+
+/** Returns the reason why the exam cannot be generated, or null. */
+export function findExamProblem({ questions }: ExamContent): string | null {
+  for (const [index, settings] of questions.entries()) {
+    const question = settings.table && makeCustomQuestion(settings, settings.table);
+    if (question?.ok === false) return `Question ${index + 1} has no key. ${question.error}`;
+  }
+  return null;
+}
+
+/** Yields the variants of an exam that passes `findExamProblem`. A variant does not depend on the title or on the number of variants. */
 export function* generateVariants(content: ExamContent): Generator<ExamVariant> {
+  for (const variant of previewVariants(content))
+    yield variant.map((question) => {
+      assert(question.ok, 'A custom table has no key.');
+      return question.value;
+    });
+}
+
+/** Custom tables do not affect the generated questions. */
+export function* previewVariants(content: ExamContent): Generator<PreviewVariant> {
+  const custom = content.questions.map((settings) => settings.table && makeCustomQuestion(settings, settings.table));
+  for (const drawn of drawVariants({ ...content, questions: content.questions.filter(({ table }) => table === undefined) }))
+    yield custom.map((question) => question ?? ok(drawn.shift()!));
+}
+
+function* drawVariants(content: ExamContent): Generator<ExamQuestion[]> {
   const { questions, variants, seed, edition = 1 } = content;
   const recipes = chooseRecipes(content);
   const usedInExam = new Set<string>();
@@ -38,7 +66,7 @@ function makeVariantSource(recipe: QuestionRecipe, used: Set<string>): (random: 
       const question = generate(random);
       const [shape, table] = [describeShape(question), JSON.stringify([question.prompt, question.table])];
       // Neighbors in the exam room get consecutive variants, so these must not share an answer.
-      // The generator of edition 2 avoids used shapes itself, because rejecting them here would favor some answers.
+      // From edition 2 on, the generator avoids used shapes itself, because rejecting them here would favor some answers.
       const isSimilar = (recipe.edition === 1 && used.has(shape)) || correctOptionOf(question).text === previousAnswer;
       if (used.has(table) || (isSimilar && attempt < MAX_REDRAWS)) continue;
       used.add(shape).add(table);

@@ -19,7 +19,9 @@ import { beliefOf, listRecipes } from './recipes.ts';
 import { describeShape } from './balanced-options.ts';
 import { findFalseLines, isLineTrue } from './solution-check/testing.ts';
 
-const KINDS = listQuestionKinds();
+const KINDS = listQuestionKinds(1);
+/** The kinds whose templates are new in edition 3. */
+const THIRD_EDITION_KINDS = listQuestionKinds(3).filter((kind) => listRecipes(kind, 3)[0]!.template.sinceEdition === 3);
 /** With 30 kinds, the tiers check 1,020 questions. */
 const LAST_SEED = 34;
 
@@ -72,8 +74,11 @@ describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('%
 });
 
 describe('the check of printed lines', () => {
-  it.each(KINDS.filter((kind) => kind.difficulty === 'medium'))('rejects any wrong number or verdict in $protocol:$topic', (kind) => {
-    const question = questionOf(kind, 1);
+  it.each([
+    ...KINDS.filter((kind) => kind.difficulty === 'medium').map((kind) => [formatQuestionKind(kind), 1, kind] as const),
+    ...THIRD_EDITION_KINDS.map((kind) => [formatQuestionKind(kind), 3, kind] as const),
+  ])('rejects any wrong number or verdict in %s of edition %i', (_, edition, kind) => {
+    const question = questionOf(kind, 1, edition);
     for (const line of question.solution) {
       const wrongNumbers = [...line.reason.matchAll(/\d+/g)].map(({ index }) => ({
         ...line,
@@ -115,13 +120,21 @@ function describeReasoning({ solution, exposedMisconceptions, misconception, tab
     /only one value in a slot/,
     /every higher ballot must/,
     /Every majority includes/,
+    /has the higher ballot/,
+    /which rules out/,
+    /is a gap/,
+    /stays free/,
+    /report is no-op/,
   ];
   const used = subtleArguments.filter((pattern) => solution.some(({ reason }) => pattern.test(reason)));
   return JSON.stringify([misconception, exposedMisconceptions.toSorted(), used.map(String), table.rows.length]);
 }
 
-describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('the variants of %s in edition 2', (name, kind) => {
-  const recipes = listRecipes(kind, 2);
+describe.each([
+  ...KINDS.map((kind) => [formatQuestionKind(kind), 2, kind] as const),
+  ...THIRD_EDITION_KINDS.map((kind) => [formatQuestionKind(kind), 3, kind] as const),
+])('the variants of %s in edition %i', (name, edition, kind) => {
+  const recipes = listRecipes(kind, edition);
   for (const [tag, variants] of [
     ['slow', 3],
     ['soak', 30],
@@ -129,7 +142,7 @@ describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('t
     it(`need the same reasoning and have the answer of an independent check: ${variants} for each misconception`, { tags: [tag] }, () => {
       expect(recipes).not.toEqual([]);
       for (const recipe of recipes) {
-        const questions = [...generateVariants({ edition: 2, questions: [{ ...kind, target: recipe.target }], variants, seed: 77 })].flat();
+        const questions = [...generateVariants({ edition, questions: [{ ...kind, target: recipe.target }], variants, seed: 77 })].flat();
         for (const question of questions) expectSoundQuestion(question, `${name} ${recipe.target}`);
         replayRuns(questions[0]!);
         expect([...new Set(questions.map(describeReasoning))], recipe.target).toHaveLength(1);
@@ -142,6 +155,15 @@ describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('t
         expect(new Set(questions.map(describeShape)).size, recipe.target).toBeGreaterThan(distinctShare * variants);
       }
     });
+});
+
+it('has no value in edition 3 that looks like the name of a node', { tags: ['slow'] }, () => {
+  for (const kind of listQuestionKinds(3).filter(({ protocol }) => protocol === 'multi-paxos')) {
+    const question = questionOf(kind, 1, 3);
+    expectSoundQuestion(question, formatQuestionKind(kind));
+    replayRuns(question);
+    for (const entry of question.table.rows.flatMap((row) => row.entries)) expect(entry?.value ?? 'no-op').toMatch(/^([a-z]{3}|no-op)$/);
+  }
 });
 
 it('needs the rule about old terms in every variant that tests it', () => {

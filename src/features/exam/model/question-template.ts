@@ -72,6 +72,8 @@ export interface QuestionTemplate<MisconceptionId extends string = string> {
    * `exception`: the items are the four options, and the answer is the only item whose claim does not hold.
    */
   readonly form: 'subset' | 'prefix' | 'exception';
+  /** From this edition on, the template replaces the topic's other templates at the difficulties for which it has recipes. */
+  readonly sinceEdition?: QuestionEdition;
   readonly rule: string;
   /** The words for an item whose claim holds, and for an item whose claim does not. */
   readonly verdicts: { readonly yes: string; readonly no: string };

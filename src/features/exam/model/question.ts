@@ -1,19 +1,23 @@
-// A generated multiple-choice question about a table of logs.
-import type { LogTable } from '../../../core/table/log-table.ts';
+// An exam question about a table of logs.
+import { hasTerms, type LogTable } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
 import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
-export const QUESTION_TOPICS = ['possible', 'chosen', 'elected', 'proposed', 'lost'] as const;
+/** The topics that every protocol has in every edition. Released commands such as `synod exam raft` stand for exactly these. */
+export const STANDARD_TOPICS = ['possible', 'chosen', 'elected', 'proposed', 'lost'] as const;
+export const QUESTION_TOPICS = [...STANDARD_TOPICS, 'gaps'] as const;
 export type QuestionTopic = (typeof QUESTION_TOPICS)[number];
+
+export type ByTopic<T> = Readonly<Record<(typeof STANDARD_TOPICS)[number], T> & { gaps?: T }>;
 
 export const QUESTION_DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 export type QuestionDifficulty = (typeof QUESTION_DIFFICULTIES)[number];
 
 /** An edition is a version of the generator. Each keeps the questions of its seeds (docs/reference/exams.md#editions). */
-export const QUESTION_EDITIONS = [1, 2] as const;
+export const QUESTION_EDITIONS = [1, 2, 3] as const;
 export type QuestionEdition = (typeof QUESTION_EDITIONS)[number];
-export const LATEST_QUESTION_EDITION: QuestionEdition = 2;
+export const LATEST_QUESTION_EDITION: QuestionEdition = 3;
 
 export const MAX_QUESTION_SEED = 999_999_999;
 
@@ -69,7 +73,7 @@ export interface QuestionOption {
 
 export interface ExamQuestion {
   readonly kind: QuestionKind;
-  /** The mistaken belief for which the state was chosen. */
+  /** The mistaken belief for which the state was chosen. Empty for a custom table. */
   readonly misconception: string;
   /** Every mistaken belief of the topic that leads to a wrong answer, whether or not that answer is an option. */
   readonly exposedMisconceptions: readonly string[];
@@ -79,6 +83,7 @@ export interface ExamQuestion {
   readonly prompt: string;
   /** The prompt for a written answer. */
   readonly openPrompt: string;
+  /** A question about a custom table has only the correct option. */
   readonly options: readonly QuestionOption[];
   readonly correctIndex: number;
   /** The protocol rule that the solution applies. */
@@ -86,13 +91,14 @@ export interface ExamQuestion {
   readonly solution: readonly SolutionStep[];
 }
 
-const TOPIC_TITLES: Readonly<Record<ProtocolName, Readonly<Record<QuestionTopic, string>>>> = {
+const TOPIC_TITLES: Readonly<Record<ProtocolName, ByTopic<string>>> = {
   'multi-paxos': {
     possible: 'Possible states',
     chosen: 'Chosen values',
     elected: 'Elections',
     proposed: 'A new leader’s proposal',
     lost: 'Values that can be lost',
+    gaps: 'Gaps and no-ops',
   },
   raft: {
     possible: 'Possible states',
@@ -111,15 +117,18 @@ export const describeMisconception = ({ belief, correction }: Misconception): st
 export const describeWrongOption = ({ refutation, misconception }: QuestionOption): string =>
   misconception === null ? refutation : `${refutation} ${describeMisconception(misconception)}`;
 
-export const topicTitleOf = ({ protocol, topic }: Omit<QuestionKind, 'difficulty'>): string => TOPIC_TITLES[protocol][topic];
+export const topicTitleOf = ({ protocol, topic }: Omit<QuestionKind, 'difficulty'>): string => TOPIC_TITLES[protocol][topic]!;
 
 /** Formats a kind as links and the command line write it: `raft:elected:hard`. */
 export const formatQuestionKind = ({ protocol, topic, difficulty }: QuestionKind): string => `${protocol}:${topic}:${difficulty}`;
 
-export const listQuestionKinds = (): QuestionKind[] =>
+export const listTopics = (protocol: ProtocolName, edition: QuestionEdition = LATEST_QUESTION_EDITION): readonly QuestionTopic[] =>
+  edition >= 3 && !hasTerms({ protocol }) ? QUESTION_TOPICS : STANDARD_TOPICS;
+
+export const listQuestionKinds = (edition: QuestionEdition = LATEST_QUESTION_EDITION): QuestionKind[] =>
   protocolNames().flatMap((protocol) =>
-    QUESTION_TOPICS.flatMap((topic) => QUESTION_DIFFICULTIES.map((difficulty) => ({ protocol, topic, difficulty }))),
+    listTopics(protocol, edition).flatMap((topic) => QUESTION_DIFFICULTIES.map((difficulty) => ({ protocol, topic, difficulty }))),
   );
 
-export const topicAfter = (topic: QuestionTopic): QuestionTopic =>
-  QUESTION_TOPICS[(QUESTION_TOPICS.indexOf(topic) + 1) % QUESTION_TOPICS.length]!;
+export const topicAfter = (topic: QuestionTopic, topics: readonly QuestionTopic[]): QuestionTopic =>
+  topics[(topics.indexOf(topic) + 1) % topics.length]!;

@@ -1,18 +1,16 @@
 // Lists what a question can test. This module loads the templates but not the solvers, so the exam form can import it.
 import { paxosTemplates } from './paxos/templates.ts';
 import type { QuestionTemplate } from './question-template.ts';
-import type { QuestionEdition, QuestionKind, QuestionTopic } from './question.ts';
+import type { QuestionEdition, QuestionKind, ByTopic } from './question.ts';
 import { RAFT_TEMPLATES } from './raft/templates.ts';
 import { countWhere } from './sampling.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 import { perVocabulary } from '../../../base/index.ts';
 
-const templatesByProtocol = perVocabulary(
-  (): Readonly<Record<ProtocolName, Readonly<Record<QuestionTopic, readonly QuestionTemplate[]>>>> => ({
-    'multi-paxos': paxosTemplates(),
-    raft: RAFT_TEMPLATES,
-  }),
-);
+const templatesByProtocol = perVocabulary((): Readonly<Record<ProtocolName, ByTopic<readonly QuestionTemplate[]>>> => ({
+  'multi-paxos': paxosTemplates(),
+  raft: RAFT_TEMPLATES,
+}));
 
 /** What all variants of a question have in common. */
 export interface QuestionRecipe {
@@ -26,7 +24,9 @@ export interface QuestionRecipe {
 }
 
 export function listRecipes({ protocol, topic, difficulty }: QuestionKind, edition: QuestionEdition): QuestionRecipe[] {
-  return templatesByProtocol()[protocol][topic].flatMap((template) => {
+  const templates = (templatesByProtocol()[protocol][topic] ?? []).filter(({ sinceEdition = 1 }) => sinceEdition <= edition);
+  const replacement = templates.findLast(({ sinceEdition, recipes }) => sinceEdition !== undefined && recipes?.[difficulty] !== undefined);
+  return (replacement === undefined ? templates : [replacement]).flatMap((template) => {
     const lists = edition === 1 ? template.firstEditionTargets?.[difficulty]?.map((target) => [target]) : template.recipes?.[difficulty];
     return (lists ?? []).map((exposed) => ({ edition, kind: { protocol, topic, difficulty }, template, target: exposed[0]!, exposed }));
   });

@@ -1,12 +1,12 @@
 // The text of a question's table, for the HTML tables in the page and in Moodle.
-import { maxOf, capitalize } from '../../../base/index.ts';
-import type { LogTable } from '../../../core/table/log-table.ts';
+import { maxOf, capitalize, verbatim } from '../../../base/index.ts';
+import type { LogTable, TableRow } from '../../../core/table/log-table.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../../consensus/index.ts';
 import { integersBetween } from './sampling.ts';
 
 interface TableGrid {
-  readonly promisedHeading: string | null;
+  readonly stateHeadings: readonly string[];
   readonly slotHeading: string;
   readonly slots: readonly number[];
   readonly rows: readonly GridRow[];
@@ -14,27 +14,34 @@ interface TableGrid {
 
 interface GridRow {
   readonly node: string;
-  readonly promised: string | null;
+  readonly state: readonly string[];
   readonly cells: readonly ({ readonly value: string | null; readonly ballot: string } | null)[];
 }
 
-/** `promisedHeading` and `promised` are null if the table has no column for promises or current terms. An empty slot's cell is null. */
+/** A column of promises, terms or votes is omitted if every value in it is unknown. An empty slot's cell is null. */
 export function toTableGrid(table: LogTable): TableGrid {
   const words = protocolUiTextsOf(table);
   const hasTerms = words.ballot === 'term';
   const format = (ballot: Ballot): string =>
     ballot.node === 0 && (hasTerms || ballot.round > 0) ? String(ballot.round) : formatBallot(ballot);
   const slots = integersBetween(1, maxOf(table.rows.map((row) => row.entries.length)));
+  const stateColumns = [
+    { heading: hasTerms ? 'Current term' : 'Promised', read: ({ promised }: TableRow) => promised && format(promised) },
+    {
+      heading: 'Voted for',
+      read: ({ votedFor }: TableRow) => (votedFor === undefined ? null : votedFor === null ? 'none' : `n${votedFor}`),
+    },
+  ].filter(({ read }) => table.rows.some((row) => read(row) !== null));
   return {
-    promisedHeading: table.rows.every((row) => row.promised === null) ? null : hasTerms ? 'Current term' : 'Promised',
+    stateHeadings: stateColumns.map(({ heading }) => heading),
     slotHeading: capitalize(words.slot),
     slots,
-    rows: table.rows.map(({ promised, entries }, index) => ({
+    rows: table.rows.map((row, index) => ({
       node: `n${index + 1}`,
-      promised: promised === null ? null : format(promised),
+      state: stateColumns.map(({ read }) => read(row) ?? '?'),
       cells: slots.map((slot) => {
-        const entry = entries[slot - 1] ?? null;
-        return entry === null ? null : { value: entry.value, ballot: format(entry.ballot) };
+        const entry = row.entries[slot - 1] ?? null;
+        return entry === null ? null : { value: entry.value && verbatim(entry.value), ballot: format(entry.ballot) };
       }),
     })),
   };

@@ -20,8 +20,8 @@ import {
   type ExamRequest,
   type QuestionSettings,
 } from '../model/exam-request.ts';
-import type { ExamVariant } from '../model/exam.ts';
-import { LATEST_QUESTION_EDITION, QUESTION_DIFFICULTIES, QUESTION_EDITIONS, QUESTION_TOPICS } from '../model/question.ts';
+import type { PreviewVariant } from '../model/exam.ts';
+import { LATEST_QUESTION_EDITION, listTopics, QUESTION_DIFFICULTIES, QUESTION_EDITIONS, QUESTION_TOPICS } from '../model/question.ts';
 import { listRecipes, sortByUse } from '../model/recipes.ts';
 import { randomSeed } from './random-seed.ts';
 import { onNotationChange } from '../../../ui/state/notation.ts';
@@ -29,30 +29,37 @@ import { onNotationChange } from '../../../ui/state/notation.ts';
 interface ExamState {
   readonly request: ExamRequest;
   /** The first variants. While `isPreviewStale` is true, they are those of earlier settings, so that the form does not jump. */
-  readonly preview: readonly ExamVariant[];
+  readonly preview: readonly PreviewVariant[];
   readonly isPreviewStale: boolean;
   /** Null unless the exam is being saved. */
   readonly progress: ExamProgress | null;
   /** The name of the file that was saved with the current settings, or an empty string. */
   readonly savedName: string;
   readonly error: string;
+  /** The index of the question to show when the form opens again after the table editor, or null. */
+  readonly returnIndex: number | null;
 }
 
 const PREVIEW_VARIANTS = 3;
 
-/** Gives each question a misconception that it can test, so that a new seed changes only the tables. Edition 1 has no such choice. */
-function completeTargets(request: ExamRequest): ExamRequest {
+/**
+ * Gives each question a topic that its protocol and edition have. From edition 2 on, a generated question also gets a misconception that it
+ * can test, so that a new seed changes only the tables.
+ */
+function completeQuestions(request: ExamRequest): ExamRequest {
   const questions: QuestionSettings[] = [];
-  for (const { target, draw = 1, ...question } of request.questions) {
+  for (const { target, draw = 1, ...given } of request.questions) {
+    const topics = listTopics(given.protocol, given.table === undefined ? request.edition : LATEST_QUESTION_EDITION);
+    const question = { ...given, topic: topics.includes(given.topic) ? given.topic : 'proposed' };
     const recipes = sortByUse(listRecipes(question, request.edition), [...questions, ...request.questions.slice(questions.length + 1)]);
     const recipe = recipes.find((each) => each.target === target) ?? recipes[0]!;
-    questions.push(request.edition === 1 ? question : { ...question, target: recipe.target, draw });
+    questions.push(request.edition === 1 || question.table !== undefined ? question : { ...question, target: recipe.target, draw });
   }
   return { ...request, questions };
 }
 
 export const useExamStore = create<ExamState>()(() => ({
-  request: completeTargets({
+  request: completeQuestions({
     ...DEFAULT_EXAM,
     edition: LATEST_QUESTION_EDITION,
     questions: DEFAULT_EXAM.questions.map((question) => ({ ...question, points: 1 })),
@@ -65,8 +72,15 @@ export const useExamStore = create<ExamState>()(() => ({
   progress: null,
   savedName: '',
   error: '',
+  returnIndex: null,
 }));
 
+const BallotSchema = v.object({ round: v.number(), node: v.number() });
+const RowSchema = v.object({
+  promised: v.nullable(BallotSchema),
+  votedFor: v.exactOptional(v.nullable(v.number())),
+  entries: v.array(v.nullable(v.object({ ballot: BallotSchema, value: v.nullable(v.string()) }))),
+});
 const QuestionSchema = v.object({
   protocol: v.picklist(protocolNames()),
   topic: v.picklist(QUESTION_TOPICS),
@@ -75,6 +89,7 @@ const QuestionSchema = v.object({
   draw: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_QUESTION_DRAW))),
   points: v.exactOptional(v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_POINTS))),
   isOpen: v.exactOptional(v.boolean()),
+  table: v.exactOptional(v.object({ protocol: v.picklist(protocolNames()), rows: v.array(RowSchema) })),
 });
 const RequestSchema = v.object({
   title: v.string(),
@@ -92,7 +107,7 @@ const RequestSchema = v.object({
 const DraftSchema = v.object({
   request: v.pipe(
     RequestSchema,
-    v.transform((request) => completeTargets(request)),
+    v.transform((request) => completeQuestions(request)),
   ),
 });
 persistDraft('exam', useExamStore, DraftSchema, ({ request }) => ({ request: { ...request, seed: 0 } }));
@@ -124,7 +139,7 @@ onNotationChange(() => {
 export function changeExamRequest(change: Partial<ExamRequest>): void {
   cancelSaveExam();
   const previous = useExamStore.getState().request;
-  const request = completeTargets({ ...previous, ...change });
+  const request = completeQuestions({ ...previous, ...change });
   useExamStore.setState({ request, savedName: '' });
   if (!sameJson(previewContentOf(request), previewContentOf(previous))) refreshExamPreview();
 }

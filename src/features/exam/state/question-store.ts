@@ -11,6 +11,7 @@ import {
   formatQuestionKind,
   LATEST_QUESTION_EDITION,
   listQuestionKinds,
+  listTopics,
   MAX_QUESTION_SEED,
   QUESTION_EDITIONS,
   topicAfter,
@@ -82,25 +83,27 @@ function generateQuestion(id: PracticeQuestionId): void {
 /** With all topics selected, the topics take turns. */
 export function nextQuestion(): void {
   const { filter, id } = useQuestionStore.getState();
-  const topic = filter.topic !== 'all' ? filter.topic : id === null ? 'chosen' : topicAfter(id.kind.topic);
+  const topic = filter.topic !== 'all' ? filter.topic : id === null ? 'chosen' : topicAfter(id.kind.topic, listTopics(filter.protocol));
   loadQuestion({ kind: { ...filter, topic }, seed: randomSeed(MAX_RANDOM_SEED), edition: LATEST_QUESTION_EDITION });
 }
 
 export function changeQuestionFilter(change: Partial<QuestionFilter>): void {
-  useQuestionStore.setState(({ filter }) => ({ filter: { ...filter, ...change } }));
+  const filter = { ...useQuestionStore.getState().filter, ...change };
+  const topic = listTopics(filter.protocol).find((each) => each === filter.topic) ?? 'all';
+  useQuestionStore.setState({ filter: { ...filter, topic } });
   nextQuestion();
 }
 
 /** Opens the question named by a fragment such as `#question=raft:elected:hard&seed=7`. Returns false, since no run is opened. */
 export function openQuestionLink(name: string, params: FragmentParams): boolean {
-  const kind = listQuestionKinds().find((each) => formatQuestionKind(each) === name);
   const seed = params.has('seed') ? Number(params.get('seed')) : randomSeed(MAX_RANDOM_SEED);
   // Released links name a seed but no edition.
   const editionName = params.get('edition') ?? String(params.has('seed') ? 1 : LATEST_QUESTION_EDITION);
   const edition = QUESTION_EDITIONS.find((each) => String(each) === editionName);
+  const kind = listQuestionKinds(edition).find((each) => formatQuestionKind(each) === name);
   if (kind === undefined || edition === undefined || !Number.isInteger(seed) || seed < 0 || seed > MAX_QUESTION_SEED) {
     const text =
-      'The link may be incomplete, or from a newer Synod. A link to a question ends like #question=raft:elected:hard&seed=7&edition=2.';
+      'The link may be incomplete, or from a newer Synod. A link to a question ends like #question=raft:elected:hard&seed=7&edition=3.';
     showNotice({ id: 'address', tone: 'error', title: 'The question could not be opened', text });
     return false;
   }

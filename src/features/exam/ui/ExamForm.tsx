@@ -1,38 +1,36 @@
 // The body and the footer of the dialog in which a teacher generates an exam.
-import { Download, Plus, Shuffle, Trash2, Undo2 } from 'lucide-react';
+import { Download, Plus, Shuffle, Trash2 } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
 import { pluralize } from '../../../base/index.ts';
-import { optionLabel } from '../../../core/print/document.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
+import { DialogMenu } from '../../../ui/kit/DialogMenu.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
-import { PointsField } from '../../homework/ui/PointsField.tsx';
 import type { ExamProgress } from '../job/exam-jobs.ts';
 import {
   MAX_EXAM_QUESTIONS,
   MAX_EXAM_TITLE_LENGTH,
   MAX_EXAM_VARIANTS,
-  MAX_QUESTION_DRAW,
-  showsOptions,
   type ExamFormat,
   type QuestionSettings,
 } from '../model/exam-request.ts';
 import {
+  LATEST_QUESTION_EDITION,
+  listTopics,
   MAX_QUESTION_SEED,
+  QUESTION_EDITIONS,
   topicAfter,
-  type ExamQuestion,
+  topicTitleOf,
   type QuestionDifficulty,
   type QuestionEdition,
   type QuestionKind,
 } from '../model/question.ts';
-import { beliefOf, listRecipes } from '../model/recipes.ts';
+import { addCurrentMoment, editCustomTable } from '../state/custom-table.ts';
 import { cancelSaveExam, changeExamQuestion, changeExamRequest, refreshExamPreview, saveExam, useExamStore } from '../state/exam-store.ts';
 import { randomSeed } from '../state/random-seed.ts';
 import { DIFFICULTY_OPTIONS, PROTOCOL_OPTIONS, topicOptionsOf } from './kind-options.ts';
-import { QuestionStem } from './QuestionStem.tsx';
-import { WorkedSolution } from './WorkedSolution.tsx';
+import { ExamPreview } from './ExamPreview.tsx';
 
 export function ExamForm() {
   useEffect(() => {
@@ -96,11 +94,12 @@ const EXAM_DIFFICULTY_OPTIONS: readonly ChoiceOption<QuestionDifficulty | 'mixed
 
 const EDITION_SENTENCES: Readonly<Record<QuestionEdition, string>> = {
   1: 'Repeats an exam whose answer key names no edition. Its variants can differ in difficulty, and its options are easier to guess.',
-  2: 'All variants of a question need the same reasoning.',
+  2: 'Repeats an exam of edition 2. It has no questions on gaps, and its Multi-Paxos questions on possible states are easier to guess.',
+  3: 'The edition for new exams. An answer key lists its edition beside the seed.',
 };
 
 function ExamSettings() {
-  const { title, edition, questions, variants, seed, format, paper, duplex } = useExamStore((state) => state.request);
+  const { title, questions, variants, format, paper, duplex } = useExamStore((state) => state.request);
   return (
     <div className="kit-form exam-settings">
       <div className="exam-title-row">
@@ -126,21 +125,6 @@ function ExamSettings() {
         onChange={(value) => changeExamRequest({ format: value })}
       />
       <QuestionSettingsFields questions={questions} />
-      <NumberField
-        label="Seed"
-        value={seed}
-        min={0}
-        max={MAX_QUESTION_SEED}
-        sentence="The same seed gives the same exam, so keep the seed private. The answer key lists it."
-        onCommit={(value) => changeExamRequest({ seed: value })}
-      />
-      <Segmented
-        label="Edition"
-        value={edition === 1 ? '1' : '2'}
-        options={{ 1: '1', 2: '2' }}
-        sentence={EDITION_SENTENCES[edition]}
-        onChange={(value) => changeExamRequest({ edition: value === '1' ? 1 : 2 })}
-      />
       {format !== 'moodle' && (
         <>
           <Segmented
@@ -157,52 +141,116 @@ function ExamSettings() {
           />
         </>
       )}
+      <RepeatFields />
     </div>
   );
 }
 
+function RepeatFields() {
+  const { seed, edition } = useExamStore((state) => state.request);
+  const [startsOpen] = useState(edition !== LATEST_QUESTION_EDITION);
+  return (
+    <details className="exam-repeat" open={startsOpen}>
+      <summary>Repeat an earlier exam</summary>
+      <div className="kit-form">
+        <NumberField
+          label="Seed"
+          value={seed}
+          min={0}
+          max={MAX_QUESTION_SEED}
+          sentence="The same seed gives the same exam, so keep the seed private. The answer key lists it."
+          onCommit={(value) => changeExamRequest({ seed: value })}
+        />
+        <Segmented
+          label="Edition"
+          value={String(edition)}
+          options={QUESTION_EDITIONS.map((each) => ({ value: String(each), label: String(each) }))}
+          sentence={EDITION_SENTENCES[edition]}
+          onChange={(value) => changeExamRequest({ edition: QUESTION_EDITIONS.find((each) => String(each) === value)! })}
+        />
+      </div>
+    </details>
+  );
+}
+
+const isGenerated = ({ table }: QuestionSettings): boolean => table === undefined;
+
 /** The difficulty is set either for the whole exam or for each question, so that only one kind of control is visible. */
-function QuestionSettingsFields({ questions }: { readonly questions: readonly QuestionKind[] }) {
-  const { protocol, difficulty } = questions[0]!;
-  const [isMixed, setIsMixed] = useState(questions.some((kind) => kind.difficulty !== difficulty));
+function QuestionSettingsFields({ questions }: { readonly questions: readonly QuestionSettings[] }) {
+  const generated = questions.filter(isGenerated);
+  const { protocol, difficulty } = generated[0] ?? questions[0]!;
+  const [isMixed, setIsMixed] = useState(generated.some((kind) => kind.difficulty !== difficulty));
   const changeAll = (change: Partial<QuestionKind>): void =>
-    changeExamRequest({ questions: questions.map((kind) => ({ ...kind, ...change })) });
+    changeExamRequest({ questions: questions.map((kind) => (isGenerated(kind) ? { ...kind, ...change } : kind)) });
   const changeDifficulty = (value: QuestionDifficulty | 'mixed'): void => {
     setIsMixed(value === 'mixed');
     if (value !== 'mixed') changeAll({ difficulty: value });
   };
   return (
     <>
-      <Segmented label="Protocol" value={protocol} options={PROTOCOL_OPTIONS} onChange={(value) => changeAll({ protocol: value })} />
-      <Segmented label="Difficulty" value={isMixed ? 'mixed' : difficulty} options={EXAM_DIFFICULTY_OPTIONS} onChange={changeDifficulty} />
+      {generated.length > 0 && (
+        <>
+          <Segmented label="Protocol" value={protocol} options={PROTOCOL_OPTIONS} onChange={(value) => changeAll({ protocol: value })} />
+          <Segmented
+            label="Difficulty"
+            value={isMixed ? 'mixed' : difficulty}
+            options={EXAM_DIFFICULTY_OPTIONS}
+            onChange={changeDifficulty}
+          />
+        </>
+      )}
       <QuestionList questions={questions} showDifficulty={isMixed} />
     </>
   );
 }
 
-function QuestionList({ questions, showDifficulty }: { readonly questions: readonly QuestionKind[]; readonly showDifficulty: boolean }) {
+function QuestionList({
+  questions,
+  showDifficulty,
+}: {
+  readonly questions: readonly QuestionSettings[];
+  readonly showDifficulty: boolean;
+}) {
   const labelId = useId();
-  const last = questions.at(-1)!;
+  const edition = useExamStore((state) => state.request.edition);
+  const last = questions.findLast(isGenerated) ?? questions.at(-1)!;
   const add = (): void =>
     changeExamRequest({
-      questions: [...questions, { protocol: last.protocol, difficulty: last.difficulty, topic: topicAfter(last.topic), points: 1 }],
+      questions: [
+        ...questions,
+        {
+          protocol: last.protocol,
+          difficulty: last.difficulty,
+          topic: topicAfter(last.topic, listTopics(last.protocol, edition)),
+          points: 1,
+        },
+      ],
     });
+  const sources = [
+    { label: 'Generated question', sentence: 'Each variant gets a different table.', run: add },
+    { label: 'Custom table…', sentence: 'Type, paste or open a table of logs.', run: () => editCustomTable(questions.length) },
+    { label: 'Current moment…', sentence: 'The logs of the open run at the playhead.', run: () => void addCurrentMoment() },
+  ];
   return (
     <div className="kit-stack-tight" role="group" aria-labelledby={labelId}>
       <div id={labelId} className="kit-choose-label">
         Questions
       </div>
-      {questions.map(({ protocol, topic, difficulty }, index) => (
+      {questions.map(({ protocol, topic, difficulty, table }, index) => (
         <div key={index} className="exam-question-row">
           <span aria-hidden>{`${index + 1}.`}</span>
-          <Select
-            bare
-            label={`Topic of question ${index + 1}`}
-            value={topic}
-            options={topicOptionsOf(protocol)}
-            onChange={(value) => changeExamQuestion(index, { topic: value })}
-          />
-          {showDifficulty && (
+          {table !== undefined ? (
+            <span>{`${topicTitleOf({ protocol, topic })} (custom table)`}</span>
+          ) : (
+            <Select
+              bare
+              label={`Topic of question ${index + 1}`}
+              value={topic}
+              options={topicOptionsOf(protocol, edition)}
+              onChange={(value) => changeExamQuestion(index, { topic: value })}
+            />
+          )}
+          {showDifficulty && table === undefined && (
             <div className="exam-question-difficulty">
               <Select
                 bare
@@ -224,108 +272,15 @@ function QuestionList({ questions, showDifficulty }: { readonly questions: reado
         </div>
       ))}
       <div className="kit-actions">
-        <Button size="sm" icon={Plus} disabled={questions.length === MAX_EXAM_QUESTIONS} onClick={add}>
-          Add a question
-        </Button>
+        <DialogMenu items={sources}>
+          <Button size="sm" icon={Plus} disabled={questions.length === MAX_EXAM_QUESTIONS}>
+            Add a question
+          </Button>
+        </DialogMenu>
         <Button size="sm" icon={Shuffle} onClick={() => changeExamRequest({ seed: randomSeed() })}>
           Draw new questions
         </Button>
       </div>
-    </div>
-  );
-}
-
-/** The first variants of an exam. Each question has the controls that shape it, so that the teacher sees their effect. */
-function ExamPreview() {
-  const request = useExamStore((state) => state.request);
-  const variants = useExamStore((state) => state.preview).slice(0, request.variants);
-  const isStale = useExamStore((state) => state.isPreviewStale);
-  const [selected, setSelected] = useState(0);
-  const [showAnswers, setShowAnswers] = useState(false);
-  const shown = Math.min(selected, variants.length - 1);
-  return (
-    <section className="kit-sections exam-preview" aria-label="Preview" aria-busy={isStale}>
-      <div className="kit-row-wrap exam-preview-bar">
-        <h3>Preview</h3>
-        {variants.length > 1 && (
-          <Segmented
-            bare
-            label="Previewed variant"
-            value={String(shown)}
-            options={variants.map((_, index) => ({ value: String(index), label: `Variant ${index + 1}` }))}
-            onChange={(value) => setSelected(Number(value))}
-          />
-        )}
-        <ToggleSwitch label="Answers" checked={showAnswers} onChange={setShowAnswers} />
-      </div>
-      {request.questions.map((settings, index) => {
-        const question = variants[shown]?.[index];
-        return (
-          <article key={index} className="kit-form" aria-label={`Question ${index + 1}`}>
-            <QuestionControls index={index} settings={settings} />
-            {question === undefined && isStale && <p className="kit-note">Generating the question…</p>}
-            {question !== undefined && <PreviewedQuestion question={question} settings={settings} showAnswer={showAnswers} />}
-          </article>
-        );
-      })}
-    </section>
-  );
-}
-
-function QuestionControls({ index, settings }: { readonly index: number; readonly settings: QuestionSettings }) {
-  const edition = useExamStore((state) => state.request.edition);
-  const { topic, target, draw = 1, points = 1, isOpen = false } = settings;
-  const change = (fields: Partial<QuestionSettings>): void => changeExamQuestion(index, fields);
-  const name = `question ${index + 1}`;
-  const targets = listRecipes(settings, edition).map((recipe) => ({
-    value: recipe.target,
-    label: beliefOf(recipe),
-  }));
-  return (
-    <div className="kit-stack">
-      <div className="kit-row-wrap exam-question-bar">
-        <h4>{`Question ${index + 1}`}</h4>
-        <PointsField inline label="Points" value={points} onChange={(value) => change({ points: value ?? 1 })} />
-        <ToggleSwitch
-          label={topic === 'possible' ? 'Ask for reasons' : 'Without options'}
-          checked={isOpen}
-          onChange={(checked) => change({ isOpen: checked })}
-        />
-      </div>
-      {target !== undefined && (
-        <div className="exam-target-row">
-          <Select label="Misconception" value={target} options={targets} onChange={(value) => change({ target: value })} />
-          <IconButton icon={Undo2} label={`Undo the redraw of ${name}`} disabled={draw === 1} onClick={() => change({ draw: draw - 1 })} />
-          <IconButton icon={Shuffle} label={`Redraw ${name}`} onClick={() => change({ draw: (draw % MAX_QUESTION_DRAW) + 1 })} />
-        </div>
-      )}
-    </div>
-  );
-}
-
-interface PreviewedQuestionProps {
-  readonly question: ExamQuestion;
-  readonly settings: QuestionSettings;
-  readonly showAnswer: boolean;
-}
-
-function PreviewedQuestion({ question, settings, showAnswer }: PreviewedQuestionProps) {
-  return (
-    <div className="kit-form exam-previewed-question">
-      <QuestionStem question={question} />
-      <p>
-        <TranslatableText text={settings.isOpen === true ? question.openPrompt : question.prompt} />
-      </p>
-      {showsOptions(settings) && (
-        <ul className="kit-stack-tight">
-          {question.options.map(({ text }, index) => (
-            <li key={index}>
-              <TranslatableText text={`${optionLabel(index)} ${text}`} />
-            </li>
-          ))}
-        </ul>
-      )}
-      {showAnswer && <WorkedSolution question={question} hasLetters={showsOptions(settings)} />}
     </div>
   );
 }

@@ -4,13 +4,14 @@ import { act, cleanup, configure, fireEvent, render, screen, waitFor, within } f
 import { strFromU8, unzipSync } from 'fflate';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { parseFragment } from '../../../base/url-fragment.ts';
+import { tableFromText } from '../../../core/table/testing.ts';
 import { FakeJobWorker, serveJobsInProcess } from '../../../runtime/jobs/testing.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { createExamFile, createPracticeQuestion, previewExam } from '../job/exam-jobs.ts';
 import { DEFAULT_EXAM } from '../model/exam-request.ts';
 import { changeExamQuestion, changeExamRequest, useExamStore } from '../state/exam-store.ts';
-import { formatQuestionFragment, nextQuestion, openQuestionLink, useQuestionStore } from '../state/question-store.ts';
+import { changeQuestionFilter, formatQuestionFragment, nextQuestion, openQuestionLink, useQuestionStore } from '../state/question-store.ts';
 import { ExamActions, ExamForm } from './ExamForm.tsx';
 import { QuestionDialog } from './QuestionDialog.tsx';
 
@@ -70,14 +71,21 @@ describe('practice', () => {
     openLink('question=raft:elected:easy&seed=5');
     expect(formatQuestionFragment(useQuestionStore.getState().id!)).toMatch(/seed=5$/);
     nextQuestion();
-    expect(formatQuestionFragment(useQuestionStore.getState().id!)).toMatch(/&edition=2$/);
+    expect(formatQuestionFragment(useQuestionStore.getState().id!)).toMatch(/&edition=3$/);
+  });
+
+  it('leaves the topic of gaps when the student changes to Raft', () => {
+    openLink('question=multi-paxos:gaps:easy');
+    changeQuestionFilter({ protocol: 'raft' });
+    expect(useQuestionStore.getState()).toMatchObject({ filter: { topic: 'all' }, id: { kind: { protocol: 'raft', topic: 'possible' } } });
   });
 
   it.each([
     'question=raft:elected&seed=3',
     'question=raft:elected:easy&seed=x',
     'question=raft:elected:easy&seed=1e99',
-    'question=raft:elected:easy&seed=3&edition=3',
+    'question=raft:elected:easy&seed=3&edition=4',
+    'question=multi-paxos:gaps:easy&seed=3&edition=2',
   ])('explains the broken link %s', (link) => {
     useRunState.setState({ notices: [] });
     openLink(link);
@@ -101,13 +109,33 @@ describe('exam form', () => {
 
   it('previews an added question, and saves the previewed questions with a separate key', async () => {
     await renderForm();
-    click('Add a question');
+    fireEvent.keyDown(screen.getByRole('button', { name: 'Add a question' }), { key: 'Enter' });
+    fireEvent.click(screen.getByRole('menuitem', { name: /^Generated question/ }));
     await waitFor(() => expect(screen.getAllByRole('table')).toHaveLength(2));
     click('Save the exam');
     await screen.findByText('Saved 4 variants as consensus-exam-latex.zip.');
     const files = unzipSync(new Uint8Array(await vi.mocked(downloadFile).mock.lastCall![1].arrayBuffer()));
     expect(Object.keys(files)).toEqual(['consensus-exam.tex', 'consensus-exam-key.tex']);
-    expect(strFromU8(files['consensus-exam.tex']!)).toContain(useExamStore.getState().preview[0]![1]!.prompt);
+    const previewed = useExamStore.getState().preview[0]![1]!;
+    expect(strFromU8(files['consensus-exam.tex']!)).toContain(previewed.ok && previewed.value.prompt);
+  });
+
+  it('refuses only the question that has no key, and saves its table once it has one', async () => {
+    await renderForm();
+    const table = tableFromText('promised 1\n1 1:a\n1 1:b\n1 -');
+    const gaps = { protocol: 'multi-paxos', topic: 'gaps', difficulty: 'easy' } as const;
+    act(() => changeExamRequest({ edition: 3, questions: [gaps, { ...gaps, isOpen: true, table }] }));
+    fireEvent.click(screen.getByRole('radio', { name: 'Raft' }));
+    expect(useExamStore.getState().request.questions).toMatchObject([{ protocol: 'raft', topic: 'proposed' }, gaps]);
+    await screen.findByText(/^This question has no key\. The state is impossible\./);
+    expect(screen.getAllByRole('table')).toHaveLength(1);
+    click('Save the exam');
+    await screen.findByText(/^Question 2 has no key\./);
+    act(() => changeExamQuestion(1, { topic: 'possible' }));
+    click('Save the exam');
+    await screen.findByText(/^Saved 4 variants/);
+    const files = unzipSync(new Uint8Array(await vi.mocked(downloadFile).mock.lastCall![1].arrayBuffer()));
+    expect(tableFromText(strFromU8(files['question-2.md']!))).toEqual(table);
   });
 
   it('redraws a question and undoes that, and sets points and a written answer without a new draw', async () => {

@@ -2,7 +2,14 @@
 import { capitalize } from '../../../base/index.ts';
 import { protocolNames, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
-import { QUESTION_DIFFICULTIES, QUESTION_TOPICS, topicTitleOf, type QuestionDifficulty, type QuestionTopic } from '../model/question.ts';
+import {
+  QUESTION_DIFFICULTIES,
+  listTopics,
+  topicTitleOf,
+  type QuestionDifficulty,
+  type QuestionEdition,
+  type QuestionTopic,
+} from '../model/question.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export const PROTOCOL_OPTIONS: readonly ChoiceOption<ProtocolName>[] = protocolNames().map((protocol) => ({
@@ -15,5 +22,5 @@ export const DIFFICULTY_OPTIONS: readonly ChoiceOption<QuestionDifficulty>[] = Q
   label: capitalize(difficulty),
 }));
 
-export const topicOptionsOf = (protocol: ProtocolName): ChoiceOption<QuestionTopic>[] =>
-  QUESTION_TOPICS.map((topic) => ({ value: topic, label: topicTitleOf({ protocol, topic }) }));
+export const topicOptionsOf = (protocol: ProtocolName, edition?: QuestionEdition): ChoiceOption<QuestionTopic>[] =>
+  listTopics(protocol, edition).map((topic) => ({ value: topic, label: topicTitleOf({ protocol, topic }) }));

@@ -3,6 +3,7 @@ import { Download, Printer } from 'lucide-react';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { useUiState } from '../../../ui/state/ui-state.ts';
+import { useExamStore } from '../../exam/state/exam-store.ts';
 import { ExamActions, ExamForm } from '../../exam/ui/ExamForm.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { useState } from 'react';
@@ -17,7 +18,8 @@ const MATERIALS = { exam: 'Generated exam', lessons: 'Lesson handouts' };
 
 export function HandoutsDialog() {
   const isLessonContext = useUiState(({ lesson, drawer }) => lesson !== '' || drawer === 'lessons');
-  const [material, setMaterial] = useState<keyof typeof MATERIALS>(isLessonContext ? 'lessons' : 'exam');
+  const returnsToExam = useExamStore((state) => state.returnIndex !== null);
+  const [material, setMaterial] = useState<keyof typeof MATERIALS>(isLessonContext && !returnsToExam ? 'lessons' : 'exam');
   const handout = useLessonHandout();
   const isExam = material === 'exam';
   return (

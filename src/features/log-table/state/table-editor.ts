@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { create } from 'zustand';
 import { currentNotation, errorMessageOf, NOTATION_CHOICES } from '../../../base/index.ts';
-import { MAX_TABLE_NODES } from '../../../core/table/log-table.ts';
+import { MAX_TABLE_NODES, type LogTable } from '../../../core/table/log-table.ts';
 import { notateCells, tableToGrid, toEditableNotation, type TableGrid } from '../../../core/table/table-grid.ts';
 import { displayNotationOf, namesToNotation } from '../../../core/table/table-notation.ts';
 import { describeAssumedProtocol, type TableReading } from '../../../core/table/table-text.ts';
@@ -13,6 +13,7 @@ import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { isGridEmpty, makeEmptyGrid, setCells, slotCountOf } from '../model/edit-grid.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';
+import { useTableRequest } from './table-request.ts';
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 interface EditedTable {
@@ -121,11 +122,16 @@ export function undoTableEdit(): void {
 }
 
 /** Gives a table without names those of the open run. A list of names may continue with the run's proposers, which no table has. */
-export function withCurrentNames(grid: TableGrid): TableGrid {
+function withCurrentNames(grid: TableGrid): TableGrid {
   const names = currentNotation().names?.split(',') ?? [];
   const members = useRunState.getState().frame?.config.nodes ?? names.length;
   const hasProposers = names.length > members && /^[PQ]\d/.test(names[members]!);
   return hasProposers ? { ...grid, notation: { ...namesToNotation(names.slice(0, members)), ...grid.notation } } : grid;
+}
+
+export function clearTable(): void {
+  const { grid } = useTableEditor.getState();
+  replaceGrid(withCurrentNames(makeEmptyGrid(grid.protocol, grid.cells.length, slotCountOf(grid))), null);
 }
 
 /** Gives an empty table the protocol of the open run. */
@@ -136,7 +142,8 @@ export function adoptRunProtocol(): void {
     useTableEditor.setState({
       grid: withCurrentNames(makeEmptyGrid(protocol, grid.cells.length, slotCountOf(grid))),
       reading: null,
-      message: null,
+      // The logs that a request asked for may have failed to load before the editor appears.
+      ...(useTableRequest.getState().request === null && { message: null }),
     });
 }
 
@@ -157,6 +164,13 @@ export function showTableInput(input: TableInput): void {
   else if (fitsBothProtocols) showTableMessage(describeAssumedProtocol(grid));
 }
 
+/** Replaces the table, and writes it in the current notation. */
+export function showTable(table: LogTable): void {
+  const { names = 'n1', ballots = '2.n5', values = 'commands' } = currentNotation();
+  const notation = { names, ballots, values };
+  replaceGrid(notateCells({ ...tableToGrid(table), notation }, toEditableNotation(notation)), null);
+}
+
 /** Replaces the table with the logs at the playhead. */
 export async function importRunLogs(): Promise<void> {
   try {
@@ -165,9 +179,7 @@ export async function importRunLogs(): Promise<void> {
     const { event, config } = useRunState.getState().frame!;
     const table = await runJob('readRunTable', { trace, event });
     const rules = config.switches.length === 0 ? '' : ' The run has rules turned off, but the answers assume all rules.';
-    const { names = 'n1', ballots = '2.n5', values = 'commands' } = currentNotation();
-    const notation = { names, ballots, values };
-    replaceGrid(notateCells({ ...tableToGrid(table), notation }, toEditableNotation(notation)), null);
+    showTable(table);
     showTableMessage(`The table shows the records that are synced to disk at the playhead.${rules}`);
   } catch (error) {
     showTableMessage(errorMessageOf(error), true);

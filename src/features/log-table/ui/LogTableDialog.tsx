@@ -11,13 +11,16 @@ import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import type { MenuAction } from '../../../ui/kit/Menu.tsx';
 import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access.ts';
-import { isGridEmpty, changeGridProtocol, makeEmptyGrid, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { isGridEmpty, changeGridProtocol, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
 import { readMessageRows, type MessageRows } from '../model/messages/message-rows.ts';
 import { printMessageRows } from '../model/messages/print-messages.ts';
 import { playFinding, saveMarkdown, saveScenario, saveTableFigure, startRunFromTable, tableScenarioText } from '../state/table-actions.ts';
+import { useTableRequest } from '../state/table-request.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
 import {
   adoptRunProtocol,
+  clearTable,
   importRunLogs,
   importTableText,
   replaceGrid,
@@ -25,14 +28,14 @@ import {
   showTableMessage,
   undoTableEdit,
   useTableEditor,
-  withCurrentNames,
 } from '../state/table-editor.ts';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextArea } from '../../../ui/kit/Field.tsx';
 import { printMarkdownTable } from '../../../core/table/table-text.ts';
 import type { TableFinding } from '../../../core/table/table-answers.ts';
-import { DialogMenu } from './DialogMenu.tsx';
+import { DialogMenu } from '../../../ui/kit/DialogMenu.tsx';
 import { GridEditor } from './GridEditor.tsx';
+import { RequestActions } from './RequestActions.tsx';
 import { MessageEditor } from './MessageEditor.tsx';
 import { displaySentence, ReadingSummary, TableAnswers } from './TableAnswers.tsx';
 import './log-table.css';
@@ -43,6 +46,7 @@ import { phrase } from '../../../base/index.ts';
 
 export function LogTableDialog() {
   const { grid, reading: gridReading, messageText, pastedText, message } = useTableEditor();
+  const { request } = useTableRequest();
   const hintId = useId();
   // An assignment records or forbids the use of a solver, so the student must ask for the answers.
   const [maySolve, setMaySolve] = useState(() => !isAssignmentOpen());
@@ -59,11 +63,6 @@ export function LogTableDialog() {
   const finding = possibility?.findings[0];
   useEffect(() => adoptRunProtocol(), []);
   useEffect(listenForPastedTables, []);
-  const askForAnswers = async (): Promise<void> => {
-    const allowed = await requestSolver('table-solver');
-    setMaySolve(allowed);
-    if (!allowed) showTableMessage('The table solver is not available in this assignment.', true);
-  };
   const play = (played: TableFinding): Promise<void> => playFinding(table, played, ownNotation);
   // The grid's answers could be mistaken for those of the text in the paste form.
   const hasUnreadText = (pastedText ?? '').trim() !== '';
@@ -73,25 +72,30 @@ export function LogTableDialog() {
     <Dialog
       width="full"
       title="Table of logs"
+      onClose={request === null ? closeDialog : () => request.onFinish(null)}
       actions={
-        <>
-          <ExportMenu
-            table={table}
-            messages={messages}
-            scenario={scenario}
-            notation={notation}
-            ownNotation={ownNotation}
-            disabled={table === null && possibility === undefined}
-          />
-          <Button
-            variant="primary"
-            icon={Play}
-            disabled={scenario === null || finding?.verdict === 'no'}
-            onClick={() => void (table === null ? play(finding!) : startRunFromTable(table, ownNotation))}
-          >
-            {messageText === null ? 'Start a run' : 'Play the messages'}
-          </Button>
-        </>
+        request !== null ? (
+          <RequestActions request={request} table={table} hasMessages={messageText !== null} disabled={!maySolve || hasUnreadText} />
+        ) : (
+          <>
+            <ExportMenu
+              table={table}
+              messages={messages}
+              scenario={scenario}
+              notation={notation}
+              ownNotation={ownNotation}
+              disabled={table === null && possibility === undefined}
+            />
+            <Button
+              variant="primary"
+              icon={Play}
+              disabled={scenario === null || finding?.verdict === 'no'}
+              onClick={() => void (table === null ? play(finding!) : startRunFromTable(table, ownNotation))}
+            >
+              {messageText === null ? 'Start a run' : 'Play the messages'}
+            </Button>
+          </>
+        )
       }
     >
       <div className="log-table">
@@ -113,18 +117,11 @@ export function LogTableDialog() {
         <section aria-label="Answers">
           {reading !== null && !hasUnreadText && <ReadingSummary reading={reading} notation={notation} />}
           {hasUnreadText ? (
-            <EmptyState
-              title="The text has not been read"
-              text="Choose “Replace the table” to read it, or “Paste a table” to close the form."
-            />
+            <UnreadTextNote />
           ) : subject === null ? (
             <NoAnswers invalidInput={read !== null ? 'text' : errors.length > 0 ? 'marked cells' : null} />
           ) : !maySolve ? (
-            <EmptyState
-              title="An assignment is open"
-              text="Your submission will say that you used the table solver."
-              action={<Button onClick={() => void askForAnswers()}>Show the answers</Button>}
-            />
+            <SolverConsent onAllowed={() => setMaySolve(true)} />
           ) : solved === null ? (
             <EmptyState title="Solving…" />
           ) : solved.error !== '' ? (
@@ -138,6 +135,24 @@ export function LogTableDialog() {
         </section>
       </div>
     </Dialog>
+  );
+}
+
+const UnreadTextNote = () => (
+  <EmptyState title="The text has not been read" text="Choose “Replace the table” to read it, or “Paste a table” to close the form." />
+);
+
+function SolverConsent({ onAllowed }: { readonly onAllowed: () => void }) {
+  const askForAnswers = async (): Promise<void> => {
+    if (await requestSolver('table-solver')) onAllowed();
+    else showTableMessage('The table solver is not available in this assignment.', true);
+  };
+  return (
+    <EmptyState
+      title="An assignment is open"
+      text="Your submission will say that you used the table solver."
+      action={<Button onClick={() => void askForAnswers()}>Show the answers</Button>}
+    />
   );
 }
 
@@ -296,7 +311,7 @@ function TableToolbar() {
           icon={Eraser}
           label="Clear the table"
           disabled={isGridEmpty(grid) && messageText === null}
-          onClick={() => replaceGrid(withCurrentNames(makeEmptyGrid(grid.protocol, nodes, slots)), null)}
+          onClick={clearTable}
         />
       </div>
       {messageText === null && (

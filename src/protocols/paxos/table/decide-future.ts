@@ -8,6 +8,7 @@ import {
   undecided,
   yes,
   type TableDecision,
+  type TableElection,
 } from '../../../core/table/table-solver.ts';
 import { formatTableBallot, operationToValue } from '../../../core/table/table-value.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
@@ -23,7 +24,7 @@ import {
   type SlotVotes,
   type TableModel,
 } from './table-model.ts';
-import { countNodes, hasNode, isSubset, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
+import { countNodes, hasNode, isSubset, listNodes, nodesWhere, setOfNodes, type NodeSet } from './node-sets.ts';
 import { describeBallot, describeQuorum, describeVotes, formatNodeSet, highestVoteRule } from './phrases.ts';
 import { budgetForClaim, findTableHistory, anyHistoryOf, type TableHistory } from './table-history.ts';
 import { decideSlotHistory, type SearchBudget } from './slot-history.ts';
@@ -123,6 +124,27 @@ function describeReports(model: TableModel, votes: SlotVotes, quorum: NodeSet): 
     `${describePromises(quorum)}, the reported ${phrase('vote:short')} with the highest ${phrase('ballot')} in slot ${votes.slot} is ${vote}, ` +
     `so the leader must propose ${valueAt(votes, rank)!}.`
   );
+}
+
+/** A new leader proposes a no-op if that is the highest reported vote, or if the slot is a gap in the promises (rule L3). */
+export function decideNoOp(model: TableModel, votes: SlotVotes, election: TableElection | undefined): TableDecision {
+  const { slot } = votes;
+  const quorums = election === undefined ? electingQuorums(model) : [setOfNodes(election.quorum)];
+  const silent = quorums.filter((q) => reportedValue(votes, q) === null);
+  const gap = silent.find((q) => lastReportedSlot(model, q) > slot);
+  if (gap !== undefined)
+    return yes(
+      `${describePromises(gap)}, the promises report ${phrase('a vote')} in slot ${lastReportedSlot(model, gap)} but none in slot ${slot}, which is therefore a gap.`,
+      listNodes(gap),
+    );
+  const adopting = quorums.find((q) => reportedValue(votes, q) === operationToValue(null));
+  if (adopting !== undefined) return yes(describeReports(model, votes, adopting), listNodes(adopting));
+  const values = new Set(quorums.flatMap((q) => reportedValue(votes, q) ?? []));
+  const outcomes = [
+    ...(values.size === 0 ? [] : [`makes the leader propose ${[...values].join(' or ')} in slot ${slot}`]),
+    ...(silent.length === 0 ? [] : [`reports no ${phrase('vote')} from slot ${slot} on`]),
+  ];
+  return no(`${election === undefined ? 'Every' : 'This'} ${describeQuorum(model, 1)} ${outcomes.join(', or ')}.`);
 }
 
 export function decideLost(model: TableModel, votes: SlotVotes, value: string, searchesTable: boolean): TableDecision {

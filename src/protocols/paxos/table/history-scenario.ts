@@ -93,8 +93,13 @@ export function electionLines(model: TableModel, leader: NodeId, quorum: NodeSet
 }
 
 /** Elects a leader with the quorum, and continues until its proposal in the slot is chosen. A new command differs from `avoided`. */
-export function proposalLines(model: TableModel, quorum: NodeSet, slot: Slot, avoided: string | null): string[] {
-  const leader = listNodes(quorum & model.replicas)[0]!;
+export function proposalLines(
+  model: TableModel,
+  quorum: NodeSet,
+  slot: Slot,
+  avoided: string | null,
+  leader: NodeId = listNodes(quorum & model.replicas)[0]!,
+): string[] {
   const lines = electionLines(model, leader, quorum);
   if (countNodes(quorum) < model.quorum2) lines.push('heal');
   const commands = slot - lastReportedSlot(model, quorum);

@@ -5,6 +5,8 @@ export type NodeSet = number;
 
 export const setOfNode = (node: NodeId): NodeSet => 1 << (node - 1);
 
+export const setOfNodes = (nodes: readonly NodeId[]): NodeSet => nodes.reduce((set, node) => set | setOfNode(node), 0);
+
 export const hasNode = (set: NodeSet, node: NodeId): boolean => (set & setOfNode(node)) !== 0;
 
 export const isSubset = (part: NodeSet, whole: NodeSet): boolean => (part & ~whole) === 0;

@@ -5,11 +5,11 @@ import { formatTableBallot } from '../../../core/table/table-value.ts';
 import { no, undecided, type TableClaim, type TableDecision, type TableSolver } from '../../../core/table/table-solver.ts';
 import { NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { decideChosen, findVisibleChoice } from './decide-chosen.ts';
-import { decideElected, decideLost, decideProposed } from './decide-future.ts';
+import { decideElected, decideLost, decideNoOp, decideProposed } from './decide-future.ts';
 import { checkWitnesses, decidePossible, describeSeparateProposer, findBrokenRule, type Possibility } from './decide-possible.ts';
 import { clusterOptions, commandText, electionLines, expectTableLines, historyLines, proposalLines } from './history-scenario.ts';
 import { buildTableModel, NO_RANK, votersAt, votesInSlot, type Rank, type TableModel } from './table-model.ts';
-import { hasNode, listNodes, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
+import { hasNode, listNodes, nodesWhere, setOfNode, setOfNodes, type NodeSet } from './node-sets.ts';
 import type { TableHistory } from './table-history.ts';
 
 export const PAXOS_TABLE_SOLVER: TableSolver = { decide, demonstrate, complete };
@@ -37,6 +37,7 @@ function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecis
   const searchesTable = !isQuick && possibilityOf(table).history !== null;
   if (claim.kind === 'elected') return decideElected(model, claim.node, claim.round, searchesTable);
   const votes = votesInSlot(model, claim.slot);
+  if (claim.kind === 'noOp') return decideNoOp(model, votes, claim.election);
   if (claim.node === null) return decideProposed(model, votes, null, null);
   const value = votes.values[claim.node - 1] ?? null;
   if (value === null) return no(`n${claim.node} has no ${phrase('vote')} in slot ${claim.slot}.`);
@@ -79,7 +80,8 @@ function demonstrationLines(model: TableModel, completed: LogTable, claim: Table
         ...expectTableLines(completed),
       ]
     );
-  const quorum = decision.quorum.reduce((set, node) => set | setOfNode(node), 0);
+  const quorum = setOfNodes(decision.quorum);
+  if (claim.kind === 'noOp') return [start, ...proposalLines(model, quorum, claim.slot, null, claim.election?.leader)];
   if (claim.kind === 'elected') return [start, ...electionLines(model, claim.node, quorum, claim.round), `expect leader n${claim.node}`];
   const votes = votesInSlot(model, claim.slot);
   const value = claim.node === null ? null : votes.values[claim.node - 1]!;

@@ -29,7 +29,12 @@ const MAX_SCRIPTED_LEADERSHIPS = 16;
 const ENTRIES_PER_WAIT = 500;
 
 /** Requires the verdict "yes". `history` is a run that reaches the table, or null if the table's possibility is undecided. */
-export function writeDemonstration(table: LogTable, servers: readonly TableServer[], history: History | null, claim: TableClaim): string {
+export function writeDemonstration(
+  table: LogTable,
+  servers: readonly TableServer[],
+  history: History | null,
+  claim: Exclude<TableClaim, { kind: 'noOp' }>,
+): string {
   const [title, ...lines] = claim.kind === 'possible' ? showPossible(table, servers, history!) : showFuture(table, servers, history, claim);
   return `title ${title!}\n${lines.join('\n')}\n`;
 }
@@ -77,7 +82,7 @@ function showFuture(
   table: LogTable,
   servers: readonly TableServer[],
   history: History | null,
-  claim: Exclude<TableClaim, { kind: 'possible' }>,
+  claim: Exclude<TableClaim, { kind: 'possible' | 'noOp' }>,
 ): string[] {
   const logs = servers.map((s) => s.log);
   const start = tableToScenario(table, SCRIPTED_CLUSTER_OPTIONS);

@@ -17,6 +17,7 @@ const possibilityOf = memoizeByObject((table: LogTable): Possibility => decidePo
 
 function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecision {
   if (claim.kind === 'possible') return possibilityOf(table).decision;
+  if (claim.kind === 'noOp') return no('A Raft log has no gaps to fill.');
   const servers = serversOf(table);
   const logs = servers.map((s) => s.log);
   if (claim.node !== null && logs[claim.node - 1] === undefined) return no(`The table has no server n${claim.node}.`);
@@ -47,6 +48,6 @@ function withHighestTerm(table: LogTable): LogTable {
 
 function demonstrate(table: LogTable, claim: TableClaim): string | null {
   const { decision, history } = possibilityOf(table);
-  if (decision.verdict === 'no' || decide(table, claim).verdict !== 'yes') return null;
+  if (claim.kind === 'noOp' || decision.verdict === 'no' || decide(table, claim).verdict !== 'yes') return null;
   return writeDemonstration(table, serversOf(table), history, claim);
 }

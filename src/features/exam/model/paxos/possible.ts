@@ -18,15 +18,15 @@ import { formatTableBallot } from '../../../../core/table/table-value.ts';
 import { DISTRACTOR_COUNT, draftExceptionOptions, pickDistractors } from '../exception-draft.ts';
 import { defineTemplate, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import { integersBetween, mostCommon, subsetsOfSize } from '../sampling.ts';
-import type { QuestionDifficulty } from '../question.ts';
+import type { QuestionDifficulty, QuestionEdition } from '../question.ts';
 import { describeCells, describeVote, describeVoters, mixedBallotsChoose, mostCommonValueWins } from './wording.ts';
 import { drawPaxosVotes, requiredValue, VALUE_NAMES, type PaxosTableSize } from './random-table.ts';
 import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
 
-type MisconceptionId = 'mixedBallots' | 'mostCommon' | 'firstVoteBinds' | 'chosenIsUnanimous';
+export type MisconceptionId = 'mixedBallots' | 'mostCommon' | 'firstVoteBinds' | 'chosenIsUnanimous';
 
 /** A vote that an option gives to the hidden acceptor. */
-interface OptionVote {
+export interface OptionVote {
   readonly slot: Slot;
   readonly vote: TableEntry;
 }
@@ -37,23 +37,27 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   hard: { nodes: 5, slots: 4, ballots: 3 },
 };
 
+export const possibleVoteTopic = perVocabulary(() => ({
+  form: 'exception' as const,
+  rule: `A ${phrase('ballot')} has at most one value in each slot. Its leader first collects promises from a majority, and must propose the value of the ${phrase('highest-ballot vote')} that they report.`,
+  verdicts: { yes: 'Possible', no: 'Impossible' },
+  misconceptions: {
+    mixedBallots: mixedBallotsChoose(),
+    mostCommon: mostCommonValueWins(),
+    firstVoteBinds: {
+      belief: `Any earlier ${phrase('vote')} rules out other values`,
+      correction: `A leader must adopt an earlier ${phrase('vote')} only if it has the highest ${phrase('ballot')} among the promises that this leader receives.`,
+    },
+    chosenIsUnanimous: {
+      belief: `A chosen slot has no other ${phrase('votes')}`,
+      correction: `A chosen value constrains only higher ${phrase('ballots:attempt')}. An acceptor can keep ${byVocabulary('a vote for another value from a lower ballot', 'another value that it accepted with a lower number')}.`,
+    },
+  },
+}));
+
 export const possibleTemplate = perVocabulary(() =>
   defineTemplate<MisconceptionId>({
-    form: 'exception',
-    rule: `A ${phrase('ballot')} has at most one value in each slot. Its leader first collects promises from a majority, and must propose the value of the ${phrase('highest-ballot vote')} that they report.`,
-    verdicts: { yes: 'Possible', no: 'Impossible' },
-    misconceptions: {
-      mixedBallots: mixedBallotsChoose(),
-      mostCommon: mostCommonValueWins(),
-      firstVoteBinds: {
-        belief: `Any earlier ${phrase('vote')} rules out other values`,
-        correction: `A leader must adopt an earlier ${phrase('vote')} only if it has the highest ${phrase('ballot')} among the promises that this leader receives.`,
-      },
-      chosenIsUnanimous: {
-        belief: `A chosen slot has no other ${phrase('votes')}`,
-        correction: `A chosen value constrains only higher ${phrase('ballots:attempt')}. An acceptor can keep ${byVocabulary('a vote for another value from a lower ballot', 'another value that it accepted with a lower number')}.`,
-      },
-    },
+    ...possibleVoteTopic(),
     recipes: {
       easy: [['firstVoteBinds'], ['chosenIsUnanimous']],
       medium: [['firstVoteBinds'], ['mostCommon', 'firstVoteBinds']],
@@ -81,19 +85,31 @@ function draftPossibleVote(random: RandomStream, request: DraftRequest<Misconcep
   const violation = difficulty === 'easy' ? 'second value' : 'overwrites chosen';
   const chosen = edition === 1 ? chooseFirstEditionVotes(random, table, violation, request) : chooseVotes(random, table, violation);
   if (chosen === null) return null;
-  const { impossible, distractors } = chosen;
-  const hidden = `n${size.nodes}`;
+  const explain = (option: OptionVote, holds: boolean): string => (holds ? explainPossible : explainImpossible)(table, option);
+  return draftVoteOptions(table, edition, chosen, explain, (option) => findMisconception(table, option));
+}
+
+/** `table` lacks the hidden acceptor. */
+export function draftVoteOptions(
+  table: LogTable,
+  edition: QuestionEdition,
+  { impossible, distractors }: ChosenOptions,
+  explain: (option: OptionVote, holds: boolean) => string,
+  misconceptionOf: (distractor: OptionVote) => MisconceptionId | null,
+): QuestionDraft<MisconceptionId> {
+  const nodes = table.rows.length + 1;
+  const hidden = `n${nodes}`;
   const toItem = (option: OptionVote): DraftItem => ({
     label: `${describeVote(option.vote)}, slot ${option.slot}`,
     claim: { kind: 'possible' },
     table: withVote(table, option),
-    explain: (holds) => (holds ? explainPossible(table, option) : explainImpossible(table, option)),
+    explain: (holds) => explain(option, holds),
   });
   return {
-    setup: `A Multi-Paxos cluster has ${size.nodes} acceptors. The table shows the latest ${phrase('votes')} of all except ${hidden}. ${describeCells(edition)}`,
+    setup: `A Multi-Paxos cluster has ${nodes} acceptors. The table shows the latest ${phrase('votes')} of all except ${hidden}. ${describeCells(edition)}`,
     table,
     prompt: `${hidden} has exactly one ${phrase('vote:numbered')}. Which of these ${byVocabulary('votes', 'proposals')} is impossible?`,
-    ...draftExceptionOptions(impossible, distractors, toItem, (distractor) => findMisconception(table, distractor)),
+    ...draftExceptionOptions(impossible, distractors, toItem, misconceptionOf),
   };
 }
 
@@ -196,7 +212,7 @@ function findMisconception(table: LogTable, { slot, vote }: OptionVote): Misconc
   return earlier.length > 0 ? 'firstVoteBinds' : null;
 }
 
-const withVote = (table: LogTable, { slot, vote }: OptionVote): LogTable => ({
+export const withVote = (table: LogTable, { slot, vote }: OptionVote): LogTable => ({
   ...table,
   rows: [...table.rows, { promised: null, entries: integersBetween(1, slot).map((each) => (each === slot ? vote : null)) }],
 });
@@ -205,9 +221,10 @@ const keepVotesBelow = (rows: readonly TableRow[], round: number): TableRow[] =>
   rows.map((row) => ({ ...row, entries: row.entries.map((entry) => (entry !== null && entry.ballot.round < round ? entry : null)) }));
 
 /** Finds a majority whose earlier votes lead to every proposal of the ballot, without assuming votes that the table does not show. */
-function findPhase1Quorum(rows: readonly TableRow[], round: number): NodeId[] | undefined {
+export function findPhase1Quorum(rows: readonly TableRow[], round: number, leader?: NodeId): NodeId[] | undefined {
   const reports = keepVotesBelow(rows, round);
   return subsetsOfSize(integersBetween(1, rows.length), majorityOf(rows.length)).find((nodes) => {
+    if (leader !== undefined && !nodes.includes(leader)) return false;
     const quorum = nodes.map((node) => reports[node - 1]!);
     const isAllowed = (entry: TableEntry | null, index: number): boolean => {
       if (entry?.ballot.round !== round) return true;
@@ -223,10 +240,10 @@ function explainsAllBallots(rows: readonly TableRow[]): boolean {
   return [...rounds].every((round) => findPhase1Quorum(rows, round) !== undefined);
 }
 
-function explainPossible(table: LogTable, option: OptionVote): string {
+export function explainPossible(table: LogTable, option: OptionVote, leader?: NodeId): string {
   const { rows } = withVote(table, option);
   const { round } = option.vote.ballot;
-  const quorum = findPhase1Quorum(rows, round)!;
+  const quorum = findPhase1Quorum(rows, round, leader)!;
   const reports = keepVotesBelow(rows, round).filter((_, index) => quorum.includes(index + 1));
   const highest = highestVote(votesIn(reports, option.slot));
   const outcome =
@@ -236,7 +253,7 @@ function explainPossible(table: LogTable, option: OptionVote): string {
   return `${formatNodeList(quorum)} may have promised ${phrase('ballot')} ${formatTableBallot(option.vote.ballot)}, and ${outcome}.`;
 }
 
-function explainImpossible(table: LogTable, { slot, vote }: OptionVote): string {
+export function explainImpossible(table: LogTable, { slot, vote }: OptionVote): string {
   const votes = votesIn(table.rows, slot);
   const conflict = votes.find((other) => other.ballot.round === vote.ballot.round && other.value !== vote.value);
   if (conflict !== undefined)

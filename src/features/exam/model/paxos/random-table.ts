@@ -7,10 +7,14 @@ import type { QuestionEdition } from '../question.ts';
 import { integersBetween, percentChance } from '../sampling.ts';
 import { highestVote, NO_OP, votesIn } from './votes.ts';
 
-/** Omits the letters that look like digits, and those that label options. Edition 2 also omits those that can name one of seven nodes. */
+/**
+ * Edition 1 omits the letters that look like digits or label options, and edition 2 also those that `names=A` gives to seven nodes.
+ * Edition 3 uses instructions, because any letter can begin the names of nodes, as in S1 or P1.
+ */
 export const VALUE_NAMES: Readonly<Record<QuestionEdition, readonly string[]>> = {
   1: [...'EFGHJKLMPQRSTUVWXYZ'],
   2: [...'HJKLMPQRSTUVWXYZ'],
+  3: ['abs', 'add', 'clr', 'dec', 'div', 'exp', 'inc', 'jmp', 'mov', 'mul', 'neg', 'pop', 'ret', 'shl', 'sub', 'xor'],
 };
 
 export interface PaxosTableSize {
@@ -47,10 +51,10 @@ export function drawPaxosTable(random: RandomStream, size: PaxosTableSize, editi
     for (const [index, required] of proposals.entries()) {
       if (required === NO_OP && percentChance(random, 60)) continue;
       const hasNoVote = (acceptor: Acceptor): boolean => acceptor.entries[index] === null;
-      // In edition 2, a ballot that reaches several acceptors reaches others in each slot, so that a table has slots of different kinds.
+      // From edition 2 on, a ballot that reaches several acceptors reaches others in each slot, so that a table has slots of different kinds.
       const voters =
         edition === 1 || reachable.length === 1
-          ? reachable.filter((acceptor) => hasNoVote(acceptor) && (edition === 2 || percentChance(random, 70)))
+          ? reachable.filter((acceptor) => hasNoVote(acceptor) && (edition > 1 || percentChance(random, 70)))
           : shuffled(random, rows.filter(hasNoVote)).slice(0, pickRandom(random, [0, 1, 1, majority - 1, majority, majority + i]));
       const value = voters.length === 0 ? undefined : (required ?? unusedValues.pop());
       if (value === undefined) continue;

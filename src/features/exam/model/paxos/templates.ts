@@ -1,6 +1,5 @@
 // The Multi-Paxos question templates.
 import {
-  formatWordList,
   majorityOf,
   pickRandom,
   randomBetween,
@@ -25,9 +24,20 @@ import {
   type QuestionTemplate,
 } from '../question-template.ts';
 import { formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
-import type { QuestionDifficulty, QuestionTopic, Misconception, QuestionEdition } from '../question.ts';
+import type { QuestionDifficulty, ByTopic, Misconception } from '../question.ts';
+import { slotPatternsTemplate } from './slot-patterns.ts';
+import { gapsTemplate } from './gaps.ts';
 import { electedTemplate } from './elected.ts';
-import { describeVoters, explainOutvoted, explainPhase1, mixedBallotsChoose, mostCommonValueWins, describeCells } from './wording.ts';
+import {
+  describeVoters,
+  explainOutvoted,
+  explainPhase1,
+  mixedBallotsChoose,
+  mostCommonValueWins,
+  describeVotes,
+  formatSlots,
+  NO_LEADER,
+} from './wording.ts';
 import { possibleTemplate } from './possible.ts';
 import { drawPaxosVotes, type PaxosTableSize } from './random-table.ts';
 import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
@@ -54,16 +64,6 @@ const allAcceptors = perVocabulary((): Misconception => ({
   belief: `Every acceptor must ${byVocabulary('vote', 'accept the value')}`,
   correction: `A majority ${phrase('in:ballot')} one ${phrase('ballot')} is enough. The other acceptors need not ${byVocabulary('vote', 'accept the value')}.`,
 }));
-
-const describeVotes = (nodes: number, edition: QuestionEdition): string =>
-  `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their latest ${phrase('votes')}. ${describeCells(edition)}`;
-
-const NO_LEADER = 'There is no leader, and no messages are in flight.';
-
-function formatSlots(slots: readonly number[]): string {
-  if (slots.length === 0) return 'None of the slots';
-  return slots.length === 1 ? `Slot ${slots[0]!} only` : `Slots ${formatWordList(slots.map(String))}`;
-}
 
 const commonValueOf = (votes: readonly TableEntry[]): string | null => mostCommon(votes.map((vote) => vote.value));
 
@@ -372,10 +372,11 @@ const lostTemplate = perVocabulary(() =>
   }),
 );
 
-export const paxosTemplates = perVocabulary((): Readonly<Record<QuestionTopic, readonly QuestionTemplate[]>> => ({
-  possible: [possibleTemplate()],
+export const paxosTemplates = perVocabulary((): ByTopic<readonly QuestionTemplate[]> => ({
+  possible: [possibleTemplate(), slotPatternsTemplate()],
   chosen: [chosenTemplate()],
   elected: [electedTemplate()],
   proposed: [proposedTemplate(), adoptedTemplate()],
   lost: [lostTemplate()],
+  gaps: [gapsTemplate()],
 }));

@@ -1,6 +1,7 @@
 // The texts that the Multi-Paxos topics share: misconceptions, descriptions of the table, and the one-line reasons of solutions.
 import {
   formatNodeList,
+  formatWordList,
   phrase,
   byVocabulary,
   perVocabulary,
@@ -30,6 +31,18 @@ export function describeCells(edition: QuestionEdition): string {
     return `${articleAOr('Each')} cell has a value and a ${phrase('ballot')}, or is empty if the acceptor has not ${phrase('voted')} in that slot.${form === null ? '' : ` ${form}`}`;
   const order = form ?? `${phrase('Ballots')} are ordered like 2.n3 < 3.n1 < 3.n2.`;
   return `${articleAOr('Each')} cell has the value that the acceptor last accepted in that slot and its ${phrase('ballot')}, or is empty. ${order}`;
+}
+
+export const describeVotes = (nodes: number, edition: QuestionEdition): string =>
+  `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their latest ${phrase('votes')}. ${describeCells(edition)}`;
+
+export const NO_LEADER = 'There is no leader, and no messages are in flight.';
+
+export const GAP_ASSUMPTIONS = 'No node knows that a slot is chosen, and a new leader fills gaps with no-ops.';
+
+export function formatSlots(slots: readonly number[]): string {
+  if (slots.length === 0) return 'None of the slots';
+  return slots.length === 1 ? `Slot ${slots[0]!} only` : `Slots ${formatWordList(slots.map(String))}`;
 }
 
 /** Returns a text such as `X in ballot 4`. */

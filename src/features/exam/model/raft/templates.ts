@@ -11,7 +11,7 @@ import {
   type QuestionTemplate,
 } from '../question-template.ts';
 import { countWhere, formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
-import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
+import type { QuestionDifficulty, ByTopic } from '../question.ts';
 import { RAFT_BRANCHES } from './branches.ts';
 import { RAFT_COMMIT_TEMPLATES, RAFT_LOST } from './commit.ts';
 import { compareLogs, countCopies, countSharedEntries, lastTermOf, serversWhere, type TermLog } from './logs.ts';
@@ -229,7 +229,7 @@ const KEPT = defineTemplate({
   },
 });
 
-export const RAFT_TEMPLATES: Readonly<Record<QuestionTopic, readonly QuestionTemplate[]>> = {
+export const RAFT_TEMPLATES: ByTopic<readonly QuestionTemplate[]> = {
   possible: [RAFT_POSSIBLE, RAFT_BRANCHES],
   chosen: RAFT_COMMIT_TEMPLATES,
   elected: [ELECTED],

@@ -6,6 +6,7 @@ import {
   isMajority,
   majoritiesOf,
   numbersIn,
+  promisersIn,
   roundsIn,
   sameSet,
   toVotes,
@@ -42,6 +43,18 @@ function isPhase1Outcome(c: SlotCase, names: string, value = 'free', ballot = '0
   const rounds = quorum.flatMap((row) => row[c.slot - 1]?.round ?? []).filter((round) => round < c.round);
   return isMajority(quorum, c.rows) && adoptedValue(quorum, c.slot, c.round) === value && Math.max(0, ...rounds) === roundOf(ballot);
 }
+
+/** Gives the hidden acceptor the vote of the case. */
+const withOption = (c: SlotCase): SlotCase => ({
+  ...c,
+  rows: c.rows.with(
+    -1,
+    upTo(c.slot).map((slot) => (slot === c.slot ? { round: c.round, value: c.value! } : null)),
+  ),
+});
+
+const hasVote = ({ rows, slot }: SlotCase, value: string, ballot: string): boolean =>
+  rows.some((row) => row[slot - 1]?.value === value && row[slot - 1]!.round === roundOf(ballot));
 
 const SLOT_CHECKS: readonly SentenceCheck<SlotCase>[] = [
   {
@@ -90,8 +103,7 @@ const SLOT_CHECKS: readonly SentenceCheck<SlotCase>[] = [
     pattern:
       /^(.+) may have promised ballot (\S+), and (?:they have no earlier vote here|their latest earlier vote is (\S+) in ballot (\S+))\.$/,
     isTrue(c, names, promised, value = 'free', ballot?: string) {
-      const hiddenRow = upTo(c.slot).map((slot) => (slot === c.slot ? { round: c.round, value: c.value! } : null));
-      const isAllowed = ['free', c.value].includes(value) && hasPaxosHistory(c.rows.with(-1, hiddenRow));
+      const isAllowed = ['free', c.value].includes(value) && hasPaxosHistory(withOption(c).rows);
       return c.verdict === 'possible' && roundOf(promised) === c.round && isPhase1Outcome(c, names, value, ballot) && isAllowed;
     },
   },
@@ -108,6 +120,52 @@ const SLOT_CHECKS: readonly SentenceCheck<SlotCase>[] = [
       isMajority(nodesIn(names), c.rows) &&
       roundOf(ballot) < c.round &&
       value !== c.value,
+  },
+  {
+    pattern:
+      /^Promises from (.+) allow (\S+) in ballot (\S+), and (?:no ballot shows a majority|the majority for (\S+) has the higher ballot (\S+))\.$/,
+    isTrue(option, names, value, ballot, chosenValue?: string, chosenBallot = '0') {
+      const c = withOption(option);
+      const [quorum, chosen] = [rowsOf(c, names), chosenVote(c.rows, c.slot)];
+      const isAllowed = isMajority(quorum, c.rows) && ['free', value].includes(adoptedValue(quorum, c.slot, roundOf(ballot)));
+      const isHigher = chosen === undefined || (chosen.round === roundOf(chosenBallot) && chosen.round > roundOf(ballot));
+      return (
+        c.verdict === 'possible' &&
+        hasVote(c, value, ballot) &&
+        isAllowed &&
+        chosen?.value === chosenValue &&
+        isHigher &&
+        hasPaxosHistory(c.rows)
+      );
+    },
+  },
+  {
+    pattern: /^If (.+) voted for (\S+) in ballot (\S+), that value is chosen, which rules out (\S+) in ballot (\S+)\.$/,
+    isTrue: (c, names, value, ballot, other, otherBallot) =>
+      c.verdict === 'impossible' &&
+      areVoters(withOption(c), names, value, ballot) &&
+      isMajority(nodesIn(names), c.rows) &&
+      hasVote(c, other, otherBallot) &&
+      other !== value &&
+      roundOf(otherBallot) > roundOf(ballot),
+  },
+];
+
+const GAP_CHECKS: readonly SentenceCheck<SlotCase>[] = [
+  {
+    pattern: /^The highest-ballot vote that (.+) report is (\S+) in ballot (\S+)\.$/,
+    isTrue: (c, names, value, ballot) =>
+      isPhase1Outcome(c, names, value, ballot) && c.verdict === (value === 'no-op' ? 'no-op' : 'not a no-op'),
+  },
+  {
+    pattern: /^(.+) report no vote here or in a later slot, so the slot stays free\.$/,
+    isTrue: (c, names) =>
+      c.verdict === 'not a no-op' && range(c.slot, c.rows[0]!.length).every((slot) => isPhase1Outcome({ ...c, slot }, names)),
+  },
+  {
+    pattern: /^(.+) report no vote here, but do in slot (\d+), so the slot is a gap\.$/,
+    isTrue: (c, names, later) =>
+      c.verdict === 'no-op' && isPhase1Outcome(c, names) && +later > c.slot && adoptedValue(rowsOf(c, names), +later) !== 'free',
   },
 ];
 
@@ -161,7 +219,12 @@ function hasKnownBallots({ table }: ExamQuestion, { label, reason }: PrintedLine
   return (reason.match(/\d+\.n\d+/g) ?? []).every((ballot) => known.includes(ballot) || label.includes(ballot));
 }
 
-export const isPaxosLineTrue = (question: ExamQuestion, line: PrintedLine): boolean =>
-  question.kind.topic === 'elected'
-    ? isReasonTrue(BALLOT_CHECKS, listBallotCases(question, line), line.reason)
-    : isReasonTrue(SLOT_CHECKS, [readSlotCase(question, line)], line.reason) && hasKnownBallots(question, line);
+export function isPaxosLineTrue(question: ExamQuestion, line: PrintedLine): boolean {
+  const { topic } = question.kind;
+  if (topic === 'elected') return isReasonTrue(BALLOT_CHECKS, listBallotCases(question, line), line.reason);
+  if (topic === 'gaps' && !sameSet(nodesIn(line.reason), promisersIn(question.prompt))) return false;
+  return (
+    isReasonTrue(topic === 'gaps' ? GAP_CHECKS : SLOT_CHECKS, [readSlotCase(question, line)], line.reason) &&
+    hasKnownBallots(question, line)
+  );
+}

@@ -8,7 +8,7 @@ export const isLineTrue = (question: ExamQuestion, line: PrintedLine): boolean =
   (question.kind.protocol === 'raft' ? isRaftLineTrue : isPaxosLineTrue)(question, { ...line, verdict: line.verdict.toLowerCase() });
 
 function readFeedback(refutation: string): PrintedLine {
-  const [, label = '', verdict = '', reason = ''] = /^(.+?): ([a-z ]+)\. (.+)$/.exec(refutation)!;
+  const [, label = '', verdict = '', reason = ''] = /^(.+?): ([a-z -]+)\. (.+)$/.exec(refutation)!;
   return { label, verdict, reason };
 }
 

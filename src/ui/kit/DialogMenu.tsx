@@ -1,8 +1,8 @@
 // A dropdown menu for use inside a dialog. The page's shared popup is outside the dialog, so a click on it would close the dialog.
 import type { ReactElement } from 'react';
 import { DropdownMenu } from 'radix-ui';
-import type { MenuAction } from '../../../ui/kit/Menu.tsx';
-import '../../../ui/kit/choose.css';
+import type { MenuAction } from './Menu.tsx';
+import './choose.css';
 
 interface DialogMenuProps {
   readonly items: readonly Pick<MenuAction, 'label' | 'sentence' | 'run'>[];
