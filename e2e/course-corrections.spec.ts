@@ -14,8 +14,8 @@ import {
 } from './course-work.ts';
 import { LabPage, watchErrors } from './lab.ts';
 import { expect, test as base } from './new-user.ts';
-import { ASSIGNMENT, COURSE_FIXTURES, saveDownload, START, synod, type CourseFixtures } from './sample-course.ts';
-import { addBookmark } from './sample-lecture.ts';
+import { ASSIGNMENT, COURSE_FIXTURES, saveDownload, synod, type CourseFixtures } from './sample-course.ts';
+import { buildFailoverLecture, FAILOVER_LECTURE, addBookmark } from './sample-lecture.ts';
 import { TestServer } from './test-server.ts';
 
 const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
@@ -24,11 +24,9 @@ const TEACHER_BOOKMARK = 'The value is chosen';
 const CORRECTED_BOOKMARK = 'Every server knows the value';
 const correctLecture = (trace: string): string => trace.replace(TEACHER_BOOKMARK, CORRECTED_BOOKMARK);
 
-/** Returns the lecture's trace. */
-async function buildLecture(teacher: LabPage): Promise<string> {
-  await teacher.openWorld(`title The first lecture\n${START}`);
-  await addBookmark(teacher.page, { title: TEACHER_BOOKMARK, notes: 'A private note' });
-  return (await teacher.page.evaluate(() => window.synod.save())).text;
+async function saveTeacherCopy(teacher: LabPage): Promise<string> {
+  await teacher.choose('Share', 'Save the run as a file');
+  return (await teacher.download(() => teacher.chooseCopy('Teacher copy'))).text;
 }
 
 async function expectDoneItems(lab: LabPage, count: number): Promise<void> {
@@ -45,7 +43,10 @@ test('corrections reach a student who has started, and no work is lost', async (
   publish,
   openInNewProfile,
 }) => {
-  const lecture = await buildLecture(teacher);
+  await teacher.open();
+  await buildFailoverLecture(teacher);
+  const lecture = await saveTeacherCopy(teacher);
+  const ownAddress = teacher.page.url();
   await publish({ ...COURSE_FILES, 'lecture.synod.json': lecture });
   const addressOf = (id: string): string => `${server.address}#course=${id}`;
   for (const id of ['homework', 'lesson', 'lecture']) {
@@ -56,6 +57,11 @@ test('corrections reach a student who has started, and no work is lost', async (
   const { page } = student;
 
   await test.step('the student starts all three', async () => {
+    const { bookmarks } = await student.run();
+    expect(bookmarks.map(({ text }) => text)).toEqual(Array(8).fill(''));
+    await expect(student.headline()).toHaveText(bookmarks[0]!.title);
+    await student.nextUntil(FAILOVER_LECTURE.caption);
+    await page.locator('.answer', { hasText: FAILOVER_LECTURE.answers[0]! }).click();
     await elect(student, 3);
     await addBookmark(page, { title: 'My experiment', notes: 'Ask about this.' });
     await visit(student, addressOf('lesson'));
@@ -67,7 +73,12 @@ test('corrections reach a student who has started, and no work is lost', async (
     await expectHomework(page, '1 of 1');
   });
 
-  await publish({ ...CORRECTED_FILES, 'lecture.synod.json': correctLecture(lecture) });
+  await visit(teacher, ownAddress);
+  await (await teacher.openDrawer('Lecture and notes')).getByRole('button', { name: FAILOVER_LECTURE.caption }).click();
+  const captionField = teacher.page.getByRole('textbox', { name: 'Caption' });
+  await expect(captionField).toHaveValue(FAILOVER_LECTURE.caption);
+  await captionField.fill('Nobody leads');
+  await publish({ ...CORRECTED_FILES, 'lecture.synod.json': await saveTeacherCopy(teacher) });
 
   await test.step('a reload corrects the assignment', async () => {
     await page.reload();
@@ -86,8 +97,9 @@ test('corrections reach a student who has started, and no work is lost', async (
     await expect(student.notice('Your teacher changed a question')).toContainText('Step 3 has a changed question');
     await expectLessonAnswer(page, 'Quorums step 3 of 4');
     await visit(student, addressOf('lecture'));
-    expect(await listBookmarks(student)).toEqual([CORRECTED_BOOKMARK, 'My experiment']);
-    expect((await student.run()).acts).toBe(1);
+    expect(await listBookmarks(student)).toEqual([...(await listBookmarks(teacher)), 'My experiment']);
+    expect(await listBookmarks(student)).toContain('Nobody leads');
+    expect((await student.run()).acts).toBe((await teacher.run()).acts + 1);
     await expectDoneItems(student, 1);
   });
 

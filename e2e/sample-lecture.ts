@@ -71,3 +71,50 @@ export async function prepareSampleLecture(lab: LabPage): Promise<void> {
   await addBookmark(page, SAMPLE_STOPS[2]);
   await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.question?.answers.length)).toEqual([3, undefined, 0]);
 }
+
+export const FAILOVER_LECTURE = {
+  title: 'Lecture 5',
+  caption: 'The leader is gone',
+  note: 'Let them vote by hand.',
+  ask: 'Who can lead next?',
+  answers: ['Any node that a majority promises', 'Nobody'],
+  why: 'A candidate needs promises from a majority.',
+};
+
+/** Follows the lecture guide with the mouse: eight steps of a five-node failover. The editor stays open at the fourth, the crash. */
+export async function buildFailoverLecture(lab: LabPage): Promise<void> {
+  const { page } = lab;
+  const { title, caption, note, ask, answers, why } = FAILOVER_LECTURE;
+  const type = async (name: string, text: string): Promise<void> => {
+    const field = page.getByRole('textbox', { name, exact: true });
+    await field.click();
+    await field.fill(text);
+  };
+  await lab.choose('Scenarios', 'New run');
+  await expect(lab.card(5)).toBeVisible();
+  const steps = (await lab.openDrawer('Lecture and notes')).getByRole('list', { name: 'Steps of the lecture' });
+  await lab.button('Send').click();
+  await expect(steps).toContainText('x=1');
+  await steps.getByRole('button').last().click();
+  await expect(steps.getByRole('button').last()).toHaveAttribute('aria-current', 'true');
+  await lab.button('Crash the leader').click();
+  await expect(steps).toContainText('crashes');
+  await type('Title', title);
+  const captions = await steps.getByRole('button').allInnerTexts();
+  const crash = captions.findIndex((text) => text.includes('crashes'));
+  for (const offset of [-6, -4, -1, 1, 2, 3, 4, 0])
+    await steps
+      .getByRole('checkbox')
+      .nth(crash + offset)
+      .click();
+  await expect.poll(async () => (await lab.run()).bookmarks.length).toBe(8);
+  await expect(page.getByRole('textbox', { name: 'Caption' })).toHaveValue(captions[crash]!);
+  await type('Caption', caption);
+  await type('Private note', note);
+  await lab.button('Ask a question').click();
+  await page.keyboard.type(ask);
+  await type('Answer A', answers[0]!);
+  await type('Answer B', answers[1]!);
+  await page.getByLabel('Answer A is right').click();
+  await type('Why', why);
+}

@@ -1,62 +1,80 @@
 import { dropFiles } from '../drop-files.ts';
 import { watchErrors } from '../lab.ts';
 import { expect, test } from '../new-user.ts';
-import { addBookmark } from '../sample-lecture.ts';
+import { buildFailoverLecture, FAILOVER_LECTURE } from '../sample-lecture.ts';
 
-const CRASH = {
-  title: 'The leader is gone',
-  notes: 'Let them vote by hand.',
-  ask: 'Who can lead next?',
-  answers: ['Any node that a majority promises', 'Nobody'],
-  why: 'A candidate needs promises from a majority.',
-};
-const TIMEOUT = { title: 'An election begins', notes: 'Point at the timers.' };
+const { caption: CRASH, note, ask, answers, why } = FAILOVER_LECTURE;
 
-test('a lecture is prepared and saved, and then presented in two windows with a question', async ({ lab, page, openInNewProfile }) => {
-  await lab.open('#world=failover');
-  await addBookmark(page, CRASH);
-  await lab.button('Reveal').click();
-  await lab.nextUntil('times out');
-  await addBookmark(page, TIMEOUT);
-  await (await lab.openDrawer('Lecture and notes')).getByLabel('Title').fill('Lecture 5');
-  await page.getByRole('switch', { name: 'Skip the other steps' }).click();
-  await expect.poll(async () => (await lab.run()).lecture).toBe('bookmarks');
+test('a lecture is prepared in 30 clicks, and the projector, a link and slides follow it', async ({ lab, page, openInNewProfile }) => {
+  await lab.open();
+  const clicks = await page.evaluateHandle(() => {
+    const counter = { count: 0 };
+    addEventListener('pointerdown', () => counter.count++, true);
+    return counter;
+  });
+  await buildFailoverLecture(lab);
+  await lab.button('Done').click();
   await lab.choose('Share', 'Save the run as a file');
   const file = await lab.download(() => lab.chooseCopy('Teacher copy'));
   expect(file.name).toBe('lecture-5.synod.json');
+  expect((await clicks.jsonValue()).count).toBeLessThanOrEqual(30);
+  const titles = (await lab.run()).bookmarks.map(({ title }) => title);
+
+  await test.step('a link opens at the first selected step, and has no private note', async () => {
+    await lab.choose('Share', 'Copy a link');
+    await lab.chooseCopy('Student copy');
+    await expect(lab.notice(/link copied/i)).toBeVisible();
+    const student = await openInNewProfile(await page.evaluate(() => navigator.clipboard.readText()));
+    const shown = student.page.getByRole('region', { name: 'Bookmark', exact: true });
+    await expect(shown).toContainText(titles[0]!);
+    await student.nextUntil(CRASH);
+    await expect(shown).toContainText(ask);
+    await expect(shown).not.toContainText(note);
+  });
+
+  await test.step('the slides have the eight steps and the answer', async () => {
+    await lab.choose('Share', 'Export slides');
+    await page.getByRole('radio', { name: 'Teacher copy' }).click();
+    const slides = await lab.download(() => lab.button('Export').click());
+    expect(slides.text.match(/\/Type \/Page\b/g)).toHaveLength(9);
+  });
 
   const lecturer = await openInNewProfile();
   await dropFiles(lecturer.page, [[file.name, file.bytes]]);
-  await expect(lecturer.page.getByRole('region', { name: 'Bookmark', exact: true })).toContainText(CRASH.ask);
+  await expect(lecturer.page.getByRole('region', { name: 'Bookmark', exact: true })).toContainText(titles[0]!);
   const [projector] = await Promise.all([lecturer.page.waitForEvent('popup'), lecturer.choose('Teach', 'Present on two screens')]);
   const errors = watchErrors(projector);
   const notes = lecturer.page.getByRole('region', { name: 'Lecture', exact: true });
   const caption = projector.locator('.hall-sentence');
   const question = projector.getByRole('region', { name: 'Question' });
 
-  await test.step('the class sees the question, and only the lecturer sees the notes', async () => {
-    await expect(caption).toHaveText(CRASH.title);
-    await expect(question).toContainText(CRASH.ask);
-    await expect(notes).toContainText(CRASH.notes);
-    await expect(notes.getByRole('region', { name: 'Next' })).toContainText(TIMEOUT.title);
-    for (const hidden of [CRASH.notes, CRASH.why, TIMEOUT.title]) await expect(projector.locator('body')).not.toContainText(hidden);
+  await test.step('the class sees the selected steps and the question, and only the lecturer sees the note', async () => {
+    for (const title of titles.slice(0, 3)) {
+      await expect(caption).toHaveText(title);
+      await lecturer.page.keyboard.press('PageDown');
+    }
+    await expect(caption).toHaveText(CRASH);
+    await expect(question).toContainText(ask);
+    await expect(notes).toContainText(note);
+    await expect(notes.getByRole('region', { name: 'Next' })).toContainText(titles[4]!);
+    for (const hidden of [note, why, titles[4]!]) await expect(projector.locator('body')).not.toContainText(hidden);
   });
 
-  await test.step('the remote reveals the answer and moves between the selected steps, in either window', async () => {
+  await test.step('the remote reveals the answer and moves on, in either window', async () => {
     await lecturer.page.keyboard.press('PageDown');
-    await expect(question.locator('[data-verdict="right"]')).toContainText(CRASH.answers[0]!);
+    await expect(question.locator('[data-verdict="right"]')).toContainText(answers[0]!);
     await projector.keyboard.press('PageDown');
-    await expect(caption).toHaveText(TIMEOUT.title);
+    await expect(caption).toHaveText(titles[4]!);
     await projector.keyboard.press('PageUp');
-    await expect(question).toContainText(CRASH.why);
+    await expect(question).toContainText(why);
   });
 
   await test.step('after an experiment, the lecture returns to the prepared run', async () => {
     await lecturer.button(/^Restart n/).click();
-    await expect(caption).toContainText('n5 restarts');
+    await expect(caption).toContainText('n1 restarts');
     await notes.getByRole('button', { name: 'Skip to the next bookmark' }).click();
-    await expect(caption).toHaveText(TIMEOUT.title);
-    await expect(projector.locator('[data-card="5"]')).toHaveAccessibleName(/crashed/);
+    await expect(caption).toHaveText(titles[4]!);
+    await expect(projector.locator('[data-card="1"]')).toHaveAccessibleName(/crashed/);
   });
   expect(errors).toEqual([]);
 });

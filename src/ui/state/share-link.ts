@@ -12,6 +12,7 @@ import { useRunState } from './run-state.ts';
 import type { LinkContent } from './share.ts';
 import { traceFor } from './shared-copy.ts';
 import { useUrlParams } from './url-params.ts';
+import { findLectureStart } from './bookmark-queries.ts';
 
 /** Maximum time to block the main thread: less than half of an animation frame. */
 const TIME_SLICE_MS = 7;
@@ -35,7 +36,7 @@ export async function buildRunLink(audience: Audience): Promise<LinkContent> {
   const shared = traceFor(audience, text);
   const { run } = useRunState.getState();
   const params = useUrlParams.getState();
-  const link = await buildTraceLink(run?.title ?? '', shared, event, formatFragment(params));
+  const link = await buildTraceLink(run?.title ?? '', shared, findLectureStart(run)?.event ?? event, formatFragment(params));
   const isPlainRun = Object.values(params).every((value) => value === null) && !run?.bookmarks.some((b) => parseAssignment(b.text));
   return { ...link, supportsEmbedMode: isPlainRun };
 }

@@ -1,6 +1,6 @@
 // Screenshot states for preparing a lecture, presenting it in one or two windows, and exporting it.
 import { expect, type Locator, type Page } from '@playwright/test';
-import { prepareSampleLecture } from '../../../e2e/sample-lecture.ts';
+import { buildFailoverLecture, prepareSampleLecture } from '../../../e2e/sample-lecture.ts';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 async function openPreparedLecture(t: PageDriver): Promise<void> {
@@ -37,8 +37,8 @@ async function openLectureExport(t: PageDriver, format: 'Slides' | 'Video'): Pro
 
 export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
   'lecture-editor': async (t) => {
-    await openPreparedLecture(t);
-    await t.key('b');
+    await t.open('', { view: 'guided' });
+    await buildFailoverLecture(t.lab);
   },
   'lecture-desk': async (t) => void (await presentInTwoWindows(t)),
   'lecture-no-bookmarks': async (t) => {

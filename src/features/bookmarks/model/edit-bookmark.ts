@@ -50,7 +50,13 @@ export function applyBookmarkEdits(bookmark: Bookmark, edits: BookmarkEdits, bla
     branch,
     event,
     title,
-    text: stripControlChars(text),
+    // A note with a line that starts with “goal” would be read as an assignment, which is public.
+    text:
+      edits.text === undefined
+        ? text
+        : stripControlChars(text)
+            .replaceAll(/^goal /gm, ' $&')
+            .slice(0, ANNOTATION_LIMITS.bookmarkText),
     ...(normalized && { question: normalized }),
     ...(view !== 'both' && { view }),
     ...(step !== undefined && { step }),
