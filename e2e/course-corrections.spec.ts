@@ -186,3 +186,16 @@ test('a variant in a frame of another site says where it is stored, and is resum
     await platform.stop();
   }
 });
+
+test('a tab that is corrected after another tab offers the work of that tab', { tag: '@soak' }, async ({ lab, page, server, publish }) => {
+  await publish({ 'course.txt': 'publish homework.txt\n', 'homework.txt': ASSIGNMENT });
+  await lab.open(`${server.address}#course=homework`);
+  await publish(CORRECTED_FILES);
+  const second = new LabPage(await page.context().newPage());
+  await second.open(page.url());
+  await writeAnswer(second);
+  await second.page.close();
+  await page.reload();
+  await lab.notice('You have another corrected copy').getByRole('button', { name: 'Open my earlier work' }).click();
+  await expectHomework(page, '0 of 2');
+});

@@ -20,7 +20,7 @@ export const CORRECTED_FILES = {
   'homework.txt': ASSIGNMENT.replace('the leader.', 'the leader, then the fourth.').replace('from below', 'goal leader n4\nfrom below'),
 };
 
-export const WRITTEN_ANSWER = 'It has the highest ballot.';
+const WRITTEN_ANSWER = 'It has the highest ballot.';
 
 /** Loads the page anew, as a link on a learning platform does. */
 export async function visit(lab: LabPage, url: string): Promise<void> {

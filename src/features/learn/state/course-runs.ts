@@ -91,6 +91,21 @@ async function applyCorrection(item: CourseItem, correction: RunCorrection, isBa
   // A copy that another tab has open stays, and is corrected when that tab reloads.
   if (currentRun().storage.kind === 'indexeddb' && !earlier.readOnly) await retireCopy(earlier.id, isComplete && isBaseKnown);
   announceCorrection(item, correction, isComplete ? undefined : earlierWorkAction(earlier));
+  await offerOtherCopy(item);
+}
+
+/** Another tab may have corrected the same copy first, and the student may have continued there. */
+async function offerOtherCopy(item: CourseItem): Promise<void> {
+  const runs = await engine.request('runs').catch(() => []);
+  const other = runs.find(({ id }) => id !== currentRun().id && findRunOrigin(id)?.trace === item.text);
+  if (other === undefined) return;
+  showNotice({
+    id: 'earlier-work',
+    tone: 'warning',
+    title: 'You have another corrected copy',
+    text: 'It may have work that this copy lacks. Both are in My runs.',
+    action: earlierWorkAction(other),
+  });
 }
 
 const EARLIER_SUFFIX = ' (earlier version)';
