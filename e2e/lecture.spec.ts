@@ -318,9 +318,12 @@ test('slides and video are exported from the bookmarks, including their question
   expect(slides[0]).not.toContain('promises from a majority');
   expect(slides[1]).toContain('promises from a majority');
   await dialog.getByRole('radio', { name: 'Student copy' }).click();
-  await expect(dialog).toContainText('Step 1 of 2');
+  await expect(dialog).toContainText('Step 1 of 3');
   const copy = await downloadExport();
-  expect([copy.name, Object.keys(unzipSync(copy.bytes))]).toEqual(['the-leader-dies-in-class-student-copy.zip', ['1.svg', '2.svg']]);
+  expect([copy.name, Object.keys(unzipSync(copy.bytes))]).toEqual([
+    'the-leader-dies-in-class-student-copy.zip',
+    ['1.svg', '2.svg', '3.svg'],
+  ]);
   await dialog.getByRole('radio', { name: 'Video', exact: true }).click();
   const videoFile = await downloadExport();
   expect(videoFile.name).toMatch(/^the-leader-dies-in-class-lecture\.(mp4|webm)$/);

@@ -15,6 +15,9 @@ import { showStep } from '../ui/state/step-playback.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { markRunSaved } from '../ui/state/unsaved-changes.ts';
 import { closePage, currentFrame, openScenario, renderPage, settle } from './page-testing.tsx';
+import { frameSource } from '../ui/state/frame-source.ts';
+import { parseLesson } from '../features/lessons/model/parse-lesson.ts';
+import { moveInLesson, openLessonStop, useLesson } from '../features/lessons/state/player.ts';
 
 const SCENARIO = `cluster 5 clients=0 seed=1
 timeout n1
@@ -164,4 +167,42 @@ it('moves the slide edits of 0.2.0 into the run', async () => {
     ],
   });
   expect(useSlideDraft.getState()).toEqual({ run: run().id, skipped: [], captions: {}, slots });
+});
+
+it('never shows the end of a lecture while opening it', async () => {
+  await toggle(3, 1);
+  const shown = new Set<number>();
+  const stop = frameSource.onFrame(({ frame }) => shown.add(frame.event));
+  await reopenFromFile();
+  stop();
+  expect([...shown]).toEqual([selection()[0]![0]]);
+});
+
+it('says when an action has left selected steps on another branch, and returns there', async () => {
+  await toggle(5, 6, 1);
+  await perform(() => sendSimInput({ kind: 'crash', node: 5 }).then(() => engine.request('pause')));
+  expect(screen.getByText(/leaves out 2 steps/)).toBeDefined();
+  await click('Go there');
+  expect(position()).toEqual(selection()[2]);
+});
+
+it('exports a lesson that goes straight to the next selected step, without the caption that answers its question', async () => {
+  await toggle(1, 5);
+  await click('Ask a question');
+  for (const [name, text] of [
+    ['Question text', 'What happens?'],
+    ['Answer A', 'This'],
+    ['Answer B', 'That'],
+  ] as const)
+    await type(name, text);
+  fireEvent.click(screen.getByLabelText('Answer A is right'));
+  await type('Why', 'Because.');
+  const { event, title } = run().bookmarks[1]!;
+  const lesson = parseLesson(traceToLessonText(await engine.request('save'))).lesson!;
+  expect(lesson.stops[1]).toMatchObject({ title: 'Question', prose: [] });
+  expect(JSON.stringify(lesson.stops[1]!.question)).toContain(title);
+  markRunSaved();
+  await perform(() => openLessonStop(lesson, 0));
+  await perform(() => moveInLesson(lesson, 'next'));
+  expect([useLesson.getState().phase, currentFrame().event]).toEqual(['there', event]);
 });

@@ -84,6 +84,8 @@ export const currentFrame = (): Frame => useRunState.getState().frame!;
 /** Starts the engine with a scenario and renders the page. Call it once in a test file, and `closePage` at the end. */
 export async function renderPage(scenario: string): Promise<void> {
   stubLayout();
+  // The page under test has no server.
+  vi.stubGlobal('fetch', async () => new Response(null, { status: 404 }));
   installShortcuts();
   watchNotation();
   void connectEngine(makeWorker, { title: 'A test run', scenario });

@@ -36,7 +36,7 @@ export function formatPageAddress(): string | null {
   const dialogFragment = useDialogFragments.getState()[dialog ?? ''] ?? null;
   if (dialogFragment !== null) return `#${dialogFragment}`;
   const course = useOpenCourseItem.getState().id;
-  if (course !== null && lecture === 'off') return `#${formatFragment({ course, embed })}`;
+  if (course !== null && (lecture === 'off' || lesson === '')) return `#${formatFragment({ course, embed })}`;
   if (lesson === '' || isUserLessonId(lesson) || lecture !== 'off') return null;
   return `#${formatFragment({ lesson, step: (lessonAt?.stop ?? 0) + 1, embed })}`;
 }

@@ -1,10 +1,10 @@
 // Decides which files of a course folder are published. Without a list, a doubtful file is left out. A listed file is never left out: a
 // doubt about it is a warning, and a file that must not be published is an error.
 import { statSync } from 'node:fs';
-import { notationOf, printNotation } from '../../base/index.ts';
+import { notate, withNotation, notationOf, printNotation } from '../../base/index.ts';
 import { isCourseMedia, MEDIA_FOLDER, type Course, type CourseEntry, type CourseItem } from '../../features/learn/model/course.ts';
 import { isUserFacingError, UserFacingError } from '../../runtime/host/rejected-error.ts';
-import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
+import { readRunSettings, readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { printStderr } from '../output.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
 import { selectCourseFiles, type CourseFile } from './course-files.ts';
@@ -17,6 +17,8 @@ import { isMediaFile, MEDIA_EXTENSIONS } from './media-formats.ts';
 import { prepareMedia, type PreparedMedia } from './prepare-media.ts';
 import { hasLessonSyntax, isDraftLesson } from './lesson-text.ts';
 import { findTitleDoubt, isDraftNotice, isPrivateName } from './private-names.ts';
+import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
+import { parseLesson } from '../../features/lessons/model/parse-lesson.ts';
 
 export interface CourseReading {
   readonly course: Course;
@@ -147,7 +149,15 @@ function findMarkdownDoubt(text: string): string | null {
 }
 
 function warnOfOtherNotation(name: string, { kind, text }: Material['item'], line: string): void {
-  const own = kind === 'Lesson' ? {} : notationOf(readTraceOrThrow({ name, text }).run.notation);
+  const run = kind === 'Lesson' ? null : readTraceOrThrow({ name, text }).run;
+  const own = notationOf(run?.notation);
+  // An assignment's question is converted, and so is a caption that the teacher has not edited.
+  const ownTexts =
+    run?.bookmarks.flatMap((b) => [b.generatedTitle ? '' : b.title, b.explanation, formatBookmarkQuestion(b)]) ?? listLessonTexts(text);
+  const [node] = /\bn[1-9]\b/.exec(ownTexts.join(' ')) ?? [];
+  const displayed = node && withNotation({ ...notationOf(line), ...own }, () => notate(node));
+  if (displayed !== node)
+    printStderr(`${name}: warning: its text says ${node}, but the board shows ${displayed}. Your own text is not converted.`);
   if (printNotation({ ...notationOf(line), ...own }) !== printNotation({ ...own, ...notationOf(line) }))
     printStderr(`${name}: warning: its own notation, ${printNotation(own)}, takes precedence over that of ${SETTINGS_FILE}.`);
 }
@@ -161,4 +171,11 @@ function requireDistinct(path: string, item: CourseEntry, others: ReadonlyMap<st
       throw new UserFacingError(`${path} has the same title as ${otherPath}, “${title}”. Change one of the titles.`);
   }
   return item;
+}
+
+/** Returns nothing for a lesson that chooses its own notation. */
+function listLessonTexts(text: string): readonly string[] {
+  const { lesson, scenarios } = parseLesson(text);
+  if (lesson === null || scenarios.some((scenario) => readRunSettings(scenario)?.notation.names !== undefined)) return [];
+  return lesson.stops.flatMap(({ title, prose, question }) => [title, ...prose, question?.ask ?? '']);
 }

@@ -3,7 +3,7 @@ import { Segmented } from '../kit/ChoiceControls.tsx';
 import { describeCopy, type SharedCopy } from '../state/shared-copy.ts';
 
 const ANSWERS_HINT =
-  'What follows a question usually shows the outcome, so it is left out too. Check the pictures, which can still hint at an answer.';
+  'Unless you have selected the steps, it also leaves out those after a question. Check the slides, which can still hint at an answer.';
 
 /** The choice between the student and the teacher copy. It renders nothing if they are equal. */
 export function AudienceField({ copy, onChange }: { readonly copy: SharedCopy; readonly onChange: (audience: Audience) => void }) {

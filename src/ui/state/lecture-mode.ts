@@ -10,11 +10,13 @@ interface CaptionEditorState {
   /** True from the command that opens the editor until Done. The lecture's drawer also shows the editor. */
   readonly isOpen: boolean;
   readonly needsFocus: boolean;
+  /** On a phone the editor replaces the list of steps, and Done brings it back. */
+  readonly returnsToList: boolean;
 }
 
-export const useCaptionEditor = create<CaptionEditorState>()(() => ({ isOpen: false, needsFocus: false }));
+export const useCaptionEditor = create<CaptionEditorState>()(() => ({ isOpen: false, needsFocus: false, returnsToList: false }));
 
-export const closeCaptionEditor = (): void => useCaptionEditor.setState({ isOpen: false, needsFocus: false });
+export const closeCaptionEditor = (): void => useCaptionEditor.setState({ isOpen: false, needsFocus: false, returnsToList: false });
 scopeToRun(closeCaptionEditor);
 
 /** Whether the editor takes the caption's place. The drawer alone does not replace the caption of a lesson or an assignment. */

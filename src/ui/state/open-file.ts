@@ -12,12 +12,15 @@ type ImportedFile = File | { readonly name: string; readonly text: string };
 
 /**
  * Opens a trace, a scenario, or a file that a feature imports. A trace is replayed and verified against its digests; a notice reports
- * a partial match. With `offersPlayback`, a notice offers to play the run from its start.
+ * a partial match. With `offersPlayback`, a notice offers to play the run from its start. That option or `startsLecture` opens a
+ * lecture at its first step.
  */
-export const openTraceFile = (file: ImportedFile, { offersPlayback = file instanceof Blob } = {}): Promise<OpenRunResult> =>
-  runTransition(() => readAndOpenFile(file, offersPlayback));
+export const openTraceFile = (
+  file: ImportedFile,
+  { offersPlayback = file instanceof Blob, startsLecture = false } = {},
+): Promise<OpenRunResult> => runTransition(() => readAndOpenFile(file, offersPlayback, startsLecture || offersPlayback));
 
-async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean): Promise<OpenRunResult> {
+async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean, startsLecture: boolean): Promise<OpenRunResult> {
   // Only a local file may restore a user data backup: following a link must not change stored answers or preferences.
   if (file instanceof Blob) {
     for (const importFile of listFeatureHooks('importFile')) {
@@ -45,7 +48,9 @@ async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean): Pro
       'challenge',
     ]);
     if (wrongKind !== null) throw new Error(wrongKind);
-    const { note } = await engine.request('open-trace', { name: file.name, text: read.value });
+    const { note } = startsLecture
+      ? await (await import('./play-from-start.ts')).openTraceAtLectureStart(file.name, read.value)
+      : await engine.request('open-trace', { name: file.name, text: read.value });
     markRunSaved();
     if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${verbatim(file.name)} was only partly opened`, text: note });
   });

@@ -55,14 +55,14 @@ export type BookmarkResponse = number | 'revealed';
 /** A key includes the question, so that an edited question is open again. */
 export const useBookmarkResponses = create<Readonly<Partial<Record<string, BookmarkResponse>>>>()(() => ({}));
 
-const keyOf = ({ branch, event, question }: Bookmark): string => JSON.stringify([branch, event, question]);
+export const responseKeyOf = ({ branch, event, question }: Bookmark): string => JSON.stringify([branch, event, question]);
 
 export const respondToBookmark = (bookmark: Bookmark, response: BookmarkResponse | undefined): void =>
-  useBookmarkResponses.setState({ [keyOf(bookmark)]: response });
+  useBookmarkResponses.setState({ [responseKeyOf(bookmark)]: response });
 
 /** Whether the bookmark has a question whose answer is still hidden. */
 export const isUnanswered = (bookmark: Bookmark, responses = useBookmarkResponses.getState()): boolean =>
-  bookmark.question !== undefined && responses[keyOf(bookmark)] === undefined;
+  bookmark.question !== undefined && responses[responseKeyOf(bookmark)] === undefined;
 
 export interface CurrentBookmark {
   readonly bookmark: BookmarkViewModel;
@@ -74,7 +74,7 @@ export function getCurrentBookmark(
   bookmark = findCurrentBookmark({ run: useRunState.getState().run, frame: latestSimFrame() }),
   responses = useBookmarkResponses.getState(),
 ): CurrentBookmark | null {
-  return bookmark && { bookmark, response: responses[keyOf(bookmark)], isOpen: isUnanswered(bookmark, responses) };
+  return bookmark && { bookmark, response: responses[responseKeyOf(bookmark)], isOpen: isUnanswered(bookmark, responses) };
 }
 
 export const useCurrentBookmark = (): CurrentBookmark | null =>

@@ -1,6 +1,7 @@
 // A lecture opens at its start. Any other file or link opens where its author left it, with an offer to watch it from the start.
 import type { EventNumber } from '../../base/index.ts';
 import { parseAssignment } from '../../core/scenario/assignment.ts';
+import type { EngineReplies } from '../../runtime/host/protocol.ts';
 import { seekToEvent } from './actions.ts';
 import { runCommand } from './commands.ts';
 import { dismissNotice, showNotice } from './notices.ts';
@@ -9,6 +10,15 @@ import { useUiState } from './ui-state.ts';
 import { findLectureStart } from './bookmark-queries.ts';
 import { goToBookmark } from './step-playback.ts';
 import { engine } from './engine-client.ts';
+import { frameSource } from './frame-source.ts';
+
+/** Opens a trace. A lecture's last step, which can answer its questions, never appears. Resolves to the reason for a partial replay. */
+export const openTraceAtLectureStart = (name: string, text: string): Promise<EngineReplies['open-trace']> =>
+  frameSource.holdDuring(async () => {
+    const reply = await engine.request('open-trace', { name, text });
+    await goToLectureStart();
+    return reply;
+  });
 
 /** Shows a run that has just been opened. `event` is the position that its link names. */
 export async function showOpenedRun(event: EventNumber | null = null): Promise<void> {

@@ -53,7 +53,7 @@ export const compressLinkPayload = async (text: string): Promise<string> => toBa
 export async function openRunLink(packed: string, event: number | null): Promise<OpenRunResult> {
   const text = await decompressLinkPayload(packed, LINKED_RUN_NAME);
   if (!text.ok) return text;
-  const opened = await openTraceFile({ name: LINKED_RUN_NAME, text: text.value });
+  const opened = await openTraceFile({ name: LINKED_RUN_NAME, text: text.value }, { startsLecture: true });
   if (opened.ok) await (await import('./play-from-start.ts')).showOpenedRun(event);
   return opened;
 }

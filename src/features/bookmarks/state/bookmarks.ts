@@ -1,5 +1,6 @@
 // Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notification. Loaded
 // lazily.
+import { create } from 'zustand';
 import { formatInteger, notate, sameJson, verbatim } from '../../../base/index.ts';
 import {
   bookmarkKeyOf,
@@ -10,6 +11,7 @@ import {
 } from '../../../core/history/run-annotations.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { sequenceAround, type SequenceItem } from '../../../core/view/board/sequence.ts';
+import type { StepPosition } from '../../../core/view/board/step.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
@@ -100,10 +102,18 @@ export async function setLectureContent(lecture: LectureContent): Promise<void> 
   await requestOrShowError('Could not change the lecture', () => engine.request('lecture', { lecture }));
 }
 
+/** While the board is on its way to another step, the editor accepts no text, which would end up at the wrong step. */
+export const usePendingMoves = create<number>()(() => 0);
+
+export async function showListedStep({ event, index }: StepPosition): Promise<boolean> {
+  usePendingMoves.setState((count) => count + 1);
+  return moveInSequence({ event, index }).finally(() => usePendingMoves.setState((count) => count - 1));
+}
+
 /** Adds a step to the lecture, and shows it. A step ahead of the run is executed first. */
 export async function selectStep({ event, index, step, stop }: SequenceItem<Bookmark>): Promise<void> {
+  if (!(await showListedStep({ event, index }))) return;
   await pendingSave;
-  if (!(await moveInSequence({ event, index }))) return;
   const run = useRunState.getState().run!;
   const { boardView: view } = useUiState.getState();
   const bookmark = stop ?? { ...makeStepBookmark(branchOfEvent(run, event), step!), ...(view !== 'both' && { view }) };

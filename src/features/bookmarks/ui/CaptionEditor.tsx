@@ -1,7 +1,7 @@
 // Edits the displayed step's caption, explanation, private note and question, in the caption's place. Changes are saved as the user types.
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { ChevronDown, Lock, MessageCircleQuestionMark, Trash2 } from 'lucide-react';
-import { verbatim, notate } from '../../../base/index.ts';
+import { notate } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS, BOARD_VIEWS, bookmarkKeyOf, type BoardView, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { composeSlide } from '../../../core/view/board/draw-slide.ts';
@@ -12,9 +12,9 @@ import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
 import { closeCaptionEditor, useCaptionEditor } from '../../../ui/state/lecture-mode.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
-import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
+import { openDrawer, closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { applyBookmarkEdits, type BookmarkEdits } from '../model/edit-bookmark.ts';
-import { findDisplayedBookmark, makeDisplayedBookmark, removeBookmark, saveBookmarkEdits } from '../state/bookmarks.ts';
+import { usePendingMoves, findDisplayedBookmark, makeDisplayedBookmark, removeBookmark, saveBookmarkEdits } from '../state/bookmarks.ts';
 import { NEW_QUESTION, QuestionFields } from './QuestionFields.tsx';
 import './caption-editor.css';
 
@@ -42,6 +42,7 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
     if (useRunState.getState().run?.session === session) void saveBookmarkEdits(bookmark, typed, blank);
   });
   const titleField = useRef<HTMLTextAreaElement>(null);
+  const isMoving = usePendingMoves() > 0;
   const { needsFocus } = useCaptionEditor();
   useLayoutEffect(() => {
     if (!needsFocus) return;
@@ -66,7 +67,7 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
     void removeBookmark(bookmark);
   };
   return (
-    <section className="caption-editor" aria-label="Edit this step" onBlur={saveNow}>
+    <section className="caption-editor" aria-label="Edit this step" inert={isMoving} onBlur={saveNow}>
       <div className="caption-editor-texts">
         <textarea
           ref={titleField}
@@ -74,7 +75,7 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
           aria-label="Caption"
           rows={1}
           maxLength={ANNOTATION_LIMITS.bookmarkTitle}
-          placeholder={verbatim(blank.title)}
+          placeholder="Leave empty for the step’s own caption"
           value={edits.title ?? notate(sentence)}
           onChange={(e) => editTitle(e.target.value)}
           onKeyDown={finishOnEnter}
@@ -140,7 +141,9 @@ function leaveEditor(): void {
 }
 
 function finishEditing(): void {
+  const { returnsToList } = useCaptionEditor.getState();
   leaveEditor();
+  if (returnsToList) return openDrawer('notes');
   const { drawer, view } = useUiState.getState();
   if (drawer === 'notes' && view === 'guided') closeDrawer();
 }

@@ -15,10 +15,11 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import { useCaptionEditor } from '../../../ui/state/lecture-mode.ts';
 import { useNotation } from '../../../ui/state/notation.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
-import { goToBookmark, moveInSequence } from '../../../ui/state/step-playback.ts';
+import { goToBookmark } from '../../../ui/state/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
-import { deselectStep, selectStep, setLectureContent } from '../state/bookmarks.ts';
+import { showListedStep, deselectStep, selectStep, setLectureContent } from '../state/bookmarks.ts';
+import { OtherBranchWarning } from './OtherBranchWarning.tsx';
 
 /** The list has the steps of the playhead's block of events and of its two neighbors. */
 const BLOCK_EVENTS = 1024;
@@ -57,6 +58,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
           ? 'Select the steps that your class should see.'
           : `${formatInteger(count)} selected. Click one to show and edit it.`}
       </p>
+      <OtherBranchWarning />
       {items.length > 0 && (
         <ol className="notes-steps" aria-label="Steps of the lecture">
           {items.map((item, i) => (
@@ -115,9 +117,10 @@ function StepRow({ item, readOnly }: { readonly item: SequenceItem<Bookmark>; re
     await (isSelected ? selectStep(item) : deselectStep(stop!)).finally(() => setRequested(null));
   };
   const show = async (): Promise<void> => {
-    await moveInSequence({ event, index });
+    await showListedStep(item);
     // These layouts do not show the editor together with the drawer by themselves.
-    if (isPhoneLayout() || useUiState.getState().view !== 'guided') useCaptionEditor.setState({ isOpen: true });
+    if (isPhoneLayout() || useUiState.getState().view !== 'guided')
+      useCaptionEditor.setState({ isOpen: true, returnsToList: isPhoneLayout() });
     closeDrawerOnPhone();
   };
   const caption = captionOf(step, stop);

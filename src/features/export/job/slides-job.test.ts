@@ -88,15 +88,15 @@ describe('a question slide', () => {
   });
 });
 
-it('leaves the answer and the outcome of each question out of a student copy', async () => {
+it('keeps every selected step in a student copy, but no answer', async () => {
   const plain = (offset: number, title: string): Bookmark => ({ branch: 0, event: noOp.event + offset, title, text: 'A private note' });
   const bookmarks = [plain(-5, 'Before'), AT_ELECTION, { ...plain(1, 'Asked next'), question }, plain(2, 'Outcome'), plain(3, 'After')];
   const titleOf = (svg: string): string => /<title id="title">(.*?)</.exec(svg)![1]!;
   expect(await exportSlides(bookmarks)).toHaveLength(7);
   const slides = await exportSlides(bookmarks, 'students');
-  expect(slides.map(titleOf)).toEqual(['Before', 'A new leader', 'Asked next', 'After']);
+  expect(slides.map(titleOf)).toEqual(['Before', 'A new leader', 'Asked next', 'Outcome', 'After']);
   expect(slides.join('')).not.toMatch(/A private note|Nobody reported/);
-  expect(slides[1]).toMatch(/>共识<.*>2 \/ 4</s);
+  expect(slides[1]).toMatch(/>共识<.*>2 \/ 5</s);
 });
 
 it.each([2, 4])('shows a reason of %i long sentences in full', (count) => {

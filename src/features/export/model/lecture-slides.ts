@@ -18,8 +18,8 @@ export interface LecturePause extends SequenceItem<Bookmark, Step> {
 }
 
 /**
- * With `isSelection`, only the bookmarks are listed. After a question, a student copy omits the steps and the next bookmark, which usually
- * show the outcome, unless that bookmark asks too.
+ * With `isSelection`, exactly the bookmarks are listed. Otherwise a student copy omits the steps and the bookmark after a question, which
+ * usually show the outcome, unless that bookmark asks too.
  */
 export function listLectureItems<T extends StepMarker>(
   steps: readonly T[],
@@ -31,6 +31,7 @@ export function listLectureItems<T extends StepMarker>(
   const isShown = (item: SequenceItem<Bookmark, T>): boolean =>
     item.stop !== null || (!isSelection && (item.step!.foldedInto === undefined || item.step!.foldedInto > steps.at(-1)!.event));
   const items = attachStops(steps, bookmarks).filter(isShown);
+  if (isSelection) return items;
   let followsQuestion = false;
   return items.filter(({ stop }) => {
     const asks = stop?.question !== undefined;

@@ -39,6 +39,7 @@ import { FigureFields, ImageFormatFields, PictureFields, ThemeAndLogFields } fro
 import { eventRangeEndingAt, EventRangeFields } from './RangeFields.tsx';
 import { useExportImage, type ExportImage } from './use-export-image.ts';
 import type { EventRange } from '../job/export-types.ts';
+import { OtherBranchWarning } from '../../bookmarks/ui/OtherBranchWarning.tsx';
 import './export.css';
 
 /** Formats that must start at the first event, because the tools that read them need all earlier events. */
@@ -110,6 +111,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
         <ExportFormatField isPhone={phone} />
         <section className="export-options" aria-label="Options">
           <FormatSummary format={options.format} />
+          <OtherBranchWarning />
           <AudienceField copy={copy} onChange={(audience) => updateExportOptions({ audience })} />
           <FormatOptions settings={settings} still={still} tip={tip} onRange={setRange} />
         </section>

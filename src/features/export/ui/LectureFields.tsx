@@ -91,7 +91,7 @@ export function SlidePreview({ settings }: { readonly settings: ExportSettings }
   if (steps.length > MAX_EXPORTED_STEPS)
     return <p role="alert">{`These events have more than ${MAX_EXPORTED_STEPS} steps. Choose fewer events.`}</p>;
   const stops = bookmarks.filter(({ event }) => isSelection || (event >= range.from && event <= range.to));
-  const items = listLectureItems(steps, stops, effectiveSlidesAudience(settings));
+  const items = listLectureItems(steps, stops, effectiveSlidesAudience(settings), isSelection);
   const index = Math.min(position, items.length - 1);
   if (index < 0) return <p role="alert">These events have no steps. Choose more events.</p>;
   return (

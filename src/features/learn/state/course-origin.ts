@@ -10,6 +10,7 @@ import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { findUserLesson, useUserLessons, type UserLesson } from '../../lessons/state/user-lessons.ts';
 import type { Course, CourseItem } from '../model/course.ts';
 import { useOpenCourseItem } from './open-item.ts';
+import { watchLectureAnswers } from './lecture-answers.ts';
 
 export const originOf = ({ id, text }: CourseItem): CourseOrigin => ({ site: appBasePath(), item: id, version: jsonChecksum(text) });
 
@@ -49,3 +50,4 @@ useUiState.subscribe((now, before) => now.lesson !== before.lesson && updateOpen
 useRunState.subscribe((now, before) => now.run?.id !== before.run?.id && updateOpenItem());
 for (const store of [useContentItems, useEmbeddedItems]) store.subscribe(updateOpenItem);
 updateOpenItem();
+watchLectureAnswers();

@@ -15,7 +15,8 @@ import type { RunChange, RunCorrection } from '../job/correct-run.ts';
 import type { CourseItem } from '../model/course.ts';
 import { originOf, progressIdOf, useEmbeddedItems } from './course-origin.ts';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
-import { goToLectureStart } from '../../../ui/state/play-from-start.ts';
+import { openTraceAtLectureStart, goToLectureStart } from '../../../ui/state/play-from-start.ts';
+import { frameSource } from '../../../ui/state/frame-source.ts';
 
 const currentRun = (): RunViewModel => useRunState.getState().run!;
 
@@ -32,11 +33,16 @@ export async function openCourseRun(item: CourseItem): Promise<boolean> {
   const runs = isEmbedded ? [] : await engine.request('runs').catch(() => []);
   const copy = runs.find(({ id }) => findRunOrigin(id)?.item === item.id);
   if (copy !== undefined) {
-    if (!(await openStoredRun(copy.id, copy.title)).ok) return false;
+    const isOpen = await frameSource.holdDuring(async () => {
+      const { ok } = await openStoredRun(copy.id, copy.title);
+      if (ok) await goToLectureStart();
+      return ok;
+    });
+    if (!isOpen) return false;
     await correctOpenRun(item);
     return true;
   }
-  if (!(await openTraceFile({ name: item.title, text: item.text })).ok) return false;
+  if (!(await openTraceFile({ name: item.title, text: item.text }, { startsLecture: item.kind === 'Run' })).ok) return false;
   if (isEmbedded) useEmbeddedItems.setState({ [currentRun().id]: item.id });
   else recordOrigin(item);
   // Such a run came from a file, a link or a backup, so it may be another assignment.
@@ -77,7 +83,7 @@ async function applyCorrection(item: CourseItem, correction: RunCorrection, isBa
   const [earlier, { frame, live }] = [currentRun(), useRunState.getState()];
   let isComplete = outcome === 'merged';
   const open = async (): Promise<void> => {
-    const { note } = await engine.request('open-trace', { name: item.title, text: trace });
+    const { note } = await openTraceAtLectureStart(item.title, trace);
     isComplete &&= note === null;
   };
   const opened = await replaceRun('The corrected version', open, { confirm: !isComplete });

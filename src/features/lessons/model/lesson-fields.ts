@@ -11,6 +11,7 @@ const LESSON_FIELDS = {
   speed: 'Speed',
   language: 'Language',
   ballots: 'Ballots',
+  'other steps': 'Other steps',
   engine: 'Engine',
   hide: 'Hide',
 } as const;
@@ -45,7 +46,11 @@ export interface ParsedLessonField {
 }
 
 /** The only values of these fields. An item with another value, such as “Worksheet: see page 3”, is ordinary text. */
-const FIELD_KEYWORDS: Readonly<Partial<Record<LessonField, readonly string[]>>> = { ballots: ['hidden'], worksheet: WORKSHEET_MODES };
+const FIELD_KEYWORDS: Readonly<Partial<Record<LessonField, readonly string[]>>> = {
+  ballots: ['hidden'],
+  'other steps': ['skipped'],
+  worksheet: WORKSHEET_MODES,
+};
 
 const FIELD_PATTERN = new RegExp(`^(${Object.keys(LESSON_FIELD_LABELS).join('|')})(\\s*:|\\s)\\s*`, 'i');
 

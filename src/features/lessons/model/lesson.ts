@@ -36,6 +36,8 @@ export interface Lesson {
   readonly language?: string;
   /** True if the board omits ballots and terms, because the course has not introduced them yet. */
   readonly hidesBallots?: boolean;
+  /** True if Next goes from stop to stop, without the run's steps in between. */
+  readonly skipsSteps?: boolean;
 }
 
 export interface LessonStop {

@@ -235,6 +235,7 @@ class LessonParser {
       ...(head.fields.has('builds on') ? { buildsOn: list('builds on') } : {}),
       ...(reviewQuestions.length > 0 ? { reviewQuestions } : {}),
       ...(field('ballots')?.trim() === 'hidden' ? { hidesBallots: true } : {}),
+      ...(field('other steps')?.trim() === 'skipped' ? { skipsSteps: true } : {}),
       ...(head.fields.has('language') ? { language: field('language')! } : {}),
     };
   }

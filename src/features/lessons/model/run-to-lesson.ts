@@ -28,17 +28,18 @@ export function convertRunToLessonText(run: Run, stepsAt: (event: EventNumber) =
   const written = tryParse('The run', () => segmentsTo(toFlattenedRun(run), bookmarks));
   if (!written.ok) return written;
   const notation = run.notation === undefined ? [] : [`notation ${run.notation}`];
+  const skipsSteps = run.lecture === 'bookmarks';
   const headings = writeStopHeadings(bookmarks);
   const stops = bookmarks.flatMap((bookmark, i) => {
     const { lines, micros } = written.value[i]!;
     const scenario = (i === 0 ? [...notation, ...lines] : lines).join('\n');
     const code = scenario === '' ? '' : `\`\`\`scenario\n${scenario}\n\`\`\``;
-    return [headings[i]!, code, ...writeStop(bookmark, i === 0 ? 0 : micros, i === bookmarks.length - 1)];
+    return [headings[i]!, code, ...writeStop(bookmark, i === 0 || skipsSteps ? 0 : micros, skipsSteps || i === bookmarks.length - 1)];
   });
   const blocks = [
     `# ${inline(run.title) || 'Untitled lesson'}`,
     ...writeParagraphs(run.notes.split('\n')),
-    `- Engine: ${run.header.config.engine}\n${writeSpeed(DEFAULT_SPEED_MILLIS)}`,
+    `- Engine: ${run.header.config.engine}\n${skipsSteps ? '- Other steps: skipped' : writeSpeed(DEFAULT_SPEED_MILLIS)}`,
     ...stops,
   ];
   return ok(`${blocks.filter((block) => block !== '').join('\n\n')}\n`);
@@ -101,7 +102,7 @@ function writeStopHeadings(bookmarks: readonly Bookmark[]): readonly string[] {
 }
 
 /** Returns the blocks below a stop's scenario, which runs for `micros`. The playback is faster if the stops are far apart. */
-function writeStop({ text, question, view = 'both' }: Bookmark, micros: Micros, isLast: boolean): readonly string[] {
+function writeStop({ text, question, view = 'both' }: Bookmark, micros: Micros, isAnsweredAtOnce: boolean): readonly string[] {
   const speedMillis = 10 * Math.ceil(micros / MAX_SEGMENT_SECONDS / 10_000);
   const fields = [
     ...(speedMillis > DEFAULT_SPEED_MILLIS ? [writeSpeed(speedMillis)] : []),
@@ -111,16 +112,16 @@ function writeStop({ text, question, view = 'both' }: Bookmark, micros: Micros, 
   const prose = writeParagraphs(text.split('\n'));
   if (question === undefined) return [...prose, fields];
   const rightAnswers = question.answers.filter((answer) => answer.right).map((answer) => answer.text);
-  if (question.answers.length > 1 && rightAnswers.length === 1) return [...prose, fields, writeQuestion(question, isLast)];
+  if (question.answers.length > 1 && rightAnswers.length === 1) return [...prose, fields, writeQuestion(question, isAnsweredAtOnce)];
   // A lesson cannot ask any other question, so the question and its answer become prose.
   return [...prose, ...writeParagraphs([question.ask, [rightAnswers.join(', '), question.why].filter(Boolean).join(': ')]), fields];
 }
 
-/** The next lesson stop, if any, reveals the answer. */
-function writeQuestion({ ask, answers, why }: BookmarkQuestion, isLast: boolean): string {
+/** The next lesson stop reveals the answer to a prediction. */
+function writeQuestion({ ask, answers, why }: BookmarkQuestion, isAnsweredAtOnce: boolean): string {
   const feedback = `  > ${wrap(`Right. ${inline(why)}`.trim(), '  > ')}`;
   const options = answers.map(({ text, right }) => wrap(`- [${right ? 'x' : ' '}] ${inline(text)}`, '  ') + (right ? `\n${feedback}` : ''));
-  return [`### ${isLast ? 'Question' : 'Predict'}: ${inline(ask)}`, '', ...options].join('\n');
+  return [`### ${isAnsweredAtOnce ? 'Question' : 'Predict'}: ${inline(ask)}`, '', ...options].join('\n');
 }
 
 const writeSpeed = (millis: number): string => `- Speed: ${printMicros(1000 * millis).replace(/(?<=\d)(?=[a-z])/, ' ')} a second`;

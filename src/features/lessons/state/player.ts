@@ -263,7 +263,7 @@ async function loadPassage(lesson: Lesson, event: EventNumber): Promise<Passage 
     useLesson.setState(before);
     return null;
   }
-  const shownSteps = choosePassageSteps(steps, lesson.hidesBallots === true);
+  const shownSteps = lesson.skipsSteps ? [] : choosePassageSteps(steps, lesson.hidesBallots === true);
   return { from: before.stop, steps: shownSteps, start: { ...end, event }, endEvent: end.event };
 }
 
@@ -272,7 +272,7 @@ async function showPassageStep(lesson: Lesson, passage: Passage, step: number): 
   const number = ++transition.number;
   const marker = steps[step - 1];
   const remaining = endEvent - (steps.at(-1) ?? start).event;
-  const isPlayed = step === steps.length + 1 && remaining >= (steps.length === 0 ? 1 : MIN_PLAYED_EVENTS);
+  const isPlayed = !lesson.skipsSteps && step === steps.length + 1 && remaining >= (steps.length === 0 ? 1 : MIN_PLAYED_EVENTS);
   if (marker === undefined && !isPlayed) return completePassage(lesson, passage);
   useLesson.setState({ stop: from, phase: 'running', place: start, left: start, passage, step });
   selectPhoneTab('log');

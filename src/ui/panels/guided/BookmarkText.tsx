@@ -44,7 +44,7 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
         <h2>
           <ColoredText text={headline} colors={colors} />
         </h2>
-        {!isReadOnly && !embed && (
+        {!isReadOnly && !embed && !isOpen && (
           <CommandIconButton command="bookmark" icon={Pencil} label="Edit this bookmark" variant="quiet" size="sm" />
         )}
       </header>
