@@ -6,13 +6,7 @@ import { runToTable, scenarioToTable } from '../core/scenario/run-table.ts';
 import { answerTable, type TableAnswer, type TableFinding } from '../core/table/table-answers.ts';
 import { gridToTable } from '../core/table/table-grid.ts';
 import { withNotationLine } from '../core/table/table-notation.ts';
-import {
-  describeAssumedProtocol,
-  describeReading,
-  printDisplayedTable,
-  type PastedTable,
-  type TableReading,
-} from '../core/table/table-text.ts';
+import { describeAssumedProtocol, describeReading, type PastedTable, type TableReading } from '../core/table/table-text.ts';
 import { answerMessageRows } from '../features/log-table/model/messages/message-answers.ts';
 import { readMessageRows, type MessageRows } from '../features/log-table/model/messages/message-rows.ts';
 import { printMessageRows } from '../features/log-table/model/messages/print-messages.ts';
@@ -30,6 +24,7 @@ import { printStderr, printStdout, printJson } from './output.ts';
 import { printRunNotation } from './run-notation.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 import { DEFAULT_PROTOCOL } from '../core/sim/protocol-registry.ts';
+import { printDisplayedTable } from '../core/table/markdown-table.ts';
 
 /** A table of logs or rows of messages. A run has no reading. */
 interface ReadSubject {

@@ -151,12 +151,12 @@ function findMarkdownDoubt(text: string): string | null {
 function warnOfOtherNotation(name: string, { kind, text }: Material['item'], line: string): void {
   const run = kind === 'Lesson' ? null : readTraceOrThrow({ name, text }).run;
   const own = notationOf(run?.notation);
-  // An assignment's question is converted, and so is a caption that the teacher has not edited.
+  // An assignment's text is converted, and so is a caption that the teacher has not edited.
   const ownTexts =
     run?.bookmarks.flatMap((b) => [b.generatedTitle ? '' : b.title, b.explanation, formatBookmarkQuestion(b)]) ?? listLessonTexts(text);
   const [node] = /\bn[1-9]\b/.exec(ownTexts.join(' ')) ?? [];
   const displayed = node && withNotation({ ...notationOf(line), ...own }, () => notate(node));
-  if (displayed !== node)
+  if (displayed !== node && kind !== 'Assignment')
     printStderr(`${name}: warning: its text says ${node}, but the board shows ${displayed}. Your own text is not converted.`);
   if (printNotation({ ...notationOf(line), ...own }) !== printNotation({ ...own, ...notationOf(line) }))
     printStderr(`${name}: warning: its own notation, ${printNotation(own)}, takes precedence over that of ${SETTINGS_FILE}.`);

@@ -376,3 +376,13 @@ it.each([
   const { course, omissions } = await read({ 'week5.md': LESSON.replace('Two of three.', summary) });
   expect([course.items.length, omissions.length]).toEqual([count, 1 - count]);
 });
+
+it.each([
+  ['notation names=S1', LESSON, true],
+  ['notation ballots=2.5', LESSON, false],
+  ['notation names=S1', LESSON.replace('n1 leads', 'S1 leads'), false],
+])('warns of a text whose node names differ from the board’s: %s (%#)', async (notation, lesson, warns) => {
+  const folder = makeFolder({ 'course.txt': `${notation}\npublish a.md\n`, 'a.md': lesson });
+  const { err } = await runCli(['site', folder]);
+  expect(err.includes('its text says n1, but the board shows S1')).toBe(warns);
+});

@@ -6,9 +6,10 @@ import { normalizeValue } from './table-value.ts';
 import { scenarioToTable } from '../scenario/run-table.ts';
 import { tableStyles, writeTable } from './styles-testing.ts';
 import { gridToTable, tableToGrid } from './table-grid.ts';
-import { describeReading, printMarkdownTable, readTableText, type TableReading } from './table-text.ts';
+import { describeReading, readTableText, type TableReading } from './table-text.ts';
 import { tableFromText } from './testing.ts';
 import { unwrapOrReject } from '../../runtime/host/rejected-error.ts';
+import { printMarkdownTable } from './markdown-table.ts';
 
 /** The protocol, then each row's cells. */
 function cellsOf(text: string): string[] {

@@ -1,4 +1,4 @@
-// Reads a table of logs from pasted text or a file, and prints a table as Markdown. docs/reference/tables.md describes the formats.
+// Reads a table of logs from pasted text or a file. docs/reference/tables.md describes the formats.
 import {
   maxOf,
   errorResult,
@@ -13,20 +13,10 @@ import {
 } from '../../base/index.ts';
 import { protocolNames, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { checkNoRowDiscarded } from './discarded-rows.ts';
-import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable, hasTerms } from './log-table.ts';
+import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, hasTerms } from './log-table.ts';
 import { readPrintedLogs } from './printed-state.ts';
 import { splitTableText } from './split-table-text.ts';
-import {
-  columnHeading,
-  gridToTable,
-  isBlankCell,
-  notateCells,
-  splitEntryCell,
-  stateColumnsOf,
-  tableToGrid,
-  toEditableNotation,
-  type TableGrid,
-} from './table-grid.ts';
+import { gridToTable, isBlankCell, splitEntryCell, stateColumnsOf, type TableGrid } from './table-grid.ts';
 import { listTypedNames, namesToNotation, type NamedNode } from './table-notation.ts';
 import { catchRefusal, isEntry, TableTextError, toIgnoredLine, type Column, type SourceLine, type TextRow } from './table-source.ts';
 import { findTableLayout, type TableLayout } from './table-layout.ts';
@@ -256,28 +246,6 @@ function detectTerms(columns: readonly Column[], logs: Logs, printedTerms: boole
   if (asTerms !== asBallots) return asTerms! > asBallots!;
   const hasGap = logs.some((log) => log.some((text, i) => i > 0 && !isBlankCell(text) && isBlankCell(log[i - 1]!)));
   return hasGap ? false : null;
-}
-
-/** Prints a table with aligned columns. `readTableText` reads the result as the same table. */
-export const printMarkdownTable = (table: LogTable, notation: Notation = {}): string =>
-  printDisplayedTable(table, toEditableNotation(notation));
-
-/** Prints a table for display next to its answers. Its ballots match theirs, so it may not be read back as the same table. */
-export function printDisplayedTable(table: LogTable, notation: Notation): string {
-  const { cells } = notateCells(tableToGrid(table), notation);
-  const state = stateColumnsOf(table).length;
-  const headings = ['Node', ...cells[0]!.map((_, i) => (i < state ? columnHeading(table, i) : String(i - state + 1)))];
-  return printMarkdownRows(
-    headings,
-    cells.map((row, i) => [nodeNameIn(notation, i + 1), ...row]),
-  );
-}
-
-export function printMarkdownRows(headings: readonly string[], cells: readonly (readonly string[])[]): string {
-  const body = cells.map((row) => row.map((cell) => cell.replace(/[\\|*_`<>[\]&~$]/g, '\\$&')));
-  const widths = headings.map((heading, i) => Math.max(2, heading.length, ...body.map((row) => row[i]!.length)));
-  const rows = [headings, widths.map((width) => '-'.repeat(width)), ...body];
-  return rows.map((row) => `| ${row.map((cell, i) => cell.padEnd(widths[i]!)).join(' | ')} |\n`).join('');
 }
 
 // Rewrites the notations that courses use for whole logs, so that each cell holds one entry. A notation applies only if every log fits it.

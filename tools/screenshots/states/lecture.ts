@@ -33,6 +33,7 @@ async function presentInOneWindow(t: PageDriver): Promise<Locator> {
 async function openLectureExport(t: PageDriver, format: 'Slides' | 'Video'): Promise<void> {
   await openPreparedLecture(t);
   await t.exportDialog(format);
+  await expect(t.page.locator('.export-figure').getByRole('img')).toBeVisible();
 }
 
 export const LECTURE_SCREENSHOTS: ScreenshotSetups = {

@@ -3,7 +3,6 @@ import { strToU8, zipSync } from 'fflate';
 import { titleToUrlSlug } from '../../../base/index.ts';
 import type { PrintDocument } from '../../../core/print/document.ts';
 import { toLatex } from '../../../core/print/to-latex.ts';
-import { printMarkdownTable } from '../../../core/table/table-text.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { buildAnswerKey, buildExamSheets } from '../model/exam-documents.ts';
@@ -12,6 +11,7 @@ import { examTitleOf, type ExamContent, type ExamRequest } from '../model/exam-r
 import { findExamProblem, generateVariants, previewVariants, type ExamVariant, type PreviewVariant } from '../model/exam.ts';
 import { generatePracticeQuestion } from '../model/generate-question.ts';
 import type { ExamQuestion, PracticeQuestionId } from '../model/question.ts';
+import { printMarkdownTable } from '../../../core/table/markdown-table.ts';
 
 export interface ExamProgress {
   readonly stage: 'questions' | 'sheets' | 'key';

@@ -6,8 +6,8 @@ import { editAssignmentDraft, printDraft, restartAssignmentDraft, startAssignmen
 const BUILT_IN =
   'Why?\n\ngoal leader n3\npoints 3\nanswer-points 2\nhint Look.\nallow crashes by-hand\nsolvers off\nvariants built-in:five-logs\nstudent-id login';
 const bookmarks = [
-  { branch: 1, event: 10, at: 100, title: 'First', text: 'First question' },
-  { branch: 1, event: 20, at: 200, title: 'Second', text: 'Second question' },
+  { branch: 1, event: 10, at: 100, title: 'First', text: 'A private note', explanation: 'First question' },
+  { branch: 1, event: 20, at: 200, title: 'Second', text: 'A private note', explanation: 'Second question' },
   { branch: 1, event: 30, at: 300, title: 'Third', text: BUILT_IN },
 ];
 

@@ -31,7 +31,6 @@ import {
 } from '../state/table-editor.ts';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextArea } from '../../../ui/kit/Field.tsx';
-import { printMarkdownTable } from '../../../core/table/table-text.ts';
 import type { TableFinding } from '../../../core/table/table-answers.ts';
 import { DialogMenu } from '../../../ui/kit/DialogMenu.tsx';
 import { GridEditor } from './GridEditor.tsx';
@@ -43,6 +42,7 @@ import { protocolNames, protocolUiTextsOf } from '../../../core/sim/protocol-cat
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
 import { phrase } from '../../../base/index.ts';
+import { printMarkdownTable } from '../../../core/table/markdown-table.ts';
 
 export function LogTableDialog() {
   const { grid, reading: gridReading, messageText, pastedText, message } = useTableEditor();

@@ -1,6 +1,9 @@
 // Released addresses of the user guide whose heading has changed or moved, with the current address of their content.
 
 export const MOVED_SECTIONS: ReadonlyMap<string, string> = new Map([
+  ['lectures/1-prepare-the-run', 'lectures/1-build-the-run'],
+  ['lectures/2-present-it', 'lectures/3-present-it'],
+  ['lectures/3-give-it-to-students', 'lectures/4-give-it-to-students'],
   ['comparing/comparing-regions-and-protocols', 'comparing'],
   ['comparing/settings-in-the-two-protocols', 'reference-comparisons/settings-in-the-two-protocols'],
   ['comparing/regions', 'reference-comparisons/regions'],

@@ -1,8 +1,8 @@
 // Writes rows of messages out in full, which shows how each word was read.
 import { capitalize, nodeNameIn, type Notation } from '../../../../base/index.ts';
-import { printMarkdownRows } from '../../../../core/table/table-text.ts';
 import { deliveriesOf, type Delivery } from './message-history.ts';
 import type { MessageRows } from './message-rows.ts';
+import { printMarkdownRows } from '../../../../core/table/markdown-table.ts';
 
 /** Returns, for example, `Accept(3, x) (rejected)`. */
 export function describeDelivery({ kind, ballot, value, outcome }: Delivery): string {
