@@ -72,12 +72,12 @@ function openExport(format: ExportFormatId): void {
 
 beforeAll(async () => {
   vi.stubGlobal('ClipboardItem', undefined);
-  vi.stubGlobal('fetch', () => Promise.resolve(new Response(readFileSync('tools/standalone/template.html', 'utf8'))));
   vi.spyOn(navigator.clipboard, 'writeText').mockImplementation((text) => Promise.resolve(void outputs.push(new File([text], 'link'))));
   serveJobsInProcess(WORKER_JOB_LOADERS);
   // PDF and PNG are drawn from the same shapes as SVG and TikZ.
   updateExportOptions({ slidesAs: 'svg', figureAs: 'tikz', videoAs: 'gif', fps: { gif: 2, mp4: 2, webm: 2 } });
   await renderPage('cluster 3');
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response(readFileSync('tools/standalone/template.html', 'utf8'))));
   await act(() => engine.request('open-trace', { name: 'lecture', text: LECTURE }));
   await settle();
 });
