@@ -134,7 +134,7 @@ test('? lists every shortcut, and an open dialog blocks global shortcuts', async
 
 test('dialogs and drawers take focus and restore it when they close', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  const dialog = page.getByRole('dialog');
+  const dialog = page.getByRole('dialog').or(page.getByRole('region', { name: 'Edit this step' }));
   const expectEscapeRestoresFocus = async (from: Locator): Promise<void> => {
     await expect(dialog).toBeVisible();
     await expect(dialog.locator(':focus').or(dialog.and(page.locator(':focus')))).toHaveCount(1);

@@ -1,5 +1,5 @@
 // Edits the displayed step's caption, explanation, private note and question, in the caption's place. Changes are saved as the user types.
-import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode, type RefObject } from 'react';
 import { ChevronDown, Lock, MessageCircleQuestionMark, Trash2 } from 'lucide-react';
 import { notate } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS, BOARD_VIEWS, bookmarkKeyOf, type BoardView, type Bookmark } from '../../../core/history/run-annotations.ts';
@@ -7,6 +7,7 @@ import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { composeSlide } from '../../../core/view/board/draw-slide.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { captureFocusChain, restoreFocus, type FocusChain } from '../../../ui/kit/focus.ts';
 import { Menu } from '../../../ui/kit/Menu.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
@@ -43,13 +44,7 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
   });
   const titleField = useRef<HTMLTextAreaElement>(null);
   const isMoving = usePendingMoves() > 0;
-  const { needsFocus } = useCaptionEditor();
-  useLayoutEffect(() => {
-    if (!needsFocus) return;
-    titleField.current!.focus();
-    titleField.current!.select();
-    useCaptionEditor.setState({ needsFocus: false });
-  }, [needsFocus]);
+  const returnOnEscape = useRequestedFocus(titleField);
   // Engine 3 stores only a title and a note.
   const isFrozen = useFrozenEngine() !== null;
   // The text of an assignment holds its hints, its rule for solvers and the record of their use.
@@ -67,7 +62,7 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
     void removeBookmark(bookmark);
   };
   return (
-    <section className="caption-editor" aria-label="Edit this step" inert={isMoving} onBlur={saveNow}>
+    <section className="caption-editor" aria-label="Edit this step" inert={isMoving} onBlur={saveNow} onKeyDown={returnOnEscape}>
       <div className="caption-editor-texts">
         <textarea
           ref={titleField}
@@ -122,6 +117,25 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
       </div>
     </section>
   );
+}
+
+/** Focuses the field when a command opens the editor. The returned key handler closes the editor on Escape, and restores the focus. */
+function useRequestedFocus(field: RefObject<HTMLTextAreaElement | null>): (event: KeyboardEvent) => void {
+  const { needsFocus } = useCaptionEditor();
+  const opener = useRef<FocusChain | null>(null);
+  useLayoutEffect(() => {
+    if (!needsFocus) return;
+    opener.current = captureFocusChain(field.current!);
+    field.current!.focus();
+    field.current!.select();
+    useCaptionEditor.setState({ needsFocus: false });
+  }, [needsFocus, field]);
+  return (event) => {
+    if (event.key !== 'Escape' || event.nativeEvent.isComposing || opener.current === null) return;
+    event.stopPropagation();
+    leaveEditor();
+    restoreFocus(opener.current);
+  };
 }
 
 function ViewMenu({ view, onChange }: { readonly view: BoardView; readonly onChange: (view: BoardView) => void }): ReactNode {
