@@ -4,6 +4,7 @@ import type { Audience } from '../../core/scenario/student-copy.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { AudienceField } from '../../ui/panels/AudienceField.tsx';
+import { OtherBranchWarning } from '../../ui/panels/OtherBranchWarning.tsx';
 import { closeAudiencePrompt, type AudiencePrompt } from '../../ui/state/audience-prompt.ts';
 
 export function AudienceDialog({ prompt }: { readonly prompt: AudiencePrompt }) {
@@ -23,6 +24,7 @@ export function AudienceDialog({ prompt }: { readonly prompt: AudiencePrompt }) 
         </Button>
       }
     >
+      {prompt.isOpenRun && <OtherBranchWarning />}
       <AudienceField copy={copy} onChange={setAudience} />
     </Dialog>
   );

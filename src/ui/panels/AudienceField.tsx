@@ -3,7 +3,7 @@ import { Segmented } from '../kit/ChoiceControls.tsx';
 import { describeCopy, type SharedCopy } from '../state/shared-copy.ts';
 
 const ANSWERS_HINT =
-  'Unless you have selected the steps, it also leaves out those after a question. Check the slides, which can still hint at an answer.';
+  'In a lecture of all steps, it also skips the steps that follow a question. Check the other slides, which can still hint at an answer.';
 
 /** The choice between the student and the teacher copy. It renders nothing if they are equal. */
 export function AudienceField({ copy, onChange }: { readonly copy: SharedCopy; readonly onChange: (audience: Audience) => void }) {

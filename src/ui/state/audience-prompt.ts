@@ -1,13 +1,17 @@
 // Asks whether to share the student or the teacher copy, for actions that have no dialog of their own.
 import { create } from 'zustand';
 import type { PrivateContent } from '../../core/scenario/student-copy.ts';
+import { listUnreachedSteps } from './bookmark-queries.ts';
 import { scopeToRun } from './run-scope.ts';
+import { useRunState } from './run-state.ts';
 import type { SharedCopy } from './shared-copy.ts';
 
 export interface AudiencePrompt {
   readonly title: string;
   readonly confirmLabel: string;
   readonly privateContent: readonly PrivateContent[];
+  /** Whether the shared item is the open run. The dialog then warns if its lecture is incomplete. */
+  readonly isOpenRun?: boolean;
   /** Runs within the user's click, so it may write to the clipboard. */
   readonly share: (copy: SharedCopy) => void | Promise<void>;
   /** Runs if the dialog cannot be shown. */
@@ -20,8 +24,11 @@ export const closeAudiencePrompt = (): void => useAudiencePrompt.setState({ prom
 
 scopeToRun(closeAudiencePrompt);
 
-/** Shares at once if the copies are equal. */
+export const needsPrompt = ({ privateContent, isOpenRun = false }: Pick<AudiencePrompt, 'privateContent' | 'isOpenRun'>): boolean =>
+  privateContent.length > 0 || (isOpenRun && listUnreachedSteps(useRunState.getState().run).length > 0);
+
+/** Shares at once if the copies are equal and there is no warning. */
 export async function chooseCopy(prompt: AudiencePrompt): Promise<void> {
-  if (prompt.privateContent.length > 0) useAudiencePrompt.setState({ prompt });
+  if (needsPrompt(prompt)) useAudiencePrompt.setState({ prompt });
   else await prompt.share({ audience: 'students', privateContent: [] });
 }

@@ -50,6 +50,10 @@ export function findLectureStart(run: RunViewModel | null): BookmarkLocation | u
   return bookmarks.some(({ question }) => question !== undefined) ? { branch: branchOfEvent(run, 0), event: 0 } : undefined;
 }
 
+/** An action in the past, or Undo, leaves the later selected steps on another branch, where the lecture does not reach them. */
+export const listUnreachedSteps = (run: RunViewModel | null): readonly BookmarkViewModel[] =>
+  run?.lecture === undefined ? [] : run.bookmarks.filter((bookmark) => !bookmark.skipped && !isOnCurrentBranchPath(run, bookmark));
+
 /** Returns the bookmark that appears to hold an assignment. Only `parseAssignment` can tell for certain. */
 export const assignedBookmark = (run: RunViewModel | null): BookmarkViewModel | undefined =>
   run?.bookmarks.find((b) => /^goal +\S/m.test(b.text));

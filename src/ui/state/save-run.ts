@@ -14,7 +14,7 @@ interface SavedTrace {
 /** Saves the complete run without asking, for a user who is about to lose it. */
 export const saveRunAsFile = (): Promise<void> => withOpenRun((file) => saveCompleteTrace(file, markRunSaved));
 
-export const shareRunAsFile = (): Promise<void> => withOpenRun((file) => shareTraceFile(file, markRunSaved));
+export const shareRunAsFile = (): Promise<void> => withOpenRun((file) => shareTraceFile(file, { isOpenRun: true }));
 
 async function withOpenRun(save: (file: SavedTrace) => void | Promise<void>): Promise<void> {
   try {
@@ -37,8 +37,9 @@ function saveCompleteTrace({ name, text }: SavedTrace, onSaved?: () => void): vo
   });
 }
 
-/** Offers the student copy first. `onSaved` runs only if the file holds the complete run. */
-export async function shareTraceFile(file: SavedTrace, onSaved?: () => void): Promise<void> {
+/** Offers the student copy first. The open run counts as saved only if the file holds all of it. */
+export async function shareTraceFile(file: SavedTrace, { isOpenRun = false } = {}): Promise<void> {
+  const onSaved = isOpenRun ? markRunSaved : undefined;
   const saveComplete = (): void => saveCompleteTrace(file, onSaved);
   const copies = mayHavePrivateContent(file.text) ? await import('./shared-copy.ts').catch(() => undefined) : undefined;
   if (copies === undefined) return saveComplete();
@@ -46,6 +47,7 @@ export async function shareTraceFile(file: SavedTrace, onSaved?: () => void): Pr
     title: 'Save the run as a file',
     confirmLabel: 'Save',
     privateContent: copies.listPrivateTraceContent(file.text),
+    isOpenRun,
     share(copy) {
       if (copy.privateContent.length === 0) return saveComplete();
       copies.downloadCopy(file.name, copies.traceFor(copy.audience, file.text), copy);

@@ -18,6 +18,7 @@ import { EngineLostError } from './engine-client.ts';
 import { findLinkReach } from './link-address.ts';
 import { useNotation } from './notation.ts';
 import { showNotice } from './notices.ts';
+import { useOpenDialogs } from './open-dialogs.ts';
 import type { NoticeAction, PageNotice } from './run-state.ts';
 import { buildLink, useLinkDialog, type BuiltLink, type SharedItem } from './share.ts';
 import { makeStandalonePage } from './standalone-export.ts';
@@ -59,7 +60,9 @@ export function formatEmbedCode({ title, supportsEmbedMode = false }: BuiltLink,
   return `<iframe src="${escapeHtml(source)}" title="${escapeHtml(title)}" width="100%" height="${height}" allowfullscreen></iframe>`;
 }
 
-const notify = (notice: Omit<PageNotice, 'id'>): void => showNotice({ id: 'link', showsInDialog: true, ...notice });
+/** A notice about the page's link must not move into a later dialog, where it would seem to describe that dialog's result. */
+const notify = (notice: Omit<PageNotice, 'id'>): void =>
+  showNotice({ id: 'link', showsInDialog: useOpenDialogs.getState().closers.length > 0, ...notice });
 
 function notifyFailure(title: string, error: unknown): void {
   if (!(error instanceof EngineLostError)) notify({ tone: 'error', title, text: errorMessageOf(error) });

@@ -2,10 +2,11 @@
 import { create } from 'zustand';
 import type { EventNumber } from '../../base/index.ts';
 import type { Audience, PrivateContent } from '../../core/scenario/student-copy.ts';
-import { chooseCopy } from './audience-prompt.ts';
+import { chooseCopy, needsPrompt } from './audience-prompt.ts';
+import { findLectureStart } from './bookmark-queries.ts';
 import type { SharedCopy } from './shared-copy.ts';
 import { writeToClipboard } from './clipboard.ts';
-import type { NoticeAction } from './run-state.ts';
+import { useRunState, type NoticeAction } from './run-state.ts';
 import { shareRunAsFile } from './save-run.ts';
 
 export interface LinkContent {
@@ -21,6 +22,7 @@ export interface LinkContent {
 export interface SharedItem {
   /** Names the item in a sentence, such as `run`. */
   readonly subject: string;
+  readonly isOpenRun?: boolean;
   /** A sentence about what the link contains or opens. */
   readonly description: string;
   /** Lists what only the teacher copy contains. If there is anything, the user chooses a copy. */
@@ -40,11 +42,12 @@ export const useLinkDialog = create<{ readonly link: BuiltLink | null; readonly 
   isCopyDenied: false,
 }));
 
-/** Copies a link to the run at the playhead. */
+/** Copies a link to the run at the playhead, or to a lecture at its start. */
 export const copyRunLink = (): Promise<void> =>
   copyShareLink({
     subject: 'run',
-    description: 'The link contains the run, and opens a copy of it at the same event.',
+    isOpenRun: true,
+    description: `The link contains the run, and opens a copy of it at ${findLectureStart(useRunState.getState().run) ? 'the lecture’s start' : 'the same event'}.`,
     listPrivateContent: async () => (await import('./shared-copy.ts')).listPrivateRunContent(),
     build: async (audience) => (await import('./share-link.ts')).buildRunLink(audience),
     saveFile: { label: 'Save the run as a file', run: () => void shareRunAsFile() },
@@ -55,9 +58,10 @@ export const copyShareLink = (item: SharedItem): Promise<void> => copyLink(build
 /** Resolves to null if the user must choose a copy first. That click then starts another clipboard write. */
 async function buildLinkOrAsk(item: SharedItem): Promise<BuiltLink | null> {
   const privateContent = (await item.listPrivateContent?.()) ?? [];
-  if (privateContent.length === 0) return buildLink(item, { audience: 'students', privateContent });
+  const { isOpenRun = false } = item;
+  if (!needsPrompt({ privateContent, isOpenRun })) return buildLink(item, { audience: 'students', privateContent });
   const title = `Copy a link to this ${item.subject}`;
-  await chooseCopy({ title, confirmLabel: 'Copy the link', privateContent, share: (copy) => copyLink(buildLink(item, copy)) });
+  await chooseCopy({ title, confirmLabel: 'Copy the link', privateContent, isOpenRun, share: (copy) => copyLink(buildLink(item, copy)) });
   return null;
 }
 

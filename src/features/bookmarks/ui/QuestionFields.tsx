@@ -1,6 +1,7 @@
 // Edits a bookmark's question: its text, the answers, which of them are right, the reason, and what the board hides.
 import type { ReactNode } from 'react';
-import { ChevronDown, X } from 'lucide-react';
+import { ChevronDown, Square, SquareCheck, X } from 'lucide-react';
+import { capitalize } from '../../../base/index.ts';
 import { CONCLUSIONS, type Conclusion } from '../../../core/history/question-conclusions.ts';
 import { ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { hiddenByQuestion } from '../../../core/view/board/conclusions.ts';
@@ -79,7 +80,7 @@ export function QuestionFields({ question, onChange }: QuestionFieldsProps): Rea
 
 function describeMissingPart({ ask, answers, why }: BookmarkQuestion): string {
   if (ask.trim() === '') return answers.length > 0 || why !== '' ? 'Not saved without a question.' : '';
-  return answers.length > 1 && !answers.some(({ right }) => right) ? 'No answer is marked as right.' : '';
+  return answers.length > 0 && !answers.some(({ right }) => right) ? 'No answer is marked as right.' : '';
 }
 
 interface HiddenConclusionsMenuProps {
@@ -89,7 +90,7 @@ interface HiddenConclusionsMenuProps {
 
 function HiddenConclusionsMenu({ hidden, onChange }: HiddenConclusionsMenuProps): ReactNode {
   const labels: Readonly<Record<Conclusion, string>> = {
-    chosen: `What is ${useProtocolTexts().chosen}`,
+    chosen: `The ${capitalize(useProtocolTexts().chosen)} row`,
     state: 'Applied values',
     outcomes: 'Outcomes of commands',
     timers: 'Election timers',
@@ -99,6 +100,7 @@ function HiddenConclusionsMenu({ hidden, onChange }: HiddenConclusionsMenuProps)
   };
   const items = CONCLUSIONS.map((conclusion) => ({
     label: labels[conclusion],
+    icon: hidden.includes(conclusion) ? SquareCheck : Square,
     checked: hidden.includes(conclusion),
     run: () => onChange(CONCLUSIONS.filter((each) => hidden.includes(each) !== (each === conclusion))),
   }));

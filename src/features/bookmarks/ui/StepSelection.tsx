@@ -19,7 +19,7 @@ import { goToBookmark } from '../../../ui/state/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
 import { showListedStep, deselectStep, selectStep, setLectureContent } from '../state/bookmarks.ts';
-import { OtherBranchWarning } from './OtherBranchWarning.tsx';
+import { OtherBranchWarning } from '../../../ui/panels/OtherBranchWarning.tsx';
 
 /** The list has the steps of the playhead's block of events and of its two neighbors. */
 const BLOCK_EVENTS = 1024;

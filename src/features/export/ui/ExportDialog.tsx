@@ -39,7 +39,7 @@ import { FigureFields, ImageFormatFields, PictureFields, ThemeAndLogFields } fro
 import { eventRangeEndingAt, EventRangeFields } from './RangeFields.tsx';
 import { useExportImage, type ExportImage } from './use-export-image.ts';
 import type { EventRange } from '../job/export-types.ts';
-import { OtherBranchWarning } from '../../bookmarks/ui/OtherBranchWarning.tsx';
+import { OtherBranchWarning } from '../../../ui/panels/OtherBranchWarning.tsx';
 import './export.css';
 
 /** Formats that must start at the first event, because the tools that read them need all earlier events. */

@@ -26,7 +26,8 @@ export const MAIN_FORMATS: readonly FormatDescription[] = [
   {
     id: 'lesson',
     title: 'Lesson',
-    sentence: 'A Markdown lesson with one step per bookmark. Open the file in Synod to take the lesson or to add questions.',
+    sentence:
+      'A Markdown lesson with one step per bookmark. Its text includes the answers. Open it in Synod to take the lesson or to add questions.',
   },
 ];
 
