@@ -26,7 +26,7 @@ test(
     const { name, text } = await lab.download(() =>
       page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Export', exact: true }).click(),
     );
-    expect(name).toBe('a-story-student-copy.md');
+    expect(name).toBe('a-story.md');
     await page.keyboard.press('Escape');
 
     await dropFiles(page, [[name, text]]);

@@ -15,9 +15,12 @@ import { showStep } from '../ui/state/step-playback.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { markRunSaved } from '../ui/state/unsaved-changes.ts';
 import { closePage, currentFrame, openScenario, renderPage, settle } from './page-testing.tsx';
+import { shareRunAsFile } from '../ui/state/save-run.ts';
+import { copyRunLink } from '../ui/state/share.ts';
 import { frameSource } from '../ui/state/frame-source.ts';
 import { parseLesson } from '../features/lessons/model/parse-lesson.ts';
 import { moveInLesson, openLessonStop, useLesson } from '../features/lessons/state/player.ts';
+import { useUserLessons } from '../features/lessons/state/user-lessons.ts';
 
 const SCENARIO = `cluster 5 clients=0 seed=1
 timeout n1
@@ -59,7 +62,7 @@ afterAll(closePage);
 beforeEach(async () => {
   await perform(() => chooseNotation(''));
   await openScenario(SCENARIO);
-  await perform(() => useUiState.setState({ view: 'guided', drawer: 'notes' }));
+  await perform(() => useUiState.setState({ view: 'guided', drawer: 'notes', lesson: '' }));
 });
 
 it('opens at the first selected step, and Next and Back visit exactly the selection, even within one event', async () => {
@@ -184,6 +187,41 @@ it('says when an action has left selected steps on another branch, and returns t
   expect(screen.getByText(/leaves out 2 steps/)).toBeDefined();
   await click('Go there');
   expect(position()).toEqual(selection()[2]);
+});
+
+it.each([copyRunLink, shareRunAsFile])('warns before %o shares a lecture that leaves out selected steps', async (share) => {
+  await toggle(5, 6, 1);
+  await perform(() => sendSimInput({ kind: 'crash', node: 5 }).then(() => engine.request('pause')));
+  await click('Done');
+  await perform(share);
+  expect((await screen.findByRole('dialog')).textContent).toContain('leaves out 2 steps');
+  await click('Go there');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(position()).toEqual(selection()[2]);
+});
+
+it('exports a lesson that draws the selected steps with their captions, even within one event', async () => {
+  const second = (await listSteps()).findIndex(({ index }) => index > 0);
+  await toggle(second, 1, second - 1);
+  await type('Caption', 'My caption');
+  await click('Done');
+  const [selected, titles] = [selection(), run().bookmarks.map(({ title }) => title)];
+  const text = traceToLessonText(await engine.request('save'));
+  markRunSaved();
+  useUserLessons.setState({ loaded: true });
+  await perform(() => openTraceFile(new File([text], 'lesson.md')));
+  await screen.findByText(/step 1 of 3/);
+  for (const [to, stop] of [
+    ['next', 1],
+    ['next', 2],
+    ['previous', 1],
+    ['previous', 0],
+  ] as const) {
+    await perform(() => showStep(to));
+    expect(position()).toEqual(selected[stop]);
+    expect(caption()).toContain(titles[stop]);
+    expect(useUiState.getState().hasPlainBoard).toBe(false);
+  }
 });
 
 it('exports a lesson that goes straight to the next selected step, without the caption that answers its question', async () => {

@@ -71,7 +71,7 @@ export interface UiState extends StoredPreferences {
   /** True while the run is a lesson's own, which the student has not changed. */
   isViolationExpected: boolean;
   /** True while a lesson's text describes the board. The board then draws the state and all messages instead of one step. */
-  isAtLessonStop: boolean;
+  hasPlainBoard: boolean;
   /** True while a lesson asks the board to omit ballots. */
   hidesBallots: boolean;
 }
@@ -115,7 +115,7 @@ export const useUiState = create<UiState>()(
     lessonAt: null,
     lessonHighlight: null,
     isViolationExpected: false,
-    isAtLessonStop: false,
+    hasPlainBoard: false,
     hidesBallots: false,
     writing: '',
     ...readPreferences(),

@@ -21,6 +21,7 @@ const STOP_FIELDS = {
   try: 'Try',
   goal: 'Goal',
   done: 'Done',
+  board: 'Board',
   hide: 'Hide',
   // `FIELD_PATTERN` tries the names in order, so the longer name comes first.
   'worksheet text': 'Worksheet text',
@@ -65,7 +66,14 @@ export function parseLessonField(item: string): ParsedLessonField | null {
   if (field === 'look at' && /^[^:]*:\/\//.test(item)) return null;
   const text = item.slice(match[0].length);
   if (field === 'hide' && parseHideField(text) === null) return null;
+  if (field === 'board' && parseBoardField(text) === null) return null;
   return FIELD_KEYWORDS[field]?.includes(text.trim()) === false ? null : { field, exact, text };
+}
+
+/** Parses `step 1 of this event` into an index. Returns null for any other text, which makes the item ordinary prose. */
+export function parseBoardField(text: string): number | null {
+  const match = /^step\s+([1-9]\d?)\s+of\s+this\s+event$/i.exec(text.trim());
+  return match === null ? null : Number(match[1]) - 1;
 }
 
 /** Parses a list such as `chosen, timers`, or `nothing`. Returns null for any other text, which makes the item ordinary prose. */

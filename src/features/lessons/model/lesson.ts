@@ -65,6 +65,8 @@ export interface LessonStop {
   readonly question: LessonQuestion | null;
   /** What the board hides until the question is answered, if the step or the lesson has a `Hide` field. */
   readonly hide?: readonly Conclusion[];
+  /** Which of the event's steps the board draws, with the stop's title as its caption. By default, it draws the state and all messages. */
+  readonly boardStep?: number;
   readonly task: LessonTask | null;
   /** Absent if the step has no worksheet field and no text between its question and the options. */
   readonly worksheet?: LessonWorksheetSettings;

@@ -7,7 +7,14 @@ import { parseCondition } from '../../../core/scenario/condition-syntax.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { DiagnosticCollector, MAX_DIAGNOSTICS, truncateForDiagnostic, type LessonDiagnostic } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
-import { LESSON_FIELD_LABELS, parseHideField, parseHighlightField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
+import {
+  LESSON_FIELD_LABELS,
+  parseBoardField,
+  parseHideField,
+  parseHighlightField,
+  parseLessonSpeed,
+  type LessonField,
+} from './lesson-fields.ts';
 import {
   buildLineAlignedScenario,
   declaredNotation,
@@ -257,6 +264,7 @@ class LessonParser {
       );
     const transition = parseLessonStopTransition(part.scenario, index === 0, notation);
     const speed = this.numberField(part, 'speed');
+    const boardStep = parseBoardField(part.fields.get('board')?.text ?? '');
     const hide = parseHideField((part.fields.get('hide') ?? this.head!.fields.get('hide'))?.text ?? '');
     return {
       id: part.id,
@@ -271,6 +279,7 @@ class LessonParser {
       }),
       question: part.questionDraft === null ? null : this.question(part.questionDraft),
       ...(hide !== null && { hide }),
+      ...(boardStep !== null && { boardStep }),
       task: this.task(part, notation),
       ...this.worksheet(part),
     };

@@ -1,7 +1,7 @@
 // Exports a run with bookmarks as lesson text. Each bookmark becomes a lesson stop with the same text and question, and the inputs between
 // bookmarks become scenario lines.
 import { notate, type EventNumber, ok, errorResult, titleToLessonId, type Result, type Micros } from '../../../base/index.ts';
-import type { Bookmark, BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import { compareBookmarkPositions, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { ScenarioTranscriber } from '../../../core/scenario/scenario-transcriber.ts';
@@ -18,11 +18,16 @@ const MAX_SEGMENT_SECONDS = 10;
 /** Target line width in characters. Words are never split. */
 const LINE_WIDTH = 120;
 
+interface ExportedBookmark extends Bookmark {
+  readonly boardStep: number | undefined;
+}
+
 /** Fails if the run has no bookmarks or contains something that the scenario language cannot express. */
 export function convertRunToLessonText(run: Run, stepsAt: (event: EventNumber) => readonly Step[] = () => []): Result<string> {
   const bookmarks = bookmarksOf(run).map((bookmark) => {
     const hasStepText = bookmark.step !== undefined && (run.lecture !== undefined || bookmark.generatedTitle);
-    return withCaptionAsText(bookmark, (hasStepText && stepsAt(bookmark.event).findLast(({ index }) => index <= bookmark.step!)) || null);
+    const step = (hasStepText && stepsAt(bookmark.event).findLast(({ index }) => index <= bookmark.step!)) || null;
+    return { ...withCaptionAsText(bookmark, step), boardStep: step?.index };
   });
   if (bookmarks.length === 0) return errorResult('The run has no bookmarks. Each bookmark becomes a lesson step; press B to add one.');
   const written = tryParse('The run', () => segmentsTo(toFlattenedRun(run), bookmarks));
@@ -63,7 +68,7 @@ function bookmarksOf({ bookmarks, branches, current }: Run): readonly Bookmark[]
     collected.push(...bookmarks.filter((m) => m.branch === id && m.event <= limit && !m.skipped));
     limit = Math.min(limit, b.forkEvent);
   }
-  return collected.sort((a, b) => a.event - b.event);
+  return collected.sort(compareBookmarkPositions);
 }
 
 interface Segment {
@@ -102,10 +107,15 @@ function writeStopHeadings(bookmarks: readonly Bookmark[]): readonly string[] {
 }
 
 /** Returns the blocks below a stop's scenario, which runs for `micros`. The playback is faster if the stops are far apart. */
-function writeStop({ text, question, view = 'both' }: Bookmark, micros: Micros, isAnsweredAtOnce: boolean): readonly string[] {
+function writeStop(
+  { text, question, view = 'both', boardStep }: ExportedBookmark,
+  micros: Micros,
+  isAnsweredAtOnce: boolean,
+): readonly string[] {
   const speedMillis = 10 * Math.ceil(micros / MAX_SEGMENT_SECONDS / 10_000);
   const fields = [
     ...(speedMillis > DEFAULT_SPEED_MILLIS ? [writeSpeed(speedMillis)] : []),
+    ...(boardStep === undefined ? [] : [`- Board: step ${boardStep + 1} of this event`]),
     ...(question?.hide === undefined ? [] : [`- Hide: ${question.hide.join(', ') || 'nothing'}`]),
     ...(view === 'both' ? [] : [`- Look at only ${view}: the ${view === 'space-time' ? 'space-time diagram' : view}`]),
   ].join('\n');

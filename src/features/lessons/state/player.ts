@@ -152,8 +152,14 @@ async function loadStop(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   }
   showLesson(lesson);
   const place = await fetchRunPosition();
+  if (place !== null && number === transition.number) await showBoardStep(lesson, stop, place);
   if (number === transition.number) arriveAtStop(lesson, stop, place, scenario);
   return opened;
+}
+
+async function showBoardStep(lesson: Lesson, stop: number, { event }: RunPosition): Promise<void> {
+  const index = lesson.stops[stop]?.boardStep;
+  if (index !== undefined) await moveInSequence({ event, index });
 }
 
 /** Opens the lesson's run, executed up to a stop. Replaces the lesson's previous run unless the user has changed it. */
@@ -199,8 +205,9 @@ async function reopenLessonRun(lesson: Lesson): Promise<void> {
   useLesson.setState(toLessonState(lesson, stored.at));
   const { place, left } = stored.at;
   const now = await fetchRunPosition();
-  if (left === null && place !== null && now !== null && !hasRunChangedSince(place) && now.event !== place.event)
-    await seekToEvent(place.event);
+  if (left !== null || place === null || now === null || hasRunChangedSince(place)) return;
+  if (now.event !== place.event) await seekToEvent(place.event);
+  await showBoardStep(lesson, stored.at.stop, place);
 }
 
 /** Does what Next, Back or a marker of the step bar does in the lesson's sequence. Resolves to false at a stop. */
@@ -292,7 +299,7 @@ async function completePassage(lesson: Lesson, passage: Passage): Promise<void> 
   requestLessonFocus();
   // The stop's question must hide its answer before the stop's frame arrives.
   arriveAtStop(lesson, Math.min(from + 1, lesson.stops.length - 1), { ...start, event: endEvent });
-  await moveInSequence({ event: endEvent, index: LAST_STEP_INDEX });
+  await moveInSequence({ event: endEvent, index: lesson.stops[from + 1]?.boardStep ?? LAST_STEP_INDEX });
 }
 
 /** Whether another run or branch was opened, or the user applied or undid an input, since `place` was recorded. */

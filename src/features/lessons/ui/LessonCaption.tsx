@@ -1,5 +1,7 @@
-// Shows a stop's question in the caption's place. Its feedback appears in the lesson's panel.
+// Shows a stop's question or title in the caption's place. A question's feedback appears in the lesson's panel.
 import type { ReactNode } from 'react';
+import { verbatim } from '../../../base/index.ts';
+import { FittedText } from '../../../ui/kit/FittedText.tsx';
 import { QuestionCaption } from '../../../ui/panels/guided/QuestionCaption.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -22,12 +24,22 @@ export function LessonCaption({ children }: { readonly children: ReactNode }) {
   // A user's lesson can be edited while it is shown.
   useUserLessons((own) => own.lessons.find((l) => l.id === id)?.text);
   const progress = useUiState((c) => c.lessons[id]) ?? EMPTY_LESSON_PROGRESS;
-  const { stop, phase } = useLesson();
+  const { stop, phase, place } = useLesson();
+  const isAtStop = useRunState(({ frame }) => frame?.event === place?.event);
   const asksInCaption = useAsksInCaption();
   const lesson = findLessonById(id);
-  const question = lesson?.stops[stop]?.question ?? null;
+  const current = lesson?.stops[stop];
   if (phase === 'opening') return null;
-  if (lesson === null || question === null || !asksInCaption || phase === 'running') return children;
+  if (lesson === null || current === undefined || !asksInCaption || phase === 'running') return children;
+  const { question, title, boardStep } = current;
+  if (question === null) {
+    if (boardStep === undefined || !isAtStop) return children;
+    return (
+      <FittedText className="explanation-text">
+        <h2 lang={lesson.language}>{verbatim(title)}</h2>
+      </FittedText>
+    );
+  }
   const answers = (
     <div className="lesson-answers" lang={lesson.language}>
       <PredictionAnswers

@@ -285,10 +285,11 @@ function useLessonGuide(lesson: Lesson): boolean {
           hasPrevious: state.stop > 0 || state.phase === 'running',
         };
     const removeGuide = setSequenceGuide(guide);
-    useUiState.setState({ isViolationExpected: !isOwnRun, isAtLessonStop: !isOwnRun && state.phase !== 'running' });
+    const hasPlainBoard = !isOwnRun && state.phase !== 'running' && lesson.stops[state.stop]?.boardStep === undefined;
+    useUiState.setState({ isViolationExpected: !isOwnRun, hasPlainBoard });
     return () => {
       removeGuide();
-      useUiState.setState({ isViolationExpected: false, isAtLessonStop: false });
+      useUiState.setState({ isViolationExpected: false, hasPlainBoard: false });
     };
   }, [lesson, progress, state, isOwnRun, isLecture]);
   return isOwnRun;

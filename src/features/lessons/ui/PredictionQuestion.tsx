@@ -60,6 +60,7 @@ export function PredictionFeedback({ question, option, showAnswer }: LessonAnswe
             {closingPunctuation(option.text)}
           </p>
         )}
+        {!showAnswer && feedback === '' && <p>{option.right ? 'Correct.' : 'Incorrect.'}</p>}
         {feedback !== '' && <BlockMarkdown blocks={[feedback]} />}
         {!option.right && (
           <div className="lesson-right">

@@ -34,7 +34,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const isEditing = useIsEditingCaption();
   const isInLesson = useUiState((c) => c.lesson !== '' && !c.embed);
   const isAsking = useWhyQuestion((s) => s.open?.isAway === false);
-  const isAtLessonStop = useUiState((c) => c.isAtLessonStop);
+  const hasPlainBoard = useUiState((c) => c.hasPlainBoard);
   // The rules and the answers to "Why?" speak of ballots.
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const hasRule = !useIsHiddenByQuestion('explanation') && !hidesBallots && hasSteps;
@@ -52,7 +52,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   return (
     <div className="guided" data-short={isPhone || undefined} data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}>
       <section className="guided-board" aria-label="Cluster and log" data-part="board">
-        <Board canAsk={!hidesBallots && !isReading} plain={isAtLessonStop} {...(showsRule && { view: 'both' })} />
+        <Board canAsk={!hidesBallots && !isReading} plain={hasPlainBoard} {...(showsRule && { view: 'both' })} />
         {showsRule && (
           <div className="guided-rule">
             <ToolButton icon={X} label="Close the rule" onClick={toggleRule} />
