@@ -79,6 +79,19 @@ test('redirects to a moved site are followed, and the cached copy stays reachabl
   }
 });
 
+test('a server that redirects only navigations shows its login page', async ({ page, site }) => {
+  await open(page, site);
+  await cached(page);
+  site.intercept = (request, response, name) => {
+    if (name === '/login') response.writeHead(200, { 'content-type': 'text/html' }).end('<p>Sign in</p>');
+    else response.writeHead(request.headers['sec-fetch-mode'] === 'navigate' ? 302 : 401, { location: '/login' }).end();
+    return true;
+  };
+  await page.goto('about:blank');
+  await page.goto(site.address);
+  await expect(page.getByText('Sign in')).toBeVisible();
+});
+
 test('the cached page opens if the server hangs, stalls, disconnects or returns an error', { tag: '@soak' }, async ({ page, site }) => {
   await open(page, site);
   await cached(page);
@@ -99,7 +112,7 @@ test('with a slow server, the cached page opens and the new build is used next t
   await open(page, site);
   await cached(page);
   site.files = makeMinimalSiteFiles('2');
-  site.intercept = (request) => request.headers['sec-fetch-mode'] === 'navigate';
+  site.intercept = (request) => request.headers.accept?.includes('text/html') === true;
   await open(page, site);
   await cached(page, '2');
   await page.reload();

@@ -126,6 +126,7 @@ test('a run is saved, exported and reopened from its file', async ({ visit }) =>
   await pollIgnoringErrors(given).toContain('"type":"digest"');
   const file = await given();
   await visit.press('s', true);
+  await visit.click('.export-format[value="picture"]');
   await visit.click('.kit-dialog-foot [data-look="primary"]');
   await pollIgnoringErrors(given).toMatch(/^<svg/);
   await visit.press(Key['ESCAPE']!);

@@ -64,7 +64,11 @@ async function servePage(event, forceCached) {
 }
 
 /** Always asks the server. A page in the HTTP cache may be from a build whose files are gone, or that does not know a newer address. */
-const revalidatePage = (request) => fetch(request, { cache: 'no-cache' });
+async function revalidatePage(request) {
+  const response = await fetch(request, { cache: 'no-cache' });
+  // A request with options is no longer a navigation, and a server may redirect only navigations to its login page.
+  return response.status === 401 || response.status === 403 ? fetch(request) : response;
+}
 
 /** Fetches the page and reads its whole body, since a server may stall partway through. */
 async function fetchPage(request) {
