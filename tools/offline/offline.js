@@ -66,7 +66,7 @@ async function servePage(event, forceCached) {
 /** Always asks the server. A page in the HTTP cache may be from a build whose files are gone, or that does not know a newer address. */
 async function revalidatePage(request) {
   const response = await fetch(request, { cache: 'no-cache' });
-  // A request with options is no longer a navigation, and a server may redirect only navigations to its login page.
+  // With options, `fetch` does not send `Sec-Fetch-Mode: navigate`. A server may need that header to redirect to its login page.
   return response.status === 401 || response.status === 403 ? fetch(request) : response;
 }
 

@@ -50,7 +50,7 @@ export function findLectureStart(run: RunViewModel | null): BookmarkLocation | u
   return bookmarks.some(({ question }) => question !== undefined) ? { branch: branchOfEvent(run, 0), event: 0 } : undefined;
 }
 
-/** An action in the past, or Undo, leaves the later selected steps on another branch, where the lecture does not reach them. */
+/** Lists the lecture's selected steps that are not on the current branch, for example after Undo or an action at an earlier step. */
 export const listUnreachedSteps = (run: RunViewModel | null): readonly BookmarkViewModel[] =>
   run?.lecture === undefined ? [] : run.bookmarks.filter((bookmark) => !bookmark.skipped && !isOnCurrentBranchPath(run, bookmark));
 

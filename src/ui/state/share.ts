@@ -22,6 +22,7 @@ export interface LinkContent {
 export interface SharedItem {
   /** Names the item in a sentence, such as `run`. */
   readonly subject: string;
+  /** True if the item is the run that the page displays. */
   readonly isOpenRun?: boolean;
   /** A sentence about what the link contains or opens. */
   readonly description: string;

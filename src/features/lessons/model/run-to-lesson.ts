@@ -19,6 +19,7 @@ const MAX_SEGMENT_SECONDS = 10;
 const LINE_WIDTH = 120;
 
 interface ExportedBookmark extends Bookmark {
+  /** The index of the bookmarked step within its event, for the lesson's `Board` field. */
   readonly boardStep: number | undefined;
 }
 
