@@ -56,7 +56,7 @@ it('rejects a name that is too long, and applies a valid list', async () => {
     await settle();
   };
   await type('Oslo Alexandria');
-  expect(screen.getByRole('alert').textContent).toContain('at most 8 characters');
+  expect(screen.getByRole('alert').textContent).toContain('at most 10 characters');
   await type('Oslo, Rome, Lima, Kyiv, Bern');
   expect(mainText()).toContain('Bern leader');
 });

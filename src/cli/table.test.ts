@@ -36,8 +36,8 @@ it('uses the notation of a scenario, and prefers that of the option', async () =
 });
 
 it('says why it cannot keep a name', async () => {
-  expect((await table('Alexandria 1 2\nRome 1')).err).toMatch(
-    /^Renamed rows: Alexandria is now n1, Rome is now n2\..*at most 8 characters/,
+  expect((await table('Constantinople 1 2\nRome 1')).err).toMatch(
+    /^Renamed rows: Constantinople is now n1, Rome is now n2\..*at most 10 characters/,
   );
 });
 

@@ -1,7 +1,7 @@
 // Applies a notation to names, ballots and plain values. All code writes `n5`, `2.n5` and `v=add`, and text is converted once, where it is
 // displayed: in the JSX runtime, in `textShape`, in `notateDocument` and in the CLI's output. Words are never converted (see phrases.ts).
 import type { NodeId } from '../units.ts';
-import { isDefaultNotation, longestNameLength, nodeNameIn, parseNodeName, type Notation } from './notation.ts';
+import { isDefaultNotation, listBallotLabels, longestNameLength, nodeNameIn, parseNodeName, type Notation } from './notation.ts';
 
 let current: Notation = {};
 
@@ -26,14 +26,25 @@ export function withNotation<T>(notation: Notation, run: () => T): T {
 /** A longer name would leave a cell of the log no room for its value. */
 const MAX_OWNER_NAME_LENGTH = 4;
 
-/** As one number, the owner is the last digit. Owners from 10 on follow 9 as decimals, so the order is kept: 29, 29.10, 29.11, 31. */
+/** A ballot without a label names its owner if its usual form is the label of another ballot. */
 export function formatBallotIn(notation: Notation, round: number, owner: NodeId): string {
+  const labels = listBallotLabels(notation);
+  const labeled = labels.find(([ballot]) => ballot === `${round}.${owner}`);
+  if (labeled !== undefined) return labeled[1];
+  const usual = formatUnlabeledBallot(notation, round, owner);
+  return labels.some(([, label]) => label === usual) ? `${round}.${nodeNameIn(notation, owner)}` : usual;
+}
+
+/** As one number, the owner is the last digit. Owners from 10 on follow 9 as decimals, so the order is kept: 29, 29.10, 29.11, 31. */
+function formatUnlabeledBallot(notation: Notation, round: number, owner: NodeId): string {
   if (notation.ballots === '25') return `${round}${owner < 10 ? '' : '9.'}${owner}`;
   return `${round}.${notation.ballots === '2.5' || longestNameLength(notation) > MAX_OWNER_NAME_LENGTH ? owner : nodeNameIn(notation, owner)}`;
 }
 
-/** Parses a ballot in this notation, or as `2.n5` or `2.5`. */
+/** Parses a ballot in this notation, or as `2.n5` or `2.5`. A label is read only if it has a dot, because `3` can be a slot. */
 export function parseBallotIn(notation: Notation, word: string): { readonly round: number; readonly node: NodeId } | null {
+  const labeled = listBallotLabels(notation).find(([, label]) => label === word && /^\d+\.\d+$/.test(label));
+  if (labeled !== undefined) return parseBallotIn({}, labeled[0]);
   const asOneNumber = notation.ballots === '25' ? /^([1-9]\d{0,8})(?:9\.(1\d)|([1-9]))$/.exec(word) : null;
   const [, round, owner, lastDigit] = asOneNumber ?? /^([1-9]\d{0,8})\.(.+)$/.exec(word) ?? [];
   const name = owner ?? lastDigit ?? '';

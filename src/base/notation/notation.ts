@@ -15,16 +15,19 @@ type ChoiceField = keyof typeof NOTATION_CHOICES;
 export type Notation = {
   /** The first name of a sequence (`n1`, `S1`, `P0`, `A`, `a`), or a list (`Alice,Bob,Carol`). */
   readonly names?: string;
+  /** Labels of specific ballots, such as `3.4:3,4.5:n+1`. They belong to one run. */
+  readonly labels?: string;
 } & { readonly [Field in ChoiceField]?: (typeof NOTATION_CHOICES)[Field][number] };
 
-export const DEFAULT_NOTATION: Required<Notation> = { names: 'n1', ballots: '2.n5', values: 'commands', words: 'ballot' };
-const FIELDS = Object.keys(DEFAULT_NOTATION) as (keyof Notation)[];
+export const DEFAULT_NOTATION: Required<Omit<Notation, 'labels'>> = { names: 'n1', ballots: '2.n5', values: 'commands', words: 'ballot' };
+const FIELDS_WITH_DEFAULTS = Object.keys(DEFAULT_NOTATION) as (keyof typeof DEFAULT_NOTATION)[];
+const FIELDS = [...FIELDS_WITH_DEFAULTS, 'labels'] as const;
 
 export const isDefaultNotation = (notation: Notation): boolean =>
-  FIELDS.every((field) => (notation[field] ?? DEFAULT_NOTATION[field]) === DEFAULT_NOTATION[field]);
+  notation.labels === undefined && FIELDS_WITH_DEFAULTS.every((field) => (notation[field] ?? DEFAULT_NOTATION[field]) === DEFAULT_NOTATION[field]);
 
 /** The longest name that fits a node on the board. */
-export const MAX_NODE_NAME_LENGTH = 8;
+export const MAX_NODE_NAME_LENGTH = 10;
 const MAX_NAMED_NODES = 15;
 
 const NUMBERED_SEQUENCE = /^(\p{L}+)([01])$/u;
@@ -67,17 +70,36 @@ export function nodeNamesToField(names: readonly string[]): Result<string> {
   return ok(isSequence ? first : names.join(','));
 }
 
+/** Keeps a notation with the longest names within the 400 characters that a trace stores. */
+const MAX_LABELS_LENGTH = 175;
+const LABELED_BALLOT = /^[1-9]\d{0,8}\.[1-9]\d?:[\p{L}\p{N}_.+'′-]{1,12}$/u;
+
+/** Returns each labeled ballot, written as `2.5`, with its label. */
+export const listBallotLabels = ({ labels }: Notation): (readonly [ballot: string, label: string])[] =>
+  labels?.split(',').map((item) => item.split(':') as [string, string]) ?? [];
+
+function validateLabels(labels: string): Result<string> {
+  if (labels.length > MAX_LABELS_LENGTH)
+    return errorResult(`found ${labels.length} characters of labels; expected at most ${MAX_LABELS_LENGTH}.`);
+  const invalid = labels.split(',').find((item) => !LABELED_BALLOT.test(item));
+  if (invalid !== undefined)
+    return errorResult(`found “${truncateText(invalid, 40)}”; expected a ballot and a label of up to 12 characters, such as 2.5:n+1.`);
+  const pairs = listBallotLabels({ labels });
+  const repeated = pairs.find(([ballot, label], i) => pairs.slice(0, i).some((other) => other[0] === ballot || other[1] === label));
+  return repeated === undefined ? ok(labels) : errorResult(`found “${repeated.join(':')}”; expected each ballot and label only once.`);
+}
+
 /** Parses a line such as `names=S1 ballots=2.5 values=plain words=proposal`. Every field is optional. */
 export function parseNotation(text: string): Result<Notation> {
   const notation: Record<string, string> = {};
   for (const word of text.replace(/,\s+/g, ',').match(/\S+/g) ?? []) {
     const [, field = '', value = ''] = /^(\w+)=(.*)$/.exec(word) ?? [];
     const found = `found “${truncateText(word, 40)}”`;
-    if (!Object.hasOwn(DEFAULT_NOTATION, field)) return errorResult(`${found}; expected names=, ballots=, values= or words=.`);
+    if (!FIELDS.some((known) => known === field)) return errorResult(`${found}; expected names=, ballots=, values=, words= or labels=.`);
     if (field in notation) return errorResult(`${found}; expected only one ${field}=.`);
     const choices: readonly string[] | undefined = NOTATION_CHOICES[field as ChoiceField];
     if (choices?.includes(value) === false) return errorResult(`${found}; expected ${choices.map((c) => `${field}=${c}`).join(' or ')}.`);
-    const checked = field === 'names' ? nodeNamesToField(value.split(',')) : ok(value);
+    const checked = field === 'names' ? nodeNamesToField(value.split(',')) : field === 'labels' ? validateLabels(value) : ok(value);
     if (!checked.ok) return checked;
     notation[field] = checked.value;
   }

@@ -22,6 +22,6 @@ export function namesToNotation(names: readonly string[]): Notation {
 /** The table's own notation wins over that of the course. */
 export const displayNotationOf = ({ notation }: { readonly notation?: Notation }): Notation => ({ ...currentNotation(), ...notation });
 
-/** Makes the run of a scenario use the notation. */
+/** Makes the run of a scenario use the notation, unless the scenario starts with its own. */
 export const withNotationLine = (scenario: string, notation: Notation): string =>
-  printNotation(notation) === '' ? scenario : `notation ${printNotation(notation)}\n${scenario}`;
+  printNotation(notation) === '' || scenario.startsWith('notation ') ? scenario : `notation ${printNotation(notation)}\n${scenario}`;

@@ -32,8 +32,10 @@ export const setCourseNotation = (course: Notation): void => useNotation.setStat
 
 /** Makes a line the user's notation, and replaces that of the open run. An empty line returns to the course's default. */
 export function chooseNotation(line: string): void {
-  useUiState.setState({ notation: line });
-  if (useRunState.getState().run?.notation !== undefined) storeInRun('');
+  // Ballot labels belong to the open run, and would mislabel the ballots of other runs.
+  const { labels, ...own } = notationOf(line);
+  useUiState.setState({ notation: printNotation(own) });
+  if (useRunState.getState().run?.notation !== undefined) storeInRun(labels === undefined ? '' : printNotation({ labels }));
 }
 
 /** A run that cannot be edited keeps its own notation. */

@@ -45,6 +45,6 @@ function printMissingFields(notation: Notation, scenario: string): string {
   if (isFrozenEngine(declaredEngineVersion(scenario) ?? ENGINE_VERSION)) return '';
   const declared = declaredNotation(scenario.split('\n'));
   const isMissing = ([field, value]: [string, string]): boolean =>
-    !(field in declared) && value !== DEFAULT_NOTATION[field as keyof Notation];
+    !(field in declared) && value !== DEFAULT_NOTATION[field as keyof typeof DEFAULT_NOTATION];
   return printNotation(Object.fromEntries(Object.entries(notation).filter(isMissing)));
 }
