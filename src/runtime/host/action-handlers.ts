@@ -12,11 +12,12 @@ import type { RunAnnotations } from '../../core/history/run-annotations.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
 import { loadDeferredCode } from './load-deferred-code.ts';
 import { verbatim } from '../../base/index.ts';
+import { settleInput } from './settle-input.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 
 export const actionHandlers = {
-  input: (context, { input, joined = false, rewindFrom }) =>
+  input: (context, { input, joined = false, settles = false, rewindFrom }) =>
     queueMutation(context, async (run) => {
       const { playhead } = context;
       if (rewindFrom !== undefined) {
@@ -30,6 +31,7 @@ export const actionHandlers = {
       const { record, world } = run.timeline.shown;
       const refusal = record && describeNodeRefusal(record, world);
       if (refusal !== null) context.sender.notice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
+      if (settles && !playhead.playing) await settleInput(run, playhead, input);
       return { forked: action.forked, keptBranch: action.keptBranch };
     }),
 

@@ -162,7 +162,13 @@ const requestSchema = v.variant('type', [
   // `joined` means that the input is part of the same user gesture as the previous input, so one undo reverts both.
   // With `rewindFrom`, a disk speed applies from the start of the write that was in progress at that event, and an action on a message
   // that has arrived applies just before the arrival. Engine 3 ignores it.
-  withFields('input', { input: simInputSchema, joined: v.optional(v.boolean()), rewindFrom: v.optional(eventNumberSchema) }),
+  // With `settles`, a paused run continues until the node that the input reaches has synced its disk and sent its messages.
+  withFields('input', {
+    input: simInputSchema,
+    settles: v.optional(v.boolean()),
+    joined: v.optional(v.boolean()),
+    rewindFrom: v.optional(eventNumberSchema),
+  }),
   // Sets which slots the log grid shows. A null `firstSlot` follows the end of the log.
   withFields('view', { firstSlot: v.nullable(slot), slots: integer(1, REQUEST_LIMITS.slots) }),
   withFields('events', { from: eventNumberSchema, count }),

@@ -74,6 +74,14 @@ export async function sendRewindingInput(input: SimulationInput, seenEvent = lat
   if (!refuseBeforeAssignment()) await requestInput({ input, rewindFrom: seenEvent });
 }
 
+/** Applies an input. A paused run then continues through the fsync of the node that the input reaches. */
+export async function sendInputAndSettle(input: SimulationInput): Promise<void> {
+  if (refuseBeforeAssignment()) return;
+  const isApplied = await requestInput({ input, settles: true });
+  // A frozen engine ignores `settles`.
+  if (isApplied && isOnFrozenEngine() && !useRunState.getState().playing) await stepPlayhead('message', 1);
+}
+
 /** Applies several inputs as one action, so that one undo reverts them all. */
 export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<void> {
   if (refuseBeforeAssignment()) return;

@@ -44,6 +44,8 @@ export interface BoardScene {
   readonly hidden?: readonly Conclusion[];
   /** A printed figure has only the messages that matter, each in the middle of its way. */
   readonly isPrinted?: boolean;
+  /** During a motion, the message that the user has delivered, and the share of its remaining way that it has covered. */
+  readonly delivery?: { readonly flight: number; readonly share: number };
   /** Virtual time, which positions the messages in flight. */
   readonly t: Micros;
   /** How far the step's new messages and proposals have come into view, from 0 to 1. */

@@ -91,7 +91,7 @@ export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
     [token({ ...request, answer: true }, { opacity: 0.5 }), 'Faded: a message that the step did not wait for'],
     [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'],
     [token(request, { message: { ...toStepMessage(request), fate: 'lost' } }), 'A lost message'],
-    [token({ ...request, waits: 0 }), 'A message that waits for you to deliver it'],
+    [token({ ...request, waits: 0 }), 'A waiting message. Click to deliver it; right-click or hold to drop or duplicate it.'],
     [
       drawCuts(withFrame({ cuts: [[1, 2]] }), layout),
       'A link that is cut in one direction. Without the arrowhead, both directions are cut.',

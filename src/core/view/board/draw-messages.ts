@@ -79,9 +79,10 @@ function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken)
   const pastReceiver = (point: Point): number =>
     receiver === clients ? 1 - distanceToBox(point, clients) : radius - distanceBetween(point, receiver);
   const pastToken = (point: Point): number => Math.max(distanceToBox(point, box) - length * 1.1, pastReceiver(point));
-  const hasArrowhead = label !== null || scene.isPrinted === true;
+  const isWaiting = flight?.waits !== undefined && scene.isPrinted !== true;
+  const hasArrowhead = label !== null || isWaiting || scene.isPrinted === true;
   const arrowhead = hasArrowhead
-    ? drawArrowhead(ahead, flight === undefined || label === null ? pastReceiver : pastToken, length, color)
+    ? drawArrowhead(ahead, flight === undefined || (label === null && !isWaiting) ? pastReceiver : pastToken, length, color)
     : [];
   if (flight === undefined) return [pathShape(pathOf(track.points), solid), ...arrowhead];
   // The dashes start at the receiver, so that they stay still while the token moves.

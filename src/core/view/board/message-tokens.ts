@@ -21,8 +21,9 @@ import { buildMessageLabel, type MessageLabel } from './message-label.ts';
 import { boxOnTrack, DISC_SIZE, DOT_SIZE, indexOnTrack, trackBetween, type Track } from './message-track.ts';
 import type { Step, StepMessage } from './step.ts';
 import { maxLinkDelay } from '../../sim/regions.ts';
+import { placeWaitingTokens } from './waiting-tokens.ts';
 
-interface VisibleMessage {
+export interface VisibleMessage {
   readonly message: StepMessage;
   /** Set while the message is in flight. */
   readonly flight: MessageViewModel | undefined;
@@ -52,7 +53,8 @@ const LOST_PROGRESS = 0.5;
 /** For a message that the step's decision did not wait for. */
 const UNCOUNTED_OPACITY = 0.5;
 
-export const isDot = ({ flight, isSubject }: VisibleMessage): boolean => flight?.shape === 'heartbeat' && !isSubject;
+export const isDot = ({ flight, isSubject }: VisibleMessage): boolean =>
+  flight?.shape === 'heartbeat' && flight.waits === undefined && !isSubject;
 
 /** Once time passes, a message at a node makes way for that node's next message, or else fades before such a message could arrive. */
 function restingOpacity({ frame, t }: BoardScene, step: Step, { to, fate, arrivesAt }: StepMessage): number {
@@ -78,7 +80,8 @@ function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
   for (const flight of frame.flights) {
     const subject = subjects.get(flight.id);
     subjects.delete(flight.id);
-    const isWithheld = flight.sentBy === frame.event - 1 && (hidesNewest || (isAtStep && flight.shape === 'heartbeat'));
+    const isClickable = flight.waits !== undefined && !hides(scene, 'decisions');
+    const isWithheld = !isClickable && flight.sentBy === frame.event - 1 && (hidesNewest || (isAtStep && flight.shape === 'heartbeat'));
     const isLeftOutOfPrint = scene.isPrinted === true && (step !== null || flight.shape === 'heartbeat');
     if (subject === undefined && (isLeftOutOfPrint || isWithheld)) continue;
     const isUncounted =
@@ -246,9 +249,24 @@ export function fadeDotsNear({ text }: ClusterLayout, tokens: readonly MessageTo
   });
 }
 
-/** Returns one token for each visible message, in the order in which to draw them. `isCrowded` keeps only those of the step. */
+/** Returns one token for each visible message, in the order in which to draw them. `isCrowded` omits passing traffic. */
 export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded: boolean): MessageToken[] {
-  const visible = listVisibleMessages(scene).filter(({ isSubject }) => isSubject || !isCrowded);
+  const visible = listVisibleMessages(scene);
+  const isWaiting = ({ flight }: VisibleMessage): boolean => flight?.waits !== undefined && scene.isPrinted !== true;
+  const waiting = placeWaitingTokens(scene, layout, visible.filter(isWaiting));
+  const others = placeOtherTokens(
+    scene,
+    layout,
+    visible.filter((item) => !isWaiting(item) && (item.isSubject || !isCrowded)),
+  );
+  // Among messages that wait for a click, one that has arrived would look undelivered.
+  const isShown = ({ flight, message, box }: MessageToken): boolean =>
+    flight !== undefined ||
+    (!overlapsAny(box, boxesOf(waiting)) && (message.fate === 'lost' || !scene.frame.config.byHand || waiting.length === 0));
+  return [...others.filter(isShown), ...waiting];
+}
+
+function placeOtherTokens(scene: BoardScene, layout: ClusterLayout, visible: readonly VisibleMessage[]): MessageToken[] {
   const candidates = visible.filter((item) => !isDot(item)).map((item) => toLabeledToken(scene, layout, item));
   const labeled = chooseLabels(scene, layout, candidates);
   const unlabeled = visible.filter((item) => !hasFaded(item) && !labeled.some(({ message }) => message === item.message));

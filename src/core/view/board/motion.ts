@@ -16,10 +16,10 @@ export interface Motion {
   readonly fromTime?: Micros;
 }
 
-type MotionPicture = Pick<BoardScene, 'frame' | 't'>;
+type MotionPicture = Pick<BoardScene, 'frame' | 't' | 'delivery'>;
 
 /** The screen time of a whole flight, fsync or replay, and of an election timeout, if the motion has room for it. */
-const SECONDS = { message: 0.8, heartbeat: 0.6, disk: 0.4, timeout: 1.2 } as const;
+const SECONDS = { message: 0.8, heartbeat: 0.6, disk: 0.4, timeout: 1.2, delivery: 0.25 } as const;
 /** `waiting` limits the part of a motion in which only timers and heartbeats move. */
 const MAX_SECONDS = { step: 2, routineStep: 1.5, waiting: 1 } as const;
 const REVERSE_SPEED = 2;
@@ -55,6 +55,12 @@ function measureState({ flights, nodes, config }: Frame, state: Span): ScreenTim
   };
 }
 
+/** Returns the ID of a message that waits in `frame` and is due in `next`. Its delivery takes no virtual time. */
+function findDelivery(frame: Frame, next: Frame): number | undefined {
+  const isDue = (id: number): boolean => next.flights.some((f) => f.id === id && f.waits === undefined && f.arrivesAt === next.at);
+  return frame.flights.find(({ id, waits }) => waits !== undefined && isDue(id))?.id;
+}
+
 export interface MotionSchedule {
   /** The duration. It is 0 if no time passes between the two steps. */
   readonly seconds: number;
@@ -68,7 +74,10 @@ export function scheduleMotion({ from, to, frames, fromTime = 0 }: Motion, desti
   const spans = frames.map(({ at, nextAt }): Span => [to < from ? at : Math.min(nextAt!, Math.max(at, fromTime)), nextAt!]);
   const needs = frames.map((frame, i) => measureState(frame, spans[i]!));
   const waitingScale = Math.min(1, MAX_SECONDS.waiting / sum(needs.map(({ waiting }) => waiting)));
-  const weights = needs.map(({ busy, waiting }) => Math.max(busy, waiting * waitingScale));
+  const deliveries = frames.map((frame, i) => findDelivery(frame, frames[i + 1] ?? frame));
+  const weights = needs.map(({ busy, waiting }, i) =>
+    Math.max(busy, waiting * waitingScale, deliveries[i] === undefined ? 0 : SECONDS.delivery),
+  );
   const total = sum(weights);
   const step = destination.board?.step;
   const limit = step && isRoutineStep(step) ? MAX_SECONDS.routineStep : MAX_SECONDS.step;
@@ -79,7 +88,8 @@ export function scheduleMotion({ from, to, frames, fromTime = 0 }: Motion, desti
     let i = 0;
     for (; i < frames.length - 1 && position >= weights[i]!; i++) position -= weights[i]!;
     const [start, end] = spans[i]!;
-    return { frame: frames[i]!, t: start + (end - start) * Math.min(1, position / (weights[i]! || 1)) };
+    const [flight, share] = [deliveries[i], Math.min(1, position / (weights[i]! || 1))];
+    return { frame: frames[i]!, t: start + (end - start) * share, ...(flight !== undefined && { delivery: { flight, share } }) };
   };
   return { seconds, pictureAt };
 }

@@ -20,6 +20,7 @@ import { askWhy } from '../../state/why-question.ts';
 import { buildClusterContextMenu, type ClusterClickTarget } from '../cluster/cluster-menu.ts';
 
 const PartitionSurface = lazyComponent(async () => (await import('./PartitionSurface.tsx')).PartitionSurface);
+const WaitingMessageTarget = lazyComponent(async () => (await import('./WaitingMessageTarget.tsx')).WaitingMessageTarget);
 
 type Item = Extract<ClusterClickTarget, { readonly kind: 'node' | 'flight' | 'client' }>;
 
@@ -95,6 +96,14 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
         )}
       {cluster.tokens.map(({ message: { id, name, from, to, fate }, flight, box }) => {
         if (flight === undefined && fate === 'lost') return null;
+        if (flight?.waits !== undefined && !selects) {
+          const onOpenMenu = (button: HTMLElement): void => openItemMenu(button, { kind: 'flight', flight: id }, false);
+          return (
+            <Suspense key={id}>
+              <WaitingMessageTarget flight={flight} style={positionOf(box)} onOpenMenu={onOpenMenu} />
+            </Suspense>
+          );
+        }
         const label =
           flight === undefined ? `${name} from ${formatAddress(from)} to ${formatAddress(to)}, arrived` : describeInFlightMessage(flight);
         const isSelected = selection?.kind === 'flight' && selection.flight === id;
@@ -126,7 +135,11 @@ interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTarge
 }
 
 function Target({ item, box, isSelected, isMoving = false, canAsk, selects, ...rest }: TargetProps) {
-  const activate = (event: MouseEvent<HTMLElement>): void => (selects ? selectItem(item) : openItemMenu(event, item, canAsk));
+  const activate = (event: MouseEvent<HTMLElement>): void => {
+    if (selects) return selectItem(item);
+    event.preventDefault();
+    openItemMenu(event.currentTarget, item, canAsk);
+  };
   return (
     <button
       type="button"
@@ -151,9 +164,7 @@ function describeSessions({ clients, at }: Frame, client: number, isBrief: boole
   return sessions.map((c) => describeClientFrame(c, isBrief ? null : at)).join(' ') || formatAddress(client);
 }
 
-function openItemMenu(event: MouseEvent<HTMLElement>, target: Item, canAsk: boolean): void {
-  event.preventDefault();
-  const from = event.currentTarget;
+function openItemMenu(from: HTMLElement, target: Item, canAsk: boolean): void {
   const { open, menu } = useMenu.getState();
   if (open && menu?.from === from) return;
   const { left, top, width, height } = from.getBoundingClientRect();

@@ -1,7 +1,7 @@
 // Says what to do when a run has no next step because it waits for the user, such as a run that starts from a table of logs.
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
-import { deliverInFlightMessage, requestElection } from '../../state/actions.ts';
+import { requestElection, sendInputAndSettle } from '../../state/actions.ts';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
@@ -14,15 +14,14 @@ export function WaitingRunHint({ frame }: { readonly frame: Frame }) {
   const suggestion = run === null || canGoOn ? null : suggestNextAction(frame, run, true);
   if (suggestion === null) return null;
   const { act, label } = suggestion;
-  const perform =
-    act.kind === 'campaign' ? () => requestElection(act.node) : act.kind === 'deliver' ? () => deliverInFlightMessage(act.flight) : null;
+  const perform = act.kind === 'campaign' ? () => requestElection(act.node) : act.kind === 'deliver' ? () => sendInputAndSettle(act) : null;
   if (perform === null) return null;
   return (
     <div className="kit-stack-tight explanation-hint">
       <p>
         {act.kind === 'campaign'
           ? 'No node acts until you click one and start an election.'
-          : 'Messages wait until you click one and deliver it.'}
+          : 'Click a message to deliver it. Right-click or hold it for more.'}
       </p>
       {/* In an assignment or a lesson, the choice of node or message is the student's task. */}
       {!hasPanel && (

@@ -1,0 +1,96 @@
+// Places the messages that wait for the user. Each is a button, so it stays still and covers no other.
+import { memoizeByObject } from '../../../base/index.ts';
+import type { CenteredBox } from '../drawing/shapes.ts';
+import type { BoardScene } from './board-scene.ts';
+import {
+  boxOfAddress,
+  coversNodeOrClients,
+  distanceBetween,
+  findFreeBox,
+  overlapsAny,
+  padBox,
+  type ClusterLayout,
+} from './cluster-layout.ts';
+import { MAX_TOKENS } from './draw-flows.ts';
+import { buildMessageLabel, type MessageLabel } from './message-label.ts';
+import type { MessageToken, VisibleMessage } from './message-tokens.ts';
+import { boxOnTrack, DISC_SIZE, indexOnTrack, trackBetween, trackThrough } from './message-track.ts';
+
+/** Sizes in multiples of the text size. The gap has room for two dashed outlines. */
+const GAP = 0.55;
+const MAX_LABEL_DETOUR = 3.5;
+const LARGE_DISC_SIZE = 1.7;
+/** A request waits near its receiver and a reply near its sender, where the lines of a broadcast are far apart. */
+const PREFERRED_PROGRESS = { request: 0.9, reply: 0.1 } as const;
+
+/** The tokens have the first style in which all of them fit. */
+const STYLES = ['label', 'title', 'large-disc', 'disc'] as const;
+type TokenStyle = (typeof STYLES)[number];
+type Place = Pick<MessageToken, 'track' | 'box' | 'label'>;
+
+function labelOf(scene: BoardScene, layout: ClusterLayout, { message, flight }: VisibleMessage, style: TokenStyle): MessageLabel | null {
+  if (style === 'disc' || style === 'large-disc' || flight?.shape === 'heartbeat') return null;
+  return buildMessageLabel(scene, layout, style === 'label' ? message : { ...message, detail: null });
+}
+
+/** Returns a free place on the message's line, or else beside it, in which case the line bends. */
+function findPlace(
+  scene: BoardScene,
+  layout: ClusterLayout,
+  item: VisibleMessage,
+  style: TokenStyle,
+  taken: readonly CenteredBox[],
+): Place | null {
+  const { from, to, isReply } = item.message;
+  const label = labelOf(scene, layout, item, style);
+  const diameter = layout.text * (style === 'disc' ? DISC_SIZE : LARGE_DISC_SIZE);
+  const size = label ?? { w: diameter, h: diameter };
+  const line = trackBetween(layout, from, to, size);
+  const progress = PREFERRED_PROGRESS[isReply ? 'reply' : 'request'];
+  const preferred = indexOnTrack(line, progress);
+  const indexes = [...line.points.keys()].slice(line.first, line.last + 1);
+  for (const first of indexes.sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred))) {
+    const track = { ...line, first };
+    const box = boxOnTrack(layout, track, size, 0);
+    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box)) return { track, box, label };
+  }
+  const middle = boxOnTrack(layout, line, size, 0.5);
+  const box = findFreeBox(layout, middle, taken);
+  if (box === null || (label !== null && distanceBetween(box, middle) > layout.text * MAX_LABEL_DETOUR + label.h)) return null;
+  return { track: trackThrough(boxOfAddress(layout, from), box, boxOfAddress(layout, to)), box, label };
+}
+
+/** If even discs do not all fit, returns the places of the oldest messages. */
+function findPlaces(scene: BoardScene, layout: ClusterLayout, items: readonly VisibleMessage[]): Place[] {
+  let places: Place[] = [];
+  for (const style of STYLES) {
+    places = [];
+    for (const item of items) {
+      const taken = places.map(({ box }) => padBox(box, layout.text * GAP));
+      const place = findPlace(scene, layout, item, style, taken);
+      if (place === null) break;
+      places.push(place);
+    }
+    if (places.length === items.length) break;
+  }
+  return places;
+}
+
+/** An animation asks for the same places on every frame. */
+const lastPlacesOf = memoizeByObject((_: ClusterLayout): { key: string; places: readonly Place[] } => ({ key: '', places: [] }));
+
+export function placeWaitingTokens(scene: BoardScene, layout: ClusterLayout, waiting: readonly VisibleMessage[]): MessageToken[] {
+  const items = waiting.slice(0, MAX_TOKENS);
+  const last = lastPlacesOf(layout);
+  const key = JSON.stringify(
+    items.map((item) => [item.message.from, item.message.to, item.message.isReply, labelOf(scene, layout, item, 'label')]),
+  );
+  if (last.key !== key) Object.assign(last, { key, places: findPlaces(scene, layout, items) });
+  return last.places.map((place, i) => {
+    const token = { ...items[i]!, ...place, progress: 0, opacity: 1 };
+    if (scene.delivery?.flight !== token.message.id) return token;
+    const { share } = scene.delivery;
+    const track = { ...place.track, last: place.track.points.length - 1 };
+    return { ...token, track, progress: share, opacity: 1 - share * share, box: boxOnTrack(layout, track, place.box, share) };
+  });
+}
