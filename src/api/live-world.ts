@@ -11,7 +11,7 @@ import { describeEvent } from '../core/narration/describe.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
 import type { Event, State, Violation, World, LogSlot, NodeState } from './index.ts';
 import type { ScenarioRunner } from '../core/scenario/runner.ts';
-import { BUILT_IN_ENGINES, describeRetiredSwitch, printMessage, unsupportedSwitchError } from '../core/sim/index.ts';
+import { BUILT_IN_ENGINES, describeRetiredSwitch, printMessage } from '../core/sim/index.ts';
 import type { LogCellViewModel, LogViewModel } from '../core/view/frame.ts';
 import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
@@ -21,6 +21,7 @@ import { EngineFallback, positionOf, type CallResult, type RunPosition, type Wor
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { makeLinearRun } from '../core/history/run.ts';
 import { isOnlyWarning } from '../core/sim/invariant-checks.ts';
+import { findRunHeaderError } from '../core/sim/validate-input.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {
@@ -79,11 +80,11 @@ export class ScriptedSimulation implements World {
     this.title = read.title;
     const start = (engine: number): ScenarioInterpreter =>
       new ScenarioInterpreter(scenarioToRunHeader(scenarioOnEngine(read, engine)), 'asked', false, Infinity);
-    const unsupported = unsupportedSwitchError(read.config);
+    const unsupported = findRunHeaderError({ config: read.config });
     if (unsupported !== null) throw new Error(unsupported);
     this.script = start(read.config.engine);
     this.fallbacks = (read.engine === null ? BUILT_IN_ENGINES.filter((engine) => engine < read.config.engine).reverse() : [])
-      .filter((engine) => unsupportedSwitchError({ ...read.config, engine }) === null)
+      .filter((engine) => findRunHeaderError({ config: { ...read.config, engine } }) === null)
       .map((engine) => new EngineFallback(start(engine)));
     const note = read.engine === null ? describeRetiredSwitch(read.config.switches) : null;
     if (note !== null) this.script.warnings.push(note);

@@ -4,6 +4,7 @@ import type { Address, Micros, NodeId, SessionId, Slot } from '../base/index.ts'
 import type { Entry, CommandId } from './entry.ts';
 import type { CommandOutcome } from './state-machine.ts';
 import type { KnownFaultNote } from './known-faults.ts';
+import type { ProposerInput } from './one-value.ts';
 
 export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
 
@@ -19,6 +20,7 @@ export type GenericNodeInput<Message, Timer> =
       readonly round?: number;
       readonly proposer?: true;
     }
+  | ProposerInput
   /** An operator requests a checkpoint (rules C7, RS3). */
   | { readonly kind: 'checkpoint' }
   /** An operator requests a leadership transfer (rule H1). */

@@ -4,6 +4,7 @@ export * from './client-messages.ts';
 export * from './effects.ts';
 export * from './entry.ts';
 export * from './members.ts';
+export * from './one-value.ts';
 export * from './quorums.ts';
 export * from './replies.ts';
 export * from './timeouts.ts';

@@ -1,5 +1,5 @@
 // The label, description, event list topic and timeline marker of each kind of input.
-import { formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
+import { formatAddress, formatExactDuration, formatTime, type NodeId, verbatim } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
 import {
@@ -63,6 +63,8 @@ const INPUT_LABELS: InputTexts = {
     `Change the members to ${formatNodeNames(members)}${t.namesMembershipPolicy ? ` (${POLICIES[policy]})` : ''}`,
   'cancel-reconfigure': () => 'Cancel the membership change',
   transfer: ({ to }) => `Transfer leadership to n${to}`,
+  propose: ({ node, value }) => `Let n${node} propose ${verbatim(value)}`,
+  send: ({ node, message, to }) => `Send ${message} from n${node} to ${formatNodeNames(to)}`,
   campaign: ({ node }) => `Start an election on n${node}`,
   'election-timer': ({ node }) => `Fire n${node}’s election timer`,
   'power-failure': () => 'Cut the power',
@@ -96,6 +98,7 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
     case 'drop':
     case 'transfer':
     case 'command':
+    case 'propose':
     case 'add-node':
     case 'reconfigure':
     case 'cancel-reconfigure':
@@ -125,6 +128,7 @@ const INPUT_EFFECTS: Partial<InputTexts<Sentences>> = {
       : `n${node}’s fsync latency is now ${formatExactDuration(micros)}.`,
   'break-rule': ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
   'election-timer': ({ node }) => `n${node}’s election timer is fired manually.`,
+  send: ({ node, message, to }) => `n${node} sends ${message} to ${formatNodeNames(to)}.`,
   checkpoint: ({ node }, t) => `n${node} is asked to take a ${t.checkpoint}.`,
   stall: ({ node, micros }) => [`n${node}’s disk stalls.`, `The next fsync to complete takes ${formatExactDuration(micros)} longer.`],
   'fill-disk': ({ node }) => `n${node}’s disk is full, so its next write will fail.`,
@@ -228,6 +232,8 @@ export const INPUT_KINDS: Readonly<Record<SimulationInput['kind'], InputAppearan
   hold: { topic: 'network', marker: 'input' },
   deliver: { topic: 'network', marker: null },
   command: { topic: 'client', marker: 'input' },
+  propose: { topic: 'input', marker: 'input' },
+  send: { topic: 'input', marker: null },
   campaign: { topic: 'election', marker: 'input' },
   'election-timer': { topic: 'election', marker: 'input' },
   transfer: { topic: 'election', marker: 'input' },

@@ -32,6 +32,8 @@ export const DEFAULT_ALLOWED: readonly ActionGroup[] = ['commands', 'elections',
 
 const WORD_BY_INPUT: Readonly<Record<Exclude<SimulationInput['kind'], 'set' | 'go-on'>, ActionGroup | 'sync'>> = {
   command: 'commands',
+  propose: 'commands',
+  send: 'commands',
   campaign: 'elections',
   'election-timer': 'elections',
   transfer: 'elections',

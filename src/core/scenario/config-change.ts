@@ -7,6 +7,7 @@ import type { SimulationInput } from '../sim/types.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOption } from './options.ts';
 import { tryParse, printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
 import { ruleSwitchesOf } from '../sim/switches.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
 
 /** The configuration overrides of a what-if comparison run. */
 export type ConfigChange = Partial<Omit<WorldConfig, 'engine'>>;
@@ -34,7 +35,7 @@ export function configChangeToInputs(config: WorldConfig, change: ConfigChange):
   return changedConfigFields(config, change).flatMap((name): SimulationInput[] => {
     if (name === 'switches') return [];
     if (name !== 'nodeSyncMicros') return [{ kind: 'set', field: name, value: change[name]! }];
-    return Array.from({ length: config.nodes }, (_, i): SimulationInput => ({
+    return Array.from({ length: initialNodeCount(config) }, (_, i): SimulationInput => ({
       kind: 'set-node-sync',
       node: i + 1,
       micros: change.nodeSyncMicros![i] ?? null,

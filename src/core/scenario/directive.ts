@@ -9,7 +9,7 @@ import {
   type NodeId,
   type Result,
 } from '../../base/index.ts';
-import type { ReadMode } from '../../consensus/index.ts';
+import { type ReadMode, DIRECTED_MESSAGE_TYPES, VALUE_PATTERN, initialNodeCount } from '../../consensus/index.ts';
 import {
   CONFIG_FIELDS,
   DEFAULT_CONFIG,
@@ -92,7 +92,10 @@ function takeTimes(words: TokenReader): number {
 
 type DirectiveParser = (words: TokenReader, nodes: number) => ScenarioDirective;
 
-type NodeOnlyInputKind = Exclude<Extract<SimulationInput, { node: NodeId }>['kind'], 'set-node-sync' | 'damage' | 'stall'>;
+type NodeOnlyInputKind = Exclude<
+  Extract<SimulationInput, { node: NodeId }>['kind'],
+  'set-node-sync' | 'damage' | 'stall' | 'propose' | 'send'
+>;
 
 const input = (i: SimulationInput): ScenarioDirective => ({ kind: 'input', input: i });
 const nodeInputParser =
@@ -120,6 +123,8 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   holds: (words, nodes) => ({ kind: 'holds', held: parseHoldsLine(words, nodes) }),
   set: takeSet,
   command: takeCommand,
+  propose: takePropose,
+  send: takeSend,
   crash: takeCrash,
   restart: nodeInputParser('restart'),
   pause: nodeInputParser('pause'),
@@ -188,7 +193,7 @@ function takeCluster(words: TokenReader): ScenarioDirective {
   const guard = new DuplicateSettingGuard();
   while (!words.done) {
     const word = words.take('an option');
-    const option = parseConfigOption(word, nodes, { ...words.notation, ...names });
+    const option = parseConfigOption(word, initialNodeCount({ ...DEFAULT_CONFIG, ...settings }), { ...words.notation, ...names });
     // `break=` options, which disable protocol rules, may be repeated and accumulate.
     if (option.kind !== 'break')
       guard.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.n${option.node}`}`, word, option);
@@ -246,6 +251,21 @@ function takeTimeout(words: TokenReader): ScenarioDirective {
   if (!words.takeIf('as')) return input({ kind: 'campaign', node, ...round });
   words.require('proposer', 'proposer, after “as”');
   return input({ kind: 'campaign', node, ...round, proposer: true });
+}
+
+function takePropose(words: TokenReader): ScenarioDirective {
+  const node = words.node();
+  const value = words.take('a value, such as tea');
+  if (!VALUE_PATTERN.test(value)) throwUnexpectedToken(value, 'a value of at most 40 characters');
+  const round = words.takeIf('ballot') ? { round: words.count('a round number, such as 18', 1, 1_000_000) } : {};
+  return input({ kind: 'propose', node, value, ...round, ...(words.takeIf('to') && { to: readDistinctNodes(words) }) });
+}
+
+function takeSend(words: TokenReader): ScenarioDirective {
+  const message = words.oneOf(DIRECTED_MESSAGE_TYPES, 'Prepare, Accept or Decided');
+  const node = words.node();
+  words.require('to', 'to and the recipients');
+  return input({ kind: 'send', node, message, to: readDistinctNodes(words) });
 }
 
 function takeCommand(words: TokenReader): ScenarioDirective {

@@ -1,10 +1,11 @@
 // Executes a scenario's directives and returns an ordinary run (header, journal and starting event) that the user can continue. The caller
 // replays the events up to the starting event.
 import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
-import { unsupportedSwitchError, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
+import { type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import type { Scenario } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter, hasShowEventsDirective, runScenarioBlock, scenarioToRunHeader } from './interpreter.ts';
+import { findRunHeaderError } from '../sim/validate-input.ts';
 
 export interface LoadedScenario extends Pick<Scenario, 'title' | 'description' | 'suggestions' | 'notation'> {
   readonly header: RunHeader;
@@ -39,7 +40,7 @@ export function executeScenario(
 ): { readonly opened: LoadedScenario; readonly stuck: string | null; readonly refusals: readonly string[] } {
   const header = scenarioToRunHeader({ ...scenario, config: { ...scenario.config, seed } });
   const script = new ScenarioInterpreter(header, print === undefined ? 'nothing' : 'asked', hasShowEventsDirective(scenario));
-  let stuck = unsupportedSwitchError(header.config);
+  let stuck = findRunHeaderError({ config: header.config });
   for (const block of scenario.blocks) {
     stuck ??= runScenarioBlock(script, block);
     for (const line of script.take()) print?.(line);

@@ -15,6 +15,7 @@ import {
 } from '../syntax/token-reader.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../sim/engines.ts';
 import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */
 export const CONFIG_OPTION_NAMES = Object.fromEntries(
@@ -110,7 +111,7 @@ export function applyConfigOption(config: ClusterSettings, option: ConfigOption)
     case 'break':
       return { ...config, switches: [...new Set([...config.switches, ...option.switches])] };
     case 'node-sync': {
-      const nodeSyncMicros = Array.from({ length: config.nodes }, (_, i) =>
+      const nodeSyncMicros = Array.from({ length: initialNodeCount({ ...DEFAULT_CONFIG, ...config }) }, (_, i) =>
         i === option.node - 1 ? option.micros : (config.nodeSyncMicros[i] ?? null),
       );
       return { ...config, nodeSyncMicros };

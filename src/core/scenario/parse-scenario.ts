@@ -9,6 +9,7 @@ import { holdsLinesToDisks } from './initial-disks.ts';
 import { hasTerms } from '../table/log-table.ts';
 import { protocolUiTextsOf, protocolInfoOf } from '../sim/protocol-catalog.ts';
 import { scenarioDefaultsOf } from './options.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -138,7 +139,8 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   const d = read.value;
   const misplacement = describeMisplacement(d, state);
   if (misplacement !== null) return errorResult(`${where}: found ${misplacement}.`);
-  if (d.kind === 'cluster') state.nodes = d.settings.nodes;
+  if (d.kind === 'cluster') state.nodes = initialNodeCount({ ...DEFAULT_CONFIG, ...d.settings });
+  if (d.kind === 'cluster' && d.settings.oneValue === true) state.notation = { values: 'plain', ...state.notation };
   if (d.kind === 'cluster' && d.names !== undefined) state.notation = { ...state.notation, names: d.names };
   if (d.kind === 'head' && d.name === 'notation') state.notation = { ...state.notation, ...notationOf(d.text) };
   if (d.kind === 'input' && d.input.kind === 'add-node') state.nodes += d.times ?? 1;

@@ -1,6 +1,6 @@
 // Prints directives as scenario lines; the inverse of directive.ts. Throws a `ParseError` for anything that the language cannot express.
-import { assertNever, formatAddress } from '../../base/index.ts';
-import type { Operation } from '../../consensus/index.ts';
+import { assertNever, formatAddress, type NodeId } from '../../base/index.ts';
+import { type Operation, initialNodeCount } from '../../consensus/index.ts';
 import {
   CONFIG_FIELD_NAMES,
   DEFAULT_CONFIG,
@@ -73,7 +73,9 @@ export function printClusterDirective(config: WorldConfig): string {
   const options = CONFIG_FIELD_NAMES.flatMap((f) =>
     f === 'nodes' || config[f] === defaults[f] ? [] : [`${CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, config[f])}`],
   );
-  const syncs = config.nodeSyncMicros.flatMap((m, i) => (m === null || i >= config.nodes ? [] : [`sync.n${i + 1}=${printMicros(m)}`]));
+  const syncs = config.nodeSyncMicros.flatMap((m, i) =>
+    m === null || i >= initialNodeCount(config) ? [] : [`sync.n${i + 1}=${printMicros(m)}`],
+  );
   const broken = config.switches.length === 0 ? [] : [`break=${config.switches.join(',')}`];
   return ['cluster', ...nodes, ...options, ...syncs, ...broken].join(' ');
 }
@@ -93,6 +95,10 @@ export function printInputDirective(i: SimulationInput, run: HasProtocolName = {
       return `crash n${i.node}${i.keeps === undefined ? '' : ` keeping ${i.keeps}`}`;
     case 'campaign':
       return `timeout n${i.node}${i.round === undefined ? '' : ` ${hasTerms(run) ? 'term' : 'ballot'} ${i.round}`}${i.proposer === true ? ' as proposer' : ''}`;
+    case 'propose':
+      return `propose n${i.node} ${i.value}${i.round === undefined ? '' : ` ballot ${i.round}`}${printRecipients(i.to)}`;
+    case 'send':
+      return `send ${i.message} n${i.node}${printRecipients(i.to)}`;
     case 'transfer':
       return `transfer to n${i.to}`;
     case 'damage':
@@ -130,6 +136,8 @@ export function printInputDirective(i: SimulationInput, run: HasProtocolName = {
       return `${i.kind} n${i.node}`;
   }
 }
+
+const printRecipients = (to?: readonly NodeId[]): string => (to === undefined ? '' : ` to ${to.map(formatAddress).join(' ')}`);
 
 function printCommandLine({ operation, mode, to }: Extract<SimulationInput, { kind: 'command' }>): string {
   const how = mode === undefined || operation.op !== 'get' ? '' : ` ${mode}`;

@@ -2,7 +2,7 @@
 // configuration, and does the same for goals and other single conditions. Nothing is executed. Settings can change during a run, so a
 // line is reported only if no `set` line helps it.
 import { protocolInfoOf, protocolUiTextsOf, protocolHelpOf } from '../sim/protocol-catalog.ts';
-import { formatBallot, type Ballot } from '../../consensus/index.ts';
+import { formatBallot, type Ballot, initialNodeCount } from '../../consensus/index.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../sim/config.ts';
 import type { ConfigFieldSpec } from '../sim/field-spec.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
@@ -61,7 +61,11 @@ function highestValueOf(spec: ConfigFieldSpec): number | string | boolean {
   return spec.type === 'flag' ? true : spec.initial;
 }
 
-const toStartConfig = (config: WorldConfig): LimitationContext => ({ ...config, initialWindow: config.window, nodeCount: config.nodes });
+const toStartConfig = (config: WorldConfig): LimitationContext => ({
+  ...config,
+  initialWindow: config.window,
+  nodeCount: initialNodeCount(config),
+});
 
 /** `start` is the configuration before the first block. */
 export function findWarningsInBlocks(blocks: readonly ScenarioBlock[], start: LimitationContext): readonly string[] {

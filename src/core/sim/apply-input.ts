@@ -129,6 +129,8 @@ function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyP
       damage(world, n, input.lsn);
       break;
     case 'campaign':
+    case 'propose':
+    case 'send':
     case 'checkpoint':
       stepNodeAndRunEffects(world, n, input);
       break;

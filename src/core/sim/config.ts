@@ -5,6 +5,9 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFie
 import { ALL_RULE_SWITCHES, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from './engines.ts';
 import type { AnyRuleSwitch } from './protocol-registry.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
+import { MAX_TOTAL_NODES } from './node-limits.ts';
+import { protocolUsesSetting } from './protocol-catalog.ts';
 
 export type { ConfigFieldName };
 
@@ -83,11 +86,24 @@ export function parseWorldConfig(found: unknown): Result<WorldConfig> {
 
 /** Checks that individually valid fields are consistent with each other. */
 export function validateConfigConsistency(config: WorldConfig): Result<WorldConfig> {
-  const unsupported = unsupportedSwitchError(config);
+  const unsupported = findOneValueError(config) ?? unsupportedSwitchError(config);
   if (unsupported !== null) return errorResult(unsupported);
   const known = ruleSwitchesOf(config.protocol);
   const foreign = config.switches.find((name) => !known.includes(name));
   return foreign === undefined ? ok(config) : errorResult(`“${foreign}”; expected a switch of ${config.protocol}: ${known.join(', ')}.`);
+}
+
+const FIRST_ENGINE_WITH_ONE_VALUE = 7;
+
+/** Explains why this configuration cannot run Paxos for one value. Returns null if it can, or does not ask for it. */
+export function findOneValueError(config: WorldConfig): string | null {
+  if (!config.oneValue) return null;
+  if (!protocolUsesSetting(config, 'oneValue')) return `one-value=yes with ${config.protocol}; expected the default protocol.`;
+  if (config.engine < FIRST_ENGINE_WITH_ONE_VALUE)
+    return `Paxos for one value needs engine ${FIRST_ENGINE_WITH_ONE_VALUE} or later, but the run uses engine ${config.engine}.`;
+  if (config.witnesses > 0) return 'one-value=yes with witnesses; expected witnesses=0.';
+  const total = initialNodeCount(config);
+  return total > MAX_TOTAL_NODES ? `${total} acceptors, proposers and learners; expected at most ${MAX_TOTAL_NODES}.` : null;
 }
 
 function validateProperty(name: string, value: unknown): Result<unknown> {

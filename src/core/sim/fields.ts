@@ -12,7 +12,7 @@ import {
   fieldGroup,
   type ConfigFieldSpec,
 } from './field-spec.ts';
-import { MAX_INITIAL_NODES } from './node-limits.ts';
+import { MAX_INITIAL_NODES, MAX_TOTAL_NODES } from './node-limits.ts';
 import { REGION_FIELDS } from './regions.ts';
 import { protocolNames } from './protocol-catalog.ts';
 import { DEFAULT_PROTOCOL } from './protocol-registry.ts';
@@ -254,6 +254,41 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
     label: 'Send time per message',
     description: 'CPU time per message sent.',
     part: 'CPU',
+  },
+  oneValue: {
+    ...booleanFieldSpec(false),
+    option: 'one-value',
+    label: 'One value',
+    description: 'The nodes are acceptors that agree on a single value. Any of them can also propose.',
+    part: 'One value',
+    live: false,
+    added: { version: 7 },
+  },
+  proposers: {
+    ...countFieldSpec(0, MAX_TOTAL_NODES - 1, 0),
+    option: 'proposers',
+    label: 'Separate proposers',
+    description: 'The number of further nodes that propose one value but are not acceptors.',
+    part: 'One value',
+    live: false,
+    added: { version: 7 },
+  },
+  learners: {
+    ...countFieldSpec(0, MAX_TOTAL_NODES - 1, 0),
+    option: 'learners',
+    label: 'Separate learners',
+    description: 'The number of further nodes that only learn the chosen value.',
+    part: 'One value',
+    live: false,
+    added: { version: 7 },
+  },
+  backoff: {
+    ...booleanFieldSpec(true),
+    option: 'backoff',
+    label: 'Backoff',
+    description: 'A proposer of one value waits a random, growing time after a failed attempt. Off: it tries again after 1 ms.',
+    part: 'One value',
+    added: { version: 7 },
   },
 });
 

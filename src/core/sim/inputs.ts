@@ -1,7 +1,7 @@
 // External inputs to a world. Each input is journaled before it takes effect (rule T5), so the header and the journal fully determine a
 // run.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/index.ts';
-import type { MembershipPolicy, Operation, ReadMode } from '../../consensus/index.ts';
+import type { MembershipPolicy, Operation, ReadMode, ProposerInput } from '../../consensus/index.ts';
 import type { WorldConfig, AnyProtocol } from './types.ts';
 import type { ConfigFieldName } from './config.ts';
 import type { StandingLoss } from './standing-loss.ts';
@@ -51,6 +51,8 @@ export type SimulationInput =
    * Forces an election, without a pre-vote. Rule E10: `round` sets the round or term, and `proposer` lets a non-acceptor campaign.
    */
   | { readonly kind: 'campaign'; readonly node: NodeId; readonly round?: number; readonly proposer?: true }
+  /** The actions of a proposer in Paxos for one value. */
+  | (ProposerInput & { readonly node: NodeId })
   /** Fires the node's running election timer now. The node reacts as to any timeout, so it may run a pre-vote or start no election. */
   | { readonly kind: 'election-timer'; readonly node: NodeId }
   /** An operator requests a leadership transfer to this node (rule H1). */

@@ -45,7 +45,7 @@ export type NodeEvent =
       readonly slot: Slot;
       readonly ballot: Ballot | null;
       readonly entry: Entry;
-      readonly how: 'quorum' | 'commit-index' | 'catch-up';
+      readonly how: 'quorum' | 'commit-index' | 'catch-up' | 'decided';
     }
   | { readonly kind: 'resent'; readonly phase: 'election' | 'replication' }
   | { readonly kind: 'requested-entries' }

@@ -1,7 +1,7 @@
 // Protocol-independent, read-only views of a node and of the whole cluster, used by counters, scenario conditions, timeline markers and
 // diagrams. Raft maps to Paxos terms: a term is a ballot without an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import { compareBallots, type Ballot, type Entry, type Vote } from '../../consensus/index.ts';
+import { compareBallots, type Ballot, type Entry, type Vote, type ProposerInput } from '../../consensus/index.ts';
 import type { StateMachineDump } from '../../consensus/state-machine.ts';
 import { protocolSimulationOf } from './protocol.ts';
 import { localTime } from './clock.ts';
@@ -45,6 +45,10 @@ export interface NodeStateReader<P extends AnyProtocol> {
   explainNoElection?(node: P['node']): string;
   /** Explains why the node cannot start a checkpoint now, as a clause, or returns null. Defined only if the protocol has checkpoints. */
   explainNoCheckpoint?(node: P['node']): string | null;
+  /** Explains why the node cannot carry out the input, as a clause, or returns null. Defined only if the protocol has proposers. */
+  explainRefusedProposerInput?(node: P['node'], input: ProposerInput): string | null;
+  /** In Paxos for one value, the value that the node was last asked to propose. */
+  wanted?(node: P['node']): Entry | null;
   /** Whether the note reports that the node refused an operator's request, such as a transfer or a membership change. */
   isRefusal?(note: P['note']): boolean;
   /** The node's vote in the slot, whether or not it is chosen. */

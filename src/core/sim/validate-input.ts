@@ -1,23 +1,40 @@
 // Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
 import { formatAddress, isClient, phrase, type Micros, type NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
-import { validateConfigField } from './config.ts';
+import { findOneValueError, validateConfigField } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
 import { MAX_TOTAL_NODES } from './node-limits.ts';
 import type { RunHeader, SimulationInput, AnyWorld } from './types.ts';
 import { nodeStateReaderOf } from './reader.ts';
 import { unsupportedSwitchError, validateNewSwitch } from './switches.ts';
 import { findCheckpointEngineError } from './engines.ts';
+import { VALUE_PATTERN, type ProposerInput } from '../../consensus/index.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
+
+const INPUTS_FOR_A_LOG: readonly SimulationInput['kind'][] = [
+  'command',
+  'campaign',
+  'election-timer',
+  'transfer',
+  'reconfigure',
+  'cancel-reconfigure',
+  'add-node',
+  'checkpoint',
+];
 
 /** Returns the reason why the input is rejected, or null. */
 export function validateInput(world: AnyWorld, input: SimulationInput): string | null {
   const ids = world.nodes.map((n) => n.id);
   const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
   if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
+  if (world.config.oneValue && INPUTS_FOR_A_LOG.includes(input.kind))
+    return 'Paxos for one value does not have this action; expected a proposal, a fault or an action on a message.';
   switch (input.kind) {
+    case 'propose':
+    case 'send':
+      return validateProposerInput(world, input);
     case 'set': {
       if (!CONFIG_FIELDS[input.field].live) return `The setting “${CONFIG_FIELDS[input.field].label}” can be changed only in a new run.`;
       const checked = validateConfigField(input.field, input.value);
@@ -64,6 +81,17 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
   }
 }
 
+function validateProposerInput(world: AnyWorld, input: ProposerInput & { readonly node: NodeId }): string | null {
+  const { status, node } = world.node(input.node);
+  if (status !== 'up') return `n${input.node} is ${status}; expected it to be up.`;
+  if (input.kind === 'propose' && !VALUE_PATTERN.test(input.value)) return 'A value must be one word of at most 40 characters.';
+  if (input.to !== undefined && (input.to.length === 0 || new Set(input.to).size < input.to.length))
+    return 'The list of recipients is empty or contains a duplicate.';
+  const reason = nodeStateReaderOf(world).explainRefusedProposerInput?.(node, input);
+  if (reason === undefined) return `${protocolUiTextsOf(world.config).title} has no proposers.`;
+  return reason === null ? null : `n${input.node} cannot ${input.kind === 'send' ? `send ${input.message}` : 'propose'}: ${reason}.`;
+}
+
 function validateCheckpoint(world: AnyWorld, id: NodeId): string | null {
   const { status, node } = world.node(id);
   if (status !== 'up') return `n${id} is ${status}; expected it to be up.`;
@@ -82,6 +110,7 @@ const requireCrashed = (world: AnyWorld, node: NodeId): string | null =>
   world.node(node).status === 'crashed' ? null : `n${node} is ${world.node(node).status}; expected it to be crashed.`;
 
 function referencedNodes(input: SimulationInput): readonly NodeId[] {
+  if (input.kind === 'propose' || input.kind === 'send') return [input.node, ...(input.to ?? [])];
   if ('node' in input) return [input.node];
   if (input.kind === 'transfer') return [input.to];
   if (input.kind === 'partition') return input.groups.flat();
@@ -118,5 +147,5 @@ export function findRunHeaderError({ config, disks = [] }: RunHeader): string | 
       ) ?? null;
     if (error !== null) return `The disk of n${i + 1}: ${error}.`;
   }
-  return unsupportedSwitchError(config);
+  return findOneValueError(config) ?? unsupportedSwitchError(config);
 }

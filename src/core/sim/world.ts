@@ -23,7 +23,7 @@ import {
   type NodeId,
   type Digest,
 } from '../../base/index.ts';
-import { makeSessionId } from '../../consensus/index.ts';
+import { makeSessionId, initialNodeCount } from '../../consensus/index.ts';
 import { EventQueue, EVENT_TIE_BREAK_ORDER, type ScheduledEvent } from './event-queue.ts';
 import {
   cloneSession,
@@ -238,6 +238,7 @@ export class World<P extends AnyProtocol> {
 
   /** Matches the clients to `config.clients`. New clients start, and surplus clients stop after their current command. */
   reconcileClients(): void {
+    if (this.config.oneValue) return;
     for (let i = 1; i <= this.config.clients; i++) {
       const client = USER_CLIENT_ID + i;
       const s = this.sessions.find((x) => x.client === client) ?? this.open(client, 0, this.nodes[(i - 1) % this.nodes.length]!.id);
@@ -327,7 +328,7 @@ export class World<P extends AnyProtocol> {
 
   /** Starts the nodes and the client workload. Called once, by `makeWorldForProtocol`. */
   begin(): void {
-    const members = initialMembers(Math.max(this.config.nodes, this.header.disks?.length ?? 0));
+    const members = initialMembers(Math.max(initialNodeCount(this.config), this.header.disks?.length ?? 0));
     const settings = nodeSettingsOf(this);
     this.nodes = members.map((id, i) => makeSimNode(this.rules, id, this.config, settings, this.header.disks?.[i]));
     for (const n of this.nodes) bootNode(this, n, this.header.disks?.[n.id - 1] === undefined);

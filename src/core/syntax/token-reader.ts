@@ -17,7 +17,7 @@ import {
   type Slot,
   type Notation,
 } from '../../base/index.ts';
-import { raftTermToBallot, spellOperation, type Ballot, type Operation } from '../../consensus/index.ts';
+import { raftTermToBallot, spellOperation, type Ballot, type Operation, BARE_VALUE_KEY } from '../../consensus/index.ts';
 
 /** Thrown for invalid scenario text. The message gives the found and the expected text. */
 export class ParseError extends Error {
@@ -219,8 +219,7 @@ export function readPartsPerMillion(word: string): number | null {
 
 const EXPECTED_OPERATION = 'a command: x=4, x? (get), del x, x=4 if v2, x=4 if absent';
 
-/** The key under which a run stores a plain value, such as `add`. */
-export const BARE_VALUE_KEY = 'v';
+export { BARE_VALUE_KEY };
 
 /** Words that can follow a missing command, so that they are never read as a plain value. */
 const NOT_A_PLAIN_VALUE = /^(to|from|by|and|or|within|get|del|delete|no-?op)$|[=?×]|.{41}/;

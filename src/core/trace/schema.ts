@@ -2,7 +2,7 @@
 // storage. Every number, string and list is bounded. Invalid data is rejected, never repaired.
 import * as v from 'valibot';
 import { errorResult, ok, formatAddress, USER_CLIENT_ID, parseNotation, type Result } from '../../base/index.ts';
-import type { ReadMode } from '../../consensus/index.ts';
+import { type ReadMode, DIRECTED_MESSAGE_TYPES } from '../../consensus/index.ts';
 import { LECTURE_CONTENTS, BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import {
@@ -74,6 +74,14 @@ export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.varia
     round: v.exactOptional(integer(1, 1_000_000)),
     proposer: v.exactOptional(v.literal(true)),
   }),
+  v.strictObject({
+    kind: v.literal('propose'),
+    node,
+    value: text(40),
+    round: v.exactOptional(integer(1, 1_000_000)),
+    to: v.exactOptional(nodes),
+  }),
+  v.strictObject({ kind: v.literal('send'), node, message: v.picklist(DIRECTED_MESSAGE_TYPES), to: nodes }),
   v.strictObject({ kind: v.literal('break-rule'), name: v.picklist(ALL_RULE_SWITCHES) }),
   v.strictObject({ kind: v.literal('set-node-sync'), node, micros: v.nullable(micros) }),
   v.strictObject({

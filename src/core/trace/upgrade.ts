@@ -26,7 +26,7 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
   ],
   7: [
     ...['hide', 'script', 'logFloor', 'lecture', 'privateNotes', 'generatedTitle', 'explanation', 'skipped'].map(field),
-    ...['checkpoint', 'fail-sync'].map(inputKind),
+    ...['checkpoint', 'fail-sync', 'propose', 'send'].map(inputKind),
     ruleSwitch('retry-fsync'),
   ],
 };

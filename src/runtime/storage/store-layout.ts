@@ -23,6 +23,7 @@ import {
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
 import type { RunBranch } from '../../core/history/run.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
 
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';
@@ -145,7 +146,7 @@ export class StoredRunAssembler {
     const branches = this.read('branches', branchesSchema, 'The stored list of branches');
     if (!branches.ok) return { unreadable: branches.error };
     const runHeader = toRunHeader(header.value);
-    const disks = Math.max(runHeader.config.nodes, cut.value.nodes.length);
+    const disks = Math.max(initialNodeCount(runHeader.config), cut.value.nodes.length);
     for (let node = 0; node < disks; node++) this.countRows(node, cut.value.nodes[node]);
     const { session, title } = header.value;
     const annotations = this.readAbout(cut.value.about ?? null) ?? makeRunAnnotations(title);

@@ -25,6 +25,8 @@ export type MessageDetail =
   | { readonly kind: 'slot' | 'from-slot' | 'up-to-slot' | 'mismatch'; readonly slot: Slot }
   /** `values` is empty if the checkpoint has too many keys to list. */
   | { readonly kind: 'checkpoint'; readonly slot: Slot; readonly values: readonly string[] }
+  /** A value in Paxos for one value. `ballot` is set for a reported vote. */
+  | { readonly kind: 'value'; readonly value: string; readonly ballot?: Ballot }
   | { readonly kind: 'answer'; readonly isGranted: boolean }
   | { readonly kind: 'promised'; readonly ballot: Ballot }
   | { readonly kind: 'command' | 'result'; readonly value: string }

@@ -41,6 +41,8 @@ export function listWordings(detail: MessageDetail | null, terms: Terms, hidden:
       const range = nameRange(terms.slot, 1, detail.slot);
       return detail.values.length === 0 || hidden.state === true ? [[range]] : [[range, detail.values.join(' ')], [range]];
     }
+    case 'value':
+      return [[detail.ballot !== undefined && showsBallots ? `${detail.value} (${formatBallot(detail.ballot)})` : detail.value]];
     case 'answer':
       return [[detail.isGranted ? 'yes' : 'no']];
     case 'promised':

@@ -11,6 +11,8 @@ export type MessageFields = (readonly [string, string])[];
 
 export interface MessageSpec<M> {
   readonly kind: MessageKind;
+  /** Replaces parts of this description for a message with the mark `oneValue`, which Paxos for one value puts on all of its messages. */
+  readonly forOneValue?: Omit<MessageSpec<M>, 'kind' | 'forOneValue'>;
   /** Diagrams draw replies and requests differently. */
   readonly isReply?: true;
   /** True if the message has no payload and therefore counts as a heartbeat. */

@@ -16,20 +16,32 @@ const TABLE: Readonly<Record<string, MessageSpec<AnyMessage>>> = Object.fromEntr
 
 export const MESSAGE_TYPES = Object.keys(TABLE) as readonly AnyMessageType[];
 
-export const messageSpecOf = ({ type }: { readonly type: AnyMessageType }): MessageSpec<AnyMessage> => TABLE[type]!;
+const ONE_VALUE_TABLE: typeof TABLE = Object.fromEntries(
+  Object.entries(TABLE).map(([type, spec]) => [type, { ...spec, ...spec.forOneValue }]),
+);
+const ONE_VALUE_TYPES: readonly AnyMessageType[] = ['Prepare', 'Promise', 'Accept', 'Accepted', 'Reject', 'Decided'];
+
+export const messageSpecOf = ({ type, oneValue }: { readonly type: AnyMessageType; readonly oneValue?: true }): MessageSpec<AnyMessage> =>
+  (oneValue ? ONE_VALUE_TABLE : TABLE)[type]!;
+
+interface ProtocolMode {
+  readonly protocol: ProtocolName;
+  readonly oneValue?: boolean;
+}
 
 /** Returns the protocol whose terminology describes this message type. Client messages use the default protocol. */
 export const protocolOfMessage = (type: string): ProtocolName =>
   protocolNames().find((name) => type in PROTOCOL_DEFINITIONS.get(name).messages) ?? DEFAULT_PROTOCOL;
 
 /** Whether a pattern with this message type can match in a run of the protocol. */
-export function protocolSendsMessage({ protocol }: { readonly protocol: ProtocolName }, type: AnyMessageType): boolean {
+export function protocolSendsMessage({ protocol, oneValue = false }: ProtocolMode, type: AnyMessageType): boolean {
+  if (oneValue || type === 'Decided') return oneValue && ONE_VALUE_TYPES.includes(type);
   const { messages } = PROTOCOL_DEFINITIONS.get(protocol);
   return type in CLIENT_MESSAGES || type in messages || Object.values(messages).some((spec) => spec.alias?.type === type);
 }
 
 /** Returns the message types that can cross the network in a run of the protocol. */
-export const networkMessageTypesOf = (config: { readonly protocol: ProtocolName }): readonly AnyMessageType[] =>
+export const networkMessageTypesOf = (config: ProtocolMode): readonly AnyMessageType[] =>
   MESSAGE_TYPES.filter((type) => protocolSendsMessage(config, type) && messageSpecOf({ type }).toSelf !== true);
 
 /** Whether the message has this type, or has it as an alias. */

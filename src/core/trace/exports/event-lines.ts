@@ -13,6 +13,7 @@ import {
 } from './event-line-data.ts';
 import { isEventDeferred, type ExecutedEvent, type ExportWriter } from './replay-events.ts';
 import { causingEventOf } from '../../narration/described-event.ts';
+import { initialNodeCount } from '../../../consensus/index.ts';
 
 const EVENTS_FORMAT = 'synod-events';
 const EVENTS_VERSION = 1;
@@ -26,7 +27,7 @@ export function makeEventLinesWriter(header: RunHeader): ExportWriter<ExecutedEv
 }
 
 export function headerLine({ config, disks }: RunHeader): object {
-  const nodes = initialMembers(Math.max(config.nodes, disks?.length ?? 0)).map(formatAddress);
+  const nodes = initialMembers(Math.max(initialNodeCount(config), disks?.length ?? 0)).map(formatAddress);
   const members = initialMembers(config.nodes).map(formatAddress);
   const rows = disks === undefined ? {} : { disks: disks.map((d) => d.map((row) => ({ ...row, record: toExternalJson(row.record) }))) };
   const own = protocolPresentationOf(config).eventLines.headerFields(config);

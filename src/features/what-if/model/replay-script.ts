@@ -240,7 +240,7 @@ class ScriptReplayer {
 function findMissingNode(action: ActionDirective, { nodes }: AnyWorld): NodeId {
   const target = action.kind === 'message' ? action.pattern : action.input;
   const named = ['node' in target ? target.node : null, 'from' in target ? target.from : null, 'to' in target ? target.to : null];
-  return named.find((n) => n !== null && n !== undefined && !isClient(n) && n > nodes.length) ?? 0;
+  return named.flat().find((n) => n !== null && n !== undefined && !isClient(n) && n > nodes.length) ?? 0;
 }
 
 /** Whether the action targets a link or a message. A replay skips such an action if its node is not in the cluster. */

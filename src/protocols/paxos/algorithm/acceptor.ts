@@ -50,7 +50,7 @@ export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros,
   const previous = node.log.vote(slot);
   const again = previous !== undefined && sameBallot(previous.ballot, ballot);
   out.push({ kind: 'vote', slot, ballot, entry, again });
-  if (previous !== undefined && !again) preserveChosenEntry(node, previous, m, out);
+  if (previous !== undefined && !again && !node.settings.oneValue) preserveChosenEntry(node, previous, m, out);
   writeThenSend(node, again ? null : storeVote(node, m), from, accepted, 'vote-before-sync', out);
   if (order >= 0) learnCommitIndex(node, m.commitIndex, ballot, from, out);
 }
@@ -70,7 +70,7 @@ export function storeVote(node: PaxosNode, { ballot, slot, entry }: Accept): Dis
 }
 
 // Recovery reads a chosen entry from the slot's last vote. A late Accept from a ballot below the one that chose the slot can replace that
-// vote with another entry, so the chosen entry needs its own record first (rule D7).
+// vote with another entry, so the chosen entry needs its own record first (rule D7). A decision on one value is never stored.
 function preserveChosenEntry(node: PaxosNode, replaced: Vote, m: Accept, out: PaxosNodeEffect[]): void {
   const entry = node.log.chosen(m.slot);
   if (entry === undefined || sameEntry(entry, m.entry) || !sameEntry(entry, replaced.entry)) return;

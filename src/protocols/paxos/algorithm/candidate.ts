@@ -18,8 +18,22 @@ import type { Candidacy, PaxosNode } from './node.ts';
 import { backOff, backoffFactor, becomeCandidate, becomeFollower, stepDown, trackHighestRound } from './role.ts';
 import { hasKnownFault, knownFaultNote } from '../../../consensus/known-faults.ts';
 
-/** Phase 1a: picks a ballot above any that the node has seen, promises it, and asks the other members to promise it. */
+/** Starts an election, which asks all members for promises until it times out. */
 export function startPhase1(node: PaxosNode, why: CandidacyReason, out: PaxosNodeEffect[], options: Pick<Prepare, 'resigned'> = {}): void {
+  prepareBallot(node, why, activeMembers(node), out, options);
+  if (node.settings.broken.has('skip-phase-1')) return;
+  setCandidacyTimer(node, out);
+  out.push(fixedTimerEffect('resend', node.settings.resendMicros));
+}
+
+/** Phase 1a: picks a ballot above any that the node has seen, promises it, and asks the acceptors to promise it. */
+export function prepareBallot(
+  node: PaxosNode,
+  why: CandidacyReason,
+  acceptors: readonly Address[],
+  out: PaxosNodeEffect[],
+  options: Pick<Prepare, 'resigned'> = {},
+): void {
   const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
   const candidacy: Candidacy = { ballot, firstSlot: node.commitIndex + 1, promises: new Map(), ...options };
   const previous = node.promised;
@@ -29,17 +43,18 @@ export function startPhase1(node: PaxosNode, why: CandidacyReason, out: PaxosNod
   const own = buildPromiseMessage(node, prepare);
   out.push({ kind: 'promise', ballot, previous, votes: own.votes.length });
   if (node.settings.broken.has('skip-phase-1')) return void out.push({ kind: 'write', record: promiseRecord(node), then: [] });
-  writeOwnPromise(node, prepare, own, out);
+  writeOwnPromise(node, toOthers(node, acceptors, prepare), own, out);
+}
+
+export function setCandidacyTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const timeout = node.settings.electionTimeoutMicros * backoffFactor(node);
   out.push({ kind: 'timer', timer: 'candidacy', min: timeout, max: 2 * timeout - 1 });
-  out.push(fixedTimerEffect('resend', node.settings.resendMicros));
 }
 
 const makePrepare = ({ promises: _, wasPrepareHeld: _held, ...request }: Candidacy): Prepare => ({ type: 'Prepare', ...request });
 
 // No Prepare is sent before the ballot is on disk. Otherwise the node could use the ballot again after a restart (rule D1).
-function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: PaxosNodeEffect[]): void {
-  const prepares = toOtherMembers(node, prepare);
+function writeOwnPromise(node: PaxosNode, prepares: readonly OutgoingMessage[], own: PromiseMessage, out: PaxosNodeEffect[]): void {
   // A candidate counts its own promise only if it is a member (rule E10).
   const toSelf: OutgoingMessage[] = activeMembers(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
   const { broken } = node.settings;
@@ -48,10 +63,8 @@ function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage,
   out.push({ kind: 'write', record: promiseRecord(node), then: [...prepares, ...toSelf].filter((o) => !early.includes(o)) });
 }
 
-const toOtherMembers = (node: PaxosNode, message: Message): OutgoingMessage[] =>
-  activeMembers(node)
-    .filter((m) => m !== node.id)
-    .map((to) => ({ to, message }));
+const toOthers = (node: PaxosNode, nodes: readonly Address[], message: Message): OutgoingMessage[] =>
+  nodes.filter((m) => m !== node.id).map((to) => ({ to, message }));
 
 /** Counts a promise. A promise for an earlier ballot does not count, because the acceptor may have voted since it sent it (rule L1). */
 export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: PaxosNodeEffect[]): void {
@@ -85,7 +98,7 @@ export function onReject(node: PaxosNode, m: Reject, out: PaxosNodeEffect[]): vo
 
 /** Resends Prepare to the members that have not promised (rule L6). The time that a Prepare waits for an fsync does not count. */
 export function resendPrepare(node: PaxosNode, c: Candidacy, held: readonly MessageBatch<Message>[], out: PaxosNodeEffect[]): void {
-  const unanswered = toOtherMembers(node, makePrepare(c)).filter((o) => !c.promises.has(o.to));
+  const unanswered = toOthers(node, activeMembers(node), makePrepare(c)).filter((o) => !c.promises.has(o.to));
   if (unanswered.length === 0) return;
   if (held.some(({ sends }) => sends.some(({ message }) => message.type === 'Prepare'))) {
     if (!hasKnownFault(node.settings, 'resend-before-sync')) {

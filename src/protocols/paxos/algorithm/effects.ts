@@ -131,7 +131,7 @@ export type PaxosDecision =
       readonly slot: Slot;
       readonly ballot: Ballot;
       readonly entry: Entry;
-      readonly how: 'quorum' | 'commit-index' | 'catch-up';
+      readonly how: 'quorum' | 'commit-index' | 'catch-up' | 'decided';
     }
   /** Rule C4: the leader announced the index of a coordinated checkpoint. */
   | { readonly kind: 'name-checkpoint'; readonly index: Slot }
@@ -190,7 +190,7 @@ export type PaxosDecision =
   | {
       readonly kind: 'ignore';
       readonly what: MessageType;
-      readonly why: 'stale' | 'repeated' | 'proposing' | 'not-leading' | 'damaged' | 'removed' | 'witness' | 'old-members';
+      readonly why: 'stale' | 'repeated' | 'proposing' | 'not-leading' | 'damaged' | 'removed' | 'witness' | 'old-members' | 'directed';
     };
 
 export type PaxosDecisionKind = PaxosDecision['kind'];

@@ -62,6 +62,10 @@ function adoptHighestVote(node: PaxosNode, l: LeaderState, by: NodeId, { slot, b
   l.recoverTo = Math.max(l.recoverTo, slot);
 }
 
+/** The reported vote whose entry the leader must propose in the slot, if there is one (rule L3). */
+export const adoptedVote = (node: PaxosNode, l: LeaderState, slot: Slot): HighestReportedVote | undefined =>
+  node.settings.broken.has('own-value') ? undefined : l.reported.get(slot);
+
 const needsProposal = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =>
   slot > node.commitIndex && node.log.chosen(slot) === undefined && !l.proposals.has(slot);
 
@@ -70,7 +74,7 @@ export function proposeAdoptedEntries(node: PaxosNode, l: LeaderState, out: Paxo
   while (l.nextSlot <= l.recoverTo && mayPropose(node, l, l.nextSlot)) {
     const slot = l.nextSlot++;
     if (!needsProposal(node, l, slot)) continue;
-    const adopted = node.settings.broken.has('own-value') ? undefined : l.reported.get(slot);
+    const adopted = adoptedVote(node, l, slot);
     if (adopted === undefined) propose(node, l, slot, NOOP, 'filled', out);
     else propose(node, l, slot, adopted.entry, 'adopted', out, adopted);
   }
@@ -118,14 +122,27 @@ export function propose(
   adopted?: HighestReportedVote,
 ): void {
   const { ballot } = l;
-  assert(!l.proposals.has(slot), 'L5: a leader proposes once in a slot', { slot, ballot });
   assert(node.log.chosen(slot) === undefined, 'L7: a leader proposes in no slot that it knows to be chosen', { slot, ballot });
-  l.proposals.set(slot, { entry, votes: 0, chosen: false, resends: 0, skipIntervals: 1 });
-  out.push({ kind: 'propose', slot, ballot, entry, why, ...(adopted && { from: adopted.ballot, reporters: adopted.by }) });
+  openProposal(l, slot, entry, why, out, adopted);
   const accept = makeAccept(node, l, slot, entry);
   for (const to of acceptRecipients(node, l, slot)) if (to !== node.id) out.push({ kind: 'send', to, message: accept });
   out.push({ kind: 'vote', slot, ballot, entry, again: false });
   writeThenSend(node, storeVote(node, accept), node.id, { type: 'Accepted', ballot, slot }, 'vote-before-sync', out);
+}
+
+/** Fixes the entry that this ballot proposes in the slot (rule L5). */
+export function openProposal(
+  l: LeaderState,
+  slot: Slot,
+  entry: Entry,
+  why: PaxosDecisionOfKind<'propose'>['why'],
+  out: PaxosNodeEffect[],
+  adopted?: HighestReportedVote,
+): void {
+  const { ballot } = l;
+  assert(!l.proposals.has(slot), 'L5: a leader proposes once in a slot', { slot, ballot });
+  l.proposals.set(slot, { entry, votes: 0, chosen: false, resends: 0, skipIntervals: 1 });
+  out.push({ kind: 'propose', slot, ballot, entry, why, ...(adopted && { from: adopted.ballot, reporters: adopted.by }) });
 }
 
 export const makeAccept = (node: PaxosNode, { ballot }: LeaderState, slot: Slot, entry: Entry): Accept => ({

@@ -65,6 +65,12 @@ export interface Accepted {
   readonly type: 'Accepted';
   readonly ballot: Ballot;
   readonly slot: Slot;
+  /** Set in the copy for a learner of one value, which has not seen the Accept (rule V3). */
+  readonly entry?: Entry;
+}
+/** Announces the value that a ballot has chosen, in Paxos for one value (rule V3). */
+export interface Decided extends Vote {
+  readonly type: 'Decided';
 }
 export interface Reject {
   readonly type: 'Reject';
@@ -170,6 +176,7 @@ export type Message =
   | PromiseMessage
   | Accept
   | Accepted
+  | Decided
   | Reject
   | Heartbeat
   | HeartbeatAck

@@ -88,6 +88,20 @@ export interface PaxosNode extends NodeWithWaitingClients {
   followerLease: { readonly until: Micros; readonly upTo: Slot; readonly ballot: Ballot };
   /** Rules Q4, Q5: reads waiting for this node to apply a slot. */
   reads: FollowerRead[];
+  /** Set only in Paxos for one value. */
+  readonly oneValue?: OneValueState;
+}
+
+/** A crash loses all of this state. */
+export interface OneValueState {
+  /** The value that the node was last asked to propose (rule V1). */
+  wanted: Entry | null;
+  /** Whether the current attempt sends messages only on request (rule V5). */
+  isDirected: boolean;
+  /** For each ballot, a bitmask of the acceptors whose votes the node has counted. Immutable. */
+  votesSeen: Readonly<Record<string, number>>;
+  /** The chosen value, and a ballot that has chosen it (rule V3). */
+  decision: Vote | null;
 }
 
 export interface LeaseGranted {
@@ -274,6 +288,7 @@ export function cloneNode(n: PaxosNode): PaxosNode {
     offers: new Map(n.offers),
     holders: new Map(n.holders),
     reads: n.reads.slice(),
+    ...(n.oneValue && { oneValue: { ...n.oneValue } }),
   };
 }
 

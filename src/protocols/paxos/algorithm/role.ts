@@ -49,6 +49,7 @@ export function trackHighestRound(node: PaxosNode, ballot: Ballot): void {
 
 /** A node that has made a promise gives that candidate a full timeout to take over (rules E1, E3, E5). */
 export function onCandidateContact(node: PaxosNode, isNewBallot: boolean, now: Micros, out: PaxosNodeEffect[]): void {
+  if (node.settings.oneValue) return; // There is no leader to wait for.
   if (isNewBallot) {
     node.leader = 0;
     node.expecting = true;
@@ -60,6 +61,7 @@ export function onCandidateContact(node: PaxosNode, isNewBallot: boolean, now: M
 
 /** Records contact from the leader of `ballot`. */
 export function onLeaderContact(node: PaxosNode, from: NodeId, ballot: Ballot, now: Micros, out: PaxosNodeEffect[]): void {
+  if (node.settings.oneValue) return;
   const late = compareBallots(ballot, node.leaderBallot) < 0;
   if (node.id === from || late) return; // Ignore a leader that a higher ballot has replaced.
   node.attempts = 0;
@@ -127,6 +129,7 @@ export function stepDown(node: PaxosNode, seen: Ballot, why: PaxosDecisionOfKind
   const was = node.role === 'leader' ? 'leader' : 'candidate';
   out.push({ kind: 'step-down', ballot: node.ballot, seen, was, why });
   becomeFollower(node, out);
+  if (node.settings.oneValue) return; // Rule V4 decides whether the proposer tries again.
   if (was === 'candidate' || node.settings.election === 'basic') return backOff(node, out);
   redirectQueuedRequests(node, out);
   if (why === 'cannot-learn') backOff(node, out);

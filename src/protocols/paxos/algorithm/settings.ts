@@ -1,9 +1,9 @@
 import type { Micros } from '../../../base/index.ts';
-import type { QuorumSettings } from '../../../consensus/index.ts';
+import type { QuorumSettings, OneValueCluster } from '../../../consensus/index.ts';
 import type { PaxosRuleSwitch } from './switches.ts';
 import type { CommonSettings, DisabledRules } from '../../../consensus/settings.ts';
 
-export interface PaxosSettings extends CommonSettings, QuorumSettings {
+export interface PaxosSettings extends CommonSettings, QuorumSettings, OneValueCluster {
   /** Rules E1, E3, E4, E7: election mode, which determines which node starts Phase 1 and when. */
   readonly election: 'eager' | 'lazy' | 'basic' | 'ble';
   /** Rule F4: send each Accept to only a quorum. */
@@ -19,6 +19,10 @@ export interface PaxosSettings extends CommonSettings, QuorumSettings {
   readonly checkpointWaitMicros: Micros;
   /** Rule Q4: follower lease duration; 0 disables follower leases. */
   readonly followerLeaseMicros: Micros;
+  /** Whether a proposer for one value waits a random time before it tries again (rule V4). */
+  readonly backoff: boolean;
+  /** While the user delivers the messages, a proposer for one value sets no timers (rule V4). */
+  readonly byHand: boolean;
   /** Disabled rules. Empty for correct Paxos. */
   readonly broken: DisabledRules<PaxosRuleSwitch>;
 }

@@ -45,6 +45,7 @@ import type { PaxosNode } from './node.ts';
 import { reportQueuedRequest, onBatchTimer, onRequest } from './requests.ts';
 import { resendAccepts } from './resend.ts';
 import { resetElectionTimer } from './role.ts';
+import { isOneValueNode, stepOneValueNode } from './extensions/one-value.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
 export function stepPaxosNode(node: PaxosNode, input: NodeInput, now: Micros): PaxosNodeEffect[] {
@@ -53,6 +54,7 @@ export function stepPaxosNode(node: PaxosNode, input: NodeInput, now: Micros): P
     if (input.kind === 'message') reportIgnoredMessage(input.message.type, 'damaged', out);
     return out;
   }
+  if (isOneValueNode(node)) return stepOneValueNode(node, input, now);
   handle(node, input, now, out);
   if (node.damage !== null) return out;
   runEnabledNodeActions(node, now, out);
@@ -80,6 +82,9 @@ function handle(node: PaxosNode, input: NodeInput, now: Micros, out: PaxosNodeEf
       return onReconfigure(node, input.members, input.policy, now, out);
     case 'cancel-reconfigure':
       return onCancelReconfigure(node, out);
+    case 'propose':
+    case 'send':
+      return; // Only Paxos for one value has these inputs.
     default:
       return assertNever(input);
   }
@@ -158,7 +163,8 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
       return onRequest(node, from, m, now, out);
     case 'Reply':
     case 'Redirect':
-      return; // Only clients receive these messages.
+    case 'Decided':
+      return; // No node of Multi-Paxos receives these messages.
     default:
       return assertNever(m);
   }

@@ -38,3 +38,20 @@ export const paxosRuleSwitches = perVocabulary(() => ({
 export type PaxosRuleSwitch = keyof ReturnType<typeof paxosRuleSwitches>;
 
 export const PAXOS_RULE_SWITCH_NAMES = Object.keys(paxosRuleSwitches()) as readonly PaxosRuleSwitch[];
+
+/** The switches whose rules Paxos for one value has too. */
+export const ONE_VALUE_SWITCHES: readonly PaxosRuleSwitch[] = [
+  'promise-before-sync',
+  'vote-before-sync',
+  'own-value',
+  'skip-phase-1',
+  'small-quorum',
+  'reuse-ballot',
+  'ignore-promise',
+  'amnesia',
+  'adopt-any-vote',
+  'forget-vote-ballot',
+  'vote-keeps-promise',
+  'count-old-promise',
+  'retry-fsync',
+];

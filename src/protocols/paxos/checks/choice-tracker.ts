@@ -22,6 +22,7 @@ import {
   type Configuration,
   type QuorumSettings,
 } from '../../../consensus/index.ts';
+import { slotWords, type SlotWords } from './slot-words.ts';
 
 /** A slot's chosen entry, set by the first quorum of votes in one ballot. Immutable. */
 export interface ChosenEntry extends Vote {
@@ -49,7 +50,10 @@ export class ChosenEntryTracker {
   private floor: Slot = 0;
   private prefix: Slot = 0;
 
-  constructor(members: MembershipTracker) {
+  private readonly isOneValue: boolean;
+
+  constructor(members: MembershipTracker, isOneValue = false) {
+    this.isOneValue = isOneValue;
     this.members = members;
   }
 
@@ -104,9 +108,9 @@ export class ChosenEntryTracker {
       if (c.entry === entry) return null;
       const order = compareBallots(ballot, c.ballot);
       if (order >= 0 && sameEntry(c.entry, entry)) return null;
-      if (order === 0) return twoEntriesFinding(slot, { ...c, by: c.ballot.node }, by, entry, event);
+      if (order === 0) return twoEntriesFinding(slotWords(slot, this.isOneValue), { ...c, by: c.ballot.node }, by, entry, event);
       const conflict = this.recordProposal(by, slot, vote, event); // The agreement check (invariant I1) may still need to count this proposal's votes.
-      return order > 0 ? conflictingProposalFinding(slot, c, { by, ballot, entry, event }) : conflict;
+      return order > 0 ? conflictingProposalFinding(slotWords(slot, this.isOneValue), c, { by, ballot, entry, event }) : conflict;
     }
     return this.recordProposal(by, slot, vote, event);
   }
@@ -127,7 +131,7 @@ export class ChosenEntryTracker {
     tally.voters |= 1 << by;
     if (!this.members.isQuorum(slot, tally.voters) || this.members.isObsolete(slot, tally)) return null;
     if (c === undefined) return this.choose(slot, tally, event, tried);
-    return sameEntry(c.entry, tally.entry) ? null : twoChosenFinding(slot, c, tally, event);
+    return sameEntry(c.entry, tally.entry) ? null : twoChosenFinding(slotWords(slot, this.isOneValue), c, tally, event);
   }
 
   /** Counts a vote only for its own entry, and checks nothing. Unlike `onVote`, this stays correct after one ballot has proposed two entries. */
@@ -159,7 +163,7 @@ export class ChosenEntryTracker {
   }
 
   clone(members = this.members.clone()): ChosenEntryTracker {
-    const copy = new ChosenEntryTracker(members);
+    const copy = new ChosenEntryTracker(members, this.isOneValue);
     copy.floor = this.floor;
     copy.prefix = this.prefix;
     copy.chosen = this.chosen.clone();
@@ -180,7 +184,9 @@ export class ChosenEntryTracker {
   private recordProposal(by: NodeId, slot: Slot, { ballot, entry, configuration = 0 }: Vote, event: EventNumber): InvariantFinding | null {
     const known = this.tally(slot, ballot);
     if (known !== undefined)
-      return known.entry === entry || sameEntry(known.entry, entry) ? null : twoEntriesFinding(slot, known, by, entry, event);
+      return known.entry === entry || sameEntry(known.entry, entry)
+        ? null
+        : twoEntriesFinding(slotWords(slot, this.isOneValue), known, by, entry, event);
     appendAt(this.open, slot, { ballot, entry, configuration, by, event, voters: 0 });
     return null;
   }
@@ -194,7 +200,7 @@ export class ChosenEntryTracker {
     for (const other of tallies) {
       tried.I5!++;
       if (compareBallots(other.ballot, t.ballot) > 0 && !sameEntry(other.entry, t.entry) && !this.members.isObsolete(slot, other))
-        return conflictingProposalFinding(slot, choice, other);
+        return conflictingProposalFinding(slotWords(slot, this.isOneValue), choice, other);
     }
     return choice;
   }
@@ -203,39 +209,39 @@ export class ChosenEntryTracker {
 const formatVotes = ({ voters, entry, ballot }: ChosenEntry): string =>
   `${formatNodesOrNobody(nodesInBitmask(voters))} ${phrase('voted for')} ${formatEntryInFinding(entry)} ${phrase('in ballot')} ${formatBallot(ballot)}`;
 
-const chosenFact = (slot: Slot, c: ChosenEntry): string =>
-  `${formatEventPrefix(c.event)} ${formatEntryInFinding(c.entry)} was chosen in slot ${slot}, with ${phrase('votes:counted')} from ${formatNodesOrNobody(nodesInBitmask(c.voters))} ${phrase('in ballot')} ${formatBallot(c.ballot)}.`;
+const chosenFact = (words: SlotWords, c: ChosenEntry): string =>
+  `${formatEventPrefix(c.event)} ${formatEntryInFinding(c.entry)} was chosen${words.inSlot}, with ${phrase('votes:counted')} from ${formatNodesOrNobody(nodesInBitmask(c.voters))} ${phrase('in ballot')} ${formatBallot(c.ballot)}.`;
 
-function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumber): InvariantFinding {
+function twoChosenFinding(words: SlotWords, c: ChosenEntry, t: Tally, event: EventNumber): InvariantFinding {
   return makeInvariantFinding(
     'I1',
     nodesInBitmask(c.voters | t.voters),
-    slot,
-    `Two entries are chosen in slot ${slot}: ${formatEntryInFinding(c.entry)} and ${formatEntryInFinding(t.entry)}.`,
-    chosenFact(slot, c),
-    chosenFact(slot, { ...t, event }),
+    words.slot,
+    `Two ${words.entries} are chosen${words.inSlot}: ${formatEntryInFinding(c.entry)} and ${formatEntryInFinding(t.entry)}.`,
+    chosenFact(words, c),
+    chosenFact(words, { ...t, event }),
   );
 }
 
-function twoEntriesFinding(slot: Slot, known: Proposal, by: NodeId, entry: Entry, event: EventNumber): InvariantFinding {
+function twoEntriesFinding(words: SlotWords, known: Proposal, by: NodeId, entry: Entry, event: EventNumber): InvariantFinding {
   return makeInvariantFinding(
     'I2',
     [known.by, by],
-    slot,
-    `${phrase('Ballot:attempt')} ${formatBallot(known.ballot)} ${byVocabulary('proposes', 'has')} two different entries in slot ${slot}.`,
-    `${formatEventPrefix(known.event)} n${known.by} proposed or accepted ${formatEntryInFinding(known.entry)} for slot ${slot} ${phrase('in ballot')} ${formatBallot(known.ballot)}.`,
-    `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntryInFinding(entry)} for the same slot ${phrase('in:ballot')} the same ${phrase('ballot')}.`,
+    words.slot,
+    `${phrase('Ballot:attempt')} ${formatBallot(known.ballot)} ${byVocabulary('proposes', 'has')} two different ${words.entries}${words.inSlot}.`,
+    `${formatEventPrefix(known.event)} n${known.by} proposed or accepted ${formatEntryInFinding(known.entry)}${words.forSlot} ${phrase('in ballot')} ${formatBallot(known.ballot)}.`,
+    `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntryInFinding(entry)}${words.forSameSlot} ${phrase('in:ballot')} the same ${phrase('ballot')}.`,
   );
 }
 
-function conflictingProposalFinding(slot: Slot, c: ChosenEntry, { by, ballot, entry, event }: Proposal): InvariantFinding {
+function conflictingProposalFinding(words: SlotWords, c: ChosenEntry, { by, ballot, entry, event }: Proposal): InvariantFinding {
   return makeInvariantFinding(
     'I5',
     [by, ...nodesInBitmask(c.voters)],
-    slot,
-    `A higher ${byVocabulary('ballot proposes', 'proposal has')} a different entry in slot ${slot}, which is already chosen.`,
-    chosenFact(slot, c),
-    `${formatEventPrefix(event)} n${by} proposes ${formatEntryInFinding(entry)} in slot ${slot} with the higher ${phrase('ballot')} ${formatBallot(ballot)}.`,
+    words.slot,
+    `A higher ${byVocabulary('ballot proposes', 'proposal has')} ${words.otherThanChosen}.`,
+    chosenFact(words, c),
+    `${formatEventPrefix(event)} n${by} proposes ${formatEntryInFinding(entry)}${words.inSlot} with the higher ${phrase('ballot')} ${formatBallot(ballot)}.`,
   );
 }
 

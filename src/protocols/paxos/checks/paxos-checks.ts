@@ -21,7 +21,7 @@ import {
   type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { nodeBitmask, type Ballot, type Vote } from '../../../consensus/index.ts';
+import { nodeBitmask, type Ballot, type Vote, sameEntry, formatEntry } from '../../../consensus/index.ts';
 import { PaxosRecoverabilityChecker } from './paxos-recoverability.ts';
 
 const IGNORED_COUNTS = emptyInvariantCounts();
@@ -56,10 +56,11 @@ export class PaxosChecks implements InvariantChecks {
     const fresh = world.header.disks === undefined && world.events === 0;
     this.choices = new ChosenEntryTracker(
       new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config), world.config.engine),
+      world.config.oneValue,
     );
     this.checkpoints = new CheckpointChecker(nodes.length);
     this.recoverability = new PaxosRecoverabilityChecker(world);
-    this.promises = new AcceptorPromiseChecker(nodes.length);
+    this.promises = new AcceptorPromiseChecker(nodes.length, world.config.oneValue);
     this.applied = new ApplyChecker(nodes.length, fresh);
     const initialViolation = fresh
       ? null
@@ -184,6 +185,7 @@ export class PaxosChecks implements InvariantChecks {
           this.reads.onLeaseRead(node, note, this.choices.memberships().configurationAt(note.index + 1).slot, event, this.counts),
         );
       case 'chosen':
+        if (world.config.oneValue) return this.onDecisionLearned(node, note);
         return note.how === 'quorum' ? this.onCounted(node, note.slot) : undefined;
       case 'install':
         this.applied.resetAppliedIndex(node, note.index);
@@ -227,6 +229,16 @@ export class PaxosChecks implements InvariantChecks {
     this.choices.forget(truncatedIndex);
     this.syncedChoices?.forget(truncatedIndex);
     this.applied.forget(truncatedIndex);
+  }
+
+  // Nothing is applied in Paxos for one value, so invariant I6 checks what a node learns.
+  private onDecisionLearned(node: NodeId, { slot, entry }: PaxosDecisionOfKind<'chosen'>): void {
+    this.counts.I6!++;
+    const chosen = this.choices.get(slot);
+    if (chosen !== undefined && sameEntry(chosen.entry, entry)) return;
+    const summary = `n${node} learns a value that ${chosen === undefined ? 'is not chosen' : 'differs from the first chosen value'}.`;
+    const belief = `n${node} treats ${formatEntry(entry)} as chosen.`;
+    this.report(makeInvariantFinding('I6', [node], slot, summary, belief, `However, ${this.choices.describeVotes(slot)}.`));
   }
 
   // Invariant I13: when a leader treats a slot as chosen, the votes must form a quorum of that slot's configuration.

@@ -15,6 +15,7 @@ import {
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { logFloorOf } from '../algorithm/checkpoint.ts';
+import { slotWords, type SlotWords } from './slot-words.ts';
 
 type Commitment = 'promise' | 'vote';
 
@@ -51,13 +52,15 @@ const emptyCommitments = (): NodeCommitments => ({
 /** Mutable; copy with `clone()`. */
 export class AcceptorPromiseChecker {
   private words: NodeCommitments[];
+  private readonly isOneValue: boolean;
 
-  constructor(nodes: number) {
+  constructor(nodes: number, isOneValue = false) {
+    this.isOneValue = isOneValue;
     this.words = Array.from({ length: nodes + 1 }, emptyCommitments);
   }
 
   clone(): AcceptorPromiseChecker {
-    const copy = new AcceptorPromiseChecker(0);
+    const copy = new AcceptorPromiseChecker(0, this.isOneValue);
     copy.words = this.words.map((w) => ({ ...w, votes: w.votes.clone() }));
     return copy;
   }
@@ -136,7 +139,7 @@ export class AcceptorPromiseChecker {
     for (let slot = covered + 1; slot < w.votes.length; slot++) {
       const sent = w.votes.get(slot) ?? 0;
       const stored = votes.get(slot) ?? 0;
-      if (stored < sent) return lostVoteFinding(node, slot, sent, stored, event);
+      if (stored < sent) return lostVoteFinding(node, slotWords(slot, this.isOneValue), sent, stored, event);
     }
     return null;
   }
@@ -154,7 +157,7 @@ export class AcceptorPromiseChecker {
     const order = compareBallots(ballot, w.ballot);
     if (order < 0) {
       const summary = `n${node} ${what === 'vote' ? byVocabulary('votes', 'accepts a value') : 'promises'} ${phrase('in:ballot')} a ${phrase('ballot')} lower than a promise that it has sent.`;
-      const action = `${what === 'vote' ? `${byVocabulary('votes in slot', 'accepts a value in slot')} ${slot} ${phrase('in:ballot')}` : 'promises'} ${phrase('ballot')} ${formatBallot(ballot)}`;
+      const action = `${what === 'vote' ? `${byVocabulary('votes', 'accepts a value')}${slotWords(slot, this.isOneValue).inSlot} ${phrase('in:ballot')}` : 'promises'} ${phrase('ballot')} ${formatBallot(ballot)}`;
       const fact = `${formatEventPrefix(event)} it ${action}, which is lower than ${formatBallot(w.ballot)}.`;
       return makeInvariantFinding('I3', [node], what === 'vote' ? slot : null, summary, sentFact(node, w), fact);
     }
@@ -216,15 +219,15 @@ function lostPromiseFinding(node: NodeId, w: NodeCommitments, promised: number, 
   );
 }
 
-function lostVoteFinding(node: NodeId, slot: Slot, sent: number, stored: number, event: EventNumber): InvariantFinding {
+function lostVoteFinding(node: NodeId, words: SlotWords, sent: number, stored: number, event: EventNumber): InvariantFinding {
   const isOwn = ownerOfEncodedBallot(sent) === node;
   return makeInvariantFinding(
     'I4',
     [node],
-    slot,
-    `n${node} crashed and lost ${phrase('a vote:counted')} in slot ${slot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
-    `n${node} ${isOwn ? `counted its own ${phrase('vote:counted')}` : 'sent Accepted'} for slot ${slot} ${phrase('in ballot')} ${formatEncodedBallot(sent)}.`,
-    `${formatEventPrefix(event)} its disk has ${stored === 0 ? `no ${phrase('vote')} in that slot` : `only ${byVocabulary('a vote', 'a value accepted')} ${phrase('in ballot')} ${formatEncodedBallot(stored)} there`}.`,
+    words.slot,
+    `n${node} crashed and lost ${phrase('a vote:counted')}${words.inSlot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
+    `n${node} ${isOwn ? `counted its own ${phrase('vote:counted')}` : 'sent Accepted'}${words.forSlot} ${phrase('in ballot')} ${formatEncodedBallot(sent)}.`,
+    `${formatEventPrefix(event)} its disk has ${stored === 0 ? `no ${phrase('vote')}${words.inThatSlot}` : `only ${byVocabulary('a vote', 'a value accepted')} ${phrase('in ballot')} ${formatEncodedBallot(stored)}${words.there}`}.`,
   );
 }
 

@@ -122,6 +122,7 @@ function ignoreReason(n: PaxosDecisionOfKind<'ignore'>, c: PaxosEventContext): s
           : 'it has already counted that promise';
     case 'removed':
       return 'the sender is no longer a member. It replies with the current membership';
+    case 'directed':
     case 'stale':
       if (n.what === 'InstallCheckpoint') return 'it has already applied those slots';
       if (n.what === 'LeaseGrant') return 'the grant is outdated or does not extend its lease';
@@ -145,7 +146,7 @@ function staleReason(c: PaxosEventContext): string {
 }
 
 // Describes whether the reply waits for a disk sync or was sent at once (nothing to sync, or the sync rule is disabled).
-function describeSyncWait(c: PaxosEventContext, type: 'Promise' | 'Accepted'): string {
+export function describeSyncWait(c: PaxosEventContext, type: 'Promise' | 'Accepted'): string {
   if (c.record.held > 0) return ` It will send ${type} after the fsync.`;
   if (!c.record.sent.some((f) => f.message.type === type)) return '';
   return c.record.written.length > 0

@@ -186,6 +186,7 @@ function describeHowChosen(notes: DecisionsOfKind<'chosen'>, c: PaxosEventContex
     }
     case 'commit-index':
       return `learns from the leader’s commit index that ${what}, because it ${phrase('voted')} there ${phrase('in ballot')} ${formatBallot(n.ballot)}.`;
+    case 'decided':
     case 'catch-up': {
       const h = c.record.happening;
       return `learns from ${h.kind === 'deliver' ? formatAddress(h.flight.from) : 'a peer'} that ${what}.`;

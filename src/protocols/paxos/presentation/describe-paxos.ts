@@ -23,6 +23,8 @@ import {
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import { describeNoElection } from '../../../core/narration/describe-input.ts';
+import { ONE_VALUE_DESCRIBERS } from './describe-one-value.ts';
+import { messageSlotOf } from '../../../core/sim/messages/table.ts';
 
 const NOTE_DESCRIBERS: NoteDescribers = {
   ...ACCEPTOR_DESCRIBERS,
@@ -40,7 +42,11 @@ export const DESCRIBED_DECISION_KINDS = Object.keys(NOTE_DESCRIBERS) as readonly
 export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
   timerCause: (timer) => TIMER_CAUSES[timer],
   sentBeforeFailure: describeSentAccepts,
-  notes: (notes, c) => (NOTE_DESCRIBERS[notes[0]!.kind] as ProtocolNarrator<MultiPaxos>['notes'])(notes, c),
+  notes(notes, c) {
+    const { kind } = notes[0]!;
+    const describe = (c.world.config.oneValue ? ONE_VALUE_DESCRIBERS[kind] : undefined) ?? NOTE_DESCRIBERS[kind];
+    return (describe as ProtocolNarrator<MultiPaxos>['notes'])(notes, c);
+  },
   delivered: describeDelivery,
   sync: describeSync,
   timer: describeTimer,
@@ -168,13 +174,14 @@ function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: PaxosEventConte
 }
 
 function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
-  const slots = flights.flatMap((f) => ('slot' in f.message ? [f.message.slot] : []));
+  const slots = flights.flatMap((f) => ('slot' in f.message ? messageSlotOf(f.message) || [] : []));
   return slots.length === 0 ? '' : ` for ${formatSlotRanges([...new Set(slots)])}`;
 }
 
 function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: PaxosEventContext): EventDescriptionPart {
   const nodeName = formatAddress(h.node);
   const node = c.world.nodes[h.node - 1]?.node;
+  if (c.world.config.oneValue) return nodeSentence(h.node, 'phase1', ['V4'], 'ignores its timer, because messages are delivered by hand');
   switch (h.timer) {
     case 'heartbeat': {
       const ballot = node?.leadership ? `${phrase('ballot')} ${formatBallot(node.leadership.ballot)}, ` : '';
@@ -233,7 +240,7 @@ const TIMER_CAUSES: Readonly<Record<TimerName, string>> = {
 };
 
 function describeSentAccepts({ record }: PaxosEventContext): string {
-  const slots = record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
+  const slots = record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? messageSlotOf(m) || [] : []));
   return slots.length === 0
     ? ''
     : `Its Accepts for ${formatSlotRanges([...new Set(slots)])} were already sent, because they do not wait for its own write.`;

@@ -11,6 +11,7 @@ import {
   type MessageTable,
 } from '../../../core/sim/messages/spec.ts';
 import { checkpointDetail, entriesDetail, votesDetail } from '../../../core/sim/messages/content.ts';
+import { BALLOT_AND_VALUE, PROMISE_WITH_ONE_VOTE } from './one-value-messages.ts';
 
 const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => [phrase('Ballot'), formatBallot(m.ballot)];
 
@@ -44,6 +45,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Prepare: {
     kind: 'phase1',
+    forOneValue: BALLOT_AND_VALUE,
     startsElection: true,
     name: (m) => `Prepare for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     line: (m) => `Prepare ${formatBallot(m.ballot)} from slot ${m.firstSlot}`,
@@ -51,6 +53,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Promise: {
     kind: 'phase1',
+    forOneValue: PROMISE_WITH_ONE_VOTE,
     isReply: true,
     voteReport: (m) => m,
     name: (m) => `Promise for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
@@ -76,6 +79,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Accept: {
     kind: 'phase2',
+    forOneValue: BALLOT_AND_VALUE,
     name: (m) => `Accept (${m.slot}, ${formatBallot(m.ballot)}, ${formatShortEntry(m.entry)})`,
     detail: (m) => entriesDetail(m.slot, [m.entry]),
     line: (m) => `Accept ${m.slot} ${formatBallot(m.ballot)} ${formatEntry(m.entry)}`,
@@ -90,6 +94,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Accepted: {
     kind: 'phase2',
+    forOneValue: BALLOT_AND_VALUE,
     isReply: true,
     name: (m) => `Accepted for slot ${m.slot} (${phrase('ballot')} ${formatBallot(m.ballot)})`,
     line: (m) => `Accepted ${m.slot} ${formatBallot(m.ballot)}`,
@@ -229,6 +234,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     ],
     slot: (m) => m.slot,
   },
+  Decided: { kind: 'phase2', ...BALLOT_AND_VALUE },
 };
 
 function promiseFields(m: PromiseMessage): MessageFields {

@@ -142,7 +142,7 @@ const CURRENT_ALGORITHM: PaxosAlgorithm = {
 // The fields that the nodes of every engine have. Adapters must read the others through `PaxosAlgorithm`.
 type SharedChange = Omit<MembershipChange, 'round'>;
 type SharedLeader = Omit<LeaderState, 'change' | 'resumeSlot'> & { change: SharedChange | null };
-type SharedNode = Omit<PaxosNode, 'leadership'> & { leadership: SharedLeader | null };
+type SharedNode = Omit<PaxosNode, 'leadership' | 'settings'> & { leadership: SharedLeader | null };
 
 export function paxosAlgorithmOf({ engine }: Pick<PaxosSettings, 'engine'>): PaxosAlgorithm {
   if (!usesReleasedAlgorithm(engine)) return CURRENT_ALGORITHM;

@@ -18,6 +18,7 @@ import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import { explainNoCheckpoint } from '../algorithm/checkpoint.ts';
+import { explainRefusedProposerInput } from '../algorithm/extensions/one-value.ts';
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
@@ -32,6 +33,8 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   highestRound: (node) => node.roundSeen,
   electionTimer: (node) => (node.role === 'candidate' ? 'candidacy' : 'election'),
   explainNoElection,
+  explainRefusedProposerInput,
+  wanted: (node) => node.oneValue?.wanted ?? null,
   isRefusal: (n) => (n.kind === 'transfer' || n.kind === 'membership') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),

@@ -64,6 +64,9 @@ function handle(s: RaftServer, input: RaftInput, now: Micros, out: RaftEffect[])
       return onReconfigure(s, input.members, now, out);
     case 'cancel-reconfigure':
       return onCancelReconfigure(s, out);
+    case 'propose':
+    case 'send':
+      return; // Only Paxos for one value has these inputs.
     default:
       return assertNever(input);
   }

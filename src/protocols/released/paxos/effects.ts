@@ -21,7 +21,7 @@ export type TimerName =
   | 'checkpoint-bound'
   | 'lease';
 
-export type NodeInput = Exclude<GenericNodeInput<Message, TimerName>, { kind: 'checkpoint' }>;
+export type NodeInput = Exclude<GenericNodeInput<Message, TimerName>, { kind: 'checkpoint' | 'propose' | 'send' }>;
 
 export type CandidacyReason = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected';
 export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'witness' | 'membership' | 'no-quorum' | 'too-slow';

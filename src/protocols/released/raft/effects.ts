@@ -8,7 +8,7 @@ import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../../
 
 export type RaftTimer = 'election' | 'heartbeat' | 'resend' | 'checkpoint';
 
-export type RaftInput = Exclude<GenericNodeInput<RaftMessage, RaftTimer>, { kind: 'checkpoint' }>;
+export type RaftInput = Exclude<GenericNodeInput<RaftMessage, RaftTimer>, { kind: 'checkpoint' | 'propose' | 'send' }>;
 
 export type RaftEffect = HostEffect<RaftMessage, RaftRecord, RaftTimer> | RaftDecision;
 
