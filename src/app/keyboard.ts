@@ -1,6 +1,6 @@
 // Global key handler, which runs the registered commands. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs) keep
 // their own keys.
-import { findShortcut, getCommand, listShortcuts } from '../ui/state/commands.ts';
+import { findShortcut, getCommand, listShortcuts, executeCommand } from '../ui/state/commands.ts';
 import type { CommandId } from '../ui/state/feature-registry.ts';
 import { dismissNotice } from '../ui/state/notices.ts';
 import { isPresentingToClass } from '../ui/state/open-run.ts';
@@ -109,5 +109,5 @@ async function runShortcut({ command, digit }: ShortcutMatch): Promise<void> {
   if (lecture === 'hall' && !inAudienceView) return;
   if (embed && exitsEmbed) setEmbedMode(false);
   if (getCommand(command).drawer === drawer) closeDrawer();
-  else await getCommand(command).run(digit);
+  else await executeCommand(command, digit);
 }

@@ -27,7 +27,8 @@ const isolateNode = (node: number): Promise<void> => sendSimInput({ kind: 'isola
 const hasLeader = ({ frame }: RunState): boolean => (frame?.leader ?? null) !== null;
 
 /** An assignment offers no script, because one could solve it. */
-const runsScript = (script: ScriptId): Pick<AppCommand, 'isEnabled' | 'needs' | 'run'> => ({
+const runsScript = (script: ScriptId): Pick<AppCommand, 'isEnabled' | 'needs' | 'onlyFor' | 'run'> => ({
+  onlyFor: 'log',
   isEnabled: ({ run }) => assignedBookmark(run) === undefined,
   needs: 'editing',
   run: () => runScript(script),
@@ -36,6 +37,7 @@ const runsScript = (script: ScriptId): Pick<AppCommand, 'isEnabled' | 'needs' | 
 export const CLUSTER_COMMANDS = {
   crashLeader: {
     label: 'Crash the leader',
+    onlyFor: 'log',
     icon: PowerOff,
     tooltip: 'Another node will start an election.',
     shortcut: { key: 'X', group: 'Actions' },
@@ -69,6 +71,7 @@ export const CLUSTER_COMMANDS = {
   },
   isolateLeader: {
     label: 'Isolate the leader',
+    onlyFor: 'log',
     tooltip: 'The leader keeps running, but its links are cut.',
     isEnabled: hasLeader,
     needs: 'partitions',
@@ -113,6 +116,7 @@ export const CLUSTER_COMMANDS = {
   },
   checkpoint: {
     label: 'Take a checkpoint on a node',
+    onlyFor: 'log',
     icon: Save,
     tooltip: 'The node saves its state, and discards the entries that it has applied.',
     needs: 'checkpoints',
@@ -123,18 +127,21 @@ export const CLUSTER_COMMANDS = {
   },
   election: {
     label: 'Start an election on the selected node',
+    onlyFor: 'log',
     tooltip: 'The node tries to become the leader now.',
     needs: 'elections',
     run: onNode(requestElection),
   },
   electionTimer: {
     label: 'Fire the election timer of the selected node',
+    onlyFor: 'log',
     tooltip: 'The node acts as if its election timer had run out.',
     needs: 'elections',
     run: onNode((node) => sendSimInput({ kind: 'election-timer', node })),
   },
   transfer: {
     label: 'Make the selected node the leader',
+    onlyFor: 'log',
     tooltip: 'The current leader transfers leadership to the node.',
     needs: 'elections',
     run: onNode((to) => sendSimInput({ kind: 'transfer', to })),
@@ -142,7 +149,7 @@ export const CLUSTER_COMMANDS = {
   isolate: {
     label: 'Isolate',
     icon: Unlink,
-    tooltip: 'Cuts the node’s links to all other nodes and clients.',
+    tooltip: 'Cuts all of the node’s links.',
     shortcut: { key: 'I', group: 'Actions', description: 'Isolate the selected node' },
     needs: 'partitions',
     run: onNode(isolateNode),
@@ -206,6 +213,7 @@ export const CLUSTER_COMMANDS = {
   },
   command: {
     label: 'Send a client command',
+    onlyFor: 'log',
     shortcut: { key: 'N', group: 'Actions', exitsEmbed: true },
     run: () => {
       openDrawer('clients');

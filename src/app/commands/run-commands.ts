@@ -3,7 +3,7 @@ import type { BuiltInScenario } from '../../core/scenario/first-visit-scenarios.
 import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
-import { useRunState, type RunState } from '../../ui/state/run-state.ts';
+import { useRunState, type RunState, isOneValueRun } from '../../ui/state/run-state.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../core/sim/protocol-registry.ts';
 import { runTransition } from '../../ui/state/transitions.ts';
 
@@ -12,7 +12,7 @@ const SEED_RANGE = 100_000;
 export const RUN_COMMANDS = {
   newRun: {
     label: 'New run',
-    tooltip: 'Five nodes and a leader. You add the commands and faults.',
+    tooltip: () => (isOneValueRun() ? 'Three acceptors and two proposers.' : 'Five nodes and a leader. You add the commands and faults.'),
     menu: { name: 'Scenarios', order: 12 },
     isEnabled: isRunReady,
     run: openNewRun,
@@ -29,12 +29,37 @@ export const RUN_COMMANDS = {
     isEnabled: isRunReady,
     run: () => rerun((seed) => (seed * 31 + 17) % SEED_RANGE),
   },
+  startOver: {
+    label: 'Start over',
+    tooltip: 'Starts an empty cluster with the same nodes.',
+    onlyFor: 'one-value',
+    run: startOver,
+  },
   usePaxos: protocolCommand(DEFAULT_PROTOCOL, 10),
   useRaft: protocolCommand('raft', 11),
+  useOneValue: {
+    label: 'Paxos for one value',
+    tooltip: 'Proposers and acceptors choose a single value, in three chapters.',
+    keywords: 'single-decree basic synod',
+    menu: { name: 'Protocol', order: 12 },
+    isChecked: isOneValueRun,
+    isEnabled: isRunReady,
+    run: () => runTransition(() => openBuiltInScenario('one-phase')),
+  },
 } satisfies Record<string, AppCommand>;
+
+function startOver(): Promise<void> {
+  return runTransition(async () => (await import('../../ui/state/one-value-runs.ts')).openEmptyCluster());
+}
+
+async function openBuiltInScenario(id: string): Promise<void> {
+  const { title, text } = (await import('../../core/scenario/built-in-scenarios.ts')).findBuiltInScenario(id)!;
+  await openAndPlayScenario(title, text);
+}
 
 /** Only the protocol is kept. The long client timeout keeps retries out of a failover. */
 async function openNewRun(): Promise<void> {
+  if (isOneValueRun()) return openBuiltInScenario('two-proposers');
   const protocol = useRunState.getState().frame?.config.protocol ?? DEFAULT_PROTOCOL;
   const cluster = `cluster 5 protocol=${protocol} clients=0 pre-vote=no client-timeout=600ms`;
   await openScenarioPaused(`New ${protocolInfoOf({ protocol }).texts.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`);
@@ -42,17 +67,23 @@ async function openNewRun(): Promise<void> {
 
 async function rerun(nextSeed: (seed: number) => number): Promise<void> {
   const { run, frame } = useRunState.getState();
-  if (run !== null && frame !== null) await openNewCluster(run.title, { ...frame.config, seed: nextSeed(frame.config.seed) });
+  if (run === null || frame === null) return;
+  const config = { ...frame.config, seed: nextSeed(frame.config.seed) };
+  // An empty cluster must not have the title of a chapter or an example.
+  await openNewCluster(config.oneValue ? 'Paxos for one value' : run.title, config);
 }
 
 const usesProtocol = ({ frame }: RunState, protocol: ProtocolName): boolean =>
-  protocolInfoOf(frame?.config) === protocolInfoOf({ protocol });
+  frame?.config.oneValue !== true && protocolInfoOf(frame?.config) === protocolInfoOf({ protocol });
 
 function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
   const { title } = protocolInfoOf({ protocol }).texts;
   return {
     label: title,
-    tooltip: (texts) => (texts.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`),
+    tooltip: (texts) => {
+      if (isOneValueRun()) return `Starts the story of ${title}.`;
+      return texts.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`;
+    },
     menu: { name: 'Protocol', order },
     isChecked: (state) => usesProtocol(state, protocol),
     isEnabled: isRunReady,
@@ -72,8 +103,7 @@ async function switchProtocol(protocol: ProtocolName): Promise<void> {
     findBuiltInScenario('intro')!,
     findBuiltInScenario('raft-intro')!,
   ];
-  if (stories.some(({ title }) => title === state.run?.title))
-    return void (await openAndPlayScenario(storyOf(protocol).title, storyOf(protocol).text));
+  if (isOneValueRun(state) || stories.some(({ title }) => title === state.run?.title)) return openBuiltInScenario(storyOf(protocol).id);
   // This also drops the broken rules that the other protocol does not have.
   const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
   await openNewCluster(formatRunTitleFromConfig(config), config);

@@ -24,6 +24,7 @@ export const TOOL_COMMANDS = {
   },
   clients: {
     label: 'Clients',
+    onlyFor: 'log',
     tooltip: 'Set the load, or send your own commands.',
     menu: { name: 'Experiment', order: 13 },
     ...opensDrawer('clients'),
@@ -54,6 +55,7 @@ export const TOOL_COMMANDS = {
   },
   metrics: {
     label: 'Metrics',
+    onlyFor: 'log',
     tooltip: 'Latency, throughput and message counts.',
     menu: { name: 'Analyze', order: 11 },
     ...opensDrawer('numbers'),

@@ -3,12 +3,13 @@ import type { ReactNode } from 'react';
 import { ToggleSwitch } from '../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { KeyCap, useEnabledShortcut } from '../../ui/kit/KeyHint.tsx';
-import { listShortcuts, resolveAppCommandText, type ListedShortcut } from '../../ui/state/commands.ts';
+import { listShortcuts, resolveAppCommandText, type ListedShortcut, isCommandOffered } from '../../ui/state/commands.ts';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import type { Shortcut } from '../../ui/state/shortcut.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import './help.css';
+import { useRunState } from '../../ui/state/run-state.ts';
 
 export function KeysDialog() {
   const letterKeys = useUiState((c) => c.letterKeys);
@@ -16,7 +17,7 @@ export function KeysDialog() {
     <Dialog
       title="Keyboard shortcuts"
       width="wide"
-      text="Start with the first five. Tab moves between controls, F6 between panels, and the arrow keys between the cells of the log."
+      text="Start with the first group. Tab moves between controls, F6 between panels, and the arrow keys between the cells of the log."
     >
       <ToggleSwitch
         label="Single-key shortcuts"
@@ -64,13 +65,16 @@ const renderRow = (shortcut: ListedShortcut): ReactNode => <KeyRow key={shortcut
 
 function KeyRow({ shortcut }: { readonly shortcut: ListedShortcut }) {
   const enabled = useEnabledShortcut(shortcut.id) !== undefined;
+  const texts = useProtocolTexts();
+  const isOffered = useRunState((state) => isCommandOffered(shortcut.id, state));
+  if (!isOffered) return null;
   return (
     <div className="key-row" data-off={!enabled || undefined}>
       <dt>
         <KeyCap value={shortcut.key} />
       </dt>
       <dd>
-        {resolveAppCommandText(shortcut.description, useProtocolTexts())}
+        {resolveAppCommandText(shortcut.description, texts)}
         {!enabled && <span className="unseen"> (disabled)</span>}
       </dd>
     </div>

@@ -24,7 +24,8 @@ const FIELDS_WITH_DEFAULTS = Object.keys(DEFAULT_NOTATION) as (keyof typeof DEFA
 const FIELDS = [...FIELDS_WITH_DEFAULTS, 'labels'] as const;
 
 export const isDefaultNotation = (notation: Notation): boolean =>
-  notation.labels === undefined && FIELDS_WITH_DEFAULTS.every((field) => (notation[field] ?? DEFAULT_NOTATION[field]) === DEFAULT_NOTATION[field]);
+  notation.labels === undefined &&
+  FIELDS_WITH_DEFAULTS.every((field) => (notation[field] ?? DEFAULT_NOTATION[field]) === DEFAULT_NOTATION[field]);
 
 /** The longest name that fits a node on the board. */
 export const MAX_NODE_NAME_LENGTH = 10;

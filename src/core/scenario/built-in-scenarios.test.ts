@@ -29,6 +29,10 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'raft-story': ['election'],
   intro: ['applied 2 on n3'],
   'raft-intro': ['applied 4 on n3'],
+  'one-phase': ['chosen 1 v=milk on n1'],
+  'late-proposer': ['adoption 1 n5', 'chosen 1 v=tea on n5'],
+  livelock: ['refusal', 'back-off n4', 'chosen 1 v=milk everywhere'],
+  'two-proposers': [],
   failover: ['election n1', 'no-op 4'],
   calm: ['election', 'applied 3 everywhere'],
   'nine-nodes': ['applied 8 everywhere'],
@@ -155,11 +159,13 @@ describe('the list of built-in scenarios', () => {
 describe('each built-in scenario', () => {
   it.each(BUILT_IN_SCENARIOS.map((w) => [w.id, w] as const))('%s opens in the expected state and continues as expected', (id, w) => {
     const o = openOrThrow(w.text);
-    expect(o.violation).toBeNull();
+    // This chapter opens at its start, and its lines continue past the violation.
+    const violationInSetup = id === 'one-phase' ? 'I5' : undefined;
+    expect(o.violation?.invariant).toBe(violationInSetup);
     const { world, checks, violation } = replayToStart(o);
-    expect(violation).toBeNull();
+    expect(violation?.invariant).toBe(violationInSetup);
     expect(o.startAt).toBeGreaterThanOrEqual(world.now);
-    expect(o.startAt).toBeLessThanOrEqual(world.nextAt()!);
+    expect(o.startAt).toBeLessThanOrEqual(world.nextAt() ?? Infinity);
     const found = continueRun(world, checks, EXPECTED_CONDITIONS[id]!);
     expect(found?.invariant ?? 'none').toBe(EXPECTED_VIOLATIONS[id] ?? 'none');
   });

@@ -9,6 +9,7 @@ export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.
 /** The IDs in display order, with one array for each group. */
 const ORDER = [
   ['story', 'raft-story', 'intro', 'raft-intro', 'failover', 'calm', 'nine-nodes'],
+  ['one-phase', 'late-proposer', 'livelock', 'two-proposers'],
   ['leader-dies', 'duelling', 'by-hand', 'paused', 'churn', 'lazy', 'basic'],
   [
     'lost-accept',

@@ -76,6 +76,7 @@ export const ONE_NODE_MESSAGE = 'A partition needs at least two nodes.';
 
 /** Returns the script, or the reason why no state of this cluster allows it. */
 export function selectScript(name: ScriptName, world: AnyWorld): Result<Script> {
+  if (world.config.oneValue) return errorResult('This needs a log, and this run decides only one value.');
   const protocol = protocolStepsOf(world.config);
   if (protocol.modes(world.config).isBasic) return errorResult('This needs a lasting leader, and Basic Paxos has none.');
   switch (name) {

@@ -14,6 +14,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
     commands: {
       compare: {
         label: 'Compare regions and protocols',
+        onlyFor: 'log',
         icon: Scale,
         tooltip: 'Benchmark Multi-Paxos and Raft, or find the best region for the leader.',
         menu: { name: 'Compare', order: 13 },
@@ -21,6 +22,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
       },
       compareLeaders: {
         label: 'Where should the leader be?',
+        onlyFor: 'log',
         icon: Scale,
         run: async () => {
           (await import('./state/protocol-comparison.ts')).showComparisonTab('leader');
@@ -29,6 +31,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
       },
       raft: {
         label: 'Compare Multi-Paxos and Raft',
+        onlyFor: 'log',
         icon: Columns2,
         shortcut: { key: 'Shift+R', group: 'Page' },
         before: 'drawer',

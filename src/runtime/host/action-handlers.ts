@@ -20,6 +20,7 @@ export const actionHandlers = {
   input: (context, { input, joined = false, settles = false, rewindFrom }) =>
     queueMutation(context, async (run) => {
       const { playhead } = context;
+      context.playbackLoop.resumeIfSuspended();
       if (rewindFrom !== undefined) {
         const { applyWithRewind } = await import('./rewind-action.ts');
         const { forked, keptBranch } = applyWithRewind(run, playhead, input, rewindFrom);

@@ -91,10 +91,18 @@ export class LiveRun {
   blockedReason(): string | null {
     const { timeline: t } = this;
     if (!t.atTip) return null;
+    if (this.isWaitingForUser)
+      return t.live.world.flights().length > 0 ? 'Click a waiting message to deliver it.' : 'Nothing more happens until a proposer acts.';
     return (
       t.stopped() ??
       (this.recorder.readOnly ? READ_ONLY_MESSAGE : t.nextAt() === null ? 'The run is over, because no more events are scheduled.' : null)
     );
+  }
+
+  /** Paxos for one value has no heartbeats, so it runs out of events whenever it waits for the user. */
+  get isWaitingForUser(): boolean {
+    const { timeline } = this;
+    return timeline.header.config.oneValue && !this.recorder.readOnly && timeline.stopped() === null && timeline.nextAt() === null;
   }
 
   /** Advances by one event. Returns null if the run is blocked; `blockedReason` says why. */

@@ -24,6 +24,7 @@ import {
 import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
 import { prepareTraceExport } from './replay-trace.ts';
 import { loadDeferredCode } from './load-deferred-code.ts';
+import { inheritNotation } from '../../core/scenario/role-notation.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
 const MAX_LINK_DIGESTS = 8;
@@ -33,10 +34,11 @@ export const openHandlers = {
 
   'open-config': (context, { title, config, at = 0, electsLeader = false }) =>
     replaceRun(context, () => {
-      const about = makeRunAnnotations(title, context.run?.timeline.annotations.notation);
+      const previous = context.run?.timeline;
+      const about = makeRunAnnotations(title, inheritNotation(config, previous?.header.config, previous?.annotations.notation));
       const election = { event: 0, at: 0, input: { kind: 'campaign', node: 1 } } as const;
       // The other election modes choose their own first candidate.
-      const script = electsLeader && config.election === 'eager' ? [election] : [];
+      const script = electsLeader && !config.oneValue && config.election === 'eager' ? [election] : [];
       return timelineFromHeader(context, about, { config }, script, (t) => (t.nextAt() ?? Infinity) > at, at);
     }),
 

@@ -24,6 +24,7 @@ import { replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
 import { setUpStory } from '../../core/scripts/plan-script.ts';
 import { loadDeferredCode } from './load-deferred-code.ts';
+import { findOneValueChapter } from '../../core/steps/story/one-value-chapters.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
@@ -40,7 +41,8 @@ export async function timelineFromScenario(context: HandlerContext, title: strin
   const story = s.startEvent === 0 ? setUpStory(runTitle, s.header) : null;
   if (story !== null) return timelineFromHeader(context, about, story.header, story.journal, () => true, 0);
   const created = await timelineFromHeader(context, about, s.header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
-  if (!isIntroTitle(runTitle)) return created;
+  const isChapter = s.header.config.oneValue && findOneValueChapter(runTitle) !== undefined;
+  if (!isIntroTitle(runTitle) && !isChapter) return created;
   created.timeline.seek(0);
   return { ...created, at: 0 };
 }

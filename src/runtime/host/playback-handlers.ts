@@ -29,9 +29,12 @@ export const playbackHandlers = {
   play: (context, request) =>
     queueMutation(context, (run) => {
       const { speed, tempo = null, mayStand = false } = request;
-      const stuck = tempo !== null && run.steps.nextOfSameEvent() !== undefined ? null : run.blockedReason();
+      const canPlay = run.isWaitingForUser || (tempo !== null && run.steps.nextOfSameEvent() !== undefined);
+      const stuck = canPlay ? null : run.blockedReason();
       if (stuck !== null && mayStand) return;
       if (stuck !== null) throw new UserFacingError(stuck);
+      if (run.isWaitingForUser && !mayStand && run.steps.nextOfSameEvent() === undefined)
+        context.sender.notice({ id: 'waiting', tone: 'info', title: 'The run waits for you', text: run.blockedReason()! });
       context.playbackLoop.play(speed, makeStopCondition(context, run, request), tempo);
     }),
 

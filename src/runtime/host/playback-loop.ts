@@ -32,6 +32,8 @@ export class PlaybackLoop {
   private until: PlaybackStopCondition | null = null;
   private eventsLeft = Infinity;
   private running = false;
+  /** Playback has stopped only because the run waits for the user, so it continues after the next action. */
+  private isSuspended = false;
   /** The state through which the playhead glides at the automatic speed. */
   private glideKey = '';
   private committedAt = Number.NEGATIVE_INFINITY;
@@ -44,6 +46,7 @@ export class PlaybackLoop {
   /** Starts playback from the displayed state. Call only from the engine host's task queue. */
   play(speed: number, until: PlaybackStopCondition | null = null, tempo: number | null = null): void {
     this.endUntil(false);
+    this.isSuspended = false;
     this.until = until;
     this.eventsLeft = until?.maxEvents ?? Infinity;
     this.parts.playhead.play(speed, tempo);
@@ -54,9 +57,22 @@ export class PlaybackLoop {
 
   /** Pauses playback and saves the run up to the branch's last event. Call only from the task queue. */
   async pause(): Promise<void> {
+    this.isSuspended = false;
     this.stop(false);
     const run = this.parts.run();
     if (run !== null) await run.recorder.commitAtTip(run.timeline);
+  }
+
+  resumeIfSuspended(): void {
+    const { speed, tempo } = this.parts.playhead;
+    if (this.isSuspended) this.play(speed, null, tempo);
+  }
+
+  private async pauseAtEnd(run: LiveRun): Promise<void> {
+    const suspends = this.parts.playhead.playing && this.until === null && run.isWaitingForUser;
+    await this.pause();
+    this.isSuspended = suspends;
+    if (suspends) this.parts.playhead.set(run.timeline.shown.at);
   }
 
   setSpeed(speed: number, tempo: number | null): void {
@@ -116,7 +132,7 @@ export class PlaybackLoop {
     const horizon = playhead.at();
     let behind = false;
     for (let n = 1; playhead.playing && !behind; n++) {
-      if (run.blockedReason() !== null) await this.pause();
+      if (run.blockedReason() !== null) await this.pauseAtEnd(run);
       else if (timeline.nextAt()! > horizon) break;
       else {
         const record = run.forward();
@@ -160,7 +176,7 @@ export class PlaybackLoop {
       else steps.select({ event: event + 1, index: 0 });
       if (this.until?.holds() === true) await this.finishUntil(run, true);
     }
-    await this.pause();
+    await this.pauseAtEnd(run);
     return 0;
   }
 

@@ -16,6 +16,7 @@ import type { InputJournalEntry } from '../../core/sim/types.ts';
 import { buildStoryFrame } from '../../core/steps/story/project-story.ts';
 import { isStoryRun } from '../../core/steps/story/progress.ts';
 import { rewordViolations } from './reword-violations.ts';
+import { buildOneValueStoryFrame } from '../../core/steps/story/one-value-story.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly onlyAtSteps: boolean };
 
@@ -120,11 +121,13 @@ export class StepCursor {
 
   /** Fast playback has no steps, because they would change faster than anyone can read. */
   board(request: BoardOptions, isFast: boolean): BoardFrame {
-    const { source, index } = this.steps();
+    const { source, index, narration } = this.steps();
     const board = buildBoardFrame(this.timeline.shown, source, isFast ? null : index, {
       ...request,
       stepIndex: this.position.index,
     });
+    if (typeof narration === 'object' && this.timeline.header.config.oneValue)
+      return { ...board, story: buildOneValueStoryFrame(narration, this.timeline.shown, this.position, { source, index }) };
     return isStoryRun(this.timeline) ? { ...board, story: buildStoryFrame(this.timeline.shown, source.journal, index) } : board;
   }
 

@@ -1,5 +1,5 @@
 // Buttons that take their label, icon, tooltip, shortcut, availability and action from a command. Props override these values.
-import { getCommand, resolveAppCommandText, runCommand } from '../state/commands.ts';
+import { getCommand, resolveAppCommandText, runCommand, isCommandOffered } from '../state/commands.ts';
 import type { CommandId } from '../state/feature-registry.ts';
 import { useProtocolTexts } from '../state/protocol-texts.ts';
 import { useRunState } from '../state/run-state.ts';
@@ -29,9 +29,12 @@ function useButtonProps({ command, disabled = false, ...overrides }: CommandButt
 
 export function CommandButton(props: CommandButtonProps) {
   const { label, children = label, ...rest } = useButtonProps(props);
-  return <Button {...rest}>{children}</Button>;
+  const isOffered = useRunState((state) => isCommandOffered(props.command, state));
+  return isOffered && <Button {...rest}>{children}</Button>;
 }
 
 export function CommandIconButton(props: CommandButtonProps) {
-  return <IconButton {...useButtonProps(props)} />;
+  const buttonProps = useButtonProps(props);
+  const isOffered = useRunState((state) => isCommandOffered(props.command, state));
+  return isOffered && <IconButton {...buttonProps} />;
 }

@@ -6,7 +6,7 @@ import { findLockReason } from '../state/locks.ts';
 import { focusChainOf, restoreFocus, type FocusChain } from './focus.ts';
 import { KeyHint } from './KeyHint.tsx';
 import { closeMenu, useMenu, type CommandMenuItem, type FocusableElement, type MenuAction, type MenuItem } from './Menu.tsx';
-import { getCommand, runCommand } from '../state/commands.ts';
+import { getCommand, runCommand, isCommandOffered } from '../state/commands.ts';
 import { useRunState } from '../state/run-state.ts';
 import './choose.css';
 
@@ -97,6 +97,7 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
         </DropdownMenu.Item>
       );
     }
+    if ('command' in item && !isCommandOffered(item.command)) return null;
     const { label, sentence, icon: Icon, keys, look, needs, disabled, checked, run } = 'command' in item ? toMenuAction(item) : item;
     const lock = findLockReason(useRunState.getState(), needs);
     // Each lock is explained once, so that the allowed actions stay in view.

@@ -113,6 +113,7 @@ async function requestInput(fields: Omit<Extract<EngineRequest, { type: 'input' 
   const branchBefore = useRunState.getState().run?.branches.find((b) => b.current)?.name;
   const reply = await requestOrShowError('The action was not applied', () => engine.request('input', fields));
   if (reply === null) return false;
+  dismissNotice('waiting');
   // A frozen engine does not name the branch.
   notifyForked(isOnFrozenEngine() && reply.forked !== null ? branchBefore : reply.keptBranch);
   return true;

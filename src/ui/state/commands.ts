@@ -2,9 +2,10 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
 import { featureRegistry, type CommandId, type DrawerName } from './feature-registry.ts';
-import type { Permissions, RunState } from './run-state.ts';
+import { type Permissions, type RunState, isOneValueRun } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';
 import { openDrawer } from './ui-state.ts';
+import { showNotice } from './notices.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
 export type AppCommandText = string | ((texts: ProtocolUiStrings) => string);
@@ -41,6 +42,8 @@ export interface AppCommand {
   readonly before?: CommandId;
   /** Returns false to disable the command's buttons and menu items. Its shortcut still works, so that `run` can explain why. */
   readonly isEnabled?: (state: RunState) => boolean;
+  /** Limits the command to runs with a log, or to Paxos for one value. In other runs it is hidden, and its shortcut says why. */
+  readonly onlyFor?: 'log' | 'one-value';
   /** Like `isEnabled`, for a read-only run or an assignment. */
   readonly needs?: Permissions;
   /** `target` is the ID of the node, message or branch to act on, or the digit of a `1-9` key. */
@@ -55,7 +58,24 @@ export function getCommand(id: CommandId): AppCommand {
 
 export const findShortcut = (id: CommandId): Shortcut | undefined => featureRegistry.commands.get(id)?.shortcut;
 
-export const runCommand = (id: CommandId, target?: number): void => void getCommand(id).run(target);
+export function isCommandOffered(id: CommandId, state?: RunState): boolean {
+  const { onlyFor } = getCommand(id);
+  return onlyFor === undefined || (onlyFor === 'one-value') === isOneValueRun(state);
+}
+
+export const NEEDS_LOG_MESSAGE = 'This needs a log of many values. Choose Multi-Paxos or Raft in the header.';
+
+/** Resolves when the command has finished. */
+export function executeCommand(id: CommandId, target?: number): void | Promise<unknown> {
+  if (isCommandOffered(id)) return getCommand(id).run(target);
+  showNotice({
+    id: 'key',
+    title: 'Not available in this run',
+    text: isOneValueRun() ? NEEDS_LOG_MESSAGE : 'This needs Paxos for one value.',
+  });
+}
+
+export const runCommand = (id: CommandId, target?: number): void => void executeCommand(id, target);
 
 /** Returns the fields of a command that opens a drawer. */
 export const opensDrawer = (drawer: DrawerName): Pick<AppCommand, 'drawer' | 'run'> => ({ drawer, run: () => openDrawer(drawer) });
@@ -63,7 +83,9 @@ export const opensDrawer = (drawer: DrawerName): Pick<AppCommand, 'drawer' | 'ru
 /** Returns the commands of a menu in their order, grouped into sections. */
 export function listMenuSections(name: MenuName): readonly (readonly CommandId[])[] {
   const entries = [...featureRegistry.commands]
-    .flatMap(([id, { menu }]) => (menu?.name === name ? [{ id, order: menu.order, section: Math.floor(menu.order / 10) }] : []))
+    .flatMap(([id, { menu }]) =>
+      menu?.name === name && isCommandOffered(id) ? [{ id, order: menu.order, section: Math.floor(menu.order / 10) }] : [],
+    )
     .sort((a, b) => a.order - b.order);
   return [...new Set(entries.map((e) => e.section))].map((section) => entries.filter((e) => e.section === section).map((e) => e.id));
 }

@@ -12,6 +12,7 @@ import { selectedSpeed, type SpeedChoice } from './speed.ts';
 import { standalonePageData } from './standalone.ts';
 import { afterTransitions } from './transitions.ts';
 import { showsCaptions, useUiState } from './ui-state.ts';
+import { findFollowingChapter, openChapterScenario } from './chapter-scenarios.ts';
 
 let isForProgram = false;
 engine.requestListeners.add((type) => {
@@ -58,6 +59,8 @@ export async function pausePlayback(): Promise<void> {
 export function togglePlay(): Promise<void> {
   if (useRunState.getState().playing) return pausePlayback();
   return afterTransitions(async () => {
-    if (!revealAnswer()) await (useSequenceGuide.getState().guide?.play ?? startPlayback)();
+    const chapter = latestSimFrame()?.board?.story?.status === 'waiting' ? findFollowingChapter() : undefined;
+    if (chapter !== undefined) await openChapterScenario(chapter, { paused: false });
+    else if (!revealAnswer()) await (useSequenceGuide.getState().guide?.play ?? startPlayback)();
   });
 }

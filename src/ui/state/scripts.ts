@@ -11,6 +11,7 @@ import { afterTransitions } from './transitions.ts';
 import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
 import { notifyEngineTooOld } from './engine-limits.ts';
 import { ENGINE_VERSION, findCheckpointEngineError } from '../../core/sim/engines.ts';
+import { findChapterScenario, openChapterScenario } from './chapter-scenarios.ts';
 
 export type { ScriptId };
 
@@ -67,6 +68,12 @@ async function runOnFrozenEngine(script: ScriptId): Promise<void> {
 
 export function continueStory(): Promise<void> {
   return afterTransitions(async () => {
+    const scenario = findChapterScenario('next');
+    if (scenario !== undefined) {
+      // The second press of a double click finds the next chapter playing.
+      if (latestSimFrame()?.board?.story?.status !== 'playing') await openChapterScenario(scenario);
+      return;
+    }
     const reply = await requestOrShowError('The story cannot continue here', () => engine.request('continue-story'), 'info');
     if (reply !== null) notifyForked(reply.keptBranch);
   });
@@ -74,6 +81,8 @@ export function continueStory(): Promise<void> {
 
 /** Opens the story of the current protocol as a new run with this many nodes. The fsync latency is kept. Returns whether the run was opened. */
 export async function restartStory(nodes: number): Promise<boolean> {
+  const scenario = findChapterScenario('current');
+  if (scenario !== undefined) return openChapterScenario(scenario, { nodes });
   const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
   const frame = latestSimFrame();
   if (frame === null) return false;

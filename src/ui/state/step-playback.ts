@@ -16,6 +16,7 @@ import { useSequenceGuide, type StepTarget } from './sequence-guide.ts';
 import { afterTransitions } from './transitions.ts';
 import { pausePlayback } from './playback.ts';
 import { isFollowingSelection } from './lecture-mode.ts';
+import { findFollowingChapter, openChapterScenario } from './chapter-scenarios.ts';
 
 /** `hasControls` is true while the page shows the step controls, so that the arrow keys move by steps. */
 export const useStepPlayback = create<{ readonly hasControls: boolean }>()(() => ({ hasControls: false }));
@@ -75,7 +76,8 @@ async function moveTo(to: StepTarget): Promise<boolean> {
     return latestSimFrame()?.event !== before;
   }
   const reply = await requestOrShowError('Could not show that step', () => engine.request('show-step', { to }), 'info');
-  return reply?.moved === true;
+  const chapter = to === 'next' && reply?.moved === false ? findFollowingChapter() : undefined;
+  return chapter === undefined ? reply?.moved === true : openChapterScenario(chapter, { paused: true });
 }
 
 /** Does what Next, Back or a marker of the step bar does. Resolves to false if there is nowhere to go. */

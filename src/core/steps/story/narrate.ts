@@ -12,12 +12,14 @@ import { SETUP_CAPTIONS } from './shared-captions.ts';
 import type { StepSource } from '../step-index.ts';
 import { compareWithSlowDisks, type WriteComparison } from './slow-write.ts';
 import { listUnfinishedChapters } from './progress.ts';
+import { findOneValueChapter, type OneValueChapter } from './one-value-chapters.ts';
+import { narrateOneValueChapter } from './one-value-story.ts';
 
-export type Narration = 'chapters' | 'intro';
+export type Narration = 'chapters' | 'intro' | OneValueChapter;
 
 export function findNarration(title: string, journal: readonly InputJournalEntry[]): Narration | undefined {
   if (hasChapters(journal)) return 'chapters';
-  return isIntroTitle(title) ? 'intro' : undefined;
+  return isIntroTitle(title) ? 'intro' : findOneValueChapter(title);
 }
 
 /** These steps change the cluster too much to be left out. */
@@ -131,6 +133,7 @@ class Narrator {
 
 /** `steps` are consecutive steps of the source's run. */
 export function narrateSteps(narration: Narration, steps: readonly Step[], source: StepSource, config: WorldConfig): Step[] {
+  if (typeof narration === 'object') return config.oneValue ? narrateOneValueChapter(narration, steps, source) : [...steps];
   const narrator = new Narrator(source, config);
   const shown: Step[] = [];
   for (const step of steps) {

@@ -7,7 +7,9 @@ export interface StoryChapter {
   readonly title: string;
   /** The label of the button that starts the chapter. */
   readonly action: string;
-  readonly script: ScriptMark['name'];
+  /** A chapter is either a script that continues this run, or a built-in scenario that opens as a new run. */
+  readonly script?: ScriptMark['name'];
+  readonly scenario?: string;
   /** The chapter's first step, and the event at which it ends. Null if the branch does not have the chapter yet. */
   readonly first: StepPosition | null;
   readonly end: EventNumber | null;

@@ -3,7 +3,14 @@ import { markupToPlainText } from '../../../core/markdown/markup.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { toSearchableScenario } from '../../../ui/panels/start/find-scenarios.ts';
-import { getCommand, listMenuSections, resolveAppCommandText, runCommand, TASK_MENUS } from '../../../ui/state/commands.ts';
+import {
+  getCommand,
+  listMenuSections,
+  resolveAppCommandText,
+  runCommand,
+  TASK_MENUS,
+  isCommandOffered,
+} from '../../../ui/state/commands.ts';
 import { featureRegistry, type CommandId } from '../../../ui/state/feature-registry.ts';
 import { findLockReason } from '../../../ui/state/locks.ts';
 import { openScenarioPaused } from '../../../ui/state/open-run.ts';
@@ -58,6 +65,7 @@ function listCommandEntries(): readonly PaletteEntry[] {
   const state = useRunState.getState();
   const inMenus = TASK_MENUS.flatMap((name) => listMenuSections(name).flat());
   return [...new Set([...inMenus, ...featureRegistry.commands.keys()])]
+    .filter((id) => isCommandOffered(id))
     .map((id) => [id, getCommand(id)] as const)
     .filter(([id, { shortcut }]) => !KEYBOARD_ONLY_COMMANDS.includes(id) && shortcut?.key.endsWith('1-9') !== true)
     .map(([id, { label, tooltip = '', keywords = '', shortcut, menu, needs, isEnabled }]) => ({

@@ -6,6 +6,7 @@ import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../../../core/sim/switches.ts
 import { formatRuleName, formatFieldValue, type FieldValue } from './field-values.ts';
 import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { pluralize } from '../../../base/index.ts';
 
 export interface ConfigDraft {
   readonly fields: Partial<Record<ConfigFieldName, FieldValue>>;
@@ -56,8 +57,9 @@ const formatRules = (names: readonly AnyRuleSwitch[]): string =>
   `the rule${names.length === 1 ? '' : 's'} ${names.map((name) => `“${formatRuleName(name)}”`).join(', ')}`;
 
 export function formatRunTitleFromConfig(config: WorldConfig): string {
-  const size = config.nodes === 1 ? '1 node' : `${config.nodes} nodes`;
+  const size = pluralize(config.nodes, config.oneValue ? 'acceptor' : 'node');
   if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;
+  if (config.oneValue) return `One value: ${size}`;
   if (!protocolUsesSetting(config, 'election')) return `${protocolUiTextsOf(config).title}: ${size}, seed ${config.seed}`;
   return `${size}, seed ${config.seed}${config.election === 'eager' ? '' : `, ${config.election}`}`;
 }

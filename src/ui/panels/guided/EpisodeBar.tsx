@@ -20,6 +20,7 @@ import {
 } from './episode-layout.ts';
 import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
 import { runScript } from '../../state/scripts.ts';
+import { openChapterScenario } from '../../state/chapter-scenarios.ts';
 
 const DRAG_THRESHOLD_PX = 4;
 /** A drag stays at the step in this first part of its cell. */
@@ -137,8 +138,10 @@ function EpisodeButton({ episode, isCurrent }: { readonly episode: Episode; read
 
 /** Starts the chapter, even out of order. The action bar has the same actions for the keyboard. */
 function UpcomingChapterButton({ chapter }: { readonly chapter: StoryChapter }): ReactNode {
-  const { title, action, script } = chapter;
-  if (script === 'election') return null;
+  const { title, action, script, scenario } = chapter;
+  if (scenario !== undefined)
+    return <button type="button" aria-label={`Go to: ${title}`} onClick={() => void openChapterScenario(scenario)} />;
+  if (script === undefined || script === 'election') return null;
   return (
     <button type="button" tabIndex={-1} aria-label={`Skip to: ${title}`} title={action} onClick={() => void runScript(script, true)} />
   );

@@ -11,8 +11,10 @@ import { sendRewindingInput, sendSimInputs } from '../../state/actions.ts';
 import { latestSimFrame } from '../../state/frame-source.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { showNotice } from '../../state/notices.ts';
-import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
+import { useFrozenEngine, useRunState, isOneValueRun } from '../../state/run-state.ts';
 import './cluster-settings.css';
+import { findChapterScenario } from '../../state/chapter-scenarios.ts';
+import { runTransition } from '../../state/transitions.ts';
 
 const WriteTimeBar = lazyComponent(async () => (await import('./WriteTimeBar.tsx')).WriteTimeBar);
 
@@ -28,8 +30,11 @@ export interface FsyncDraft {
 const ownLatenciesOf = ({ nodes, config }: Frame): (Micros | null)[] => nodes.map(({ id }) => config.nodeSyncMicros[id - 1] ?? null);
 
 async function applyDraft({ syncMicros, event }: FsyncDraft): Promise<void> {
-  const { frame } = useRunState.getState();
+  const { frame, run } = useRunState.getState();
   if (syncMicros === frame?.config.syncMicros) return;
+  const chapter = run?.acts === 0 && run.bookmarks.length === 0 ? findChapterScenario('current') : undefined;
+  if (chapter !== undefined)
+    return runTransition(async () => (await import('../../state/one-value-runs.ts')).replayChapter(chapter, syncMicros));
   await sendRewindingInput({ kind: 'set', field: 'syncMicros', value: syncMicros }, event);
   if (frame === null || ownLatenciesOf(frame).includes(null)) return;
   const resets = frame.nodes.map(({ id }): SimulationInput => ({ kind: 'set-node-sync', node: id, micros: null }));
@@ -49,6 +54,7 @@ function formatRange(latencies: readonly Micros[]): string {
 export function FsyncControl() {
   const syncMicros = useRunState((s) => s.frame?.config.syncMicros);
   const ownLatencies = useRunState(useShallow(({ frame }) => (frame === null ? [] : ownLatenciesOf(frame))));
+  const isOneValue = useRunState(isOneValueRun);
   const isFrozen = useFrozenEngine() !== null;
   const { draft: committed, commitSoon, flush } = useDraftValue(applyDraft);
   const [dragged, setDragged] = useState<FsyncDraft | null>(null);
@@ -79,9 +85,11 @@ export function FsyncControl() {
         onChange={(micros) => isPointerDown.current && setDragged(toDraft(micros))}
         onCommit={(micros) => commitSoon(toDraft(micros))}
       />
-      <div className="fsync-effect">
-        <Suspense>{!isFrozen && <WriteTimeBar draft={draft} />}</Suspense>
-      </div>
+      {!isOneValue && (
+        <div className="fsync-effect">
+          <Suspense>{!isFrozen && <WriteTimeBar draft={draft} />}</Suspense>
+        </div>
+      )}
     </div>
   );
 }

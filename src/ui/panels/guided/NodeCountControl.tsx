@@ -4,30 +4,39 @@ import { MAX_INITIAL_NODES } from '../../../core/sim/node-limits.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import { useDraftValue } from '../../kit/use-draft-value.ts';
 import { assignedBookmark } from '../../state/bookmark-queries.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useRunState, isOneValueRun } from '../../state/run-state.ts';
 import './cluster-settings.css';
+import { capitalize } from '../../../base/index.ts';
 
 const resize = async (nodes: number): Promise<void> => (await import('./resize-cluster.ts')).openResizedCluster(nodes);
 
 export function NodeCountControl() {
-  const current = useRunState((s) => s.frame?.nodes.length);
+  const isOneValue = useRunState(isOneValueRun);
+  const current = useRunState(({ frame }) => (isOneValue ? frame?.config.nodes : frame?.nodes.length));
+  const noun = isOneValue ? 'acceptors' : 'nodes';
   const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
   const { draft, commitSoon } = useDraftValue(resize);
   if (current === undefined || isAssignment) return null;
   const count = draft ?? current;
   const common = { needs: 'editing', tooltip: 'Starts a new cluster of that size.' } as const;
   return (
-    <div className="node-count" role="group" aria-label="Number of nodes">
-      <span>Nodes</span>
+    <div className="node-count" role="group" aria-label={`Number of ${noun}`}>
+      <span>{capitalize(noun)}</span>
       <ToolButton
         {...common}
         icon={Minus}
-        label="Fewer nodes"
+        label={`Fewer ${noun}`}
         disabled={count <= 1}
         onClick={() => commitSoon(Math.min(count - 1, MAX_INITIAL_NODES))}
       />
       <b>{count}</b>
-      <ToolButton {...common} icon={Plus} label="More nodes" disabled={count >= MAX_INITIAL_NODES} onClick={() => commitSoon(count + 1)} />
+      <ToolButton
+        {...common}
+        icon={Plus}
+        label={`More ${noun}`}
+        disabled={count >= MAX_INITIAL_NODES}
+        onClick={() => commitSoon(count + 1)}
+      />
     </div>
   );
 }

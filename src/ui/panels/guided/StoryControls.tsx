@@ -8,6 +8,7 @@ import { selectOriginalRun, useRunState } from '../../state/run-state.ts';
 import { continueStory, restartStory } from '../../state/scripts.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
 import { isRoutineStep } from '../../../core/view/board/step.ts';
+import { CommandButton } from '../../kit/CommandButton.tsx';
 
 const ThingsToTry = lazyComponent(async () => (await import('./ThingsToTry.tsx')).ThingsToTry);
 
@@ -18,7 +19,7 @@ export function StoryControls() {
   const canReturnToOriginal = useRunState((state) => selectOriginalRun(state) !== undefined);
   if (frame?.board === undefined || isAssignment || hasGuide) return null;
   const { story, step, recentStep, later } = frame.board;
-  if (story !== undefined && frame.config.nodes < MIN_STORY_NODES)
+  if (story !== undefined && !frame.config.oneValue && frame.config.nodes < MIN_STORY_NODES)
     return <StoryButton label="Back to the story" onClick={() => restartStory(MIN_STORY_NODES)} />;
   if (story?.status === 'playing') return null;
   // After “Break this line”, the story continues in the original run, to which the banner leads.
@@ -28,6 +29,15 @@ export function StoryControls() {
     const isBusy = story.status === 'detour' && later.some((ahead) => ahead.kind !== 'summary' && !isRoutineStep(ahead));
     return <StoryButton label={label} isProminent={!isBusy} onClick={continueStory} />;
   }
+  if (frame.config.oneValue)
+    return (
+      story?.status === 'finished' && (
+        <div className="story-controls" role="group" aria-label="Story">
+          <CommandButton command="startOver" label="Try it yourself" />
+          <CommandButton command="usePaxos" label="Go on to Multi-Paxos" variant="primary" />
+        </div>
+      )
+    );
   if ((step ?? recentStep)?.kind !== 'summary') return null;
   return (
     <Suspense>

@@ -52,12 +52,15 @@ export function groupByEpisode(items: readonly SequenceItem[]): Episode[] {
 /** Marks the episodes that are chapters of the story, and adds the chapters that have no nearby steps. */
 export function withChapters(nearby: readonly Episode[], chapters: readonly StoryChapter[]): Episode[] {
   const episodes = [...nearby];
+  const earlierRuns: Episode[] = [];
   const upcoming: Episode[] = [];
-  for (const chapter of chapters) {
+  const firstBegun = chapters.findIndex(({ first }) => first !== null);
+  for (const [i, chapter] of chapters.entries()) {
     const { title, first, end } = chapter;
     if (first === null) {
+      if (chapter.scenario !== undefined && i < firstBegun) earlierRuns.push({ title, items: [], chapter });
       // Any other script includes the first election, so that chapter never comes later.
-      if (chapter.script !== 'election') upcoming.push({ title, items: [], chapter });
+      else if (chapter.script !== 'election') upcoming.push({ title, items: [], chapter });
       continue;
     }
     const isInChapter = (item: SequenceItem): boolean => item.step?.episode === title && item.event >= first.event && item.event <= end!;
@@ -65,7 +68,7 @@ export function withChapters(nearby: readonly Episode[], chapters: readonly Stor
     if (index < 0) episodes.push({ title, items: [], chapter });
     else episodes[index] = { ...episodes[index]!, chapter };
   }
-  return [...episodes.sort((a, b) => compareStepPositions(episodeStartOf(a)!, episodeStartOf(b)!)), ...upcoming];
+  return [...earlierRuns, ...episodes.sort((a, b) => compareStepPositions(episodeStartOf(a)!, episodeStartOf(b)!)), ...upcoming];
 }
 
 /**

@@ -18,7 +18,7 @@ const resizeConfig = (config: WorldConfig, nodes: number): WorldConfig => ({
   ...config,
   ...Object.fromEntries(SIZE_DEPENDENT_FIELDS.map((name) => [name, CONFIG_FIELDS[name].initial])),
   nodes,
-  nodeSyncMicros: config.nodeSyncMicros.slice(0, nodes),
+  nodeSyncMicros: config.nodeSyncMicros.slice(0, config.oneValue ? Math.min(nodes, config.nodes) : nodes),
   engine: newestEngineWith(config.switches),
 });
 
@@ -31,16 +31,17 @@ async function openCluster(config: WorldConfig, shouldPlay: boolean): Promise<bo
 
 export async function openResizedCluster(nodes: number): Promise<void> {
   const { frame, run, playing } = useRunState.getState();
-  if (frame === null || run === null || nodes === frame.nodes.length) return;
+  if (frame === null || run === null || nodes === (frame.config.oneValue ? frame.config.nodes : frame.nodes.length)) return;
   const config = resizeConfig(frame.config, nodes);
-  const isStory = run.isStory === true;
+  const isStory = run.isStory === true || frame.board?.story !== undefined;
   if (!(await (isStory ? restartStory(nodes) : openCluster(config, playing)))) return;
   const reset = SIZE_DEPENDENT_FIELDS.filter((name) => config[name] !== frame.config[name]).map((name) => `“${CONFIG_FIELDS[name].label}”`);
   const isKept = run.storage.kind === 'indexeddb';
-  const settings = reset.length === 0 ? 'It starts with empty logs.' : `Reset to the default: ${formatWordList(reset)}.`;
+  const settings =
+    reset.length === 0 ? `It starts with empty ${config.oneValue ? 'disks' : 'logs'}.` : `Reset to the default: ${formatWordList(reset)}.`;
   showNotice({
     id: 'resized',
-    title: `New cluster of ${pluralize(nodes, 'node')}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
+    title: `New cluster of ${pluralize(nodes, config.oneValue ? 'acceptor' : 'node')}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
     text: isKept ? `${settings} The previous run stays in My runs.` : settings,
     action: isKept ? { label: 'Undo', run: () => void openStoredRun(run.id, run.title) } : undefined,
   });

@@ -1,0 +1,92 @@
+// The story of Paxos for one value. A cluster decides only once, so each chapter is a built-in scenario with a cluster of its own.
+import { phrase } from '../../../base/index.ts';
+import { nodesWithRole, ONE_VALUE_SLOT, valueOfEntry } from '../../../consensus/index.ts';
+import type { Moment } from '../../history/moment.ts';
+import { isUnsafeConfig, nodeStateReaderOf } from '../../sim/index.ts';
+import type { Step } from '../../view/board/step.ts';
+import type { StoryChapter } from '../../view/board/story-frame.ts';
+
+type ChapterText = Pick<Step, 'headline' | 'sentences'>;
+
+export interface OneValueChapter extends Required<Pick<StoryChapter, 'title' | 'action' | 'scenario'>> {
+  readonly runTitle: string;
+  readonly introduce: () => ChapterText;
+  /** Whether the conclusion is true of this state. The user may have interfered. */
+  readonly hasReachedGoal: (moment: Moment) => boolean;
+  readonly conclude: () => ChapterText;
+}
+
+interface ProposerState {
+  readonly wanted: string | null;
+  readonly decision: string | null;
+  readonly round: number;
+}
+
+function readProposers({ world }: Moment): ProposerState[] {
+  const reader = nodeStateReaderOf(world);
+  return nodesWithRole(world.config, 'proposer').map((id) => {
+    const { node } = world.node(id);
+    const [wanted, decision] = [reader.wanted?.(node), reader.chosen(node, ONE_VALUE_SLOT)];
+    return {
+      wanted: wanted ? valueOfEntry(wanted) : null,
+      decision: decision ? valueOfEntry(decision) : null,
+      round: reader.promised(node).round,
+    };
+  });
+}
+
+export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
+  {
+    scenario: 'one-phase',
+    runTitle: 'Why one phase is not enough',
+    title: 'One phase is not enough',
+    action: 'Try one phase',
+    introduce: () => ({
+      headline: 'Tea or milk? The acceptors must choose exactly one value.',
+      sentences: [
+        `A value is chosen when a majority has ${phrase('voted for')} it in one attempt.`,
+        'First try a shortcut: each proposer sends its value without asking anything.',
+      ],
+    }),
+    hasReachedGoal: (moment) => moment.violation !== null && readProposers(moment)[1]?.decision === 'milk',
+    conclude: () => ({
+      headline: 'Two values were chosen, so one phase is not enough.',
+      sentences: ['The second proposer could not know of the first value.', 'A proposer must first ask the acceptors. That is Phase 1.'],
+    }),
+  },
+  {
+    scenario: 'late-proposer',
+    runTitle: 'A late proposer adopts the chosen value',
+    title: 'A late proposer',
+    action: 'Add Phase 1',
+    introduce: () => ({
+      headline: 'The same proposers start again, now with both phases.',
+      sentences: [`In Phase 1, a proposer asks a majority what they have ${phrase('voted for')}.`, 'Only in Phase 2 does it send a value.'],
+    }),
+    hasReachedGoal: (moment) =>
+      !isUnsafeConfig(moment.world.config) && readProposers(moment).some(({ wanted, decision }) => wanted === 'milk' && decision === 'tea'),
+    conclude: () => ({
+      headline: 'The late proposer wanted milk, but tea stays chosen.',
+      sentences: ['Any two majorities share an acceptor, so Phase 1 always finds a chosen value, and the proposer must adopt it.'],
+    }),
+  },
+  {
+    scenario: 'livelock',
+    runTitle: 'A livelock that backoff ends',
+    title: 'A livelock',
+    action: 'Let both compete',
+    introduce: () => ({
+      headline: 'Paxos never chooses two values. Does it always choose one?',
+      sentences: [`Here the network delays Accepts, and a rejected proposer tries again at once with a higher ${phrase('ballot')}.`],
+    }),
+    hasReachedGoal: (moment) =>
+      moment.world.config.backoff && readProposers(moment).some(({ decision, round }) => decision !== null && round > 1),
+    conclude: () => ({
+      headline: 'With backoff, one proposer had time to finish.',
+      sentences: ['A real service needs a log of many values.', 'Multi-Paxos lets one proposer run Phase 1 once for all of them.'],
+    }),
+  },
+];
+
+export const findOneValueChapter = (title: string): OneValueChapter | undefined =>
+  ONE_VALUE_CHAPTERS.find(({ runTitle }) => runTitle === title);

@@ -1,0 +1,62 @@
+// Adds a chapter's introduction and conclusion to the steps of a run, and derives the story's progress from them.
+import type { EventNumber } from '../../../base/index.ts';
+import type { Moment } from '../../history/moment.ts';
+import { compareStepPositions, type Step, type StepPosition } from '../../view/board/step.ts';
+import type { StoryFrame } from '../../view/board/story-frame.ts';
+import { BLOCK_EVENTS } from '../step-detector.ts';
+import type { StepIndex, StepSource } from '../step-index.ts';
+import { ONE_VALUE_CHAPTERS, type OneValueChapter } from './one-value-chapters.ts';
+
+const START: StepPosition = { event: 0, index: 0 };
+
+function replayTo(source: StepSource, event: EventNumber): Moment {
+  // The event can lie beyond the branch's last executed event.
+  const moment = source.momentAt(event);
+  while (moment.event < event) if (moment.step(source.journal) === null) break;
+  return moment;
+}
+
+/** What the user does after the chapter's goal gets an ordinary summary. */
+function isClosingStep({ hasReachedGoal }: OneValueChapter, { kind, event }: Step, source: StepSource): boolean {
+  if (kind !== 'summary') return false;
+  const lastInput = source.journal.findLast((entry) => entry.event < event);
+  return hasReachedGoal(replayTo(source, event)) && !hasReachedGoal(replayTo(source, lastInput?.event ?? 0));
+}
+
+export function narrateOneValueChapter(chapter: OneValueChapter, steps: readonly Step[], source: StepSource): Step[] {
+  return steps.map((step) => ({
+    ...step,
+    episode: chapter.title,
+    ...(compareStepPositions(step, START) === 0 && chapter.introduce()),
+    ...(isClosingStep(chapter, step, source) && chapter.conclude()),
+  }));
+}
+
+/** The closing step changes only with the journal, and so does the index. */
+const closingSteps = new WeakMap<StepIndex, Step | undefined>();
+
+export function buildOneValueStoryFrame(
+  chapter: OneValueChapter,
+  moment: Moment,
+  position: StepPosition,
+  { source, index }: { readonly source: StepSource; readonly index: StepIndex },
+): StoryFrame {
+  if (!closingSteps.has(index))
+    closingSteps.set(
+      index,
+      [...index.between(0, BLOCK_EVENTS)].find((step) => isClosingStep(chapter, step, source)),
+    );
+  const closing = closingSteps.get(index);
+  const current = ONE_VALUE_CHAPTERS.indexOf(chapter);
+  const chapters = ONE_VALUE_CHAPTERS.map(({ title, action, scenario }, i) => ({
+    title,
+    action,
+    scenario,
+    first: i === current ? START : null,
+    end: i === current ? Number.MAX_SAFE_INTEGER : null,
+  }));
+  const next = current + 1 < chapters.length ? current + 1 : null;
+  if (closing !== undefined && compareStepPositions(position, closing) < 0) return { chapters, current, status: 'playing', next };
+  if (!chapter.hasReachedGoal(moment)) return { chapters, current, status: 'detour', next: current };
+  return { chapters, current, status: next === null ? 'finished' : 'waiting', next };
+}
