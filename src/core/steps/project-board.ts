@@ -24,12 +24,14 @@ import { SpaceTimeCollector } from '../view/space-time/collect.ts';
 import { initialDiagramRange } from '../view/space-time/layout.ts';
 import type { StepIndex, StepSource } from './step-index.ts';
 import { wordHeadlineInOtherVocabulary } from './render-step.ts';
+import { collectHistory } from '../view/one-value/project.ts';
 
 const MAX_NEIGHBORS = 40;
 /** Limits the search for neighboring steps, which is most of the cost of a frame. Under load, it ends with the first step found. */
 const NEIGHBOR_SEARCH_EVENTS = 256;
 /** How far back the space-time diagram and the chart reach at most. */
 const DIAGRAM_EVENTS = 1024;
+const HISTORY_EVENTS = 256;
 const CHART_EVENTS = 16_384;
 
 export interface BoardRequest {
@@ -81,9 +83,17 @@ export function buildBoardFrame(
     log: shownLog,
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
-    ...(view === 'space-time' && { spaceTime: collectSpaceTime(moment, source) }),
-    ...(view === 'chart' && { trend: collectTrend(moment, source) }),
+    ...collectPast(moment, source, view),
   };
+}
+
+/** Returns the earlier events that the view draws. */
+function collectPast(moment: Moment, source: StepSource, view: BoardView): Pick<BoardFrame, 'history' | 'spaceTime' | 'trend'> {
+  const { world, event } = moment;
+  if (view === 'cluster' || view === 'log') return {};
+  if (world.config.oneValue) return { history: collectHistory(source.momentAt(Math.max(0, event - HISTORY_EVENTS)), source.journal, event) };
+  if (view === 'space-time') return { spaceTime: collectSpaceTime(moment, source) };
+  return view === 'chart' ? { trend: collectTrend(moment, source) } : {};
 }
 
 export function toMarker({ event, index, at, kind, label, headline, episode, foldedInto, claims }: Step): StepMarker {
@@ -133,11 +143,12 @@ export function buildMotion(source: StepSource, from: EventNumber, to: EventNumb
   const maxFrames = step !== null && isRoutineStep(step) ? MAX_ROUTINE_FRAMES : MAX_FRAMES;
   const moment = source.momentAt(Math.max(Math.min(from, to), end - maxFrames));
   const affordable = Math.ceil(MAX_FLIGHTS / (1 + moment.world.flights().length));
+  const past = destination.history && collectPast(source.momentAt(end), source, view);
   const frames: Frame[] = [];
   for (; moment.event < end; moment.step(source.journal)) {
     if (end - moment.event > affordable) continue;
     const { world, checks, violation } = moment;
-    const board = buildBoardFrame(moment, source, null, { view: 'both', stepIndex: 0, columns });
+    const board = { ...buildBoardFrame(moment, source, null, { view: 'cluster', stepIndex: 0, columns }), ...past, view };
     const { strip: _, ...frame } = buildViewFrame(world, { firstSlot: null, slots: 1 }, checks, '', { violation });
     frames.push({ ...frame, checks: [], log: board.log, board, nextAt: moment.nextAt(source.journal) });
   }

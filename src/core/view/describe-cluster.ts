@@ -25,13 +25,15 @@ import type {
 } from './frame.ts';
 import { nameMessage } from './labels.ts';
 import { formatStandingLoss } from '../sim/standing-loss.ts';
+import { describeChosenValues, describeOneValueMemory, describeOneValueRole } from './one-value/describe-state.ts';
 
 /** Maximum number of messages listed individually. */
 const MAX_LISTED_FLIGHTS = 12;
 const MAX_LISTED_RECORDS = 3;
 
-/** Describes the current leader or election, for the panel header. */
+/** Describes the current leader or election, for the panel header. Paxos for one value has neither, and names the chosen value. */
 export function describeLeadership(frame: Frame): string {
+  if (frame.chosenValues !== undefined) return describeChosenValues(frame.chosenValues);
   const t = protocolUiTextsOf(frame.config);
   const down = frame.nodes.filter((n) => n.status === 'crashed').length;
   if (frame.leader !== null) return `n${frame.leader.node} leads ${t.nameBallot(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
@@ -80,6 +82,7 @@ export function describeNodeFrame(n: NodeViewModel, at: Micros | null = null): s
   const t = protocolUiTextsOf(n);
   const parts = [summarizeNode(n)];
   if (n.region !== undefined) parts.push(`It is in ${n.region}.`);
+  if (n.oneValue !== undefined) return [...parts, ...describeOneValueMemory(n, n.oneValue), ...diskSentences(n)].join(' ');
   const applied = n.witness === true ? '' : `, applied up to ${t.slot} ${n.appliedIndex}`;
   if (n.status !== 'crashed') parts.push(`${capitalize(t.chosen)} up to ${t.slot} ${n.commitIndex}${applied}.`);
   if (n.configuration !== undefined) parts.push(`It is a member of the ${n.configuration} configuration.`);
@@ -98,6 +101,7 @@ export function describeNodeStatus(n: NodeViewModel): string {
   const ballot = n.ballot === null ? '' : ` ${n.ballot.text}`;
   if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${pluralize(n.disk.lost, 'record')} lost` : 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full' : 'its disk is damaged';
+  if (n.oneValue !== undefined) return `${n.status === 'paused' ? 'paused, ' : ''}${describeOneValueRole(n, n.oneValue)}`;
   const role =
     n.role === 'leader'
       ? `leads ${t.ballot}${ballot}`

@@ -11,6 +11,7 @@ import type { StandingLoss } from '../sim/standing-loss.ts';
 import type { ProtocolName } from '../sim/protocol-registry.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
 import type { DiskContents } from './disk-contents.ts';
+import type { ChosenValue, OneValueNodeViewModel } from './one-value/model.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotViewModel {
@@ -98,6 +99,8 @@ export interface NodeViewModel {
   readonly region?: string;
   readonly status: NodeStatus;
   readonly role: NodeRole;
+  /** Set in Paxos for one value, where `role` is `candidate` in Phase 1 and `leader` in Phase 2. */
+  readonly oneValue?: OneValueNodeViewModel;
   /** The node's own ballot as leader or candidate; otherwise its promised ballot. */
   readonly ballot: BallotViewModel | null;
   readonly promised: BallotViewModel | null;
@@ -362,6 +365,8 @@ export interface Frame {
   readonly standingLosses?: readonly StandingLoss[];
   readonly messageTypes?: readonly StandingLoss['type'][];
   readonly log: LogViewModel;
+  /** Set in Paxos for one value. More than one value violates agreement. */
+  readonly chosenValues?: readonly ChosenValue[];
   readonly strip?: LogStripFrame;
   readonly leader: { readonly node: NodeId; readonly ballot: BallotViewModel } | null;
   readonly checks: readonly InvariantCheckViewModel[];

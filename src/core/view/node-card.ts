@@ -5,6 +5,7 @@ import type { NodeViewModel } from './frame.ts';
 export function nodeRoleLabel(n: NodeViewModel): string {
   if (n.status === 'crashed') return 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'disk full' : 'damaged';
+  if (n.oneValue !== undefined) return n.oneValue.role;
   if (n.role === 'follower' && n.unaware === true) return 'removed';
   if (n.role === 'follower' && n.membership !== undefined && n.membership !== 'member') return n.membership;
   return n.witness === true ? 'witness' : n.role;

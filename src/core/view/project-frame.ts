@@ -13,6 +13,7 @@ import { markConfigurations, projectSides } from './project-quorums.ts';
 import { describeOperationResult } from '../sim/messages/client.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import { protocolHelpOf } from '../sim/protocol-catalog.ts';
+import { listChosenValues } from './one-value/project.ts';
 
 /** Describes an operation's result for the user, such as `x=4: done, version 3`. */
 function describeKvResultForUser(o: Operation, r: OperationResult): string {
@@ -83,7 +84,8 @@ export function buildViewFrame(
     messageTypes: networkMessageTypesOf(world.config),
     log,
     strip,
-    leader: buildLeaderFrame(world),
+    ...(world.config.oneValue && { chosenValues: listChosenValues(world, checks) }),
+    leader: world.config.oneValue ? null : buildLeaderFrame(world),
     members,
     crashCost: estimatePowerFailureLoss(world),
     checks: checks === null ? [] : projectChecks(world, checks),

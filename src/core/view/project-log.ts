@@ -36,7 +36,7 @@ export function buildLogFrame(
   const extent = frameBuilderOf(world).extent(world);
   const { last, commitIndex } = extent;
   const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));
-  const first = Math.max(1, view.firstSlot === null ? firstSlotWhenFollowing(world, last, count) : Math.floor(view.firstSlot));
+  const first = world.config.oneValue ? 1 : Math.max(1, Math.floor(view.firstSlot ?? firstSlotWhenFollowing(world, last, count)));
   const slots = slotsFrom(first, count);
   const log: LogViewModel = {
     first,

@@ -1,6 +1,6 @@
 // The protocol-specific parts of the view data: node cards, log rows and waits. All protocols share the rest.
 import type { NodeId, Slot } from '../../base/index.ts';
-import type { Ballot, Configuration, Entry } from '../../consensus/index.ts';
+import type { Ballot, Configuration, Entry, Vote } from '../../consensus/index.ts';
 import type { StateMachineDump } from '../../consensus/state-machine.ts';
 import type { Wait } from '../claims/wait-claims.ts';
 import type { AnyProtocol, SimNode, AnyWorld, World, Flight } from '../sim/types.ts';
@@ -37,6 +37,8 @@ export interface ProtocolFrameBuilder<P extends AnyProtocol> {
   storesOnlyProposals?(n: SimNode<P>): boolean;
   /** Returns the member sets in which the node needs a quorum, according to its own log. The oldest comes first. */
   electorates(n: SimNode<P>, phase: 'phase1' | 'phase2'): readonly Electorate[];
+  /** Returns the votes that a quorum has synced in the slot, including replaced ones. Needed for Paxos for one value. */
+  votesWithQuorum?(world: World<P>, slot: Slot): readonly Vote[];
   /** Returns the last slot, the commit index and the missing slots. */
   extent(world: World<P>): Pick<LogViewModel, 'last' | 'commitIndex' | 'gaps' | 'lacking'>;
   /** Returns one node's log cells. `slots` must be consecutive. */

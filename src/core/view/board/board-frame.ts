@@ -7,6 +7,7 @@ import type { BallotViewModel, Frame, LogViewModel } from '../frame.ts';
 import type { LogViewport } from '../project-log.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
 import type { StoryFrame } from './story-frame.ts';
+import type { OneValueHistory } from '../one-value/model.ts';
 
 export type StepMarker = Pick<Step, 'event' | 'index' | 'at' | 'kind' | 'label' | 'headline' | 'episode' | 'foldedInto'> & {
   /** The command that the step is about, such as `x=1`, if there is exactly one. It tells apart steps with the same label. */
@@ -39,6 +40,8 @@ export interface BoardFrame {
   readonly earlierQuorum?: EarlierQuorum | null;
   /** Set in the `space-time` view: the recent past, up to the displayed event. */
   readonly spaceTime?: SpaceTimeData;
+  /** Takes the place of `spaceTime` in Paxos for one value. During a motion, it can reach beyond the frame. */
+  readonly history?: OneValueHistory;
   /** Set in the `chart` view. The first bin starts at `from`. */
   readonly trend?: TrendSeries & { readonly from: Micros };
 }

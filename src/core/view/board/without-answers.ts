@@ -27,8 +27,17 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
 
 function nodeWithoutAnswers(node: NodeViewModel, hidden: readonly Conclusion[]): NodeViewModel {
   const { values: _, ...withoutState } = node;
+  const { oneValue } = node;
   return {
     ...(hidden.includes('state') ? withoutState : node),
+    ...(oneValue && {
+      oneValue: {
+        ...oneValue,
+        ...(hidden.includes('state') && { decision: null }),
+        ...(hidden.includes('decisions') && { proposed: null }),
+        ...(hidden.includes('quorums') && { votes: null }),
+      },
+    }),
     ...(hidden.includes('timers') && { timeout: null }),
     ...(hidden.includes('waiting') && { disk: { ...node.disk, held: [], heldCount: 0 } }),
   };

@@ -24,6 +24,7 @@ import { isClient, type Slot } from '../../../base/index.ts';
 import type { Reject } from '../algorithm/messages.ts';
 import type { LogCellViewModel, NodeViewModel, MessageShape, CheckpointViewModel, LeaseViewModel } from '../../../core/view/frame.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts';
+import { listVotesWithQuorum, projectOneValueNode } from './one-value-view.ts';
 
 type NodeExtras = Pick<NodeViewModel, 'membership' | 'witness' | 'unaware' | 'change' | 'checkpoint' | 'logFloor' | 'leases'>;
 
@@ -95,8 +96,9 @@ const votesIn = (n: SimNode<MultiPaxos>, slots: readonly Slot[]): StoredVotes =>
 export const PAXOS_FRAME_BUILDER: ProtocolFrameBuilder<MultiPaxos> = {
   card: (world, n) => ({
     ...(n.status === 'crashed' ? crashedNodeState(n) : runningNodeState(n)),
-    ...buildNodeStatusDetails(world, n),
+    ...(world.config.oneValue ? { oneValue: projectOneValueNode(world, n) } : buildNodeStatusDetails(world, n)),
   }),
+  votesWithQuorum: listVotesWithQuorum,
   record(r) {
     if (r.type === 'identity') return { kind: 'identity', label: 'identity', ballot: null };
     if (r.type === 'checkpoint') return { kind: 'checkpoint', label: 'checkpoint', ballot: null };
@@ -167,9 +169,8 @@ function runningNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
   // Rules A4, W1, E8: hide a timeout that cannot start an election.
   const showTimeout =
     timer !== undefined &&
-    node.role !== 'leader' &&
     n.status === 'up' &&
-    paxosAlgorithmOf(node.settings).mayLead(node) &&
+    (node.oneValue !== undefined || (node.role !== 'leader' && paxosAlgorithmOf(node.settings).mayLead(node))) &&
     (node.ble === null || node.role === 'candidate');
   return {
     role: node.role,
