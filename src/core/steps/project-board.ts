@@ -91,7 +91,8 @@ export function buildBoardFrame(
 function collectPast(moment: Moment, source: StepSource, view: BoardView): Pick<BoardFrame, 'history' | 'spaceTime' | 'trend'> {
   const { world, event } = moment;
   if (view === 'cluster' || view === 'log') return {};
-  if (world.config.oneValue) return { history: collectHistory(source.momentAt(Math.max(0, event - HISTORY_EVENTS)), source.journal, event) };
+  if (world.config.oneValue)
+    return { history: collectHistory(source.momentAt(Math.max(0, event - HISTORY_EVENTS)), source.journal, event) };
   if (view === 'space-time') return { spaceTime: collectSpaceTime(moment, source) };
   return view === 'chart' ? { trend: collectTrend(moment, source) } : {};
 }

@@ -29,11 +29,16 @@ export interface ClusterLayout {
   readonly center: Point;
   /** The radius of a node, including its timer. */
   readonly radius: number;
-  /** The square around each node, clockwise from the top. */
+  /** The square around each node, clockwise from the top. In Paxos for one value, a long name widens it. */
   readonly nodes: ReadonlyMap<NodeId, CenteredBox>;
   /** All clients share one box in the top left corner. */
   readonly clients: CenteredBox;
+  /** Set if the nodes form two columns instead of a ring. Every token stays in this box between them. */
+  readonly channel?: CenteredBox;
 }
+
+/** The clients' box in a cluster without clients. It lies outside every area. */
+export const NO_CLIENTS: CenteredBox = { x: -1000, y: -1000, w: 0, h: 0 };
 
 /** Sizes in multiples of the text size. */
 export const NOTE_HEIGHT = 1.5;
@@ -97,7 +102,7 @@ function computeLayout(area: BoardArea, count: number): ClusterLayout {
 }
 
 /** Returns the corners of a regular polygon, clockwise from the top, and scaled to run from 0 to 1. Two nodes are side by side. */
-function listRingShares(count: number): Point[] {
+export function listRingShares(count: number): Point[] {
   if (count <= 2) return (count === 1 ? [0.6] : [0, 1]).map((x) => ({ x, y: 0.7 }));
   const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count);
   const normalize = (values: readonly number[]): number[] =>
@@ -114,8 +119,15 @@ export const distanceToBox = ({ x, y }: Point, box: CenteredBox): number =>
 
 export const distanceBetween = (a: Point, b: Point): number => vectorLength(b.x - a.x, b.y - a.y);
 
-export function coversNodeOrClients({ nodes, radius, clients }: ClusterLayout, box: CenteredBox, gap = 0): boolean {
-  for (const node of nodes.values()) if (distanceToBox(node, box) < radius + gap) return true;
+const containsBox = (outer: CenteredBox, inner: CenteredBox): boolean =>
+  2 * Math.abs(outer.x - inner.x) <= outer.w - inner.w && 2 * Math.abs(outer.y - inner.y) <= outer.h - inner.h;
+
+export function coversNodeOrClients({ nodes, radius, clients, channel }: ClusterLayout, box: CenteredBox, gap = 0): boolean {
+  if (channel !== undefined) return !containsBox(channel, box);
+  for (const node of nodes.values()) {
+    if (distanceToBox(node, box) < radius + gap) return true;
+    if (node.w > node.h && overlapArea({ ...node, h: radius }, box) > 0) return true;
+  }
   return overlapArea(box, clients) > 0;
 }
 

@@ -1,5 +1,5 @@
 // Draws the board's cluster: nodes, clients and the network between them.
-import type { Address } from '../../../base/index.ts';
+import type { Address, NodeId } from '../../../base/index.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { boxesOf, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
@@ -18,6 +18,8 @@ export interface BoardCluster {
   readonly cards: ReadonlyMap<Address, CenteredBox>;
   readonly layout: ClusterLayout;
   readonly tokens: readonly MessageToken[];
+  /** In Paxos for one value, the box of each acceptor's vote. The chosen value has a `node` of null. */
+  readonly votes?: readonly { readonly node: NodeId | null; readonly box: CenteredBox }[];
 }
 
 /** `isAlone` is set if no log is drawn beside the cluster. */

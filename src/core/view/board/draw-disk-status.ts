@@ -42,7 +42,11 @@ function wordSyncProgress(share: number, duration: Micros): string[] {
 }
 
 /** Returns what is unusual about a disk, or null. */
-function findDiskCondition({ step, colors: c }: BoardScene, { id, disk, status }: NodeViewModel, contents: DiskContents): Label | null {
+export function findDiskCondition(
+  { step, colors: c }: BoardScene,
+  { id, disk, status }: NodeViewModel,
+  contents: DiskContents,
+): Label | null {
   const condition = (color: string, ...wordings: string[]): Label => ({ wordings, color, isBold: true });
   if (disk.full === true) return condition(c.bad, 'disk full', 'full');
   if (status === 'damaged' && disk.written === 0) return condition(c.bad, 'wiped');

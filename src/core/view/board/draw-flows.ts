@@ -46,19 +46,26 @@ interface LinkLine {
   readonly cutCount: number;
 }
 
+/** A line between two nodes of one column would run through the nodes in between. */
+export const hasLinkLine = ({ nodes, channel }: ClusterLayout, a: Address, b: Address): boolean =>
+  channel === undefined || nodes.get(a)?.x !== nodes.get(b)?.x;
+
 /** Returns each pair of nodes, with the line between them and the number of directions that are cut. */
 export const listLinks = ({ nodes, cuts }: Frame, layout: ClusterLayout): LinkLine[] =>
   nodes.flatMap((a, i) =>
-    nodes.slice(i + 1).map((b) => ({
-      name: `${a.id}-${b.id}`,
-      line: lineBetween(layout, a.id, b.id),
-      cutCount: cuts.filter((cut) => cut.includes(a.id) && cut.includes(b.id)).length,
-    })),
+    nodes
+      .slice(i + 1)
+      .filter((b) => hasLinkLine(layout, a.id, b.id))
+      .map((b) => ({
+        name: `${a.id}-${b.id}`,
+        line: lineBetween(layout, a.id, b.id),
+        cutCount: cuts.filter((cut) => cut.includes(a.id) && cut.includes(b.id)).length,
+      })),
   );
 
 /** Draws the links that are not cut. All panels always has them, because they are its buttons. */
 export function drawLinks({ frame, colors, traffic, isPrinted }: BoardScene, layout: ClusterLayout): ImageShape[] {
-  if (isPrinted === true || (traffic === undefined && frame.nodes.length > MAX_NODES_WITH_LINKS)) return [];
+  if (isPrinted === true || (traffic === undefined && layout.channel === undefined && frame.nodes.length > MAX_NODES_WITH_LINKS)) return [];
   const paths = listLinks(frame, layout).flatMap(({ line, cutCount }) => (cutCount === 0 ? toPath(...line) : []));
   return paths.length === 0 ? [] : [pathShape(paths.join(''), { stroke: colors.line, opacity: 0.75 })];
 }

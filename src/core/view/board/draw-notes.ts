@@ -46,13 +46,16 @@ function listPlaces(layout: ClusterLayout, node: Point, w: number, isOutside: bo
   return [...centered(stacked(0)), ...centered(stacked(1)), beside(0.5), beside(-0.5), ...centered(stacked(0, dx * text * 2)), beside(1)];
 }
 
+export function measureNote({ text, smallText }: ClusterLayout, { kind, dots }: NodeNote, wording: string): number {
+  const extra = text * ((kind === 'waiting' ? 0.9 : 0.2) + DOT_PITCH * (dots?.count ?? 0));
+  return estimateTextWidth(wording, smallText) * (kind === 'role' ? BOLD_WIDTH_FACTOR : 1) + extra;
+}
+
 function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: readonly CenteredBox[]): PlacedNote | null {
   const { text, smallText, nodes } = layout;
   const isNearestNode = (box: CenteredBox): boolean =>
     [...nodes.values()].every((other) => distanceToBox(other, box) >= distanceToBox(node, box));
-  const extra = text * ((note.kind === 'waiting' ? 0.9 : 0.2) + DOT_PITCH * (note.dots?.count ?? 0));
-  const widthOf = (wording: string): number =>
-    estimateTextWidth(wording, smallText) * (note.kind === 'role' ? BOLD_WIDTH_FACTOR : 1) + extra;
+  const widthOf = (wording: string): number => measureNote(layout, note, wording);
   const mayBeInside = nodes.size <= 3 || (note.kind !== 'activity' && (note.kind !== 'state' || nodes.size <= 5));
   for (const isOutside of mayBeInside ? [true, false] : [true])
     for (const wording of nodes.size > MAX_NODES_WITH_WORDS[isOutside ? 'outside' : 'inside'] ? note.wordings.slice(-1) : note.wordings) {

@@ -1,4 +1,4 @@
-// Draws the board in any view. It adds the space-time diagram and the chart to `draw-board.ts`, and is not part of the page's first load.
+// Draws the board in any view. It adds the diagram, the chart and Paxos for one value to `draw-board.ts`, and is loaded on demand.
 import type { BoardView } from '../../history/run-annotations.ts';
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
@@ -13,9 +13,11 @@ import { describeBoardChart, drawBoardChart } from './draw-chart.ts';
 import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from './draw-board.ts';
+import { describeOneValueBoard, drawOneValueBoard } from '../one-value/draw-board.ts';
 
 /** A run of a frozen engine has no data for a diagram or chart, and shows the cluster and the log instead. */
 export function drawBoardView(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
+  if (scene.frame.config.oneValue) return drawOneValueBoard(scene, view, area);
   const { spaceTime, trend } = scene.frame.board ?? {};
   if (view === 'chart' && trend !== undefined) return { shapes: drawBoardChart(scene, trend, area), cluster: null };
   if (view === 'space-time' && spaceTime !== undefined) return { shapes: [drawDiagram(spaceTime, area, scene.colors)], cluster: null };
@@ -24,6 +26,7 @@ export function drawBoardView(scene: BoardScene, view: BoardView, area: BoardAre
 
 export function describeBoardView(scene: BoardScene, view: BoardView): string[] {
   const { frame } = scene;
+  if (frame.config.oneValue) return describeOneValueBoard(scene, view);
   const t = protocolUiTextsOf(frame.config);
   const { spaceTime, trend } = frame.board ?? {};
   if (view === 'chart' && trend !== undefined) return describeBoardChart(trend);

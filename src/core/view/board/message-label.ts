@@ -28,13 +28,18 @@ export function buildMessageLabel(scene: BoardScene, layout: ClusterLayout, { na
   const title = [name, scene.hidesBallots !== true && ballot?.text, fate === 'lost' && 'lost'].filter(Boolean).join(' ');
   const widthOf = (lines: Wording): number => Math.max(0, ...lines.map((line) => estimateTextWidth(line, smallText)));
   const hidden = { ballots: scene.hidesBallots === true, state: hides(scene, 'state'), outcomes: hides(scene, 'outcomes') };
-  const wordings = listWordings(detail, termsOf(scene.frame.config), hidden);
+  const allWordings = listWordings(detail, termsOf(scene.frame.config), hidden);
+  const wordings = layout.channel !== undefined && layout.isCompact ? allWordings.slice(-1) : allWordings;
   const details =
     wordings.find((lines) => lines.length <= room.lines && widthOf(lines) <= room.width * text) ??
     wordings.at(-1)!.map((line) => truncateToWidth(line, smallText, room.width * text * MAX_OVERFLOW));
+  const inline = `${title}: ${details.join()}`;
+  // Between two columns, low labels fit above each other.
+  const isInline = detail?.kind === 'value' && detail.ballot === undefined && widthOf([inline]) < (layout.channel?.w ?? 0) / 2;
+  const lines = isInline ? [inline] : [title, ...details];
   return {
-    lines: [title, ...details],
-    w: Math.ceil(Math.max(widthOf([title]) * BOLD_WIDTH_FACTOR, widthOf(details)) + 2 * PADDING.x * text),
-    h: Math.ceil(text * (LABEL_LINE_HEIGHT * (1 + details.length) + 2 * PADDING.y)),
+    lines,
+    w: Math.ceil(Math.max(widthOf([lines[0]!]) * BOLD_WIDTH_FACTOR, widthOf(details)) + 2 * PADDING.x * text),
+    h: Math.ceil(text * (LABEL_LINE_HEIGHT * lines.length + 2 * PADDING.y)),
   };
 }

@@ -70,7 +70,8 @@ function listReservedBoxes({ nodes, center, radius, text, height }: ClusterLayou
 }
 
 /** Returns the distances that a token tries to keep from its ends, best first. A label leaves room for its arrowhead and for discs. */
-function listClearances({ nodes, radius, text }: ClusterLayout, isLabel: boolean, hasClient: boolean): number[] {
+function listClearances({ nodes, radius, text, channel }: ClusterLayout, isLabel: boolean, hasClient: boolean): number[] {
+  if (channel !== undefined) return [isLabel ? MAX_FAN : ARROWHEAD_ROOM, ARROWHEAD_ROOM, MIN_CLEARANCE];
   if (hasClient || nodes.size <= 3) return isLabel ? [ARROWHEAD_ROOM, MIN_CLEARANCE] : [0];
   // At this distance, the discs of a broadcast fit side by side.
   const fan = Math.max(0, Math.min(MAX_FAN, (DISC_SIZE * nodes.size) / Math.PI - radius / text - DISC_SIZE / 2));
@@ -83,7 +84,7 @@ function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, si
   if (from === to) return { points: [{ x: from.x + radius, y: from.y - radius * 0.7 }], first: 0, last: 0, isDirect: false };
   const isLabel = size.w > text * DISC_SIZE;
   const ends = [from, to].filter((end) => end !== layout.clients);
-  const reserved = isLabel ? listReservedBoxes(layout, ends) : [];
+  const reserved = isLabel && layout.channel === undefined ? listReservedBoxes(layout, ends) : [];
   const middle = pointBetween(from, to, 0.5);
   const clearances = size.w < text * DISC_SIZE ? [0] : listClearances(layout, isLabel, ends.length < 2);
   let best: { readonly track: Track; readonly cost: number } | null = null;
@@ -100,7 +101,8 @@ function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, si
       const [first, last] = [free.indexOf(true), free.lastIndexOf(true)];
       if (first < 0) continue;
       const isBlocked = free.slice(first, last).includes(false);
-      const isShort = (isLabel || clearance > 0) && distanceBetween(points[first]!, points[last]!) < text * MIN_TRAVEL;
+      const isShort =
+        layout.channel === undefined && (isLabel || clearance > 0) && distanceBetween(points[first]!, points[last]!) < text * MIN_TRAVEL;
       const cost = baseCost + (isBlocked ? PENALTIES.crossesNode : 0) + (isShort ? PENALTIES.shortTravel : 0);
       if (best === null || cost < best.cost) best = { track: { points, first, last, isDirect: cost === 0 }, cost };
     }

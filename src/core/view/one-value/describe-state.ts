@@ -9,12 +9,16 @@ export const describeChosenValues = (chosen: readonly ChosenValue[]): string =>
 /** Names no value, because that could answer a question. */
 export function describeOneValueRole(node: NodeViewModel, { role, ballot }: OneValueNodeViewModel): string {
   const promise = role === 'acceptor' && `has promised ${node.promised?.text ?? 'nothing'}`;
-  const attempt = node.role !== 'follower' && ballot && `in Phase ${node.role === 'candidate' ? 1 : 2} ${phrase('of ballot')} ${ballot.text}`;
+  const attempt =
+    node.role !== 'follower' && ballot && `in Phase ${node.role === 'candidate' ? 1 : 2} ${phrase('of ballot')} ${ballot.text}`;
   return [role, promise, attempt].filter(Boolean).join(', ');
 }
 
 /** Describes what a node holds only in memory. */
-export function describeOneValueMemory({ promises }: NodeViewModel, { wanted, proposed, votes, decision }: OneValueNodeViewModel): string[] {
+export function describeOneValueMemory(
+  { promises }: NodeViewModel,
+  { wanted, proposed, votes, decision }: OneValueNodeViewModel,
+): string[] {
   return [
     wanted && `It wants ${wanted}.`,
     promises && `Promises: ${promises.from.length}, needed: ${promises.needed}.`,

@@ -10,6 +10,8 @@ export interface OneValueNodeViewModel {
   readonly wanted: string | null;
   /** The wanted value as the input `propose` takes it. */
   readonly wantedValue: string | null;
+  /** Whether the latest attempt sends messages only on request. */
+  readonly isDirected: boolean;
   /** The ballot of the node's latest attempt, even if that has ended. */
   readonly ballot: BallotViewModel | null;
   /** In Phase 2, the value of the attempt and the votes that the node has counted for it. */

@@ -1,6 +1,16 @@
 // The view data of Paxos for one value that comes from the nodes' own state.
 import { groupBy, type Slot } from '../../../base/index.ts';
-import { compareBallots, countMembersInMask, formatBallot, formatEntry, ONE_VALUE_SLOT, oneValueRoleOf, spellEntry, valueOfEntry, type Vote } from '../../../consensus/index.ts';
+import {
+  compareBallots,
+  countMembersInMask,
+  formatBallot,
+  formatEntry,
+  ONE_VALUE_SLOT,
+  oneValueRoleOf,
+  spellEntry,
+  valueOfEntry,
+  type Vote,
+} from '../../../consensus/index.ts';
 import type { SimNode, World } from '../../../core/sim/types.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';
 import type { OneValueNodeViewModel } from '../../../core/view/one-value/model.ts';
@@ -10,12 +20,14 @@ import { readStoredVotes } from './stored-votes.ts';
 
 export function projectOneValueNode({ config }: World<MultiPaxos>, { id, node, status }: SimNode<MultiPaxos>): OneValueNodeViewModel {
   const role = oneValueRoleOf(config, id);
-  if (status === 'crashed') return { role, wanted: null, wantedValue: null, ballot: null, proposed: null, votes: null, decision: null };
-  const { wanted, votesSeen, decision } = node.oneValue!;
+  if (status === 'crashed')
+    return { role, isDirected: false, wanted: null, wantedValue: null, ballot: null, proposed: null, votes: null, decision: null };
+  const { wanted, votesSeen, decision, isDirected } = node.oneValue!;
   const proposed = node.leadership?.proposals.get(ONE_VALUE_SLOT)?.entry ?? null;
   const count = countMembersInMask(node.settings.members, votesSeen[formatBallot(node.ballot)] ?? 0);
   return {
     role,
+    isDirected,
     wanted: wanted && formatEntry(wanted),
     wantedValue: wanted && valueOfEntry(wanted),
     ballot: wanted && toBallotViewModel(role === 'proposer' ? node.promised : node.ballot),

@@ -1,7 +1,7 @@
 // The board without steps: a run's state at the playhead, with all its messages. All panels and What if show it.
 import { useMemo, useRef, type ReactNode } from 'react';
 import { type BoardHighlight, type BoardTraffic } from '../../../core/view/board/board-scene.ts';
-import { describeBoard, drawBoard } from '../../../core/view/board/draw-board.ts';
+import { useBoardRenderer } from '../guided/use-board-renderer.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { explainMessageCounts } from '../../../core/view/board/draw-flows.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
@@ -23,7 +23,6 @@ interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'comman
   readonly speed: number;
   readonly view?: 'cluster' | 'log';
   readonly highlight?: BoardHighlight | null;
-  /** Leaves out the parts that would answer an open question. */
   /** What an open question hides. */
   readonly hidden?: readonly Conclusion[] | null;
   /** Renders the buttons over the cluster. */
@@ -33,7 +32,7 @@ interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'comman
 export function TrafficBoard(props: TrafficBoardProps) {
   const { frame: published, source, playing, speed, view = 'cluster', highlight = null } = props;
   const { pointedFlight = null, command = '', hidden = null } = props;
-  const hidesAnswers = hidden !== null && hidden.length > 0;
+  const renderer = useBoardRenderer(view, published.config.oneValue);
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
   const showsCounts = explainMessageCounts(published, playing, speed) !== '';
@@ -41,8 +40,11 @@ export function TrafficBoard(props: TrafficBoardProps) {
   const { frame, t } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
   const traffic = { showsCounts, pointedFlight, command, isMotionReduced: useReducedMotion() };
   const scene = { frame, t, step: null, progress: 1, highlight, traffic, colors: CSS_THEME_COLORS };
-  const drawing = size && drawBoard(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
-  const sentences = useMemo(() => describeBoard({ frame: published, step: null, hidesAnswers }, view), [published, hidesAnswers, view]);
+  const drawing = size && renderer.draw(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
+  const sentences = useMemo(() => {
+    const still = { frame: published, t: published.at, step: null, progress: 1, colors: CSS_THEME_COLORS };
+    return renderer.describe(hidden === null ? still : withoutAnswers(still, hidden), view);
+  }, [renderer, published, hidden, view]);
   return (
     <div ref={ref} className="board board-traffic">
       <svg className="board-picture notranslate" aria-hidden>

@@ -67,7 +67,7 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
   const logFirst = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const view = fixedView ?? published.board?.view ?? 'both';
-  const renderer = useBoardRenderer(view);
+  const renderer = useBoardRenderer(view, published.config.oneValue);
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
   const options = {
     progress: 1,

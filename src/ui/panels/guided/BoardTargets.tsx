@@ -1,7 +1,8 @@
 // Invisible buttons over the drawn nodes, clients, messages and links. They are rendered on every animation frame during playback.
 import { Suspense, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
 import { CircleQuestionMark } from 'lucide-react';
-import { formatAddress, isClient } from '../../../base/units.ts';
+import { formatAddress, isClient, phrase } from '../../../base/index.ts';
+import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
 import { toPath } from '../../../core/view/board/cluster-layout.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { listLinks } from '../../../core/view/board/draw-flows.ts';
@@ -94,6 +95,7 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
             />
           ),
         )}
+      {canAsk && <VoteTargets votes={cluster.votes} />}
       {cluster.tokens.map(({ message: { id, name, from, to, fate }, flight, box }) => {
         if (flight === undefined && fate === 'lost') return null;
         if (flight?.waits !== undefined && !selects) {
@@ -124,6 +126,19 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
       })}
     </>
   );
+}
+
+function VoteTargets({ votes = [] }: { readonly votes: BoardCluster['votes'] }) {
+  return votes.map(({ node, box }) => (
+    <button
+      key={node ?? 'chosen'}
+      type="button"
+      className="board-target board-why"
+      aria-label={node === null ? 'Why? The chosen value' : `Why? The ${phrase('vote')} of n${node}`}
+      style={positionOf(box)}
+      onClick={(event) => void askWhy({ kind: 'slot', slot: ONE_VALUE_SLOT, node }, event.detail === 0 ? event.currentTarget : null)}
+    />
+  ));
 }
 
 interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTargetsProps, 'canAsk' | 'selects'>> {

@@ -9,17 +9,20 @@ interface BoardRenderer {
   readonly describe: (scene: BoardScene, view: BoardView) => string[];
 }
 
-const useLoadedRenderer = create<BoardRenderer>()(() => ({ draw: drawBoard, describe: describeBoard }));
+const useLoadedRenderer = create<BoardRenderer>()(() => ({
+  draw: (scene, view, area) => (scene.frame.config.oneValue ? { shapes: [], cluster: null } : drawBoard(scene, view, area)),
+  describe: (scene, view) => (scene.frame.config.oneValue ? [] : describeBoard(scene, view)),
+}));
 
 async function loadAllViews(): Promise<void> {
   const { drawBoardView, describeBoardView } = await import('../../../core/view/board/draw-view.ts');
   useLoadedRenderer.setState({ draw: drawBoardView, describe: describeBoardView });
 }
 
-/** The space-time diagram and the chart load on first use. Until then, the board shows the cluster and the log. */
-export function useBoardRenderer(view: BoardView): BoardRenderer {
+/** The diagram, the chart and Paxos for one value load on first use. Until then, the board shows the cluster and the log, or nothing. */
+export function useBoardRenderer(view: BoardView, isOneValue: boolean): BoardRenderer {
   useEffect(() => {
-    if (view === 'space-time' || view === 'chart') void loadAllViews();
-  }, [view]);
+    if (isOneValue || view === 'space-time' || view === 'chart') void loadAllViews();
+  }, [view, isOneValue]);
   return useLoadedRenderer();
 }

@@ -1,0 +1,69 @@
+// Draws and describes the board of Paxos for one value. The view `log` is the acceptors' table, and there is no chart.
+import { phrase } from '../../../base/index.ts';
+import type { BoardView } from '../../history/run-annotations.ts';
+import type { BoardArea, BoardScene } from '../board/board-scene.ts';
+import { hides } from '../board/conclusions.ts';
+import type { BoardDrawing } from '../board/draw-board.ts';
+import { describeCuts, describeInFlightMessage, summarizeNode } from '../describe-cluster.ts';
+import { makeGroupShape } from '../drawing/shapes.ts';
+import type { NodeViewModel } from '../frame.ts';
+import { describeOneValueMemory } from './describe-state.ts';
+import { describeDiagramRow, listDiagramRows } from './diagram-rows.ts';
+import { drawOneValueDiagram } from './draw-diagram.ts';
+import { drawOneValueCluster } from './draw-nodes.ts';
+import { describeShownChoice, drawTable, shownVoteOf } from './draw-table.ts';
+import { layOutTableAlone } from './layout.ts';
+
+/** The cluster's share of the width, or of the height on a narrow board. */
+const CLUSTER_SHARE = { beside: 0.64, above: 0.6 } as const;
+/** The room that the cluster and the diagram need together, in multiples of the text size. */
+const MIN_WIDTH_BESIDE = 56;
+const MIN_HEIGHT_ABOVE = { small: 25, large: 46 } as const;
+const MAX_DESCRIBED_ROWS = 20;
+
+/** Returns the cluster's part of the area, or null if it needs all of it. */
+function findClusterArea({ frame: { config, nodes } }: BoardScene, area: BoardArea): BoardArea | null {
+  const { width, height, text, minText = text } = area;
+  if (width >= minText * MIN_WIDTH_BESIDE && width > height * 1.2) return { ...area, width: width * CLUSTER_SHARE.beside };
+  const isSmall = config.proposers > 0 && nodes.length - config.nodes <= 2 && config.nodes <= 3 && !config.byHand;
+  return height >= text * MIN_HEIGHT_ABOVE[isSmall ? 'small' : 'large'] ? { ...area, height: height * CLUSTER_SHARE.above } : null;
+}
+
+export function drawOneValueBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
+  if (view === 'log') return { shapes: drawTable(scene, layOutTableAlone(area, scene.frame)), cluster: null };
+  if (view === 'space-time') return { shapes: drawOneValueDiagram(scene, area).shapes, cluster: null };
+  const part = view === 'cluster' ? null : findClusterArea(scene, area);
+  const cluster = drawOneValueCluster(scene, part ?? area);
+  if (part === null) return { shapes: cluster.shapes, cluster };
+  const [x, y] = part.width < area.width ? [part.width + area.text * 2, 0] : [0, part.height + area.text * 0.3];
+  const diagram = drawOneValueDiagram(scene, { ...area, width: area.width - x, height: area.height - y });
+  return { shapes: [...cluster.shapes, makeGroupShape(x, y, diagram.shapes)], cluster };
+}
+
+function describeNode(scene: BoardScene, node: NodeViewModel): string {
+  const { text, ballot } = shownVoteOf(scene, node);
+  const vote =
+    ballot === null ? `It has not ${phrase('voted')}.` : `It has ${phrase('voted for')} ${text} ${phrase('in ballot')} ${ballot.text}.`;
+  const isAcceptor = node.oneValue!.role === 'acceptor';
+  return [
+    summarizeNode(node),
+    ...(isAcceptor && node.status === 'crashed' ? [`It has promised ${node.promised?.text ?? 'nothing'}.`] : []),
+    ...(isAcceptor ? [vote] : []),
+    ...(node.disk.sync === null ? [] : ['An fsync is running.']),
+    ...describeOneValueMemory(node, node.oneValue!),
+  ].join(' ');
+}
+
+export function describeOneValueBoard(scene: BoardScene, view: BoardView): string[] {
+  const { frame } = scene;
+  const rows = listDiagramRows(scene)
+    .slice(-MAX_DESCRIBED_ROWS)
+    .map((row) => describeDiagramRow(scene, row));
+  const diagram = `Latest events: ${rows.join('; ') || 'none'}.`;
+  if (view === 'space-time') return [diagram];
+  const state = [`${describeShownChoice(scene)}.`, ...frame.nodes.map((node) => describeNode(scene, node))];
+  if (view === 'log') return state;
+  const flights = frame.flights.filter(({ sentBy }) => sentBy !== frame.event - 1 || !hides(scene, 'decisions'));
+  const traffic = `In flight: ${flights.map(describeInFlightMessage).join('; ') || 'nothing'}.`;
+  return [...state, ...describeCuts(frame), traffic, ...(view === 'cluster' ? [] : [diagram])];
+}

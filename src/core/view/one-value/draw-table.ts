@@ -1,0 +1,112 @@
+// Draws each acceptor's promise and vote as its disk stores them, and below them the chosen values.
+import { byVocabulary } from '../../../base/index.ts';
+import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
+import { boxShape, fittedText } from '../board/cluster-layout.ts';
+import { hides } from '../board/conclusions.ts';
+import { drawCell, drawLabels, drawPromise, fitsBox, hasTwoLines, type CellBox, type Label } from '../board/draw-cell.ts';
+import { drawProgress, findDiskCondition } from '../board/draw-disk-status.ts';
+import { boardLogOf, diskContentsOf } from '../board/log-content.ts';
+import type { DiskCell } from '../disk-contents.ts';
+import { ballotColor, mixColors, nodeColor } from '../drawing/colors.ts';
+import { makeGroupShape, rectShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
+import { elapsedFraction } from '../flight-motion.ts';
+import type { NodeViewModel } from '../frame.ts';
+import { EMPTY_CELL, isKnownChosen } from '../labels.ts';
+import { describeChosenValues } from './describe-state.ts';
+import type { TableColumn, TableLayout } from './layout.ts';
+
+/** Returns an acceptor's vote, without what would answer an open question. */
+export function shownVoteOf(scene: Pick<BoardScene, 'frame' | 'hidden'>, node: NodeViewModel): DiskCell {
+  const cell = diskContentsOf(boardLogOf(scene), node).cells[0]!;
+  // A proposer's own unsynced vote shows the value that it has just selected.
+  if (cell.isUnsynced && node.role === 'leader' && hides(scene, 'decisions')) return cell.replaced ?? EMPTY_CELL;
+  if (cell.state === 'gap') return { ...cell, state: 'empty' };
+  return isKnownChosen(cell) && node.oneValue!.decision === null ? { ...cell, state: 'voted' } : cell;
+}
+
+export const describeShownChoice = (scene: Pick<BoardScene, 'frame' | 'hidden'>): string =>
+  hides(scene, 'chosen') ? 'Chosen: ?' : describeChosenValues(scene.frame.chosenValues!);
+
+export function cellBoxOf({ columns, text }: TableLayout, row: CenteredBox, column: TableColumn): CenteredBox {
+  return { x: columns[column].x, y: row.y, w: columns[column].w - text * 0.4, h: row.h - Math.min(text * 0.7, row.h * 0.12) };
+}
+
+/** Shows a running fsync, or else the most important facts for which the cell has room. */
+function drawStatus(box: CellBox, scene: BoardScene, node: NodeViewModel): ImageShape[] {
+  const { colors: c, frame, t } = scene;
+  const { sync, syncMicros } = node.disk;
+  if (sync !== null)
+    return drawProgress(
+      box,
+      { wordings: ['fsync'], color: c.ink },
+      elapsedFraction(sync.began, sync.dueAt, t),
+      ballotColor(c, node.promised),
+    );
+  const { wanted, decision } = node.oneValue!;
+  const facts = [
+    isNodeDown(node) && { words: ['down'], color: c.bad },
+    decision !== null && { words: ['learned', decision], color: c.ok },
+    wanted !== null && { words: ['wants', wanted], color: nodeColor(c, node.id) },
+    syncMicros > frame.config.syncMicros && { words: ['slow', 'disk'], color: c.warn },
+  ].filter((fact) => fact !== false);
+  const condition = findDiskCondition(scene, node, diskContentsOf(boardLogOf(scene), node));
+  const labels = facts.flatMap(({ words, color }): Label[] => {
+    const lines = fitsBox(box, words.join(' ')) || !hasTwoLines(box) ? [words.join(' ')] : words;
+    return lines.map((line) => ({ wordings: [line], color }));
+  });
+  const [first, second = null] = condition === null ? labels : [condition, ...labels];
+  return first === undefined ? [] : drawLabels({ ...box, text: Math.max(box.minText, box.text * 0.85) }, first, second);
+}
+
+/** Without a status column, a running fsync is a bar along the row's lower edge. */
+function drawFsyncEdge({ colors, t }: BoardScene, { disk, promised }: NodeViewModel, row: CenteredBox, thickness: number): ImageShape[] {
+  if (disk.sync === null) return [];
+  const bar = (share: number, fill: string): ImageShape =>
+    rectShape(row.x - row.w / 2, row.y + row.h / 2 - thickness / 2, row.w * share, thickness, thickness / 2, { fill });
+  return [bar(1, colors.line), bar(elapsedFraction(disk.sync.began, disk.sync.dueAt, t), ballotColor(colors, promised))];
+}
+
+function drawRow(scene: BoardScene, table: TableLayout, node: NodeViewModel, row: CenteredBox): ImageShape[] {
+  const { colors: c, hidesBallots = false } = scene;
+  const { text, minText, columns } = table;
+  const inColumn = (column: TableColumn, draw: (box: CellBox) => ImageShape[]): ImageShape[] => {
+    const { x, y, w, h } = cellBoxOf(table, row, column);
+    return w <= 0 ? [] : [makeGroupShape(x - w / 2, y - h / 2, draw({ w, h, text: text * 1.1, minText, colors: c }))];
+  };
+  const { syncedPromise, unsyncedPromise } = diskContentsOf(boardLogOf(scene), node);
+  const isHighlighted = (scene.highlight ?? scene.step)?.nodes.includes(node.id) === true;
+  return [
+    boxShape(row, Math.min(text * 0.6, row.h / 4), {
+      fill: isNodeDown(node) ? c.badSoft : mixColors(isHighlighted ? c.highlight : c.cell, 0.7, c.surface),
+    }),
+    ...inColumn('name', (box) => drawLabels(box, { wordings: [`n${node.id}`], color: c.ink, isBold: true }, null)),
+    ...inColumn('promise', (box) => (hidesBallots ? [] : drawPromise(box, syncedPromise, unsyncedPromise))),
+    ...inColumn('vote', (box) => drawCell(box, shownVoteOf(scene, node), { hidesBallot: hidesBallots })),
+    ...inColumn('status', (box) => drawStatus(box, scene, node)),
+    ...(columns.status.w === 0 ? drawFsyncEdge(scene, node, row, text * 0.25) : []),
+  ];
+}
+
+function drawChoice(scene: BoardScene, table: TableLayout): ImageShape[] {
+  const { colors: c, frame } = scene;
+  const { footer, text } = table;
+  const chosen = hides(scene, 'chosen') ? [] : frame.chosenValues!;
+  const color = chosen.length > 1 ? c.bad : chosen.length === 1 ? c.ok : c.ink2;
+  return [
+    ...(chosen.length === 0
+      ? []
+      : [boxShape(footer, text * 0.6, { fill: mixColors(color, 0.12, c.surface), stroke: color, width: text * 0.1 })]),
+    fittedText(table, { ...footer, w: footer.w - text }, describeShownChoice(scene), text * 1.2, color, { weight: 700 }),
+  ];
+}
+
+export function drawTable(scene: BoardScene, table: TableLayout): ImageShape[] {
+  const heading = (column: TableColumn, title: string): ImageShape =>
+    fittedText(table, { ...table.columns[column], w: table.text * 6, y: table.headingY }, title, table.text * 0.9, scene.colors.ink2);
+  return [
+    ...(scene.hidesBallots === true ? [] : [heading('promise', 'promised')]),
+    heading('vote', byVocabulary('voted', 'accepted')),
+    ...[...table.rows].flatMap(([id, row]) => drawRow(scene, table, scene.frame.nodes[id - 1]!, row)),
+    ...drawChoice(scene, table),
+  ];
+}
