@@ -55,7 +55,7 @@ it('rejects a name that is too long, and applies a valid list', async () => {
     fireEvent.keyDown(field, { key: 'Enter' });
     await settle();
   };
-  await type('Oslo Alexandria');
+  await type('Oslo Constantinople');
   expect(screen.getByRole('alert').textContent).toContain('at most 10 characters');
   await type('Oslo, Rome, Lima, Kyiv, Bern');
   expect(mainText()).toContain('Bern leader');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { currentNotation, formatBallotIn, notate, setCurrentNotation, verbatim, withNotation } from './notate.ts';
+import { currentNotation, formatBallotIn, notate, parseBallotIn, setCurrentNotation, verbatim, withNotation } from './notate.ts';
 import { nodeNamesToField, parseNodeName, parseNotation, printNotation, type Notation } from './notation.ts';
 
 const COURSE: Notation = { names: 'S1', ballots: '2.5', values: 'plain', words: 'proposal' };
@@ -22,7 +22,7 @@ describe('the syntax of a notation', () => {
     ['names=Ann,Ann', 'twice'],
     ['names=n2,n1', 'another meaning'],
     ['names=c1', 'another meaning'],
-    ['names=Alexandria', 'at most 8'],
+    ['names=Constantinople', 'at most 10'],
     ['names=<b>', 'a letter'],
   ])('rejects “%s”', (line, message) => {
     expect(parseNotation(line)).toEqual({ ok: false, error: expect.stringContaining(message) });
@@ -79,5 +79,24 @@ describe('notate', () => {
     setCurrentNotation({});
     expect(() => withNotation(COURSE, () => JSON.parse('{'))).toThrow();
     expect(currentNotation()).toEqual({});
+  });
+});
+
+describe('ballot labels', () => {
+  const notation: Notation = { names: 'S1', ballots: '2.5', labels: '1.4:0,3.5:n+1,6.4:6.2' };
+
+  it('replace only their own ballots, and never make two ballots look alike', () => {
+    expect(notate('1.n4, 3.n5, 6.n4, 6.n2, 11.n4', notation)).toBe('0, n+1, 6.2, 6.S2, 11.4');
+    expect(notate('n1 promises 1.n4', { labels: '1.4:7' })).toBe('n1 promises 7');
+    expect(parseNotation(printNotation(notation))).toEqual({ ok: true, value: notation });
+  });
+
+  it('are read back if they look like another ballot', () => {
+    expect(parseBallotIn(notation, '6.2')).toEqual({ round: 6, node: 4 });
+    expect(parseBallotIn(notation, '6.S2')).toEqual({ round: 6, node: 2 });
+  });
+
+  it.each(['', '3:a', '0.1:a', '1.1:', '1.1:<b>', '1.1:a,1.1:b', '1.1:a,2.1:a'])('refuse labels=%s', (labels) => {
+    expect(parseNotation(`labels=${labels}`).ok).toBe(false);
   });
 });
