@@ -15,6 +15,7 @@ import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
 import { DISK_WORDINGS, type DiskClaims } from './disk-claims.ts';
 import { LOSS_WORDINGS, type LossClaims } from './loss-claims.ts';
 import { CHECKPOINT_WORDINGS, type CheckpointClaims } from './checkpoint-claims.ts';
+import type { OneValueClaims } from './one-value-claims.ts';
 
 export interface ClaimFields
   extends
@@ -29,6 +30,7 @@ export interface ClaimFields
     ClientClaims,
     MembershipClaims,
     RunClaims,
+    OneValueClaims,
     StateClaims {
   idea: { name: IdeaName };
 }
@@ -43,7 +45,14 @@ export type Claim<K extends ClaimKind = ClaimKind> = {
   [P in K]: { readonly kind: P; readonly events: readonly EventNumber[]; readonly isImplied?: true } & Readonly<ClaimFields[P]>;
 }[K];
 
-const WORDINGS: Wordings<ClaimFields> = {
+/** The wordings of a mode's own claims, and those that it replaces. */
+export type ModeWordings = Partial<Wordings<ClaimFields>>;
+
+export interface RunVocabulary extends Vocabulary {
+  readonly wordings?: ModeWordings;
+}
+
+const WORDINGS: ModeWordings = {
   ...FAULT_WORDINGS,
   ...DISK_WORDINGS,
   ...CHECKPOINT_WORDINGS,
@@ -57,6 +66,9 @@ const WORDINGS: Wordings<ClaimFields> = {
   ...RUN_WORDINGS,
   ...STATE_WORDINGS,
   idea: ({ name }, t) => ({ text: IDEAS[name](t) }),
-};
+} satisfies Wordings<Omit<ClaimFields, keyof OneValueClaims>>;
 
-export const wordClaim = <K extends ClaimKind>(claim: Claim<K>, t: Vocabulary): Wording => WORDINGS[claim.kind](claim, t);
+export function wordClaim<K extends ClaimKind>(claim: Claim<K>, t: RunVocabulary): Wording {
+  const word = (t.wordings?.[claim.kind] ?? WORDINGS[claim.kind]) as Wordings<ClaimFields>[K];
+  return word(claim, t);
+}

@@ -14,7 +14,7 @@ import { claim, deliveredMessages, idea, isKnownAsChosen, isWitnessNode, type Cl
 import { canLoseSyncedRows } from '../narration/durability.ts';
 import { claimInterruptedCheckpoints, claimTruncatedRecords } from './checkpoint-steps.ts';
 
-function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
+export function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
   const entries: SlotEntry[] = [];
   let promised: RecordSummary['promised'] = null;
   let checkpoint: Slot = 0;
@@ -29,7 +29,7 @@ function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSumm
   return { entries: entries.sort((a, b) => a.slot - b.slot), promised, checkpoint };
 }
 
-function summarizeLosses(world: AnyWorld, losses: readonly DiskLoss[]): LostRecords {
+export function summarizeLosses(world: AnyWorld, losses: readonly DiskLoss[]): LostRecords {
   const rows = losses.flatMap((loss) => loss.rows);
   return { ...summarizeRecords(world, rows), includesSynced: losses.some(({ cause }) => cause === 'false-sync') };
 }

@@ -1,18 +1,20 @@
 // Turns a step's claims into its text and highlights. It sees only the claims and the protocol's vocabulary.
 import { currentNotation, withNotation } from '../../base/index.ts';
 import { NO_BALLOT } from '../../consensus/index.ts';
-import { wordClaim, type Claim } from '../claims/claim.ts';
+import { wordClaim, type Claim, type RunVocabulary } from '../claims/claim.ts';
 import type { DrawnMessage, SlotVote, Vocabulary, Wording } from '../claims/parts.ts';
 import type { StepContent, StepMessage, Takeover } from '../view/board/step.ts';
 import { makeLogCell, toBallotViewModel } from '../view/labels.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import { protocolUiTextsOf, termsOf } from '../sim/protocol-catalog.ts';
 import { protocolStepsOf } from './step-context.ts';
+import { ONE_VALUE_STEPS } from './one-value-steps.ts';
 
-export const vocabularyOf = (config: WorldConfig): Vocabulary => ({
+export const vocabularyOf = (config: WorldConfig): RunVocabulary => ({
   ...protocolUiTextsOf(config),
   ...protocolStepsOf(config).words,
   terms: termsOf(config),
+  ...(config.oneValue && { wordings: ONE_VALUE_STEPS.get().wordings }),
 });
 
 export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent {

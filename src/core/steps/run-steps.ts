@@ -18,7 +18,7 @@ import { claim, ballotOf, isWitnessNode, type Claims, type StepContext } from '.
 import { DEFAULT_PROTOCOL } from '../sim/protocol-registry.ts';
 import { claimHarm, claimPastViolation, explainNewLoss } from './loss-steps.ts';
 
-function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claims {
+export function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claims {
   const causes = [
     ...config.switches,
     ...(repliesBeforeSync(config) ? (['replies-before-sync'] as const) : []),

@@ -27,6 +27,7 @@ import { listChapterEnds } from './story/progress.ts';
 import { CommandHistory } from './commands/command-history.ts';
 import { explainCheckpointDelay, explainCrash, explainFailedSync } from './disk-steps.ts';
 import { explainSkippedEntry, recordLostCheckpoints } from './checkpoint-steps.ts';
+import type { Detector } from './detector.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -56,8 +57,6 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'not-current',
   'agreed',
 ]);
-/** The steps that follow all others of their event. */
-const OUTCOMES: ReadonlySet<Claim['kind']> = new Set(['violation', 'missed-violation', 'write-lost', 'loss-unknown', 'summary']);
 
 type Position = Pick<Step, 'event' | 'at'>;
 
@@ -68,12 +67,9 @@ interface RoutineChoice extends Position {
   readonly isChosen: boolean;
 }
 
-export class StepDetector {
-  /** The steps so far, in order. The last one can still change with a later event. */
+export class StepDetector implements Detector {
   readonly steps: Step[] = [];
-  /** The run's last step, unless another step follows. */
   summary: Step | null = null;
-  /** Whether the run has had a summary at any time, which a later input would have prevented. */
   hasEverSettled = false;
   readonly vocabulary: Vocabulary;
   private readonly moment: Moment;
@@ -92,7 +88,6 @@ export class StepDetector {
   private dropped: { readonly flight: AnyInFlightMessage; readonly event: EventNumber }[] = [];
   private unknownChoices: readonly SlotVote[] = [];
 
-  /** The caller executes the events on `moment`, and passes each to `observe`. */
   constructor(moment: Moment, journal: readonly InputJournalEntry[]) {
     const { world, checks } = moment;
     const protocol = protocolStepsOf(world.config);
@@ -142,20 +137,9 @@ export class StepDetector {
     this.add([this.joinRequests(c, found[0]!), ...found.slice(1)], this.position());
   }
 
-  /** Call if the run has no further event. */
   finish(): void {
     const { record, violation, wentOn } = this.moment;
     if (record !== null && this.summary === null && (violation === null || wentOn)) this.settle({ ...this.base, record });
-  }
-
-  /** Adds a step for an event that has already been observed, after that event's actions and before their outcome. */
-  insertStep(headline: Claim, position: Position): void {
-    const { steps } = this;
-    const i = steps.findLastIndex((s) => s.event < position.event || (s.event === position.event && !OUTCOMES.has(s.kind))) + 1;
-    const previous = steps[i - 1];
-    const step = this.makeStep([headline], position, previous?.event === position.event ? previous.index + 1 : 0);
-    for (let j = i; steps[j]?.event === position.event; j++) steps[j] = { ...steps[j]!, index: step.index + 1 + j - i };
-    steps.splice(i, 0, { ...step, episode: previous?.episode ?? step.episode });
   }
 
   private findSteps(c: StepContext): Claims[] {

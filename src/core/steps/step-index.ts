@@ -11,6 +11,8 @@ import { narrateSteps, type Narration } from './story/narrate.ts';
 import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
 import { actionStartOf } from '../history/branch.ts';
 import { foldRoutineWrites } from './routine-writes.ts';
+import { insertStep, type Detector } from './detector.ts';
+import { ONE_VALUE_STEPS } from './one-value-steps.ts';
 
 /** Detection starts this many events before a block, to learn which proposals and topics are in progress. */
 const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
@@ -132,7 +134,7 @@ function detectBlock(source: StepSource, n: number, narration: Narration | undef
   const moment = source.momentAt(start);
   while (moment.event < start)
     if (!tryToAdvance(moment, source.journal)) return { steps: [], isLast: true, isSettled: false, isFinal: false };
-  const detector = new StepDetector(moment, source.journal);
+  const detector = moment.world.config.oneValue ? ONE_VALUE_STEPS.get().makeDetector(moment, source.journal) : new StepDetector(moment, source.journal);
   const advanceWhile = (continues: () => boolean): void => {
     while (continues() && tryToAdvance(moment, source.journal)) detector.observe(moment.record!);
   };
@@ -153,13 +155,13 @@ function detectBlock(source: StepSource, n: number, narration: Narration | undef
 }
 
 // The moment at which a missing rule mattered is known only from the violation, which can lie in the next block.
-function addSkippedRule(source: StepSource, detector: StepDetector, moment: Moment, n: number): void {
+function addSkippedRule(source: StepSource, detector: Detector, moment: Moment, n: number): void {
   const { journal } = source;
   while (moment.violation === null && moment.event < (n + 1) * BLOCK_EVENTS + WARM_UP_EVENTS) if (!tryToAdvance(moment, journal)) break;
   const violationEvent = moment.violation?.event ?? -1;
   if (violationEvent < n * BLOCK_EVENTS) return;
   const skipped = findSkippedRule(source, Math.max(0, violationEvent - WARM_UP_EVENTS), violationEvent);
-  if (skipped !== null) detector.insertStep(skipped.claim, skipped);
+  if (skipped !== null) insertStep(detector, skipped.claim, skipped);
 }
 
 function tryToAdvance(moment: Moment, journal: readonly InputJournalEntry[]): boolean {

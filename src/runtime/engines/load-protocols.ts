@@ -15,6 +15,6 @@ export async function loadProtocols(): Promise<void> {
 
 /** Prepares the engine worker for a run. Loads nothing for a Multi-Paxos run of the current engine that starts with empty disks. */
 export async function loadCodeForRun({ config, disks }: RunHeader): Promise<void> {
-  const needsProtocols = config.protocol !== DEFAULT_PROTOCOL || disks !== undefined;
+  const needsProtocols = config.protocol !== DEFAULT_PROTOCOL || config.oneValue || disks !== undefined;
   await Promise.all([loadAlgorithmsOf(config.engine), needsProtocols && loadProtocols()]);
 }

@@ -9,6 +9,7 @@ import { findCut, findStop, type Cause, type Findings, type Inquiry } from './in
 import { explainClient } from './why-client.ts';
 import { explainNode } from './why-node.ts';
 import { explainSlot } from './why-slot.ts';
+import { ONE_VALUE_STEPS } from '../one-value-steps.ts';
 
 /** A `node` of null asks about the slot in the global view. A question about a client can name one of its `commands`. */
 export type WhyQuestion =
@@ -27,12 +28,7 @@ export interface WhyAnswer extends Pick<Findings, 'commands'> {
 export function answerWhy(inquiry: Inquiry, question: WhyQuestion): WhyAnswer {
   const { world, event, at } = inquiry.moment;
   const t = vocabularyOf(world.config);
-  const { claims, causes, commands } =
-    question.kind === 'slot'
-      ? explainSlot(inquiry, question.slot, question.node)
-      : question.kind === 'node'
-        ? explainNode(inquiry, question.node)
-        : explainClient(inquiry, question.client, question.command);
+  const { claims, causes, commands } = investigate(inquiry, question);
   const all = [...causes, findObstacle(inquiry, claims)].filter((cause) => cause !== undefined);
   const distinct = all.filter((a, i) => all.findIndex((b) => b.event === a.event && b.claims[0]!.kind === a.claims[0]!.kind) === i);
   const supported = claims.map((claim) => ({ ...claim, events: claim.events.filter((e) => e >= 0) }));
@@ -47,6 +43,15 @@ export function answerWhy(inquiry: Inquiry, question: WhyQuestion): WhyAnswer {
         text: cause.claims.flatMap((c) => wordClaim(c, t).text).join(' '),
       })),
   };
+}
+
+function investigate(inquiry: Inquiry, question: WhyQuestion): Findings {
+  if (question.kind === 'client') return explainClient(inquiry, question.client, question.command);
+  if (inquiry.moment.world.config.oneValue) {
+    const mode = ONE_VALUE_STEPS.get();
+    return question.kind === 'slot' ? mode.explainValue(inquiry, question.node) : mode.explainNode(inquiry, question.node);
+  }
+  return question.kind === 'slot' ? explainSlot(inquiry, question.slot, question.node) : explainNode(inquiry, question.node);
 }
 
 const stepIndexOf = ({ steps }: Inquiry, { event, claims }: Cause): number =>

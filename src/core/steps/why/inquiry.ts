@@ -7,7 +7,7 @@ import type { ClientCommand } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type NodeEvent } from '../../sim/index.ts';
 import type { Step } from '../../view/board/step.ts';
-import type { StepIndex, StepSource } from '../step-index.ts';
+import type { StepDetail, StepIndex, StepSource } from '../step-index.ts';
 import { StepMemory } from '../step-memory.ts';
 import { CommandHistory } from '../commands/command-history.ts';
 
@@ -99,8 +99,8 @@ export function lastCauseIn(steps: Iterable<Step>, matches: (claim: Claim) => bo
 }
 
 /** Includes the last steps before an idle stretch of any length. */
-export const recentSteps = ({ steps, moment }: Inquiry): Step[] =>
-  steps.upTo({ event: moment.event, index: Infinity }, Infinity, LOOK_BACK_EVENTS);
+export const recentSteps = ({ steps, moment }: Inquiry, detail: StepDetail = 'main'): Step[] =>
+  steps.upTo({ event: moment.event, index: Infinity }, Infinity, LOOK_BACK_EVENTS, detail);
 
 /** Limits the inputs that are examined as the cause of a fault. Some of them may have changed nothing. */
 const MAX_INPUTS = 4;

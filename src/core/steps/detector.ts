@@ -1,0 +1,33 @@
+// What `StepIndex` needs of the code that groups events into steps.
+import type { Claim } from '../claims/claim.ts';
+import type { Vocabulary } from '../claims/parts.ts';
+import type { AnyEventRecord } from '../sim/types.ts';
+import type { Step } from '../view/board/step.ts';
+import { NORMAL_OPERATION } from './episodes.ts';
+import { renderStep } from './render-step.ts';
+
+/** The caller executes the events, and passes each to `observe`. */
+export interface Detector {
+  /** The steps so far, in order. A later event can still change the last ones. */
+  readonly steps: Step[];
+  /** The run's last step, unless another step follows. */
+  readonly summary: Step | null;
+  /** Whether the run has had a summary at any time, which a later input would have prevented. */
+  readonly hasEverSettled: boolean;
+  readonly vocabulary: Vocabulary;
+  observe(record: AnyEventRecord): void;
+  /** Call if the run has no further event. */
+  finish(): void;
+}
+
+/** The steps that follow all others of their event. */
+const OUTCOMES: ReadonlySet<Claim['kind']> = new Set(['violation', 'missed-violation', 'write-lost', 'loss-unknown', 'summary']);
+
+/** Adds a step for an event that has already been observed, after that event's actions and before their outcome. */
+export function insertStep({ steps, vocabulary }: Detector, headline: Claim, { event, at }: Pick<Step, 'event' | 'at'>): void {
+  const i = steps.findLastIndex((s) => s.event < event || (s.event === event && !OUTCOMES.has(s.kind))) + 1;
+  const previous = steps[i - 1];
+  const index = previous?.event === event ? previous.index + 1 : 0;
+  for (let j = i; steps[j]?.event === event; j++) steps[j] = { ...steps[j]!, index: index + 1 + j - i };
+  steps.splice(i, 0, { ...renderStep([headline], vocabulary), episode: previous?.episode ?? NORMAL_OPERATION, event, index, at });
+}

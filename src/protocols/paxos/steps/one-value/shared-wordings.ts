@@ -1,0 +1,53 @@
+// Rewords the claims that Paxos for one value shares with Multi-Paxos, whose sentences mention a leader or a log.
+import { formatWordList, phrase, pluralize } from '../../../../base/index.ts';
+import type { ModeWordings } from '../../../../core/claims/claim.ts';
+import { DISK_WORDINGS, type RecordSummary } from '../../../../core/claims/disk-claims.ts';
+import { FAULT_WORDINGS } from '../../../../core/claims/fault-claims.ts';
+import { nameBallot, nameEntry, nodesAndVerb, type Vocabulary } from '../../../../core/claims/parts.ts';
+import { RUN_WORDINGS } from '../../../../core/claims/run-claims.ts';
+
+function nameRecords({ promised, entries }: RecordSummary, t: Vocabulary): string {
+  const promise = promised === null ? [] : [`its record of ${nameBallot(promised, t)}`];
+  return formatWordList([...promise, ...entries.map(({ entry }) => `its ${phrase('vote for:noun')} ${nameEntry(entry)}`)]);
+}
+
+export const SHARED_CLAIM_WORDINGS: ModeWordings = {
+  start: ({ nodes, members, election, write }) => ({
+    label: 'Start',
+    text: [
+      `${pluralize(nodes, 'node uses', 'nodes use')} Paxos to choose one value.`,
+      `That takes ${election === write ? `promises and then ${phrase('votes:counted')} from a quorum:` : `promises from ${election} and then ${phrase('votes:counted')} from`} ${write} of ${pluralize(members, 'acceptor')}.`,
+    ],
+  }),
+  'initial-disks': ({ nodes, lastSlot }) => ({
+    text: `${nodesAndVerb(nodes, 'has', 'have')} already ${lastSlot === 0 ? 'made a promise' : phrase('voted')}.`,
+  }),
+  // The outcome is the headline.
+  summary: () => ({ label: 'Summary', text: [] }),
+  'went-on': (claim, t) => RUN_WORDINGS['went-on']({ ...claim, slot: null }, t),
+  input(claim, t) {
+    const { input } = claim;
+    const wording = FAULT_WORDINGS.input(claim, t);
+    return input.kind === 'damage' ? { ...wording, text: `Record ${input.lsn} on the disk of n${input.node} is corrupted.` } : wording;
+  },
+  crash(claim, t) {
+    const wording = DISK_WORDINGS.crash({ ...claim, lostRecords: 0 }, t);
+    const records = nameRecords(claim.lost, t);
+    const cause = claim.lost.includesSynced ? 'including data that fsync had reported as durable' : 'which it had not synced';
+    return { ...wording, text: [wording.text, records === '' ? [] : `It loses ${records}, ${cause}.`].flat() };
+  },
+  'sync-retried': (claim, t) => ({
+    ...DISK_WORDINGS['sync-retried'](claim, t),
+    text: [
+      `The fsync of n${claim.node} returns an error, and n${claim.node} tries again.`,
+      `The second fsync reports success, but ${nameRecords(claim.records, t)} never reached the disk.`,
+    ],
+  }),
+  restart: ({ node, isDamaged }) => ({
+    label: 'Restart',
+    text: isDamaged
+      ? [`n${node} restarts, but cannot trust its disk.`, `It may have forgotten what it has sent, so it takes no part.`]
+      : [`n${node} restarts from its disk.`, 'It remembers no wanted value and no decision.'],
+    nodes: [node],
+  }),
+};

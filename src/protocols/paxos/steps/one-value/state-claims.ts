@@ -1,0 +1,125 @@
+// Claims about the present state of a run for one value. Steps and the answers to "Why?" share them.
+import { groupBy, type NodeId } from '../../../../base/index.ts';
+import { compareBallots, NO_BALLOT, nodeBit, formatBallot, ONE_VALUE_SLOT, sameBallot, sameEntry, valueOfEntry, type Ballot, type Entry, type Vote } from '../../../../consensus/index.ts';
+import type { Claim, ClaimFields, ClaimKind } from '../../../../core/claims/claim.ts';
+import { intactRecords, newestRecords } from '../../../../core/sim/disk.ts';
+import { configuredQuorumSize } from '../../../../core/sim/quorums.ts';
+import type { InputJournalEntry, InvariantChecks, SimNode, World } from '../../../../core/sim/types.ts';
+import type { Claims } from '../../../../core/steps/step-context.ts';
+import { requiredVotes } from '../../algorithm/configuration.ts';
+import type { PaxosNode } from '../../algorithm/node.ts';
+import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
+
+export interface RunState {
+  readonly world: World<MultiPaxos>;
+  readonly checks: InvariantChecks;
+  readonly journal: readonly InputJournalEntry[];
+}
+
+/** Makes a claim that the latest event supports. */
+export const claimNow = <K extends ClaimKind>({ world }: RunState, kind: K, fields: ClaimFields[K]): Claim =>
+  ({ kind, ...fields, events: world.events === 0 ? [] : [world.events - 1] }) as unknown as Claim;
+
+/** Copies the vote out of a record or message that has further fields. */
+export const toVote = ({ ballot, entry }: Vote): Vote => ({ ballot, entry });
+
+export const toOptionalVote = (vote: Vote | undefined): Vote | null => (vote === undefined ? null : toVote(vote));
+
+export const hasMemory = ({ status }: SimNode<MultiPaxos>): boolean => status === 'up' || status === 'paused';
+
+export const acceptorsOf = ({ world }: RunState): readonly SimNode<MultiPaxos>[] => world.nodes.slice(0, world.config.nodes);
+
+export function chosenVoteOf({ checks }: RunState): Vote | null {
+  const chosen = checks.chosen(ONE_VALUE_SLOT);
+  return chosen === undefined ? null : { ballot: chosen.ballot!, entry: chosen.entry };
+}
+
+export function isChosenValue(run: RunState, entry: Entry): boolean {
+  const chosen = chosenVoteOf(run);
+  return chosen !== null && sameEntry(chosen.entry, entry);
+}
+
+export const countedVotersOf = ({ settings, oneValue }: PaxosNode, ballot: Ballot): NodeId[] =>
+  settings.members.filter((id) => ((oneValue!.votesSeen[formatBallot(ballot)] ?? 0) & nodeBit(id)) !== 0);
+
+export const claimOutcome = (run: RunState): Claim => claimNow(run, 'outcome', { chosen: chosenVoteOf(run) });
+
+function hasWrittenVote({ disk }: SimNode<MultiPaxos>, { ballot, entry }: Vote): boolean {
+  for (const record of newestRecords(disk)) {
+    if (record.type === 'vote' && sameBallot(record.ballot, ballot) && sameEntry(record.entry, entry)) return true;
+  }
+  return false;
+}
+
+/** A vote that these inputs erase after its fsync still counts toward a choice, so the disks no longer tell how many are missing. */
+const ERASING_INPUTS: readonly string[] = ['lose-disk', 'damage', 'battery-failure', 'fail-sync'];
+
+/** Says how far the proposal is from being chosen, or what is chosen. */
+export function claimProgress(run: RunState, vote: Vote): Claim {
+  const { world, journal } = run;
+  const mayLackVotes = journal.some(({ event, input }) => event < world.events && ERASING_INPUTS.includes(input.kind));
+  if (chosenVoteOf(run) !== null || mayLackVotes) return claimOutcome(run);
+  const nodes = acceptorsOf(run).flatMap((n) => (hasWrittenVote(n, vote) ? n.id : []));
+  return claimNow(run, 'vote-count', { ...toVote(vote), nodes, needed: configuredQuorumSize(world.config, 'phase2') });
+}
+
+export function listDecisions(run: RunState): ClaimFields['decisions-known']['decisions'] {
+  const known = run.world.nodes.filter(hasMemory).flatMap(({ id, node }) => {
+    const { decision } = node.oneValue!;
+    return decision === null ? [] : { id, entry: decision.entry };
+  });
+  return [...groupBy(known, ({ entry }) => valueOfEntry(entry)).values()].map((group) => {
+    const { entry } = group[0]!;
+    return { entry, nodes: group.map(({ id }) => id), isChosen: isChosenValue(run, entry) };
+  });
+}
+
+/** Says who knows the decision, unless there is nothing to know. */
+export function claimDecisions(run: RunState): Claims {
+  const decisions = listDecisions(run);
+  return decisions.length === 0 && chosenVoteOf(run) === null ? [] : [claimNow(run, 'decisions-known', { decisions })];
+}
+
+export function claimHeldMessages(run: RunState): Claims {
+  const count = run.world.agenda.held().length;
+  return count === 0 ? [] : [claimNow(run, 'messages-held', { count })];
+}
+
+export function findAvailableAcceptors(run: RunState, node: NodeId | null): ClaimFields['acceptors-available'] {
+  const { world } = run;
+  const isLinked = (id: NodeId): boolean => node === null || id === node || !(world.isCut(node, id) || world.isCut(id, node));
+  return {
+    node,
+    nodes: acceptorsOf(run).flatMap(({ id, status }) => (status === 'up' && isLinked(id) ? id : [])),
+    needed: Math.max(configuredQuorumSize(world.config, 'phase1'), configuredQuorumSize(world.config, 'phase2')),
+  };
+}
+
+/** Says so if the node cannot reach a quorum. */
+export function claimUnreachableQuorum(run: RunState, node: NodeId): Claims {
+  const available = findAvailableAcceptors(run, node);
+  return available.nodes.length < available.needed ? [claimNow(run, 'acceptors-available', available)] : [];
+}
+
+export function readAcceptor(acceptor: SimNode<MultiPaxos>): ClaimFields['acceptor-state'] {
+  const { id, node, disk } = acceptor;
+  const isFromDisk = !hasMemory(acceptor);
+  const records = isFromDisk ? [...intactRecords(disk)].filter((record) => record.type === 'promise' || record.type === 'vote') : [];
+  const ballots = isFromDisk ? records.map(({ ballot }) => ballot) : [node.promised];
+  const promised = ballots.sort(compareBallots).at(-1) ?? NO_BALLOT;
+  const vote = isFromDisk ? records.findLast((record) => record.type === 'vote') : node.log.vote(ONE_VALUE_SLOT);
+  return { node: id, promised: promised.round === 0 ? null : promised, vote: toOptionalVote(vote), isFromDisk };
+}
+
+export function claimProposerState(run: RunState, node: PaxosNode): Claims {
+  const { wanted } = node.oneValue!;
+  if (wanted === null) return [];
+  const { ballot, candidacy, leadership } = node;
+  const attempt = {
+    ballot,
+    entry: leadership?.proposals.get(ONE_VALUE_SLOT)?.entry ?? null,
+    nodes: candidacy === null ? countedVotersOf(node, ballot) : [...candidacy.promises.keys()],
+    needed: requiredVotes(node, node.settings, candidacy === null ? 'phase2' : 'phase1'),
+  };
+  return [claimNow(run, 'proposer-state', { node: node.id, wanted, attempt: node.role === 'follower' ? null : attempt })];
+}
