@@ -10,7 +10,7 @@ interface Cause {
   readonly claims: readonly Claim[];
 }
 
-export function isAbout(claim: Claim, question: Question): boolean {
+export function isAbout(claim: Claim, question: Question, isOneValue: boolean): boolean {
   if (question.kind === 'client')
     return (
       (claim.kind === 'pending'
@@ -20,7 +20,7 @@ export function isAbout(claim: Claim, question: Question): boolean {
           : null) === question.client
     );
   const node = claim.kind === 'stored' ? claim.nodes[0] : 'node' in claim ? claim.node : null;
-  const isAboutSlot = question.kind === 'node' || ('slot' in claim && claim.slot === question.slot);
+  const isAboutSlot = isOneValue || question.kind === 'node' || ('slot' in claim && claim.slot === question.slot);
   return isAboutSlot && (question.node === null || node === question.node);
 }
 

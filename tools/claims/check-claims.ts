@@ -21,6 +21,8 @@ import { RIVALRY_CHECKS } from './rivalry-checks.ts';
 import { DISK_CHECKS } from './disk-checks.ts';
 import { LOSS_CHECKS } from './loss-checks.ts';
 import { CHECKPOINT_CHECKS } from './checkpoint-checks.ts';
+import { ONE_VALUE_EVENT_CHECKS } from './one-value-checks.ts';
+import { ONE_VALUE_STATE_CHECKS } from './one-value-state-checks.ts';
 
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
@@ -40,6 +42,8 @@ const CHECKS: Checks<ClaimKind> = {
   ...SKIPPED_RULE_CHECK,
   ...STATE_CHECKS,
   ...IDEA_CHECKS,
+  ...ONE_VALUE_EVENT_CHECKS,
+  ...ONE_VALUE_STATE_CHECKS,
 };
 
 export const CLAIM_KINDS = Object.keys(CHECKS) as ClaimKind[];

@@ -61,7 +61,7 @@ function askWhy(record: RunRecord, { source, index }: SteppedRun, steps: readonl
   const events = sortedSet(Array.from({ length: QUESTIONED_EVENTS }, pickEvent));
   return events.flatMap((event) => {
     const moment = source.momentAt(event);
-    const { nodes, sessions } = moment.world;
+    const { nodes, sessions, config } = moment.world;
     const pickSlot = (): number => Math.max(1, pickRandom(stream, nodes).node.log.last() + 1 - randomBelow(stream, 4));
     const questions: WhyQuestion[] = [
       { kind: 'node', node: pickRandom(stream, nodes).id },
@@ -72,10 +72,10 @@ function askWhy(record: RunRecord, { source, index }: SteppedRun, steps: readonl
     for (const { client, session, sequence, isAsked } of answerWhy({ moment, source, steps: index }, questions[3]!).commands?.slice(0, 1) ??
       [])
       if (!isAsked) questions.push({ kind: 'client', client, command: { session, sequence } });
-    return questions.flatMap((question) => {
+    return questions.filter(({ kind }) => kind !== 'client' || !config.oneValue).flatMap((question) => {
       const { state, causes } = answerWhy({ moment, source, steps: index }, question);
       const prefix = `(Why ${JSON.stringify(question)}, after ${event} events) `;
-      assert(isAbout(state.claims[0]!, question), `${prefix}The answer is about its question`);
+      assert(isAbout(state.claims[0]!, question, config.oneValue), `${prefix}The answer is about its question`);
       for (const cause of causes) assert(isCause(record, cause, event), `${prefix}“${cause.text}” is a cause`);
       return [explanationOf(state, prefix), ...causes.map(({ event, claims, text }) => ({ event, claims, text: prefix + text }))];
     });

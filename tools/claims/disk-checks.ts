@@ -118,7 +118,7 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     const failure = worldNotes.find((note) => note.kind === 'disk-full' || note.kind === 'sync-failed');
     ensure(!isAlive(now.node(claim.node)), 'the node still runs');
     ensureEqual(claim.cause, failure?.kind ?? input?.kind, 'cause');
-    ensureEqual(claim.wasLeader, hasRole(now.previous.node(claim.node), 'leader'), 'was the leader');
+    ensureEqual(claim.wasLeader, !scene.config.oneValue && hasRole(now.previous.node(claim.node), 'leader'), 'was the leader');
     const rows = rowsErasedIn(now.event, claim.node, now);
     ensureEqual(claim.lostRecords, rows.length, 'lost records');
     ensureLostRecords(claim.lost, rows);

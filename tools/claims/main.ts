@@ -12,13 +12,14 @@ import { ERROR_TYPES } from './plant-errors.ts';
 import { makeRandomRun, type RunToCheck } from './random-runs.ts';
 import type { RunEvent } from './run-record.ts';
 import type { ProtocolName } from '../../src/core/sim/protocol-registry.ts';
+import { makeRandomOneValueRun } from './one-value-runs.ts';
 
 const USAGE = `npm run claims -- [SCENARIO...] [--scenarios] [--seeds A..B] [--protocol NAME] [--kind KIND] [--plant] [--events]
 
   SCENARIO      a scenario file, or the name of a built-in or test scenario
   --scenarios   check all built-in and test scenarios
   --seeds A..B  check these random runs (without arguments: 1..1000, and all scenarios)
-  --protocol P  only multi-paxos or raft
+  --protocol P  only multi-paxos, raft or one-value
   --kind KIND   report only claims of this kind
   --plant       also plant errors in true claims, and report how many are rejected
   --events      print the settings, the inputs and the last events before each rejected claim`;
@@ -35,6 +36,12 @@ interface Options {
   readonly printsEvents: boolean;
 }
 
+type Variant = ProtocolName | 'one-value';
+
+const variantOf = ({ header: { config } }: RunToCheck): Variant => (config.oneValue ? 'one-value' : config.protocol);
+
+const makeRunOf = (variant: Variant, seed: number): RunToCheck => (variant === 'one-value' ? makeRandomOneValueRun(seed) : makeRandomRun(seed, variant));
+
 function readOptions(args: readonly string[]): Options {
   const syntax = {
     command: 'claims',
@@ -47,8 +54,9 @@ function readOptions(args: readonly string[]): Options {
   const [seeds, protocol, kind] = [find('--seeds'), find('--protocol'), find('--kind')];
   const checksAll = positionals.length === 0 && seeds === undefined && find('--scenarios') === undefined;
   const { first, last } = seeds === undefined ? { first: 1, last: checksAll ? 1000 : 0 } : parseSeedRange(seeds);
-  const protocols: readonly ProtocolName[] = protocol === undefined ? protocolNames() : [parseChoiceOption(protocol, protocolNames())];
-  const isSelected = (text: string): boolean => protocol === undefined || scenarioToRun(text).header.config.protocol === protocol.value;
+  const choices = [...protocolNames(), 'one-value'] as const;
+  const protocols = protocol === undefined ? choices : [parseChoiceOption(protocol, choices)];
+  const isSelected = (text: string): boolean => protocol === undefined || variantOf(scenarioToRun(text)) === protocol.value;
   const includesKnown = checksAll || find('--scenarios') !== undefined;
   const scenarios = [
     ...(includesKnown ? listScenarios().filter(([, text]) => isSelected(text)) : []),
@@ -58,7 +66,7 @@ function readOptions(args: readonly string[]): Options {
     runs: [
       ...scenarios.map(([name, text]) => [name, () => scenarioToRun(text)] as const),
       ...protocols.flatMap((name) =>
-        range(first, last).map((seed) => [`--protocol ${name} --seeds ${seed}..${seed}`, () => makeRandomRun(seed, name)] as const),
+        range(first, last).map((seed) => [`--protocol ${name} --seeds ${seed}..${seed}`, () => makeRunOf(name, seed)] as const),
       ),
     ],
     kind: kind === undefined ? null : parseChoiceOption(kind, CLAIM_KINDS),

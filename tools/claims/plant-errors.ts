@@ -12,14 +12,14 @@ export interface PlantedError {
 }
 
 const NODE_FIELDS =
-  'node nodes leader candidate to from old members voters votedFor earlier holders client down knownBy witnesses behind stopped rejectedBy'.split(
+  'node nodes leader candidate to from old members voters votedFor earlier holders client down knownBy witnesses behind stopped rejectedBy senders'.split(
     ' ',
   );
 const SLOT_FIELDS = 'slot slots firstSlot lastSlot first last upTo chosenUpTo index open chosen waited later earlierSlot checkpoint'.split(
   ' ',
 );
 const BALLOT_FIELDS = 'ballot oldBallot seen promised term leadersTerm'.split(' ');
-const VALUE_FIELDS = 'entry operation result values'.split(' ');
+const VALUE_FIELDS = 'entry wanted operation result values'.split(' ');
 
 const LOSSES = 'loss cut standing-loss down hand';
 const OBSTACLES = 'not-leader transfer membership same-members no-members leads not-member witness no-quorum too-slow';
@@ -39,6 +39,12 @@ const CAUSES: Readonly<Record<string, string>> = {
   'no-campaign reason': 'leader not-member witness lease',
   'change stage': 'asked refused cancelled not-cancelled aborted caught-up done holding resumed promises removed handed-over',
   'transfer stage': 'asked sent refused given-up',
+  'losses.why': LOSSES,
+  'message-unused reason': 'queued repeated stale directed',
+  'node-status role': 'acceptor proposer learner',
+  'node-status status': 'up paused crashed damaged',
+  'value-selected basis': 'free highest broken-rule',
+  'decision-learned source': 'Accepted Decided',
   trigger: 'timeout retry request asked transfer elected pre-vote forced basic',
   occasion: 'timeout forced asked request',
   outcome: 'ignored repeated refused promised voted counted',

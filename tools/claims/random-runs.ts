@@ -28,7 +28,7 @@ const LONG_RUN = { inputsUntil: 3_000, events: 4_000 };
 
 const BREAK_RULE_AFTER = 100;
 
-const percent = (s: RandomStream, share: number): boolean => randomChance(s, share * 10_000);
+export const percent = (s: RandomStream, share: number): boolean => randomChance(s, share * 10_000);
 
 function randomPaxosOptions(s: RandomStream, nodes: number): Partial<WorldConfig> {
   const quorum2 = percent(s, 15) ? 1 + randomBelow(s, nodes) : 0;
@@ -82,7 +82,7 @@ function randomCommand(s: RandomStream, to: NodeId): SimulationInput {
   return { kind: 'command', operation, ...(operation.op === 'get' && { mode }), ...(percent(s, 35) && { to }) };
 }
 
-function randomMessageActions(s: RandomStream, world: AnyWorld): SimulationInput[] {
+export function randomMessageActions(s: RandomStream, world: AnyWorld): SimulationInput[] {
   const all = world.flights();
   const important = all.filter((f) => !f.message.type.startsWith('Heartbeat') || f.from === USER_CLIENT_ID);
   if (all.length === 0) return [];
@@ -96,7 +96,7 @@ function randomMessageActions(s: RandomStream, world: AnyWorld): SimulationInput
   ]);
 }
 
-function randomRepair(s: RandomStream, world: AnyWorld): SimulationInput {
+export function randomRepair(s: RandomStream, world: AnyWorld): SimulationInput {
   const repairs = world.nodes.flatMap(({ id: node, status, disk }): SimulationInput[] => {
     if (disk.full) return [{ kind: 'free-disk', node }];
     return status === 'crashed' ? [{ kind: 'restart', node }] : status === 'paused' ? [{ kind: 'resume', node }] : [];

@@ -141,7 +141,7 @@ export class Scene {
     const found = this.run.messages.get(ref.id);
     ensure(found !== undefined && found.sentIn < this.count, `message ${ref.id} has not been sent`);
     const { from, to, message, fate, loss } = found;
-    const actual = [from, to, typeOf(message), ballotOf(message), slotOf(message)];
+    const actual = [from, to, typeOf(message), ballotOf(message), this.run.header.config.oneValue ? 0 : slotOf(message)];
     ensureEqual([ref.from, ref.to, ref.type, ref.ballot, ref.slot], actual, `message ${ref.id}`);
     ensureEqual(ref.content, messageContentOf(message), `the label of message ${ref.id}`);
     const isScheduled = found.schedules.some(
