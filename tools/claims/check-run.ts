@@ -72,13 +72,15 @@ function askWhy(record: RunRecord, { source, index }: SteppedRun, steps: readonl
     for (const { client, session, sequence, isAsked } of answerWhy({ moment, source, steps: index }, questions[3]!).commands?.slice(0, 1) ??
       [])
       if (!isAsked) questions.push({ kind: 'client', client, command: { session, sequence } });
-    return questions.filter(({ kind }) => kind !== 'client' || !config.oneValue).flatMap((question) => {
-      const { state, causes } = answerWhy({ moment, source, steps: index }, question);
-      const prefix = `(Why ${JSON.stringify(question)}, after ${event} events) `;
-      assert(isAbout(state.claims[0]!, question, config.oneValue), `${prefix}The answer is about its question`);
-      for (const cause of causes) assert(isCause(record, cause, event), `${prefix}“${cause.text}” is a cause`);
-      return [explanationOf(state, prefix), ...causes.map(({ event, claims, text }) => ({ event, claims, text: prefix + text }))];
-    });
+    return questions
+      .filter(({ kind }) => kind !== 'client' || !config.oneValue)
+      .flatMap((question) => {
+        const { state, causes } = answerWhy({ moment, source, steps: index }, question);
+        const prefix = `(Why ${JSON.stringify(question)}, after ${event} events) `;
+        assert(isAbout(state.claims[0]!, question, config.oneValue), `${prefix}The answer is about its question`);
+        for (const cause of causes) assert(isCause(record, cause, event), `${prefix}“${cause.text}” is a cause`);
+        return [explanationOf(state, prefix), ...causes.map(({ event, claims, text }) => ({ event, claims, text: prefix + text }))];
+      });
   });
 }
 

@@ -40,7 +40,8 @@ type Variant = ProtocolName | 'one-value';
 
 const variantOf = ({ header: { config } }: RunToCheck): Variant => (config.oneValue ? 'one-value' : config.protocol);
 
-const makeRunOf = (variant: Variant, seed: number): RunToCheck => (variant === 'one-value' ? makeRandomOneValueRun(seed) : makeRandomRun(seed, variant));
+const makeRunOf = (variant: Variant, seed: number): RunToCheck =>
+  variant === 'one-value' ? makeRandomOneValueRun(seed) : makeRandomRun(seed, variant);
 
 function readOptions(args: readonly string[]): Options {
   const syntax = {

@@ -9,7 +9,12 @@ import { countedReplies, decisionOf, firstChoiceOf, neededBy, proposedEntryOf, p
 import { ballotOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 
 /** Checks each action of a claim in the scene after its own event. */
-function forEachAction<T>({ events }: { readonly events: readonly number[] }, actions: readonly T[], scene: Scene, check: (action: T, then: Scene) => void): void {
+function forEachAction<T>(
+  { events }: { readonly events: readonly number[] },
+  actions: readonly T[],
+  scene: Scene,
+  check: (action: T, then: Scene) => void,
+): void {
   ensureEqual(actions.length, events.length, 'number of actions');
   actions.forEach((action, i) => check(action, scene.after(events[i]!)));
 }
@@ -24,14 +29,23 @@ const reportIn = (message: AnyMessage | undefined): Vote | null => {
 };
 
 /** The claim must list exactly the messages of this type that its events receive from other nodes. */
-function ensureArrivals(claim: Pick<OneValueEventClaims['votes-cast'], 'messages'> & { readonly events: readonly number[] }, type: string, scene: Scene): void {
+function ensureArrivals(
+  claim: Pick<OneValueEventClaims['votes-cast'], 'messages'> & { readonly events: readonly number[] },
+  type: string,
+  scene: Scene,
+): void {
   const handled = claim.events.flatMap((n) => scene.run.events[n]!.handled ?? []).filter((m) => m.from !== m.to && m.message.type === type);
-  ensureSameSet(claim.messages.map((ref) => scene.message(ref).id), handled.map(({ id }) => id), 'messages');
+  ensureSameSet(
+    claim.messages.map((ref) => scene.message(ref).id),
+    handled.map(({ id }) => id),
+    'messages',
+  );
 }
 
 function findUnusedReason(then: Scene, node: NodeId, message: AnyMessage, from: NodeId): string | null {
   const { previous } = then;
   const before = previous.node(node);
+  if (before.status === 'damaged') return 'damaged';
   const ballot = ballotOf(message)!;
   const isCounted = (type: 'Promise' | 'Accepted', inBallot: Ballot): boolean => countedReplies(previous, node, type, inBallot).has(from);
   switch (message.type) {
@@ -58,13 +72,21 @@ export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
     const then = scene.eventOf(claim, claim.node);
     const { input, timer, written } = then.event;
     ensure(claim.isRetry ? timer !== null && decisionOf(then.node(claim.node)) === null : input?.kind === 'propose', 'the cause differs');
-    ensure(written.some(({ record }) => record.type === 'promise' && isSameBallot(record.ballot, claim.ballot)), 'the node does not write the ballot');
+    ensure(
+      written.some(({ record }) => record.type === 'promise' && isSameBallot(record.ballot, claim.ballot)),
+      'the node does not write the ballot',
+    );
     ensureEqual([claim.wanted, claim.isAcceptor], [wantedBy(then, claim.node), claim.node <= scene.config.nodes], 'value and role');
   },
   broadcast(claim, scene) {
-    ensureList(claim.messages.map(({ to }) => to), 'receivers');
+    ensureList(
+      claim.messages.map(({ to }) => to),
+      'receivers',
+    );
     const { type } = claim.messages[0]!;
-    const sent = scene.eventOf(claim).ensureAllSent(claim.messages, ({ message }) => message.type === type && isSameBallot(ballotOf(message), claim.ballot));
+    const sent = scene
+      .eventOf(claim)
+      .ensureAllSent(claim.messages, ({ message }) => message.type === type && isSameBallot(ballotOf(message), claim.ballot));
     for (const { message } of sent) ensureContent(message, claim.ballot, claim.entry);
   },
   'promises-made'(claim, scene) {
@@ -92,7 +114,11 @@ export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
     ensureEqual([ballot, entry], [then.node(node).paxos!.ballot, proposedEntryOf(then.node(node))], 'proposal');
     ensureEqual(claim.wanted, wantedBy(then, node), 'wanted value');
     const promises = countedReplies(then, node, 'Promise', ballot);
-    ensureSameSet(reports.map((report) => report.node), promises.keys(), 'promises');
+    ensureSameSet(
+      reports.map((report) => report.node),
+      promises.keys(),
+      'promises',
+    );
     for (const report of reports) ensureEqual(report.vote, reportIn(promises.get(report.node)), 'reported vote');
     const votes = reports.flatMap(({ vote }) => vote ?? []);
     const isHighest = votes.some((vote) => isEqual(vote.entry, entry) && votes.every((other) => !isAbove(other.ballot, vote.ballot)));
@@ -109,7 +135,11 @@ export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
   'value-chosen'(claim, scene) {
     const choice = firstChoiceOf(scene);
     ensureEqual([pickVote(claim), claim.events, claim.acceptors], [pickVote(choice), [choice?.chosenIn], scene.config.nodes], 'choice');
-    ensureSameSet(claim.voters, [...choice!.syncedIn].flatMap(([node, event]) => (event < scene.count ? node : [])), 'voters');
+    ensureSameSet(
+      claim.voters,
+      [...choice!.syncedIn].flatMap(([node, event]) => (event < scene.count ? node : [])),
+      'voters',
+    );
   },
   'decision-learned'(claim, scene) {
     ensureArrivals(claim, claim.source, scene);

@@ -26,7 +26,9 @@ function eventsSinceStart({ past }: Scene, node: NodeId): RunEvent[] {
 }
 
 export function wantedBy(scene: Scene, node: NodeId): Entry | null {
-  const request = eventsSinceStart(scene, node).map(({ input }) => input).findLast((input) => input?.kind === 'propose');
+  const request = eventsSinceStart(scene, node)
+    .map(({ input }) => input)
+    .findLast((input) => input?.kind === 'propose');
   return request === undefined ? null : valueEntry(request.value);
 }
 

@@ -37,7 +37,12 @@ function randomProposerInput(s: RandomStream, { config, nodes }: AnyWorld): Simu
   const to = range(1, config.nodes).filter((id) => id === first || percent(s, 60));
   const active = nodes.filter(({ node }) => node.role !== 'follower');
   if (active.length > 0 && percent(s, 55))
-    return { kind: 'send', node: pickRandom(s, active).id, message: pickRandom(s, ['Prepare', 'Accept', 'Accept', 'Decided'] as const), to };
+    return {
+      kind: 'send',
+      node: pickRandom(s, active).id,
+      message: pickRandom(s, ['Prepare', 'Accept', 'Accept', 'Decided'] as const),
+      to,
+    };
   const node = 1 + randomBelow(s, config.nodes + config.proposers);
   return { kind: 'propose', node, value: pickRandom(s, ['tea', 'milk', 'water']), ...(percent(s, 30) && { to }) };
 }
@@ -49,7 +54,14 @@ function randomFault(s: RandomStream, world: AnyWorld): SimulationInput[] {
   return pickRandom<SimulationInput[]>(s, [
     [crash],
     [crash, restart],
-    [crash, pickRandom<SimulationInput>(s, [{ kind: 'lose-disk', node }, { kind: 'damage', node, lsn: 2 }]), restart],
+    [
+      crash,
+      pickRandom<SimulationInput>(s, [
+        { kind: 'lose-disk', node },
+        { kind: 'damage', node, lsn: 2 },
+      ]),
+      restart,
+    ],
     [{ kind: pickRandom(s, ['pause', 'isolate'] as const), node }],
     [{ kind: pickRandom(s, ['fill-disk', 'fail-sync'] as const), node }],
     [{ kind: 'partition', groups: randomPartitionGroups(world, s) }],

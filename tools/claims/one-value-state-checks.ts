@@ -9,12 +9,16 @@ import type { Checks, Scene } from './scene.ts';
 
 function rolesOf({ config: { nodes, proposers, learners } }: Scene): OneValueStateClaims['roles'] {
   const lastProposer = nodes + proposers;
-  return { acceptors: range(1, nodes), proposers: range(nodes + 1, lastProposer), learners: range(lastProposer + 1, lastProposer + learners) };
+  return {
+    acceptors: range(1, nodes),
+    proposers: range(nodes + 1, lastProposer),
+    learners: range(lastProposer + 1, lastProposer + learners),
+  };
 }
 
 export const ONE_VALUE_STATE_CHECKS: Checks<keyof OneValueStateClaims> = {
   roles: ({ acceptors, proposers, learners }, scene) => ensureEqual({ acceptors, proposers, learners }, rolesOf(scene), 'roles'),
-  outcome(claim, scene) {
+  'value-outcome'(claim, scene) {
     scene.ensureSupport(claim);
     ensureEqual(claim.chosen, pickVote(firstChoiceOf(scene)), 'chosen value');
   },
@@ -23,16 +27,26 @@ export const ONE_VALUE_STATE_CHECKS: Checks<keyof OneValueStateClaims> = {
     ensure(firstChoiceOf(scene) === undefined, 'a value is chosen');
     const vote = { slot: ONE_VALUE_SLOT, ballot: claim.ballot, entry: claim.entry };
     const synced = [...(scene.run.choices.find(vote)?.syncedIn ?? [])].flatMap(([node, event]) => (event < scene.count ? node : []));
-    const holders = scene.nodes.filter((n) => diskRowsOf(n).some((row) => row.flaw === undefined && isEqual(voteInRecord(row.record), vote)));
+    const holders = scene.nodes.filter((n) =>
+      diskRowsOf(n).some((row) => row.flaw === undefined && isEqual(voteInRecord(row.record), vote)),
+    );
     ensureSameSet(claim.nodes, [...synced, ...holders.map(({ id }) => id)], 'voters');
     ensureEqual(claim.needed, quorumSizeOf(scene.config, scene.config.nodes, 'proposal'), 'quorum');
   },
   'decisions-known'(claim, scene) {
     scene.ensureSupport(claim);
     const informed = scene.nodes.filter((n) => isAlive(n) && decisionOf(n) !== null);
-    ensureSameSet(claim.decisions.flatMap(({ nodes }) => nodes), informed.map(({ id }) => id), 'informed nodes');
+    ensureSameSet(
+      claim.decisions.flatMap(({ nodes }) => nodes),
+      informed.map(({ id }) => id),
+      'informed nodes',
+    );
     for (const { entry, nodes, isChosen } of claim.decisions) {
-      ensureSameSet(nodes, informed.flatMap((n) => (isEqual(decisionOf(n), entry) ? n.id : [])), 'nodes with this decision');
+      ensureSameSet(
+        nodes,
+        informed.flatMap((n) => (isEqual(decisionOf(n), entry) ? n.id : [])),
+        'nodes with this decision',
+      );
       ensureEqual(isChosen, isEqual(firstChoiceOf(scene)?.entry, entry), 'really chosen');
     }
   },
@@ -44,7 +58,11 @@ export const ONE_VALUE_STATE_CHECKS: Checks<keyof OneValueStateClaims> = {
     const { node } = claim;
     scene.ensureSupport(claim);
     const running = rolesOf(scene).acceptors.filter((id) => scene.node(id).status === 'up');
-    ensureSameSet(claim.nodes, running.filter((id) => node === null || id === scene.node(node).id || !scene.isCutEitherWay(id, node)), 'acceptors');
+    ensureSameSet(
+      claim.nodes,
+      running.filter((id) => node === null || id === scene.node(node).id || !scene.isCutEitherWay(id, node)),
+      'acceptors',
+    );
     ensureEqual(claim.needed, quorumSizeOf(scene.config, scene.config.nodes, 'both'), 'quorum');
   },
   'node-status'(claim, scene) {

@@ -12,7 +12,9 @@ for (const { seeds, label, tags } of seedRangesByTier({ quick: 12, soak: 400 }))
   it(`the claims about one value are true, and use only the words of the mode, in the random runs of ${label}`, { tags }, () => {
     for (const seed of seeds) {
       const usesProposals = seed % 2 === 0;
-      const { explanations, rejected } = withNotation(usesProposals ? { words: 'proposal' } : {}, () => checkRun(makeRandomOneValueRun(seed)));
+      const { explanations, rejected } = withNotation(usesProposals ? { words: 'proposal' } : {}, () =>
+        checkRun(makeRandomOneValueRun(seed)),
+      );
       const misworded = explanations
         .map(({ text }) => text.replace(/^\(Why .*? events\) /, ''))
         .filter((text) => LOG_WORDS.test(text) || (usesProposals && BALLOT_WORDS.test(text)));
@@ -21,8 +23,28 @@ for (const { seeds, label, tags } of seedRangesByTier({ quick: 12, soak: 400 }))
   });
 
 it('rejects every planted error in the actions of two proposers', () => {
-  const script = ['cluster 3 one-value=yes proposers=2 exact', 'crash n3', 'propose n4 tea', 'run until sent Promise', 'propose n5 milk', 'run 2s', 'propose n4 tea'];
+  const script = [
+    'cluster 3 one-value=yes proposers=2 exact',
+    'crash n3',
+    'propose n4 tea',
+    'run until sent Promise',
+    'propose n5 milk',
+    'run 2s',
+    'propose n4 tea',
+  ];
   const planted = checkPlantedErrors(checkRun(scenarioToRun(script.join('\n'))));
-  const kinds = ['attempt', 'broadcast', 'promises-made', 'requests-rejected', 'value-selected', 'votes-cast', 'value-chosen', 'decision-learned', 'attempt-ended', 'messages-lost'];
-  for (const kind of kinds) expect(new Set(planted.filter(({ claim }) => claim.kind === kind).map((p) => p.isRejected)), kind).toEqual(new Set([true]));
+  const kinds = [
+    'attempt',
+    'broadcast',
+    'promises-made',
+    'requests-rejected',
+    'value-selected',
+    'votes-cast',
+    'value-chosen',
+    'decision-learned',
+    'attempt-ended',
+    'messages-lost',
+  ];
+  for (const kind of kinds)
+    expect(new Set(planted.filter(({ claim }) => claim.kind === kind).map((p) => p.isRejected)), kind).toEqual(new Set([true]));
 });

@@ -40,7 +40,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   'change stage': 'asked refused cancelled not-cancelled aborted caught-up done holding resumed promises removed handed-over',
   'transfer stage': 'asked sent refused given-up',
   'losses.why': LOSSES,
-  'message-unused reason': 'queued repeated stale directed',
+  'message-unused reason': 'queued damaged repeated stale directed',
   'node-status role': 'acceptor proposer learner',
   'node-status status': 'up paused crashed damaged',
   'value-selected basis': 'free highest broken-rule',

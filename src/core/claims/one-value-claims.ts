@@ -56,8 +56,9 @@ export interface OneValueEventClaims {
   /**
    * The message arrives, and its receiver writes, counts and learns nothing. `queued`: it is paused. `repeated`: it already has that promise,
    * vote, reply or a decision. `stale`: it is not in that phase of that ballot. `directed`: its attempt continues after a Reject.
+   * `damaged`: it takes no part, because of its disk.
    */
-  'message-unused': { message: MessageRef; reason: 'queued' | 'repeated' | 'stale' | 'directed' };
+  'message-unused': { message: MessageRef; reason: 'queued' | 'damaged' | 'repeated' | 'stale' | 'directed' };
   /** These messages, of one type and sender or receiver, are lost in these ways. */
   'messages-lost': { losses: readonly { readonly message: MessageRef; readonly why: LossReason }[] };
 }
@@ -67,7 +68,7 @@ export interface OneValueStateClaims {
   /** The nodes that have each role. */
   roles: { acceptors: readonly NodeId[]; proposers: readonly NodeId[]; learners: readonly NodeId[] };
   /** The first chosen value, and the ballot that chose it. */
-  outcome: { chosen: Vote | null };
+  'value-outcome': { chosen: Vote | null };
   /** Nothing is chosen. Exactly these acceptors have this vote on disk or in their write cache, and a quorum is `needed` of them. */
   'vote-count': Vote & { nodes: readonly NodeId[]; needed: number };
   /** The decisions of all nodes that are up or paused. `isChosen` if that value is the first chosen one. */

@@ -134,7 +134,9 @@ function detectBlock(source: StepSource, n: number, narration: Narration | undef
   const moment = source.momentAt(start);
   while (moment.event < start)
     if (!tryToAdvance(moment, source.journal)) return { steps: [], isLast: true, isSettled: false, isFinal: false };
-  const detector = moment.world.config.oneValue ? ONE_VALUE_STEPS.get().makeDetector(moment, source.journal) : new StepDetector(moment, source.journal);
+  const detector = moment.world.config.oneValue
+    ? ONE_VALUE_STEPS.get().makeDetector(moment, source.journal)
+    : new StepDetector(moment, source.journal);
   const advanceWhile = (continues: () => boolean): void => {
     while (continues() && tryToAdvance(moment, source.journal)) detector.observe(moment.record!);
   };

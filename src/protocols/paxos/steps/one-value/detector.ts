@@ -18,7 +18,16 @@ import type { Candidacy } from '../../algorithm/node.ts';
 import { asPaxosWorld } from '../../simulation/paxos-world.ts';
 import { mergeDrafts, type Draft, type EventContext } from './draft.ts';
 import { draftCrash, draftFailedSync, draftInput, draftViolation } from './fault-drafts.ts';
-import { claimAttempt, claimBroadcasts, draftChoice, draftDelivery, draftFurtherSend, draftLoss, draftProposal, draftTimeout } from './protocol-drafts.ts';
+import {
+  claimAttempt,
+  claimBroadcasts,
+  draftChoice,
+  draftDelivery,
+  draftFurtherSend,
+  draftLoss,
+  draftProposal,
+  draftTimeout,
+} from './protocol-drafts.ts';
 import { claimDecisions, claimHeldMessages, claimNow, claimOutcome, type RunState } from './state-claims.ts';
 
 interface AddedStep {
@@ -79,7 +88,8 @@ export class OneValueDetector implements Detector {
     for (const draft of [...draftEvent(c), ...draftChoice(c)]) this.add(draft, isManual);
     for (const prepare of claimBroadcasts(c, 'Prepare')) this.addPrepare(record.actor, prepare);
     for (const draft of draftViolation(c, moment.violation)) this.add(draft, isManual);
-    if (moment.violation?.event !== record.number && this.chapterEnds.includes(moment.event)) this.add({ actions: this.summarize(true) }, false);
+    if (moment.violation?.event !== record.number && this.chapterEnds.includes(moment.event))
+      this.add({ actions: this.summarize(true) }, false);
     this.recordDelivery(c);
     this.recordCandidacies();
   }
@@ -101,7 +111,8 @@ export class OneValueDetector implements Detector {
     const { run } = this;
     const { violation } = this.moment;
     const summary = claimNow(run, 'summary', { leader: null, ...(endsChapter && { endsChapter }) });
-    const wentOn: Claims = violation === null ? [] : [{ kind: 'went-on', invariant: violation.invariant, slot: violation.slot, events: [violation.event] }];
+    const wentOn: Claims =
+      violation === null ? [] : [{ kind: 'went-on', invariant: violation.invariant, slot: violation.slot, events: [violation.event] }];
     return [summary, claimOutcome(run), ...claimDecisions(run), ...wentOn, ...claimHeldMessages(run)];
   }
 

@@ -2,7 +2,24 @@
 import { byVocabulary, formatDuration, groupBy, majorityOf, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
 import { compareBallots, formatBallot, ONE_VALUE_SLOT, sameBallot, sameEntry, type Vote } from '../../../../consensus/index.ts';
 import type { OneValueEventClaims, VoteReport } from '../../../../core/claims/one-value-claims.ts';
-import { agree, captionAll, draw, inBallot, joinClauses, nameBallot, nameEntry, nameMessage, nameOtherBallot, nameReceivedMessage, nodesAndVerb, sentenceCase, type LossReason, type MessageRef, type Vocabulary, type Wordings } from '../../../../core/claims/parts.ts';
+import {
+  agree,
+  captionAll,
+  draw,
+  inBallot,
+  joinClauses,
+  nameBallot,
+  nameEntry,
+  nameMessage,
+  nameOtherBallot,
+  nameReceivedMessage,
+  nodesAndVerb,
+  sentenceCase,
+  type LossReason,
+  type MessageRef,
+  type Vocabulary,
+  type Wordings,
+} from '../../../../core/claims/parts.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 
 /** `tea in ballot 3`. */
@@ -19,7 +36,9 @@ const messagesOf = (items: readonly { readonly message: MessageRef }[]): Message
 function describeReports(reports: readonly VoteReport[], t: Vocabulary): string {
   const nameReport = ({ vote }: VoteReport): string =>
     vote === null ? `no ${phrase('vote')}` : `${byVocabulary('a vote for', 'having accepted')} ${nameVote(vote, t)}`;
-  return joinClauses([...groupBy(reports, nameReport)].map(([name, group]) => `${nodesAndVerb(nodesOf(group), 'reports', 'report')} ${name}`));
+  return joinClauses(
+    [...groupBy(reports, nameReport)].map(([name, group]) => `${nodesAndVerb(nodesOf(group), 'reports', 'report')} ${name}`),
+  );
 }
 
 function describeSelection({ node, entry, wanted, reports, basis }: OneValueEventClaims['value-selected'], t: Vocabulary): string[] {
@@ -33,7 +52,9 @@ function describeSelection({ node, entry, wanted, reports, basis }: OneValueEven
     ];
   const votes = reports.flatMap(({ vote }) => vote ?? []).sort((a, b) => compareBallots(b.ballot, a.ballot));
   const highest = votes[0]!;
-  const reporters = reports.filter(({ vote }) => vote !== null && sameBallot(vote.ballot, highest.ballot) && sameEntry(vote.entry, highest.entry));
+  const reporters = reports.filter(
+    ({ vote }) => vote !== null && sameBallot(vote.ballot, highest.ballot) && sameEntry(vote.entry, highest.entry),
+  );
   const rank = reporters.length < votes.length ? `, the highest reported ${phrase('ballot')}` : '';
   const evidence = `${promises}, and ${describeReports(reporters, t)}${rank}.`;
   if (basis === 'broken-rule') return [`n${node} proposes ${value}, although Paxos requires ${nameEntry(highest.entry)}.`, evidence];
@@ -76,9 +97,11 @@ function describeUnusedMessage({ message, reason }: OneValueEventClaims['message
   const ignores = `n${to} ignores ${name}.`;
   if (reason === 'queued') return [`n${to} is paused, so ${name} waits in its queue.`];
   if (reason === 'directed') return [`n${to} receives ${name}.`, `In this example, it continues with ${ballot}.`];
+  if (reason === 'damaged') return [ignores, 'It takes no part, because of its disk.'];
   if (reason === 'stale') return [ignores, `It is no longer ${type === 'Promise' ? 'collecting promises for' : 'using'} ${ballot}.`];
   if (type === 'Prepare') return [`n${to} answers ${name} with Promise.`, `It has already promised ${ballot}.`];
-  if (type === 'Accept') return [`n${to} answers ${name} with Accepted.`, `It has already ${phrase('voted')} ${inBallot(message.ballot!, t)}.`];
+  if (type === 'Accept')
+    return [`n${to} answers ${name} with Accepted.`, `It has already ${phrase('voted')} ${inBallot(message.ballot!, t)}.`];
   return [ignores, type === 'Decided' ? 'It already has a decision.' : 'It counts each acceptor only once.'];
 }
 
@@ -134,7 +157,10 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     messages: draw(messages, 'arrived'),
   }),
   'value-chosen'({ ballot, entry, voters, acceptors }, t) {
-    const quorum = acceptors === 1 ? 'the only acceptor' : `a ${voters.length === majorityOf(acceptors) ? 'majority' : 'quorum'} of the ${acceptors} acceptors`;
+    const quorum =
+      acceptors === 1
+        ? 'the only acceptor'
+        : `a ${voters.length === majorityOf(acceptors) ? 'majority' : 'quorum'} of the ${acceptors} acceptors`;
     return {
       label: 'Chosen',
       text: [
@@ -154,7 +180,12 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
       const receivers = groups.length === 1 ? agree(nodes, 'It has', 'They have') : nodesAndVerb(nodesOf(group), 'has', 'have');
       return `${receivers} ${evidence} from ${senders}`;
     });
-    return { label: 'Learned', text: [`${subject} that ${nameEntry(entry)} is chosen.`, `${clauses.join('; ')}.`], nodes, messages: draw(messages, 'arrived') };
+    return {
+      label: 'Learned',
+      text: [`${subject} that ${nameEntry(entry)} is chosen.`, `${clauses.join('; ')}.`],
+      nodes,
+      messages: draw(messages, 'arrived'),
+    };
   },
   'attempt-ended': (claim, t) => ({
     label: claim.preemption === null ? 'Timeout' : claim.retry?.isBackoff === true ? 'Backoff' : 'Preempted',
@@ -163,11 +194,16 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     messages: draw(claim.preemption === null ? [] : [claim.preemption.message], 'arrived'),
   }),
   'reply-counted'({ message, ballot, count, needed }, t) {
-    const mistake = sameBallot(ballot, message.ballot!) ? '' : `, although it answers ${t.hidesBallots ? 'another attempt' : nameBallot(message.ballot!, t)}`;
+    const mistake = sameBallot(ballot, message.ballot!)
+      ? ''
+      : `, although it answers ${t.hidesBallots ? 'another attempt' : nameBallot(message.ballot!, t)}`;
     const replies = pluralize(count, message.type === 'Promise' ? 'promise' : phrase('vote:counted'));
     return {
       label: message.type,
-      text: [`n${message.to} counts ${nameReceivedMessage(message)}${mistake}.`, `It has counted ${replies} for ${nameBallot(ballot, t)}, and it needs ${needed}.`],
+      text: [
+        `n${message.to} counts ${nameReceivedMessage(message)}${mistake}.`,
+        `It has counted ${replies} for ${nameBallot(ballot, t)}, and it needs ${needed}.`,
+      ],
       nodes: [message.to],
       messages: draw(message.from === message.to ? [] : [message], 'arrived'),
     };
@@ -180,7 +216,9 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
   }),
   'messages-lost': ({ losses }) => ({
     label: 'Lost',
-    text: [...groupBy(losses, ({ why }) => LOSS_CAUSES[why])].map(([cause, group]) => sentenceCase(`${nameMessages(messagesOf(group))} ${agree(group, 'is', 'are')} lost${cause}.`)),
+    text: [...groupBy(losses, ({ why }) => LOSS_CAUSES[why])].map(([cause, group]) =>
+      sentenceCase(`${nameMessages(messagesOf(group))} ${agree(group, 'is', 'are')} lost${cause}.`),
+    ),
     messages: draw(messagesOf(losses), 'lost'),
   }),
 };

@@ -1,6 +1,14 @@
 // The drafts for what proposers, acceptors and learners do in one event.
 import { groupBy } from '../../../../base/index.ts';
-import { compareBallots, formatBallot, ONE_VALUE_SLOT, sameBallot, sameEntry, valueOfEntry, type Vote } from '../../../../consensus/index.ts';
+import {
+  compareBallots,
+  formatBallot,
+  ONE_VALUE_SLOT,
+  sameBallot,
+  sameEntry,
+  valueOfEntry,
+  type Vote,
+} from '../../../../consensus/index.ts';
 import { nodesInBitmask } from '../../../../core/checks/findings.ts';
 import type { VoteReport } from '../../../../core/claims/one-value-claims.ts';
 import type { LossReason } from '../../../../core/claims/parts.ts';
@@ -12,7 +20,18 @@ import type { PaxosNode } from '../../algorithm/node.ts';
 import type { ChosenEntry } from '../../checks/choice-tracker.ts';
 import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
 import type { Draft, EventContext } from './draft.ts';
-import { claimDecisions, claimNow, claimOutcome, claimProgress, claimUnreachableQuorum, countedVotersOf, isChosenValue, listDecisions, toOptionalVote, toVote } from './state-claims.ts';
+import {
+  claimDecisions,
+  claimNow,
+  claimOutcome,
+  claimProgress,
+  claimUnreachableQuorum,
+  countedVotersOf,
+  isChosenValue,
+  listDecisions,
+  toOptionalVote,
+  toVote,
+} from './state-claims.ts';
 
 const findNote = <K extends PaxosDecisionKind>({ record }: EventContext, kind: K): PaxosDecisionOfKind<K> | undefined =>
   record.notes.find((note): note is PaxosDecisionOfKind<K> => note.kind === kind);
@@ -73,7 +92,9 @@ export function draftFurtherSend(c: EventContext): Draft[] {
   if (happening.kind !== 'input' || happening.input.kind !== 'send' || findNote(c, 'propose') !== undefined) return [];
   const sent: Draft = { actions: [...claimBroadcasts(c, 'Accept'), ...claimBroadcasts(c, 'Decided')], isDetail: true };
   const vote = findNote(c, 'vote');
-  return vote === undefined ? [sent] : [sent, { actions: claimVote(c), state: [claimProgress(c, vote)], group: groupOfVote('Accept', vote) }];
+  return vote === undefined
+    ? [sent]
+    : [sent, { actions: claimVote(c), state: [claimProgress(c, vote)], group: groupOfVote('Accept', vote) }];
 }
 
 function claimAttemptEnd(c: EventContext): Claims {
@@ -142,7 +163,8 @@ function draftRoutineDelivery(c: EventContext, flight: Flight<MultiPaxos>): Draf
   }
   if (c.delivery === undefined || c.record.worldNotes.some(({ kind }) => kind === 'busy')) return [];
   const why = findNote(c, 'ignore')?.why;
-  const reason = c.world.node(flight.to).status === 'paused' ? 'queued' : why === 'stale' || why === 'directed' ? why : 'repeated';
+  const reason =
+    c.world.node(flight.to).status === 'paused' ? 'queued' : why === 'stale' || why === 'damaged' || why === 'directed' ? why : 'repeated';
   return [{ actions: [claimNow(c, 'message-unused', { message, reason })], isDetail }];
 }
 

@@ -1,6 +1,18 @@
 // Claims about the present state of a run for one value. Steps and the answers to "Why?" share them.
 import { groupBy, type NodeId } from '../../../../base/index.ts';
-import { compareBallots, NO_BALLOT, nodeBit, formatBallot, ONE_VALUE_SLOT, sameBallot, sameEntry, valueOfEntry, type Ballot, type Entry, type Vote } from '../../../../consensus/index.ts';
+import {
+  compareBallots,
+  NO_BALLOT,
+  nodeBit,
+  formatBallot,
+  ONE_VALUE_SLOT,
+  sameBallot,
+  sameEntry,
+  valueOfEntry,
+  type Ballot,
+  type Entry,
+  type Vote,
+} from '../../../../consensus/index.ts';
 import type { Claim, ClaimFields, ClaimKind } from '../../../../core/claims/claim.ts';
 import { intactRecords, newestRecords } from '../../../../core/sim/disk.ts';
 import { configuredQuorumSize } from '../../../../core/sim/quorums.ts';
@@ -42,7 +54,7 @@ export function isChosenValue(run: RunState, entry: Entry): boolean {
 export const countedVotersOf = ({ settings, oneValue }: PaxosNode, ballot: Ballot): NodeId[] =>
   settings.members.filter((id) => ((oneValue!.votesSeen[formatBallot(ballot)] ?? 0) & nodeBit(id)) !== 0);
 
-export const claimOutcome = (run: RunState): Claim => claimNow(run, 'outcome', { chosen: chosenVoteOf(run) });
+export const claimOutcome = (run: RunState): Claim => claimNow(run, 'value-outcome', { chosen: chosenVoteOf(run) });
 
 function hasWrittenVote({ disk }: SimNode<MultiPaxos>, { ballot, entry }: Vote): boolean {
   for (const record of newestRecords(disk)) {

@@ -22,27 +22,38 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
     const clauses = [...describeRole(proposers, 'proposer'), ...describeRole(acceptors, 'acceptor'), ...describeRole(learners, 'learner')];
     return { text: `${joinClauses([...clauses, ...ownProposals])}.` };
   },
-  outcome: ({ chosen }, t) => ({
-    text: chosen === null ? 'Nothing is chosen yet.' : `${nameEntry(chosen.entry)} was chosen${t.hidesBallots ? '' : ` ${inBallot(chosen.ballot, t)}`}.`,
+  'value-outcome': ({ chosen }, t) => ({
+    text:
+      chosen === null
+        ? 'Nothing is chosen yet.'
+        : `${nameEntry(chosen.entry)} was chosen${t.hidesBallots ? '' : ` ${inBallot(chosen.ballot, t)}`}.`,
   }),
   'vote-count'({ nodes, needed, ...vote }, t) {
     if (nodes.length >= needed)
-      return { text: `${nameEntry(vote.entry)} will be chosen once ${pluralize(needed, 'acceptor has', 'acceptors have')} it on disk ${inBallot(vote.ballot, t)}.` };
+      return {
+        text: `${nameEntry(vote.entry)} will be chosen once ${pluralize(needed, 'acceptor has', 'acceptors have')} it on disk ${inBallot(vote.ballot, t)}.`,
+      };
     const voters = nodes.length === 0 ? 'no acceptor has' : `only ${nodesAndVerb(nodes, 'has', 'have')}`;
     return { text: `Nothing is chosen yet: ${voters} stored ${nameVote(vote, t)}, and a quorum is ${needed}.` };
   },
   'decisions-known'({ decisions }) {
     if (decisions.length === 0) return { text: 'No running node knows that.' };
     const clauses = decisions.map(({ entry, nodes, isChosen }) => {
-      const subject = isChosen && decisions.length === 1 ? nodesAndVerb(nodes, 'knows', 'know') : nodesAndVerb(nodes, 'believes', 'believe');
+      const subject =
+        isChosen && decisions.length === 1 ? nodesAndVerb(nodes, 'knows', 'know') : nodesAndVerb(nodes, 'believes', 'believe');
       return `${subject} that ${nameEntry(entry)} is chosen`;
     });
     return { text: `${decisions.length > 1 ? 'The nodes disagree: ' : ''}${joinClauses(clauses)}.` };
   },
   'messages-held': ({ count }) => ({ text: `${pluralize(count, 'message has', 'messages have')} not been delivered.` }),
   'acceptors-available'({ node, nodes, needed }) {
-    const available = node === null ? `${pluralize(nodes.length, 'acceptor is', 'acceptors are')} running` : `n${node} is connected to ${pluralize(nodes.length, 'running acceptor')}`;
-    return { text: `${available}${node !== null && nodes.includes(node) ? ', counting itself' : ''}, ${nodes.length < needed ? 'but' : 'and'} a quorum is ${needed}.` };
+    const available =
+      node === null
+        ? `${pluralize(nodes.length, 'acceptor is', 'acceptors are')} running`
+        : `n${node} is connected to ${pluralize(nodes.length, 'running acceptor')}`;
+    return {
+      text: `${available}${node !== null && nodes.includes(node) ? ', counting itself' : ''}, ${nodes.length < needed ? 'but' : 'and'} a quorum is ${needed}.`,
+    };
   },
   'node-status': ({ node, role, status }) => ({
     text: `n${node} is ${role === 'acceptor' ? 'an' : 'a'} ${role}${STATUS_CLAUSES[status]}.`,
@@ -51,7 +62,11 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
   'acceptor-state'({ node, promised, vote, isFromDisk }, t) {
     const promise = promised === null ? 'no promise' : `a promise for ${nameBallot(promised, t)}`;
     const lastVote = vote === null ? `no ${phrase('vote')}` : `${byVocabulary('a vote for', 'the accepted value')} ${nameVote(vote, t)}`;
-    return { text: `${isFromDisk ? 'The disk of ' : ''}n${node} holds ${promise}, and ${lastVote}.`, nodes: [node], slots: [ONE_VALUE_SLOT] };
+    return {
+      text: `${isFromDisk ? 'The disk of ' : ''}n${node} holds ${promise}, and ${lastVote}.`,
+      nodes: [node],
+      slots: [ONE_VALUE_SLOT],
+    };
   },
   'proposer-state'({ node, wanted, attempt }, t) {
     const wants = `n${node} wants ${nameEntry(wanted)}`;
@@ -63,6 +78,7 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
     return { text: [`${wants}, and ${activity}.`, `It needs ${replies}, and has counted ${counted}.`] };
   },
   'node-decision': ({ node, entry, isChosen }) => ({
-    text: entry === null ? `n${node} knows of no decision.` : `n${node} ${isChosen ? 'knows' : 'believes'} that ${nameEntry(entry)} is chosen.`,
+    text:
+      entry === null ? `n${node} knows of no decision.` : `n${node} ${isChosen ? 'knows' : 'believes'} that ${nameEntry(entry)} is chosen.`,
   }),
 };

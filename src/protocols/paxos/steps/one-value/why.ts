@@ -1,14 +1,40 @@
 // Answers "Why?" in a run for one value. The causes are claims of its steps.
 import type { NodeId } from '../../../../base/index.ts';
-import { compareBallots, ONE_VALUE_SLOT, oneValueRoleOf, sameBallot, sameEntry, type Ballot, type Vote } from '../../../../consensus/index.ts';
+import {
+  compareBallots,
+  ONE_VALUE_SLOT,
+  oneValueRoleOf,
+  sameBallot,
+  sameEntry,
+  type Ballot,
+  type Vote,
+} from '../../../../consensus/index.ts';
 import type { Claim, ClaimFields } from '../../../../core/claims/claim.ts';
 import { findStop, lastCauseIn, recentSteps, type Findings, type Inquiry } from '../../../../core/steps/why/inquiry.ts';
 import { asPaxosWorld } from '../../simulation/paxos-world.ts';
-import { acceptorsOf, chosenVoteOf, claimDecisions, claimHeldMessages, claimNow, claimOutcome, claimProgress, claimProposerState, claimUnreachableQuorum, hasMemory, isChosenValue, readAcceptor, type RunState } from './state-claims.ts';
+import {
+  acceptorsOf,
+  chosenVoteOf,
+  claimDecisions,
+  claimHeldMessages,
+  claimNow,
+  claimOutcome,
+  claimProgress,
+  claimProposerState,
+  claimUnreachableQuorum,
+  hasMemory,
+  isChosenValue,
+  readAcceptor,
+  type RunState,
+} from './state-claims.ts';
 
 type ClaimFilter = (claim: Claim) => boolean;
 
-const runStateOf = ({ moment, source }: Inquiry): RunState => ({ world: asPaxosWorld(moment.world), checks: moment.checks, journal: source.journal });
+const runStateOf = ({ moment, source }: Inquiry): RunState => ({
+  world: asPaxosWorld(moment.world),
+  checks: moment.checks,
+  journal: source.journal,
+});
 
 /** Returns the latest claim that each filter matches, from the recent steps and the step that chose the value. */
 function findCauses(inquiry: Inquiry, filters: readonly ClaimFilter[]): Findings['causes'] {
@@ -19,7 +45,10 @@ function findCauses(inquiry: Inquiry, filters: readonly ClaimFilter[]): Findings
 
 const isSameVote = (a: Vote, b: Vote): boolean => sameBallot(a.ballot, b.ballot) && sameEntry(a.entry, b.entry);
 
-const selectionOf = (vote: Vote): ClaimFilter => (c) => c.kind === 'value-selected' && isSameVote(c, vote);
+const selectionOf =
+  (vote: Vote): ClaimFilter =>
+  (c) =>
+    c.kind === 'value-selected' && isSameVote(c, vote);
 
 const obstaclesOf = (ballot: Ballot): ClaimFilter[] => [
   (c) => c.kind === 'requests-rejected' && sameBallot(c.ballot, ballot),
@@ -58,7 +87,8 @@ export function explainNode(inquiry: Inquiry, id: NodeId): Findings {
     claims.push(claimNow(run, 'node-decision', { node: id, entry, isChosen: entry !== null && isChosenValue(run, entry) }));
     if (decision !== null) filters.push((c) => c.kind === 'decision-learned' && c.learners.some((learner) => learner.node === id));
     if (wanted !== null)
-      for (const kind of ['attempt', 'value-selected', 'attempt-ended'] as const) filters.push((c) => c.kind === kind && sameBallot(c.ballot, node.ballot));
+      for (const kind of ['attempt', 'value-selected', 'attempt-ended'] as const)
+        filters.push((c) => c.kind === kind && sameBallot(c.ballot, node.ballot));
     if (wanted !== null && decision === null) {
       claims.push(...claimUnreachableQuorum(run, id), ...claimHeldMessages(run));
       filters.push(...obstaclesOf(node.ballot));
@@ -87,7 +117,8 @@ function explainOutcome(inquiry: Inquiry, run: RunState): Findings {
     };
   const votes = acceptorsOf(run).flatMap((acceptor) => readAcceptor(acceptor).vote ?? []);
   const [latest] = votes.sort((a, b) => compareBallots(b.ballot, a.ballot));
-  const filters: ClaimFilter[] = latest === undefined ? [(c) => c.kind === 'requests-rejected'] : [selectionOf(latest), ...obstaclesOf(latest.ballot)];
+  const filters: ClaimFilter[] =
+    latest === undefined ? [(c) => c.kind === 'requests-rejected'] : [selectionOf(latest), ...obstaclesOf(latest.ballot)];
   return {
     claims: [latest === undefined ? claimOutcome(run) : claimProgress(run, latest), ...claimDecisions(run), ...claimHeldMessages(run)],
     causes: findCauses(inquiry, [...filters, (c) => c.kind === 'attempt']),
