@@ -22,6 +22,7 @@ import { VIEW_COMMANDS } from './view-commands.ts';
 import { hasNetworkFault } from '../../core/view/describe-cluster.ts';
 import { runScript, type ScriptId } from '../../ui/state/scripts.ts';
 import { assignedBookmark } from '../../ui/state/bookmark-queries.ts';
+import { openProposalDialog, toggleDeliveryByHand } from '../../ui/state/proposals.ts';
 
 const isolateNode = (node: number): Promise<void> => sendSimInput({ kind: 'isolate', node });
 const hasLeader = ({ frame }: RunState): boolean => (frame?.leader ?? null) !== null;
@@ -76,6 +77,21 @@ export const CLUSTER_COMMANDS = {
     isEnabled: hasLeader,
     needs: 'partitions',
     run: onLeader('partitions', isolateNode),
+  },
+  propose: {
+    label: 'Propose a value…',
+    tooltip: 'Choose the proposer and its value.',
+    onlyFor: 'one-value',
+    needs: 'commands',
+    run: openProposalDialog,
+  },
+  deliverByHand: {
+    label: 'Deliver by hand',
+    tooltip: 'Messages wait until you click them.',
+    onlyFor: 'one-value',
+    isChecked: ({ frame }) => frame?.config.byHand === true,
+    needs: 'byHand',
+    run: toggleDeliveryByHand,
   },
   restartAll: {
     label: 'Restart crashed nodes',

@@ -76,7 +76,7 @@ export const PLAYBACK_COMMANDS = {
   hurry: {
     label: 'Next key event',
     icon: ChevronsRight,
-    tooltip: 'Skip to the next key event, such as a crash or an election',
+    tooltip: 'Skip to the next key event, such as a crash',
     shortcut: { key: 'H', group: 'Time', repeats: true },
     isEnabled: isRunReady,
     run: () => stepPlayhead('landmark', 1),
@@ -89,7 +89,7 @@ export const PLAYBACK_COMMANDS = {
   until: {
     label: 'Run until…',
     icon: Goal,
-    tooltip: 'Stop at a new leader, a violation or any condition.',
+    tooltip: 'Stop at a decision, a violation or any condition.',
     shortcut: { key: 'G', group: 'Time', description: 'Run until a condition holds', inAudienceView: false },
     isEnabled: isRunReady,
     run: () => openDialog('until'),

@@ -2,11 +2,12 @@
 import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';
 import { revealSetting } from '../../ui/kit/focus.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
+import { isOneValueRun } from '../../ui/state/run-state.ts';
 
 export const TOOL_COMMANDS = {
   cluster: {
     label: 'Cluster',
-    tooltip: 'Size, node faults, members, elections and checkpoints.',
+    tooltip: () => (isOneValueRun() ? 'Size, node faults and backoff.' : 'Size, node faults, members, elections and checkpoints.'),
     menu: { name: 'Experiment', order: 10 },
     ...opensDrawer('cluster'),
   },
@@ -49,7 +50,7 @@ export const TOOL_COMMANDS = {
   appearance: { label: 'Theme, panels and notation…', run: () => openDialog('appearance') },
   invariants: {
     label: 'Invariants',
-    tooltip: 'Check safety and linearizability, or search for a violation.',
+    tooltip: () => `Check safety${isOneValueRun() ? '' : ' and linearizability'}, or search for a violation.`,
     menu: { name: 'Analyze', order: 10 },
     ...opensDrawer('checks'),
   },
@@ -62,7 +63,7 @@ export const TOOL_COMMANDS = {
   },
   comparisons: {
     label: 'Compare…',
-    tooltip: 'Settings, branches, regions, or Multi-Paxos and Raft.',
+    tooltip: () => (isOneValueRun() ? 'Two branches of this run.' : 'Settings, branches, regions, or Multi-Paxos and Raft.'),
     menu: { name: 'Analyze', order: 12 },
     run: () => openDialog('comparisons'),
   },

@@ -3,11 +3,15 @@ import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { ListCard } from '../../ui/kit/Lists.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, runCommand } from '../../ui/state/commands.ts';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+import { isOneValueRun, useRunState } from '../../ui/state/run-state.ts';
 
 export function CompareChooser() {
   const texts = useProtocolTexts();
+  const note = useRunState(isOneValueRun)
+    ? 'What if, Measure and the benchmarks need a log. Choose Multi-Paxos or Raft in the header.'
+    : undefined;
   return (
-    <Dialog title="Choose a comparison">
+    <Dialog title="Choose a comparison" text={note}>
       <ul className="kit-stack">
         {listMenuSections('Compare')
           .flat()

@@ -10,6 +10,8 @@ import { captureFocusChain, restoreFocus } from '../../ui/kit/focus.ts';
 import { featureRegistry, type DrawerName } from '../../ui/state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';
+import { isOneValueRun, useRunState } from '../../ui/state/run-state.ts';
+import { NEEDS_LOG_MESSAGE } from '../../ui/state/commands.ts';
 
 // Every first visit downloads this file, so the large choice controls are loaded only when a drawer shows tabs.
 const Tabs = lazyComponent(async () => (await import('../../ui/kit/ChoiceControls.tsx')).Segmented<DrawerName>);
@@ -33,10 +35,14 @@ interface DrawerFrameProps {
 function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
   const frame = useDrawerFocus(name, isInitialRender);
   const { title, Content } = featureRegistry.drawers.get(name)!;
-  const tabs = listDrawerTabs(name).map((value) => {
-    const drawer = featureRegistry.drawers.get(value)!;
-    return { value, label: drawer.tabLabel ?? drawer.title };
-  });
+  const isOneValue = useRunState(isOneValueRun);
+  const isAvailable = (drawer: DrawerName): boolean => !isOneValue || featureRegistry.drawers.get(drawer)!.needsLog !== true;
+  const tabs = listDrawerTabs(name)
+    .filter(isAvailable)
+    .map((value) => {
+      const drawer = featureRegistry.drawers.get(value)!;
+      return { value, label: drawer.tabLabel ?? drawer.title };
+    });
   return (
     <aside
       ref={frame}
@@ -56,7 +62,7 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
       {/* Keyed by name, so that a newly opened drawer starts scrolled to the top. Focusable, so that it can be scrolled by keyboard even without focusable content. */}
       <div key={name} className="drawer-body" tabIndex={0} role="group" aria-label={`${title}, contents`}>
         <PanelBoundary loading={<p className="drawer-waiting">Loading</p>}>
-          <Content />
+          {isAvailable(name) ? <Content /> : <p className="drawer-waiting">{NEEDS_LOG_MESSAGE}</p>}
         </PanelBoundary>
       </div>
     </aside>

@@ -3,7 +3,7 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 
 export const shellManifest: Feature<{
-  dialogs: 'keys' | 'legend' | 'until' | 'rules' | 'disk' | 'appearance' | 'comparisons';
+  dialogs: 'keys' | 'legend' | 'until' | 'rules' | 'disk' | 'appearance' | 'comparisons' | 'propose';
   drawers: 'worlds' | 'cluster' | 'network' | 'disks' | 'clients' | 'break-rule' | 'checks' | 'numbers' | 'help';
 }> = {
   dialogs: {
@@ -12,6 +12,7 @@ export const shellManifest: Feature<{
     until: lazyComponent(async () => (await import('../../ui/panels/transport/RunUntilDialog.tsx')).RunUntilDialog),
     rules: lazyComponent(async () => (await import('../../ui/panels/rules/RulesDialog.tsx')).RulesDialog),
     disk: lazyComponent(async () => (await import('../../ui/panels/inspector/DiskDialog.tsx')).DiskDialog),
+    propose: lazyComponent(async () => (await import('../../ui/panels/guided/ProposalDialog.tsx')).ProposalDialog),
     appearance: lazyComponent(async () => (await import('./AppearanceDialog.tsx')).AppearanceDialog),
     comparisons: lazyComponent(async () => (await import('./CompareChooser.tsx')).CompareChooser),
   },
@@ -39,6 +40,7 @@ export const shellManifest: Feature<{
     },
     clients: {
       title: 'Clients',
+      needsLog: true,
       Content: lazyComponent(async () => (await import('../../ui/panels/clients/ClientsDrawer.tsx')).ClientsDrawer),
       tabOf: 'cluster',
     },
@@ -54,6 +56,7 @@ export const shellManifest: Feature<{
     },
     numbers: {
       title: 'Metrics',
+      needsLog: true,
       Content: lazyComponent(async () => (await import('../../ui/panels/numbers/NumbersPanel.tsx')).NumbersPanel),
     },
     help: {

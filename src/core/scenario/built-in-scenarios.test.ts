@@ -10,6 +10,7 @@ import { parseScenario } from './parse-scenario.ts';
 import { DEFAULT_SCENARIO, BUILT_IN_SCENARIOS } from './built-in-scenarios.ts';
 
 const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
+  'one-phase': 'I6',
   phantom: 'I9',
   'own-value': 'I5',
   'disjoint-quorums': 'I5',

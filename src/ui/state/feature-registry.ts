@@ -10,6 +10,8 @@ import type { AnyRuleSwitch } from '../../core/sim/protocol-registry.ts';
 interface DrawerSpec {
   readonly title: string;
   readonly Content: ComponentType;
+  /** In Paxos for one value, the drawer has no tab, and only says why it is empty. */
+  readonly needsLog?: true;
   /** Shows this drawer as a tab of another drawer. */
   readonly tabOf?: DrawerName;
   /** Label used when the drawer is shown as a tab. Defaults to the drawer's title. */

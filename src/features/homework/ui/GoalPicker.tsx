@@ -8,11 +8,11 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
+import { useRunState, isOneValueRun } from '../../../ui/state/run-state.ts';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { capitalize, currentNotation, notate } from '../../../base/index.ts';
 
-type GoalFieldName = 'slot' | 'node' | 'command' | 'ballot' | 'text';
+type GoalFieldName = 'slot' | 'node' | 'command' | 'value' | 'ballot' | 'text';
 
 /** Raw text of the goal form's fields. */
 type GoalFieldValues = Readonly<Record<GoalFieldName, string>>;
@@ -28,6 +28,13 @@ const GOAL_TEMPLATES = {
     label: (t) => `A command is ${t.chosen} ${t.inAnySlot}`,
     fields: ['slot', 'command'],
     condition: (f) => `chosen ${f.slot} ${f.command} in fact`,
+  },
+  'value-chosen': { label: () => 'A value is chosen', fields: ['value'], condition: (f) => `chosen 1 v=${f.value.trim()} in fact` },
+  'value-learned': { label: () => 'A node learns the decision', fields: ['node'], condition: (f) => `chosen 1 on ${f.node}` },
+  'value-voted': {
+    label: (t) => `An acceptor ${t.goals.votes}`,
+    fields: ['node', 'ballot', 'value'],
+    condition: (f) => `voted 1 ${f.ballot} v=${f.value.trim()} on ${f.node}`,
   },
   'no-op': { label: (t) => `${capitalize(t.anEntry)} is filled with a no-op`, fields: ['slot'], condition: (f) => `no-op ${f.slot}` },
   applied: {
@@ -56,12 +63,16 @@ const GOAL_TEMPLATES = {
 
 type GoalTemplateId = keyof typeof GOAL_TEMPLATES;
 
+const ONE_VALUE_GOALS: readonly GoalTemplateId[] = ['value-chosen', 'value-learned', 'value-voted'];
+const COMMON_GOALS: readonly GoalTemplateId[] = ['up', 'violation', 'own'];
+
 const describeFields = (t: ProtocolUiStrings): Record<GoalFieldName, { readonly label: string; readonly placeholder: string }> => ({
   slot: { label: capitalize(t.slot), placeholder: '8' },
   node: { label: 'Node', placeholder: 'n3' },
   command: { label: 'Command', placeholder: 'x=4' },
+  value: { label: 'Value', placeholder: 'tea' },
   ballot: { label: `${capitalize(t.ballot)} (optional)`, placeholder: t.exampleBallot },
-  text: { label: 'Condition', placeholder: 'leader n3 and applied 9 everywhere' },
+  text: { label: 'Condition', placeholder: isOneValueRun() ? 'chosen 1 everywhere' : 'leader n3 and applied 9 everywhere' },
 });
 
 export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
@@ -69,21 +80,31 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const supportsLogGaps = useRunState((s) => protocolInfoOf(s.frame?.config).supportsLogGaps);
   const nodeCount = useRunState((s) => s.frame?.nodes.length ?? 0);
   const t = useProtocolTexts();
-  const [kind, setKind] = useState<GoalTemplateId>('chosen');
-  const [fields, setFields] = useState<GoalFieldValues>({ slot: String(next), node: notate('n1'), command: '', ballot: '', text: '' });
+  const isOneValue = useRunState(isOneValueRun);
+  const [kind, setKind] = useState<GoalTemplateId>(isOneValue ? 'value-chosen' : 'chosen');
+  const [fields, setFields] = useState<GoalFieldValues>({
+    slot: String(next),
+    node: notate('n1'),
+    command: '',
+    value: '',
+    ballot: '',
+    text: '',
+  });
   const [showError, setShowError] = useState(false);
   const template: GoalTemplate = GOAL_TEMPLATES[kind];
   const nodes = Array.from({ length: nodeCount }, (_, i) => `n${i + 1}`);
   // Empty fields leave extra spaces.
   const condition = template.condition(fields, nodes).replace(/\s+/g, ' ').trim();
   const parsed = parseCondition(condition, undefined, currentNotation());
-  const kinds = (Object.keys(GOAL_TEMPLATES) as GoalTemplateId[]).filter((id) => supportsLogGaps || id !== 'gap');
+  const kinds = (Object.keys(GOAL_TEMPLATES) as GoalTemplateId[])
+    .filter((id) => supportsLogGaps || id !== 'gap')
+    .filter((id) => COMMON_GOALS.includes(id) || ONE_VALUE_GOALS.includes(id) === isOneValue);
   const invalid = showError && !parsed.ok;
   const add = (): void => {
     setShowError(!parsed.ok);
     if (!parsed.ok) return;
     onAdd(withDefaultNotation(condition));
-    setFields({ ...fields, command: '', text: '' });
+    setFields({ ...fields, command: '', value: '', text: '' });
   };
   return (
     <div

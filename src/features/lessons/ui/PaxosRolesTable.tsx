@@ -8,7 +8,11 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   const frame = useRunState((s) => s.frame);
   if (frame === null) return null;
   return (
-    <table className="kit-table-compact kit-table-ruled lesson-roles" data-part="roles" aria-label={`Node roles in slot ${slot}`}>
+    <table
+      className="kit-table-compact kit-table-ruled lesson-roles"
+      data-part="roles"
+      aria-label={frame.config.oneValue ? 'Node roles' : `Node roles in slot ${slot}`}
+    >
       <TableHead columns={['Node', 'Proposer', 'Acceptor', 'Learner']} />
       <tbody>
         {frame.nodes.map((node) => {

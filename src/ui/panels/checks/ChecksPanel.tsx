@@ -12,7 +12,7 @@ import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { selectItem } from '../../state/actions.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useRunState, isOneValueRun } from '../../state/run-state.ts';
 import { goToViolation } from '../../state/step-playback.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
 import '../timeline/timeline.css';
@@ -34,7 +34,7 @@ export function ChecksPanel() {
   return (
     <HiddenByQuestion source="checks">
       {violation !== null && <ViolationDetails violation={violation} name={violatedInvariantName(frame)} at={frame.event} />}
-      <HistoryCheck at={frame.event} />
+      {!frame.config.oneValue && <HistoryCheck at={frame.event} />}
       <Section title={violation === null ? `All ${checks.length} invariants hold` : 'All invariants'} note={pluralize(tried, 'check')}>
         <p className="kit-sentence">
           The checks read messages, disks and replies, not a node’s memory.{' '}
@@ -73,7 +73,8 @@ function CheckRow({ check, broken }: { readonly check: InvariantCheckViewModel; 
 
 function ViolationDetails({ violation, name, at }: { readonly violation: Violation; readonly name: string; readonly at: number }) {
   const t = useProtocolTexts();
-  const { invariant, event, nodes, slot, says, facts } = violation;
+  const { invariant, event, nodes, says, facts } = violation;
+  const slot = useRunState(isOneValueRun) ? null : violation.slot;
   const where = [
     `event ${formatEventNumber(event)}`,
     ...(nodes.length === 0 ? [] : [nodes.map(formatAddress).join(', ')]),

@@ -15,7 +15,7 @@ import { CommandButton } from '../../kit/CommandButton.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { openNewCluster } from '../../state/open-run.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useRunState, isOneValueRun } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
@@ -93,6 +93,7 @@ function RuleSwitches() {
 const SIZE_AND_ELECTION: readonly ConfigFieldName[] = [...unsectionedFields('cluster', false).filter((name) => name !== 'seed'), 'seed'];
 
 export function ClusterControls() {
+  const isOneValue = useRunState(isOneValueRun);
   return (
     <>
       <Section title="Protocol and cluster size" note={REQUIRES_NEW_RUN_HINT}>
@@ -101,8 +102,8 @@ export function ClusterControls() {
         ))}
       </Section>
       <NodeFaults />
-      <MembershipControls />
-      <LiveFields title="Timeouts and window" fields={unsectionedFields('cluster', true)} />
+      {!isOneValue && <MembershipControls />}
+      <LiveFields title={isOneValue ? 'Timeouts' : 'Timeouts and window'} fields={unsectionedFields('cluster', true)} />
       <FieldSections group="cluster" live={true} />
       <FieldSections group="cluster" live={false} />
       <NewWorldBar />
@@ -127,7 +128,7 @@ function NodeFaults() {
     <Section title="Node faults" setting="node-faults" note={APPLIES_IMMEDIATELY_HINT}>
       <ul className="kit-stack">
         {frame.nodes.map((node) => (
-          <NodeRow key={node.id} node={node} isLeader={frame.leader?.node === node.id} />
+          <NodeRow key={node.id} node={node} isLeader={!frame.config.oneValue && frame.leader?.node === node.id} />
         ))}
       </ul>
       <div className="kit-actions">

@@ -1,26 +1,30 @@
 // The row of actions below the board, in both views. A narrow bar collapses the settings, and then moves some actions into a menu.
-import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type RefObject, Suspense } from 'react';
 import { X } from 'lucide-react';
 import { capitalize } from '../../../base/index.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
-import { Menu, type MenuItem } from '../../kit/Menu.tsx';
+import type { MenuItem } from '../../kit/Menu.tsx';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useRunState, isOneValueRun } from '../../state/run-state.ts';
 import { FsyncControl } from './FsyncControl.tsx';
 import { NodeCountControl } from './NodeCountControl.tsx';
 import './action-bar.css';
 import { assignedBookmark } from '../../state/bookmark-queries.ts';
+import { MoreMenu } from './MoreMenu.tsx';
+import { lazyComponent } from '../../state/lazy-component.ts';
 
-type BarWidth = 'narrow' | 'medium' | 'wide';
+const OneValueActions = lazyComponent(async () => (await import('./OneValueActions.tsx')).OneValueActions);
+
+export type BarWidth = 'narrow' | 'medium' | 'wide';
 
 const MIN_WIDTH_REM = { medium: 48, wide: 68 } as const;
 const ACTIONS_IN_NARROW_BAR = 2;
 
-interface BarAction {
+export interface BarAction {
   readonly command: CommandId;
   readonly label: string;
 }
@@ -42,6 +46,15 @@ export function ActionBar({ extraItems = [] }: { readonly extraItems?: readonly 
 function ClusterActions({ width, extraItems }: { readonly width: BarWidth; readonly extraItems: readonly MenuItem[] }) {
   const actions = useActions();
   const repairs = useRepairs();
+  const settings = width === 'wide' ? <Settings /> : <CollapsedSettings />;
+  if (useRunState(isOneValueRun)) {
+    const menuItems = [...repairs.map((repair) => ({ ...repair, icon: undefined })), ...extraItems];
+    return (
+      <Suspense>
+        <OneValueActions width={width} menuItems={menuItems} settings={settings} />
+      </Suspense>
+    );
+  }
   const [actionCount, repairCount] = width === 'narrow' ? [ACTIONS_IN_NARROW_BAR, 1] : [actions.length, repairs.length];
   const inMenu = [...actions.slice(actionCount), ...repairs.slice(repairCount)].map((action) => ({ ...action, icon: undefined }));
   return (
@@ -49,7 +62,7 @@ function ClusterActions({ width, extraItems }: { readonly width: BarWidth; reado
       {[...actions.slice(0, actionCount), ...repairs.slice(0, repairCount)].map((action) => (
         <CommandButton key={action.command} {...action} icon={undefined} />
       ))}
-      {width === 'wide' ? <Settings /> : <CollapsedSettings />}
+      {settings}
       <MoreMenu items={[...inMenu, ...extraItems]} />
     </>
   );
@@ -72,6 +85,7 @@ function AssignmentActions({ extraItems }: { readonly extraItems: readonly MenuI
   return (
     <>
       {canSend && <CommandButton command="command" label="Send a command…" />}
+      <CommandButton command="propose" />
       <CommandButton command="singleEvent" label="Next event" tooltip="Stops between two steps, and names every message in flight" />
       <MoreMenu items={extraItems} />
     </>
@@ -88,15 +102,6 @@ function useRepairs(): readonly BarAction[] {
   if (restartLabel !== undefined) repairs.push({ command: 'restartAll', label: restartLabel });
   if (canHeal) repairs.push({ command: 'heal', label: 'Heal' });
   return repairs;
-}
-
-function MoreMenu({ items }: { readonly items: readonly MenuItem[] }) {
-  if (items.length === 0) return null;
-  return (
-    <Menu items={items} align="end">
-      <Button aria-label="More actions">More</Button>
-    </Menu>
-  );
 }
 
 function Settings() {

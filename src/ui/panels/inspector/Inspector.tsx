@@ -7,7 +7,7 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
-import { currentBranchKey, isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
+import { currentBranchKey, isOnFrozenEngine, useRunState, isOneValueRun } from '../../state/run-state.ts';
 import type { Frame, ClientViewModel, NodeViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
 import { Panel, Section } from '../../kit/Panel.tsx';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
@@ -29,7 +29,7 @@ import { useLatestReply } from '../../state/use-reply.ts';
 import { FlightDetails } from './FlightDetails.tsx';
 import { DiskDetails } from './DiskDetails.tsx';
 import { getNodeActions, listAllActions } from '../cluster/cluster-actions.ts';
-import { optionalNodeProperties } from './node-properties.ts';
+import { optionalNodeProperties, oneValueNodeProperties } from './node-properties.ts';
 import { StoredLog } from './StoredLog.tsx';
 import { RecoveryDetails, LastRecovery } from './RecoveryDetails.tsx';
 import type { FollowerIndexes } from '../../../core/sim/types.ts';
@@ -129,7 +129,7 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
         <InspectorActions label={`Actions on n${id}`} actions={listAllActions(getNodeActions(node, frame))} />
       </div>
       <Section title="Node state" note={node.status === 'crashed' ? 'read from disk; memory was lost' : undefined}>
-        <PropertyList entries={protocolStateEntries(node, frame)} />
+        <PropertyList entries={node.oneValue === undefined ? protocolStateEntries(node, frame) : oneValueNodeProperties(node, frame)} />
       </Section>
       {node.followers !== undefined && node.followers.length > 0 && <FollowerTable followers={node.followers} />}
       <LastRecovery node={id} event={frame.event} />
@@ -254,7 +254,7 @@ function titleOf(s: SelectedItem, t: ProtocolUiStrings): string {
     case 'flight':
       return 'Message';
     case 'slot':
-      return `${capitalize(t.slot)} ${s.slot}`;
+      return isOneValueRun() ? 'The value' : `${capitalize(t.slot)} ${s.slot}`;
     case 'client':
       return `Client ${formatAddress(s.client)}`;
     case 'event':
@@ -266,13 +266,10 @@ function titleOf(s: SelectedItem, t: ProtocolUiStrings): string {
 
 function NoSelection() {
   const t = useProtocolTexts();
-  return (
-    <EmptyState
-      icon={MousePointerClick}
-      title="Nothing is selected"
-      text={`Select a node, message or client in the cluster, or ${t.anEntry} in the log, to see its state and actions.`}
-    />
-  );
+  const items = useRunState(isOneValueRun)
+    ? 'a node or a message'
+    : `a node, message or client in the cluster, or ${t.anEntry} in the log,`;
+  return <EmptyState icon={MousePointerClick} title="Nothing is selected" text={`Select ${items} to see its state and actions.`} />;
 }
 
 function Details({ selection, frame }: { readonly selection: SelectedItem; readonly frame: Frame }) {

@@ -18,6 +18,19 @@ export function optionalNodeProperties(n: NodeViewModel, frame: Frame): Entry[] 
   ];
 }
 
+/** The state of a node in Paxos for one value. */
+export function oneValueNodeProperties(n: NodeViewModel, { at }: Frame): Entry[] {
+  const { role, wanted, proposed, decision } = n.oneValue!;
+  const entries: Entry[] = [];
+  if (role === 'acceptor') entries.push(['Has promised', n.promised?.text ?? 'nothing yet']);
+  if (wanted !== null) entries.push(['Wants', wanted]);
+  if (n.promises !== null) entries.push(['Promises', `${n.promises.from.length} of ${n.promises.needed} needed`]);
+  if (proposed !== null) entries.push(['Proposes', proposed]);
+  entries.push(['Known decision', decision ?? 'none']);
+  if (n.cutTo.length > 0) entries.push(['Links cut to', n.cutTo.map(formatAddress).join(', ')]);
+  return [...entries, ...processorEntries(n, at), ...networkCardEntries(n, at)];
+}
+
 // Rules M1, M5, A4: the inspector shows a node's membership only if the cluster's membership has ever changed.
 function membershipEntries({ membership, unaware }: NodeViewModel, { log, nodes }: Frame, t: ProtocolUiStrings): Entry[] {
   const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');

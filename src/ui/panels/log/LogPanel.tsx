@@ -7,6 +7,8 @@ import { lazyComponent } from '../../state/lazy-component.ts';
 import { showLogOrSpaceTimeView, useUiState, type UiState } from '../../state/ui-state.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { LogGrid } from './LogGrid.tsx';
+import { isOneValueRun, useRunState } from '../../state/run-state.ts';
+import { AcceptorPanel } from './AcceptorPanel.tsx';
 
 const SpaceTime = lazyComponent(async () => (await import('../space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
 
@@ -14,7 +16,8 @@ export function LogPanel() {
   const view = useUiState((c) => (c.lessonHighlight?.panel === 'log' ? 'log' : c.beside));
   const [chosen, setChosen] = useState(false);
   const heading = <ViewSwitch value={view} chosen={chosen} onChosen={setChosen} />;
-  if (view === 'log') return <LogGrid heading={heading} />;
+  const isOneValue = useRunState(isOneValueRun);
+  if (view === 'log') return isOneValue ? <AcceptorPanel heading={heading} /> : <LogGrid heading={heading} />;
   return (
     <PanelBoundary loading={<div className="kit-panel" aria-hidden />} onClose={() => showLogOrSpaceTimeView('log')}>
       <SpaceTime heading={heading} />
@@ -31,6 +34,7 @@ interface ViewSwitchProps {
 
 /** Switching views remounts this control along with the panel header, so it restores its own focus. */
 function ViewSwitch({ value, chosen, onChosen }: ViewSwitchProps) {
+  const isOneValue = useRunState(isOneValueRun);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!chosen) return;
@@ -44,7 +48,7 @@ function ViewSwitch({ value, chosen, onChosen }: ViewSwitchProps) {
         label="Panel view"
         value={value}
         options={[
-          { value: 'log', label: 'Log' },
+          { value: 'log', label: isOneValue ? 'Acceptors' : 'Log' },
           {
             value: 'space-time',
             label: (

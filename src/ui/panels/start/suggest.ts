@@ -27,7 +27,7 @@ export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean):
   if (run.readOnly) return null;
   if (frame.violation !== null) return INSPECT_VIOLATION;
   const isHealthy = !hasNetworkFault(frame) && frame.nodes.every(({ status }) => status === 'up');
-  return suggestRepair(frame) ?? (live && isHealthy ? suggestUntried(frame, run) : null);
+  return suggestRepair(frame) ?? (live && isHealthy && !frame.config.oneValue ? suggestUntried(frame, run) : null);
 }
 
 const INSPECT_VIOLATION: NextActionSuggestion = {
@@ -47,6 +47,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
       label: `Deliver ${waiting.label}`,
       reason: `This message is waiting at ${formatAddress(waiting.to)}. You can deliver messages in any order.`,
     };
+  if (frame.config.oneValue) return null;
   // Rules E3, E4: lazy and basic election modes never start on a timeout. Suggest a node that can exceed all promised ballots.
   const electable = members
     .filter((n) => n.status === 'up' && n.witness !== true)

@@ -6,7 +6,7 @@ import { toDefaultCondition } from '../../../core/scenario/condition.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { checkConditionAtPlayhead, runUntilCondition } from '../../state/run-until.ts';
 import { closeDialog } from '../../state/ui-state.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useRunState, isOneValueRun } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
@@ -16,13 +16,27 @@ import './until.css';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { ErrorMessage } from '../../kit/Status.tsx';
 
-type RunUntilTarget = 'leader' | 'next' | 'slot' | 'gap' | 'unknown' | 'violation' | 'own';
+type RunUntilTarget = 'value-chosen' | 'refusal' | 'leader' | 'next' | 'slot' | 'gap' | 'unknown' | 'violation' | 'own';
 
 interface RunUntilOption {
   readonly name: RunUntilTarget;
   readonly label: string;
   readonly description: string;
 }
+
+const VIOLATION_TARGET: RunUntilOption = {
+  name: 'violation',
+  label: 'An invariant is violated',
+  description: 'This happens only if a safety rule is turned off or a setting is unsafe.',
+};
+
+const ONE_VALUE_TARGETS: readonly RunUntilOption[] = [
+  { name: 'value-chosen', label: 'A value is chosen', description: 'A quorum has the same proposal on disk.' },
+  { name: 'next', label: 'A node learns the decision', description: 'The replies of a quorum have reached it.' },
+  { name: 'refusal', label: 'An acceptor rejects a request', description: 'It has made a higher promise.' },
+  VIOLATION_TARGET,
+  { name: 'own', label: 'Custom condition', description: 'Type a condition, such as “sent Accept”.' },
+];
 
 /** Preset targets of the "Run until" dialog, and their conditions in the scenario language. */
 export const runUntilTargets = (t: ProtocolUiStrings): readonly RunUntilOption[] => [
@@ -43,11 +57,7 @@ export const runUntilTargets = (t: ProtocolUiStrings): readonly RunUntilOption[]
     description: `${capitalize(t.anEntry)} is known to be ${t.chosen} while an earlier ${t.entry} is still open.`,
   },
   { name: 'unknown', label: 'A client times out', description: 'The client does not know the outcome of its request, so it retries.' },
-  {
-    name: 'violation',
-    label: 'An invariant is violated',
-    description: 'This happens only if a safety rule is turned off or a setting is unsafe.',
-  },
+  VIOLATION_TARGET,
   {
     name: 'own',
     label: 'Custom condition',
@@ -65,6 +75,8 @@ interface TargetParams {
 
 export function toRunUntilCondition(target: RunUntilTarget, { next, slot, text }: TargetParams): string {
   switch (target) {
+    case 'value-chosen':
+      return 'chosen 1 in fact';
     case 'leader':
       return 'election';
     case 'next':
@@ -82,7 +94,9 @@ export function RunUntilDialog() {
   const supportsLogGaps = useRunState((s) => protocolInfoOf(s.frame?.config).supportsLogGaps);
   const t = useProtocolTexts();
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
-  const [target, setTarget] = useState<RunUntilTarget>('leader');
+  const isOneValue = useRunState(isOneValueRun);
+  const targets = isOneValue ? ONE_VALUE_TARGETS : runUntilTargets(t);
+  const [target, setTarget] = useState(targets[0]!.name);
   const [slot, setSlot] = useState(String(next));
   const [text, setText] = useState('');
   const [errorMessage, setErrorMessage] = useState('');
@@ -130,7 +144,7 @@ export function RunUntilDialog() {
           if (e.key === 'Enter') void start(false);
         }}
       >
-        {runUntilTargets(t)
+        {targets
           .filter(({ name }) => supportsLogGaps || name !== 'gap')
           .map((a) => (
             <label key={a.name} className="kit-stack until-aim">
@@ -152,7 +166,11 @@ export function RunUntilDialog() {
           ))}
         {target === 'slot' && <TextField label={capitalize(t.slot)} inputMode="numeric" {...fieldProps(slot, setSlot)} />}
         {target === 'own' && (
-          <TextField label="Condition" placeholder="applied 14 everywhere and leader n3" {...fieldProps(text, setText)} />
+          <TextField
+            label="Condition"
+            placeholder={isOneValue ? 'sent Accept' : 'applied 14 everywhere and leader n3'}
+            {...fieldProps(text, setText)}
+          />
         )}
         {target !== 'own' && target !== 'slot' && <ErrorMessage text={errorMessage} />}
       </div>

@@ -1,0 +1,58 @@
+// The action bar's buttons in Paxos for one value.
+import type { ReactNode } from 'react';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+import { Button } from '../../kit/Button.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import type { MenuAction, MenuItem } from '../../kit/Menu.tsx';
+import { restartNode } from '../../state/actions.ts';
+import { sendProposerInput } from '../../state/proposals.ts';
+import { useRunState } from '../../state/run-state.ts';
+import type { BarAction, BarWidth } from './ActionBar.tsx';
+import { MoreMenu } from './MoreMenu.tsx';
+import { listProposerActions, listProposers } from './proposer-actions.ts';
+
+const PROPOSERS_IN_BAR = 2;
+const COMMANDS: readonly BarAction[] = [
+  { command: 'deliverByHand', label: 'Deliver by hand' },
+  { command: 'startOver', label: 'Start over' },
+  { command: 'votes', label: 'Paste an example' },
+];
+
+interface OneValueActionsProps {
+  readonly width: BarWidth;
+  readonly menuItems: readonly MenuItem[];
+  readonly settings: ReactNode;
+}
+
+function listNodeActions(frame: Frame, node: NodeViewModel): readonly MenuAction[] {
+  if (node.status === 'crashed') return [{ label: `Restart n${node.id}`, needs: 'crashes', run: () => restartNode(node.id) }];
+  return listProposerActions(frame, node).map(({ label, input }) => ({ label, needs: 'commands', run: () => sendProposerInput(input) }));
+}
+
+export function OneValueActions({ width, menuItems, settings }: OneValueActionsProps) {
+  const frame = useRunState((s) => s.frame);
+  if (frame?.config.oneValue !== true) return null;
+  const byProposer = listProposers(frame).map((node) => listNodeActions(frame, node));
+  const inBar = byProposer.slice(0, PROPOSERS_IN_BAR).map((actions) => actions[0]!);
+  const commandCount = width === 'narrow' ? 0 : COMMANDS.length;
+  const inMenu: MenuItem[] = [
+    { command: 'propose' },
+    ...byProposer.flat().filter((action) => !inBar.includes(action)),
+    ...COMMANDS.slice(commandCount),
+    ...menuItems,
+  ];
+  return (
+    <>
+      {inBar.map(({ label, needs, run }, i) => (
+        <Button key={i} className="proposer-action" needs={needs} onClick={() => void run()}>
+          <span>{label}</span>
+        </Button>
+      ))}
+      {COMMANDS.slice(0, commandCount).map((action) => (
+        <CommandButton key={action.command} {...action} pressed={action.command === 'deliverByHand' ? frame.config.byHand : undefined} />
+      ))}
+      <MoreMenu items={inMenu} />
+      {settings}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+// The next action of each proposer in Paxos for one value.
+import { verbatim, type NodeId } from '../../../base/index.ts';
+import { compareBallots } from '../../../consensus/ballot.ts';
+import { nodesWithRole, type ProposerInput } from '../../../consensus/one-value.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+
+export interface ProposerAction {
+  readonly label: string;
+  readonly input: ProposerInput & { readonly node: NodeId };
+}
+
+const DEFAULT_VALUES = ['tea', 'milk', 'coffee', 'juice', 'water', 'cocoa', 'soda', 'cider', 'broth'];
+
+/** Without separate proposers, the acceptors propose. */
+export function listProposers({ config, nodes }: Frame): readonly NodeViewModel[] {
+  const separate = nodes.filter(({ oneValue }) => oneValue?.role === 'proposer');
+  const acceptors = nodes.slice(0, config.nodes);
+  return separate.length === 0 ? acceptors : [...separate, ...acceptors.filter(({ oneValue }) => oneValue?.wantedValue)];
+}
+
+/** Returns the node's wanted value, or else a default that differs from its neighbors'. */
+export function suggestValue({ config }: Frame, { id, oneValue }: NodeViewModel): string {
+  const rank = [...nodesWithRole(config, 'proposer'), ...nodesWithRole(config, 'acceptor')].indexOf(id);
+  return oneValue?.wantedValue ?? DEFAULT_VALUES[rank % DEFAULT_VALUES.length]!;
+}
+
+function proposeAction(frame: Frame, node: NodeViewModel): ProposerAction {
+  const value = suggestValue(frame, node);
+  const label = `n${node.id} ${node.oneValue?.wantedValue ? 'tries again' : `proposes ${verbatim(value)}`}`;
+  return { label, input: { kind: 'propose', node: node.id, value } };
+}
+
+/** A directed attempt sends nothing by itself. Returns the message that continues it, or null if the node has no such attempt. */
+function findContinuation({ config, nodes }: Frame, { id, role, status, promises, oneValue }: NodeViewModel): ProposerAction | null {
+  if (oneValue?.isDirected !== true || role === 'follower' || status !== 'up') return null;
+  const send = (message: 'Prepare' | 'Accept' | 'Decided', to: readonly NodeId[]): ProposerAction | null =>
+    to.length === 0 ? null : { label: `n${id} sends ${message}`, input: { kind: 'send', node: id, message, to } };
+  const acceptors = nodesWithRole(config, 'acceptor');
+  if (oneValue.decision !== null)
+    return send(
+      'Decided',
+      nodes.filter((other) => other.status === 'up' && other.oneValue?.decision === null).map((other) => other.id),
+    );
+  if (promises === null || promises.from.length >= promises.needed) return send('Accept', acceptors);
+  return send(
+    'Prepare',
+    acceptors.filter((acceptor) => !promises.from.includes(acceptor)),
+  );
+}
+
+/** Lists a proposer's actions, the most useful first. An attempt that a higher ballot has overtaken is better abandoned. */
+export function listProposerActions(frame: Frame, node: NodeViewModel): readonly ProposerAction[] {
+  const [propose, continuation] = [proposeAction(frame, node), findContinuation(frame, node)];
+  if (continuation === null) return [propose];
+  const isOvertaken = frame.nodes.some(({ promised }) => promised && node.ballot && compareBallots(promised, node.ballot) > 0);
+  return isOvertaken ? [propose, continuation] : [continuation, propose];
+}

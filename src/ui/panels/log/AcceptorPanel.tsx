@@ -1,0 +1,21 @@
+// Takes the log's place in Paxos for one value: each acceptor's promise and vote.
+import type { ReactNode } from 'react';
+import { Panel } from '../../kit/Panel.tsx';
+import { frameSource } from '../../state/frame-source.ts';
+import { useHiddenConclusions } from '../../state/open-question.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { TrafficBoard } from '../cluster/TrafficBoard.tsx';
+
+export function AcceptorPanel({ heading }: { readonly heading: ReactNode }) {
+  const frame = useRunState((s) => s.frame);
+  const playing = useRunState((s) => s.playing);
+  const speed = useRunState((s) => s.speed);
+  const hidden = useHiddenConclusions();
+  return (
+    <Panel title="Acceptors" heading={heading} flush className="cluster-panel">
+      <div className="cluster-body">
+        {frame !== null && <TrafficBoard {...{ frame, playing, speed, hidden }} source={frameSource} view="log" />}
+      </div>
+    </Panel>
+  );
+}
