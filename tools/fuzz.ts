@@ -27,9 +27,10 @@ import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../src/core/
 import type { ProtocolName, AnyRuleSwitch } from '../src/core/sim/protocol-registry.ts';
 import { formatEventNumber } from '../src/base/index.ts';
 
-const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
+const USAGE = `npm run fuzz -- [--protocol NAME] [--one-value] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 
   --protocol P   multi-paxos (the default), raft, or both: run each seed on both protocols with identical inputs
+  --one-value    search Paxos for one value
   --seeds A..B   the seeds to run (default: 1..1000)
   --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos').join(', ')};
                  Raft: ${ruleSwitchesOf('raft').join(', ')}
@@ -45,6 +46,7 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NA
 
 interface Options {
   readonly protocol: ProtocolName | 'both';
+  readonly oneValue: boolean;
   readonly engine: number;
   readonly first: number;
   readonly last: number;
@@ -81,6 +83,7 @@ const DEFAULTS: Options = {
   first: 1,
   last: 1000,
   protocol: 'multi-paxos',
+  oneValue: false,
   engine: ENGINE_VERSION,
   switches: [],
   jobs: 1,
@@ -96,7 +99,7 @@ const DEFAULTS: Options = {
 function readOptions(args: readonly string[]): Options {
   const { options } = parseArguments(args, {
     command: 'fuzz',
-    flags: ['--all', '--json', '--progress', '--minimize'],
+    flags: ['--all', '--json', '--progress', '--minimize', '--one-value'],
     values: ['--seeds', '--switch', '--protocol', '--engine', '--jobs', '--events', '--minutes', '--out'],
   });
   let o = DEFAULTS;
@@ -114,12 +117,16 @@ function readOptions(args: readonly string[]): Options {
     else if (name === '--events') o = { ...o, maxEvents: parseCountOption(option, 100, 1_000_000) };
     else if (name === '--minutes') o = { ...o, minutes: parseCountOption(option, 1, 10_000) };
     else if (name === '--out') o = { ...o, out: parseTextOption(option, 'file') };
+    else if (name === '--one-value') o = { ...o, oneValue: true };
     else o = { ...o, [name.slice(2)]: true };
   }
-  const { protocol } = o;
+  const { protocol, oneValue } = o;
+  if (oneValue && (protocol !== 'multi-paxos' || o.engine !== ENGINE_VERSION))
+    throw new UsageError('--one-value needs the default protocol and engine.');
   const switches = options.filter((option) => option.name === '--switch');
   if (protocol === 'both' && switches.length > 0) throw new UsageError('--switch needs one protocol; found both.');
-  if (protocol !== 'both') o = { ...o, switches: switches.map((option) => parseChoiceOption(option, ruleSwitchesOf(protocol))) };
+  if (protocol !== 'both')
+    o = { ...o, switches: switches.map((option) => parseChoiceOption(option, ruleSwitchesOf({ protocol, oneValue }))) };
   if (!options.some(({ name }) => name === '--engine')) o = { ...o, engine: newestEngineWith(o.switches) };
   const unsupported = unsupportedSwitchError(o);
   if (unsupported !== null) throw new UsageError(unsupported);
@@ -180,8 +187,8 @@ function runBatch(options: Options, job: number, from: number, tally: FuzzTotals
   if (!done) setImmediate(() => runBatch(options, job, seed, tally, limit));
 }
 
-function runOne(tally: FuzzTotals, seed: number, { protocol, engine, switches, maxEvents, progress }: Options): void {
-  const options = { engine, switches, maxEvents, progress };
+function runOne(tally: FuzzTotals, seed: number, { protocol, oneValue, engine, switches, maxEvents, progress }: Options): void {
+  const options = { oneValue, engine, switches, maxEvents, progress };
   if (protocol !== 'both') return addTotals(tally, searchSeedWithExplorer(seed, { ...options, protocol }));
   for (const outcome of runSeedOnBothProtocols(seed, options)) addSeedOutcome(tally, outcome);
   tally.seeds--; // The Paxos and Raft runs count as one seed.
@@ -192,7 +199,7 @@ const protocolsOf = ({ protocol }: Options): readonly ProtocolName[] => (protoco
 function showProgress(options: Options, t: FuzzTotals, startedAt: number): void {
   const total = options.last - options.first + 1;
   const seconds = (Date.now() - startedAt) / 1000;
-  const line = `${t.seeds} of ${total} seeds · ${(t.events / 1e6).toFixed(1)} million events · ${t.chosen} slots chosen · ${seconds.toFixed(0)} s`;
+  const line = `${t.seeds} of ${total} seeds · ${(t.events / 1e6).toFixed(1)} million events · ${t.chosen} ${options.oneValue ? 'values' : 'slots'} chosen · ${seconds.toFixed(0)} s`;
   process.stderr.write(process.stderr.isTTY ? `\r${line}` : t.seeds % 500 === 0 || t.seeds === total ? `${line}\n` : '');
 }
 
@@ -232,7 +239,7 @@ function finish(options: Options, t: FuzzTotals): void {
       small: minimized,
       scenario,
     };
-    const unexercisedPairs = unexercisedOptionPairs(t, ...protocolsOf(options));
+    const unexercisedPairs = options.oneValue ? [] : unexercisedOptionPairs(t, ...protocolsOf(options));
     process.stdout.write(
       `${JSON.stringify({ ...rest, unexercisedPairs, engine: options.engine, switches: options.switches, first }, null, 1)}\n`,
     );
@@ -253,8 +260,8 @@ function asScenario(o: FuzzSeedOutcome, minimized: FailingRun | null): string {
 
 function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | null): string {
   const o = t.worst;
-  const broken = options.switches.map((s) => `${s}: ${describeRuleSwitch(protocolsOf(options)[0]!, s)}`);
-  const ran = `${t.seeds} seeds${options.protocol === 'both' ? ' on both protocols' : ''}, ${t.events} events, ${t.inputs} faults and other inputs, ${t.chosen} slots chosen.`;
+  const broken = options.switches.map((s) => `${s}: ${describeRuleSwitch({ ...options, protocol: protocolsOf(options)[0] }, s)}`);
+  const ran = `${t.seeds} seeds${options.protocol === 'both' ? ' on both protocols' : ''}, ${t.events} events, ${t.inputs} faults and other inputs, ${t.chosen} ${options.oneValue ? 'values' : 'slots'} chosen.`;
   if (o === null)
     return [
       ...broken,
@@ -266,7 +273,7 @@ function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | n
     ].join('\n');
   const lines = [
     ...broken,
-    `Found in seed ${o.seed} (${o.header.config.nodes} nodes${o.header.config.protocol === 'raft' ? ', Raft' : `, ${o.header.config.election} elections`}), after ${ran}`,
+    `Found in seed ${o.seed} (${o.header.config.nodes} nodes${o.header.config.protocol === 'raft' ? ', Raft' : options.oneValue ? ', one value' : `, ${o.header.config.election} elections`}), after ${ran}`,
   ];
   if (o.violation !== null) {
     const { invariant, event, says, facts, slot, nodes } = o.violation;
@@ -291,6 +298,7 @@ function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | n
 
 // Lists the coverage points with their hit counts, rarest first, and the pairs of options that no run used together.
 function coverageLines(t: FuzzTotals, options: Options): string[] {
+  if (options.oneValue) return [];
   const counted = coverageRarestFirst(t, ...protocolsOf(options));
   const unexercised = unexercisedOptionPairs(t, ...protocolsOf(options));
   const exercised = Object.keys(t.optionPairs).length;

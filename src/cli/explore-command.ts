@@ -7,7 +7,7 @@ import { drainGenerator } from '../core/history/searching.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import {
   DEFAULT_STATE_LIMIT,
-  MODEL_CHECKER_FAULT_LABELS,
+  faultLabelOf,
   MODEL_CHECKER_FAULTS,
   ZERO_FAULT_COUNTS,
   type ExplorationBoundName,
@@ -26,6 +26,8 @@ import {
   LIMITATION_TEXTS,
   listBoundsToRaise,
   type SearchCoverage,
+  nameSlot,
+  describeSlotWithEntries,
 } from '../features/explore/model/verdict.ts';
 import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
 import { describeExplorerAction } from '../features/explore/model/actions.ts';
@@ -117,14 +119,14 @@ function formatReport(title: string, search: PreparedExploration, result: Result
   const t = protocolUiTextsOf(search);
   const lines = [
     `${title}: ${pluralize(search.nodes, 'node')}`,
-    `Messages arrive in any order, late or never${describeFaultBounds(result.bounds)}.`,
+    `Messages arrive in any order, late or never${describeFaultBounds(result)}.`,
     '',
     `${describeSearchEnd(result)} ${pluralize(result.states, 'state')}, ${pluralize(result.tried, 'step')} tried.`,
   ];
   for (let slot = firstSlot; slot <= result.bounds.slots; slot++) {
     const entries = result.shown.filter((s) => s.what.kind === 'chosen' && s.what.slot === slot);
-    const position = `${capitalize(t.slot)} ${slot}`;
-    lines.push('', entries.length > 0 ? `${position} can still hold` : `${describeSlotWithoutEntry(result, position, slot)}.`);
+    const position = nameSlot(result, t, slot);
+    lines.push('', entries.length > 0 ? describeSlotWithEntries(result, position) : `${describeSlotWithoutEntry(result, position, slot)}.`);
     for (const s of entries) lines.push(...formatFinding(s, steps));
   }
   const violation = result.shown.find((s) => s.what.kind === 'violation');
@@ -149,9 +151,9 @@ function formatGaps(coverage: SearchCoverage, t: ProtocolUiStrings): string[] {
   return ['', 'Limits of the search', ...gaps.map((gap) => `  ${gap}`)];
 }
 
-function describeFaultBounds(bounds: ExplorationBounds): string {
+function describeFaultBounds({ bounds, oneValue }: SearchCoverage): string {
   const more = MODEL_CHECKER_FAULTS.filter((f) => bounds[f] > 0).map(
-    (f) => `${MODEL_CHECKER_FAULT_LABELS[f].label.toLowerCase()} up to ${bounds[f]}`,
+    (f) => `${faultLabelOf(f, { oneValue }).label.toLowerCase()} up to ${bounds[f]}`,
   );
   return more.length === 0 ? '' : `; ${more.join(', ')}`;
 }

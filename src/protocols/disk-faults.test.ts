@@ -87,7 +87,7 @@ describe('faults of engine 6', () => {
     const { records, world } = run(engine, read('accepted-other-entry'));
     const record = records.at(-1)!;
     expect(record.sent.map(({ message }) => message.type)).toEqual(['Accepted']);
-    expect(formatEventLine(record, 'protocol', 'multi-paxos')).toContain('stores nothing for 1');
+    expect(formatEventLine(record, 'protocol', { protocol: 'multi-paxos' })).toContain('stores nothing for 1');
     expect(describeEvent(record, world)).toMatchObject({ text: expect.stringContaining('the slot is already chosen'), rules: ['A6'] });
   });
 });

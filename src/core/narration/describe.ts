@@ -29,9 +29,9 @@ import {
   narratorOf,
   type EventDescriptionPart,
   type NarrationContext,
-  type ProtocolNarrator,
 } from './narration-helpers.ts';
 import { recoveredNodes } from './recovery.ts';
+import type { HasProtocolName } from '../sim/protocol-registry.ts';
 
 const MAX_SENTENCES = 5;
 
@@ -54,7 +54,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
     text: explainsId ? `${text} ${explainRequestId(command)}` : text,
     rules: [...new Set(parts.flatMap((s) => s.rules).flatMap(narratorOf(world.config).rulesFor))],
     cause: causingEventOf(record),
-    causeText: describeEventCause(record, narratorOf(world.config)),
+    causeText: describeEventCause(record, world.config),
     interest: highestInterest(parts),
     topics: [...new Set(parts.flatMap((s) => s.topics))],
     command,
@@ -190,7 +190,7 @@ function describeDelivery({ from, to, message: m }: AnyInFlightMessage, c: Narra
 }
 
 /** Describes the earlier event that caused `record`, such as "n1's Prepare at 402.730", or returns '' if there is none. */
-function describeEventCause(record: AnyEventRecord, narrator: ProtocolNarrator<AnyProtocol>): string {
+function describeEventCause(record: AnyEventRecord, run: HasProtocolName): string {
   const { happening: h } = record;
   const cause = causingEventOf(record);
   if (cause === null) return '';
@@ -204,7 +204,7 @@ function describeEventCause(record: AnyEventRecord, narrator: ProtocolNarrator<A
     case 'group':
       return 'an earlier disk write';
     case 'timer':
-      return narrator.timerCause(h.timer);
+      return run.oneValue === true ? 'its timer' : narratorOf(run).timerCause(h.timer);
     case 'client':
       return h.what === 'timeout' ? `${formatPossessive(h.client)} request timeout` : `${formatPossessive(h.client)} timer`;
     case 'input':

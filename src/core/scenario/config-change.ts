@@ -15,7 +15,7 @@ export type ConfigChange = Partial<Omit<WorldConfig, 'engine'>>;
 /** Returns the what-if run's configuration. Raises `alpha` to at least `window`, since it would otherwise cap it (rule M3). */
 export function applyConfigChange(config: WorldConfig, change: ConfigChange): WorldConfig {
   const changed = { ...config, ...change };
-  const switches = changed.switches.filter((name) => ruleSwitchesOf(changed.protocol).includes(name));
+  const switches = changed.switches.filter((name) => ruleSwitchesOf(changed).includes(name));
   return { ...changed, switches, alpha: Math.max(changed.alpha, changed.window) };
 }
 

@@ -8,15 +8,15 @@ import type { TraceLevel } from './directive.ts';
 import { formatDiskRecord } from '../trace/schema.ts';
 import { protocolPresentationOf } from '../trace/protocol-presentation.ts';
 import { protocolSimulationOf } from '../sim/protocol.ts';
-import type { ProtocolName } from '../sim/protocol-registry.ts';
+import type { HasProtocolName } from '../sim/protocol-registry.ts';
 
 /** Formats an event as one line, or returns null if the verbosity `level` omits the event. */
-export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {
+export function formatEventLine(record: AnyEventRecord, level: TraceLevel, run: HasProtocolName): string | null {
   if (level === 'none' || (level === 'protocol' && isRoutine(record))) return null;
   const actor = record.actor === 0 ? 'world' : formatAddress(record.actor);
   const trigger = record.worldNotes.some((n) => n.kind === 'sync-failed') ? '' : formatTrigger(record.happening);
-  const effects = [...formatWorldNotes(record), ...formatNotes(record, protocol), ...formatWrites(record)].join('; ');
-  const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLeaderElected(record, protocol));
+  const effects = [...formatWorldNotes(record), ...formatNotes(record, run), ...formatWrites(record)].join('; ');
+  const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLeaderElected(record, run));
   const summary = [trigger, effects].filter((s) => s !== '').join(': ');
   const sent = formatSends(record, sends);
   if (summary === '' && sent === '') return null; // Print nothing, because the scenario directive that caused this event already describes it.
@@ -26,8 +26,8 @@ export function formatEventLine(record: AnyEventRecord, level: TraceLevel, proto
 /** Formats a time in milliseconds with microsecond precision. */
 export const printTimeInMillis = (at: Micros): string => (at / 1000).toFixed(3);
 
-const isLeaderElected = (r: AnyEventRecord, protocol: ProtocolName): boolean =>
-  protocolSimulationOf({ protocol })
+const isLeaderElected = (r: AnyEventRecord, run: HasProtocolName): boolean =>
+  protocolSimulationOf(run)
     .reader.common(r)
     .notes.some((n) => n.kind === 'elected');
 
@@ -67,9 +67,9 @@ const MESSAGE_ACTION_LABELS = { drop: '', delay: 'delayed', duplicate: 'sent twi
 const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', 'standing-loss': 'standing loss', down: 'node down', hand: 'dropped' } as const;
 
 // If an input affects several nodes, each trace event is prefixed with the name of its node.
-function formatNotes(r: AnyEventRecord, protocol: ProtocolName): string[] {
+function formatNotes(r: AnyEventRecord, run: HasProtocolName): string[] {
   return r.notes.map(
-    (n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + protocolPresentationOf({ protocol }).formatNote(n),
+    (n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + protocolPresentationOf(run).formatNote(n, run),
   );
 }
 

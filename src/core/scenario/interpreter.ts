@@ -21,6 +21,8 @@ import { printMicros } from '../syntax/token-reader.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { formatViolationLine } from '../checks/findings.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
+import { DEFAULT_CONFIG } from '../sim/config.ts';
 
 /** Thrown when a scenario cannot continue. The message is shown to the user. */
 class ScenarioStuckError extends Error {
@@ -75,7 +77,7 @@ export class ScenarioInterpreter {
       case 'holds':
         return;
       case 'cluster':
-        return this.printVerbose(`${pluralize(d.settings.nodes, 'node')} up`);
+        return this.printVerbose(`${pluralize(initialNodeCount({ ...DEFAULT_CONFIG, ...d.settings }), 'node')} up`);
       case 'trace':
         this.level = d.level;
         return;
@@ -195,7 +197,7 @@ export class ScenarioInterpreter {
   }
 
   private onEvent(record: AnyEventRecord, world: AnyWorld): void {
-    const line = formatEventLine(record, this.level, world.config.protocol);
+    const line = formatEventLine(record, this.level, world.config);
     if (line !== null) this.print([line]);
     if (this.eventDescriptions !== null) this.recordEvent(record, world);
     const { violation } = this.runner;

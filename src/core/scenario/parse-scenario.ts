@@ -177,6 +177,9 @@ const holdsLinesOf = (steps: readonly ScenarioStep[]): readonly { readonly where
 
 function findUnsupportedHoldsLine(steps: readonly ScenarioStep[]): string | null {
   const config = configOf(steps);
+  const [first] = holdsLinesOf(steps);
+  if (config.oneValue && first !== undefined)
+    return `${first.where}: found “holds” with one-value=yes; expected “propose” lines that reach this state.`;
   const line = holdsLinesOf(steps).find(({ held }) => held.hasTerms !== hasTerms(config) || !protocolInfoOf(config).supportsTables);
   if (line === undefined) return null;
   const [found, expected] = line.held.hasTerms

@@ -2,6 +2,7 @@
 // of occurrences.
 import { errorResult, ok, type Result, type Slot } from '../../base/index.ts';
 import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
+import type { HasProtocolName } from '../sim/protocol-registry.ts';
 
 /** The kinds of action that the model checker counts and limits along each execution path, in the order of links and reports. */
 export const MODEL_CHECKER_FAULT_LABELS = {
@@ -24,6 +25,19 @@ export const MODEL_CHECKER_FAULT_LABELS = {
 };
 export type ModelCheckerFault = keyof typeof MODEL_CHECKER_FAULT_LABELS;
 export const MODEL_CHECKER_FAULTS = Object.keys(MODEL_CHECKER_FAULT_LABELS) as readonly ModelCheckerFault[];
+
+/** Paxos for one value has only these kinds. A proposer's timeout needs no action, because a proposer may start an attempt at any time. */
+const ONE_VALUE_FAULTS: readonly ModelCheckerFault[] = ['candidacies', 'crashes', 'copies'];
+const ATTEMPTS_LABEL = {
+  label: 'New attempts',
+  describe: () => 'A proposer or an acceptor proposes its wanted value, or a new one if it has none.',
+};
+
+export const modelCheckerFaultsOf = ({ oneValue }: HasProtocolName): readonly ModelCheckerFault[] =>
+  oneValue === true ? ONE_VALUE_FAULTS : MODEL_CHECKER_FAULTS;
+
+export const faultLabelOf = (fault: ModelCheckerFault, { oneValue }: HasProtocolName): (typeof MODEL_CHECKER_FAULT_LABELS)['timers'] =>
+  oneValue === true && fault === 'candidacies' ? ATTEMPTS_LABEL : MODEL_CHECKER_FAULT_LABELS[fault];
 
 export interface ExplorationBounds extends Readonly<Record<ModelCheckerFault, number>> {
   /** The model checker stops following an execution path once it uses a log slot above this limit. */

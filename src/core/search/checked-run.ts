@@ -115,7 +115,7 @@ export class CheckedRun {
     if (violation === null || only === undefined) this.violation = violation;
     else this.violation = checks.allFound(record.number).find((v) => only.includes(v.invariant)) ?? null;
     if (this.stopsAtWarning) this.violation ??= warningOf(checks);
-    if (this.mustMakeProgress) this.leaderProgress.observe(record, world);
+    if (this.mustMakeProgress && !world.config.oneValue) this.leaderProgress.observe(record, world);
   }
 }
 

@@ -27,6 +27,8 @@ import { DEFAULT_PROTOCOL, type ProtocolName, type AnyRuleSwitch } from '../sim/
 export interface FuzzOptions {
   /** Defaults to Multi-Paxos. */
   readonly protocol?: ProtocolName;
+  /** Searches Paxos for one value instead of Multi-Paxos. */
+  readonly oneValue?: boolean;
   /** Defaults to the newest engine that has the switches. */
   readonly engine?: number;
   readonly switches: readonly AnyRuleSwitch[];

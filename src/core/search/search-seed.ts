@@ -3,6 +3,7 @@ import { baseConfigOf, runFuzzSeed, type FuzzOptions } from './run-seed.ts';
 import { addSeedOutcome, addStorageRun, addTotals, emptyFuzzTotals, type FuzzTotals } from './search-totals.ts';
 import { runTriggeredFaults } from './triggered-faults.ts';
 import { runStorageFaults } from './storage-faults.ts';
+import { searchOneValueSeed } from './one-value-search.ts';
 
 /** On earlier engines, the storage faults would fail before the seeds that show those engines' own faults. */
 const FIRST_ENGINE_WITH_STORAGE_RUNS = 6;
@@ -12,6 +13,7 @@ const FIRST_ENGINE_WITH_STORAGE_RUNS = 6;
  * the first failure.
  */
 export function searchSeed(seed: number, options: FuzzOptions, explore?: ExhaustiveExplorer): FuzzTotals {
+  if (options.oneValue === true) return searchOneValueSeed(seed, options);
   const totals = emptyFuzzTotals();
   addSeedOutcome(totals, runFuzzSeed(seed, options));
   if (totals.worst === null) addTotals(totals, runGuidedSearch(seed, options, explore));

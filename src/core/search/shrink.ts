@@ -19,6 +19,8 @@ import {
 } from '../sim/index.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { findHistoryViolation } from './checked-run.ts';
+import { protocolUsesSetting } from '../sim/protocol-catalog.ts';
+import type { ConfigFieldName } from '../sim/fields.ts';
 
 /** A run that ends in an invariant violation. Immutable. */
 export interface FailingRun {
@@ -95,6 +97,7 @@ export function* shrinkIncrementally(found: FailingRun, maxAttempts = MAX_ATTEMP
     const { config: before } = best.header;
     const header = { ...best.header, config: { ...before, ...patch } };
     const isSame = Object.entries(patch).every(([name, value]) => sameJson(before[name as keyof WorldConfig], value));
+    if (before.oneValue && Object.keys(patch).some((name) => !protocolUsesSetting(before, name as ConfigFieldName))) return;
     if (isSame || header.config.nodes < 1 || wouldReenable(before, patch)) return;
     for (const alignment of ALIGNMENTS)
       if (yield* attempt(new Replay({ ...best, header }, best.journal, alignment), found.violation.event)) return;
@@ -133,9 +136,12 @@ const SIMPLIFICATIONS: readonly Change[] = [
   (c) => ({ nodes: Math.min(3, c.nodes) }),
   (c) => ({ nodes: c.nodes - 2 }),
   (c) => ({ nodes: c.nodes - 1 }),
-  ...CONFIG_FIELD_NAMES.filter((f) => f !== 'protocol' && f !== 'seed' && f !== 'nodes' && f !== 'clients').map((f): Change => () => ({
-    [f]: DEFAULT_CONFIG[f],
-  })),
+  ...CONFIG_FIELD_NAMES.filter((f) => f !== 'protocol' && f !== 'oneValue' && f !== 'seed' && f !== 'nodes' && f !== 'clients').map(
+    (f): Change =>
+      () => ({
+        [f]: DEFAULT_CONFIG[f],
+      }),
+  ),
 ];
 
 // True if resetting a setting to its default would re-enable a feature that is currently turned off.

@@ -88,9 +88,11 @@ export function parseWorldConfig(found: unknown): Result<WorldConfig> {
 export function validateConfigConsistency(config: WorldConfig): Result<WorldConfig> {
   const unsupported = findOneValueError(config) ?? unsupportedSwitchError(config);
   if (unsupported !== null) return errorResult(unsupported);
-  const known = ruleSwitchesOf(config.protocol);
+  const known = ruleSwitchesOf(config);
   const foreign = config.switches.find((name) => !known.includes(name));
-  return foreign === undefined ? ok(config) : errorResult(`“${foreign}”; expected a switch of ${config.protocol}: ${known.join(', ')}.`);
+  return foreign === undefined
+    ? ok(config)
+    : errorResult(`“${foreign}”; expected a switch of ${config.oneValue ? 'Paxos for one value' : config.protocol}: ${known.join(', ')}.`);
 }
 
 const FIRST_ENGINE_WITH_ONE_VALUE = 7;

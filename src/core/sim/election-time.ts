@@ -40,4 +40,4 @@ export function estimateElectionTime(config: WorldConfig): ElectionTime {
 
 /** Whether a candidate usually times out before a quorum can reply. */
 export const isElectionTimeoutTooShort = (config: WorldConfig): boolean =>
-  totalMicrosOf(estimateElectionTime(config)) > MEAN_WAIT_IN_TIMEOUTS * config.electionTimeoutMicros;
+  !config.oneValue && totalMicrosOf(estimateElectionTime(config)) > MEAN_WAIT_IN_TIMEOUTS * config.electionTimeoutMicros;

@@ -13,6 +13,14 @@ import type { DiskRecordFormat } from './record-format.ts';
 export interface ProtocolDefinition<P extends AnyProtocol> {
   readonly info: ProtocolInfo;
   readonly help: ProtocolHelp;
+  /** Set if the protocol has a mode for one value. */
+  readonly oneValue?: {
+    readonly texts: ProtocolUiStrings;
+    readonly help: ProtocolHelp;
+    /** The settings that only this mode reads, and those that it does not read. */
+    readonly ownSettings: readonly ConfigFieldName[];
+    readonly unusedSettings: readonly ConfigFieldName[];
+  };
   /** The messages between nodes, by type. Types must be unique across protocols, because scenarios name them without a protocol. */
   readonly messages: Readonly<Record<string, MessageSpec<P['message']>>>;
   readonly records: DiskRecordFormat<P['record']>;
@@ -24,9 +32,13 @@ export const protocolNames = (): readonly ProtocolName[] => PROTOCOL_DEFINITIONS
 
 export const protocolInfoOf = (source?: HasProtocolName): ProtocolInfo => PROTOCOL_DEFINITIONS.get(source?.protocol).info;
 
-export const protocolHelpOf = (source?: HasProtocolName): ProtocolHelp => PROTOCOL_DEFINITIONS.get(source?.protocol).help;
+const modeOf = (source?: HasProtocolName): ProtocolDefinition<AnyProtocol>['oneValue'] =>
+  source?.oneValue === true ? PROTOCOL_DEFINITIONS.get(source.protocol).oneValue : undefined;
 
-export const protocolUiTextsOf = (source?: HasProtocolName): ProtocolUiStrings => protocolInfoOf(source).texts;
+export const protocolHelpOf = (source?: HasProtocolName): ProtocolHelp =>
+  (modeOf(source) ?? PROTOCOL_DEFINITIONS.get(source?.protocol)).help;
+
+export const protocolUiTextsOf = (source?: HasProtocolName): ProtocolUiStrings => (modeOf(source) ?? protocolInfoOf(source)).texts;
 
 /** Returns the protocol's terms in a notation. */
 export function termsOf(source?: HasProtocolName, notation: Notation = currentNotation()): Terms {
@@ -37,5 +49,9 @@ export function termsOf(source?: HasProtocolName, notation: Notation = currentNo
 export const messageTypesWithRole = (role: MessageRole): readonly AnyMessageType[] =>
   PROTOCOL_DEFINITIONS.values().flatMap(({ info }) => info.messageRoles[role] ?? []);
 
-export const protocolUsesSetting = (source: HasProtocolName, name: ConfigFieldName): boolean =>
-  protocolInfoOf(source).ownSettings.includes(name) || !PROTOCOL_DEFINITIONS.values().some(({ info }) => info.ownSettings.includes(name));
+/** A source without `oneValue` stands for both modes of its protocol. */
+export function protocolUsesSetting(source: HasProtocolName, name: ConfigFieldName): boolean {
+  const { info, oneValue } = PROTOCOL_DEFINITIONS.get(source.protocol);
+  if (source.oneValue !== undefined && oneValue?.[source.oneValue ? 'unusedSettings' : 'ownSettings'].includes(name)) return false;
+  return info.ownSettings.includes(name) || !PROTOCOL_DEFINITIONS.values().some((other) => other.info.ownSettings.includes(name));
+}

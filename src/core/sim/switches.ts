@@ -1,17 +1,20 @@
 // Rule switches of all protocols. Each switch disables one protocol rule.
 import { protocolNames, protocolHelpOf } from './protocol-catalog.ts';
 import { ENGINE_VERSION, firstEngineOf, hasRuleSwitch, lastEngineOf, newestEngineWith } from './engines.ts';
-import type { ProtocolName, AnyRuleSwitch } from './protocol-registry.ts';
+import type { ProtocolName, AnyRuleSwitch, HasProtocolName } from './protocol-registry.ts';
+
+/** A protocol's name, or a configuration, which also selects the mode. */
+type SwitchSource = ProtocolName | HasProtocolName;
+
+const descriptionsOf = (source: SwitchSource): Readonly<Partial<Record<AnyRuleSwitch, string>>> =>
+  protocolHelpOf(typeof source === 'string' ? { protocol: source } : source).switches;
 
 /** Lists the protocol's switches on one engine, or on any engine if `engine` is omitted. */
-export const ruleSwitchesOf = (protocol: ProtocolName, engine?: number): readonly AnyRuleSwitch[] =>
-  (Object.keys(protocolHelpOf({ protocol }).switches) as AnyRuleSwitch[]).filter(
-    (name) => engine === undefined || hasRuleSwitch(engine, name),
-  );
+export const ruleSwitchesOf = (source: SwitchSource, engine?: number): readonly AnyRuleSwitch[] =>
+  (Object.keys(descriptionsOf(source)) as AnyRuleSwitch[]).filter((name) => engine === undefined || hasRuleSwitch(engine, name));
 
 /** Describes the bug that a rule switch introduces, in one sentence. Two protocols may use the same switch name. */
-export const describeRuleSwitch = (protocol: ProtocolName, name: AnyRuleSwitch): string =>
-  protocolHelpOf({ protocol }).switches[name] ?? '';
+export const describeRuleSwitch = (source: SwitchSource, name: AnyRuleSwitch): string => descriptionsOf(source)[name] ?? '';
 
 export const ALL_RULE_SWITCHES: readonly AnyRuleSwitch[] = [...new Set(protocolNames().flatMap((protocol) => ruleSwitchesOf(protocol)))];
 
@@ -40,9 +43,9 @@ export function unsupportedSwitchError({
 
 /** Returns why a running simulation cannot turn the switch on, or null. */
 export function validateNewSwitch(
-  { protocol, engine, switches }: { readonly protocol: ProtocolName; readonly engine: number; readonly switches: readonly AnyRuleSwitch[] },
+  { engine, switches, ...source }: HasProtocolName & { readonly engine: number; readonly switches: readonly AnyRuleSwitch[] },
   name: AnyRuleSwitch,
 ): string | null {
   if (switches.includes(name)) return `The rule switch “${name}” is on already.`;
-  return ruleSwitchesOf(protocol, engine).includes(name) ? null : `This run’s protocol and engine have no switch “${name}”.`;
+  return ruleSwitchesOf(source, engine).includes(name) ? null : `This run’s protocol and engine have no switch “${name}”.`;
 }

@@ -11,7 +11,7 @@ export interface ProtocolPresentation<P extends AnyProtocol> {
   readonly narrator: ProtocolNarrator<P>;
   readonly view: ProtocolFrameBuilder<P>;
   /** Formats a state change reported by a node as compact text, for the golden files of scenario tests. */
-  formatNote(note: P['note']): string;
+  formatNote(note: P['note'], run: HasProtocolName): string;
   /** Explains a restart step by step, from the disk records before it (including torn ones) and the node's state after it. */
   describeRecovery(rows: readonly DiskRow<P>[], node: SimNode<P>, record: EventRecord<P>): readonly RecoveryStep[];
   readonly eventLines: ProtocolEventLines<P>;

@@ -99,7 +99,9 @@ export function buildViewFrame(
 const ZERO_COUNTERS: CountersViewModel = { messages: 0, phase1: 0, phase2: 0, acknowledged: 0, elections: 0, noops: 0 };
 
 function projectChecks(world: AnyWorld, checks: InvariantCheckerState): InvariantCheckViewModel[] {
-  return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: protocolHelpOf(world.config).checkTitles[id] ?? id, tried }));
+  const { checkTitles } = protocolHelpOf(world.config);
+  const applicable = Object.entries(checks.tried).filter(([id]) => !world.config.oneValue || id in checkTitles);
+  return applicable.map(([id, tried]) => ({ id, title: checkTitles[id] ?? id, tried }));
 }
 
 // Lists busy client sessions and all sessions of simulated clients. Adds an idle session for the user if none is busy.

@@ -7,6 +7,9 @@ import type { MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
 import { PAXOS_TERMS, PROPOSAL_TERMS } from './terms.ts';
 import { phrase, byVocabulary, perVocabulary } from '../../base/index.ts';
+import { oneValueHelp } from './presentation/one-value-help.ts';
+import { CLIENT_FIELDS } from '../../core/sim/client-fields.ts';
+import type { ConfigFieldName } from '../../core/sim/fields.ts';
 
 export const paxosUiStrings = perVocabulary((): ProtocolUiStrings => ({
   title: 'Multi-Paxos',
@@ -67,6 +70,42 @@ export const paxosUiStrings = perVocabulary((): ProtocolUiStrings => ({
   diskEmptied: `its promises and ${phrase('votes')} are lost`,
 }));
 
+const oneValueUiStrings = perVocabulary((): ProtocolUiStrings => ({
+  ...paxosUiStrings(),
+  title: 'Paxos for one value',
+  entry: 'value',
+  anEntry: 'a value',
+  entries: 'values',
+  phaseChanges: 'Prepare is sent, Promise is sent, Accept is sent, or the value is chosen',
+}));
+
+const ONE_VALUE_SETTINGS: readonly ConfigFieldName[] = ['proposers', 'learners', 'backoff'];
+
+const SETTINGS_FOR_A_LOG: readonly ConfigFieldName[] = [
+  'election',
+  'preVote',
+  'checkQuorum',
+  'preferredLeader',
+  'thrifty',
+  'witnesses',
+  'heartbeatMicros',
+  'resendMicros',
+  'catchUpMicros',
+  'window',
+  'alpha',
+  'batchSize',
+  'batchMicros',
+  'checkpointEvery',
+  'checkpointPolicy',
+  'checkpointMode',
+  'serialiseMicrosPerKib',
+  'checkpointWaitMicros',
+  'leaseMicros',
+  'followerLeaseMicros',
+  'clientRegions',
+  ...(Object.keys(CLIENT_FIELDS) as ConfigFieldName[]),
+];
+
 const PAXOS_INFO: ProtocolInfo = {
   get texts(): ProtocolUiStrings {
     return paxosUiStrings();
@@ -92,9 +131,7 @@ const PAXOS_INFO: ProtocolInfo = {
     'quorum2',
     'witnesses',
     'oneValue',
-    'proposers',
-    'learners',
-    'backoff',
+    ...ONE_VALUE_SETTINGS,
   ],
   supportsPerformanceModel: true,
   supportsLogGaps: true,
@@ -107,6 +144,16 @@ export const PAXOS_DEFINITION: ProtocolDefinition<MultiPaxos> = {
   info: PAXOS_INFO,
   get help(): ProtocolHelp {
     return paxosHelp();
+  },
+  oneValue: {
+    get texts(): ProtocolUiStrings {
+      return oneValueUiStrings();
+    },
+    get help(): ProtocolHelp {
+      return oneValueHelp();
+    },
+    ownSettings: ONE_VALUE_SETTINGS,
+    unusedSettings: SETTINGS_FOR_A_LOG,
   },
   messages: PAXOS_MESSAGE_METADATA,
   records: PAXOS_RECORD_FORMAT,

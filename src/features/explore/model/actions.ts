@@ -1,6 +1,15 @@
 // The transitions of the model checker: one action of a node, the clients or time. Each action has an integer label, and actions are tried
 // in one fixed order throughout the exploration. Also describes them for the page and the CLI.
-import { formatAddress, formatMembers, pluralize, type Address, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
+import {
+  formatAddress,
+  formatMembers,
+  pluralize,
+  type Address,
+  type Micros,
+  type NodeId,
+  type SessionId,
+  verbatim,
+} from '../../../base/index.ts';
 import { formatMessageWithSender, READ_MODE_LABELS } from '../../../core/narration/narration-helpers.ts';
 import type { AnyProtocol, SimulationInput } from '../../../core/sim/types.ts';
 import { formatOperation, type MembershipPolicy, type Operation, type ReadMode } from '../../../consensus/index.ts';
@@ -23,6 +32,8 @@ export type ExplorerAction =
   | { readonly kind: 'group'; readonly node: NodeId }
   /** The node starts an election without a pre-vote. */
   | { readonly kind: 'campaign'; readonly node: NodeId }
+  /** The actions of a proposer for one value. */
+  | Extract<SimulationInput, { kind: 'propose' | 'send' }>
   | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: AnyProtocol['timer'] }
   /** `keeps` is the number of unsynced records that survive the crash. */
   | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps: number }
@@ -43,7 +54,7 @@ export type ExplorerStep = ExplorerAction & { readonly elapsed: ElapsedTimes };
 
 export type ExplorerNodeAction = Extract<
   ExplorerAction,
-  { kind: 'deliver' | 'sync' | 'group' | 'campaign' | 'timer' | 'crash' | 'restart' | 'reconfigure' }
+  { kind: 'deliver' | 'sync' | 'group' | 'campaign' | 'propose' | 'send' | 'timer' | 'crash' | 'restart' | 'reconfigure' }
 >;
 export type ExplorerClientAction = Extract<ExplorerAction, { kind: 'deliver' | 'command' | 'retry' }>;
 
@@ -71,6 +82,10 @@ function describeAction(action: ExplorerAction): string {
       return `n${action.node}’s group commit starts an fsync.`;
     case 'campaign':
       return `n${action.node} starts an election.`;
+    case 'propose':
+      return `n${action.node} wants ${verbatim(action.value)}, and starts an attempt.`;
+    case 'send':
+      return `n${action.node} sends ${action.message}.`;
     case 'timer':
       return `n${action.node}’s ${action.timer} timer fires.`;
     case 'crash':

@@ -20,7 +20,15 @@ import { VisitedStates, type ExplorerState } from './visited-states.ts';
 import { enforcesRecoverability, quorumSettings } from '../../../core/sim/index.ts';
 
 /** A gap in the search that no bound can close. `verdict.ts` describes each. */
-export type ExplorationLimitation = 'lease-steps' | 'workload' | 'timings' | 'battery' | 'condition' | 'new-commands' | 'coincidence';
+export type ExplorationLimitation =
+  | 'lease-steps'
+  | 'workload'
+  | 'timings'
+  | 'battery'
+  | 'condition'
+  | 'new-commands'
+  | 'new-values'
+  | 'coincidence';
 
 export interface ExplorationResult {
   /**
@@ -35,6 +43,8 @@ export interface ExplorationResult {
   /** The bounds in effect. `slots` may be higher than requested; see `raiseSlots`. */
   readonly bounds: ExplorationBounds;
   /** The bounds that prevented an action or ended a history. */
+  /** Set for a run of Paxos for one value. */
+  readonly oneValue?: true;
   readonly cutBy: readonly ExplorationBoundName[];
   readonly limitations: readonly ExplorationLimitation[];
   readonly shown: readonly ExplorerFinding[];
@@ -152,6 +162,7 @@ class Explorer {
       tried: this.tried,
       depth,
       bounds: this.bounds,
+      ...(this.world.config.oneValue && { oneValue: true }),
       cutBy: EXPLORATION_BOUND_NAMES.filter((name) => this.cutBy.has(name)),
       limitations: this.limitations(),
       shown: this.findings.confirmed.slice(),
@@ -217,11 +228,12 @@ class Explorer {
     const { world, space, bounds } = this;
     const applies: Readonly<Record<ExplorationLimitation, boolean>> = {
       'lease-steps': space.scope.leases,
-      workload: world.config.clients > 0,
+      workload: !world.config.oneValue && world.config.clients > 0,
       timings: space.hasSkippedTimings,
       battery: bounds.crashes > 0 && world.nodes.some((n) => n.disk.batteryFailed),
       condition: this.query?.isUnmodeled === true,
       'new-commands': bounds.commands + bounds.reads > 0 && this.query?.needsOtherCommand(world) === true,
+      'new-values': world.config.oneValue && bounds.candidacies > 0 && this.query?.needsOtherCommand(world) === true,
       coincidence: this.query?.needsUnmodeledMoment(world, bounds) === true,
     };
     return (Object.keys(applies) as ExplorationLimitation[]).filter((name) => applies[name]);
@@ -255,7 +267,8 @@ class Explorer {
       if (mayDuplicate) enabled.push(space.duplicateDelivery(id));
       if (mayDuplicate && this.query?.aboutMessages === true) enabled.push(space.copy(id));
     }
-    if (this.isWithinBound('commands')) enabled.push(...space.commandActions(1 + unpackFaultCount(faults, 'commands')));
+    if (!this.world.config.oneValue && this.isWithinBound('commands'))
+      enabled.push(...space.commandActions(1 + unpackFaultCount(faults, 'commands')));
     // A bound of 0 on reads or changes does not count as a cut. The verdict names it instead.
     if (this.bounds.reads > 0 && this.isWithinBound('reads')) enabled.push(...space.readActions);
     if (this.bounds.changes > 0 && this.isWithinBound('changes'))

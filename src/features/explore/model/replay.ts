@@ -192,6 +192,8 @@ class PathReplayer {
         return this.advanceTo(this.now + halfLeaseMicros(world.header.config));
       case 'retry':
         return this.untilRetry(action.session);
+      case 'propose':
+      case 'send':
       case 'command': {
         const { elapsed: _, ...input } = action;
         return this.applyAfterGap(input);
@@ -298,7 +300,8 @@ class PathReplayer {
       if (this.violation !== null) return true;
       if (++this.eventCount > MAX_REPLAY_EVENTS) return false;
       const { what } = next;
-      if (what.kind === 'timer' && (what.timer === 'election' || what.timer === 'candidacy')) {
+      // A proposer for one value ignores its timers while messages are delivered by hand.
+      if (what.kind === 'timer' && !this.world.config.oneValue && (what.timer === 'election' || what.timer === 'candidacy')) {
         if (!this.pace.sleep || !this.apply({ kind: 'pause', node: what.node })) return false;
         if (!this.step()) return false;
       } else if (what.kind === 'sync') this.stallDisk(what.node, until);

@@ -1,8 +1,8 @@
 // The commands, reads and membership changes that the model checker requests itself.
 import type { NodeId } from '../../../base/index.ts';
-import { nodeStateReaderOf, type AnyWorld } from '../../../core/sim/index.ts';
+import { nodeStateReaderOf, type AnyWorld, type AnySimNode } from '../../../core/sim/index.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
-import type { ReadMode, Operation } from '../../../consensus/index.ts';
+import { type ReadMode, type Operation, nodesWithRole, oneValueRoleOf, valueOfEntry } from '../../../consensus/index.ts';
 import type { ExplorerAction } from './actions.ts';
 
 /** The number of possible memberships doubles with each node. */
@@ -13,10 +13,12 @@ const COMMAND_KEY = 'x';
 /** The nth client command that the model checker submits. Each writes a distinct value. */
 export const makeExplorerCommand = (nth: number): Operation => ({ op: 'put', key: COMMAND_KEY, value: `new${nth}` });
 
-/** Returns the operations that the clients and the logs hold. */
+/** Returns the operations that the clients, the proposers and the logs hold. */
 export function listKnownOperations(world: AnyWorld): Operation[] {
   const reader = nodeStateReaderOf(world);
   const operations = world.sessions.flatMap((s) => [s.operation ?? [], s.last?.operation ?? []].flat());
+  for (const wanted of world.nodes.map(({ node }) => reader.wanted?.(node)))
+    if (wanted?.type === 'commands') operations.push(wanted.commands[0]!.operation);
   for (const { node } of world.nodes)
     for (let slot = node.log.floor + 1; slot <= node.log.last(); slot++) {
       const entry = reader.vote(node, slot)?.entry;
@@ -45,4 +47,14 @@ export function listMembershipChanges(world: AnyWorld, node: NodeId): ExplorerAc
   for (const { id } of world.nodes) sets = [...sets, ...sets.map((members) => [...members, id])];
   const policies = protocolUiTextsOf(world.config).namesMembershipPolicy ? (['alpha-window', 'stop-the-world'] as const) : [null];
   return sets.slice(1).flatMap((members) => policies.map((policy): ExplorerAction => ({ kind: 'reconfigure', node, members, policy })));
+}
+
+/** In Paxos for one value, a running node can start an attempt. A directed attempt with a quorum of promises can go on to Phase 2. */
+export function listProposerActions(world: AnyWorld, { id, status, node }: AnySimNode): ExplorerAction[] {
+  if (status !== 'up' || oneValueRoleOf(world.config, id) === 'learner') return [];
+  const reader = nodeStateReaderOf(world);
+  const wanted = reader.wanted!(node);
+  const accept = { kind: 'send', node: id, message: 'Accept', to: nodesWithRole(world.config, 'acceptor') } as const;
+  const canContinue = node.role === 'candidate' && reader.explainRefusedProposerInput!(node, accept) === null;
+  return [{ kind: 'propose', node: id, value: (wanted && valueOfEntry(wanted)) ?? `new${id}` }, ...(canContinue ? [accept] : [])];
 }

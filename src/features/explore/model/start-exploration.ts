@@ -5,7 +5,13 @@ import { Moment } from '../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
 import type { InvariantChecks, InputJournalEntry, RunHeader, AnyWorld } from '../../../core/sim/types.ts';
 import { modelCheckerAdapterFor } from '../../../core/search/protocol-search.ts';
-import { checkExplorationBounds, MODEL_CHECKER_FAULT_LABELS, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import {
+  checkExplorationBounds,
+  MODEL_CHECKER_FAULT_LABELS,
+  type ExplorationBounds,
+  ZERO_FAULT_COUNTS,
+  MODEL_CHECKER_FAULTS,
+} from '../../../core/search/bounds.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
 import { violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
@@ -56,7 +62,9 @@ const MAX_SCENARIO_EVENTS = 100_000;
  * invalid.
  */
 export function* prepareExploration(setup: ExplorationSetup): Generator<EventNumber, Result<PreparedExploration>> {
-  const { header, journal, event, bounds, condition } = setup;
+  const { header, journal, event, condition } = setup;
+  const { candidacies, crashes, copies, states } = setup.bounds;
+  const bounds = header.config.oneValue ? { ...ZERO_FAULT_COUNTS, candidacies, crashes, copies, states, slots: 1 } : setup.bounds;
   const parsed = condition === null ? ok(null) : parseCondition(condition);
   if (!parsed.ok) return parsed;
   const goal = parsed.value;
@@ -90,6 +98,9 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
       ...(quorumSettings(header.config).witnesses > 0 && !enforcesRecoverability(header.config.engine)
         ? [`On engine ${header.config.engine}, the search does not check I14, which a witness can violate.`]
         : []),
+      ...MODEL_CHECKER_FAULTS.filter((fault) => bounds[fault] < setup.bounds[fault]).map(
+        (fault) => `“${MODEL_CHECKER_FAULT_LABELS[fault].label}” has no effect in Paxos for one value.`,
+      ),
       ...(withNodes?.ok === false ? [withNodes.error] : []),
       ...(goal === null ? [] : findConditionWarnings(goal, { header, journal })),
       ...(bounds.waits > 0 && !hasLeases(header.config)

@@ -16,7 +16,7 @@ import {
   type ExplorerActionResult,
   type StartingState,
 } from './action-executor.ts';
-import { listMembershipChanges, listReads, makeExplorerCommand } from './requests.ts';
+import { listMembershipChanges, listReads, makeExplorerCommand, listProposerActions } from './requests.ts';
 import { StateKeys } from './state-keys.ts';
 import { IntTupleHashSet } from './state-table.ts';
 import { withOrderedMaps } from './structural.ts';
@@ -167,10 +167,13 @@ export class ExplorerStateSpace {
     if (n.status === 'crashed') return [this.label({ kind: 'restart', node }, part)];
     const labels = n.disk.sync === null ? [] : [this.label({ kind: 'sync', node }, part)];
     if (n.disk.groupDueAt !== null) labels.push(this.label({ kind: 'group', node }, part));
-    if (n.status === 'up' && n.node.role !== 'leader') labels.push(this.label({ kind: 'campaign', node }, part, ['candidacies']));
+    const { world } = this.executor;
+    if (world.config.oneValue)
+      labels.push(...listProposerActions(world, n).map((act) => this.label(act, part, act.kind === 'propose' ? ['candidacies'] : [])));
+    else if (n.status === 'up' && n.node.role !== 'leader') labels.push(this.label({ kind: 'campaign', node }, part, ['candidacies']));
     for (let keeps = 0; keeps <= n.disk.rows.length - n.disk.durable; keeps++)
       labels.push(this.label({ kind: 'crash', node, keeps }, part, ['crashes']));
-    for (const timer of n.timers.keys())
+    for (const timer of world.config.oneValue ? [] : n.timers.keys())
       labels.push(this.label({ kind: 'timer', node, timer }, part, timer === 'election' ? ['candidacies', 'timers'] : ['timers']));
     return labels;
   }

@@ -1,21 +1,24 @@
 // Decides how much a search has proved, and words the result for the page and the CLI. An outcome is called impossible only if every
 // bound that cut the search was chosen by the user.
-import { formatWordList, formatInteger } from '../../../base/index.ts';
+import { formatWordList, formatInteger, capitalize } from '../../../base/index.ts';
 import {
   MAX_EXPLORED_STATES,
   MAX_FAULT_COUNT,
   MODEL_CHECKER_FAULT_LABELS,
   MODEL_CHECKER_FAULTS,
   type ExplorationBoundName,
-  type ExplorationBounds,
   type ModelCheckerFault,
+  faultLabelOf,
 } from '../../../core/search/bounds.ts';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
 import type { ExplorerOutcome } from './findings.ts';
 import { protectEntryText } from '../../../consensus/index.ts';
 
-export interface SearchCoverage extends Pick<ExplorationResult, 'bounds' | 'cutBy' | 'limitations' | 'alreadyChosen' | 'unconfirmed'> {
+export interface SearchCoverage extends Pick<
+  ExplorationResult,
+  'bounds' | 'oneValue' | 'cutBy' | 'limitations' | 'alreadyChosen' | 'unconfirmed'
+> {
   /** Null while the search is running. */
   readonly end: ExplorationResult['end'] | null;
   /** The bounds that the user set. The others have default values. */
@@ -34,12 +37,22 @@ export function describeSearchEnd(coverage: SearchCoverage): string {
   return coverage.unconfirmed.length > 0 ? 'Complete, but not every outcome could be replayed.' : 'Complete within your bounds.';
 }
 
+/** Names a slot as the subject of a result: `Slot 3`. */
+export const nameSlot = ({ oneValue }: SearchCoverage, t: ProtocolUiStrings, slot: number): string =>
+  oneValue ? 'The decision' : `${capitalize(t.slot)} ${slot}`;
+
+export const describeSlotWithEntries = ({ oneValue }: SearchCoverage, position: string): string =>
+  `${position} can still ${oneValue ? 'be' : 'hold'}`;
+
 /** Describes a slot for which the search found no new entry. `position` names the slot, such as `Slot 3`. */
 export function describeSlotWithoutEntry(coverage: SearchCoverage, position: string, slot: number): string {
   const chosen = coverage.alreadyChosen.find((c) => c.slot === slot);
-  if (chosen !== undefined) return `${position} already holds ${chosen.entry}`;
-  if (coverage.unconfirmed.some((o) => o.kind === 'chosen' && o.slot === slot)) return `${position} may still get an entry`;
-  return isExhaustive(coverage) ? `${position} stays open` : `${position}: no entry found${suffix(coverage)}`;
+  if (chosen !== undefined) return `${position} ${coverage.oneValue ? 'is already' : 'already holds'} ${chosen.entry}`;
+  if (coverage.unconfirmed.some((o) => o.kind === 'chosen' && o.slot === slot))
+    return `${position} may still ${coverage.oneValue ? 'be made' : 'get an entry'}`;
+  return isExhaustive(coverage)
+    ? `${position} stays open`
+    : `${position}: no ${coverage.oneValue ? 'value' : 'entry'} found${suffix(coverage)}`;
 }
 
 export function describeUnreachedCondition(coverage: SearchCoverage, condition: string): string {
@@ -57,13 +70,19 @@ export function describeNoViolation(coverage: SearchCoverage): string {
 const nameOf = (fault: ModelCheckerFault): string => MODEL_CHECKER_FAULT_LABELS[fault].label.toLowerCase();
 
 // A search without reads or membership changes counts as exhaustive, so its verdicts must name them.
-function describeScope({ bounds }: SearchCoverage): string {
+function describeScope({ bounds, oneValue }: SearchCoverage): string {
+  if (oneValue) return '';
   const omitted = (['reads', 'changes'] as const).filter((fault) => bounds[fault] === 0);
   return omitted.length === 0 ? '' : ` in executions without ${omitted.map(nameOf).join(' or ')}`;
 }
 
 /** Names the actions that no execution contains, except for those that `listBoundsToRaise` names. */
-export function describeUnexplored({ bounds, cutBy, chosenBounds }: SearchCoverage): string {
+export function describeUnexplored({ bounds, cutBy, chosenBounds, oneValue }: SearchCoverage): string {
+  if (oneValue) {
+    const unused = MODEL_CHECKER_FAULTS.filter((f) => bounds[f] === 0 && cutBy.includes(f) && chosenBounds.includes(f));
+    const names = unused.map((f) => faultLabelOf(f, { oneValue }).label.toLowerCase());
+    return `Not explored: ${formatWordList([...names, 'timeouts', 'skipped rounds', 'further recipients of a directed attempt', 'link changes', 'disk faults', 'setting changes'])}.`;
+  }
   const omitted = MODEL_CHECKER_FAULTS.filter(
     (f) => bounds[f] === 0 && (f === 'reads' || f === 'changes' || (cutBy.includes(f) && chosenBounds.includes(f))),
   );
@@ -91,15 +110,16 @@ export interface BoundToRaise {
 }
 
 /** Returns the bounds that cut the search, except for the action counts that the user chose. */
-export function listBoundsToRaise({ cutBy, chosenBounds, bounds }: SearchCoverage, t: ProtocolUiStrings): BoundToRaise[] {
+export function listBoundsToRaise(coverage: SearchCoverage, t: ProtocolUiStrings): BoundToRaise[] {
+  const { cutBy, chosenBounds, bounds } = coverage;
   const names = cutBy.filter((name) => name === 'slots' || name === 'states' || !chosenBounds.includes(name));
-  return names.map((name) => ({ name, text: describeCut(name, bounds, t), raised: raiseBound(name, bounds[name]) }));
+  return names.map((name) => ({ name, text: describeCut(name, coverage, t), raised: raiseBound(name, bounds[name]) }));
 }
 
-function describeCut(name: ExplorationBoundName, bounds: ExplorationBounds, t: ProtocolUiStrings): string {
+function describeCut(name: ExplorationBoundName, { bounds, oneValue }: SearchCoverage, t: ProtocolUiStrings): string {
   if (name === 'slots') return `Executions were not followed beyond ${t.slot} ${bounds.slots}.`;
   if (name === 'states') return `The search stopped at ${formatInteger(bounds.states)} states.`;
-  return `${MODEL_CHECKER_FAULT_LABELS[name].label} were ${bounds[name] === 0 ? 'not explored' : `limited to ${bounds[name]}`}.`;
+  return `${faultLabelOf(name, { oneValue }).label} were ${bounds[name] === 0 ? 'not explored' : `limited to ${bounds[name]}`}.`;
 }
 
 function raiseBound(name: ExplorationBoundName, value: number): number | null {
@@ -117,6 +137,7 @@ export const LIMITATION_TEXTS: Readonly<Record<ExplorationLimitation, string>> =
     'The condition depends on something that the search does not model: event counts, explicit message loss, paused nodes or damaged disks.',
   'new-commands':
     'New commands only write x=new1, x=new2 and so on, and new reads use a quorum or a lease, but the condition may need another request.',
+  'new-values': 'A new attempt proposes only the node’s wanted value, or one such as new1, but the condition may need another value.',
   coincidence:
     'The parts of the condition may hold together only while a message waits for its node, or at the instant when it is duplicated. The search skips those moments.',
 };

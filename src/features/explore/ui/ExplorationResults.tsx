@@ -2,7 +2,7 @@
 // as a branch.
 import { Download, OctagonAlert, Play } from 'lucide-react';
 import { useState } from 'react';
-import { capitalize, formatInteger, formatTime, pluralize, notate } from '../../../base/index.ts';
+import { formatInteger, formatTime, pluralize, notate } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
@@ -19,6 +19,8 @@ import {
   isExhaustive,
   LIMITATION_TEXTS,
   listBoundsToRaise,
+  nameSlot,
+  describeSlotWithEntries,
 } from '../model/verdict.ts';
 import { playExploredPath, raiseExplorationBound, type ExplorationStart, type ExplorationState } from '../state/exploration.ts';
 import { invariantNameOf } from '../../../core/view/labels.ts';
@@ -50,8 +52,8 @@ export function ExplorationResults({ from, report }: { readonly from: Exploratio
       <ul className="explore-tree">
         {slots.map((slot) => {
           const entries = shown.filter(({ what }) => what.kind === 'chosen' && what.slot === slot);
-          const position = `${capitalize(t.slot)} ${slot}`;
-          const label = entries.length > 0 ? `${position} can still hold` : describeSlotWithoutEntry(report, position, slot);
+          const position = nameSlot(report, t, slot);
+          const label = entries.length > 0 ? describeSlotWithEntries(report, position) : describeSlotWithoutEntry(report, position, slot);
           return <ResultGroup key={slot} label={label} paths={entries} subject={position} />;
         })}
         {condition !== null && (

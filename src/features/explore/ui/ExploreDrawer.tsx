@@ -1,14 +1,14 @@
 // Drawer for the model checker, which explores the states reachable from the playhead. The exploration runs in a worker
 // (features/explore/state/exploration.ts).
 import { Link, Split, Square } from 'lucide-react';
-import { MODEL_CHECKER_FAULT_LABELS, type ModelCheckerFault } from '../../../core/search/bounds.ts';
+import { faultLabelOf, modelCheckerFaultsOf, type ModelCheckerFault } from '../../../core/search/bounds.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
-import { useFrozenEngine } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import {
   BASIC_FAULTS,
   copyExplorationLink,
@@ -29,12 +29,14 @@ const BUDGET_OPTIONS = [0, 1, 2, 3];
 function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
   const t = useProtocolTexts();
   const { options, stopping, showsAllBounds } = exploring;
+  const mode = { oneValue: useRunState((s) => s.frame?.config.oneValue) };
+  const isAvailable = (fault: ModelCheckerFault): boolean => modelCheckerFaultsOf(mode).includes(fault);
   const busy = isExploring(exploring);
   const renderBudget = (fault: ModelCheckerFault) => (
     <Segmented
       key={fault}
-      label={MODEL_CHECKER_FAULT_LABELS[fault].label}
-      sentence={MODEL_CHECKER_FAULT_LABELS[fault].describe(t)}
+      label={faultLabelOf(fault, mode).label}
+      sentence={faultLabelOf(fault, mode).describe(t)}
       value={String(options.faults[fault])}
       options={[...new Set([...BUDGET_OPTIONS, options.faults[fault]])].map((n) => ({ value: String(n), label: n }))}
       disabled={busy}
@@ -53,19 +55,19 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
         Starting from the current event, the model checker tries every order in which messages can arrive or be lost. Set how many times
         each of these may also happen.
       </p>
-      <div className="kit-form explore-faults">{BASIC_FAULTS.map(renderBudget)}</div>
+      <div className="kit-form explore-faults">{BASIC_FAULTS.filter(isAvailable).map(renderBudget)}</div>
       <details
         className="explore-more"
         open={showsAllBounds}
         onToggle={(e) => useExploration.setState({ showsAllBounds: e.currentTarget.open })}
       >
         <summary>More bounds</summary>
-        <div className="kit-form explore-faults">{ADVANCED_FAULTS.map(renderBudget)}</div>
+        <div className="kit-form explore-faults">{ADVANCED_FAULTS.filter(isAvailable).map(renderBudget)}</div>
       </details>
       <TextField
         label="Condition to reach (optional)"
         className="explore-question"
-        placeholder="leader n3"
+        placeholder={mode.oneValue === true ? 'chosen 1 on n3' : 'leader n3'}
         spellCheck={false}
         value={options.condition}
         disabled={busy}

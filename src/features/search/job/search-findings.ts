@@ -10,6 +10,7 @@ import { describeIllegalAction } from '../../../core/search/trace-validation.ts'
 import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
+import { initialNodeCount } from '../../../consensus/index.ts';
 
 type JournaledRun = Pick<FailingRun, 'header' | 'journal'>;
 
@@ -62,7 +63,7 @@ export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
 
 /** `events` counts the events up to and including the failure. */
 export function counterexampleSizeOf({ header, journal }: JournaledRun, events: number): CounterexampleSize {
-  return { events, inputs: journal.length, nodes: header.config.nodes, clients: header.config.clients };
+  return { events, inputs: journal.length, nodes: initialNodeCount(header.config), clients: header.config.clients };
 }
 
 /** Minimizes a run. Returns the smallest run so far once `isDone`, which is called after each attempt, returns true. */

@@ -22,6 +22,7 @@ import type { ProtocolName, AnyRuleSwitch } from '../../../core/sim/protocol-reg
 /** The protocol, the rule to disable and the seed range of a search. */
 export interface ViolationSearchRequest {
   readonly protocol: ProtocolName;
+  readonly oneValue?: boolean;
   /** Rule to disable, or null to keep all rules enabled. */
   readonly switchName: AnyRuleSwitch | null;
   readonly first: number;
@@ -66,8 +67,9 @@ export type RandomSearchUpdate =
   | { readonly type: 'found'; readonly progress: RandomSearchProgress; readonly found: FailingSeedSummary }
   | { readonly type: 'smaller'; readonly attempts: number; readonly maxAttempts: number; readonly size: CounterexampleSize };
 
-function progressOf(totals: FuzzTotals, protocol: ProtocolName, millis: number): RandomSearchProgress {
+function progressOf(totals: FuzzTotals, { protocol, oneValue }: ViolationSearchRequest, millis: number): RandomSearchProgress {
   const { seeds, events, inputs, chosen } = totals;
+  if (oneValue === true) return { seeds, events, inputs, chosen, millis, marks: [], unexercisedPairs: [] };
   const coverage = { marks: coverageRarestFirst(totals, protocol), unexercisedPairs: unexercisedOptionPairs(totals, protocol) };
   return { seeds, events, inputs, chosen, millis, ...coverage };
 }
@@ -77,15 +79,15 @@ export async function searchForViolation(
   request: ViolationSearchRequest,
   context: JobContext<RandomSearchUpdate>,
 ): Promise<RandomSearchResult> {
-  const { protocol, switchName, first, last } = request;
-  const options = { ...DEFAULT_FUZZ_OPTIONS, protocol, switches: switchName === null ? [] : [switchName] };
+  const { protocol, oneValue = false, switchName, first, last } = request;
+  const options = { ...DEFAULT_FUZZ_OPTIONS, protocol, oneValue, switches: switchName === null ? [] : [switchName] };
   const totals = emptyFuzzTotals();
   for (let seed = first; seed <= last && !context.isStopRequested() && totals.worst === null; seed++) {
     addTotals(totals, searchSeedWithExplorer(seed, options));
-    context.report(() => ({ type: 'progress', progress: progressOf(totals, protocol, context.elapsedMs()) }));
+    context.report(() => ({ type: 'progress', progress: progressOf(totals, request, context.elapsedMs()) }));
     await context.yieldIfDue();
   }
-  const progress = progressOf(totals, protocol, context.elapsedMs());
+  const progress = progressOf(totals, request, context.elapsedMs());
   const { worst } = totals;
   if (worst === null) return { stopped: totals.seeds <= last - first, progress, found: null, small: null, play: null };
   const found = summarizeFailingSeed(worst);

@@ -15,7 +15,8 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
+import type { WorldConfig } from '../../../core/sim/types.ts';
 
 export interface RandomSearchState {
   readonly request: ViolationSearchRequest;
@@ -62,22 +63,26 @@ export const isRandomSearchRunning = (s: Pick<RandomSearchState, 'stage'>): bool
  */
 export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest>): void {
   const request = { ...useRandomSearch.getState().request, ...change };
-  const supportsSwitch = (protocol: ProtocolName): boolean =>
-    request.switchName === null || ruleSwitchesOf(protocol).includes(request.switchName);
-  if (!supportsSwitch(request.protocol)) {
-    if (change.switchName === undefined) request.switchName = ruleSwitchesOf(request.protocol)[0]!;
-    else request.protocol = protocolNames().find(supportsSwitch)!;
+  if (change.protocol !== undefined && change.oneValue !== true) delete request.oneValue;
+  const { switchName } = request;
+  if (switchName !== null && !ruleSwitchesOf(request).includes(switchName)) {
+    if (change.switchName === undefined) request.switchName = ruleSwitchesOf(request)[0]!;
+    else {
+      request.protocol = protocolNames().find((protocol) => ruleSwitchesOf(protocol).includes(switchName))!;
+      delete request.oneValue;
+    }
   }
   useRandomSearch.setState({ request });
 }
 
-// The search defaults to the protocol of the open run.
-function followRun(protocol: ProtocolName | undefined, before?: ProtocolName): void {
-  if (protocol !== undefined && protocol !== before && !isRandomSearchRunning(useRandomSearch.getState()))
-    updateRandomSearchRequest({ protocol });
+// The search defaults to the protocol and the mode of the open run.
+function followRun(config: WorldConfig | undefined, before?: WorldConfig): void {
+  if (config === undefined || isRandomSearchRunning(useRandomSearch.getState())) return;
+  const { protocol, oneValue } = config;
+  if (protocol !== before?.protocol || oneValue !== before.oneValue) updateRandomSearchRequest({ protocol, oneValue });
 }
-followRun(useRunState.getState().frame?.config.protocol);
-useRunState.subscribe((now, before) => followRun(now.frame?.config.protocol, before.frame?.config.protocol));
+followRun(useRunState.getState().frame?.config);
+useRunState.subscribe((now, before) => followRun(now.frame?.config, before.frame?.config));
 
 const slot = new LatestJobController();
 

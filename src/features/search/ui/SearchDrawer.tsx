@@ -33,7 +33,7 @@ import {
 } from './describe-search.ts';
 import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import './search.css';
-import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { type AnyRuleSwitch, DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 export function SearchDrawer() {
   const search = useRandomSearch();
@@ -85,7 +85,7 @@ function SearchProgressView({ search, progress }: { readonly search: RandomSearc
           <Fact name="Faults and other inputs" value={formatInteger(progress.inputs)} />
           <Fact name={`${capitalize(t.entries)} ${t.chosen}`} value={formatInteger(progress.chosen)} />
         </dl>
-        <CoverageDetails progress={progress} />
+        {progress.marks.length > 0 && <CoverageDetails progress={progress} />}
       </Section>
     </div>
   );
@@ -132,6 +132,7 @@ function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress
 
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 const NONE = 'none';
+const ONE_VALUE = 'one-value';
 
 interface RuleOption {
   readonly value: string;
@@ -139,12 +140,12 @@ interface RuleOption {
   readonly sentence: string;
 }
 
-const ruleOptionsOf = ({ protocol, switchName }: RandomSearchState['request']): readonly RuleOption[] => [
+const ruleOptionsOf = ({ switchName, ...mode }: RandomSearchState['request']): readonly RuleOption[] => [
   { value: NONE, label: 'None: every rule is on', sentence: 'No violation is expected.' },
-  ...ruleSwitchesOf(protocol, newestEngineWith(switchName === null ? [] : [switchName])).map((name) => ({
+  ...ruleSwitchesOf(mode, newestEngineWith(switchName === null ? [] : [switchName])).map((name) => ({
     value: name,
     label: formatRuleName(name),
-    sentence: describeRuleSwitch(protocol, name),
+    sentence: describeRuleSwitch(mode, name),
   })),
 ];
 
@@ -171,15 +172,20 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
   return (
     <form className="kit-form" onSubmit={begin}>
       <p className="kit-sentence">
-        Each seed runs random clusters with random faults, and continues from rare states. The first run that violates an invariant is
-        minimized so that you can play it. The same seeds always give the same result.
+        Each seed runs random clusters with random faults{request.oneValue !== true && ', and continues from rare states'}. The first run
+        that violates an invariant is minimized so that you can play it. The same seeds always give the same result.
       </p>
       <Segmented
         label="Protocol"
-        value={request.protocol}
-        options={protocolNames().map((value) => ({ value, label: protocolUiTextsOf({ protocol: value }).title }))}
+        value={request.oneValue === true ? ONE_VALUE : request.protocol}
+        options={[
+          { value: ONE_VALUE, label: 'One value' },
+          ...protocolNames().map((value) => ({ value, label: protocolUiTextsOf({ protocol: value }).title })),
+        ]}
         disabled={busy}
-        onChange={(protocol) => updateRandomSearchRequest({ protocol })}
+        onChange={(value) =>
+          updateRandomSearchRequest(value === ONE_VALUE ? { protocol: DEFAULT_PROTOCOL, oneValue: true } : { protocol: value })
+        }
       />
       <Select
         label="Rule turned off"
@@ -206,19 +212,19 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
   );
 }
 
-function RuleSwitchDescription({ request: { protocol, switchName } }: { readonly request: ViolationSearchRequest }) {
+function RuleSwitchDescription({ request: { switchName, ...mode } }: { readonly request: ViolationSearchRequest }) {
   if (switchName === null)
     return (
       <p className="kit-sentence">
         With every rule on, no violation is expected. Any violation is a bug in Synod, and the saved scenario reproduces it.
       </p>
     );
-  const realWorldBug = protocolHelpOf({ protocol }).realWorldBugs[switchName];
+  const realWorldBug = protocolHelpOf(mode).realWorldBugs[switchName];
   return (
     <div className="kit-stack-tight search-rule">
       <p>
         <Hammer className="kit-icon" aria-hidden />
-        {describeRuleSwitch(protocol, switchName)}
+        {describeRuleSwitch(mode, switchName)}
       </p>
       {realWorldBug !== undefined && <p className="kit-sentence">{realWorldBug}</p>}
     </div>

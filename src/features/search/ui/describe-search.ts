@@ -58,12 +58,17 @@ export function counterexampleSizeRows(
 ): (readonly [string, string, string])[] {
   const row = (name: string, key: keyof CounterexampleSize) =>
     [name, formatInteger(before[key]), after === null ? '' : formatInteger(after[key])] as const;
-  return [row('Events', 'events'), row('Faults and other inputs', 'inputs'), row('Nodes', 'nodes'), row('Clients', 'clients')];
+  return [
+    row('Events', 'events'),
+    row('Faults and other inputs', 'inputs'),
+    row('Nodes', 'nodes'),
+    ...(before.clients > 0 ? [row('Clients', 'clients')] : []),
+  ];
 }
 
 export const formatCounterexampleSize = ({ events, inputs, nodes, clients }: CounterexampleSize): string =>
-  `${pluralize(events, 'event')}, ${pluralize(inputs, 'input')}, ${pluralize(nodes, 'node')}, ${pluralize(clients, 'client')}`;
+  `${pluralize(events, 'event')}, ${pluralize(inputs, 'input')}, ${pluralize(nodes, 'node')}${clients === 0 ? '' : `, ${pluralize(clients, 'client')}`}`;
 
 /** The CLI command that runs the same search. */
-export const toFuzzCommand = ({ protocol, switchName, first, last }: ViolationSearchRequest): string =>
-  `npm run fuzz --${protocol === DEFAULT_PROTOCOL ? '' : ` --protocol ${protocol}`} --seeds ${first}..${last}${switchName === null ? '' : ` --switch ${switchName}`} --minimize`;
+export const toFuzzCommand = ({ protocol, oneValue, switchName, first, last }: ViolationSearchRequest): string =>
+  `npm run fuzz --${protocol === DEFAULT_PROTOCOL ? '' : ` --protocol ${protocol}`}${oneValue === true ? ' --one-value' : ''} --seeds ${first}..${last}${switchName === null ? '' : ` --switch ${switchName}`} --minimize`;

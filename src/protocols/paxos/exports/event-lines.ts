@@ -47,8 +47,10 @@ function noteToLines(
       return [{ kind: 'propose', node, ballot: formatBallot(n.ballot), slot: n.slot, entry: toExternalJson(n.entry), why: n.why }];
     case 'vote':
       return [{ kind: 'vote', node, ballot: formatBallot(n.ballot), slot: n.slot, entry: toExternalJson(n.entry), again: n.again }];
-    case 'chosen':
-      return [{ kind: 'chosen', node, ballot: formatBallot(n.ballot), slot: n.slot, entry: toExternalJson(n.entry), how: n.how }];
+    case 'chosen': {
+      const how = n.how === 'decided' ? 'catch-up' : n.how; // In this format, `catch-up` means that another node has sent the entry.
+      return [{ kind: 'chosen', node, ballot: formatBallot(n.ballot), slot: n.slot, entry: toExternalJson(n.entry), how }];
+    }
     case 'apply':
     case 'checkpoint':
     case 'truncate':

@@ -3,11 +3,36 @@ import { formatAddress, phrase, byVocabulary, type NodeId, type Slot } from '../
 import { formatBallot, formatCommandId, formatEntry } from '../../../consensus/index.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { formatCommonDecision } from '../../../core/scenario/format-common-note.ts';
+import type { HasProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 const names = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(' ');
 const slots = (list: readonly Slot[]): string => (list.length === 0 ? '' : ` ${list.join(' ')}`);
 
-export function formatPaxosDecision(n: PaxosDecision): string {
+export const formatPaxosDecision = (n: PaxosDecision, { oneValue }: HasProtocolName): string =>
+  oneValue === true ? formatOneValueDecision(n) : formatLogDecision(n);
+
+function formatOneValueDecision(n: PaxosDecision): string {
+  switch (n.kind) {
+    case 'candidate':
+      return `starts an attempt with ${formatBallot(n.ballot)} (${n.why})`;
+    case 'lead':
+      return `starts Phase 2 with ${n.quorum.length === 0 ? 'no promises' : `the promises of ${names(n.quorum)}`}`;
+    case 'step-down':
+      return `gives up ${formatBallot(n.ballot)}: ${n.why === 'no-quorum' ? 'timeout' : `${formatBallot(n.seen)} is above`}`;
+    case 'propose':
+      return `proposes ${formatEntry(n.entry)}${n.from === undefined ? '' : ` (from ${formatBallot(n.from)})`}`;
+    case 'vote':
+      return `${phrase('votes for')} ${formatEntry(n.entry)}${n.again ? ' again' : ''}`;
+    case 'count':
+      return `${n.count} of ${n.needed} ${phrase('votes:counted')}`;
+    case 'chosen':
+      return `${formatEntry(n.entry)} is chosen (${n.how})`;
+    default:
+      return formatLogDecision(n);
+  }
+}
+
+function formatLogDecision(n: PaxosDecision): string {
   switch (n.kind) {
     case 'recover':
       if (n.damage !== null) return `takes no part: ${n.damage}`;

@@ -155,7 +155,9 @@ class PaxosRunValidator implements RunValidator<MultiPaxos> {
         if (note.isTruncated) this.apply({ kind: 'accept-truncated', node, ballot: formatBallot(note.ballot), slot: note.slot });
         return;
       case 'chosen':
-        if (note.how !== 'catch-up') this.apply({ kind: note.how === 'quorum' ? 'choose' : 'learn', node, ...toProposal(note) });
+        // The specification learns through a log. A decision on one value never affects a vote, and invariant I6 checks it instead.
+        if (note.how !== 'catch-up' && !actor.node.settings.oneValue)
+          this.apply({ kind: note.how === 'quorum' ? 'choose' : 'learn', node, ...toProposal(note) });
         return;
       case 'truncate':
         return this.apply({ kind: 'truncate', node, index: note.index });
