@@ -86,7 +86,7 @@ export interface Sequence {
   readonly isAcceptorCountStated: boolean;
   /** Lowest first. */
   readonly ballots: readonly SequenceBallot[];
-  /** In time order. Values are single words that `normalizeValue` accepts. */
+  /** In time order. Values match `VALUE_PATTERN`. */
   readonly events: readonly SequenceEvent[];
   /** Notes and remarks that have no effect on the result. */
   readonly ignoredLines: readonly SourceLine[];

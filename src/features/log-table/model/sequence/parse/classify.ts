@@ -1,0 +1,171 @@
+// Decides which Paxos message each arrow is, from its label, its direction and the arrows before it.
+import { quote, refuse } from '../../../../../core/table/table-source.ts';
+import type { SequenceMessage } from '../sequence.ts';
+import { EXPECTED_MESSAGE, type Arrow, type Lifeline, type Note, type Statement } from './diagram.ts';
+import { statesNoVote } from './fields.ts';
+import { isGroup, namedRoleOf } from './lifeline-names.ts';
+import { CRASH, DELAY, findMessageWord, LOSS, SILENCE, statesRejection, type FoundWord } from './message-words.ts';
+import type { ReadingLog } from './reading-log.ts';
+
+type MessageType = SequenceMessage['type'];
+
+export interface MessageArrow extends Omit<Arrow, 'kind'> {
+  readonly kind: 'message';
+  readonly type: MessageType;
+  /** The label before and after the message's name. */
+  readonly prefix: string;
+  readonly rest: string;
+}
+
+/** An arrow from a client, or one such as “no response”. */
+export interface OtherArrow extends Omit<Arrow, 'kind'> {
+  readonly kind: 'client' | 'silence';
+}
+
+export type ClassifiedStatement = MessageArrow | OtherArrow | Note;
+
+export const isRequest = (type: MessageType): type is 'Prepare' | 'Accept' => type === 'Prepare' || type === 'Accept';
+
+export function classifyStatements(statements: readonly Statement[], log: ReadingLog): ClassifiedStatement[] {
+  const classifier = new ArrowClassifier(
+    statements.filter((statement) => statement.kind === 'arrow'),
+    log,
+  );
+  return statements.map((statement) => (statement.kind === 'note' ? statement : classifier.classify(statement)));
+}
+
+class ArrowClassifier {
+  private readonly log: ReadingLog;
+  private readonly arrows: readonly Arrow[];
+  private readonly words: ReadonlyMap<Arrow, FoundWord | null>;
+  /** Clients and other lifelines that take no part in Paxos. */
+  private readonly outsiders: ReadonlySet<Lifeline>;
+  private readonly groups: ReadonlySet<Lifeline>;
+  /** The requests and decisions so far. */
+  private readonly sent: MessageArrow[] = [];
+
+  constructor(arrows: readonly Arrow[], log: ReadingLog) {
+    this.log = log;
+    this.arrows = arrows;
+    this.words = new Map(arrows.map((arrow) => [arrow, findMessageWord(arrow.label)]));
+    const lifelines = [...new Set(arrows.flatMap(({ from, to }) => [from, to]))];
+    this.outsiders = new Set(lifelines.filter((lifeline) => this.isOutsider(lifeline)));
+    this.groups = new Set(lifelines.filter(isGroup));
+  }
+
+  private uses(end: 'from' | 'to', lifeline: Lifeline, ...words: FoundWord['word'][]): boolean {
+    return this.arrows.some((arrow) => arrow[end] === lifeline && words.some((word) => word === this.words.get(arrow)?.word));
+  }
+
+  private isOutsider(lifeline: Lifeline): boolean {
+    const role = namedRoleOf(lifeline);
+    if (this.uses('from', lifeline, 'prepare', 'promise') || this.uses('to', lifeline, 'prepare', 'promise')) return false;
+    if (role !== null) return role === 'client';
+    if (this.uses('from', lifeline, 'accept', 'accepted', 'reject') || this.uses('to', lifeline, 'accept', 'propose', 'reject'))
+      return false;
+    const first = this.arrows.find(({ from, to }) => from === lifeline || to === lifeline)!;
+    if (first.to === lifeline)
+      return !this.uses('to', lifeline, 'accepted', 'decided') && !this.uses('from', first.from, 'prepare', 'accept');
+    // A client talks to a proposer. An unreadable arrow to any other node must be refused.
+    return this.uses('from', first.to, 'prepare') || namedRoleOf(first.to) === 'proposer';
+  }
+
+  classify(arrow: Arrow): ClassifiedStatement {
+    const { from, to, label, source } = arrow;
+    const found = this.words.get(arrow) ?? null;
+    const note: Note = { kind: 'note', source, label, over: from === to ? [from] : [] };
+    if (this.outsiders.has(from)) return { ...arrow, kind: 'client' };
+    if (this.outsiders.has(to) || (from === to && !this.isMessageToSelf(arrow, found))) return note;
+    const name = found === null ? label : found.prefix;
+    if (SILENCE.test(name) || (found === null && isAboutFailure(arrow))) return { ...arrow, kind: 'silence' };
+    const type = this.typeOf(arrow, found);
+    if (type === null) return note;
+    const written = found?.written ?? label;
+    if (!written.toLowerCase().startsWith(type.toLowerCase()) && !/^nack|^decide$/i.test(written))
+      this.log.assume(`${quote(written)} means ${type}`, source);
+    const message: MessageArrow = { ...arrow, kind: 'message', type, prefix: found?.prefix ?? '', rest: found?.rest ?? label };
+    if (isRequest(type) || type === 'Decided') this.sent.push(message);
+    return message;
+  }
+
+  /** An arrow to its own sender usually describes a local action, such as “count the promises”. */
+  private isMessageToSelf({ from }: Arrow, found: FoundWord | null): boolean {
+    if (found === null || /\p{L}/u.test(found.prefix) || !/^!? ?($|[([\d]|\w+ ?=)/.test(found.rest)) return false;
+    if (found.word === 'prepare') return true;
+    const isProposing = this.sent.some((request) => request.from === from && isRequest(request.type));
+    return isProposing && ['promise', 'accept', 'accepted'].includes(found.word);
+  }
+
+  /** Returns null for an arrow without effect, such as the acknowledgement of a decision. */
+  private typeOf(arrow: Arrow, found: FoundWord | null): MessageType | null {
+    const { from, to } = arrow;
+    const received = this.sent.filter((other) => other.to === from || (this.groups.has(other.to) && other.from !== from));
+    const answered = received.findLast((other) => other.from === to)?.type;
+    const ownRequests = this.sent.filter((other) => other.from === from && isRequest(other.type));
+    const isProposer = ownRequests.length > 0 || namedRoleOf(from) === 'proposer';
+    const word = found?.word;
+    const isRejected = found !== null && statesRejection(found.rest);
+    const reply = isRejected ? 'Reject' : answered === 'Prepare' ? 'Promise' : 'Accepted';
+    if (namedRoleOf(from) === 'learner' && !isProposer && !received.some(({ type }) => isRequest(type)))
+      return word === 'decided' && answered === undefined && namedRoleOf(to) === 'learner' ? 'Decided' : null;
+    if (namedRoleOf(to) === 'learner' && word !== 'reject' && !this.uses('to', to, 'prepare', 'promise')) {
+      if (word === 'accepted' && (received.length > 0 || namedRoleOf(from) === 'acceptor')) return 'Accepted';
+      return isProposer || received.at(-1)?.type === 'Decided' ? 'Decided' : 'Accepted';
+    }
+    switch (word) {
+      case 'prepare':
+        return !isProposer && answered === 'Prepare' && /\b(ok|ack|reply|respon)|响应|回复/i.test(arrow.label) ? reply : 'Prepare';
+      case 'promise':
+        return isRejected ? 'Reject' : 'Promise';
+      case 'reject':
+        return isProposer && answered === undefined && /^(prepare|accept)/i.test(found!.written) ? refuseLabel(arrow) : 'Reject';
+      case 'accepted': {
+        if (isProposer && received.length === 0 && from !== to && namedRoleOf(to) === 'acceptor' && namedRoleOf(from) !== 'acceptor')
+          return refuseLabel(arrow);
+        // Some texts answer both requests with “Accepted”.
+        const hasPromises = [...this.words.values()].some((other) => other?.word === 'promise');
+        const isBeforeAccept =
+          !this.sent.some((other) => other.from === to && other.type === 'Accept') && this.uses('from', to, 'accept', 'propose');
+        return isRejected || (!hasPromises && isBeforeAccept) ? reply : 'Accepted';
+      }
+      case 'accept':
+        if (answered !== undefined && (!isProposer || (answered === 'Accept' && this.uses('from', to, 'propose')))) return reply;
+        return !isProposer && namedRoleOf(from) === 'acceptor' && namedRoleOf(to) === 'proposer' ? 'Accepted' : 'Accept';
+      case 'propose':
+        return !isProposer && answered !== undefined ? refuseLabel(arrow) : this.typeOfProposal(arrow);
+      case 'ok':
+        if (answered !== undefined) return answered === 'Decided' ? null : reply;
+        return ownRequests.at(-1)?.type === 'Accept' ? 'Decided' : refuseLabel(arrow);
+      case 'decided':
+        if (!isProposer && answered !== undefined) return answered === 'Decided' ? null : 'Accepted';
+        if (!isProposer) return received.at(-1)?.type === 'Accept' ? 'Accepted' : 'Decided';
+        return /commit|提交/i.test(found!.written) && ownRequests.at(-1) !== undefined && !this.namesAccept(from) ? 'Accept' : 'Decided';
+      case undefined:
+        if (answered === 'Decided' && !/\d/.test(arrow.label)) return null;
+        return answered === 'Prepare' && statesNoVote(arrow.label) ? 'Promise' : refuseLabel(arrow);
+    }
+  }
+
+  private namesAccept(proposer: Lifeline): boolean {
+    return this.uses('from', proposer, 'accept') || (this.uses('from', proposer, 'propose') && this.uses('from', proposer, 'prepare'));
+  }
+
+  /** “Propose” is the name of Prepare in some texts, and of Accept in others. */
+  private typeOfProposal(arrow: Arrow): 'Prepare' | 'Accept' {
+    const { from } = arrow;
+    if (this.uses('from', from, 'prepare')) return 'Accept';
+    const reply = this.arrows.slice(this.arrows.indexOf(arrow)).find((other) => other.to === from && other.from !== from);
+    if (this.uses('from', from, 'accept') || (reply !== undefined && this.words.get(reply)?.word === 'promise')) return 'Prepare';
+    return this.sent.findLast((other) => /propos/i.test(other.label) && other.from !== from)?.type === 'Prepare' ? 'Prepare' : 'Accept';
+  }
+}
+
+const isAboutFailure = ({ label, hasCross }: Arrow): boolean =>
+  [LOSS, CRASH, DELAY].some((pattern) => pattern.test(label)) || (hasCross && !/\d/.test(label));
+
+const refuseLabel = ({ source, label }: Arrow): never =>
+  refuse(
+    source.line,
+    `${quote(label)}, which Synod cannot read as Prepare, Promise, Accept, Accepted, Reject or Decided`,
+    EXPECTED_MESSAGE,
+  );

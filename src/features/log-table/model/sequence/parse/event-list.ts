@@ -1,0 +1,277 @@
+// Turns the statements of a diagram into events, and decides which messages are lost or delayed and which actors are down.
+import { quote, refuse, type SourceLine } from '../../../../../core/table/table-source.ts';
+import type { ActorIndex, MessageEvent, SequenceEvent, SequenceMessage } from '../sequence.ts';
+import type { ActorList } from './actors.ts';
+import type { BallotList } from './ballots.ts';
+import { isRequest, type ClassifiedStatement, type MessageArrow, type OtherArrow } from './classify.ts';
+import { MAX_SEQUENCE_MESSAGES, type Lifeline, type Note } from './diagram.ts';
+import { MessageReader } from './message-reader.ts';
+import { ARRIVAL, CONDITIONAL, CRASH, DELAY, LOSS, SILENCE, statesRejection, withoutQuoted } from './message-words.ts';
+import { findNamedLifelines, readChosenValue, readFaults, readRequestedValue, readWantedValue } from './notes.ts';
+import type { ReadingLog } from './reading-log.ts';
+import { ValueNames } from './values.ts';
+
+const isSameMessage = (a: SequenceMessage, b: SequenceMessage): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+function isReplyTo(reply: SequenceMessage, request: SequenceMessage): boolean {
+  if (reply.type === 'Decided' || request.type === 'Decided' || reply.ballot !== request.ballot) return false;
+  return (
+    request.type ===
+    (reply.type === 'Reject' ? reply.request : reply.type === 'Promise' ? 'Prepare' : reply.type === 'Accepted' ? 'Accept' : null)
+  );
+}
+
+export class EventList {
+  private readonly statements: readonly ClassifiedStatement[];
+  private readonly actors: ActorList;
+  private readonly log: ReadingLog;
+  private readonly values: ValueNames;
+  private readonly reader: MessageReader;
+  private readonly events: SequenceEvent[] = [];
+  private readonly down = new Set<ActorIndex>();
+  /** The indexes of the delayed messages that have not arrived. */
+  private readonly inFlight = new Set<number>();
+  /** The indexes of the messages whose delivery is inferred from a cross or a remark, and which a reply shows to have arrived. */
+  private readonly doubtful = new Set<number>();
+  /** The index of the statement that is being read. */
+  private position = 0;
+  private messageCount = 0;
+
+  constructor(statements: readonly ClassifiedStatement[], actors: ActorList, ballots: BallotList, log: ReadingLog) {
+    this.statements = statements;
+    this.actors = actors;
+    this.log = log;
+    this.values = new ValueNames(log);
+    this.reader = new MessageReader(ballots, this.values, log);
+  }
+
+  /** The ballots of the result are IDs. */
+  build(): SequenceEvent[] {
+    for (const [position, statement] of this.statements.entries()) {
+      this.position = position;
+      if (statement.kind === 'message') this.addArrow(statement);
+      else if (!this.addRemark(statement) && statement.source !== this.actors.countSource) this.log.ignore(statement.source);
+    }
+    for (const index of this.inFlight)
+      if (this.doubtful.has(index)) this.log.assume('A delayed request without a reply never arrives', this.events[index]);
+    return this.events;
+  }
+
+  private actorsOf(lifeline: Lifeline): readonly ActorIndex[] {
+    return this.actors.byLifeline.get(lifeline) ?? [];
+  }
+
+  private nameOf(actor: ActorIndex): string {
+    return this.actors.actors[actor]!.name;
+  }
+
+  /** A label may restrict a group to some of its members, as in “Promise from A1, A2” or “Accepted (2 of 3)”. */
+  private membersOf(lifeline: Lifeline, { label, source }: MessageArrow): readonly ActorIndex[] {
+    const members = this.actorsOf(lifeline);
+    if (members.length === 1) return members;
+    const words = withoutQuoted(label).split(/[^\p{L}\d.]+/u);
+    const named = members.filter((actor) => this.nameOf(actor).length > 1 && words.includes(this.nameOf(actor)));
+    const count = /\b([1-9])(?:\/| of )[2-9]\b/.exec(label)?.[1];
+    if (named.length === 0 && count === undefined) {
+      if (/\b(only|some|minority|partial)|少数|部分/i.test(label))
+        refuse(source.line, quote(label), 'the names of the acceptors, as in “P1 -> A1, A2: Prepare(3)”');
+      return members;
+    }
+    const meant = named.length > 0 ? named : members.slice(0, Number(count));
+    this.log.assume(`The message involves only ${meant.map((actor) => this.nameOf(actor)).join(', ')}`, source);
+    return meant;
+  }
+
+  private addArrow(arrow: MessageArrow): void {
+    const { source } = arrow;
+    const senders = this.membersOf(arrow.from, arrow);
+    const running = senders.filter((actor) => !this.down.has(actor));
+    for (const from of running.length > 0 ? running : senders) {
+      for (const to of this.membersOf(arrow.to, arrow)) {
+        if (++this.messageCount > MAX_SEQUENCE_MESSAGES) refuse(source.line, 'more messages', `at most ${MAX_SEQUENCE_MESSAGES}`);
+        const { message, wanted } = this.reader.read(arrow, from, to);
+        if (wanted !== null) this.events.push({ ...source, kind: 'want', actor: from, value: wanted });
+        this.addMessage(arrow, { ...source, kind: 'message', from, to, message, delivery: 'immediate' });
+      }
+    }
+  }
+
+  private addMessage(arrow: MessageArrow, event: MessageEvent): void {
+    const { from, to, message } = event;
+    const { source } = arrow;
+    // The arguments may hold a value such as “down”.
+    const remark = withoutQuoted(`${arrow.prefix} ${arrow.rest.replace(/^!?\((?!lost\))[^()]*\)/, '')}`);
+    const isRejected = isRequest(message.type) && statesRejection(arrow.rest);
+    const isCalledLost = [LOSS, SILENCE, CRASH].some((pattern) => pattern.test(remark)) && !/\b(after|retry|then|if)\b|重试/i.test(remark);
+    const hasCross = arrow.hasCross || (isRequest(message.type) && /[✗✘❌]/u.test(remark));
+    const isLost = isCalledLost || (hasCross && !isRejected && message.type !== 'Reject');
+    const isInFlight = remark.includes('(in flight)');
+    if (this.down.has(to) && !isLost && !isInFlight && this.repliesNext(arrow)) this.assumeRestart(to, source);
+    const isUnreachable = this.down.has(to) && !isInFlight;
+    if (isUnreachable && !isLost) this.log.assume(`A message to ${this.nameOf(to)} is lost while it is down`, source);
+    const original = isInFlight ? null : this.findOriginal(event, ARRIVAL.test(remark));
+    if (original !== null) {
+      if (!isLost && !isUnreachable) this.addArrival(original, source);
+      else if (!ARRIVAL.test(remark)) this.inFlight.delete(original);
+    } else {
+      if (this.down.has(from)) this.assumeRestart(from, source);
+      this.deliverRequestOf(event);
+      const isDelayed = isInFlight || (isRequest(message.type) && DELAY.test(remark) && !ARRIVAL.test(remark) && !isRejected);
+      const delivery = isLost || isUnreachable ? 'lost' : isDelayed ? 'delayed' : 'immediate';
+      const index = this.events.push({ ...event, delivery }) - 1;
+      if (delivery === 'delayed') this.inFlight.add(index);
+      if (delivery !== 'immediate' && !isCalledLost && !isInFlight && !isUnreachable) this.doubtful.add(index);
+      if (hasCross && !arrow.hasCross && !isCalledLost && !isRejected)
+        this.log.assume('A request with a cross is lost, unless it gets a reply', source);
+    }
+    if (isRejected && !isLost && !isUnreachable && (message.type === 'Prepare' || message.type === 'Accept'))
+      this.events.push({
+        ...event,
+        from: to,
+        to: from,
+        message: { type: 'Reject', ballot: message.ballot, request: message.type, promised: null },
+      });
+  }
+
+  private findLastMessage(test: (event: MessageEvent, index: number) => boolean): readonly [number, MessageEvent] | null {
+    const index = this.events.findLastIndex((event, i) => event.kind === 'message' && test(event, i));
+    return index < 0 ? null : [index, this.events[index] as MessageEvent];
+  }
+
+  /** Finds the earlier message whose arrival an arrow shows. */
+  private findOriginal({ from, to, message }: MessageEvent, isCalledArrival: boolean): number | null {
+    const isSame = (other: MessageEvent): boolean => other.from === from && other.to === to && isSameMessage(other.message, message);
+    const found =
+      this.findLastMessage((other, index) => this.inFlight.has(index) && isSame(other)) ??
+      (isCalledArrival ? this.findLastMessage(isSame) : null);
+    return found?.[0] ?? null;
+  }
+
+  private addArrival(sent: number, { line, text }: SourceLine): void {
+    const original = this.events[sent] as MessageEvent;
+    if (original.delivery === 'lost') this.events[sent] = { ...original, delivery: 'delayed' };
+    this.inFlight.delete(sent);
+    this.doubtful.delete(sent);
+    this.events.push({ line, text, kind: 'arrival', sent });
+  }
+
+  private deliverRequestOf(reply: MessageEvent): void {
+    const request = this.findLastMessage(({ to, message }) => to === reply.from && isReplyTo(reply.message, message));
+    if (request === null || !this.doubtful.has(request[0])) return;
+    // A Promise or a vote in reply to a lost request is a contradiction, which the solver reports.
+    if (request[1].delivery === 'lost' && reply.message.type !== 'Reject') return;
+    this.log.assume('A request that is delayed or has a cross arrives just before its reply', request[1]);
+    this.addArrival(request[0], reply);
+  }
+
+  private repliesNext({ to }: MessageArrow): boolean {
+    const next = this.statements
+      .slice(this.position + 1)
+      .find((other) => (other.kind === 'note' ? this.isRestartOf(to, other) : other.from === to || other.to === to));
+    return next?.kind === 'message' && next.from === to && !isRequest(next.type) && this.actorsOf(to).length === 1;
+  }
+
+  private isRestartOf(lifeline: Lifeline, note: Note): boolean {
+    const faults = readFaults(note, [...this.actors.byLifeline.keys()]);
+    return faults !== null && faults.kinds.includes('restart') && faults.subjects.includes(lifeline);
+  }
+
+  private assumeRestart(actor: ActorIndex, source: SourceLine): void {
+    const statement = this.statements[this.position]!;
+    if (statement.kind === 'message' && statement.type === 'Accept' && this.actorsOf(statement.from).includes(actor))
+      refuse(
+        source.line,
+        `an Accept from ${this.nameOf(actor)}, which has crashed`,
+        `the crash after this line, or “${this.nameOf(actor)} restarts” before it`,
+      );
+    this.log.assume(`${this.nameOf(actor)} has restarted, because it takes part again`, source);
+    this.setDown(actor, false, source);
+  }
+
+  private setDown(actor: ActorIndex, isDown: boolean, source: SourceLine): void {
+    if (this.down.has(actor) === isDown) return;
+    if (isDown) this.down.add(actor);
+    else this.down.delete(actor);
+    this.events.push({ ...source, kind: isDown ? 'crash' : 'restart', actor });
+  }
+
+  /** Returns false if the statement has no effect. */
+  private addRemark(statement: Note | OtherArrow): boolean {
+    const { label, source } = statement;
+    if (statement.kind === 'client') return this.addWant([statement.to], readRequestedValue(label), source);
+    if (statement.kind !== 'note') return this.loseRequest([statement.from, statement.to], source);
+    const lifelines = [...this.actors.byLifeline.keys()];
+    const subjectsIn = (text: string): readonly Lifeline[] => {
+      const named = findNamedLifelines(withoutQuoted(text), lifelines);
+      return named.length > 0 || statement.over.length > 1 ? named : statement.over;
+    };
+    const prose = withoutQuoted(label);
+    const isAboutLoss =
+      LOSS.test(prose) && !CONDITIONAL.test(prose) && !/repl|respon|\back|promise|accepted|time|state|disk|响应|回复|超时/i.test(prose);
+    const effects = [
+      this.addChosen(statement),
+      this.addFaults(statement, lifelines) || (isAboutLoss && this.loseRequest(subjectsIn(label), source)),
+      this.addWant(subjectsIn(label.split(/wants/i)[0]!), readWantedValue(label), source),
+    ];
+    return effects.includes(true);
+  }
+
+  private addFaults(note: Note, lifelines: readonly Lifeline[]): boolean {
+    const { subjects = [], kinds = [] } = readFaults(note, lifelines) ?? {};
+    const count = this.events.length;
+    for (const [actor, ...others] of subjects.map((lifeline) => this.actorsOf(lifeline))) {
+      if (actor === undefined || others.length > 0) continue;
+      // “is down” describes a state, which explains why an earlier request has no reply.
+      if (kinds[0] === 'crash' && /down|offline|dead|crashed|宕机|故障|离线/i.test(note.label) && !/after|后/i.test(note.label))
+        this.loseRequest(subjects, note.source);
+      // A proposer that “restarts” may only begin another attempt.
+      const isReboot = /reboot|重启/i.test(note.label) || (/restart/i.test(note.label) && this.actors.actors[actor]!.role === 'acceptor');
+      if (kinds[0] === 'crash' || isReboot) this.setDown(actor, true, note.source);
+      if (kinds.includes('restart')) this.setDown(actor, false, note.source);
+    }
+    return this.events.length > count;
+  }
+
+  /** Marks the latest request to each of the acceptors as lost, unless it has a reply. */
+  private loseRequest(lifelines: readonly Lifeline[], source: SourceLine): boolean {
+    const latest = this.findLastMessage(({ message }) => isRequest(message.type))?.[1].message;
+    const lost = lifelines.filter((lifeline) => {
+      const [actor, ...others] = this.actorsOf(lifeline);
+      const [index, event] = this.findLastMessage(({ from, to }) => from === actor || to === actor) ?? [];
+      if (
+        event === undefined ||
+        others.length > 0 ||
+        event.to !== actor ||
+        event.delivery !== 'immediate' ||
+        latest === undefined ||
+        !isSameMessage(event.message, latest)
+      )
+        return false;
+      const next = this.statements
+        .slice(this.position)
+        .find((other) => other.kind === 'message' && (other.from === lifeline || other.to === lifeline));
+      if (next?.kind === 'message' && next.from === lifeline && !isRequest(next.type)) return false;
+      this.events[index!] = { ...event, delivery: 'lost' };
+      this.log.assume(`Line ${source.line} means that the request on line ${event.line} does not reach ${this.nameOf(event.to)}`);
+      return true;
+    });
+    return lost.length > 0;
+  }
+
+  private addWant(subjects: readonly Lifeline[], text: string | null, source: SourceLine): boolean {
+    const [actor, ...others] = subjects.flatMap((lifeline) => this.actorsOf(lifeline));
+    if (!text?.trim() || actor === undefined || others.length > 0 || this.actors.actors[actor]!.role === 'learner') return false;
+    this.events.push({ ...source, kind: 'want', actor, value: this.values.add(text, source) });
+    return true;
+  }
+
+  private addChosen({ label, source }: Note): boolean {
+    // Between the phases, “X is chosen” may describe the proposer's choice.
+    const next = this.statements.slice(this.position).find((other) => other.kind === 'message');
+    const previous = this.findLastMessage(() => true)?.[1].message.type;
+    if (previous === undefined || (previous === 'Promise' && next?.type === 'Accept')) return false;
+    const text = readChosenValue(label, this.values.listTexts());
+    if (text !== null) this.events.push({ ...source, kind: 'chosen', value: this.values.add(text, source) });
+    return text !== null;
+  }
+}

@@ -1,0 +1,81 @@
+// Reads the few notes that state a fact: a crash, a restart, a wanted value or a chosen value.
+import type { Lifeline, Note } from './diagram.ts';
+import { splitFields } from './fields.ts';
+import { shortNameOf } from './lifeline-names.ts';
+import { CONDITIONAL, CRASH, NEGATION, withoutQuoted, wordPattern } from './message-words.ts';
+import { isPlaceholder, isVariable } from './values.ts';
+
+const RESTART = wordPattern(
+  '(?:restart|reboot|recover)(?:s|ed)?(?! (?:phase|with (?:a )?(?:higher|new)|the|value))|(?:comes|is) back|back (?:up|online)',
+  '重启|恢复|再起動|復旧',
+);
+
+const escapePattern = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+
+/** Returns the lifelines that a text names. */
+export function findNamedLifelines(text: string, lifelines: readonly Lifeline[]): Lifeline[] {
+  const toWords = (name: string): string => ` ${name.replace(/[^\p{sc=Latin}\p{sc=Cyrillic}\d]+/gu, ' ').trim()} `;
+  const words = toWords(text);
+  return lifelines.filter((lifeline) =>
+    [lifeline.id, lifeline.label, shortNameOf(lifeline)].some((name) =>
+      /\p{sc=Han}/u.test(name) ? text.includes(name) : words.trim() !== '' && words.includes(toWords(name)),
+    ),
+  );
+}
+
+export interface StatedFaults {
+  readonly subjects: readonly Lifeline[];
+  readonly kinds: readonly ('crash' | 'restart')[];
+}
+
+export function readFaults({ label, over }: Note, lifelines: readonly Lifeline[]): StatedFaults | null {
+  const text = withoutQuoted(label);
+  // “P1 fails” is as often about an attempt as about a node.
+  const crash = CRASH.exec(text) ?? /(?<=^\W*(?:node|server|acceptor|[ASN]\d) ?\w? )fail(s|ed|ure)\W*$/i.exec(text);
+  const restart = RESTART.exec(text);
+  if (crash === null && restart === null) return null;
+  const start = Math.min(crash?.index ?? Infinity, restart?.index ?? Infinity);
+  const before = text.slice(0, start);
+  const clause = before.split(/[.;!\n—]|, (?=\S+ ?$)|\bbut\b/).at(-1)!;
+  if (CONDITIONAL.test(before) || NEGATION.test(clause) || /\?|toler|surviv|suspect|think|detect|\bwant|\bbefore\b.*crash|容忍/i.test(text))
+    return null;
+  const named = findNamedLifelines(/^(\w+, )+\w+ $/.test(before) ? before : clause, lifelines);
+  const subjects = named.length > 0 ? named : over.length === 1 ? over : [];
+  // In “A1 promises P2 and crashes”, the subject is not evident.
+  if (subjects.length === 0 || (named.length > 0 && /\b(to|from|promis\w+|accept(s|ed))\b/i.test(clause))) return null;
+  return {
+    subjects,
+    kinds: [...(crash?.index === start ? (['crash'] as const) : []), ...(restart === null ? [] : (['restart'] as const))],
+  };
+}
+
+/** Reads the value of “wants X” or “wants to propose the value "X"”. */
+export function readWantedValue(label: string): string | null {
+  const [, quoted, word] =
+    /\bwants (?:to \w+:? )?(?:the )?(?:v(?:alue)? ?[=: ] ?)?(?:"([^"]{1,40})"|'?([\p{L}\d_=-]{1,40})'?(?=$|[,.\n)]))/iu.exec(label) ?? [];
+  return quoted ?? (word === undefined || /^(to|value|consensus|it)$/i.test(word) ? null : word);
+}
+
+/** Reads the value of a client's request, such as `Request(X)` or `write "X"`. */
+export function readRequestedValue(label: string): string | null {
+  const fields = splitFields(label.replace(/^(?:client )?(?:request|propose|submit|write|send|请求|提议|提交)s?/i, ''));
+  const field = fields.find(({ key, isQuoted }) => key === 'value' || isQuoted) ?? (fields.length === 1 ? fields[0] : undefined);
+  if (field === undefined || field.written === label || isPlaceholder(field) || isVariable(field) || !/^.{1,40}$/.test(field.text.trim()))
+    return null;
+  return field.isQuoted || /^[\w=]+$/.test(field.text) ? field.text : null;
+}
+
+/** Returns the value that a note calls chosen. Only a note that says nothing else may name a value that is not among `known`. */
+export function readChosenValue(label: string, known: readonly string[]): string | null {
+  const [, quoted, word] = /^(?:value )?(?:"([^"]{1,40})"|(\p{L}\d?|\d{1,9})) is (?:chosen|decided)[.!]?$/iu.exec(label) ?? [];
+  if (quoted?.trim() || (word !== undefined && !/^v$/i.test(word))) return quoted ?? word!;
+  const prose = withoutQuoted(label);
+  if (!/chosen|decided|consensus/i.test(prose) || known.length === 0) return null;
+  if (CONDITIONAL.test(prose) || NEGATION.test(prose) || /think|believ|assum|possib|maybe|phase|goal|chosen (as|for|from)/i.test(prose))
+    return null;
+  const value = `["']?(${known.map(escapePattern).join('|')})["']?`;
+  const lowered = label.replace(/\b(chosen|decided|consensus|reached|is)\b/gi, (each) => each.toLowerCase());
+  const pattern = String.raw`(?<![\w']|(?:[nN] ?=|[pP]roposal|[bB]allot) ?)${value} (?:(?:is|was|has been|now) )*(?:chosen|decided)|(?:chosen|decided|consensus)(?: reached| value)?(?: on | ?[:=] ?)${value}(?=$|[!.\n]| [^\w+])`;
+  const match = new RegExp(pattern).exec(lowered);
+  return match?.[1] ?? match?.[2] ?? null;
+}

@@ -1,0 +1,49 @@
+// Tells a value such as `X` from a placeholder such as `accepted_value`, and gives each value a name of one word.
+import { VALUE_PATTERN } from '../../../../../consensus/index.ts';
+import { quote, refuse, type SourceLine } from '../../../../../core/table/table-source.ts';
+import { isVariableName, mentionsEarlierVote, statesNoVote, type Field } from './fields.ts';
+import { CONDITIONAL, wordPattern } from './message-words.ts';
+import type { ReadingLog } from './reading-log.ts';
+
+const PROSE = wordPattern(
+  'the|an|any|own|its|of|to|by|is|this|that|same|some|value|proposal|request|majority|quorum|please',
+  '的|请|我|\\.\\.|[<>≤≥]',
+);
+
+/** True for a field that describes a value without naming it. */
+export function isPlaceholder({ text, isQuoted }: Field): boolean {
+  if (isQuoted) return false;
+  if (/^(majority|quorum|adopted|inherited|forced|own|self|again|retry|late|delayed|higher|same|new|fresh)$/i.test(text)) return true;
+  if (!/[\p{L}\d]/u.test(text) || text.endsWith('?')) return true;
+  if (/^[\p{sc=Latin}\d_'*-]+$/u.test(text)) return text.length > 3 && isVariableName(text) && mentionsEarlierVote(text);
+  return PROSE.test(text) || CONDITIONAL.test(text) || mentionsEarlierVote(text);
+}
+
+export const isVariable = ({ text, isQuoted }: Field): boolean => !isQuoted && isVariableName(text);
+export const isNoVote = ({ text, isQuoted }: Field): boolean => (isQuoted ? text === '' : statesNoVote(text) && !CONDITIONAL.test(text));
+
+export class ValueNames {
+  private readonly log: ReadingLog;
+  /** The names of the values so far, by their text. */
+  private readonly names = new Map<string, string>();
+
+  constructor(log: ReadingLog) {
+    this.log = log;
+  }
+
+  find(text: string): string | undefined {
+    return this.names.get(text);
+  }
+
+  listTexts(): string[] {
+    return [...this.names.keys()];
+  }
+
+  add(text: string, source: SourceLine): string {
+    const name = text.trim().replace(/\s+/g, '_');
+    if (!VALUE_PATTERN.test(name)) refuse(source.line, `the value ${quote(text)}`, 'a value of 1 to 40 characters, as in “Accept(3, X)”');
+    if (name !== text) this.log.assume(`The value ${quote(text)} is written ${quote(name)}`);
+    this.names.set(text, name);
+    return name;
+  }
+}
