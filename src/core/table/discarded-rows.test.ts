@@ -1,48 +1,20 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { NAMES, WRITERS } from './formats-testing.ts';
 import { readTableText } from './table-text.ts';
 import { tableFromText } from './testing.ts';
-
-type Grid = readonly (readonly string[])[];
-
-const joinCells = (grid: Grid, separator: string): string[] => grid.map((row) => row.join(separator));
-
-const WRITERS = {
-  words: (grid: Grid): string[] => joinCells(grid, ' '),
-  aligned: (grid: Grid): string[] => grid.map((row) => row.map((cell) => cell.padEnd(10)).join('')),
-  csv: (grid: Grid): string[] => joinCells(grid, ','),
-  semicolons: (grid: Grid): string[] => joinCells(grid, ';'),
-  tsv: (grid: Grid): string[] => joinCells(grid, '\t'),
-  markdown: (grid: Grid): string[] =>
-    joinCells(grid, ' | ')
-      .map((row) => `| ${row} |`)
-      .toSpliced(1, 0, '|---|---|'),
-  latex: (grid: Grid): string[] => [
-    '\\begin{tabular}{lllll}',
-    ...joinCells(grid, ' & ').map((row) => `${row} \\\\ \\hline`),
-    '\\end{tabular}',
-  ],
-};
-const NAMES = [
-  ['S1', 'S2', 'S3'],
-  ['Server 1', 'Server 2', 'Server 3'],
-  ['A', 'B', 'C'],
-  ['Alice', 'Bob', 'Carol'],
-  ['us-east', 'us-west', 'asia'],
-  ['leader', '(a)', '(b)'],
-];
 
 const tables = fc.record({
   format: fc.constantFrom(...(Object.keys(WRITERS) as (keyof typeof WRITERS)[])),
   names: fc.constantFrom(...NAMES),
   corner: fc.constantFrom(null, '', 'Node', 'index'),
   entry: fc.constantFrom('2', '2:x', '2.1:x'),
-  values: fc.array(fc.constantFrom('put', 'inc', 'x', 'y', 'X', 'Add', 'x?', '∞', 'no-op', 'x←y', 'чай'), { minLength: 1, maxLength: 4 }),
-  rowsWithoutBallots: fc.subarray([0, 1, 2], { minLength: 1 }),
+  values: fc.array(fc.constantFrom('put', 'inc', 'x', 'y', 'X', 'Add', 'x?', 'no-op', 'x←y', 'чай'), { minLength: 1, maxLength: 4 }),
+  rowsWithoutBallots: fc.subarray([0, 1, 2], { minLength: 1, maxLength: 2 }),
   protocol: fc.constantFrom('raft', 'multi-paxos'),
 });
 
-it('refuses any table in which some rows have values without ballots', () => {
+it('refuses any table in which only some rows have values without ballots', () => {
   fc.assert(
     fc.property(tables, ({ format, names, corner, entry, values, rowsWithoutBallots, protocol }) => {
       const headings = corner === null ? [] : [[corner, '1', '2', '3', '4']];
@@ -56,10 +28,6 @@ it('refuses any table in which some rows have values without ballots', () => {
 });
 
 it.each([
-  ['    1    2    3\nS1  put  inc  dec\nS2  put       dec', 'Line 2: found “put” without a ballot or term in “S1 put inc dec”'],
-  ['index 1 2 3 4 5\nS1 ∞ ∞ 4.2 ∞ ∞', 'Line 2: found “∞” without a ballot'],
-  ['1 2 3\nS1 x y z', 'Line 2: found “x” without a ballot'],
-  ['S1 S2 S3\nput put put\ninc inc get', 'Line 2: found “put” without a ballot'],
   ['S1,S2,S3\n1,1,1\ninc,inc,get', 'Line 3: found “inc” without a ballot'],
   ['1 1 2\n1 1\nput inc get', 'Line 3: found “inc” without a ballot'],
   ['S1,1,1\nS2,1,1\nS3 put inc get', 'Line 3: found “put” without a ballot'],
@@ -75,7 +43,7 @@ it.each([
 ])('names the line and the cause for %j', (text, error) => expect(() => tableFromText(text)).toThrow(error));
 
 it('suggests forms that it reads', () => {
-  expect(() => tableFromText('S1 put inc get')).toThrow('“S1 2:put - 3:get” (Paxos) or “S1 2 2 3” (Raft)');
+  expect(() => tableFromText('Alice 1 1\nBob 1\nCarol put inc get')).toThrow('“S1 2:put - 3:get” (Paxos) or “S1 2 2 3” (Raft)');
   expect(tableFromText('S1 2:put - 3:get').protocol).toBe('multi-paxos');
   expect(tableFromText('S1 2 2 3\n# S2 put inc get').protocol).toBe('raft');
 });

@@ -1,5 +1,5 @@
 // Refuses a table if a line that the reader would ignore is a row of data, because the answers would then be about another table. The
-// reader recognizes entries by their ballots, so such a row usually has values only, as in `S1 put inc get`.
+// reader recognizes entries by their ballots, so such a row usually has values only, as `S3 put inc` has below `S2 1:put 1:inc`.
 import { familyOf, isRole } from './node-rows.ts';
 import { isComment, isProse, REMARK_ADVICE, stripAnyMarkup } from './prose.ts';
 import { isBlankCell } from './table-grid.ts';

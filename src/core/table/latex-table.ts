@@ -37,6 +37,7 @@ const SYMBOLS = byName([
   ...Object.entries({ varepsilon: 'ϵ', varphi: 'ϕ', vartheta: 'ϑ', ell: 'ℓ', infty: '∞', langle: '⟨', rangle: '⟩', prime: "'", cdot: '·' }),
   ...Object.entries({ 'bot perp': '⊥', 'emptyset varnothing': '∅', 'gets leftarrow': '←', 'textendash textemdash': '–', 'ast star': '*' }),
   ...Object.entries({ 'dag dagger': '†', 'ddag ddagger': '‡', textsubscript: '_', textsuperscript: '^', colon: ':' }),
+  ...Object.entries({ 'to rightarrow': '→', checkmark: '✓' }),
   ['quad qquad enspace thinspace newline \\ , ; :', ' '],
   ...Array.from('_&%#${}', (character) => [character, character] as const),
 ]);
@@ -186,5 +187,5 @@ export function splitLatexTable(lines: readonly string[]): SplitText {
   const end = before.length + reader.position;
   const outside = `${before}${'\n'.repeat(countLineBreaks(source.slice(before.length, end)))} ${source.slice(end)}`.split('\n');
   const ignored = outside.map((text, i) => ({ line: i + 1, text: /^\s*%/.test(lines[i]!) ? lines[i]! : text }));
-  return { format: 'spreadsheet', rows, ignored: [...ignored.filter(({ text }) => text.trim() !== ''), ...reader.remarks], notes: [] };
+  return { format: 'spreadsheet', rows, ignored: [...ignored.filter(({ text }) => text.trim() !== ''), ...reader.remarks] };
 }

@@ -1,5 +1,6 @@
 // Decides which rows of a table are nodes. Any other row is ignored if it is a remark, and refused if it has entries.
-import { isBlankCell } from './table-grid.ts';
+import { isProse } from './prose.ts';
+import { isBlankCell, splitUnnumberedVote } from './table-grid.ts';
 import { isEntry, isName, NODE_NAME, plainName, quote, refuse, splitNumberedName, type SourceLine, type TextRow } from './table-source.ts';
 
 interface NodeRows {
@@ -17,9 +18,9 @@ const MAX_NAME_CHARACTERS = 24;
 
 const nameOf = ({ cells }: TextRow): string => cells[0]!;
 const otherCellsOf = ({ cells }: TextRow): string[] => cells.slice(1).filter((cell) => cell !== '');
-const isDatum = (cell: string): boolean => /[\d[{]|^\?$/.test(cell) || isBlankCell(cell);
+const isDatum = (cell: string): boolean => /[\d[{]|^\?$/.test(cell) || isBlankCell(cell) || splitUnnumberedVote(cell) !== null;
 export const isPageNumber = (row: TextRow): boolean => nameOf(row) !== '' && PAGE_NUMBER.test(row.cells.join(' ').trim());
-const canBeName = (name: string): boolean =>
+export const canBeName = (name: string): boolean =>
   name.length <= MAX_NAME_CHARACTERS && name.split(' ').length <= 3 && !/^(total|sum)$|[:：].|\d \d|^[^\p{L}\d(]/iu.test(name);
 
 /** True if the cells after the first hold entries, with at most `extraWords` more words than entries. */
@@ -45,14 +46,16 @@ export function checkIsRemark({ line, text }: SourceLine): void {
     refuse(line, quote(text), 'the same separators as in the other rows');
 }
 
-/** `hasNameHeading` says that the first column holds names, even if they are numbers. */
-export function selectNodeRows(rows: readonly TextRow[], hasNameHeading: boolean): NodeRows {
-  const named = rows.filter((row) => (isName(nameOf(row)) || (hasNameHeading && nameOf(row) !== '')) && !isRemark(row));
+/** The heading of the first column. Under `name`, the cells are names even if they are numbers. */
+type FirstHeading = 'none' | 'name' | 'other';
+
+export function selectNodeRows(rows: readonly TextRow[], heading: FirstHeading): NodeRows {
+  const named = rows.filter((row) => (isName(nameOf(row)) || (heading === 'name' && nameOf(row) !== '')) && !isRemark(row));
   const unnamed = rows.filter((row) => !isName(nameOf(row)) && !isRemark(row) && !named.includes(row));
   const counted = named.filter((row) => hasEntries(row)).length > 1 ? unnamed.filter((row) => !isPageNumber(row)) : unnamed;
   const hasNames = named.some((row) => NODE_NAME.test(nameOf(row))) || named.length > counted.length;
   const notes: string[] = [];
-  const nodes = hasNames ? selectNamedRows(rows, named, hasNameHeading, notes) : selectUnnamedRows(rows, notes);
+  const nodes = hasNames ? selectNamedRows(rows, named, heading, notes) : selectUnnamedRows(rows, notes);
   for (const row of rows) if (!nodes.includes(row) && otherCellsOf(row).length === 0) checkIsRemark(row);
   const merged = nodes.find(({ mergedCell }) => mergedCell !== undefined && !isBlankCell(mergedCell));
   if (merged !== undefined) refuse(merged.line, `${quote(merged.mergedCell!)} in a merged cell`, 'one cell for each node and slot');
@@ -79,7 +82,30 @@ function selectUnnamedRows(rows: readonly TextRow[], notes: string[]): TextRow[]
   return nodes;
 }
 
-function selectNamedRows(rows: readonly TextRow[], named: readonly TextRow[], hasNameHeading: boolean, notes: string[]): TextRow[] {
+/** True for a word, or a word and a number, such as `Vorlesung 2`. */
+const couldBeTitle = (row: TextRow): boolean =>
+  (row.spans === undefined ? otherCellsOf(row).length === 0 && /^\p{L}+\d*$/u.test(nameOf(row)) : /^\p{L}+ ?\d*$/u.test(row.text.trim())) &&
+  !NODE_NAME.test(nameOf(row)) &&
+  !isRole(nameOf(row));
+
+/** Compares a possible title with the rows below it, and refuses it if it fits them neither as a title nor as a log. */
+function isTitle(row: TextRow, below: readonly TextRow[]): boolean {
+  if (below.length < 2) return false;
+  const hasNumber = otherCellsOf(row).length > 0;
+  const isSetApart = below[0]!.line - row.line > below[1]!.line - below[0]!.line;
+  const hasOtherForm = ({ text, cells }: TextRow): boolean => /^[^\s,;]+:\s|\[/.test(text) || (hasNumber && !/^(\d+|-)$/.test(cells[1]!));
+  if ((isSetApart && !row.text.includes('|')) || isProse(row.text) || below.every(hasOtherForm)) return true;
+  if (hasNumber && below.some(({ cells }) => cells[1] === row.cells[1]) && below.every((other) => familyOf(nameOf(other)) === null))
+    return false;
+  if (below.every(couldBeTitle)) return false;
+  return refuse(
+    row.line,
+    `${quote(row.text)}, which could be a title or a log`,
+    `“# ” before a title, a colon after a node’s name, or - for an empty log`,
+  );
+}
+
+function selectNamedRows(rows: readonly TextRow[], named: readonly TextRow[], heading: FirstHeading, notes: string[]): TextRow[] {
   const filled = named.filter((row) => hasEntries(row, 1) && !isPageNumber(row));
   const familyRows = (row: TextRow): TextRow[] => {
     const family = familyOf(nameOf(row));
@@ -105,17 +131,28 @@ function selectNamedRows(rows: readonly TextRow[], named: readonly TextRow[], ha
     // A first row such as `Knoten 1 2 3` or `Server 0 1 2` could hold headings.
     const countsUp = row === filled[0] && row.cells.length > 2 && otherCellsOf(row).every((cell, i) => cell === String(i + 1));
     if (isInFamily(row)) return !(countsUp && row.spans !== undefined && name.endsWith(' 0')) || doubt(row);
+    if (row === named[0] && heading === 'none' && couldBeTitle(row) && (example === undefined || !isAlone))
+      return (
+        !isTitle(
+          row,
+          filled.filter((other) => other !== row),
+        ) && doubt(row)
+      );
     if (isRemark(row) || !hasEntries(row, example === undefined ? 1 : 0)) {
       if (!isAlone || !named.includes(row)) return false;
       if (isRole(name) || /\]\s*$/.test(row.text) || (NODE_NAME.test(name) && example === undefined)) return true;
       if (example !== undefined) return /^\S+\d$/.test(name) && refuse(row.line, quote(row.text), `${expected}. Write - for an empty log`);
       // Several words before the first node or after the last one are a title.
-      const isAmongNodes = (hasNameHeading || row !== named[0]) && (row !== named.at(-1) || /:\s*$/.test(row.text));
+      const isAmongNodes = (heading === 'name' || row !== named[0]) && (row !== named.at(-1) || /:\s*$/.test(row.text));
       return (!name.includes(' ') || isAmongNodes || filled.every((other) => nameOf(other).includes(' '))) && doubt(row);
     }
     if (named.includes(row) && isRole(name)) return true;
     // The last row, such as `Sivu 7`, could be a page number.
-    const endsPage = row === filled.at(-1) && row.spans?.length === 2 && /^\d+$/.test(row.cells[1]!);
+    const endsPage =
+      row === filled.at(-1) &&
+      row.spans?.length === 2 &&
+      /^\d+$/.test(row.cells[1]!) &&
+      !filled.some((other) => other !== row && other.cells[1] === row.cells[1]);
     if (named.includes(row) && canBeName(name) && example === undefined)
       return !(countsUp || endsPage) || NODE_NAME.test(name) || doubt(row);
     return named.includes(row) && familyOf(name) !== null ? doubt(row) : refuse(row.line, quote(row.text), expected);

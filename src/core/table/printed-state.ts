@@ -2,7 +2,7 @@
 import { formatWordList } from '../../base/index.ts';
 import { isBlankCell } from './table-grid.ts';
 import { countLineBreaks, parseHeading, quote, refuse, type Column, type SourceLine, type TextRow } from './table-source.ts';
-import { normalizeValue } from './table-value.ts';
+import { toOneWord } from './table-value.ts';
 
 interface Field {
   /** '' for a field that has only a position. */
@@ -131,8 +131,10 @@ function splitCluster(statement: Statement): readonly Statement[] {
 }
 
 /** Returns a row of the variables' names and a row for each statement, or null if the text is not printed state. */
-export function splitPrintedState(lines: readonly string[]): TextRow[] | null {
-  const statements = splitOutermost(lines.join('\n'), '\n').map(({ text, lineOffset }) => readStatement({ line: lineOffset + 1, text }));
+export function splitPrintedState(lines: readonly SourceLine[]): TextRow[] | null {
+  const statements = splitOutermost(lines.map(({ text }) => text).join('\n'), '\n').map(({ text, lineOffset }) =>
+    readStatement({ line: lines[lineOffset]!.line, text }),
+  );
   const states = statements.filter(({ state }) => state !== null);
   if (!states.some(({ text }) => PRINTED_SIGN.test(text) || /[=\n]|\[\[|[a-z]:\S|log: /i.test(text))) return null;
   // A row of values under headings, such as `S1 3 [{1 7}]`, is not a statement.
@@ -166,8 +168,6 @@ function toCell(key: string, text: string): string {
     })`;
   return kind === 'value' ? toOneWord(PRINTED_SIGN.test(text) ? toValue(text) : text) : kind === 'vote' ? text : toBallot(text);
 }
-
-const toOneWord = (value: string): string => normalizeValue(value) ?? value.replace(/\s+/g, '_');
 
 interface PrintedLogs {
   /** Each node's entries by their index, as the text numbers them. */

@@ -17,6 +17,25 @@ const SENTENCE_END = /[\p{L}\d)][.:?!。？](?<!\b[a-z]\?)[\s"*_,;|]*$/u;
 export const isProse = (text: string): boolean =>
   SENTENCE_END.test(text) || text.split(/[^\p{L}\d-]+/u).some((word) => PROSE_WORDS.has(word.toLowerCase()));
 
+const TITLE_WORDS = [
+  'quiz|exam|midterm|final|test|exercise|example|homework|hw|assignment|problem|problem set|question|task|lab|tutorial|sheet|worksheet',
+  'lecture|lesson|slide|chapter|section|part|week|day|scenario|case|step|variant|version|solution|spring|summer|fall|autumn|winter',
+  'aufgabe|übung|blatt|klausur|beispiel|exercice|exemple|examen|ejercicio|ejemplo|pregunta|esercizio|exercício|задача|задание',
+].join('|');
+const NUMBERED_TITLE = new RegExp(
+  String.raw`^[\s|,;"*_]*(?:\p{L}{1,20} )?(?:${TITLE_WORDS})[ ,;\t]#?\d{1,4}(?:\.\d{1,2})?[a-z]?(?:[\s|,;:."*_]*|[:. –—-]{1,3}\(?\p{L}{4}[^\d[]*)$`,
+  'iu',
+);
+
+/** True for a line such as `Quiz 2` or `Lab 3: Raft`, which would otherwise be a node and its log. */
+export const isNumberedTitle = (text: string): boolean => NUMBERED_TITLE.test(text);
+
+/** True for a text that mentions a node's role or health, or the status of an entry. */
+export const mentionsStatus = (text: string): boolean =>
+  /\b(leader|follower|candidate|primary|backup|crash(e[sd])?|down|dead|failed|alive|o(n|ff)line|slow|stale|behind|lagging|partitioned|isolated|disconnected|unreachable|unavailable|no (response|reply|data)|restarted|(un)?committed|chosen)\b/i.test(
+    text,
+  );
+
 /** True for a line that its author has marked as no part of the table. */
 export const isComment = (text: string): boolean => /^\s*(#+ |\/\/|%|\\(caption|footnote)\b)/.test(text);
 

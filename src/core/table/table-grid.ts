@@ -4,7 +4,7 @@ import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { NO_BALLOT, type Ballot } from '../../consensus/index.ts';
 import { hasTerms, type LogTable, type TableEntry, type TableRow } from './log-table.ts';
 import { displayNotationOf } from './table-notation.ts';
-import { formatTableBallot, normalizeValue, parseTableBallot } from './table-value.ts';
+import { formatTableBallot, normalizeValue, parseTableBallot, toOneWord } from './table-value.ts';
 import type { HasProtocolName } from '../sim/protocol-registry.ts';
 
 export const MAX_CELL_CHARACTERS = 100;
@@ -57,22 +57,47 @@ export interface WrittenEntry extends WrittenBallot {
   readonly value: string | null;
 }
 
+/** Makes one word of a quoted value of several words, such as `"set x 1"`. */
+const joinQuotedWords = (text: string): string =>
+  text.replace(/(?<![^\s,:(⟨<])["“'‘]([^\s"”'’]+(?: [^\s"”'’]+)+)["”'’](?![^\s,@)⟩>])/, (_, words: string) => toOneWord(words));
+
+/** The numbers of `(5, 3, x)` could be a promise and a ballot, a round and an owner, or a term and an index. */
+const isTriple = (text: string): boolean =>
+  /^[(⟨<] ?(\d[\d.]*, ?\d[\d.]*,[^,]+|[^,(]+, ?\d[\d.]*, ?\d[\d.]*|\d[\d.]*,[^,(]+, ?\d[\d.]*)[)⟩>]$/.test(text);
+
+/** A vote whose ballot is `?` if it is unknown, or `∞` if the node knows that the value is chosen. */
+export interface UnnumberedVote {
+  readonly isChosen: boolean;
+  readonly value: string | null;
+}
+
+/** Splits `?:x`, `∞`, or any spelling of an entry with `∞` as its ballot. */
+export function splitUnnumberedVote(text: string): UnnumberedVote | null {
+  if (text.length > MAX_CELL_CHARACTERS || !/^\?:|∞|inf/i.test(text) || splitEntryCell(text, false) !== null) return null;
+  const numbered = text.replace(/^\?(?=:)|∞|\binf(inity)?\b/i, '1');
+  const entry = numbered === '1' ? { value: null } : splitEntryCell(numbered, false);
+  return entry && { isChosen: !text.startsWith('?:'), value: entry.value };
+}
+
 /**
  * Splits an entry such as `3.1 x`, `3:x`, `(3, x)`, `x@3`, `x in 3` or `x (3.1)`. With terms, the value is optional. Returns null if the
  * text is not an entry.
  */
 export function splitEntryCell(text: string, terms: boolean): WrittenEntry | null {
   if (text.length > MAX_CELL_CHARACTERS) return null;
-  const inner = text
+  if (isTriple(text)) return null;
+  const inner = joinQuotedWords(text)
     .trim()
     .replace(/^[(⟨<](.*)[)⟩>]$/s, '$1')
     .replace(/\s+/g, ' ')
     .trim()
-    .replace(/^term ?(?=\d)/i, (word) => (terms ? '' : word))
+    .replace(/^(term ?[=:]? ?|T ?= ?)(?=\d)/i, (word) => (terms ? '' : word))
     .replace(/^[(⟨<](\d+), ?(\w+)[)⟩>]/, '$1.$2');
   const ballotFirst = /^([^ ,:;]+)(?:(?:[,:;] ?| [,:;] | )(.+))?$/.exec(inner);
   const valueFirst = /^(.+?)(?: in | ?[@,] ?| | ?(?=\())\(?([^ ,@()]+)\)?$/.exec(inner);
-  return toEntry(ballotFirst?.[1], ballotFirst?.[2], terms) ?? toEntry(valueFirst?.[2], valueFirst?.[1], terms);
+  // The last argument of `put(x,1)` is not a ballot.
+  const isCall = /\([^)]*$/.test(valueFirst?.[1] ?? '');
+  return toEntry(ballotFirst?.[1], ballotFirst?.[2], terms) ?? (isCall ? null : toEntry(valueFirst?.[2], valueFirst?.[1], terms));
 }
 
 function toEntry(ballotText: string | undefined, valueText: string | undefined, terms: boolean): WrittenEntry | null {
@@ -142,12 +167,13 @@ function describeExpectedEntry(found: string, terms: boolean): string {
   // Some lectures write ∞ as the ballot of a vote that the node knows to be chosen.
   if (!terms && /^\(?∞/.test(found))
     return `the ${phrase('ballot')} ${byVocabulary('in which', 'with which')} the value was chosen in place of ∞, such as 3:x`;
+  if (isTriple(found)) return 'a heading that names the three parts, such as (promised, ballot, value), or an entry such as 3:x';
   const value = found.split(' ').length > 2 ? 'one-word value' : 'value';
   return terms ? `a term and an optional ${value}, such as 3 or 3:x` : `a ${phrase('ballot')} and a ${value}, such as 3:x or 3.1:x`;
 }
 
 /** Returns null if the promise is unknown, and undefined if the text is invalid. */
-function parsePromiseCell(text: string, terms: boolean, notation: Notation): Ballot | null | undefined {
+export function parsePromiseCell(text: string, terms: boolean, notation: Notation): Ballot | null | undefined {
   if (UNKNOWN.test(text)) return null;
   if (isBlankCell(text)) return terms ? null : NO_BALLOT;
   const written = splitBallotCell(text, terms);

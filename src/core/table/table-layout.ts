@@ -1,8 +1,19 @@
 // Finds the headings of a pasted table, puts each cell in its column, and turns a table with nodes as columns into one with nodes as rows.
 import { maxOf, minOf } from '../../base/index.ts';
 import { familyOf, hasEntries, isPageNumber, isRemark, isRole, selectNodeRows } from './node-rows.ts';
-import { isBlankCell, splitEntryCell } from './table-grid.ts';
-import { isEntry, isName, NODE_NAME, parseHeading, quote, refuse, type Column, type SplitText, type TextRow } from './table-source.ts';
+import { isBlankCell } from './table-grid.ts';
+import {
+  isEntry,
+  isName,
+  isVote,
+  NODE_NAME,
+  parseHeading,
+  quote,
+  refuse,
+  type Column,
+  type SplitText,
+  type TextRow,
+} from './table-source.ts';
 
 export interface TableLayout {
   /** One column for each cell of the longest row. */
@@ -37,7 +48,10 @@ export function findTableLayout({ format, rows: given }: SplitText): TableLayout
   // A table that runs over several pages repeats its headings. A row of numbers may be a log instead.
   const repeated = headingRows.map(({ cells }) => cells.join()).filter((text) => !/^\d[\d,]*$/.test(text));
   const body = all.slice(first).filter(({ cells }) => !repeated.includes(cells.join()));
-  const { nodes, hasNames, notes } = selectNodeRows(body, headings !== undefined && kindOf(headings.cells[0]) === 'name');
+  const { nodes, hasNames, notes } = selectNodeRows(
+    body,
+    headings === undefined ? 'none' : kindOf(headings.cells[0]) === 'name' ? 'name' : 'other',
+  );
   const { columns, aligned } =
     headings === undefined
       ? numberColumns(nodes, hasNames, all[all.indexOf(nodes[0]!) - 1])
@@ -239,11 +253,7 @@ function withValuesJoined(row: TextRow): TextRow {
   const { cells, spans } = row;
   if (spans === undefined) return row;
   const isValue = (i: number): boolean =>
-    i > 1 &&
-    spans[i]?.[0] === spans[i - 1]![1] + 1 &&
-    isName(cells[i]) &&
-    !isName(cells[i - 1]) &&
-    splitEntryCell(`${cells[i - 1]!} ${cells[i]!}`, false) !== null;
+    i > 1 && spans[i]?.[0] === spans[i - 1]![1] + 1 && isName(cells[i]) && !isName(cells[i - 1]) && isVote(`${cells[i - 1]!} ${cells[i]!}`);
   const starts = [...cells.keys()].filter((i) => !isValue(i));
   return {
     ...row,

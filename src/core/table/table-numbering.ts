@@ -1,7 +1,7 @@
 // Gives the nodes of a pasted table the numbers from 1, and renumbers the votes, ballots and terms to match.
 import { maxOf, formatNodeList, formatWordList, type NodeId, type Notation } from '../../base/index.ts';
 import { MAX_TABLE_NODES } from './log-table.ts';
-import { isBlankCell, splitBallotCell, splitEntryCell, type WrittenBallot, type WrittenEntry } from './table-grid.ts';
+import { isBlankCell, splitBallotCell, splitEntryCell, splitUnnumberedVote, type WrittenBallot, type WrittenEntry } from './table-grid.ts';
 import { plainName, quote, refuse, splitNumberedName } from './table-source.ts';
 import { isPlainValue } from './table-value.ts';
 
@@ -91,7 +91,9 @@ export function renumberTable(rows: readonly NodeCells[], terms: boolean, hasOwn
     shift > 0 ? `The text counts ${terms ? 'terms' : 'rounds'} from 0, so each is 1 higher here.` : '',
   ];
   const ownersAreNumbers = [...ownerNodes].every(([owner, node]) => owner === String(node));
-  const hasPlainValues = rows.some((row) => entriesOf(row, terms).some((entry) => isPlainValue(entry?.value ?? null)));
+  const hasPlainValues = rows.some((row) =>
+    [...entriesOf(row, terms), ...row.log.map(splitUnnumberedVote)].some((entry) => isPlainValue(entry?.value ?? null)),
+  );
   const notation: Notation = {
     // Owners that are not the nodes' numbers are shown by name, as in `3.S0`.
     ...(ownerNodes.size > 0 &&

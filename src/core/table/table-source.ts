@@ -1,6 +1,6 @@
 // The lines and rows of a table's text, and the error with which every stage of the reader refuses a text.
 import { errorResult, ok, truncateText, type Result } from '../../base/index.ts';
-import { isBlankCell, splitEntryCell } from './table-grid.ts';
+import { isBlankCell, splitEntryCell, splitUnnumberedVote } from './table-grid.ts';
 
 export interface SourceLine {
   /** Counts from 1. In a workbook, it is the number of the row. */
@@ -12,6 +12,8 @@ export interface TextRow extends SourceLine {
   readonly cells: readonly string[];
   /** In a row of words, the start and the end of each cell within the line. */
   readonly spans?: readonly (readonly [number, number])[];
+  /** In a row of words, the offsets of the words that follow a comma or an opening square bracket. */
+  readonly itemStarts?: ReadonlySet<number>;
   /** The text of a cell that spans several rows or columns, which only a heading or a remark may do. */
   readonly mergedCell?: string | undefined;
 }
@@ -20,7 +22,22 @@ export interface SplitText {
   readonly format: 'markdown' | 'spreadsheet' | 'words';
   readonly rows: readonly TextRow[];
   readonly ignored: readonly SourceLine[];
-  readonly notes: readonly string[];
+}
+
+/** The cells of a text in any format, without its annotations. */
+export interface CellGrid extends SplitText {
+  /** The remarks that were removed from lines. */
+  readonly remarks: readonly SourceLine[];
+  /** The headings of the columns that were removed. */
+  readonly ignoredColumns: readonly string[];
+}
+
+/** What the cells of a grid hold: log entries or messages. */
+export interface CellSyntax {
+  /** True if spaces and printed lists separate cells. Otherwise, a line without the table's separators is one cell. */
+  readonly splitsWords: boolean;
+  /** True for a text that must not be ignored as a remark. */
+  readonly isData: (text: string) => boolean;
 }
 
 export class TableTextError extends Error {}
@@ -65,6 +82,8 @@ export interface Column {
   readonly line?: number | undefined;
 }
 
+export const REMARK_HEADING = /^(note|comment|remark|explanation|description|reason)s?$/i;
+
 /** Heading patterns, matched without case, spaces and punctuation. They include the variable names of the best-known papers. */
 const HEADINGS: readonly (readonly [RegExp, Column['kind']])[] = [
   [/^((node|server|acceptor|replica|peer|process)s?(id|name)?|name|id|me|slot|(log)?index|)$/, 'name'],
@@ -75,7 +94,8 @@ const HEADINGS: readonly (readonly [RegExp, Column['kind']])[] = [
   [/^((vote|accepted)?value|acceptedv|maxv?val|va|v?val|command|cmd)$/, 'value'],
   [/^(logs?|entries|terms)$/, 'log'],
   [/^(last|highest)?(vote|voted|accepted)$/, 'vote'],
-  [/^(role|state|status|(commit|next|match|firstunchosen)index|lastapplied|notes?|comments?|remarks?)$/, 'ignored'],
+  [/^(role|state|status|(commit|next|match|firstunchosen)index|lastapplied)$/, 'ignored'],
+  [REMARK_HEADING, 'ignored'],
 ];
 
 export function parseHeading(heading: string): Column | null {
@@ -93,7 +113,8 @@ export function parseHeading(heading: string): Column | null {
 export const NODE_NAME =
   /^(\(?[a-z]\)?|leader|([nspar]|node|server|acceptor|replica|follower|peer)[ _]?\d+|(node|server|acceptor|replica|follower) \(?[a-z]\)?):?$/i;
 
-export const isEntry = (text: string): boolean => splitEntryCell(text, true) !== null || splitEntryCell(text, false) !== null;
+export const isVote = (text: string): boolean => splitEntryCell(text, false) !== null || splitUnnumberedVote(text) !== null;
+export const isEntry = (text: string): boolean => splitEntryCell(text, true) !== null || isVote(text);
 
 /** A long word before a number, as in `Machine 1`, is a name although it could also be a value and a ballot. */
 export const isName = (text = ''): boolean =>

@@ -305,7 +305,6 @@ it.each([
   ['Acceptor,seen,taken,content\nA,5,3,x', 'Line 1, column 2: found the heading “seen”'],
   ['acceptor,maxBal,maxVBal,maxVal\na1,1,0,0', 'found “0 0”; expected a ballot of at least 1'],
   ['node,promised,1\nn1,3,3 set x 1', 'expected a ballot and a one-word value'],
-  ['n1 ∞:x 3.1:y\nn2 2.1:x', 'in place of ∞'],
   ['S1 S2\n1 1\n2', 'Write - in an empty cell'],
   ['S1,1\nS2,1\nTotal,2', 'Line 3: found “Total,2”; expected a row that starts with a node name, such as “S1”.'],
   ['S1 1 1\nS2 1\n1 2', 'Line 3: found “1 2”; expected a row that starts with a node name'],

@@ -12,13 +12,36 @@ import {
   type Result,
 } from '../../base/index.ts';
 import { protocolNames, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { assumeBallots, assumeValuesAndNodes, hasUnnumberedVotes } from './assumed-ballots.ts';
+import { splitTupleColumn } from './tuple-columns.ts';
+import { markValuesWithoutBallots } from './value-rows.ts';
 import { checkNoRowDiscarded } from './discarded-rows.ts';
+import {
+  dropPlaceholders,
+  expandIndexPairs,
+  expandTermNotations,
+  fillOmittedPrefix,
+  joinSplitEntries,
+  type Logs,
+} from './log-notations.ts';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, hasTerms } from './log-table.ts';
 import { readPrintedLogs } from './printed-state.ts';
+import { describeRemarks } from './row-remarks.ts';
+import { isProse, mentionsStatus } from './prose.ts';
 import { splitTableText } from './split-table-text.ts';
 import { gridToTable, isBlankCell, splitEntryCell, stateColumnsOf, type TableGrid } from './table-grid.ts';
 import { listTypedNames, namesToNotation, type NamedNode } from './table-notation.ts';
-import { catchRefusal, isEntry, TableTextError, toIgnoredLine, type Column, type SourceLine, type TextRow } from './table-source.ts';
+import {
+  catchRefusal,
+  isEntry,
+  TableTextError,
+  toIgnoredLine,
+  type CellGrid,
+  type CellSyntax,
+  type Column,
+  type SourceLine,
+  type TextRow,
+} from './table-source.ts';
 import { findTableLayout, type TableLayout } from './table-layout.ts';
 import { renumberTable, type NodeCells } from './table-numbering.ts';
 import type { ProtocolName } from '../sim/protocol-registry.ts';
@@ -45,6 +68,8 @@ export interface PastedTable {
   readonly cellError: string | null;
   /** True if the text fits both protocols, so that `grid` has the given default protocol. */
   readonly fitsBothProtocols: boolean;
+  /** True if the text omits ballots of the grid. The first notes of the reading state the assumption. */
+  readonly assumesBallots: boolean;
   readonly reading: TableReading;
   /** The names, the style of ballots and the values as the text has them. The cells of `grid` use the default notation. */
   readonly notation: Notation;
@@ -73,21 +98,39 @@ export function describeReading({ names, notes }: TableReading, notation: Notati
 export const describeAssumedProtocol = (grid: TableGrid): string =>
   `The table fits both protocols and is read as ${protocolUiTextsOf(grid).title}.`;
 
+/** Words that state a part of a node's disk, or stand in for it. */
+const STATE_WORDS =
+  /^\(?(no-?op|unknown|ditto|same\b|and \d+ more|etc\b|(current ?_?)?term\W{0,3}\d|promised?\W{0,3}\d|voted ?_?for|(n_?[pa]|min_?proposal|log) ?[=:])/i;
+
+function isLogData(text: string): boolean {
+  if (STATE_WORDS.test(text) || /\[|^\W*[\d∞]\S*$|\b\d[\d.]*:\p{L}|\p{L}@\d/u.test(text)) return true;
+  return (
+    !isProse(text) && !/\b(index|slot|entry)\b/i.test(text) && !mentionsStatus(text) && (isEntry(text) || /\b\d[\d.]*,? +\d/.test(text))
+  );
+}
+
+const LOG_SYNTAX: CellSyntax = { splitsWords: true, isData: isLogData };
+
 function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
-  const split = splitTableText(text);
+  const split = splitTableText(text, LOG_SYNTAX);
   if (split.rows.length > MAX_ROWS || split.rows.some(({ cells }) => cells.length > MAX_COLUMNS)) throw new TableTextError(TOO_LARGE);
-  const found = findTableLayout(split);
+  const found = findTableLayout({ ...split, rows: markValuesWithoutBallots(splitTupleColumn(split.rows)) });
   const ignored = [...split.ignored, ...found.ignored].sort((a, b) => a.line - b.line);
   checkNoRowDiscarded(found, ignored);
   const layout = expandPrintedLogs(withoutFootnoteMarks(found, ignored));
   const problem = findLayoutProblem(layout);
   if (problem !== null) throw new TableTextError(problem);
-  const { rows: given, protocol, fitsBothProtocols, notes } = readLogs(layout, split.format === 'words', defaultProtocol);
+  const { rows: given, protocol, fitsBothProtocols, notes } = readLogs(layout, split, defaultProtocol);
   const hasOwnerZero = layout.rows.some(({ cells }) => cells.some((cell) => /\d(\.|, ?)0\b/.test(cell) && !/^\d+[.,]0+$/.test(cell)));
-  const { rows, notes: numberingNotes, notation: style } = renumberTable(given, hasTerms({ protocol }), hasOwnerZero);
-  const slots = Math.max(1, ...rows.map(({ log }) => log.length));
+  const slots = Math.max(1, ...given.map(({ log }) => log.length));
   if (slots > MAX_TABLE_SLOTS) throw new TableTextError(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
-  const byNode = Array.from({ length: maxOf(rows.map(({ node }) => node)) }, (_, i) => rows.find(({ node }) => node === i + 1));
+  const assumesBallots = !hasTerms({ protocol }) && given.some(({ log }) => hasUnnumberedVotes(log));
+  const completed = assumesBallots ? assumeValuesAndNodes(given) : { rows: given, notes: [] };
+  const { rows: numbered, notes: numberingNotes, notation: style } = renumberTable(completed.rows, hasTerms({ protocol }), hasOwnerZero);
+  const nodes = maxOf(numbered.map(({ node }) => node));
+  const { rows, notes: ballotNotes } = assumesBallots ? assumeBallots(numbered, nodes) : { rows: numbered, notes: [] };
+  const assumptions = [...ballotNotes, ...completed.notes];
+  const byNode = Array.from({ length: nodes }, (_, i) => rows.find(({ node }) => node === i + 1));
   const cells = byNode.map((row) => {
     const entries = Array.from({ length: slots }, (_, slot) => row?.log[slot] ?? '').map((cell) => (isBlankCell(cell) ? '' : cell));
     return [...[row?.promised ?? '', row?.votedFor ?? ''].slice(0, stateColumnsOf({ protocol }).length), ...entries];
@@ -99,11 +142,20 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const reading = {
     names: rows.flatMap(({ name, node }) => (name === '' ? [] : { name, node })),
     ignoredLines: ignored.map(toIgnoredLine),
-    notes: [...split.notes, ...layout.notes, ...missing, ...notes, ...numberingNotes].filter((note) => note !== ''),
+    notes: [...assumptions, ...describeRemarks(split, ignored), ...layout.notes, ...missing, ...notes, ...numberingNotes].filter(
+      (note) => note !== '',
+    ),
   };
   const line = invalid && (findColumn(layout.columns, grid, invalid.column)?.line ?? byNode[invalid.row]!.line);
   const notation = { ...namesToNotation(listTypedNames(reading.names)), ...style };
-  return { grid, fitsBothProtocols, reading, notation, cellError: invalid === undefined ? null : `Line ${line!}, ${invalid.message}` };
+  return {
+    grid,
+    fitsBothProtocols,
+    assumesBallots,
+    reading,
+    notation,
+    cellError: invalid === undefined ? null : `Line ${line!}, ${invalid.message}`,
+  };
 }
 
 /** Returns the text's column for a column of the grid. */
@@ -151,18 +203,18 @@ interface ReadLogs {
   readonly notes: readonly string[];
 }
 
-function readLogs(layout: ReturnType<typeof expandPrintedLogs>, isWords: boolean, defaultProtocol: ProtocolName): ReadLogs {
+function readLogs(layout: ReturnType<typeof expandPrintedLogs>, split: CellGrid, defaultProtocol: ProtocolName): ReadLogs {
   const { columns } = layout;
   const isZeroBased = slotNumbersOf(columns).includes(0);
   const slots = slotNumbersOf(columns).map((slot) => (isZeroBased ? slot + 1 : slot));
   const rows = layout.rows.map((row) => readNodeCells(row, columns, slots));
   if (rows.some(({ log }) => log.length > MAX_COLUMNS)) throw new TableTextError(TOO_LARGE);
   const given = rows.map(({ log }) => log);
-  const joined = isWords || slots.length === 0 ? joinSplitEntries(given) : given;
+  const joined = split.format === 'words' || slots.length === 0 ? joinSplitEntries(given) : given;
   const expanded = expandTermNotations(joined);
   const terms = detectTerms(columns, expanded.logs, layout.terms ?? null);
   const protocol = protocolNames().find((name) => hasTerms({ protocol: name }) === terms) ?? defaultProtocol;
-  const ignored = columns.flatMap(({ kind, heading }) => (kind === 'ignored' ? heading! : []));
+  const ignored = [...split.ignoredColumns, ...columns.flatMap(({ kind, heading }) => (kind === 'ignored' ? heading! : []))];
   const columnsNote = ignored.length > 0 ? `Ignored columns: ${ignored.join(', ')}. The answers use only the state on disk.` : '';
   const zeroNote = isZeroBased ? 'The text counts from 0, so every position is 1 higher here.' : '';
   const finish = (logs: Logs, ...notes: string[]): ReadLogs => ({
@@ -226,7 +278,7 @@ function readNodeCells({ line, cells }: TextRow, columns: readonly Column[], slo
   });
   const entries = [...cellsOf('slot'), ...paired];
   const numbered = Array.from({ length: Math.max(0, ...slots) }, (_, i) => entries[slots.indexOf(i + 1)] ?? '');
-  const listed = cellsOf('log').flatMap((text) => text.match(/\([^()]{0,100}\)|[^\s,[\]]+/g) ?? '');
+  const listed = cellsOf('log').flatMap((text) => text.match(/^\?:[^?]+$|\([^()]{0,100}\)|(?:"[^"]{1,40}"|[^\s,[\]])+/g) ?? '');
   return {
     line,
     name: (cellsOf('name')[0] ?? '').replace(/:$/, ''),
@@ -239,91 +291,11 @@ function readNodeCells({ line, cells }: TextRow, columns: readonly Column[], slo
 /** Returns whether the table has terms and not ballots, or null if it could have either. */
 function detectTerms(columns: readonly Column[], logs: Logs, printedTerms: boolean | null): boolean | null {
   if (columns.some(({ kind, heading }) => kind === 'term' || kind === 'votedFor' || /^term$/i.test(heading ?? ''))) return true;
-  if (columns.some(({ kind }) => kind === 'promised' || kind === 'ballot')) return false;
+  if (columns.some(({ kind }) => kind === 'promised' || kind === 'ballot') || logs.some(hasUnnumberedVotes)) return false;
   if (printedTerms !== null) return printedTerms;
   const entries = logs.flat().filter((text) => !isBlankCell(text));
   const [asTerms, asBallots] = [true, false].map((terms) => entries.filter((text) => splitEntryCell(text, terms) !== null).length);
   if (asTerms !== asBallots) return asTerms! > asBallots!;
   const hasGap = logs.some((log) => log.some((text, i) => i > 0 && !isBlankCell(text) && isBlankCell(log[i - 1]!)));
   return hasGap ? false : null;
-}
-
-// Rewrites the notations that courses use for whole logs, so that each cell holds one entry. A notation applies only if every log fits it.
-
-/** The cells of each node's log. Element 0 of a log is slot 1. */
-type Logs = readonly (readonly string[])[];
-
-interface RewrittenLogs {
-  readonly logs: Logs;
-  /** Tells the user how the logs were read. Empty if there was only one way to read them. */
-  readonly note: string;
-}
-
-const filledCells = (log: readonly string[]): string[] => log.filter((text) => !isBlankCell(text));
-
-/** Reads `3.1 x`, which spaces have split into two cells, as one entry. */
-function joinSplitEntries(logs: Logs): Logs {
-  const isValue = (text: string): boolean => /^\p{L}/u.test(text) && !isBlankCell(text) && !isEntry(text);
-  const joined = logs.map((log) =>
-    log.flatMap((text, i) => (i > 0 && isValue(text) ? [] : [isValue(log[i + 1] ?? '') ? `${text} ${log[i + 1]!}` : text])),
-  );
-  const isLossless = joined.flat().join(' ') === logs.flat().join(' ');
-  return isLossless && filledCells(joined.flat()).every((text) => splitEntryCell(text, false) !== null) ? joined : logs;
-}
-
-/** Reads Raft logs that are written as `1.1 1.2 4.3` (term and index) or as `114` (one digit for each term). Paxos has no such cells. */
-function expandTermNotations(logs: Logs): RewrittenLogs {
-  const terms = termsBesideIndexes(logs, /^(?<term>\d+)\.(?<index>\d+)$/);
-  if (terms !== null) return { logs: terms, note: '' };
-  const words = logs.map((log) => log[0] ?? '').map((word) => (isBlankCell(word) ? '' : word));
-  const isCompact =
-    logs.every((log) => filledCells(log.slice(1)).length === 0) &&
-    words.every((word) => word.length <= MAX_TABLE_SLOTS && /^1*2*3*4*5*6*7*8*9*$/.test(word)) &&
-    words.some((word) => word.length > 2);
-  return isCompact
-    ? { logs: words.map((word) => word.split('')), note: 'Each digit is read as the term of one entry.' }
-    : { logs, note: '' };
-}
-
-/** Reads Raft entries that are written as pairs of an index and a term. In Paxos, such a pair is a ballot and a value. */
-function expandIndexPairs(logs: Logs): RewrittenLogs {
-  const notations = [
-    [/^[(⟨<](?<index>\d+), ?(?<term>\d+)[)⟩>]$/, '(index, term)'],
-    [/^[(⟨<](?<term>\d+), ?(?<index>\d+)[)⟩>]$/, '(term, index)'],
-  ] as const;
-  for (const [pattern, name] of notations) {
-    const terms = logs.some((log) => filledCells(log).length > 1) ? termsBesideIndexes(logs, pattern) : null;
-    if (terms !== null) return { logs: terms, note: `Each pair is read as ${name}.` };
-  }
-  return { logs, note: '' };
-}
-
-/** Returns the terms if every entry matches the pattern and names its own index, or else null. */
-function termsBesideIndexes(logs: Logs, pattern: RegExp): Logs | null {
-  const fits = (text: string, i: number): boolean => isBlankCell(text) || pattern.exec(text)?.groups?.['index'] === String(i + 1);
-  return logs.every((log) => log.every(fits)) ? logs.map((log) => log.map((text) => text.replace(pattern, '$<term>'))) : null;
-}
-
-/** Gives Raft logs whose numbered columns start after index 1 the same earlier entries, with the lowest term of the first column. */
-function fillOmittedPrefix(logs: Logs, columnIndexes: readonly number[]): RewrittenLogs {
-  const first = Math.min(...columnIndexes);
-  const terms = logs.flatMap((log) => splitEntryCell(log[first - 1] ?? '', true)?.round ?? []);
-  if (first === 1 || terms.length === 0) return { logs, note: '' };
-  const term = Math.min(...terms);
-  return {
-    logs: logs.map((log) => log.map((text, i) => (i < first - 1 ? String(term) : text))),
-    note: `The text starts at index ${first}. Every log is assumed to have entries of term ${term} before that index.`,
-  };
-}
-
-/** Drops a first entry that every log has only to make the indexes start at 1. Many implementations of Raft keep such an entry. */
-function dropPlaceholders(logs: Logs): RewrittenLogs {
-  const isPlaceholder = (text = ''): boolean => isBlankCell(text) || /^t?0$/.test(text);
-  const hasPlaceholders = logs.every((log) => isPlaceholder(log[0]) && log[1] !== '0') && logs.some((log) => !isPlaceholder(log[1]));
-  return hasPlaceholders
-    ? {
-        logs: logs.map((log) => log.slice(1)),
-        note: 'The first entry of each log is empty or has term 0, and is ignored as a placeholder.',
-      }
-    : { logs, note: '' };
 }

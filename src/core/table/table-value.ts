@@ -31,6 +31,10 @@ export function normalizeValue(text: string): string | null {
   return operation === undefined ? null : operationToValue(operation);
 }
 
+/** Joins the words of a value that is not a command, as in `set_x_1`. */
+export const toOneWord = (value: string): string =>
+  normalizeValue(value) ?? normalizeValue(value.replace(/ ?← ?/, '←').replace(/ ?:?= ?/, '=')) ?? value.replace(/\s+/g, '_');
+
 /** True for a value such as `x`, which is neither a command nor a no-op. */
 export const isPlainValue = (value: string | null): boolean =>
   value !== null && parseOperation(value)?.key === BARE_VALUE_KEY && !/[= ]/.test(value);

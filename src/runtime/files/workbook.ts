@@ -1,7 +1,7 @@
 // Reads the sheets of an Excel workbook (.xlsx) as rows of text, for the readers that otherwise take CSV. The parser loads on demand.
 import { dsvFormat } from 'd3-dsv';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import type { CellValue, Sheet } from 'hucre';
+import type { CellValue, MergeRange, Sheet } from 'hucre';
 import { errorResult, ok, formatInteger, type Result } from '../../base/index.ts';
 import { findBinaryFormat, WORKBOOK_FORMAT } from './file-kinds.ts';
 
@@ -14,14 +14,24 @@ export interface WorkbookSheet {
    * time, `1-2` a date, and `2.10` the number 2.1. A reader that expects such text must refuse these cells or report them.
    */
   readonly convertedCells: readonly ConvertedCell[];
+  /** Only the first cell of a range has its value in `rows`. A range may reach beyond `rows`. */
+  readonly mergedRanges: readonly MergeRange[];
+  /** Indexes into `rows`, which includes the hidden cells. */
+  readonly hiddenRows: ReadonlySet<number>;
+  readonly hiddenColumns: ReadonlySet<number>;
+  /** The cells in which some text is struck through. */
+  readonly struckCells: readonly CellPosition[];
 }
 
-interface ConvertedCell {
+interface CellPosition {
   /** Such as `B3`. */
   readonly address: string;
   /** Indexes into `rows`. */
   readonly row: number;
   readonly column: number;
+}
+
+interface ConvertedCell extends CellPosition {
   readonly type: 'date' | 'time' | 'decimal';
 }
 
@@ -103,23 +113,29 @@ function measureSheet(xml: string): { readonly rows: number; readonly columns: n
 }
 
 const toColumnNumber = (letters: string): number => Array.from(letters).reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
-const toColumnLetters = (column: number): string =>
+export const toColumnLetters = (column: number): string =>
   column < 0 ? '' : toColumnLetters(Math.floor(column / 26) - 1) + String.fromCharCode(65 + (column % 26));
-const toAddress = (row: number, column: number): string => `${toColumnLetters(column)}${row + 1}`;
+export const toAddress = (row: number, column: number): string => `${toColumnLetters(column)}${row + 1}`;
 
-function toTextSheet({ name, rows, cells }: Sheet): WorkbookSheet {
+function toTextSheet({ name, rows, cells, merges = [], rowDefs, columns = [] }: Sheet): WorkbookSheet {
+  const struckCells: CellPosition[] = [];
   const convertedCells: ConvertedCell[] = [];
   const textRows = rows.map((values, row) =>
     values.map((value, column) => {
       const details = cells?.get(`${row},${column}`);
       // A program that writes a formula does not always compute it. The cell must not look empty.
       if (value === null && details?.formula !== undefined) return `=${details.formula}`;
+      const fonts = details?.richText?.map(({ font }) => font ?? details.style?.font) ?? [details?.style?.font];
+      if (value !== null && value !== '' && fonts.some((font) => font?.strikethrough))
+        struckCells.push({ address: toAddress(row, column), row, column });
       const type = conversionOf(value);
       if (type !== null) convertedCells.push({ address: toAddress(row, column), row, column, type });
       return formatCell(value, details?.style?.numFmt ?? '');
     }),
   );
-  return { name, rows: textRows, convertedCells };
+  const hiddenRows = new Set([...(rowDefs ?? [])].flatMap(([row, { hidden, height }]) => (hidden || height === 0 ? row : [])));
+  const hiddenColumns = new Set(columns.flatMap(({ hidden, width }, column) => (hidden || width === 0 ? column : [])));
+  return { name, rows: textRows, convertedCells, mergedRanges: merges, hiddenRows, hiddenColumns, struckCells };
 }
 
 function conversionOf(value: CellValue): ConvertedCell['type'] | null {

@@ -9,7 +9,7 @@ export type TableInput = PastedTable | { readonly messageText: string };
 
 export function readTableInput(text: string, protocol: ProtocolName): Result<TableInput> {
   const table = readTableText(text, protocol);
-  return looksLikeMessageRows(text, table.ok && table.value.cellError === null ? table.value.reading : null)
+  return looksLikeMessageRows(text, table.ok && table.value.cellError === null && !table.value.assumesBallots ? table.value.reading : null)
     ? ok({ messageText: text })
     : table;
 }

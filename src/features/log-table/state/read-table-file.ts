@@ -4,8 +4,10 @@ import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, TEXT_TOO_LONG } from '../../../core/table/table-text.ts';
 import { classifyText, describeBinaryFile, describeWrongKind, type FileKind } from '../../../runtime/files/file-kinds.ts';
 import { decodeTextFile, detectEncoding } from '../../../runtime/files/file-text.ts';
-import { isWorkbook, readWorkbook, sheetToCsv } from '../../../runtime/files/workbook.ts';
+import { isWorkbook, readWorkbook, sheetToCsv, type WorkbookSheet } from '../../../runtime/files/workbook.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';
+import { readMessageRows } from '../model/messages/message-rows.ts';
+import { readVisibleCells } from './visible-cells.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 /** A line that only a scenario has. */
@@ -41,21 +43,40 @@ async function readFirstSheet(bytes: Uint8Array, name: string, protocol: Protoco
   if (!sheets.ok) return sheets;
   const [sheet, ...others] = sheets.value;
   const place = `${name}, sheet “${verbatim(sheet!.name)}”`;
-  // Without line breaks in the cells, each line has the number of its row.
-  const rows = sheet!.rows.map((row) => row.map((cell) => cell.replace(/[\r\n]+/g, ' ')));
-  const text = sheetToCsv({ rows }, '\t');
+  const visible = readVisibleCells(sheet!, true);
+  const text = sheetToCsv(visible, '\t');
   const read = readTableInput(text, protocol);
   if (!isValid(read) && classifyText(text) === 'gradebook') return errorResult(describeWrongKind(text, name, ['table'])!);
-  const ignoredLines = read.ok && 'reading' in read.value ? read.value.reading.ignoredLines : [];
-  const converted = sheet!.convertedCells.find(({ type, row }) => type !== 'decimal' && !ignoredLines.some(({ line }) => line === row + 1));
-  if (converted !== undefined)
-    return errorResult(
-      `${place}, cell ${converted.address}: found a ${converted.type}; expected text. Format the cells as text, and type the entry again.`,
-    );
+  const cellError = describeUnreadableCell(sheet!, read.ok ? listIgnoredLines(read.value) : []);
+  if (cellError !== null) return errorResult(`${place}, ${cellError}`);
   const otherNames = others.map((other) => `“${other.name}”`);
   const otherSheets = others.length === 0 ? '' : ` Ignored sheets: ${formatWordList(otherNames, 10)}.`;
-  if (!read.ok) return errorResult(`${place}: ${read.error}${otherSheets}`);
-  if ('messageText' in read.value) return read;
-  const notes = [`The table is from the sheet “${sheet!.name}”.${otherSheets}`, ...read.value.reading.notes];
+  if (!read.ok) return errorResult([`${place}: ${read.error}${otherSheets}`, ...visible.notes].join(' '));
+  const source = `The table is from the sheet “${sheet!.name}”.${otherSheets}`;
+  if ('messageText' in read.value) {
+    // Rows of messages stay text, so the notes become its comments.
+    const messages = readVisibleCells(sheet!, false);
+    const comments = [...(others.length === 0 ? [] : [source]), ...messages.notes].map((note) => `# ${note}\n`);
+    return ok({ messageText: sheetToCsv(messages, '\t') + comments.join('') });
+  }
+  const notes = [source, ...visible.notes, ...read.value.reading.notes];
   return ok({ ...read.value, reading: { ...read.value.reading, notes } });
+}
+
+function listIgnoredLines(input: TableInput): number[] {
+  const read = 'messageText' in input ? readMessageRows(input.messageText) : ok(input);
+  return read.ok ? read.value.reading.ignoredLines.map(({ line }) => line) : [];
+}
+
+/** Describes the first visible cell of the table whose text does not say what its author meant. */
+function describeUnreadableCell(sheet: WorkbookSheet, ignoredLines: readonly number[]): string | null {
+  const ignored = new Set(ignoredLines);
+  const isRead = ({ row, column }: { readonly row: number; readonly column: number }): boolean =>
+    !ignored.has(row + 1) && !sheet.hiddenRows.has(row) && !sheet.hiddenColumns.has(column);
+  const struck = sheet.struckCells.find(isRead);
+  if (struck !== undefined)
+    return `cell ${struck.address}: found text that is struck through; expected plain text. Delete the text, or remove the strikethrough.`;
+  const converted = sheet.convertedCells.find((cell) => cell.type !== 'decimal' && isRead(cell));
+  if (converted === undefined) return null;
+  return `cell ${converted.address}: found a ${converted.type}; expected text. Format the cells as text, and type the entry again.`;
 }

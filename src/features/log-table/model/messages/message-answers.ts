@@ -44,7 +44,7 @@ class MessageSolver {
 
   answer(): TableAnswer[] {
     const { messages, deliveries, candidates } = this;
-    const brokenRule = this.checkMarks() ?? this.checkBallots();
+    const brokenRule = this.checkMarks() ?? this.checkReportedVotes() ?? this.checkBallots();
     if (brokenRule !== null) return [answerPossible(brokenRule)];
     if (candidates.reduce((product, values) => product * values.length, 1) > MAX_COMBINATIONS)
       return [answerPossible(undecided('The rows omit too many values. State the values of more Accepts.'))];
@@ -81,6 +81,24 @@ class MessageSolver {
         ? `must reject ${verbatim(text)}, because it has promised ${this.name(promised)}`
         : `cannot reject ${verbatim(text)}, because it has promised no higher ${phrase('ballot')}`;
     return no(`n${node} ${cause}.`, [node]);
+  }
+
+  // Rule A1.
+  private checkReportedVotes(): TableDecision | null {
+    for (const { node, rank, voted, reportedVote } of this.deliveries) {
+      if (reportedVote === undefined) continue;
+      const promise = `n${node}’s promise for ${this.name(rank)}`;
+      if (voted === NO_RANK) {
+        if (reportedVote === null) continue;
+        return no(`${promise} reports ${phrase('a vote')}, but n${node} has not ${phrase('voted')} before it.`, [node]);
+      }
+      const [ballot, values] = [this.messages.ballots[voted]!, this.candidates[voted]!];
+      if (reportedVote !== null && (reportedVote.ballot ?? ballot) === ballot && values.includes(reportedVote.value ?? values[0]!))
+        continue;
+      const value = values.length === 1 ? this.nameValue(values[0]!) : 'the value';
+      return no(`${promise} must report its latest ${phrase('vote')}: ${value} ${phrase('in:ballot')} ${this.name(voted)}.`, [node]);
+    }
+    return null;
   }
 
   // Rules L5 and L1.

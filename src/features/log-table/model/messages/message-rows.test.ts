@@ -41,6 +41,9 @@ it.each([
   '<- p1   <- a1vA  <- p2',
   '[p1, a1A, p2]',
   'p1 a1A p2  # late',
+  'p1 a1A p2 ← too late, as usual',
+  'p1 a1A p2 (very slow)',
+  'Prepare(1) Accept!(1,A) Prepare(2)',
   'p1 → a1A → p2 ...',
   '`p1` `a1A` | **p2**',
   '$p_1$ $a_{1}A$ $p_2$',
@@ -85,6 +88,10 @@ it.each([
     'p1 a1A / p1',
   ],
   ['S1: p1 a1A\n# S2: p1', 'p1 a1A'],
+  ['S1: p5 Promise(5) a5? Accepted(5,K)\nS2: p6->ok p5 Nack(6)', 'p5(accepted) a5K(accepted) / p6(accepted) p5(rejected)'],
+  ['S1: Promise(5) Accepted(5,K)\nS2: p5 prepare_ok(5) (crashed)', 'p5(accepted) a5K(accepted) / p5(accepted) crash'],
+  ['Acceptor,1,2,Why\nS1,p1,a1A,voted first\nS2,p1,,did not hear\nS3,,,down all day', 'p1 a1A / p1 / '],
+  ['Step,S1,S2,S3\n1,p1,p1,\n2,a1A,,p2', 'p1 a1A / p1 / p2'],
 ])('reads %j', (text, rows) => expect(read(text)).toBe(rows));
 
 it.each([
@@ -98,7 +105,15 @@ it.each([
   ['S1: p1\nthe slow acceptor: p1', 'Line 2: found “the slow acceptor: p1”'],
   ['S1: p1 p2 rejected a1', 'as in a1A(rejected)'],
   ['S1: p1 a1 lost', 'only the messages that the acceptor receives'],
-  ['S1: p1 prepare_ok(1)', 'from which the replies follow'],
+  ['S1: p1 a1A (never received)', 'Line 1: found “(never”'],
+  ['S1: p1 a1A Accepted(1,B)', 'with the same value'],
+  ['S1: p1 Nack(7)', 'directly after its Prepare or Accept'],
+  ['S1: p1 a1A\nS2: p1\nP1: crash', 'Line 3: found “P1: crash”'],
+  ['S1: p1 a1A\nS2: p1\nP1: p1 a1A', 'only the rows of acceptors'],
+  ['S1: p1 a1A\nP2 wants Y', '“P2”, which has no ballot'],
+  ['S1: p1 a1A\nAlice wants Y', 'lines such as “P2 wants Y”'],
+  ['S1: p1 a1A\nS2: p1 ~~a1A~~', 'Line 2'],
+  ['S1 & p1 & \\multirow{2}{*}{a1A} \\\\\nS2 & p1 & \\\\', 'in a merged cell'],
   ['S1: p1 a1 dog', 'as in a1:dog'],
   ['S1: p1 crash p2', 'found “p2” after a crash'],
   ['S1: p1 p2.1', 'every ballot in the same form as 1'],
@@ -117,6 +132,27 @@ it.each([
   'S1 1 2\nS2 1 2\nNote: p1 is the leader.',
   'S1 1 x\nS2 1 2',
 ])('leaves %j a table of logs', (text) => expect(read(text)).toBe('a table of logs'));
+
+it('reads the wanted value of each proposer', () => {
+  expect(readMessageRows('P1 wants X, P2 wants Y.\nS1: p3.1 p3.2 p4.1 p5.3')).toMatchObject({
+    value: { wantedValues: ['X', 'Y', 'X', null], reading: { ignoredLines: [] } },
+  });
+});
+
+it.each([
+  ['a1K Promise(2, 1, K)', 'yes'],
+  ['a1K p2 Promise(2, (K, 1))', 'yes'],
+  ['Promise(2, null)', 'yes'],
+  ['a1? Promise(2, K) a2K', 'yes'],
+  ['a1? Promise(2, K) a2L', 'no'],
+  ['a1K Promise(2, none)', 'no'],
+  ['a1K Promise(2, 1, L)', 'no'],
+  ['a1K Promise(3, 2, K)', 'no'],
+  ['Promise(2, 1, K)', 'no'],
+])('checks the reported vote in “p1 %s”', (events, verdict) => {
+  const messages = readMessageRows(`S1: p1 ${events}`);
+  expect(messages.ok && answerMessageRows(messages.value)[0]!.findings[0]!.verdict).toBe(verdict);
+});
 
 it('reads every line that lists messages, or refuses the text', () => {
   const names = [
@@ -143,7 +179,7 @@ it('reads every line that lists messages, or refuses the text', () => {
           messages.value.rows.map(({ length }) => length),
           text,
         ).toEqual(rows.map(({ length }) => length - 1));
-      else expect(messages.error, text).toContain(`Line ${position + 1}: found`);
+      else expect(messages.error, text).toMatch(new RegExp(`^Line ${position + 1}(, column 1)?: found`));
     }),
     { numRuns: 400 },
   );
@@ -160,7 +196,7 @@ it('names the acceptors as typed, and each proposer after its ballot', () => {
 
 it('answers any edit of a valid text or refuses it in one sentence, and reads its own output', { tags: ['slow'] }, () => {
   const pieces = fc.oneof(
-    fc.constantFrom(...'p a d v 0 1 2 . , : ? ( ) A S2 ✗ crash reboot (rejected) = n1 no-op'.split(' '), ' ', '\n'),
+    fc.constantFrom(...'p a d v 0 1 2 . , : ? ( ) A S2 ✗ crash reboot (rejected) Promise(9,7,K) Nack ← | = n1 no-op'.split(' '), ' ', '\n'),
     fc.string({ unit: 'grapheme', maxLength: 3 }),
   );
   const { text: example } = TABLE_EXAMPLES.find(({ title }) => title.includes('messages'))!;

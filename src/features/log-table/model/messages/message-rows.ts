@@ -17,8 +17,10 @@ import {
   type SourceLine,
 } from '../../../../core/table/table-source.ts';
 import type { TableReading } from '../../../../core/table/table-text.ts';
-import { matchEvent, readRowEvents, skipFiller, type WrittenEvent } from './row-events.ts';
-import { removeMarkup } from './row-markup.ts';
+import { ballotOrderOf, matchEvent, readRowEvents, skipFiller, type WrittenEvent } from './row-events.ts';
+import { previewNamedLines, readNamedLines, textAfterName, type NamedLine } from './row-lines.ts';
+import { checkNoProposerRow, isWantedValueLine, readWantedValues } from './proposer-rows.ts';
+import { describeRemarks } from '../../../../core/table/row-remarks.ts';
 
 /** An index into `MessageRows.ballots`. */
 export type Rank = number;
@@ -33,6 +35,8 @@ export interface MessageRows {
   readonly rows: readonly (readonly RowEvent[])[];
   /** The ballots of all messages, lowest first, such as `3` or `3.1`. */
   readonly ballots: readonly string[];
+  /** By rank, the value that the ballot's proposer proposes if no promise reports a vote. Null if the text does not say. */
+  readonly wantedValues: readonly (string | null)[];
   readonly reading: TableReading;
   /** Names the acceptors, and after them the proposers of a run. */
   readonly notation: Notation;
@@ -40,47 +44,7 @@ export interface MessageRows {
 
 const MAX_EVENTS = 200;
 const MAX_BALLOTS = 30;
-const MAX_LINES = 300;
-const MAX_LINE_CHARACTERS = 2_000;
-
-/** The later parts of a name such as `us-east-1`. In `S1-p1`, the hyphen leads to a message instead. */
-const NAME_PARTS = String.raw`(?:[-_](?![pa]\d)[\p{L}\d]{1,12}){0,2}`;
-const NAME_BEFORE_COLON = String.raw`(\(?[\p{L}\d]{1,12}${NAME_PARTS}(?: [\p{L}\d]{1,2})?\)?) *(?:\(\p{L}+\))?(?::| =)`;
-const FIRST_WORD = String.raw`((?:node|server|acceptor) \w{1,2}\b|\p{L}[\p{L}\d]{0,11}${NAME_PARTS})(?![^\s,;])`;
-/** After a list's bullet or number: a name before a colon or an equals sign, or the first word of a line. */
-const NAME = new RegExp(String.raw`^[\s>•*-]*(?:\d[.)] +)?(?:${NAME_BEFORE_COLON}|${FIRST_WORD})`, 'iu');
-const PREPARE = /(?<!\w)p(rep|repare)? ?[(<⟨[]?(n ?= ?)?\d/i;
-
-interface NamedLine extends SourceLine {
-  readonly name: string;
-  readonly hasColon: boolean;
-  /** The line without markup, and the offset of the text after the name. */
-  readonly plain: string;
-  readonly start: number;
-  readonly firstEvent: WrittenEvent | null;
-}
-
-/** One line of LaTeX may hold several rows. */
-function splitLatexRows(source: SourceLine): SourceLine[] {
-  if (isComment(source.text) || source.text.length > MAX_LINE_CHARACTERS) return [source];
-  return source.text.split(/(?<=\\\\)(?!\[)(?=[^%]*&)/).map((text) => ({ line: source.line, text }));
-}
-
-function splitLines(text: string): NamedLine[] {
-  const lines = text.split(/\r\n|[\r\n]/, MAX_LINES + 1).map((line, i) => ({ line: i + 1, text: line }));
-  const filled = lines.filter((line) => /[\p{L}\d]/u.test(line.text));
-  // Running text puts all rows in one line.
-  const rows =
-    filled.length === 1 ? filled[0]!.text.split(/(?<=\w)[;/, ]+(?=[A-Zns]\d?: )/).map((part) => ({ ...filled[0]!, text: part })) : filled;
-  return rows.flatMap(splitLatexRows).map((row) => {
-    const plain = removeMarkup(row.text.slice(0, MAX_LINE_CHARACTERS));
-    const [prefix = '', beforeColon, word = ''] = NAME.exec(plain) ?? [];
-    const firstEvent = matchEvent(skipFiller(plain.slice(prefix.length)));
-    return { ...row, name: beforeColon ?? word, hasColon: beforeColon !== undefined, plain, start: prefix.length, firstEvent };
-  });
-}
-
-const textAfterName = ({ plain, start }: NamedLine): string => skipFiller(plain.slice(start));
+const PREPARE = /(?<!\w)p(rep|repare|romise)? ?[(<⟨[]?(n ?= ?)?\d/i;
 
 /** Also true for a row whose first Prepare is misspelled, so that the error is about that word. */
 function hasMessages(line: NamedLine): boolean {
@@ -95,7 +59,7 @@ function hasMessages(line: NamedLine): boolean {
  * counts as messages only if a row is unmistakable, like `p1 a1A`, or if two rows begin like `S1: p1` or were ignored by the table reader.
  */
 export function looksLikeMessageRows(text: string, tableReading: TableReading | null): boolean {
-  const lines = splitLines(text);
+  const lines = previewNamedLines(text);
   const rows = lines.filter(hasMessages);
   const isCompact = (row: NamedLine): boolean => row.hasColon && /^\S+$/.test(row.firstEvent?.text ?? '');
   if (rows.some((row) => /^p\d[\d.]*[\s,;](.*\W)?a\d[\d.]*[\p{L}?]/iu.test(textAfterName(row)))) return true;
@@ -104,32 +68,35 @@ export function looksLikeMessageRows(text: string, tableReading: TableReading | 
   return rows.some((row) => isCompact(row) || (PREPARE.test(row.plain) && (row.hasColon || rows.length > 1 || lines.length === 1)));
 }
 
-export const readMessageRows = (text: string): Result<MessageRows> => catchRefusal(() => readRows(splitLines(text), text));
+export const readMessageRows = (text: string): Result<MessageRows> => catchRefusal(() => readRows(text));
 
-function readRows(lines: readonly NamedLine[], text: string): MessageRows {
-  const tooLong = lines.find((line) => line.text.length > MAX_LINE_CHARACTERS);
-  if (tooLong !== undefined) refuse(tooLong.line, `${tooLong.text.length} characters`, `at most ${MAX_LINE_CHARACTERS}`);
-  if (text.trimEnd().split(/\r\n|[\r\n]/).length > MAX_LINES) refuse(MAX_LINES + 1, 'more text', `at most ${MAX_LINES} lines`);
+function readRows(text: string): MessageRows {
+  const { grid, lines: allLines } = readNamedLines(text);
+  const lines = allLines.filter((line) => !isWantedValueLine(line));
   const named = selectRows(lines);
-  const written = unifyValues(
-    named.map(({ plain, start, line }) => readRowEvents(plain, start, line)),
-    named,
-  );
-  const ballots = listBallots(written, named);
+  const ignored = lines.filter((line) => !named.includes(line));
+  const events = named.map(({ plain, start, line }) => readRowEvents(plain, start, line));
+  const ballots = listBallots(events, named);
+  const written = unifyValues(events, named);
   const nodes = numberNodes(named, false);
   const rows = Array.from({ length: maxOf(nodes) }, (_, i) => written[nodes.indexOf(i + 1)] ?? []);
   const names = named.map(({ name }, i) => ({ name, node: nodes[i]! }));
   const missing = rows.flatMap((_, i) => (nodes.includes(i + 1) ? [] : i + 1));
+  const wanted = readWantedValues(allLines.filter(isWantedValueLine), ballots, (value) => unifyValue(value, written.flat()));
   const notes = [
     `Each row lists what one acceptor receives, in order. The columns do not fix the order across rows. A majority is ${majorityOf(rows.length)} of ${rows.length}.`,
     ...(missing.length > 0 ? [`An acceptor without a row receives nothing: ${formatNodeList(missing)}.`] : []),
+    ...wanted.notes,
+    ...describeRemarks(grid, ignored),
+    ...(grid.ignoredColumns.length > 0 ? [`Ignored columns: ${grid.ignoredColumns.join(', ')}.`] : []),
   ];
   return {
     rows: rows.map((row) => row.map((event) => ({ ...event, rank: ballots.indexOf(event.ballot) }))),
     ballots,
+    wantedValues: wanted.values,
     reading: {
       names,
-      ignoredLines: lines.filter((line) => !named.includes(line)).map(toIgnoredLine),
+      ignoredLines: ignored.map(toIgnoredLine),
       notes,
     },
     notation: { ...nameNodes(listTypedNames(names), ballots), ballots: '2.n5', values: 'plain' },
@@ -183,6 +150,7 @@ function isUnreadableRow({ text, name, line }: NamedLine, rows: readonly NamedLi
 function selectRows(lines: readonly NamedLine[]): NamedLine[] {
   const hasColons = lines.some((line) => line.hasColon && hasMessages(line));
   const evident = lines.filter((line) => hasMessages(line) && line.hasColon === hasColons);
+  checkNoProposerRow(lines, evident);
   const unnamed = lines.find(lacksName) ?? (evident.length === 0 ? (lines[0] ?? { line: 1, text: '' }) : undefined);
   if (unnamed !== undefined) refuse(unnamed.line, quote(unnamed.text), 'an acceptor’s name, a colon and its messages, as in “S1: p1 a1A”');
   const families = new Set(evident.map(({ name }) => familyOf(name)));
@@ -213,6 +181,8 @@ function selectRows(lines: readonly NamedLine[]): NamedLine[] {
       `${quote(discarded.text)}, whose name or markup Synod cannot read`,
       `a short name like those of the other rows, and then the messages, as in “S1: p1 a1A”. ${REMARK_ADVICE}`,
     );
+  const merged = rows.find(({ mergedCell = '' }) => (matchEvent(mergedCell)?.ballot ?? '') !== '');
+  if (merged !== undefined) refuse(merged.line, `${quote(merged.mergedCell!)} in a merged cell`, 'one cell for each acceptor and message');
   const repeated = rows.find((row, i) => rows.slice(0, i).some((other) => isSameName(other, row)));
   if (repeated !== undefined) refuse(repeated.line, `${quote(repeated.name)} in two rows`, 'one row for each acceptor');
   const extra = rows[MAX_TABLE_NODES];
@@ -220,16 +190,24 @@ function selectRows(lines: readonly NamedLine[]): NamedLine[] {
 }
 
 /** Notes write `a1vA` or `a1A` for the value A, and `a1v1` for the value v1, which `d1` then decides. */
+const unifyValue = (value: string, events: readonly WrittenEvent[]): string =>
+  (events.some((event) => event.kind === 'accept' && event.value === `v${value}`) ? `v${value}` : value).replace(/^v(?=\p{Lu})/u, '');
+
 function unifyValues(rows: readonly (readonly WrittenEvent[])[], lines: readonly SourceLine[]): WrittenEvent[][] {
-  const accepted = new Set(rows.flat().flatMap(({ kind, value }) => (kind === 'accept' ? (value ?? []) : [])));
-  const unify = (value: string): string => (accepted.has(`v${value}`) ? `v${value}` : value).replace(/^v(?=\p{Lu})/u, '');
+  const events = rows.flat();
+  const accepted = new Set(events.flatMap(({ kind, value }) => (kind === 'accept' ? (value ?? []) : [])));
+  const unify = (value: string | null): string | null => value && unifyValue(value, events);
   return rows.map((row, i) =>
     row.map((event) => {
-      const { kind, text, value } = event;
+      const { kind, text, value, reportedVote } = event;
       // Any word that begins with d looks like a decision.
       if (kind === 'decided' && /^.\p{Ll}+$/u.test(text) && !accepted.has(value!) && !accepted.has(`v${value!}`))
         refuse(lines[i]!.line, quote(text), `a decision such as d(${value!}), or a value joined to its Accept, as in a1:${text}`);
-      return value === null ? event : { ...event, value: unify(value) };
+      return {
+        ...event,
+        value: unify(value),
+        ...(reportedVote && { reportedVote: { ...reportedVote, value: unify(reportedVote.value) } }),
+      };
     }),
   );
 }
@@ -243,6 +221,5 @@ function listBallots(rows: readonly (readonly WrittenEvent[])[], lines: readonly
   if (other !== undefined) refuse(other.line, quote(other.text), `every ballot in the same form as ${ballots[0]!}`);
   if (events.length > MAX_EVENTS || ballots.length > MAX_BALLOTS)
     throw new TableTextError(`The text is too long; expected at most ${MAX_EVENTS} events and ${MAX_BALLOTS} ballots.`);
-  const orderOf = (ballot: string): number => splitBallot(ballot)[0] * 100 + (splitBallot(ballot)[1] ?? 0);
-  return ballots.sort((a, b) => orderOf(a) - orderOf(b));
+  return ballots.sort((a, b) => ballotOrderOf(a) - ballotOrderOf(b));
 }

@@ -1,0 +1,48 @@
+import type { WriteSheet } from 'hucre';
+import { writeXlsx } from 'hucre/xlsx';
+import { expect, it } from 'vitest';
+import { readTableFile } from './read-table-file.ts';
+
+const LOGS = [
+  ['Node', 1, 2],
+  ['S1', 1, 2],
+  ['S2', 1],
+  ['S3', 1],
+];
+
+/** Returns the logs and the notes, the text of rows of messages, or the error. */
+async function read(sheet: Partial<WriteSheet>): Promise<string> {
+  const result = (await readTableFile(await writeXlsx({ sheets: [{ name: 'Logs', rows: LOGS, ...sheet }] }), 'quiz.xlsx', 'raft'))!;
+  if (!result.ok) return result.error;
+  if ('messageText' in result.value) return result.value.messageText;
+  return [...result.value.grid.cells.map((row) => row.join('')), ...result.value.reading.notes.slice(1)].join(' ');
+}
+
+it('repeats a merged entry, but not a merged title', async () => {
+  const merges = [
+    { startRow: 0, startCol: 0, endRow: 0, endCol: 2 },
+    { startRow: 2, startCol: 2, endRow: 3, endCol: 3 },
+  ];
+  expect(await read({ rows: [['Quiz 2'], ...LOGS], merges })).toMatch(/^122 122 1 .*each .*: C3:D4\. .*only .*: A1:C1\.$/);
+});
+
+it('delivers a merged message once to each acceptor', async () => {
+  const rows = [['S1', 'p1', null, 'a1A'], ['S2']];
+  expect(await read({ rows, merges: [{ startRow: 0, startCol: 1, endRow: 1, endCol: 2 }] })).toMatch(
+    /^S1\tp1\t\ta1A\nS2\tp1\t\t\n# Merged/,
+  );
+});
+
+it('omits and names hidden rows and columns', async () => {
+  const hidden = { rowDefs: new Map([[3, { hidden: true }]]), columns: [{}, {}, { hidden: true }] };
+  expect(await read(hidden)).toBe('1 1 Ignored hidden rows: 4. Ignored hidden columns: C.');
+});
+
+it.each([
+  { value: 2, style: { font: { strikethrough: true } } },
+  { richText: [{ text: '1', font: { strikethrough: true } }, { text: '2' }] },
+])('refuses struck text in a visible cell: %j', async (cell) => {
+  const cells = new Map([['1,2', cell]]);
+  expect(await read({ cells })).toContain('cell C2: found text that is struck through');
+  expect(await read({ cells, columns: [{}, {}, { hidden: true }] })).toMatch(/^1 1 1 /);
+});
