@@ -1,6 +1,14 @@
 // Implements the `show` scenario directive: formats the current simulation state as text, without modifying it.
 import { maxOf, assertNever, formatAddress, notate, type NodeId } from '../../base/index.ts';
-import { formatBallot, formatEntry, formatOperation, formatSession, formatStateItem } from '../../consensus/index.ts';
+import {
+  formatBallot,
+  formatEntry,
+  formatOperation,
+  formatSession,
+  formatStateItem,
+  oneValueRoleOf,
+  ONE_VALUE_SLOT,
+} from '../../consensus/index.ts';
 import {
   findChosenByQuorum,
   isConfiguredWitness,
@@ -57,12 +65,28 @@ const showFlight = (f: AnyInFlightMessage): string =>
   `${printMessage(f.message)} ${formatAddress(f.from)} → ${formatAddress(f.to)}, due ${printTimeInMillis(f.endsAt)}`;
 const orNone = (lines: string[]): string[] => (lines.length === 0 ? ['none'] : lines);
 
+function showOneValueNode(world: AnyWorld, { id, node }: AnySimNode): string {
+  const reader = nodeStateReaderOf(world);
+  const role = oneValueRoleOf(world.config, id);
+  const [wanted, vote, decision] = [reader.wanted?.(node), reader.vote(node, ONE_VALUE_SLOT), reader.chosen(node, ONE_VALUE_SLOT)];
+  const parts = [
+    role,
+    role === 'acceptor' && `promised ${formatBallot(reader.promised(node))}`,
+    vote && `${protocolUiTextsOf(world.config).voted} ${formatBallot(vote.ballot)} ${formatEntry(vote.entry)}`,
+    wanted && `wants ${formatEntry(wanted)}`,
+    node.role !== 'follower' && `Phase ${node.role === 'candidate' ? 1 : 2} of ${formatBallot(reader.ballot(node))}`,
+    decision && `knows ${formatEntry(decision)}`,
+  ];
+  return `n${id} ${parts.filter(Boolean).join(', ')}`;
+}
+
 function showNode(world: AnyWorld, n: AnySimNode): string {
   const reader = nodeStateReaderOf(world);
   const t = protocolUiTextsOf(world.config);
   const { node } = n;
   if (n.status === 'crashed') return `n${n.id} crashed`;
   if (n.status === 'damaged') return `n${n.id} damaged: ${node.damage!}`;
+  if (world.config.oneValue) return showOneValueNode(world, n);
   const role =
     node.role === 'follower'
       ? `follower of ${node.leader === 0 ? 'nobody' : formatAddress(node.leader)}`

@@ -91,7 +91,15 @@ describe.each(protocolNames())('in %s', (protocol) => {
 });
 
 /** Settings that only scale times or sizes. Random values would just make the runs idle. */
-const KEPT_FIELDS = new Set<ConfigFieldName>(['protocol', 'electionTimeoutMicros', 'delayMicros', 'byHand', 'receiveMicros', 'sendMicros']);
+const KEPT_FIELDS = new Set<ConfigFieldName>([
+  'protocol',
+  'oneValue',
+  'electionTimeoutMicros',
+  'delayMicros',
+  'byHand',
+  'receiveMicros',
+  'sendMicros',
+]);
 
 function randomValue(name: ConfigFieldName, s: RandomStream): number | string | boolean {
   const spec = CONFIG_FIELDS[name];
@@ -106,7 +114,8 @@ function randomValue(name: ConfigFieldName, s: RandomStream): number | string | 
 function randomConfig(seed: number, s: RandomStream): WorldConfig {
   const changed = CONFIG_FIELD_NAMES.filter((name) => !KEPT_FIELDS.has(name) && pickRandom(s, [true, false, false]));
   const values = Object.fromEntries(changed.map((name) => [name, randomValue(name, s)]));
-  return { ...DEFAULT_CONFIG, checkpointEvery: 4, ...values, seed, protocol: protocolNames()[seed % 2]! };
+  const mode = seed % 4 === 0 && { oneValue: true, witnesses: 0 };
+  return { ...DEFAULT_CONFIG, checkpointEvery: 4, ...values, ...mode, seed, protocol: protocolNames()[seed % 2]! };
 }
 
 /** Runs through an election, client commands, a crash and a restart. Returns the digest. */
@@ -115,7 +124,8 @@ function runWithFailover(config: WorldConfig, observe?: (record: AnyEventRecord,
   world.apply({ kind: 'campaign', node: 1 }, 0);
   for (let i = 0; i < 900; i++) {
     if (i === 300 || i === 600) world.apply({ kind: i === 300 ? 'crash' : 'restart', node: 1 }, world.now);
-    if (i % 50 === 0) world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '1' } }, world.now);
+    if (i % 50 === 0 && config.oneValue) world.apply({ kind: 'propose', node: 1, value: 'tea' }, world.now);
+    else if (i % 50 === 0) world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '1' } }, world.now);
     const record = world.step();
     if (record !== null) observe?.(record, world);
   }

@@ -16,6 +16,7 @@ import { Moment } from '../../core/history/moment.ts';
 import { sequentialStepSource, StepIndex } from '../../core/steps/step-index.ts';
 import type { Step } from '../../core/view/board/step.ts';
 import { isOnlyWarning } from '../../core/sim/invariant-checks.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
 
 export const formatViolationCause = (cause: string): string => `${cause} \`synod move\` replays a trace on engine ${ENGINE_VERSION}.`;
 
@@ -80,7 +81,7 @@ const formatStep = ({ event, at, headline, sentences }: Step): string =>
 function formatHeader({ title, course, file }: OpenedTraceOrScenario): string {
   const { config } = course.header;
   const inputs = course.journal.length;
-  const summary = `${config.nodes} nodes, seed ${config.seed}, ${course.events} events, ${inputs} input${inputs === 1 ? '' : 's'}`;
+  const summary = `${initialNodeCount(config)} nodes, seed ${config.seed}, ${course.events} events, ${inputs} input${inputs === 1 ? '' : 's'}`;
   const lines = [title, summary];
   if (file === null) return `${lines.join('\n')}\n`;
   const { author, notes, bookmarks, branches, current } = file.run;
