@@ -7,6 +7,7 @@ import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensur
 import { hasRole, isAbove, isSameBallot } from './nodes.ts';
 import { countedReplies, decisionOf, firstChoiceOf, neededBy, proposedEntryOf, pickVote, wantedBy } from './one-value-facts.ts';
 import { ballotOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
+import type { MessageRef } from '../../src/core/claims/parts.ts';
 
 /** Checks each action of a claim in the scene after its own event. */
 function forEachAction<T>(
@@ -40,6 +41,11 @@ function ensureArrivals(
     handled.map(({ id }) => id),
     'messages',
   );
+}
+
+function ensureOneRoute(messages: readonly MessageRef[]): void {
+  const share = (field: 'type' | 'from' | 'to'): boolean => messages.every((m) => m[field] === messages[0]![field]);
+  ensure(share('type') && (share('from') || share('to')), 'one sentence cannot name these messages');
 }
 
 function findUnusedReason(then: Scene, node: NodeId, message: AnyMessage, from: NodeId): string | null {
@@ -182,10 +188,16 @@ export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
     ensure(happening.kind === 'deliver' && happening.flight.id === id && written.length === 0, 'the message does not arrive unused');
     ensureEqual(claim.reason, then.node(to).status === 'paused' ? 'queued' : findUnusedReason(then, to, message, from), 'reason');
   },
+  'deliveries-changed'(claim, scene) {
+    ensureOneRoute(claim.messages);
+    forEachAction(claim, claim.messages, scene, (ref, then) => {
+      const { input, sent } = then.event;
+      ensureEqual([claim.action, claim.micros], [input?.kind, input?.kind === 'delay' ? input.byMicros : 0], 'action');
+      ensureEqual(then.message(ref).id, sent.at(-1)?.id, 'message');
+    });
+  },
   'messages-lost'(claim, scene) {
-    const messages = claim.losses.map(({ message }) => message);
-    const share = (field: 'type' | 'from' | 'to'): boolean => messages.every((m) => m[field] === messages[0]![field]);
-    ensure(share('type') && (share('from') || share('to')), 'one sentence cannot name these messages');
+    ensureOneRoute(claim.losses.map(({ message }) => message));
     forEachAction(claim, claim.losses, scene, ({ message, why }, then) =>
       ensureEqual({ event: then.event.number, why }, then.message(message).loss, 'loss'),
     );

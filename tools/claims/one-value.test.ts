@@ -18,13 +18,13 @@ for (const { seeds, label, tags } of seedRangesByTier({ quick: 12, soak: 400 }))
       const misworded = explanations
         .map(({ text }) => text.replace(/^\(Why .*? events\) /, ''))
         .filter((text) => LOG_WORDS.test(text) || (usesProposals && BALLOT_WORDS.test(text)));
-      expect.soft([...rejected.map(({ reason }) => reason), ...misworded], `seed ${seed}`).toEqual([]);
+      expect([...rejected.map(({ reason }) => reason), ...misworded], `seed ${seed}`).toEqual([]);
     }
   });
 
 it('rejects every planted error in the actions of two proposers', () => {
   const script = [
-    'cluster 3 one-value=yes proposers=2 exact',
+    'cluster 3 exact one-value=yes proposers=2',
     'crash n3',
     'propose n4 tea',
     'run until sent Promise',

@@ -59,6 +59,8 @@ export interface OneValueEventClaims {
    * `damaged`: it takes no part, because of its disk.
    */
   'message-unused': { message: MessageRef; reason: 'queued' | 'damaged' | 'repeated' | 'stale' | 'directed' };
+  /** Inputs change the delivery of these messages, of one type and sender or receiver. `micros` is the added delay. */
+  'deliveries-changed': { action: 'delay' | 'hold' | 'duplicate'; micros: Micros; messages: readonly MessageRef[] };
   /** These messages, of one type and sender or receiver, are lost in these ways. */
   'messages-lost': { losses: readonly { readonly message: MessageRef; readonly why: LossReason }[] };
 }

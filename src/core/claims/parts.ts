@@ -146,6 +146,7 @@ export interface StepWords {
 
 export interface Vocabulary extends ProtocolUiStrings, StepWords {
   readonly terms: Terms;
+  readonly oneValue?: true;
   /** Leaves out the numbers of ballots and terms, for the first lessons. */
   readonly hidesBallots?: true;
 }

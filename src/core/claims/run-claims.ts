@@ -95,12 +95,12 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     ];
     return { text: `In this run, ${parts.length === 2 ? parts.join(', and ') : formatWordList(parts, MAX_NAMED_CONDITIONS)}.` };
   },
-  unsafe({ protocol, causes, isBrief }) {
+  unsafe({ protocol, causes, isBrief }, { oneValue }) {
     const first = causes[0]!;
     const more = causes.length > 1 ? ` (and ${causes.length - 1} more)` : '';
     if (first === 'replies-before-sync' || first === 'disjoint-quorums')
       return { text: `The run has an unsafe setting${more}: ${UNSAFE_SETTINGS[first]}.` };
-    const description = isBrief ? '.' : `: ${lowercaseFirst(describeRuleSwitch(protocol, first))}`;
+    const description = isBrief ? '.' : `: ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue }, first))}`;
     return { text: `The run breaks a rule on purpose, with the switch “${first}”${more}${description}` };
   },
   routine: ({ slots, commands, isChosen }, t) => ({
@@ -134,7 +134,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       `${formatWordList(commands.map(nameCommand), MAX_NAMED_COMMANDS)} still ${commands.length === 1 ? 'has' : 'have'} no reply.`,
     ),
   }),
-  'rule-skipped'({ protocol, ruleSwitch, node, received, unsent, wouldRefuse }) {
+  'rule-skipped'({ protocol, ruleSwitch, node, received, unsent, wouldRefuse }, { oneValue }) {
     const what = received === null ? '' : nameReceivedMessage(received);
     const types = formatWordList([...new Set(unsent.map((m) => m.type))]);
     const difference = wouldRefuse ? `refuse ${what}` : types && `not send ${types} now`;
@@ -142,7 +142,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       label: 'Missing rule',
       text: [
         'This event was the last chance for the missing rule to prevent the violation.',
-        `Without the rule, ${lowercaseFirst(describeRuleSwitch(protocol, ruleSwitch))}`,
+        `Without the rule, ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue }, ruleSwitch))}`,
         ...(node === null || difference === '' ? [] : [`With the rule, n${node} would ${difference}.`]),
       ],
       nodes: node === null ? [] : [node],

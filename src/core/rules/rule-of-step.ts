@@ -7,8 +7,9 @@ import type { Claim, ClaimKind } from '../claims/claim.ts';
 import { nameEntries, nameEntry, nameOperation, nameSlots, slotsOf, type Tally } from '../claims/parts.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { lastEngineOf, repliesBeforeSync, type WorldConfig } from '../sim/index.ts';
-import type { RuleCatalog, RuleName } from './rule.ts';
+import type { RuleCatalog, RuleName, RuleUse } from './rule.ts';
 import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
+import { ONE_VALUE_RULE_USES } from './one-value-uses.ts';
 
 interface RuleLine {
   readonly code: string;
@@ -26,19 +27,12 @@ export interface StepRule {
   readonly lines: readonly RuleLine[];
 }
 
-interface RuleUse {
-  readonly rule: RuleName;
-  readonly title: string;
-  /** The values of each executed line. A protocol whose rule has no line of that name ignores it. */
-  readonly executed: Readonly<Record<string, string | false>>;
-}
-
 interface Protocol {
   readonly terms: Terms;
-  readonly catalog: RuleCatalog;
+  readonly catalog: Partial<RuleCatalog>;
 }
 
-const ruleWithSwitch = (catalog: RuleCatalog, ruleSwitch: AnyRuleSwitch): RuleName =>
+const ruleWithSwitch = (catalog: Partial<RuleCatalog>, ruleSwitch: AnyRuleSwitch): RuleName =>
   (Object.keys(catalog) as RuleName[]).find((name) => Object.values(catalog[name]!.lines).some((line) => line[1] === ruleSwitch))!;
 
 const general = (rule: RuleName, title: string, executed: RuleUse['executed'] = {}): RuleUse => ({ rule, title, executed });
@@ -49,6 +43,9 @@ const client = (executed: RuleUse['executed']): RuleUse => general('client', 'Th
 const nameQuorumSize = ({ electorates }: Tally): string => electorates.map((e) => `${e.needed} of ${e.members.length}`).join(' and ');
 
 const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) => RuleUse } = {
+  ...ONE_VALUE_RULE_USES,
+  'messages-lost': ({ losses }) => fault({ network: `${losses.length} lost` }),
+  'deliveries-changed': ({ messages }) => fault({ network: messages[0]!.type }),
   crash: ({ node, cause }) => (cause === 'sync-failed' ? at(node, 'accept', { failure: '' }) : fault({ crash: `n${node}` })),
   'sync-retried': ({ node }) => at(node, 'accept'),
   'checkpoint-delay': ({ node, entry }) => at(node, 'accept', { write: nameEntry(entry), fsync: '' }),
@@ -146,19 +143,19 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
 
 const findUse = <K extends ClaimKind>(claim: Claim<K>, t: Protocol): RuleUse | undefined => RULE_USES[claim.kind]?.(claim, t);
 
-function listUses(claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): readonly RuleUse[] {
+function listUses(claims: readonly Claim[], config: WorldConfig, catalog: Partial<RuleCatalog>): readonly RuleUse[] {
   const protocol = { terms: termsOf(config), catalog };
   return claims.flatMap((claim) => findUse(claim, protocol) ?? []).filter((use) => use.rule in catalog);
 }
 
 /** The first claim that has a rule selects it. Later claims about the same rule at the same node add their lines. */
-export const ruleOfStep = (claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): StepRule =>
+export const ruleOfStep = (claims: readonly Claim[], config: WorldConfig, catalog: Partial<RuleCatalog>): StepRule =>
   toStepRule(listUses(claims, config, catalog), config, catalog);
 
 const ELECTION_RULES: readonly RuleName[] = ['pre-vote', 'campaign', 'elect', 'step-down', 'transfer'];
 
 /** Returns the breakable lines of `vote` for an election step, or else of `accept`. Returns null if the step's own rule has such a line. */
-export function relatedRuleOfStep(claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): StepRule | null {
+export function relatedRuleOfStep(claims: readonly Claim[], config: WorldConfig, catalog: Partial<RuleCatalog>): StepRule | null {
   const uses = listUses(claims, config, catalog);
   const canBreak = ({ ruleSwitch }: RuleLine): boolean => ruleSwitch !== null;
   if (toStepRule(uses, config, catalog).lines.some(canBreak)) return null;
@@ -167,7 +164,7 @@ export function relatedRuleOfStep(claims: readonly Claim[], config: WorldConfig,
   return { ...related, lines: related.lines.filter(canBreak) };
 }
 
-function toStepRule(uses: readonly RuleUse[], config: WorldConfig, catalog: RuleCatalog): StepRule {
+function toStepRule(uses: readonly RuleUse[], config: WorldConfig, catalog: Partial<RuleCatalog>): StepRule {
   const { rule, title } = uses[0] ?? fault();
   const executed = new Map(uses.flatMap((use) => (use.rule === rule && use.title === title ? Object.entries(use.executed) : [])));
   const { codes, heading, lines } = catalog[rule]!;

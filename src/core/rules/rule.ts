@@ -21,6 +21,14 @@ export type RuleName = SharedRuleName | RuleOfEveryProtocol | RuleOfEveryNode | 
 
 export type RuleCatalog = Readonly<Record<Exclude<RuleName, OptionalRuleName>, Rule> & Partial<Record<OptionalRuleName, Rule>>>;
 
+/** The rule that a claim shows. */
+export interface RuleUse {
+  readonly rule: RuleName;
+  readonly title: string;
+  /** The values of each executed line. A protocol whose rule has no line of that name ignores it. */
+  readonly executed: Readonly<Record<string, string | false>>;
+}
+
 /** The rules of the simulated world, which do not depend on the protocol. */
 export const SHARED_RULES = {
   faults: {

@@ -10,11 +10,13 @@ import {
   type Micros,
   type RandomStream,
 } from '../../base/index.ts';
-import type { AnyEventRecord, AnyWorld, InputJournalEntry, SimulationInput, Violation } from '../sim/types.ts';
+import type { AnyEventRecord, AnyWorld, InputJournalEntry, SimulationInput, Violation, WorldConfig } from '../sim/types.ts';
 import { randomStepMix, runRandomStep, type StepMix } from './guided/random-step.ts';
-import type { MissedWriteChecker } from './missed-write-checker.ts';
+import { MissedWriteChecker } from './missed-write-checker.ts';
 import { bugSearchAdapterOf } from './protocol-search.ts';
-import { Replay, type FailingRun } from './shrink.ts';
+import { Replay, type FailingRun, type RunChecks, type RunStart } from './shrink.ts';
+import { DisagreementAttempt } from './disagreement-attempt.ts';
+import { DisagreementChecker } from './disagreement-checker.ts';
 
 const MAX_EVENTS = 2_000;
 const MAX_RANDOM_STEPS = 5;
@@ -24,15 +26,14 @@ const EVENTS_PER_INPUT = 15;
 /** Each added write has a key and a value of its own, so that no write hides the loss of another. */
 const FRESH_KEYS = [...'abdefghkmpqrstuw'];
 
-export interface ContinuationStart {
-  readonly world: AnyWorld;
-  readonly checks: MissedWriteChecker;
-}
+/** Creates the checks that `continueToHarm` needs. In Paxos for one value, the harm is that two different values are learned. */
+export const makeHarmChecker = ({ oneValue }: WorldConfig): RunChecks => (oneValue ? new DisagreementChecker() : new MissedWriteChecker());
 
 const lengthOf = ({ violation, journal }: FailingRun): number => violation.event + EVENTS_PER_INPUT * journal.length;
 
 /** Yields the shortest harmful continuation so far after each attempt, and never ends. `future` has the run's remaining inputs. */
-export function* continueToHarm(start: ContinuationStart, future: readonly InputJournalEntry[]): Generator<FailingRun | null, never> {
+export function* continueToHarm(start: RunStart, future: readonly InputJournalEntry[]): Generator<FailingRun | null, never> {
+  const Attempt = start.world.config.oneValue ? DisagreementAttempt : MissedWriteAttempt;
   let best: FailingRun | null = null;
   for (let seed = 0; ; seed++) {
     const lastEvent = Math.min(start.world.events + MAX_EVENTS, best === null ? Infinity : lengthOf(best));
@@ -43,7 +44,7 @@ export function* continueToHarm(start: ContinuationStart, future: readonly Input
 }
 
 /** Seed 0 replays the run's own future, and adds only reads. */
-class Attempt {
+class MissedWriteAttempt {
   readonly world: AnyWorld;
   private readonly replay: Replay;
   private readonly clients: MissedWriteChecker;
@@ -56,7 +57,7 @@ class Attempt {
   /** The number of times that a follower is still to crash between a write and its fsync. */
   private crashesLeft: number;
 
-  constructor(start: ContinuationStart, future: readonly InputJournalEntry[], seed: number, lastEvent: EventNumber) {
+  constructor(start: RunStart, future: readonly InputJournalEntry[], seed: number, lastEvent: EventNumber) {
     const { header, events, config } = start.world;
     // Every attempt begins with the run's own next event.
     const kept = seed === 0 ? future : future.filter((entry) => entry.event === events);

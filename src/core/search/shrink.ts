@@ -34,11 +34,11 @@ export interface FailingRun {
 }
 
 /** Decides at which event a run fails. */
-interface RunChecks extends Pick<InvariantChecks, 'missed' | 'observe' | 'allFound'> {
+export interface RunChecks extends Pick<InvariantChecks, 'missed' | 'observe' | 'allFound'> {
   clone(): RunChecks;
 }
 
-type RunStart = Pick<Replay, 'world' | 'checks'>;
+export type RunStart = Pick<Replay, 'world' | 'checks'>;
 
 type RunBase = Omit<FailingRun, 'journal' | 'violation'>;
 

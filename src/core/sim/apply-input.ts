@@ -180,7 +180,7 @@ function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
     n.disk.rows.set(i, { ...row, flaw: 'damaged' });
     return;
   }
-  refuse(world, `n${n.id}’s log has no record ${lsn}.`);
+  refuse(world, `n${n.id}’s ${world.config.oneValue ? 'disk' : 'log'} has no record ${lsn}.`);
 }
 
 // Discards all volatile state: memory, write caches and in-flight messages. Clients are unaffected and keep waiting.

@@ -14,7 +14,7 @@ export const vocabularyOf = (config: WorldConfig): RunVocabulary => ({
   ...protocolUiTextsOf(config),
   ...protocolStepsOf(config).words,
   terms: termsOf(config),
-  ...(config.oneValue && { wordings: ONE_VALUE_STEPS.get().wordings }),
+  ...(config.oneValue && { oneValue: true, wordings: ONE_VALUE_STEPS.get().wordings }),
 });
 
 export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent {

@@ -1,8 +1,8 @@
-// "Break this line": turns a rule switch on at an event of a run, and searches for a short continuation in which a client sees harm.
-import { assert, type EventNumber } from '../../../base/index.ts';
+// "Break this line": turns a rule switch on at an event of a run, and searches for a short continuation that ends in harm.
+import { assert, notate, printNotation, verbatim, withNotation, type EventNumber } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
-import { continueToHarm } from '../../../core/search/continue-to-harm.ts';
-import type { FailingRun } from '../../../core/search/shrink.ts';
+import { continueToHarm, makeHarmChecker } from '../../../core/search/continue-to-harm.ts';
+import type { FailingRun, RunChecks } from '../../../core/search/shrink.ts';
 import type { InputJournalEntry, Violation } from '../../../core/sim/types.ts';
 import { BLOCK_EVENTS } from '../../../core/steps/step-detector.ts';
 import { sequentialStepSource, StepIndex } from '../../../core/steps/step-index.ts';
@@ -14,7 +14,7 @@ import { shrinkUntil, writeLinearTrace } from './search-findings.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from '../../../core/scenario/interpreter.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
-import { MissedWriteChecker } from '../../../core/search/missed-write-checker.ts';
+import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
 
 const SEARCH_MILLIS = 2_000;
 /** A slow device searches for longer, so that it finds the common cases too. */
@@ -39,7 +39,7 @@ export interface BrokenRun {
   readonly start: EventNumber;
   /** The number of steps after that, up to the harm. */
   readonly steps: number;
-  /** What a client sees at the end. */
+  /** What goes wrong at the end. */
   readonly harm: string;
 }
 
@@ -48,7 +48,7 @@ export async function breakLine(request: BreakLineRequest, context: JobContext<n
   const { event, ruleSwitch } = request;
   const { run } = unwrapOrReject(readTrace(request.trace));
   const { header, journal } = toFlattenedRun(run, request.branch);
-  const checks = new MissedWriteChecker();
+  const checks = makeHarmChecker(header.config);
   // Steps are detected from an earlier state on, so a copy of that state saves a second replay of a long run.
   const earlier = await context.drive(advance(Moment.first(header), checks, journal, event - 2 * BLOCK_EVENTS));
   const start = await context.drive(advance(earlier.clone(), checks, journal, event));
@@ -60,10 +60,10 @@ export async function breakLine(request: BreakLineRequest, context: JobContext<n
   const deadline = context.elapsedMs() + SHRINK_MILLIS;
   const { journal: continuation } = await shrinkUntil(found, context, () => context.elapsedMs() > deadline);
   const harmful = replayToHarm(start, checks, [...prefix, ...continuation]);
-  return harmful && toBrokenRun(`${run.title}, with the switch “${ruleSwitch}”`, harmful, earlier, event + 1);
+  return harmful && toBrokenRun({ ...run, title: `${run.title}, with the switch “${ruleSwitch}”` }, harmful, earlier, event + 1);
 }
 
-/** Runs a stored example: a scenario with a title, whose last read misses an acknowledged write. */
+/** Runs a stored example: a scenario with a title, which ends in harm. */
 export function runRuleExample(text: string): BrokenRun {
   const scenario = unwrapOrReject(parseScenario(text));
   const header = scenarioToRunHeader(scenario);
@@ -73,19 +73,22 @@ export function runRuleExample(text: string): BrokenRun {
     const error = runScenarioBlock(script, block);
     assert(error === null, 'an example runs to its end', { error });
   }
-  const harmful = replayToHarm(Moment.first(header), new MissedWriteChecker(), script.runner.journal);
+  const harmful = replayToHarm(Moment.first(header), makeHarmChecker(header.config), script.runner.journal);
   assert(harmful !== null, 'an example ends in harm');
   const start = (harmful.journal.find(({ input }) => input.kind === 'break-rule')?.event ?? -1) + 1;
-  return toBrokenRun(scenario.title, harmful, Moment.first(header), start);
+  const { title, notation } = scenario;
+  const example = toBrokenRun({ title, notation: printNotation(notation) }, harmful, Moment.first(header), start);
+  // The harm is displayed beside the open run, whose nodes can have other names.
+  return notation.names === undefined ? example : { ...example, harm: verbatim(withNotation(notation, () => notate(example.harm))) };
 }
 
 const postpone = (entry: InputJournalEntry): InputJournalEntry => ({ ...entry, event: entry.event + 1 });
 
 /**
- * Advances `moment` until a client sees harm, and returns that run. An invariant is violated earlier, so the run gets an input that continues
+ * Advances `moment` until the checks find harm, and returns that run. An invariant is violated earlier, so the run gets an input that continues
  * past it. Returns null unless both happen.
  */
-function replayToHarm(moment: Moment, checks: MissedWriteChecker, inputs: readonly InputJournalEntry[]): FailingRun | null {
+function replayToHarm(moment: Moment, checks: RunChecks, inputs: readonly InputJournalEntry[]): FailingRun | null {
   const lastEvent = inputs.at(-1)!.event + MAX_EVENTS_AFTER_INPUTS;
   let journal = inputs;
   let harm: Violation | null = null;
@@ -97,32 +100,32 @@ function replayToHarm(moment: Moment, checks: MissedWriteChecker, inputs: readon
     }
     const record = moment.step(journal);
     if (record === null || record.number > lastEvent) return null;
-    harm = checks.observe(record);
+    harm = checks.observe(record, moment.world);
   }
   if (moment.violation === null) return null;
   journal = journal.filter((entry) => entry.event < moment.event);
   return { header: { ...moment.world.header, scripted: journal.length }, journal, violation: harm };
 }
 
-function toBrokenRun(title: string, run: FailingRun, earlier: Moment, start: EventNumber): BrokenRun {
+function toBrokenRun(
+  { title, notation }: Pick<RunAnnotations, 'title' | 'notation'>,
+  run: FailingRun,
+  earlier: Moment,
+  start: EventNumber,
+): BrokenRun {
   const source = sequentialStepSource(earlier, run.journal);
   const events = run.violation.event + 1;
   return {
-    trace: writeLinearTrace(title, run, events, source.momentAt(events).world.digest()),
+    trace: writeLinearTrace(title, run, events, source.momentAt(events).world.digest(), notation),
     start,
     steps: [...new StepIndex(source).between(start + 1, events)].length,
     harm: run.violation.facts.join(' '),
   };
 }
 
-function* advance(
-  moment: Moment,
-  checks: MissedWriteChecker,
-  journal: readonly InputJournalEntry[],
-  event: EventNumber,
-): Generator<void, Moment> {
+function* advance(moment: Moment, checks: RunChecks, journal: readonly InputJournalEntry[], event: EventNumber): Generator<void, Moment> {
   while (moment.event < event && moment.step(journal) !== null) {
-    checks.observe(moment.record!);
+    checks.observe(moment.record!, moment.world);
     yield;
   }
   return moment;

@@ -106,9 +106,15 @@ function asTrace(o: FuzzSeedOutcome, title: string, whyNot: string): ReplayableR
 }
 
 /** Writes a trace with one branch of `tip` events, whose final digest is `digest`. */
-export function writeLinearTrace(title: string, { header, journal }: JournaledRun, tip: number, digest: number | null): string {
+export function writeLinearTrace(
+  title: string,
+  { header, journal }: JournaledRun,
+  tip: number,
+  digest: number | null,
+  notation = '',
+): string {
   const run: Run = {
-    ...makeRunAnnotations(title),
+    ...makeRunAnnotations(title, notation),
     header,
     branches: [{ id: 0, name: 'Main', parent: null, forkEvent: 0, tip }],
     journal: new Map([[0, journal.filter((e) => e.event < tip)]]),

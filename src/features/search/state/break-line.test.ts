@@ -16,6 +16,7 @@ import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { ruleCatalogOf } from '../../../protocols/rules.ts';
 import { ClientHistory } from '../../../core/checks/linearizability/client-history.ts';
 import { checkLinearizability } from '../../../core/checks/linearizability/check.ts';
+import { ONE_VALUE_SWITCHES } from '../../../protocols/paxos/algorithm/switches.ts';
 
 function stepsOfTrace({ trace }: BrokenRun): Step[] {
   const { header, journal, events } = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, 0);
@@ -37,7 +38,7 @@ describe.each(protocolNames())('the stored example in %s', (protocol) => {
   it.each(ruleSwitchesOf(protocol))(
     'of %s points out the missing line, violates an invariant, and ends with a read that misses a write',
     (ruleSwitch) => {
-      const example = runRuleExample(ruleExampleOf(protocol, ruleSwitch));
+      const example = runRuleExample(ruleExampleOf({ protocol, oneValue: false }, ruleSwitch));
       const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
       expect(steps).toHaveLength(example.steps);
       expect(example.steps).toBeLessThanOrEqual(ruleSwitch === 'adopt-stale-stop' ? 45 : 35);
@@ -46,6 +47,16 @@ describe.each(protocolNames())('the stored example in %s', (protocol) => {
       expect(steps.filter((step) => step.kind === 'rule-skipped')).toMatchObject([{ claims: [{ ruleSwitch }] }]);
     },
   );
+});
+
+it.each(ONE_VALUE_SWITCHES)('the stored example of %s for one value strikes out its line, and ends with two decisions', (ruleSwitch) => {
+  const example = runRuleExample(ruleExampleOf({ protocol: 'multi-paxos', oneValue: true }, ruleSwitch));
+  const steps = stepsOfTrace(example);
+  expect(example.steps).toBeLessThanOrEqual(25);
+  expect(steps.flatMap(({ claims }) => claims).findLast((claim) => claim.kind === 'decisions-known')!.decisions).toHaveLength(2);
+  const config = { ...unwrapOrReject(readTrace(example.trace)).run.header.config, switches: [ruleSwitch] };
+  const { lines } = ruleOfStep(steps.find(({ kind }) => kind === 'rule-skipped')!.claims, config, ruleCatalogOf(config));
+  expect(lines.filter(({ isRemoved }) => isRemoved)).toMatchObject([{ ruleSwitch }]);
 });
 
 it.each([
@@ -122,6 +133,15 @@ describe('breaking a line of a run', () => {
     const makeRun = (trace: string, steps: number): BrokenRun => ({ trace, steps, start: 0, harm: '' });
     expect(chooseOutcome(makeRun('found', foundSteps), makeRun('example', exampleSteps)).trace).toBe(shown);
   });
+
+  it.each(['own-value', 'small-quorum', 'skip-phase-1'] as const)(
+    'continues a run for one value to two decisions: %s',
+    async (ruleSwitch) => {
+      const { found } = await breakAt('cluster 3 exact one-value=yes proposers=2\npropose n4 tea\nrun 1s', 'value-selected', ruleSwitch);
+      const learned = stepsOfTrace(found!).flatMap(({ claims }) => claims.filter((claim) => claim.kind === 'decision-learned'));
+      expect(learned.at(-1)!.entry).not.toEqual(learned[0]!.entry);
+    },
+  );
 
   it('gives up if the line never matters', async () => {
     expect((await breakAt(`cluster 1 exact\n${WRITE}`, 'learned', 'overwrite-lease')).found).toBeNull();

@@ -1,5 +1,5 @@
 // Runs the search of "Break this line" on the open run, and opens its result.
-import { isFrozenEngine, unsupportedSwitchError } from '../../../core/sim/index.ts';
+import { isFrozenEngine, unsupportedSwitchError, type WorldConfig } from '../../../core/sim/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
@@ -11,8 +11,9 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { requestSolver } from '../../../ui/state/solver-access.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import type { BrokenRun } from '../job/break-line.ts';
+import ONE_VALUE_EXAMPLES from './one-value-examples.txt?raw';
 import EXAMPLES from './rule-examples.txt?raw';
-import { DEFAULT_PROTOCOL, type ProtocolName, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { DEFAULT_PROTOCOL, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 /** A continuation of the user's run is shown if it has at most this many steps, or this multiple of the stored example's steps. */
 const SHORT_RUN_STEPS = 20;
@@ -32,7 +33,7 @@ export async function searchBrokenLine(
   await engine.request('pause');
   const { frame, run } = useRunState.getState();
   const obstacle = findObstacle(frame!, ruleSwitch);
-  const example = await runJob('runRuleExample', ruleExampleOf(frame!.config.protocol, ruleSwitch), { signal: options.signal });
+  const example = await runJob('runRuleExample', ruleExampleOf(frame!.config, ruleSwitch), { signal: options.signal });
   if (obstacle !== null) return { ...example, whyExample: obstacle };
   const { text: trace } = await engine.request('save');
   // The displayed event runs again, now without the line.
@@ -43,7 +44,7 @@ export async function searchBrokenLine(
 /** Prefers the user's own run, unless the stored example is much shorter. */
 export function chooseOutcome(found: BrokenRun | null, example: BrokenRun): BrokenLineOutcome {
   if (found === null)
-    return { ...example, whyExample: 'In a short search, Synod found no way in which this run harms a client without the line.' };
+    return { ...example, whyExample: 'In a short search, Synod found no way in which this run goes wrong without the line.' };
   if (found.steps <= Math.max(SHORT_RUN_STEPS, MAX_LENGTH_RATIO * example.steps)) return { ...found, whyExample: null };
   return { ...example, whyExample: `This run can go wrong too, but the shortest way that Synod found takes ${found.steps} steps.` };
 }
@@ -76,10 +77,10 @@ export async function openBrokenRun({ trace, start }: BrokenRun): Promise<void> 
   useRunState.setState((s) => ({ original: { of: s.run!.id, open: () => void reopen() } }));
 }
 
-/** Returns the stored example of a rule switch: a short scenario whose last read misses an acknowledged write. */
-export function ruleExampleOf(protocol: ProtocolName, ruleSwitch: AnyRuleSwitch): string {
+/** Returns the stored example of a rule switch: a short scenario that ends in harm. */
+export function ruleExampleOf({ protocol, oneValue }: Pick<WorldConfig, 'protocol' | 'oneValue'>, ruleSwitch: AnyRuleSwitch): string {
   const matches = (text: string): boolean =>
     text.split(/\s/).includes(`break=${ruleSwitch}`) && (/protocol=(\S+)/.exec(text)?.[1] ?? DEFAULT_PROTOCOL) === protocol;
-  const title = `title ${protocolUiTextsOf({ protocol }).title} with the switch “${ruleSwitch}”`;
-  return `${title}\n${EXAMPLES.split('\n\n').find(matches)!}`;
+  const title = `title ${oneValue ? 'Paxos for one value' : protocolUiTextsOf({ protocol }).title} with the switch “${ruleSwitch}”`;
+  return `${title}\n${(oneValue ? ONE_VALUE_EXAMPLES : EXAMPLES).split('\n\n').find(matches)!}`;
 }

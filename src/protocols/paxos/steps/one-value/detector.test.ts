@@ -60,11 +60,11 @@ describe.each([
   });
 });
 
-it('shows two rounds of an automatic livelock briefly', () => {
-  const steps = stepsOf(['cluster 5 exact one-value=yes proposers=2 backoff=no', 'propose n6 X', 'run until sent Promise', 'propose n7 Y']);
-  const rejections = steps.filter(({ kind }) => kind === 'requests-rejected');
-  expect(steps.indexOf(rejections[2]!) + 1).toBeLessThanOrEqual(MAX_STEPS);
-  expect(rejections.length).toBeGreaterThan(3);
+it('shows the delay of a whole broadcast as one step', () => {
+  const steps = stepsOf(['cluster 3 exact one-value=yes', 'propose n1 tea', 'run until sent Accept', 'delay all Accept by 40ms']);
+  expect(steps.filter(({ kind }) => kind === 'deliveries-changed').map(textOf)).toEqual([
+    'The Accept messages from n1 to n2 and n3 are delayed by 40 ms.',
+  ]);
 });
 
 it('has a caption for each message that is delivered by hand, and no summary while others wait', () => {
@@ -76,10 +76,10 @@ it('has a caption for each message that is delivered by hand, and no summary whi
   });
   expect(captions.map(textOf)).toMatchInlineSnapshot(`
     [
-      "n1 promises to reject anything below ballot 1.n4. n1 reports no vote.",
+      "n1 promises to reject anything below ballot 1.n4. It reports no vote.",
       "n4 counts the Promise from n1. It has counted 1 promise for ballot 1.n4, and it needs 2.",
-      "n1 and n2 promise to reject anything below ballot 1.n4. n1 and n2 report no vote.",
-      "n1, n2 and n3 promise to reject anything below ballot 1.n4. n1, n2 and n3 report no vote.",
+      "n1 and n2 promise to reject anything below ballot 1.n4. They report no vote.",
+      "n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote.",
       "n4 is free to propose its own value, tea. It has promises from n1 and n2, and none of them reports a vote. n4 sends Accept for tea in ballot 1.n4 to n1, n2 and n3.",
       "n4 ignores the Promise from n3. It is no longer collecting promises for ballot 1.n4.",
     ]
@@ -101,21 +101,21 @@ it('explains a rejection, the backoff and the retry', () => {
   expect(stepsOf(DUEL).map((step) => `${step.episode}: ${textOf(step)}`)).toMatchInlineSnapshot(`
     [
       "Start: 5 nodes use Paxos to choose one value. That takes promises and then votes from a quorum: 2 of 3 acceptors. n4 and n5 are the proposers, and n1, n2 and n3 are the acceptors.",
-      "n4 prepares: n4 sends Prepare for ballot 1.n4 to n1, n2 and n3. n4 wants tea, and starts an attempt with ballot 1.n4.",
-      "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 1.n4. n1, n2 and n3 report no vote.",
-      "n5 prepares: n5 sends Prepare for ballot 1.n5 to n1, n2 and n3. n5 wants milk, and starts an attempt with ballot 1.n5.",
+      "n4 prepares: n4 wants tea, and starts an attempt with ballot 1.n4. n4 sends Prepare for ballot 1.n4 to n1, n2 and n3.",
+      "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote.",
+      "n5 prepares: n5 wants milk, and starts an attempt with ballot 1.n5. n5 sends Prepare for ballot 1.n5 to n1, n2 and n3.",
       "n4 proposes: n4 is free to propose its own value, tea. It has promises from n1 and n2, and none of them reports a vote. n4 sends Accept for tea in ballot 1.n4 to n1, n2 and n3.",
-      "n4 proposes: n1, n2 and n3 promise to reject anything below ballot 1.n5. n1, n2 and n3 report no vote.",
+      "n4 proposes: n1, n2 and n3 promise to reject anything below ballot 1.n5. They report no vote.",
       "n4 proposes: n1, n2 and n3 reject tea in ballot 1.n4, because they have promised the higher ballot 1.n5. Nothing is chosen yet: no acceptor has stored tea in ballot 1.n4, and a quorum is 2.",
       "n5 proposes: n5 is free to propose its own value, milk. It has promises from n1 and n2, and none of them reports a vote. n5 sends Accept for milk in ballot 1.n5 to n1, n2 and n3.",
       "n5 proposes: n4 abandons ballot 1.n4, because the Reject from n1 reports the higher ballot 1.n5. It backs off for a random time, here 375 ms, so that any other proposer can finish.",
       "n5 proposes: n1, n2 and n3 vote for milk in ballot 1.n5. milk will be chosen once 2 acceptors have it on disk in ballot 1.n5.",
-      "n5 proposes: milk is now chosen. n1 and n2, a majority of the 3 acceptors, have voted for it in ballot 1.n5 and completed fsync. No running node knows that.",
+      "n5 proposes: milk is now chosen. n1 and n2, a majority of the 3 acceptors, have voted for it in ballot 1.n5 and completed fsync. No running node knows that a value is chosen.",
       "Decision: n5 learns that milk is chosen. It has Accepted for ballot 1.n5 from n1 and n2. n5 sends Decided for milk to n1, n2, n3 and n4.",
       "Decision: n1, n2 and n3 learn that milk is chosen. They have Decided from n5. The Decided from n5 to n4 is lost.",
-      "n4 prepares: n4 sends Prepare for ballot 2.n4 to n1, n2 and n3. n4 knows of no decision, so it tries again with ballot 2.n4.",
-      "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 2.n4. n1, n2 and n3 report a vote for milk in ballot 1.n5.",
-      "n4 proposes: n4 must give up tea and propose milk, in case milk is already chosen. It has promises from n1 and n2, and n1 and n2 report a vote for milk in ballot 1.n5. n4 sends Accept for milk in ballot 2.n4 to n1, n2 and n3.",
+      "n4 prepares: n4 knows of no decision, so it tries again with ballot 2.n4. n4 sends Prepare for ballot 2.n4 to n1, n2 and n3.",
+      "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 2.n4. They report a vote for milk in ballot 1.n5.",
+      "n4 proposes: n4 must give up tea and propose milk, in case milk is already chosen. It has promises from n1 and n2, which report a vote for milk in ballot 1.n5. n4 sends Accept for milk in ballot 2.n4 to n1, n2 and n3.",
       "n4 proposes: n1, n2 and n3 vote for milk in ballot 2.n4. milk was chosen in ballot 1.n5.",
       "Decision: n4 learns that milk is chosen. It has Accepted for ballot 2.n4 from n1 and n2. n4 sends Decided for milk to n1, n2, n3 and n5.",
       "Summary: milk was chosen in ballot 1.n5. n1, n2, n3, n4 and n5 know that milk is chosen.",

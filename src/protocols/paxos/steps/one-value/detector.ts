@@ -84,7 +84,7 @@ export class OneValueDetector implements Detector {
     history.observe(record, record.noteActors === null ? nodeStateReaderOf(run.world).common(record).notes : []);
     const delivery = 'flight' in happening ? deliveries.get(happening.flight.id) : undefined;
     const c: EventContext = { ...run, record, history, candidacies, delivery };
-    const isManual = happening.kind === 'input' || delivery !== undefined;
+    const isManual = happening.kind === 'input' || delivery === 'deliver';
     for (const draft of [...draftEvent(c), ...draftChoice(c)]) this.add(draft, isManual);
     for (const prepare of claimBroadcasts(c, 'Prepare')) this.addPrepare(record.actor, prepare);
     for (const draft of draftViolation(c, moment.violation)) this.add(draft, isManual);
@@ -132,9 +132,9 @@ export class OneValueDetector implements Detector {
     const attempt = earlier.at(-1)?.draft.actions[0];
     const isFirst = attempt?.kind === 'attempt' && prepare.kind === 'broadcast' && sameBallot(attempt.ballot, prepare.ballot);
     if (!isFirst) return this.add({ actions: [prepare], isDetail: true }, true);
-    this.beforePrepare.delete(node);
     for (const added of earlier) this.cover(added);
-    this.add({ actions: [prepare, ...earlier.flatMap(({ draft }) => draft.actions)] }, false);
+    this.add({ actions: [...earlier.flatMap(({ draft }) => draft.actions), prepare] }, false);
+    this.beforePrepare.delete(node);
   }
 
   private add(next: Draft, isManual: boolean): void {
@@ -142,7 +142,9 @@ export class OneValueDetector implements Detector {
     const { lastMain } = this;
     const isSameGroup = lastMain !== null && next.group !== undefined && next.group === lastMain.draft.group;
     const draft = isSameGroup ? mergeDrafts(lastMain.draft, next, isManual) : next;
-    if (isSameGroup) this.cover(lastMain);
+    // A directive such as `drop all` is several inputs at one instant, which need only one caption.
+    const isSameAction = isSameGroup && isManual && lastMain.step.event === this.moment.event - 1 && lastMain.step.at === this.moment.at;
+    if (isSameGroup) this.cover(isSameAction ? { ...lastMain, isManual: false } : lastMain);
     this.foldLastDetail();
     const added = { draft, isManual, step: this.makeStep([...draft.actions, ...(draft.state ?? [])]) };
     this.steps.push(added.step);

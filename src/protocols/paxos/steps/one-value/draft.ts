@@ -38,6 +38,7 @@ function mergeClaims(a: Claim, b: Claim): Claim | null {
     return { ...b, events, learners: [...a.learners, ...b.learners], messages: [...a.messages, ...b.messages] };
   if (a.kind === 'requests-rejected' && b.kind === a.kind) return { ...b, events, rejections: [...a.rejections, ...b.rejections] };
   if (a.kind === 'messages-lost' && b.kind === a.kind) return { ...b, events, losses: [...a.losses, ...b.losses] };
+  if (a.kind === 'deliveries-changed' && b.kind === a.kind) return { ...b, events, messages: [...a.messages, ...b.messages] };
   return null;
 }
 

@@ -1,5 +1,15 @@
 // The sentences for what happens in a run for one value.
-import { byVocabulary, formatDuration, groupBy, majorityOf, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
+import {
+  byVocabulary,
+  capitalize,
+  formatDuration,
+  formatExactDuration,
+  groupBy,
+  majorityOf,
+  phrase,
+  pluralize,
+  type NodeId,
+} from '../../../../base/index.ts';
 import { compareBallots, formatBallot, ONE_VALUE_SLOT, sameBallot, sameEntry, type Vote } from '../../../../consensus/index.ts';
 import type { OneValueEventClaims, VoteReport } from '../../../../core/claims/one-value-claims.ts';
 import {
@@ -32,13 +42,14 @@ const receiversOf = (messages: readonly MessageRef[]): NodeId[] => [...new Set(m
 
 const messagesOf = (items: readonly { readonly message: MessageRef }[]): MessageRef[] => items.map(({ message }) => message);
 
-/** `n1 reports a vote for tea in ballot 3, and n2 reports no vote`. */
-function describeReports(reports: readonly VoteReport[], t: Vocabulary): string {
-  const nameReport = ({ vote }: VoteReport): string =>
-    vote === null ? `no ${phrase('vote')}` : `${byVocabulary('a vote for', 'having accepted')} ${nameVote(vote, t)}`;
-  return joinClauses(
-    [...groupBy(reports, nameReport)].map(([name, group]) => `${nodesAndVerb(nodesOf(group), 'reports', 'report')} ${name}`),
-  );
+const nameReport = (vote: Vote | null, t: Vocabulary): string =>
+  vote === null ? `no ${phrase('vote')}` : `${byVocabulary('a vote for', 'having accepted')} ${nameVote(vote, t)}`;
+
+/** `n1 reports a vote for tea in ballot 3, and n2 reports no vote`. `sharedSubject` replaces the names if all report the same. */
+function describeReports(reports: readonly VoteReport[], t: Vocabulary, sharedSubject?: string): string {
+  const groups = [...groupBy(reports, ({ vote }) => nameReport(vote, t))];
+  if (groups.length === 1 && sharedSubject !== undefined) return `${sharedSubject} ${groups[0]![0]}`;
+  return joinClauses(groups.map(([name, group]) => `${nodesAndVerb(nodesOf(group), 'reports', 'report')} ${name}`));
 }
 
 function describeSelection({ node, entry, wanted, reports, basis }: OneValueEventClaims['value-selected'], t: Vocabulary): string[] {
@@ -56,7 +67,11 @@ function describeSelection({ node, entry, wanted, reports, basis }: OneValueEven
     ({ vote }) => vote !== null && sameBallot(vote.ballot, highest.ballot) && sameEntry(vote.entry, highest.entry),
   );
   const rank = reporters.length < votes.length ? `, the highest reported ${phrase('ballot')}` : '';
-  const evidence = `${promises}, and ${describeReports(reporters, t)}${rank}.`;
+  const report =
+    reporters.length < reports.length
+      ? `and ${describeReports(reporters, t)}`
+      : `which ${agree(reports, 'reports', 'report')} ${nameReport(highest, t)}`;
+  const evidence = `${promises}, ${report}${rank}.`;
   if (basis === 'broken-rule') return [`n${node} proposes ${value}, although Paxos requires ${nameEntry(highest.entry)}.`, evidence];
   if (sameEntry(entry, wanted)) return [`n${node} must propose ${value}, which is also its own value.`, evidence];
   return [`n${node} must give up ${nameEntry(wanted)} and propose ${value}, in case ${value} is already chosen.`, evidence];
@@ -128,7 +143,7 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     label: 'Promise',
     text: [
       `${nodesAndVerb(nodesOf(reports), 'promises', 'promise')} to reject anything below ${t.hidesBallots ? `the attempt of n${ballot.node}` : nameBallot(ballot, t)}.`,
-      `${describeReports(reports, t)}.`,
+      `${describeReports(reports, t, agree(reports, 'It reports', 'They report'))}.`,
     ],
     nodes: nodesOf(reports),
     messages: draw(messages, 'arrived'),
@@ -214,6 +229,13 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     nodes: [claim.message.to],
     messages: draw([claim.message], 'arrived'),
   }),
+  'deliveries-changed'({ action, micros, messages }) {
+    const effect = { delay: `delayed by ${formatExactDuration(micros)}`, hold: 'held for delivery by hand', duplicate: 'duplicated' }[
+      action
+    ];
+    const text = sentenceCase(`${nameMessages(messages)} ${agree(messages, 'is', 'are')} ${effect}.`);
+    return { label: capitalize(action), text, messages: draw(messages, 'sent') };
+  },
   'messages-lost': ({ losses }) => ({
     label: 'Lost',
     text: [...groupBy(losses, ({ why }) => LOSS_CAUSES[why])].map(([cause, group]) =>

@@ -8,7 +8,7 @@ import { summarizeLosses, summarizeRecords } from '../../../../core/steps/disk-s
 import { claimUnsafe } from '../../../../core/steps/run-steps.ts';
 import { toMessageRef, type Claims } from '../../../../core/steps/step-context.ts';
 import type { Draft, EventContext } from './draft.ts';
-import { draftLoss } from './protocol-drafts.ts';
+import { draftLoss, groupOfMessage } from './protocol-drafts.ts';
 import { claimNow, claimOutcome, findAvailableAcceptors, readAcceptor } from './state-claims.ts';
 
 const MAX_NAMED_PROPOSERS = 2;
@@ -66,7 +66,9 @@ export function draftInput(c: EventContext, input: SimulationInput): Draft[] {
     case 'hold':
     case 'duplicate': {
       const micros = input.kind === 'delay' ? input.byMicros : 0;
-      return [{ actions: [claimNow(c, 'delivery-changed', { action: input.kind, message: toMessageRef(sent.at(-1)!), micros })] }];
+      const flight = sent.at(-1)!;
+      const changed = claimNow(c, 'deliveries-changed', { action: input.kind, micros, messages: [toMessageRef(flight)] });
+      return [{ actions: [changed], group: `${input.kind} ${micros} ${groupOfMessage(flight)}` }];
     }
     case 'pause':
     case 'resume':

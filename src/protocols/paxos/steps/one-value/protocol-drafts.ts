@@ -41,8 +41,8 @@ const actorOf = ({ world, record }: EventContext): PaxosNode => world.node(recor
 const groupOfVote = (name: string, { ballot, entry }: Vote): string => `${name} ${formatBallot(ballot)} ${valueOfEntry(entry)}`;
 
 /** The fates of all copies of one request form one step. So do the losses of the replies to one node. */
-function groupOfMessage({ message, to }: Flight<MultiPaxos>): string {
-  if (message.type === 'Accept' || message.type === 'Decided') return groupOfVote(message.type, message);
+export function groupOfMessage({ message, from, to }: Flight<MultiPaxos>): string {
+  if (message.type === 'Accept' || message.type === 'Decided') return groupOfVote(`${message.type} from ${from}`, message);
   return message.type === 'Prepare' ? `Prepare ${formatBallot(message.ballot)}` : `${message.type} to ${to}`;
 }
 
@@ -94,7 +94,7 @@ export function draftFurtherSend(c: EventContext): Draft[] {
   const vote = findNote(c, 'vote');
   return vote === undefined
     ? [sent]
-    : [sent, { actions: claimVote(c), state: [claimProgress(c, vote)], group: groupOfVote('Accept', vote) }];
+    : [sent, { actions: claimVote(c), state: [claimProgress(c, vote)], group: groupOfVote(`Accept from ${c.record.actor}`, vote) }];
 }
 
 function claimAttemptEnd(c: EventContext): Claims {
@@ -131,13 +131,18 @@ function claimAnswer(c: EventContext, flight: Flight<MultiPaxos>): Claims {
   return [claimNow(c, 'promises-made', { ballot: promise.ballot, reports, messages: [message] })];
 }
 
-function draftLearning(c: EventContext, note: PaxosDecisionOfKind<'chosen'>, { from, to }: Flight<MultiPaxos>): Draft {
+function draftLearning(c: EventContext, note: PaxosDecisionOfKind<'chosen'>, flight: Flight<MultiPaxos>): Draft {
+  const { from, to } = flight;
   const source = note.how === 'quorum' ? 'Accepted' : 'Decided';
   const learners = [{ node: to, senders: source === 'Decided' ? [from] : countedVotersOf(actorOf(c), note.ballot) }];
   const isChosen = isChosenValue(c, note.entry);
   const learned = claimNow(c, 'decision-learned', { ...toVote(note), source, learners, isChosen, messages: deliveredMessages(c) });
   const state = listDecisions(c).length > 1 ? claimDecisions(c) : isChosen ? [] : [claimOutcome(c)];
-  return { actions: [learned, ...claimBroadcasts(c, 'Decided')], state, group: groupOfVote(source, note) };
+  return {
+    actions: [learned, ...claimBroadcasts(c, 'Decided')],
+    state,
+    group: source === 'Decided' ? groupOfMessage(flight) : groupOfVote(source, note),
+  };
 }
 
 export function draftDelivery(c: EventContext, flight: Flight<MultiPaxos>): Draft[] {

@@ -37,7 +37,7 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
     return { text: `Nothing is chosen yet: ${voters} stored ${nameVote(vote, t)}, and a quorum is ${needed}.` };
   },
   'decisions-known'({ decisions }) {
-    if (decisions.length === 0) return { text: 'No running node knows that.' };
+    if (decisions.length === 0) return { text: 'No running node knows that a value is chosen.' };
     const clauses = decisions.map(({ entry, nodes, isChosen }) => {
       const subject =
         isChosen && decisions.length === 1 ? nodesAndVerb(nodes, 'knows', 'know') : nodesAndVerb(nodes, 'believes', 'believe');
