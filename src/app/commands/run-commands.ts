@@ -1,6 +1,6 @@
 // Commands that start a new run.
 import type { BuiltInScenario } from '../../core/scenario/first-visit-scenarios.ts';
-import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
+import { protocolInfoOf, protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
 import { useRunState, type RunState, isOneValueRun } from '../../ui/state/run-state.ts';
@@ -44,7 +44,7 @@ export const RUN_COMMANDS = {
     menu: { name: 'Protocol', order: 12 },
     isChecked: isOneValueRun,
     isEnabled: isRunReady,
-    run: () => runTransition(() => openBuiltInScenario('one-phase')),
+    run: () => runTransition(() => openBuiltInScenario(protocolUiTextsOf({ oneValue: true }).storyId)),
   },
 } satisfies Record<string, AppCommand>;
 

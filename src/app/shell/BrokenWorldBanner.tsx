@@ -17,11 +17,9 @@ export function BrokenWorldBanner() {
   const goBack = useRunState((s) => selectOriginalRun(s)?.open);
   if (config === undefined) return null;
   const early = repliesBeforeSync(config) ? [EARLY_REPLY_WARNINGS[config.syncPolicy === 'early' ? 'early' : 'background']] : [];
-  const warnings = [
-    ...config.switches.map((name) => describeRuleSwitch(config.protocol, name)),
-    ...early,
-    describeUnsafeQuorums(config),
-  ].filter((s) => s !== null);
+  const warnings = [...config.switches.map((name) => describeRuleSwitch(config, name)), ...early, describeUnsafeQuorums(config)].filter(
+    (s) => s !== null,
+  );
   return (
     <Banner
       tone="bad"

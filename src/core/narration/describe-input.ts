@@ -186,7 +186,7 @@ const groupsText = (groups: readonly (readonly number[])[]): string => groups.ma
 /** Returns a setting's label in the protocol's terms. */
 export function configFieldLabel(field: ConfigFieldName, t: ProtocolUiStrings): string {
   const { label, formatLabel }: ConfigFieldSpec = CONFIG_FIELDS[field];
-  return formatLabel?.(t.checkpoint) ?? label;
+  return t.settingLabels?.[field] ?? formatLabel?.(t.checkpoint) ?? label;
 }
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */

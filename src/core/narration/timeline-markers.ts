@@ -26,9 +26,21 @@ export function timelineMarkersOf(source: AnyEventRecord, world: AnyWorld): Time
   const { number: event, at, actor } = record;
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
   const texts = protocolUiTextsOf(world.config);
-  const found = [...markersFromNotes(record.notes, actor, texts), ...markersFromTrigger(record, refused, texts)];
+  const fromNotes = world.config.oneValue ? markersFromProposals(record.notes, actor) : markersFromNotes(record.notes, actor, texts);
+  const found = [...fromNotes, ...markersFromTrigger(record, refused, texts)];
   if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
   return found.map(([kind, text]) => ({ event, at, kind, actor, text }));
+}
+
+/** In Paxos for one value, the end of Phase 1 takes the place of an election. */
+function markersFromProposals(notes: readonly NodeEvent[], actor: number): MarkerText[] {
+  return notes
+    .filter((n) => n.kind === 'propose')
+    .map(({ why, entry }) =>
+      why === 'adopted'
+        ? ['adopted', `n${actor} adopts ${formatEntryPhrase(entry)}`]
+        : ['election', `n${actor} proposes ${formatEntryPhrase(entry)}`],
+    );
 }
 
 function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: ProtocolUiStrings): MarkerText[] {

@@ -12,6 +12,8 @@ export interface ProtocolUiStrings {
   readonly family: string;
   /** The ID of the built-in scenario that tells the opening story in this protocol. */
   readonly storyId: string;
+  /** Replaces the labels of settings, by their field name. */
+  readonly settingLabels?: Readonly<Record<string, string>>;
   /** The protocol's own glossary terms that a step may use, in the format of `listLinkedTerms`. */
   readonly linkedTerms: string;
   /** Whether the label of a membership change names its `MembershipPolicy`. False if the protocol ignores the policy. */

@@ -73,6 +73,8 @@ export const paxosUiStrings = perVocabulary((): ProtocolUiStrings => ({
 const oneValueUiStrings = perVocabulary((): ProtocolUiStrings => ({
   ...paxosUiStrings(),
   title: 'Paxos for one value',
+  storyId: 'one-phase',
+  settingLabels: { nodes: 'Acceptors', electionTimeoutMicros: 'Proposer timeout' },
   entry: 'value',
   anEntry: 'a value',
   entries: 'values',

@@ -9,7 +9,7 @@ import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { updateRunListEntry } from './open-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import type { RunAnnotations } from '../../core/history/run-annotations.ts';
-import { applyInputs, resumeScript } from './apply-action.ts';
+import { applyInputs, resumeScript, advanceToChapterProposal } from './apply-action.ts';
 import { loadDeferredCode } from './load-deferred-code.ts';
 import { verbatim } from '../../base/index.ts';
 import { settleInput } from './settle-input.ts';
@@ -26,6 +26,11 @@ export const actionHandlers = {
         const { forked, keptBranch } = applyWithRewind(run, playhead, input, rewindFrom);
         await run.recorder.commitAtTip(run.timeline);
         return { forked, keptBranch };
+      }
+      if (settles && advanceToChapterProposal(run, input)) {
+        playhead.set(run.timeline.shown.at);
+        if (!playhead.playing) await settleInput(run, playhead, input);
+        return { forked: null };
       }
       const action = applyInputs(run, [input], { at: playhead.at(), joined });
       if (!playhead.playing) playhead.set(action.at);

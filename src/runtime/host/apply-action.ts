@@ -6,6 +6,7 @@ import type { InputJournalEntry, SimulationInput } from '../../core/sim/types.ts
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { pendingInputs } from '../../core/history/branch.ts';
+import { findOneValueChapter } from '../../core/steps/story/one-value-chapters.ts';
 
 interface ActionPlacement {
   /** The time of the inputs. It is clamped between the previous and the next event. */
@@ -53,6 +54,16 @@ export function applyInputs(run: LiveRun, inputs: readonly SimulationInput[], pl
     timeline.seek(shownEvent);
     throw error;
   }
+}
+
+/** A proposal that the chapter would make next anyway is no detour. Moves past it, or returns false if the input is anything else. */
+export function advanceToChapterProposal(run: LiveRun, input: SimulationInput): boolean {
+  const { annotations, current, shown } = run.timeline;
+  if (input.kind !== 'propose' || findOneValueChapter(annotations.title) === undefined || current.parent !== null) return false;
+  const next = current.journal.find(({ event }) => event >= shown.event);
+  if (next?.input.kind !== 'propose' || next.input.node !== input.node || next.input.value !== input.value) return false;
+  run.advanceTo(next.event + 1);
+  return true;
 }
 
 /** Plans the inputs that the script at the branch's tip still needs. They are missing after an undo, and in a run from a file. */

@@ -15,14 +15,17 @@ import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 import { invariantNameOf } from '../../core/view/labels.ts';
 import { formatBranchName } from './branch-names.ts';
+import { ONE_VALUE_SLOT } from '../../consensus/one-value.ts';
 
 function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
+  const decision = checks.chosen(ONE_VALUE_SLOT);
   const leader = buildLeaderFrame(world);
   return {
     event,
     at,
     leader: leader === null ? null : { node: leader.node, ballot: leader.ballot.text },
     chosen: checks.lastChosen(),
+    ...(world.config.oneValue && { chosenValue: decision === undefined ? null : formatEntryPhrase(decision.entry) }),
     acknowledged: counters.acknowledged,
     elections: counters.elections,
     messages: counters.messages,

@@ -28,6 +28,13 @@ describe.each(ONE_VALUE_CHAPTERS)('the chapter $title', (chapter) => {
     );
   });
 
+  it('continues if the user makes its first proposal', async () => {
+    const page = await openStory(chapter.scenario);
+    await page.request('input', { input: { kind: 'propose', node: 4, value: 'tea' }, settles: true });
+    expect(page.frame.frame.nodes[3]!.oneValue!.wantedValue).toBe('tea');
+    expect(storyOf(page).status).toBe('playing');
+  });
+
   it('draws no conclusion from a run in which the user has proposed first', async () => {
     const page = await openStory(chapter.scenario);
     await page.request('input', { input: { kind: 'propose', node: 5, value: 'milk' } });

@@ -199,6 +199,8 @@ export interface RunOutcomeSummary {
   readonly leader: { readonly node: NodeId; readonly ballot: string } | null;
   /** Includes the slots that no node has learned yet. */
   readonly chosen: number;
+  /** Set in Paxos for one value: the value that was chosen first, or null. */
+  readonly chosenValue?: string | null;
   readonly acknowledged: number;
   readonly elections: number;
   readonly messages: number;

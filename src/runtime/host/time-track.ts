@@ -75,7 +75,7 @@ export class TimelineMarkerCollector implements TimelineObserver {
     track.marks.push(...makeStoredMarkers(event, moment));
     if (violated) track.marks.push(violationMark(event, moment));
     if (track.marks.length > MAX_MARKS) dropMarkers(track);
-    updateLeaderSpans(track, record);
+    if (!moment.world.config.oneValue) updateLeaderSpans(track, record);
   }
 
   onFork(child: Branch, parent: Branch): void {

@@ -137,7 +137,7 @@ function OutcomeTable({ comparison }: { readonly comparison: BranchComparison })
   const times = { meanwhile: `Both at ${formatTime(until)} ms`, end: 'End of each branch' };
   const unequal = sides[0].end.at !== sides[1].end.at;
   const rows = buildOutcomeRows(sides[0][when], sides[1][when], t);
-  if (when === 'end' && slot !== null)
+  if (when === 'end' && slot !== null && sides[0].end.chosenValue === undefined)
     rows.push({ label: `${capitalize(t.chosen)} ${t.inSlot} ${slot.slot} (first difference)`, sides: slot.chosen });
   return (
     <section className="kit-stack outcomes" aria-label="Outcome of each branch">
@@ -173,23 +173,26 @@ interface OutcomeRow {
 export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolUiStrings): OutcomeRow[] {
   const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
-  return [
-    row('Last event', (o) => `${formatTime(o.at)} ms, after ${pluralize(o.event, 'event')}`),
+  const logRows = [
     row('Leader', (o) => (o.leader === null ? 'none' : `n${o.leader.node} ${t.ballotPreposition} ${t.nameBallot(o.leader.ballot)}`)),
     row(`${capitalize(t.chosen)} up to`, (o) => (o.chosen === 0 ? 'nothing' : `${t.slot} ${formatInteger(o.chosen)}`)),
     row('Client replies', (o) => formatInteger(o.acknowledged)),
     row('Elections', (o) => formatInteger(o.elections)),
+  ];
+  return [
+    row('Last event', (o) => `${formatTime(o.at)} ms, after ${pluralize(o.event, 'event')}`),
+    ...(a.chosenValue === undefined ? logRows : [row('Chosen value', (o) => o.chosenValue ?? 'none')]),
     row('Messages', (o) => formatInteger(o.messages)),
     ...nodes.map((node) => row(`n${node}`, (o) => describeNode(o, node, t))),
     row('Invariants', (o) => (o.violation === '' ? 'all hold' : o.violation)),
   ];
 }
 
-function describeNode({ nodes }: RunOutcomeSummary, node: number, t: ProtocolUiStrings): string {
+function describeNode({ nodes, chosenValue }: RunOutcomeSummary, node: number, t: ProtocolUiStrings): string {
   const n = nodes.find((candidate) => candidate.node === node);
   if (n === undefined) return 'not in the cluster';
   const promised = n.promised === '' ? t.promised.none : `${t.promised.label} ${n.promised}`;
-  if (n.status === 'crashed') return `crashed; ${promised}`;
+  if (n.status === 'crashed' || chosenValue !== undefined) return `${n.status}; ${promised}`;
   const applied = n.applied === 0 ? 'nothing applied' : `applied up to ${t.slot} ${formatInteger(n.applied)}, digest ${n.digest}`;
   return `${n.status === 'up' ? '' : `${n.status}; `}${promised}; ${applied}`;
 }

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { findLectureStart, bookmarksOnBranchPath } from '../../../ui/state/bookmark-queries.ts';
-import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useRunState, isOneValueRun } from '../../../ui/state/run-state.ts';
 import {
   cancelExport,
   updateExportOptions,
@@ -34,7 +34,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 import { AudienceField } from '../../../ui/panels/AudienceField.tsx';
-import { MAIN_FORMATS, OTHER_FORMATS } from './export-formats.ts';
+import { MAIN_FORMATS, OTHER_FORMATS, CLIENT_FORMATS } from './export-formats.ts';
 import { FigureFields, ImageFormatFields, PictureFields, ThemeAndLogFields } from './ImageFields.tsx';
 import { eventRangeEndingAt, EventRangeFields } from './RangeFields.tsx';
 import { useExportImage, type ExportImage } from './use-export-image.ts';
@@ -263,13 +263,14 @@ function ExportFormatField({ isPhone }: { readonly isPhone: boolean }) {
 }
 
 function FormatSummary({ format }: { readonly format: ExportFormatId }) {
+  const isOneValue = useRunState(isOneValueRun);
   const main = MAIN_FORMATS.find(({ id }) => id === format);
   if (main !== undefined) return <p className="export-sentence">{main.sentence}</p>;
   return (
     <Select
       label="Format"
       value={format}
-      options={toOptions(OTHER_FORMATS)}
+      options={toOptions(OTHER_FORMATS.filter(({ id }) => id === format || !isOneValue || !CLIENT_FORMATS.includes(id)))}
       sentence={OTHER_FORMATS.find(({ id }) => id === format)!.sentence}
       onChange={(id) => updateExportOptions({ format: id })}
     />

@@ -36,3 +36,6 @@ export const OTHER_FORMATS: readonly FormatDescription[] = [
   ...EXPORT_FORMATS,
   { id: 'messages', title: 'Picture for each message', sentence: 'A ZIP file with one captioned picture per message.' },
 ];
+
+/** These formats report the requests of clients, which Paxos for one value does not have. */
+export const CLIENT_FORMATS: readonly string[] = ['history', 'edn', 'csv'];

@@ -17,7 +17,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
-import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useRunState, isOneValueRun } from '../../../ui/state/run-state.ts';
 import { saveAsWebPage } from '../../../ui/state/share-actions.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
@@ -155,19 +155,23 @@ function StartOver() {
   );
 }
 
+const { crashes, partitions, messages, disks, rules } = ACTION_GROUPS;
+const ONE_VALUE_ACTION_GROUPS = { commands: 'propose values', crashes, partitions, messages, disks, rules };
+
 function AllowedActions({ allowed }: Pick<AssignmentDraft, 'allowed'>) {
   const toggle = (word: string): void =>
     change({ allowed: allowed.includes(word) ? allowed.filter((w) => w !== word) : [...allowed, word] });
   const protocol = useRunState((s) => s.frame?.config.protocol);
+  const oneValue = useRunState(isOneValueRun);
   const settings = [...LIVE_SETTINGS]
-    .filter(([value, field]) => allowed.includes(value) || protocolUsesSetting({ protocol }, field))
-    .map(([value, field]) => ({ value, label: configFieldLabel(field, protocolUiTextsOf({ protocol })) }))
+    .filter(([value, field]) => allowed.includes(value) || protocolUsesSetting({ protocol, oneValue }, field))
+    .map(([value, field]) => ({ value, label: configFieldLabel(field, protocolUiTextsOf({ protocol, oneValue })) }))
     .sort((a, b) => a.label.localeCompare(b.label));
   return (
     <section className="kit-stack assign-allowed" aria-label="Students may">
       <h3 className="kit-choose-label">Students may</h3>
       <div className="assign-settings">
-        {Object.entries(ACTION_GROUPS).map(([word, phrase]) => (
+        {Object.entries(oneValue ? ONE_VALUE_ACTION_GROUPS : ACTION_GROUPS).map(([word, phrase]) => (
           <label key={word} className="kit-row">
             <input type="checkbox" checked={allowed.includes(word)} onChange={() => toggle(word)} />
             {capitalize(phrase)}

@@ -118,25 +118,27 @@ const listGuideEntries = (): readonly PaletteEntry[] =>
 function listSettingEntries(): readonly PaletteEntry[] {
   const { frame } = useRunState.getState();
   const protocol = frame?.config.protocol ?? DEFAULT_PROTOCOL;
+  const mode = { protocol, oneValue: frame?.config.oneValue === true };
   const fields = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[])
-    .filter((name) => protocolUsesSetting({ protocol }, name) && frame?.unknownSettings?.includes(name) !== true)
+    .filter((name) => protocolUsesSetting(mode, name) && frame?.unknownSettings?.includes(name) !== true)
+    .filter((name) => !mode.oneValue || name !== 'protocol')
     .map((name): PaletteEntry => {
       const { group, part = '', option = '' } = CONFIG_FIELDS[name];
       return {
         id: name,
         kind: 'Setting',
-        title: configFieldLabel(name, protocolUiTextsOf({ protocol })),
+        title: configFieldLabel(name, protocolUiTextsOf(mode)),
         keywords: option,
-        description: describeSetting(name, protocol),
+        description: describeSetting(name, protocol, mode.oneValue),
         details: `${group} ${part}`,
         run: () => revealSetting(group, controlOf(name)),
       };
     });
-  const rules = ruleSwitchesOf(protocol, frame?.config.engine ?? ENGINE_VERSION).map((name): PaletteEntry => ({
+  const rules = ruleSwitchesOf(mode, frame?.config.engine ?? ENGINE_VERSION).map((name): PaletteEntry => ({
     id: `rule-${name}`,
     kind: 'Setting',
     title: `Break a rule: ${formatRuleName(name)}`,
-    description: describeRuleSwitch(protocol, name),
+    description: describeRuleSwitch(mode, name),
     run: () => revealSetting('break-rule', name),
   }));
   return [...fields, ...rules];

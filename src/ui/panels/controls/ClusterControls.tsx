@@ -46,10 +46,11 @@ function RuleSwitches() {
   if (config === undefined) return null;
   const running = config.switches;
   // Disabled rules apply to the next simulation, whose protocol may differ from the running one.
-  const { protocol, switches: selected } = applyDraftToConfig(config, draft);
+  const drafted = applyDraftToConfig(config, draft);
+  const { protocol, switches: selected } = drafted;
   const added = selected.find((name) => !running.includes(name));
   const { family } = protocolUiTextsOf({ protocol });
-  const { realWorldBugs } = protocolHelpOf({ protocol });
+  const { realWorldBugs } = protocolHelpOf(drafted);
   return (
     <Section title="Break a rule" note={REQUIRES_NEW_RUN_HINT}>
       <p className="controls-warning">
@@ -66,13 +67,13 @@ function RuleSwitches() {
       )}
       {added === searched && <FeatureSlot slot="BrokenLineResult" key={added} ruleSwitch={added} />}
       <div className="kit-stack-loose controls-switches">
-        {ruleSwitchesOf(protocol, config.engine).map((name) => (
+        {ruleSwitchesOf(drafted, config.engine).map((name) => (
           <ToggleSwitch
             key={name}
             setting={name}
             label={formatRuleName(name)}
             checked={selected.includes(name)}
-            sentence={[describeRuleSwitch(protocol, name), selected.includes(name) && realWorldBugs[name]].filter(Boolean).join(' ')}
+            sentence={[describeRuleSwitch(drafted, name), selected.includes(name) && realWorldBugs[name]].filter(Boolean).join(' ')}
             note={
               running.includes(name) === selected.includes(name)
                 ? running.includes(name)
@@ -236,7 +237,7 @@ function ConfirmBrokenWorld({ config, onClose, onBegin }: ConfirmBrokenWorldProp
     >
       <ul className="kit-stack controls-off">
         {config.switches.map((name) => (
-          <li key={name}>{describeRuleSwitch(config.protocol, name)}</li>
+          <li key={name}>{describeRuleSwitch(config, name)}</li>
         ))}
         {repliesBeforeSync(config) && <li>Nodes reply before their records are on disk (fsync policy: {config.syncPolicy}).</li>}
         {describeUnsafeQuorums(config) !== null && <li>{describeUnsafeQuorums(config)}</li>}

@@ -138,7 +138,7 @@ function RegionControls() {
       />
       {Object.keys(longer).length > 0 && (
         <>
-          <p className="kit-sentence">Some timeouts are too short for these distances, which can cause needless retries and elections.</p>
+          <p className="kit-sentence">Some timeouts are too short for these distances, which can cause needless retries.</p>
           <Button needs={Object.keys(longer) as ConfigFieldName[]} onClick={() => set(longer)}>
             Increase timeouts
           </Button>
@@ -177,20 +177,22 @@ function PartitionControls() {
     <Section title="Partition" setting="partition">
       <p className="kit-sentence">
         Select a node to move it to the other side, then press Partition the network. A partition drops all messages between the sides.
-        Clients can still reach every node.
+        {!frame.config.oneValue && ' Clients can still reach every node.'}
       </p>
       <div className="kit-stack controls-sides">
         <Side title="Side A" nodes={firstSide} frame={frame} onMove={move} />
         <Side title="Side B" nodes={secondSide} frame={frame} onMove={move} />
       </div>
-      <div className="kit-actions controls-quick">
-        <Button size="sm" needs="partitions" disabled={leader === null} onClick={() => leader !== null && setSelected([leader])}>
-          Leader alone
-        </Button>
-        <Button size="sm" needs="partitions" onClick={() => setSelected(minorityWith(leader, nodes))}>
-          Leader in the minority
-        </Button>
-      </div>
+      {!frame.config.oneValue && (
+        <div className="kit-actions controls-quick">
+          <Button size="sm" needs="partitions" disabled={leader === null} onClick={() => leader !== null && setSelected([leader])}>
+            Leader alone
+          </Button>
+          <Button size="sm" needs="partitions" onClick={() => setSelected(minorityWith(leader, nodes))}>
+            Leader in the minority
+          </Button>
+        </div>
+      )}
       <div className="kit-actions">
         <Button
           size="sm"

@@ -105,8 +105,8 @@ export function describeFieldChoice(name: ConfigFieldName, choice: string, proto
 export const isConfigOptionAvailable = (choice: string, current: string, protocol: ProtocolName): boolean =>
   choice === current || choice !== 'follower-lease' || protocolUsesSetting({ protocol }, 'followerLeaseMicros');
 
-export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName): string =>
-  protocolHelpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].description;
+export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName, oneValue = false): string =>
+  protocolHelpOf({ protocol, oneValue }).settings[name] ?? CONFIG_FIELDS[name].description;
 
 interface FieldSliderRange {
   readonly min: number;

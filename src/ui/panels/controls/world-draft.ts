@@ -32,10 +32,11 @@ export function setDraftRuleSwitch(name: AnyRuleSwitch, on: boolean, running: re
 }
 
 export function applyDraftToConfig(running: WorldConfig, { fields, switches }: ConfigDraft): WorldConfig {
-  const config: WorldConfig = { ...running, ...(fields as Partial<WorldConfig>) };
+  const drafted: WorldConfig = { ...running, ...(fields as Partial<WorldConfig>) };
+  const config = protocolUsesSetting(drafted, 'oneValue') ? drafted : { ...drafted, oneValue: false };
   return {
     ...config,
-    switches: (switches ?? running.switches).filter((name) => ruleSwitchesOf(config.protocol, running.engine).includes(name)),
+    switches: (switches ?? running.switches).filter((name) => ruleSwitchesOf(config, running.engine).includes(name)),
     nodeSyncMicros: running.nodeSyncMicros.slice(0, config.nodes),
   };
 }

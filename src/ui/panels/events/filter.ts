@@ -4,6 +4,18 @@ import { formatEventNumber, formatInteger, formatAddress, capitalize, verbatim }
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { LoadedEventRange } from './feed.ts';
 
+/** Paxos for one value does not offer these topics. */
+export const LOG_TOPICS: readonly EventFilterCategory[] = [
+  'election',
+  'applied',
+  'client',
+  'heartbeat',
+  'catch-up',
+  'checkpoint',
+  'membership',
+  'read',
+];
+
 export const eventTopicLabels = (t: ProtocolUiStrings): readonly (readonly [EventFilterCategory, string])[] => [
   ['election', 'Elections'],
   ['phase1', t.phase1],

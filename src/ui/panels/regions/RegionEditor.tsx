@@ -180,7 +180,7 @@ function PlacementEditor(props: RegionSettingsProps) {
   return (
     <>
       <Segmented
-        label="Select a node or client, then a region on the map"
+        label={`Select a node${config.oneValue ? '' : ' or client'}, then a region on the map`}
         value={String(selectedAddress)}
         options={addresses.map((a) => ({ value: String(a), label: formatAddress(a) }))}
         disabled={disabled}

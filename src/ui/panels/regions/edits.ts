@@ -3,12 +3,16 @@ import { isClient, USER_CLIENT_ID, type Address } from '../../../base/index.ts';
 import { DEFAULT_CONFIG, initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { settingsForRegions, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { isRoundTripBetween, regionOfAddress, regionPlacementOf, type RoundTrip } from '../../../core/sim/regions.ts';
+import { initialNodeCount } from '../../../consensus/one-value.ts';
 
 /** Addresses of all nodes, then all clients. With no simulated clients, the user's own client is listed. */
-export const listNodeAndClientAddresses = ({ nodes, clients }: WorldConfig): readonly Address[] => [
-  ...initialMembers(nodes),
-  ...(clients === 0 ? [USER_CLIENT_ID] : Array.from({ length: clients }, (_, i) => USER_CLIENT_ID + 1 + i)),
-];
+export const listNodeAndClientAddresses = (config: WorldConfig): readonly Address[] =>
+  config.oneValue
+    ? initialMembers(initialNodeCount(config))
+    : [
+        ...initialMembers(config.nodes),
+        ...(config.clients === 0 ? [USER_CLIENT_ID] : Array.from({ length: config.clients }, (_, i) => USER_CLIENT_ID + 1 + i)),
+      ];
 
 /** Applies a region preset, lengthening any timeouts that are too short for it. */
 export function applyRegionPreset(config: WorldConfig, regions: string): Partial<WorldConfig> {
@@ -23,7 +27,7 @@ export function moveToRegion(config: WorldConfig, moved: Address, region: string
       .filter((a) => isClient(a) === ofClients)
       .map((a) => (a === moved ? region : regionOfAddress(config, a)))
       .join(',');
-  return { clientRegions: list(true), regions: list(false) };
+  return { clientRegions: config.oneValue ? config.clientRegions : list(true), regions: list(false) };
 }
 
 /** Overrides the round-trip time between two regions. A null `trip` restores the built-in, measured round-trip time. */

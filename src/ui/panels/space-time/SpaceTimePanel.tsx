@@ -6,7 +6,7 @@ import { computeHighlight, NO_SELECTION } from '../../../core/view/space-time/ca
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
-import { currentBranchKey, useRunState } from '../../state/run-state.ts';
+import { currentBranchKey, useRunState, isOneValueRun } from '../../state/run-state.ts';
 import { Panel } from '../../kit/Panel.tsx';
 import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './diagram-actions.ts';
 import { diagramItemEventNumber, describeDiagramItem, useEventDescription, DiagramCanvas } from './DiagramCanvas.tsx';
@@ -28,23 +28,28 @@ import './space-time.css';
 
 function DiagramToolbar({ diagram }: { readonly diagram: DiagramController }) {
   const { heartbeats, clients } = useUiState((c) => c.diagram);
+  const isOneValue = useRunState(isOneValueRun);
   const set = (change: Partial<UiState['diagram']>): void => useUiState.setState({ diagram: { heartbeats, clients, ...change } });
   return (
     <>
-      <ToolButton
-        icon={HeartPulse}
-        label="Heartbeats"
-        tooltip={heartbeats ? 'Hide heartbeats' : 'Show heartbeats'}
-        pressed={heartbeats}
-        onClick={() => set({ heartbeats: !heartbeats })}
-      />
-      <ToolButton
-        icon={Users}
-        label="A lane for each client"
-        tooltip={clients ? 'Show all clients in one lane' : 'Show a lane for each client'}
-        pressed={clients}
-        onClick={() => set({ clients: !clients })}
-      />
+      {!isOneValue && (
+        <>
+          <ToolButton
+            icon={HeartPulse}
+            label="Heartbeats"
+            tooltip={heartbeats ? 'Hide heartbeats' : 'Show heartbeats'}
+            pressed={heartbeats}
+            onClick={() => set({ heartbeats: !heartbeats })}
+          />
+          <ToolButton
+            icon={Users}
+            label="A lane for each client"
+            tooltip={clients ? 'Show all clients in one lane' : 'Show a lane for each client'}
+            pressed={clients}
+            onClick={() => set({ clients: !clients })}
+          />
+        </>
+      )}
       <ToolButton
         icon={ZoomOut}
         className="for-mouse"
@@ -112,16 +117,21 @@ const legendItems = (t: ProtocolUiStrings): readonly (readonly [sign: string, me
   ['applied', `${t.slot} applied`],
 ];
 
+const LOG_SIGNS: readonly string[] = ['leads', 'follows', 'applied'];
+
 function Legend() {
+  const isOneValue = useRunState(isOneValueRun);
   const t = useProtocolTexts();
   return (
     <ul className="space-time-legend" aria-label="Legend">
-      {legendItems(t).map(([sign, means]) => (
-        <li key={sign}>
-          <span className="space-time-sign" data-sign={sign} aria-hidden />
-          {means}
-        </li>
-      ))}
+      {legendItems(t)
+        .filter(([sign]) => !isOneValue || !LOG_SIGNS.includes(sign))
+        .map(([sign, means]) => (
+          <li key={sign}>
+            <span className="space-time-sign" data-sign={sign} aria-hidden />
+            {means}
+          </li>
+        ))}
       <li>{t.colorLegend}</li>
     </ul>
   );

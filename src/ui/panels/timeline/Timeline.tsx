@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { scaleLinear } from 'd3-scale';
 import { bookmarksOnBranchPath } from '../../state/bookmark-queries.ts';
 import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useRunState, isOneValueRun } from '../../state/run-state.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { formatTime, formatInteger, pluralize, verbatim, notate } from '../../../base/index.ts';
@@ -198,7 +198,7 @@ function TimelineTextAlternative({ run }: { readonly run: RunViewModel }) {
   return (
     <div className="unseen">
       <h2>Timeline description</h2>
-      <p>{describeLeaderSpans(run, currentProtocolTexts())}</p>
+      {!isOneValueRun() && <p>{describeLeaderSpans(run, currentProtocolTexts())}</p>}
       <p>{describeBookmarks(run)}</p>
       <ol>
         {run.marks.slice(-MAX_LISTED).map((m) => (
