@@ -6,9 +6,6 @@ import { parseScenario } from '../../../../core/scenario/parse-scenario.ts';
 import { ScenarioRunner } from '../../../../core/scenario/runner.ts';
 import { messageBallotOf, logEntryInMessage } from '../../../../core/sim/messages/table.ts';
 import type { TableAnswer } from '../../../../core/table/table-answers.ts';
-import { makeAnyWorld } from '../../../../core/sim/world.ts';
-import { nodeRoleLabel } from '../../../../core/view/node-card.ts';
-import { buildViewFrame } from '../../../../core/view/project-frame.ts';
 import { formatEntry } from '../../../../consensus/index.ts';
 import { TABLE_EXAMPLES } from '../examples.ts';
 import { answerMessageRows } from './message-answers.ts';
@@ -45,33 +42,6 @@ function playedRows(text: string, acceptors: number): string[] {
   while (runner.events < opened.startEvent) runner.step();
   return rows.map((row) => row.join(' '));
 }
-
-describe('the board of a played run', () => {
-  it('shows the proposers as proposers, and votes only on the acceptors', () => {
-    const scenario = parseScenario(answer('p1 a1A p2', 'p1 p2 a2A', 'p2 a2A')[0]!.findings[0]!.scenario!);
-    if (!scenario.ok) throw new Error(scenario.error);
-    const { header, journal, startEvent } = executeScenario(scenario.value).opened;
-    const world = makeAnyWorld(header);
-    const [labels, voters, waits] = [new Set<string>(), new Set<number>(), new Set<string>()];
-    while (world.events < startEvent) {
-      const entry = journal.find(({ event }) => event === world.events);
-      if (entry === undefined) world.step();
-      else world.apply(entry.input, entry.at);
-      // The run opens after the first proposer has started.
-      if (world.now === 0) continue;
-      const { nodes, log } = buildViewFrame(world, { firstSlot: 1, slots: 1 }, null, '');
-      for (const node of nodes.slice(3)) {
-        labels.add(`n${node.id} ${node.membership!}`);
-        waits.add(node.waitsFor);
-        expect(nodeRoleLabel(node)).not.toBe('learner');
-      }
-      for (const { node, cells } of log.rows) if (['written', 'voted'].includes(cells[0]!.state)) voters.add(node);
-    }
-    expect([...labels]).toEqual(['n4 proposer', 'n5 idle', 'n5 proposer']);
-    expect([...voters].sort()).toEqual([1, 2, 3]);
-    expect([...waits].join()).not.toContain('membership');
-  });
-});
 
 describe('the patterns of lecture notes', () => {
   it.each([
@@ -152,7 +122,7 @@ describe('the patterns of lecture notes', () => {
     expect(summaries(ballots(9, '?'))).toEqual(['Undecided.']);
     expect(answer(ballots(15, 'A'))[0]!.findings[0]).toMatchObject({
       scenario: null,
-      reason: expect.stringContaining('15 nodes') as string,
+      runNotes: [expect.stringContaining('15 nodes')],
     });
     expect(playedRows(answer(ballots(14, 'A'))[0]!.findings[0]!.scenario!, 1)).toEqual([ballots(14, 'A')]);
   });
@@ -238,7 +208,7 @@ function randomRows(random: RandomStream): string[][] {
 }
 
 it.each(propertySeeds(3))(
-  '[E10] agrees with an enumeration of all runs, and plays each row in order (seed %i)',
+  '[V5] agrees with an enumeration of all runs, and plays each row in order (seed %i)',
   { tags: ['slow'] },
   (seed) => {
     const random = makeRandomStream(seed, 'message rows');

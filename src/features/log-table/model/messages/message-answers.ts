@@ -1,8 +1,8 @@
 // Answers the questions about rows of received messages: whether they are possible, what is chosen, and what a proposer may propose.
 import { formatNodeList, formatWordList, majorityOf, phrase, byVocabulary, verbatim } from '../../../../base/index.ts';
-import { MAX_TOTAL_NODES } from '../../../../core/sim/node-limits.ts';
-import type { TableAnswer, TableFinding } from '../../../../core/table/table-answers.ts';
 import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../../core/table/table-solver.ts';
+import { answerPossible, type MessageAnswer, type MessageFinding } from '../sequence/solve/message-answer.ts';
+import { describeChoiceRule, describeProposalRule } from '../sequence/solve/wording.ts';
 import {
   candidateValues,
   chosenRanks,
@@ -18,15 +18,13 @@ import {
   type Values,
 } from './message-history.ts';
 import { NO_RANK, splitBallot, type MessageRows, type Rank, type RowEvent } from './message-rows.ts';
-import { messageScenario } from './message-scenario.ts';
+import { findSwitchOffersForRows, playRows } from './play-rows.ts';
 
 /** Bounds the combinations of omitted values, each of which is tried. */
 const MAX_COMBINATIONS = 6_000;
-const proposalRule = (): string =>
-  `A proposer must propose the value with the highest ${phrase('ballot')} among the ${phrase('votes')} that its promises report.`;
 
 /** Returns only the first answer unless the rows are possible. */
-export const answerMessageRows = (messages: MessageRows): readonly TableAnswer[] => new MessageSolver(messages).answer();
+export const answerMessageRows = (messages: MessageRows): readonly MessageAnswer[] => new MessageSolver(messages).answer();
 
 class MessageSolver {
   private readonly messages: MessageRows;
@@ -42,32 +40,42 @@ class MessageSolver {
     this.candidates = candidateValues(messages, this.deliveries);
   }
 
-  answer(): TableAnswer[] {
+  answer(): MessageAnswer[] {
     const { messages, deliveries, candidates } = this;
     const brokenRule = this.checkMarks() ?? this.checkReportedVotes() ?? this.checkBallots();
-    if (brokenRule !== null) return [answerPossible(brokenRule)];
+    if (brokenRule !== null) return [this.answerImpossible(brokenRule)];
     if (candidates.reduce((product, values) => product * values.length, 1) > MAX_COMBINATIONS)
       return [answerPossible(undecided('The rows omit too many values. State the values of more Accepts.'))];
     const combinations = candidates.reduce<Values[]>((all, values) => all.flatMap((head) => values.map((v) => [...head, v])), [[]]);
     const attempts = combinations.map((values) => scheduleDeliveries(messages, deliveries, values));
-    const histories = attempts.filter(({ blocked }) => blocked.length === 0);
+    const histories = this.preferWantedValues(attempts.filter(({ blocked }) => blocked.length === 0));
     const [history] = histories;
-    if (history === undefined) return [answerPossible(this.explainFailure(attempts))];
-    const scenario = messageScenario(messages, history);
+    if (history === undefined) return [this.answerImpossible(this.explainFailure(attempts))];
+    const run = playRows(messages, history);
     const sentences = [
       ...[...history.quorums.keys()].sort((a, b) => a - b).map((rank) => this.describeProposal(history, rank)),
       ...this.describeRejections(deliveries),
-      ...(scenario === null
-        ? [`A run would need more than ${MAX_TOTAL_NODES} nodes, because each ${phrase('ballot')} has its own proposer.`]
-        : []),
     ];
     const open = [...candidates.keys()].filter((rank) => candidates[rank]!.includes(freeValueOf(rank)));
     return [
-      answerPossible(yes(sentences.join(' ') || 'A proposer may send a Prepare at any time.'), scenario),
-      this.answerChosen(histories, scenario),
+      answerPossible(yes(sentences.join(' ') || 'A proposer may send a Prepare at any time.'), run),
+      this.answerChosen(histories, run.scenario),
       ...open.map((rank) => this.answerProposed(`Which value does ${this.name(rank)} propose?`, rank, histories)),
       this.answerNextProposal(histories),
     ];
+  }
+
+  /** A proposer that adopts no vote proposes its wanted value, unless the rows need another one. */
+  private preferWantedValues(histories: readonly History[]): readonly History[] {
+    return this.messages.wantedValues.reduce((remaining, wanted, rank) => {
+      if (wanted === null || this.candidates[rank]!.length === 1) return remaining;
+      const preferred = remaining.filter(({ values, quorums }) => values[rank] === wanted || quorums.get(rank)![0]!.voted !== NO_RANK);
+      return preferred.length > 0 ? preferred : remaining;
+    }, histories);
+  }
+
+  private answerImpossible(decision: TableDecision): MessageAnswer {
+    return answerPossible(decision, { switchOffers: findSwitchOffersForRows(this.messages) });
   }
 
   private checkMarks(): TableDecision | null {
@@ -152,16 +160,16 @@ class MessageSolver {
       `The proposer of ${this.name(rank)} cannot propose ${this.nameValue(values[rank]!)}.`,
       `In the promises for that ${phrase('ballot')}, ${this.describeReports(promises, values)}.`,
       ...this.describeRejections(rejected),
-      proposalRule(),
+      describeProposalRule(),
     ];
     return no(sentences.join(' ') + anyValues, nodesOf(promises));
   }
 
-  private answerChosen(histories: readonly History[], scenario: string | null): TableAnswer {
-    const rule = `A value is chosen when a majority ${phrase('votes for')} it ${phrase('in:ballot')} one ${phrase('ballot')}.`;
+  private answerChosen(histories: readonly History[], scenario: string | null): MessageAnswer {
+    const rule = describeChoiceRule();
     const findings = [...histories[0]!.quorums.keys()]
       .sort((a, b) => a - b)
-      .map((rank): TableFinding => {
+      .map((rank): MessageFinding => {
         const voters = nodesOf(selectByOutcome(this.deliveries, 'voted', rank));
         const values = [...new Set(histories.map((history) => history.values[rank]!))];
         const isOpen = values.length > 1 || rankOfFreeValue(values[0]!) !== undefined;
@@ -184,7 +192,7 @@ class MessageSolver {
     return { question: 'chosen', title: 'Which value is chosen?', summary: first ? `Chosen: ${first.subject}.` : 'None.', findings };
   }
 
-  private answerProposed(title: string, rank: Rank, histories: readonly History[], messages = this.messages): TableAnswer {
+  private answerProposed(title: string, rank: Rank, histories: readonly History[], messages = this.messages): MessageAnswer {
     const isFree = histories.some(({ values }) => values[rank] === freeValueOf(rank));
     const examples = new Map<string, History>();
     for (const history of histories) {
@@ -194,19 +202,20 @@ class MessageSolver {
       if (isListed && !examples.has(value)) examples.set(value, history);
     }
     const outcome = examples.size === 1 && !isFree ? 'Must propose' : 'May propose';
-    const findings = Array.from(examples, ([value, history]): TableFinding => {
+    const findings = Array.from(examples, ([value, history]): MessageFinding => {
       const quorum = history.quorums.get(rank)!;
       const claim = { kind: 'proposed', node: quorum[0]!.voted === NO_RANK ? null : quorum[0]!.node, slot: 1 } as const;
       const subject = value === freeValueOf(rank) ? 'any value' : this.nameValue(value);
-      const needed = claim.node === null && !isFree ? ' The later messages of the rows need this value.' : '';
+      const cause = value === messages.wantedValues[rank] ? 'The proposer wants' : 'The later messages of the rows need';
+      const needed = claim.node === null && !isFree ? ` ${cause} this value.` : '';
       const reason = `With the promises of ${formatNodeList(nodesOf(quorum))}, ${this.describeReports(quorum, history.values)}.${needed}`;
-      return { ...yes(reason, nodesOf(quorum)), claim, subject, outcome, scenario: messageScenario(messages, history) };
+      return { ...yes(reason, nodesOf(quorum)), claim, subject, outcome, scenario: playRows(messages, history).scenario };
     });
     return { question: 'proposed', title, summary: `${outcome}: ${findings.map(({ subject }) => subject).join(', ')}.`, findings };
   }
 
   // Appends a higher ballot that reaches every acceptor, and asks what that ballot proposes.
-  private answerNextProposal(histories: readonly History[]): TableAnswer {
+  private answerNextProposal(histories: readonly History[]): MessageAnswer {
     const { rows, ballots } = this.messages;
     const [rank, ballot] = [ballots.length, String(splitBallot(ballots.at(-1)!)[0] + 1)];
     const end = Math.max(...this.deliveries.map(({ column }) => column));
@@ -275,12 +284,4 @@ class MessageSolver {
     const origin = rankOfFreeValue(value);
     return origin === undefined ? verbatim(value) : `the value of ${this.name(origin)}`;
   }
-}
-
-function answerPossible(decision: TableDecision, scenario: string | null = null): TableAnswer {
-  const [summary, outcome] = { yes: ['Yes.', 'Possible'], no: ['No.', 'Impossible'], undecided: ['Undecided.', 'Undecided'] }[
-    decision.verdict
-  ];
-  const finding = { ...decision, claim: { kind: 'possible' }, subject: 'this sequence', outcome: outcome!, scenario } as const;
-  return { question: 'possible', title: 'Is this sequence possible?', summary: summary!, findings: [finding] };
 }

@@ -91,12 +91,14 @@ export const freeValueOf = (rank: Rank): string => `?${rank}`;
 export const rankOfFreeValue = (value: string): Rank | undefined => (value.startsWith('?') ? Number(value.slice(1)) : undefined);
 
 /** Lists the values that each ballot could have: the one in the text, or else any value of the text and the free values up to its own. */
-export function candidateValues({ ballots }: MessageRows, deliveries: readonly Delivery[]): (readonly (string | null)[])[] {
+export function candidateValues({ ballots, wantedValues }: MessageRows, deliveries: readonly Delivery[]): (readonly (string | null)[])[] {
   const known = new Set(deliveries.flatMap(({ value, reportedVote }) => value ?? reportedVote?.value ?? []));
   return ballots.map((_, rank) => {
     const accepts = deliveries.filter((delivery) => delivery.kind === 'accept' && delivery.rank === rank);
     const reported = deliveries.find(({ voted, reportedVote }) => voted === rank && reportedVote?.value)?.reportedVote?.value;
     const stated = accepts.find(({ value }) => value !== null)?.value ?? reported ?? null;
-    return stated !== null || accepts.length === 0 ? [stated] : [...known.add(freeValueOf(rank))];
+    if (stated !== null || accepts.length === 0) return [stated];
+    if (wantedValues[rank]) known.add(wantedValues[rank]);
+    return [...known.add(freeValueOf(rank))];
   });
 }

@@ -1,6 +1,5 @@
 // Reads a text with one row of received messages for each acceptor, such as `S1: p1 a1A p2`. docs/reference/message-rows.md has the syntax.
 import { formatNodeList, majorityOf, maxOf, type Notation, type Result } from '../../../../base/index.ts';
-import { MAX_TOTAL_NODES } from '../../../../core/sim/node-limits.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { familyOf } from '../../../../core/table/node-rows.ts';
 import { isComment, isProse, REMARK_ADVICE, stripAnyMarkup } from '../../../../core/table/prose.ts';
@@ -38,7 +37,7 @@ export interface MessageRows {
   /** By rank, the value that the ballot's proposer proposes if no promise reports a vote. Null if the text does not say. */
   readonly wantedValues: readonly (string | null)[];
   readonly reading: TableReading;
-  /** Names the acceptors, and after them the proposers of a run. */
+  /** Names the acceptors. */
   readonly notation: Notation;
 }
 
@@ -99,20 +98,8 @@ function readRows(text: string): MessageRows {
       ignoredLines: ignored.map(toIgnoredLine),
       notes,
     },
-    notation: { ...nameNodes(listTypedNames(names), ballots), ballots: '2.n5', values: 'plain' },
+    notation: { names: 'A1', ...namesToNotation(listTypedNames(names)), ballots: '2.n5', values: 'plain' },
   };
-}
-
-/** The proposer of ballot 7 is P7. Those of 3.1 and 4.1 are P1 and P1b. The last one is a new proposer, whose ballot is above all others. */
-function nameNodes(typed: readonly string[], ballots: readonly string[]): Notation {
-  const acceptors = namesToNotation(typed).names === undefined ? typed.map((_, i) => `A${i + 1}`) : typed;
-  const prefix = acceptors.some((name) => name.startsWith('P')) ? 'Q' : 'P';
-  const numbers = ballots.map((ballot) => splitBallot(ballot).at(-1)!);
-  const proposers = numbers.map((number, i) => {
-    const earlier = numbers.slice(0, i).filter((other) => other === number).length;
-    return `${prefix}${number}${earlier === 0 ? '' : (10 + earlier).toString(36)}`;
-  });
-  return { ...namesToNotation(acceptors), ...namesToNotation([...acceptors, ...proposers, `${prefix}new`].slice(0, MAX_TOTAL_NODES)) };
 }
 
 const isSameName = (a: NamedLine, b: NamedLine): boolean => plainName(a.name) === plainName(b.name);

@@ -1,0 +1,153 @@
+// Maps the actors, ballots and values of an example to those of a run, and chooses the notation that shows them as the text does.
+import {
+  formatWordList,
+  MAX_NODE_NAME_LENGTH,
+  nodeNamesToField,
+  parseNotation,
+  formatBallotIn,
+  phrase,
+  verbatim,
+  type NodeId,
+  type Notation,
+} from '../../../../../base/index.ts';
+import type { Ballot } from '../../../../../consensus/index.ts';
+import type { Actor, ActorIndex, BallotIndex } from '../sequence.ts';
+import { isMessageStep, isRequest, unusedName, type Example } from './example.ts';
+import { nameActors, nameBallot } from './wording.ts';
+
+/** Where an actor's attempts run if its own node cannot make them: on one more node, or on one for each ballot. */
+export type Separation = 'one-node' | 'node-per-ballot';
+
+interface PlannedNode extends Actor {
+  readonly actor: ActorIndex;
+  readonly isSeparated: boolean;
+  readonly ballots: readonly BallotIndex[];
+}
+
+export interface ClusterPlan {
+  /** Element 0 is n1. */
+  readonly nodes: readonly PlannedNode[];
+  /** The ballots that have a request. */
+  readonly ballots: ReadonlyMap<BallotIndex, Ballot>;
+  readonly wantedValues: ReadonlyMap<BallotIndex, string>;
+  readonly notation: Notation;
+  /** One sentence for each difference from the text. */
+  readonly notes: readonly string[];
+}
+
+const ROLE_PREFIXES = { acceptor: 'A', proposer: 'P', learner: 'L' };
+const ROLE_ORDER = Object.keys(ROLE_PREFIXES);
+
+export const nodeOfActor = ({ nodes }: ClusterPlan, actor: ActorIndex): NodeId =>
+  nodes.findIndex((node) => node.actor === actor && !node.isSeparated) + 1;
+
+export function planCluster(example: Example, separations: ReadonlyMap<ActorIndex, Separation>): ClusterPlan {
+  const requests = example.steps.filter(isMessageStep).filter(({ envelope }) => isRequest(envelope));
+  const used = [...new Set(requests.map(({ envelope }) => envelope.ballot))].sort((a, b) => a - b);
+  const nodes = listNodes(example, used, separations);
+  const notes: string[] = [];
+  const names = nameNodes(example, nodes, notes);
+  const ballots = numberBallots(example, used, nodes);
+  const field = nodeNamesToField(names);
+  const style = example.ballots.some(({ label }) => /^\d+\.\d+$/.test(label)) ? '2.5' : '2.n5';
+  const notation = labelBallots(example, ballots, { names: field.ok ? field.value : 'n1', ballots: style, values: 'plain' }, notes);
+  return { nodes, ballots, wantedValues: chooseWantedValues(example, used, notes), notation, notes };
+}
+
+function listNodes(example: Example, used: readonly BallotIndex[], separations: ReadonlyMap<ActorIndex, Separation>): PlannedNode[] {
+  const nodes = example.actors.flatMap(({ name, role, isInferred }, actor): PlannedNode[] => {
+    const ballots = used.filter((ballot) => example.ballots[ballot]!.proposer === actor);
+    const separation = separations.get(actor);
+    const own = { name, role, actor, isSeparated: false, ballots };
+    if (isInferred && role === 'proposer' && ballots.length === 0) return [];
+    if (separation === undefined) return [own];
+    const groups = separation === 'one-node' ? [ballots] : ballots.map((ballot) => [ballot]);
+    const crashes = example.steps.some((step) => step.kind === 'crash' && step.actor === actor);
+    const kept = role === 'proposer' && !crashes ? groups.shift()! : [];
+    return [
+      { ...own, ballots: kept },
+      ...groups.map((group): PlannedNode => ({ ...own, role: 'proposer', isSeparated: true, ballots: group })),
+    ];
+  });
+  return nodes.sort((a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role));
+}
+
+function nameNodes(example: Example, nodes: readonly PlannedNode[], notes: string[]): string[] {
+  const typed = nodes.map(({ name }) => name);
+  if (nodeNamesToField(typed).ok) return typed;
+  const names: string[] = [];
+  const renamings: string[] = [];
+  for (const { name, role, actor, isSeparated, ballots } of nodes) {
+    const plain = name.replace(/[^\p{L}\d]/gu, '');
+    const candidates = isSeparated
+      ? [...(role === 'acceptor' ? [plain.replace(/^\D*/, 'P')] : []), `${plain}b`]
+      : [name, plain, plain.toUpperCase()];
+    const isUsable = (candidate: string): boolean =>
+      candidate !== 'n1' &&
+      nodeNamesToField([candidate]).ok &&
+      !names.includes(candidate) &&
+      (candidate === name || !typed.includes(candidate));
+    const chosen = candidates.find(isUsable) ?? unusedName(ROLE_PREFIXES[role], [...typed, ...names]);
+    names.push(chosen);
+    if (isSeparated) {
+      const attempts = formatWordList(ballots.map((ballot) => nameBallot(example, ballot)));
+      notes.push(
+        `The separate proposer ${verbatim(chosen)} runs ${attempts}, because Synod’s ${nameActors(example, actor)} cannot send and receive these messages in this order.`,
+      );
+    } else if (chosen !== name) renamings.push(verbatim(`${name} is ${chosen}`));
+  }
+  if (renamings.length > 0)
+    notes.push(
+      `In the run, ${formatWordList(renamings)}. A name has up to ${MAX_NODE_NAME_LENGTH} letters and digits, and no other meaning in Synod.`,
+    );
+  return names;
+}
+
+/** Keeps the written rounds where the engine orders them as the text does. The engine has no round 0. */
+function numberBallots(example: Example, used: readonly BallotIndex[], nodes: readonly PlannedNode[]): Map<BallotIndex, Ballot> {
+  const ballots = new Map<BallotIndex, Ballot>();
+  let previous: Ballot = { round: 1, node: 0 };
+  for (const ballot of used) {
+    const node = nodes.findIndex((planned) => planned.ballots.includes(ballot)) + 1;
+    previous = { round: Math.max(example.ballots[ballot]!.round, previous.round + Number(node <= previous.node)), node };
+    ballots.set(ballot, previous);
+  }
+  return ballots;
+}
+
+function labelBallots(example: Example, ballots: ClusterPlan['ballots'], unlabeled: Notation, notes: string[]): Notation {
+  const labels: string[] = [];
+  const renamed: BallotIndex[] = [];
+  for (const [ballot, { round, node }] of ballots) {
+    const label = example.ballots[ballot]!.label.replaceAll(' ', '');
+    if (formatBallotIn(unlabeled, round, node) === label) continue;
+    const item = `${round}.${node}:${label}`;
+    if (parseNotation(`labels=${[...labels, item].join(',')}`).ok) labels.push(item);
+    else renamed.push(ballot);
+  }
+  const notation = labels.length === 0 ? unlabeled : { ...unlabeled, labels: labels.join(',') };
+  const renamings = renamed.map((ballot) => {
+    const { round, node } = ballots.get(ballot)!;
+    return verbatim(`${example.ballots[ballot]!.label} is ${formatBallotIn(notation, round, node)}`);
+  });
+  if (renamings.length > 0) notes.push(`In the run, ${phrase('ballot')} ${formatWordList(renamings)}.`);
+  return notation;
+}
+
+/** A proposer keeps its wanted value across attempts, unless the text says otherwise. */
+function chooseWantedValues(example: Example, used: readonly BallotIndex[], notes: string[]): Map<BallotIndex, string> {
+  const values = new Map<BallotIndex, string>();
+  const latest = new Map<ActorIndex, string>();
+  const taken = example.ballots.flatMap(({ value, wanted }) => [value, wanted]);
+  for (const ballot of used) {
+    const { proposer, wanted } = example.ballots[ballot]!;
+    const known =
+      wanted ?? latest.get(proposer) ?? example.ballots.find((other) => other.proposer === proposer && other.wanted !== null)?.wanted;
+    const value = known ?? unusedName('own', [...taken, ...values.values()]);
+    if (value !== known)
+      notes.push(`The text does not say which value ${nameActors(example, proposer)} wants, so the run calls it ${value}.`);
+    values.set(ballot, value);
+    latest.set(proposer, value);
+  }
+  return values;
+}

@@ -1,0 +1,129 @@
+// Says what a completion adds to its text, and which value it chooses.
+import { capitalize, groupBy, majorityOf, phrase } from '../../../../../base/index.ts';
+import { dependsOnHistory, no, yes } from '../../../../../core/table/table-solver.ts';
+import type { BallotIndex } from '../sequence.ts';
+import type { Completion } from './completion.ts';
+import { isMessageStep, keyOf, listAcceptors, listGranted, replyTo, type MessageStep } from './example.ts';
+import type { MessageAnswer, MessageFinding } from './message-answer.ts';
+import type { Problem } from './problem.ts';
+import { describeChoiceRule, nameActors, nameBallot, nameMessage, nameVote } from './wording.ts';
+
+export const listAddedRequests = ({ steps }: Completion): MessageStep[] =>
+  steps.filter(isMessageStep).filter(({ kind, line }) => kind === 'deliver' && line === undefined);
+
+export function listInferences(problem: Problem, completion: Completion): string[] {
+  const acceptors = listAcceptors(completion);
+  const omitted = acceptors.filter((actor) => completion.actors[actor]!.isInferred);
+  return [
+    ...omitted.map(
+      (actor) => `The text omits one of ${acceptors.length} acceptors, which is called ${nameActors(completion, actor)} here.`,
+    ),
+    ...describeOmittedAttempts(problem, completion),
+    ...describeAddedRequests(completion),
+    ...describePromises(problem, completion),
+    ...describeOmittedRejects(problem, completion),
+    ...(completion.isSmallest ? [] : ['The search has reached its limit, so a completion with fewer requests may exist.']),
+  ];
+}
+
+function describeOmittedAttempts(problem: Problem, completion: Completion): string[] {
+  return [...new Set(listAddedRequests(completion).map(({ envelope }) => envelope.ballot))].flatMap((ballot) => {
+    const { proposer, origin } = problem.ballots[ballot]!;
+    if (!problem.actors[proposer]!.isInferred) return [];
+    const [name, owner] = [nameBallot(problem, ballot), nameActors(problem, proposer)];
+    if (typeof origin === 'number') return `The text does not show the proposer of ${name}, which is called ${owner} here.`;
+    const cause = origin === 'vote' ? `A reported ${phrase('vote:short')} needs an earlier attempt` : 'A Reject needs a higher attempt';
+    return `${cause}, which is called ${name} of ${owner} here.`;
+  });
+}
+
+function describeAddedRequests(completion: Completion): string[] {
+  const steps = completion.steps.filter(isMessageStep);
+  const describeTime = (step: MessageStep): string => {
+    const line = steps.slice(0, steps.indexOf(step)).findLast((other) => other.line !== undefined)?.line;
+    return line === undefined ? 'Before the first message' : `After line ${line}`;
+  };
+  const groups = groupBy(listAddedRequests(completion), (step) => `${describeTime(step)}, ${nameMessage(completion, step.envelope)}`);
+  return Array.from(groups, ([subject, group]) => {
+    const receivers = nameActors(completion, ...group.map(({ envelope }) => envelope.to));
+    return `${subject} from ${nameActors(completion, group[0]!.envelope.from)} reaches ${receivers}.`;
+  });
+}
+
+function describePromises(problem: Problem, completion: Completion): string[] {
+  return completion.ballots.flatMap(({ proposer, value }, ballot) => {
+    const [owner, promise] = [nameActors(completion, proposer), nameMessage(completion, { type: 'Promise', ballot })];
+    const inferred = completion.inferredPromises.filter((envelope) => envelope.ballot === ballot).map(({ from }) => from);
+    const unused = completion.unusedPromises.filter(({ envelope }) => envelope.ballot === ballot).map(({ envelope }) => envelope.from);
+    const missed = listGranted(completion, 'Prepare', ballot)
+      .filter(({ envelope, reaction }) => !reaction!.deliversReply && !problem.shown.has(keyOf(replyTo(envelope, false))))
+      .filter(({ reaction }) => value !== null && (completion.ballots[reaction!.voted]?.value ?? value) !== value)
+      .map(({ envelope }) => envelope.to);
+    const sentences: string[] = [];
+    if (inferred.length > 0) sentences.push(`${owner} receives ${promise} from ${nameActors(completion, ...inferred)}.`);
+    if (missed.length > 0)
+      sentences.push(`${owner} does not receive ${promise} from ${nameActors(completion, ...missed)}, which reports another value.`);
+    if (unused.length > 0)
+      sentences.push(
+        `${owner} picks its value from a majority without ${promise} from ${nameActors(completion, ...new Set(unused))}. The run delivers that Promise after the Accept is sent.`,
+      );
+    return sentences;
+  });
+}
+
+const describeOmittedRejects = (problem: Problem, completion: Completion): string[] =>
+  completion.steps.filter(isMessageStep).flatMap(({ envelope, reaction, line }) => {
+    if (reaction?.isRejected !== true || problem.shown.has(keyOf(replyTo(envelope, true)))) return [];
+    return `At line ${line!}, ${nameActors(problem, envelope.to)} rejects ${nameMessage(problem, envelope)}, because it has promised ${nameBallot(problem, reaction.promised)}.`;
+  });
+
+export function answerChosen(completion: Completion, scenario: string | null): MessageAnswer {
+  const findings = completion.ballots.flatMap(({ value }, ballot) => (value === null ? [] : decideChosen(completion, ballot, scenario)));
+  const chosen = findings.find(({ outcome }) => outcome === 'Chosen');
+  const open = findings.find(({ verdict }) => verdict === 'undecided');
+  const otherwise = open === undefined ? 'None.' : `${open.outcome}: ${open.subject}.`;
+  return { question: 'chosen', title: 'Which value is chosen?', summary: chosen ? `Chosen: ${chosen.subject}.` : otherwise, findings };
+}
+
+function decideChosen(completion: Completion, ballot: BallotIndex, scenario: string | null): MessageFinding {
+  const acceptors = listAcceptors(completion);
+  const votes = listGranted(completion, 'Accept', ballot);
+  const voters = votes.map(({ envelope }) => envelope.to);
+  const nodes = voters.map((actor) => acceptors.indexOf(actor) + 1).sort((a, b) => a - b);
+  const finding = {
+    claim: { kind: 'chosen', node: nodes[0] ?? 0, slot: 1 },
+    subject: nameVote(completion, ballot),
+    scenario: null,
+  } as const;
+  const missing = majorityOf(acceptors.length) - voters.length;
+  if (missing <= 0) {
+    const inferred = votes.filter(({ line }) => line === undefined).map(({ envelope }) => envelope.to);
+    const remark = inferred.length === 0 ? '' : ` The Accept to ${nameActors(completion, ...inferred)} is inferred.`;
+    const reason = `A majority (${nameActors(completion, ...voters)}) ${phrase('voted for')} it.${remark}`;
+    return completion.openBallots.includes(ballot)
+      ? { ...finding, ...dependsOnHistory(`${reason} The text does not determine the value.`, nodes), outcome: 'Chosen' }
+      : { ...finding, ...yes(reason, nodes), outcome: 'Chosen', scenario };
+  }
+  const count = `${voters.length === 0 ? 'no acceptor' : `only ${nameActors(completion, ...voters)}`} ${phrase('voted for')} it`;
+  const { proposer } = completion.ballots[ballot]!;
+  if (missing === 1 && omitsOwnVote(completion, ballot)) {
+    const reason = `${capitalize(count)}. The text does not show whether ${nameActors(completion, proposer)} ${phrase('votes for')} its own proposal, which would make a majority.`;
+    return { ...finding, ...dependsOnHistory(reason, nodes), outcome: 'Depends on the proposer’s own Accept' };
+  }
+  return { ...finding, ...no(`In the shown and inferred messages, ${count}. ${describeChoiceRule()}`, nodes), outcome: 'Not chosen' };
+}
+
+/** Diagrams of servers often leave out what a server sends to itself. */
+function omitsOwnVote({ actors, ballots, steps }: Completion, ballot: BallotIndex): boolean {
+  const { proposer } = ballots[ballot]!;
+  const messages = steps.filter(isMessageStep);
+  const firstAccept = messages.findIndex(({ envelope }) => envelope.type === 'Accept' && envelope.ballot === ballot);
+  const hasHigherPromise = messages
+    .slice(0, firstAccept)
+    .some(({ envelope, reaction }) => envelope.to === proposer && (reaction?.promised ?? ballot) > ballot);
+  const showsOwnMessages = messages.some(({ envelope, line }) => envelope.from === envelope.to && line !== undefined);
+  const hasOwnAccept = messages.some(
+    ({ envelope }) => envelope.type === 'Accept' && envelope.ballot === ballot && envelope.to === proposer,
+  );
+  return actors[proposer]!.role === 'acceptor' && !hasHigherPromise && !showsOwnMessages && !hasOwnAccept;
+}

@@ -1,0 +1,36 @@
+// Turns an example into a scenario that the engine has executed. An actor gets a separate proposer only if its own node cannot play it.
+import { printNotation, removeGuards } from '../../../../../base/index.ts';
+import { MAX_TOTAL_NODES } from '../../../../../core/sim/node-limits.ts';
+import type { ActorIndex } from '../sequence.ts';
+import { planCluster, type Separation } from './cluster-plan.ts';
+import { ExamplePlayer } from './example-player.ts';
+import type { Example } from './example.ts';
+import { PlaybackError } from './live-scenario.ts';
+import { MESSAGE_RUN_TITLE } from './message-answer.ts';
+
+export interface ExampleRun {
+  readonly scenario: string | null;
+  /** How the run differs from the text, or why there is no run. */
+  readonly runNotes: readonly string[];
+}
+
+export function playExample(example: Example, separations: ReadonlyMap<ActorIndex, Separation> = new Map()): ExampleRun {
+  const plan = planCluster(example, separations);
+  if (plan.nodes.length > MAX_TOTAL_NODES) return { scenario: null, runNotes: [`A run would need more than ${MAX_TOTAL_NODES} nodes.`] };
+  let player: ExamplePlayer | undefined;
+  try {
+    player = new ExamplePlayer(example, plan);
+    const lines = player.play();
+    const runNotes = [...plan.notes, ...player.notes];
+    const about = removeGuards(['The nodes receive the messages of the text, in order.', ...runNotes].join(' '));
+    const head = [`notation ${printNotation(plan.notation)}`, `title ${MESSAGE_RUN_TITLE}`, `about ${about}`];
+    return { scenario: [...head, ...lines, ''].join('\n'), runNotes };
+  } catch (error) {
+    if (!(error instanceof PlaybackError)) throw error;
+    const actor = player?.activeProposer ?? null;
+    const proposes = plan.nodes.some((node) => node.actor === actor && node.ballots.length > 0);
+    if (actor === null || !proposes || separations.get(actor) === 'node-per-ballot')
+      return { scenario: null, runNotes: [`Synod’s engine cannot play this example. ${error.message}`] };
+    return playExample(example, new Map(separations).set(actor, separations.has(actor) ? 'node-per-ballot' : 'one-node'));
+  }
+}

@@ -1,0 +1,296 @@
+// Executes a sequence symbolically. Before each line, every request that the text omits may arrive, and each line adds constraints. The
+// models of the resulting circuit are the legal completions, which docs/reference/sequence-answers.md defines.
+import { majorityOf } from '../../../../../base/index.ts';
+import type { ActorIndex, BallotIndex, FaultEvent, SequenceMessage } from '../sequence.ts';
+import type { Circuit } from './circuit.ts';
+import {
+  isReply,
+  isRequest,
+  keyOf,
+  listAcceptors,
+  replyTo,
+  type Envelope,
+  type ExampleStep,
+  type ModeledSwitch,
+  type RequestType,
+} from './example.ts';
+import { isMessageStatement, type MessageStatement, type Problem, type Statement } from './problem.ts';
+import { FALSE, not, TRUE, type Literal } from './sat-solver.ts';
+import { SymbolicAcceptor, type SymbolicReaction } from './symbolic-acceptor.ts';
+
+export interface CompletionRules {
+  readonly addsRequests: boolean;
+  readonly ruleSwitch: ModeledSwitch | null;
+}
+
+interface SymbolicStep {
+  readonly step: ExampleStep;
+  readonly happens: Literal;
+  readonly reaction?: SymbolicReaction;
+}
+
+/** A request that the text does not show. */
+export interface OptionalRequest {
+  readonly envelope: Envelope & { readonly type: RequestType };
+  readonly hasShownReject: boolean;
+  isAdded: Literal;
+  /** One literal for each time at which the request may arrive. */
+  readonly arrivals: Literal[];
+}
+
+interface Attempt {
+  /** One literal for each value of the text, and a last one for any other value. */
+  readonly value: readonly Literal[];
+  /** Whether the proposer uses each acceptor's promise. */
+  readonly usesPromise: ReadonlyMap<ActorIndex, Literal>;
+  hasValue: Literal;
+  /** By ballot: whether the proposer adopts the vote of that ballot. Set after the last statement. */
+  adopts: readonly Literal[];
+  /** The acceptors whose promises the text delivers before its first Accept. Null until that Accept. */
+  shownPromisers: readonly ActorIndex[] | null;
+  wanted: string | null;
+}
+
+/** Mutable until its constructor returns. */
+export class SymbolicRun {
+  readonly problem: Problem;
+  readonly rules: CompletionRules;
+  readonly circuit: Circuit;
+  readonly steps: SymbolicStep[] = [];
+  /** By ballot. */
+  readonly attempts: readonly Attempt[];
+  /** Ordered by ballot and phase. */
+  readonly optionalRequests: readonly OptionalRequest[];
+  private readonly acceptors: ReadonlyMap<ActorIndex, SymbolicAcceptor>;
+  private readonly quorumSize: number;
+  private readonly crashed = new Set<ActorIndex>();
+  /** The keys of the messages that the text has delivered so far. */
+  private readonly delivered = new Set<string>();
+  /** The actors that have received a Decided. */
+  private readonly informed = new Set<ActorIndex>();
+  private readonly wantedValues = new Map<ActorIndex, string>();
+
+  constructor(problem: Problem, rules: CompletionRules, circuit: Circuit) {
+    const acceptors = listAcceptors(problem);
+    this.problem = problem;
+    this.rules = rules;
+    this.circuit = circuit;
+    this.acceptors = new Map(acceptors.map((actor) => [actor, new SymbolicAcceptor(circuit, problem.ballots.length, rules.ruleSwitch)]));
+    this.quorumSize = Math.max(1, majorityOf(acceptors.length) - Number(rules.ruleSwitch === 'small-quorum'));
+    this.attempts = problem.ballots.map(() => ({
+      value: circuit.addChoice(problem.values.length + 1),
+      usesPromise: new Map(acceptors.map((actor) => [actor, circuit.addVariable()])),
+      hasValue: FALSE,
+      adopts: [],
+      shownPromisers: null,
+      wanted: null,
+    }));
+    this.optionalRequests = rules.addsRequests ? listOptionalRequests(problem) : [];
+    for (const [i, statement] of problem.statements.entries()) {
+      if (i === 0 || this.dependsOnRequests(statement)) this.offerRequests(i === 0);
+      this.execute(statement);
+    }
+    for (const ballot of problem.ballots.keys()) this.constrainValue(ballot);
+  }
+
+  promiseOf(acceptor: ActorIndex, ballot: BallotIndex): Envelope {
+    return { type: 'Promise', ballot, from: acceptor, to: this.problem.ballots[ballot]!.proposer };
+  }
+
+  isShown(envelope: Envelope): boolean {
+    return this.problem.shown.has(keyOf(envelope));
+  }
+
+  /** False if an added request has the same effect after the statement as before it. */
+  private dependsOnRequests(statement: Statement): boolean {
+    if (!isMessageStatement(statement)) return statement.kind !== 'want';
+    return !statement.isImmediate && (statement.kind === 'send' || isRequest(statement.envelope));
+  }
+
+  /** In the order of ballots and phases, a request can only enable later ones, or cause the rejection of earlier ones. */
+  private offerRequests(isStart: boolean): void {
+    const offeredBallots = new Set<BallotIndex>();
+    const rejectable: OptionalRequest[] = [];
+    for (const request of this.optionalRequests) {
+      const { type, ballot, from, to } = request.envelope;
+      if (this.problem.ballots[ballot]!.origin === 'vote' && !isStart) continue;
+      if (type === 'Accept' && this.attempts[ballot]!.hasValue !== TRUE && !offeredBallots.has(ballot) && !this.crashed.has(from)) {
+        offeredBallots.add(ballot);
+        this.pickValue(ballot, this.circuit.addVariable());
+      }
+      // A rejected request changes nothing, so it is added only to explain a Reject.
+      const happens = this.offerRequest(request, request.hasShownReject ? TRUE : this.acceptors.get(to)!.wouldGrant(type, ballot));
+      for (const lower of rejectable) if (lower.envelope.to === to && lower.envelope.ballot < ballot) this.offerRequest(lower, happens);
+      if (request.hasShownReject) rejectable.push(request);
+    }
+  }
+
+  /** Returns whether the request arrives now. */
+  private offerRequest(request: OptionalRequest, isAllowed: Literal): Literal {
+    const { circuit } = this;
+    const { envelope } = request;
+    const conditions = [isAllowed, not(request.isAdded), envelope.type === 'Accept' ? this.attempts[envelope.ballot]!.hasValue : TRUE];
+    circuit.spend(conditions.length);
+    if (this.crashed.has(envelope.to) || conditions.some((condition) => circuit.simplify(condition) === FALSE)) return FALSE;
+    const happens = circuit.addVariable();
+    for (const condition of conditions) circuit.require(not(happens), condition);
+    request.isAdded = circuit.or(request.isAdded, happens);
+    request.arrivals.push(happens);
+    this.steps.push({ step: { kind: 'send', envelope }, happens });
+    this.steps.push({ step: { kind: 'deliver', envelope }, happens, reaction: this.deliverRequest(envelope, happens) });
+    return happens;
+  }
+
+  private execute(statement: Statement): void {
+    if (isMessageStatement(statement)) this.executeMessage(statement);
+    else if (statement.kind === 'want') this.wantedValues.set(statement.actor, statement.value);
+    else if (statement.kind === 'chosen') this.requireChosen(statement.value, null);
+    else this.executeFault(statement);
+  }
+
+  private executeFault({ kind, actor }: FaultEvent): void {
+    if (kind === 'crash') this.crashed.add(actor);
+    else this.crashed.delete(actor);
+    if (kind === 'restart' && this.rules.ruleSwitch === 'amnesia' && this.acceptors.has(actor)) {
+      const happens = this.circuit.addVariable();
+      this.acceptors.get(actor)!.loseDisk(happens);
+      this.steps.push({ step: { kind: 'lose-disk', actor }, happens });
+    }
+    this.steps.push({ step: { kind, actor }, happens: TRUE });
+  }
+
+  private executeMessage({ kind, envelope, message, line }: MessageStatement): void {
+    if (kind === 'send') this.requireSendable(envelope, message);
+    if (kind === 'send' && isReply(envelope)) return;
+    const isDelivery = kind === 'deliver';
+    if (isDelivery) this.delivered.add(keyOf(envelope));
+    if (isDelivery && envelope.type === 'Decided') this.informed.add(envelope.to);
+    const reaction = isDelivery && isRequest(envelope) && { reaction: this.deliverRequest(envelope, TRUE) };
+    this.steps.push({ step: { kind, envelope, line }, happens: TRUE, ...reaction });
+  }
+
+  private deliverRequest(envelope: Envelope, happens: Literal): SymbolicReaction {
+    const acceptor = this.acceptors.get(envelope.to)!;
+    const type = envelope.type as RequestType;
+    if (this.isShown(replyTo(envelope, true))) acceptor.recordReject(type, envelope.ballot, happens);
+    return acceptor.receive(type, envelope.ballot, happens);
+  }
+
+  private requireSendable({ from, ballot }: Envelope, message: SequenceMessage): void {
+    const { circuit } = this;
+    if (message.type === 'Decided') return this.requireChosen(message.value, this.informed.has(from) ? null : from);
+    const attempt = this.attempts[ballot]!;
+    if (attempt.shownPromisers === null) attempt.wanted = this.wantedValues.get(this.problem.ballots[ballot]!.proposer) ?? null;
+    if ('value' in message) circuit.require(this.hasValue(ballot, message.value));
+    if (message.type === 'Prepare') return;
+    if (message.type === 'Accept') {
+      attempt.shownPromisers ??= [...this.acceptors.keys()].filter((actor) => this.delivered.has(keyOf(this.promiseOf(actor, ballot))));
+      return this.pickValue(ballot, TRUE);
+    }
+    const acceptor = this.acceptors.get(from)!;
+    if (message.type === 'Accepted') return circuit.require(acceptor.hasVoted[ballot]!);
+    if (message.type === 'Reject')
+      return circuit.require(
+        ...acceptor.hasRejected[message.request][ballot]!.filter((_, promised) => (message.promised ?? promised) === promised),
+      );
+    const { vote } = message;
+    circuit.require(acceptor.hasPromised[ballot]!);
+    if (vote === null) return;
+    if (vote === 'none') return circuit.require(acceptor.hasReportedNoVote[ballot]!);
+    circuit.require(
+      ...acceptor.hasReported[ballot]!.map((isReported, voted) =>
+        (vote.ballot ?? voted) === voted ? circuit.and(isReported, this.hasValue(voted, vote.value)) : FALSE,
+      ),
+    );
+  }
+
+  private hasValue(ballot: BallotIndex, value: string | null): Literal {
+    return value === null ? TRUE : this.attempts[ballot]!.value[this.problem.values.indexOf(value)]!;
+  }
+
+  /** A reply that the text shows arrives only where the text says. Any other reply may arrive as soon as it is sent. */
+  private mayHaveArrived(reply: Envelope): boolean {
+    return !this.isShown(reply) || this.delivered.has(keyOf(reply));
+  }
+
+  /** A proposer can use only the promises that have arrived when it picks its value (rule L1). */
+  private pickValue(ballot: BallotIndex, happens: Literal): void {
+    const attempt = this.attempts[ballot]!;
+    for (const [actor, isUsed] of attempt.usesPromise) {
+      const hasArrived = this.mayHaveArrived(this.promiseOf(actor, ballot)) ? this.acceptors.get(actor)!.hasPromised[ballot]! : FALSE;
+      this.circuit.require(not(happens), not(isUsed), hasArrived);
+    }
+    attempt.hasValue = this.circuit.or(attempt.hasValue, happens);
+  }
+
+  /** The votes must also have reached the announcer, or the ballot's proposer, which can inform it (rule R1). */
+  private requireChosen(value: string | null, announcer: ActorIndex | null): void {
+    const { circuit } = this;
+    const options = this.problem.ballots.flatMap(({ proposer }, ballot) =>
+      (announcer === null ? [null] : [announcer, proposer]).map((to) => {
+        const votes = Array.from(this.acceptors, ([from, { hasVoted }]) =>
+          to === null || this.mayHaveArrived({ type: 'Accepted', ballot, from, to }) ? hasVoted[ballot]! : FALSE,
+        );
+        return circuit.and(circuit.atLeast(this.quorumSize, votes), this.hasValue(ballot, value));
+      }),
+    );
+    circuit.require(...options);
+  }
+
+  /** A ballot's value needs a quorum of promises, and is that of the highest vote that they report (rules L1, L3). */
+  private constrainValue(ballot: BallotIndex): void {
+    const { circuit } = this;
+    const { ruleSwitch } = this.rules;
+    const attempt = this.attempts[ballot]!;
+    if (attempt.hasValue === FALSE) return;
+    if (ruleSwitch !== 'skip-phase-1')
+      circuit.require(not(attempt.hasValue), circuit.atLeast(this.quorumSize, [...attempt.usesPromise.values()]));
+    if (ruleSwitch === 'own-value') return;
+    const reported = this.listReportedVotes(ballot, (actor) => attempt.usesPromise.get(actor)!);
+    attempt.adopts = this.requireAdoption(ballot, reported, attempt.hasValue);
+    // An inferred promise must not excuse a proposer that ignores a promise which the text shows.
+    const inferred = [...attempt.usesPromise].filter(
+      ([actor]) => !this.isShown(this.promiseOf(actor, ballot)) && actor !== this.problem.ballots[ballot]!.proposer,
+    );
+    const withShown = this.listReportedVotes(ballot, (actor) =>
+      attempt.shownPromisers?.includes(actor) ? TRUE : attempt.usesPromise.get(actor)!,
+    );
+    if (attempt.shownPromisers !== null) this.requireAdoption(ballot, withShown, circuit.or(...inferred.map(([, isUsed]) => isUsed)));
+  }
+
+  /** By ballot: whether a counted promise reports that vote. A vote in the promised ballot itself comes after the choice of its value. */
+  private listReportedVotes(ballot: BallotIndex, isCounted: (acceptor: ActorIndex) => Literal): Literal[] {
+    const { circuit } = this;
+    return this.attempts.map((_, voted) =>
+      voted === ballot
+        ? FALSE
+        : circuit.or(
+            ...Array.from(this.acceptors, ([actor, { hasReported }]) => circuit.and(isCounted(actor), hasReported[ballot]![voted]!)),
+          ),
+    );
+  }
+
+  /** Returns, by ballot, whether that vote is adopted. */
+  private requireAdoption(ballot: BallotIndex, reported: readonly Literal[], condition: Literal): Literal[] {
+    const { circuit, attempts } = this;
+    const adopts = reported.map((isReported, voted) => {
+      const isPreferred = this.rules.ruleSwitch === 'adopt-any-vote' ? [circuit.addVariable()] : reported.slice(voted + 1).map(not);
+      return circuit.and(condition, isReported, ...isPreferred);
+    });
+    circuit.require(not(condition), not(circuit.or(...reported)), ...adopts);
+    for (const [voted, isAdopted] of adopts.entries())
+      for (const [i, isValue] of attempts[voted]!.value.entries())
+        circuit.require(not(isAdopted), not(isValue), attempts[ballot]!.value[i]!);
+    return adopts;
+  }
+}
+
+function listOptionalRequests(problem: Problem): OptionalRequest[] {
+  return problem.ballots
+    .flatMap(({ proposer, origin }, ballot) => {
+      const types: readonly RequestType[] = origin === 'reject' ? ['Prepare'] : ['Prepare', 'Accept'];
+      return types.flatMap((type) => listAcceptors(problem).map((to) => ({ type, ballot, from: proposer, to })));
+    })
+    .filter((envelope) => !problem.shown.has(keyOf(envelope)))
+    .map((envelope) => ({ envelope, hasShownReject: problem.shown.has(keyOf(replyTo(envelope, true))), isAdded: FALSE, arrivals: [] }));
+}
