@@ -17,11 +17,12 @@ export function LegendDialog() {
   const frame = useRunState((s) => s.frame);
   const t = useProtocolTexts();
   const help = protocolHelpOf(frame?.config);
+  const isOneValue = frame?.config.oneValue === true;
   return (
     <Dialog
       title="Legend"
       width="wide"
-      text={`The log’s row “${capitalize(t.chosen)}” shows ${help.inFact}, even if no node knows them yet.`}
+      text={isOneValue ? '“Chosen” shows the value that a quorum has accepted in one attempt, even if no node knows it yet.' : `The log’s row “${capitalize(t.chosen)}” shows ${help.inFact}, even if no node knows them yet.`}
     >
       {Object.entries(frame === null ? {} : buildLegend(frame, CSS_THEME_COLORS)).map(([title, marks]) => (
         <LegendSection key={title} title={title}>
@@ -34,7 +35,7 @@ export function LegendDialog() {
           ))}
         </LegendSection>
       ))}
-      <details className="legend-more">
+      {!isOneValue && <details className="legend-more">
         <summary>Entries, and the marks of All panels</summary>
         <p>The line under the log’s headings is solid up to the commit index, and dotted in the leader’s window.</p>
         <LegendSection title="Log entries">
@@ -51,7 +52,7 @@ export function LegendDialog() {
             </LegendItem>
           ))}
         </LegendSection>
-      </details>
+      </details>}
     </Dialog>
   );
 }

@@ -17,6 +17,10 @@ import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts
 import { drawSpaceTimeFigure } from './space-time-figure.ts';
 import { withoutAnswers } from '../view/board/without-answers.ts';
 import { buildMessageLabel } from '../view/board/message-label.ts';
+import { CONCLUSIONS } from '../history/question-conclusions.ts';
+import { describeOneValueBoard } from '../view/one-value/draw-board.ts';
+import { drawOneValueCluster } from '../view/one-value/draw-nodes.ts';
+import { drawAcceptorsFigure, drawOneValueDiagramFigure } from './one-value-figure.ts';
 
 interface RunFigureOptions {
   readonly view: BoardView;
@@ -37,7 +41,7 @@ interface RunFigureOptions {
 
 /** Frames of a frozen engine have no data for a diagram or a chart. */
 export const hasFigureData = ({ board }: Frame, view: BoardView): boolean =>
-  view === 'chart' ? board?.trend !== undefined : view !== 'space-time' || board?.spaceTime !== undefined;
+  view === 'chart' ? board?.trend !== undefined : view !== 'space-time' || (board?.spaceTime ?? board?.history) !== undefined;
 
 const PART_GAP = 8;
 const MIN_WIDTH_WITH_TEXT = 240;
@@ -57,7 +61,7 @@ export function drawRunFigure(frame: Frame, options: RunFigureOptions): VectorIm
   return {
     width,
     height,
-    title: title === '' ? FIGURE_NAMES[options.view] : title,
+    title: title || (frame.config.oneValue ? 'Figure of Paxos for one value' : FIGURE_NAMES[options.view]),
     description: notate(parts.map((part) => part.description).join(' ')),
     shapes: [rectShape(0, 0, width, height, 0, { fill: PRINT_COLORS.surface }), ...shapes],
   };
@@ -74,6 +78,7 @@ const FIGURE_NAMES: Readonly<Record<BoardView, string>> = {
 function drawParts(frame: Frame, options: RunFigureOptions): FigurePart[] {
   const { view, answers, hidesBallots = false } = options;
   const complete: BoardScene = { frame, step: frame.board?.step ?? null, t: frame.at, progress: 1, colors: PRINT_COLORS, hidesBallots };
+  if (frame.config.oneValue) return drawOneValueParts(complete, options);
   const scene = answers === 'all' ? complete : withoutAnswers(complete);
   const { spaceTime, trend } = scene.frame.board ?? {};
   if (view === 'space-time' && spaceTime !== undefined) return [drawSpaceTimeFigure(spaceTime)];
@@ -87,6 +92,15 @@ function drawParts(frame: Frame, options: RunFigureOptions): FigurePart[] {
   return [...(view === 'log' ? [] : [drawClusterFigure(scene)]), ...(view === 'cluster' ? [] : [drawLogFigure(scene, options)])];
 }
 
+function drawOneValueParts(complete: BoardScene, { view, answers }: RunFigureOptions): FigurePart[] {
+  const hidden = CONCLUSIONS.filter((conclusion) => answers === 'none' || conclusion !== 'state');
+  const scene = answers === 'all' ? complete : withoutAnswers(complete, hidden);
+  if (view === 'log') return [drawAcceptorsFigure(scene)];
+  if (view === 'space-time') return [drawOneValueDiagramFigure(scene)];
+  const cluster = { ...drawClusterFigure(scene, drawOneValueCluster), description: describeOneValueBoard(scene, 'cluster').join(' ') };
+  return view === 'cluster' || scene.frame.board?.history === undefined ? [cluster] : [cluster, drawOneValueDiagramFigure(scene, cluster.height)];
+}
+
 function drawText(text: string, size: number, weight: 400 | 700, width: number): FigurePart[] {
   const lines = wrapToWidth(text, size * (weight === 700 ? BOLD_WIDTH_FACTOR : 1), width - 2, Infinity);
   if (lines.length === 0) return [];
@@ -96,10 +110,10 @@ function drawText(text: string, size: number, weight: 400 | 700, width: number):
 
 const PREFERRED_TEXT_SIZE = 7.3;
 
-function drawClusterFigure(scene: BoardScene): FigurePart {
+function drawClusterFigure(scene: BoardScene, drawCluster = drawBoardCluster): FigurePart {
   const { nodes } = scene.frame;
   const height = nodes.length <= 3 ? 175 : nodes.length <= 5 ? 220 : nodes.length <= 9 ? 290 : 380;
-  const { shapes, tokens, layout } = drawBoardCluster(
+  const { shapes, tokens, layout } = drawCluster(
     { ...scene, isPrinted: true, highlight: { nodes: [], slots: [], clients: [] } },
     { width: FIGURE_WIDTH, height, text: PREFERRED_TEXT_SIZE, minText: MIN_FIGURE_TEXT_SIZE },
     true,

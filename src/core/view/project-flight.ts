@@ -89,7 +89,7 @@ const SHAPE_BY_KIND: Readonly<Record<MessageKind, MessageShape>> = {
 function commandIn(world: AnyWorld, f: AnyInFlightMessage): string {
   const m = f.message;
   if ('session' in m) return formatCommandId(m.session, m.sequence);
-  if (messageKindOf(m) !== 'phase2') return '';
+  if (messageKindOf(m) !== 'phase2' || world.config.oneValue) return '';
   const entry = logEntryInMessage(m) ?? nodeStateReaderOf(world).vote(world.node(f.from).node, messageSlotOf(m))?.entry;
   return entry === undefined ? '' : entryCommandName(entry);
 }

@@ -15,13 +15,13 @@ import type { MessageToken } from './message-tokens.ts';
 import { DISC_SIZE, DOT_SIZE, trackThrough } from './message-track.ts';
 import type { NodeNote } from './node-notes.ts';
 
-type Mark = readonly [sample: readonly ImageShape[], meaning: string];
+export type Mark = readonly [sample: readonly ImageShape[], meaning: string];
 
 /** Only its color is drawn. */
 const SAMPLE_BALLOT = { round: 1, node: 1, text: '' };
 
 /** Returns a layout with two invisible nodes, at the left and the right edge. */
-function layOutSample({ width, height, text }: BoardArea): ClusterLayout {
+export function layOutSample({ width, height, text }: BoardArea): ClusterLayout {
   const nodes = new Map([0, width].map((x, i) => [i + 1, { x, y: height / 2, w: 0, h: 0 }]));
   const sizes = { width, height, text, smallText: text * 0.9, minText: text * 0.7, isCompact: true, radius: 0 };
   return { ...sizes, center: { x: width / 2, y: height / 2 }, nodes, clients: { x: 0, y: 0, w: 0, h: 0 } };
@@ -84,12 +84,13 @@ export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
     return [...lines, ...tokens];
   };
   const withFrame = (changes: Partial<Frame>): BoardScene => ({ ...scene, frame: { ...scene.frame, ...changes } });
+  const heartbeat: Mark = [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'];
   const counts = drawCounts(withFrame({ flights: [request, request, request] }), layout);
   return [
     [token(request), 'A request, with a dashed line ahead of it. It shows only its initial if its label is repeated or has no room.'],
     [token({ ...request, answer: true }), 'A reply'],
-    [token({ ...request, answer: true }, { opacity: 0.5 }), 'Faded: a message that the step did not wait for'],
-    [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'],
+    [token({ ...request, answer: true }, { opacity: 0.5 }), 'Faded: a message that the step did not wait for, or that has arrived while others wait'],
+    ...(scene.frame.config.oneValue ? [] : [heartbeat]),
     [token(request, { message: { ...toStepMessage(request), fate: 'lost' } }), 'A lost message'],
     [token({ ...request, waits: 0 }), 'A waiting message. Click to deliver it; right-click or hold to drop or duplicate it.'],
     [

@@ -4,10 +4,12 @@ import { buildBoardFrame } from '../../steps/project-board.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
 import { THEME_COLORS } from '../drawing/colors.ts';
 import { buildViewFrame } from '../project-frame.ts';
-import type { BoardScene } from './board-scene.ts';
+import type { BoardArea, BoardScene } from './board-scene.ts';
 import type { StepPosition } from './step.ts';
+import type { CenteredBox, ImageShape } from '../drawing/shapes.ts';
+import { ANCHOR_SHARES, estimateTextWidth } from '../drawing/text-width.ts';
 
-export function sceneAtPosition({ source, index }: SteppedRun, position: StepPosition): BoardScene {
+export function sceneAtPosition({ source, index }: Pick<SteppedRun, 'source'> & { readonly index: SteppedRun['index'] | null }, position: StepPosition): BoardScene {
   const moment = source.momentAt(position.event);
   const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex: position.index });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
@@ -39,3 +41,31 @@ run 60ms
 ${['a=4', 'b=5', 'c=6'].map((write) => `command ${write} to n2\nrun 100ms`).join('\n')}
 restart n1
 run 500ms`);
+
+/** The board's area on each screen. */
+export const SCREENS: Readonly<Record<string, BoardArea>> = {
+  '1366×650': { width: 1330, height: 380, text: 14 },
+  '1366×650, beside a lesson': { width: 940, height: 380, text: 14 },
+  '1920×1080': { width: 1872, height: 720, text: 18 },
+  '390×664': { width: 374, height: 380, text: 14 },
+  'a slide': { width: 1242, height: 515, text: 18.4, minText: 16 },
+  'a 1280×720 projector': { width: 1232, height: 470, text: 21, minText: 18 },
+};
+
+export type DrawnText = CenteredBox & { readonly text: string; readonly size: number };
+
+export const listTexts = (shapes: readonly ImageShape[], dx = 0, dy = 0): DrawnText[] =>
+  shapes.flatMap((shape) => {
+    if (shape.kind === 'group') return listTexts(shape.shapes, dx + shape.x, dy + shape.y);
+    if (shape.kind !== 'text') return [];
+    const { text, size, anchor = 'start' } = shape;
+    const w = estimateTextWidth(text, size);
+    return { text, size, x: dx + shape.x + (0.5 - ANCHOR_SHARES[anchor]) * w, y: dy + shape.y - size * 0.35, w, h: size * 0.8 };
+  });
+
+
+/** Returns the scene at the end of a scenario's script, without steps. */
+export function sceneAtEnd(scenario: string): BoardScene {
+  const run = openSteppedScenario(scenario);
+  return sceneAtPosition({ ...run, index: null }, { event: run.start, index: 0 });
+}

@@ -18,6 +18,7 @@ import {
 import { LABEL_LINE_HEIGHT } from './message-label.ts';
 import { isDot, type MessageToken } from './message-tokens.ts';
 import { indexOnTrack } from './message-track.ts';
+import type { StepMessage } from './step.ts';
 
 export interface MessageDrawing {
   /** Drawn under the nodes. */
@@ -47,8 +48,12 @@ export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: r
 const isEmphasized = ({ traffic }: BoardScene, { isSubject, message, flight }: MessageToken): boolean =>
   isSubject || message.id === traffic?.pointedFlight || (Boolean(traffic?.command) && flight?.command === traffic?.command);
 
-const colorOf = ({ colors }: BoardScene, { message }: MessageToken): string =>
-  message.fate === 'lost' ? colors.bad : ballotColor(colors, message.ballot);
+/** In Paxos for one value, a Reject is red. Only a Reject names a higher promise. */
+export const messageColor = ({ colors, frame }: BoardScene, { detail, ballot }: StepMessage): string =>
+  frame.config.oneValue && detail?.kind === 'promised' ? colors.bad : ballotColor(colors, ballot);
+
+const colorOf = (scene: BoardScene, { message }: MessageToken): string =>
+  message.fate === 'lost' ? scene.colors.bad : messageColor(scene, message);
 
 /** Draws an arrowhead whose tip is where `measure` first reaches 0 along the points. */
 function drawArrowhead(points: readonly Point[], measure: (point: Point) => number, length: number, fill: string): ImageShape[] {

@@ -3,38 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { notate, withNotation, type Notation } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
-import type { CenteredBox, ImageShape } from '../drawing/shapes.ts';
-import { ANCHOR_SHARES, estimateTextWidth } from '../drawing/text-width.ts';
 import { makeLogCell, spellOutCell } from '../labels.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { coversNodeOrClients, distanceToBox, overlapArea } from './cluster-layout.ts';
-import { openFailover, scenesOfSteps } from './cluster-testing.ts';
+import { listTexts, openFailover, scenesOfSteps, SCREENS, type DrawnText } from './cluster-testing.ts';
 import { drawBoard } from './draw-board.ts';
 import type { Step, StepMessage } from './step.ts';
 
-/** The board's area on each screen. */
-const SCREENS: Readonly<Record<string, BoardArea>> = {
-  '1366×650': { width: 1330, height: 380, text: 14 },
-  '1366×650, beside a lesson': { width: 940, height: 380, text: 14 },
-  '1920×1080': { width: 1872, height: 720, text: 18 },
-  '390×664': { width: 374, height: 380, text: 14 },
-  'a slide': { width: 1242, height: 515, text: 18.4, minText: 16 },
-  'a 1280×720 projector': { width: 1232, height: 470, text: 21, minText: 18 },
-};
 /** The second has the longest words, and the longest names that still appear in a ballot. */
 const NOTATIONS: readonly Notation[] = [{}, { words: 'proposal', names: 'Srv1' }];
 const MIN_TEXT_PIXELS = 9;
-
-type DrawnText = CenteredBox & { readonly text: string; readonly size: number };
-
-const listTexts = (shapes: readonly ImageShape[], dx = 0, dy = 0): DrawnText[] =>
-  shapes.flatMap((shape) => {
-    if (shape.kind === 'group') return listTexts(shape.shapes, dx + shape.x, dy + shape.y);
-    if (shape.kind !== 'text') return [];
-    const { text, size, anchor = 'start' } = shape;
-    const w = estimateTextWidth(text, size);
-    return { text, size, x: dx + shape.x + (0.5 - ANCHOR_SHARES[anchor]) * w, y: dy + shape.y - size * 0.35, w, h: size * 0.8 };
-  });
 
 /** Returns the ballots, slots and values of the step's headline. */
 function factsOfStep({ claims: [claim] }: Step): string[] {

@@ -46,7 +46,7 @@ type LabeledToken = MessageToken & { readonly label: MessageLabel };
 /** More labels than this would hide the cluster. */
 const MAX_LABELS = 6;
 /** In a larger cluster, messages that say the same share one label. */
-const MAX_NODES_WITH_REPEATED_LABELS = { promises: 5, others: 3 } as const;
+const MAX_NODES_WITH_REPEATED_LABELS = { promises: 5, others: 3, columns: 6 } as const;
 /** In multiples of the text size. */
 const TOKEN_GAP = 0.2;
 const LOST_PROGRESS = 0.5;
@@ -170,7 +170,7 @@ function grantLabels(scene: BoardScene, layout: ClusterLayout, candidates: reado
   for (const candidate of candidates) {
     const text = candidate.label.lines.join('\n');
     const limit = MAX_NODES_WITH_REPEATED_LABELS[candidate.message.detail?.kind === 'votes' ? 'promises' : 'others'];
-    const isRepeated = texts.has(text) && layout.nodes.size > limit && layout.channel === undefined;
+    const isRepeated = texts.has(text) && layout.nodes.size > (layout.channel === undefined ? limit : MAX_NODES_WITH_REPEATED_LABELS.columns);
     // A label that has faded or is blocked does not pass to another message of its broadcast.
     texts.add(text);
     if (isRepeated || hasFaded(candidate) || granted.length === MAX_LABELS) continue;
@@ -259,11 +259,11 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
     layout,
     visible.filter((item) => !isWaiting(item) && (item.isSubject || !isCrowded)),
   );
-  // Among messages that wait for a click, one that has arrived would look undelivered.
-  const isShown = ({ flight, message, box }: MessageToken): boolean =>
-    flight !== undefined ||
-    (!overlapsAny(box, boxesOf(waiting)) && (message.fate === 'lost' || !scene.frame.config.byHand || waiting.length === 0));
-  return [...others.filter(isShown), ...waiting];
+  if (waiting.length === 0) return others;
+  // Among messages that wait for a click, one that has ended fades, so that it does not look undelivered.
+  const ended = others.filter(({ flight, box }) => flight === undefined && !overlapsAny(box, boxesOf(waiting)));
+  const faded = ended.map((token) => ({ ...token, opacity: token.opacity * UNCOUNTED_OPACITY }));
+  return [...faded, ...others.filter(({ flight }) => flight !== undefined), ...waiting];
 }
 
 function placeOtherTokens(scene: BoardScene, layout: ClusterLayout, visible: readonly VisibleMessage[]): MessageToken[] {

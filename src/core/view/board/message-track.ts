@@ -117,6 +117,13 @@ export const trackThrough = (from: Point, via: Point, to: Point): Track => ({
   isDirect: false,
 });
 
+/** Like `trackThrough`, but with two straight lines, which never overshoot an end that is close to `via`. */
+export function trackWithCorner(from: Point, via: Point, to: Point): Track {
+  const half = SEGMENTS / 2;
+  const points = Array.from({ length: SEGMENTS + 1 }, (_, i) => (i < half ? pointBetween(from, via, i / half) : pointBetween(via, to, i / half - 1)));
+  return { points, first: half, last: half, isDirect: false };
+}
+
 /** Returns the fractional index of the point that a token has reached. `progress` runs from 0 to 1. */
 export const indexOnTrack = ({ first, last }: Track, progress: number): number => first + (last - first) * progress;
 

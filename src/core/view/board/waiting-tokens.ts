@@ -14,7 +14,7 @@ import {
 import { MAX_TOKENS } from './draw-flows.ts';
 import { buildMessageLabel, type MessageLabel } from './message-label.ts';
 import type { MessageToken, VisibleMessage } from './message-tokens.ts';
-import { boxOnTrack, DISC_SIZE, indexOnTrack, trackBetween, trackThrough } from './message-track.ts';
+import { boxOnTrack, DISC_SIZE, indexOnTrack, trackBetween, trackWithCorner } from './message-track.ts';
 
 /** Sizes in multiples of the text size. The gap has room for two dashed outlines. */
 const GAP = 0.55;
@@ -24,13 +24,27 @@ const LARGE_DISC_SIZE = 1.7;
 const PREFERRED_PROGRESS = { request: 0.9, reply: 0.1 } as const;
 
 /** The tokens have the first style in which all of them fit. */
-const STYLES = ['label', 'title', 'large-disc', 'disc'] as const;
+const STYLES = ['label', 'title', 'name', 'large-disc', 'disc'] as const;
 type TokenStyle = (typeof STYLES)[number];
 type Place = Pick<MessageToken, 'track' | 'box' | 'label'>;
 
 function labelOf(scene: BoardScene, layout: ClusterLayout, { message, flight }: VisibleMessage, style: TokenStyle): MessageLabel | null {
   if (style === 'disc' || style === 'large-disc' || flight?.shape === 'heartbeat') return null;
-  return buildMessageLabel(scene, layout, style === 'label' ? message : { ...message, detail: null });
+  return buildMessageLabel(scene, layout, style === 'label' ? message : { ...message, detail: null, ...(style === 'name' && { ballot: null }) });
+}
+
+/** Between two columns, a message waits beside its acceptor, in the row of the node at its other end. Returns null within a column. */
+function listPlacesBesideAcceptor({ channel, nodes, text }: ClusterLayout, ends: readonly CenteredBox[], { w, h }: Pick<CenteredBox, 'w' | 'h'>): CenteredBox[] | null {
+  const [partner, acceptor] = ends.toSorted((a, b) => a.x - b.x) as [CenteredBox, CenteredBox];
+  if (channel === undefined || partner.x === acceptor.x) return null;
+  const partners = [...nodes.values()].filter(({ x }) => x === partner.x);
+  const room = channel.h / (nodes.size - partners.length);
+  const rows = Math.max(1, Math.min(partners.length, Math.floor(room / (h + text * GAP))));
+  const pitch = Math.min(room / rows, h + text * GAP * 1.2);
+  const y = acceptor.y + ((partners.indexOf(partner) % rows) - (rows - 1) / 2) * pitch;
+  const slack = channel.w - w;
+  const right = channel.x + slack / 2 - Math.min(text * 1.2, slack / 2);
+  return Array.from({ length: Math.max(0, Math.ceil((2 * slack) / text)) }, (_, i) => ({ x: right - (i * text) / 2, y, w, h }));
 }
 
 /** Returns a free place on the message's line, or else beside it, in which case the line bends. */
@@ -45,19 +59,24 @@ function findPlace(
   const label = labelOf(scene, layout, item, style);
   const diameter = layout.text * (style === 'disc' ? DISC_SIZE : LARGE_DISC_SIZE);
   const size = label ?? { w: diameter, h: diameter };
+  const [sender, receiver] = [boxOfAddress(layout, from), boxOfAddress(layout, to)];
+  const beside = listPlacesBesideAcceptor(layout, [sender, receiver], size);
+  const free = beside?.find((box) => !overlapsAny(box, taken) && !coversNodeOrClients(layout, box));
+  if (free !== undefined) return { track: trackWithCorner(sender, free, receiver), box: free, label };
+  if (beside !== null && style !== 'disc') return null;
   const line = trackBetween(layout, from, to, size);
   const progress = PREFERRED_PROGRESS[isReply ? 'reply' : 'request'];
   const preferred = indexOnTrack(line, progress);
-  const indexes = [...line.points.keys()].slice(line.first, line.last + 1);
+  const indexes = [...line.points.keys()];
   for (const first of indexes.sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred))) {
     const track = { ...line, first };
     const box = boxOnTrack(layout, track, size, 0);
-    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box)) return { track, box, label };
+    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box, from === to ? 0 : layout.text * GAP)) return { track, box, label };
   }
   const middle = boxOnTrack(layout, line, size, 0.5);
   const box = findFreeBox(layout, middle, taken);
   if (box === null || (label !== null && distanceBetween(box, middle) > layout.text * MAX_LABEL_DETOUR + label.h)) return null;
-  return { track: trackThrough(boxOfAddress(layout, from), box, boxOfAddress(layout, to)), box, label };
+  return { track: trackWithCorner(sender, box, receiver), box, label };
 }
 
 /** If even discs do not all fit, returns the places of the oldest messages. */

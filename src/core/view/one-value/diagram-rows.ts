@@ -12,7 +12,7 @@ export function listDiagramRows(scene: BoardScene): HistoryRow[] {
   const { board, flights, event } = scene.frame;
   const past = (board?.history?.rows ?? []).filter((row) => row.event < event && !(row.kind === 'chosen' && hides(scene, 'chosen')));
   const traveling = flights.filter(({ waits, sentBy }) => waits === undefined && !(sentBy === event - 1 && hides(scene, 'decisions')));
-  return [...past, ...sortByArrival(traveling).map((flight): HistoryRow => ({ event, kind: 'message', message: toStepMessage(flight) }))];
+  return [...past, ...sortByArrival(traveling).map((flight): HistoryRow => ({ event, kind: 'message', sentBy: flight.sentBy!, message: toStepMessage(flight) }))];
 }
 
 /** Returns a label such as `Accept 3: tea`. A Promise without a vote has only its ballot. */
@@ -34,4 +34,17 @@ export function describeDiagramRow(scene: BoardScene, row: HistoryRow): string {
   if (row.kind !== 'message') return `n${row.node} ${row.kind === 'crash' ? 'crashes' : 'restarts'}`;
   const { from, to, fate } = row.message;
   return `${labelMessage(scene, row.message)} from n${from} to ${from === to ? 'itself' : `n${to}`} ${FATE_WORDS[fate]}`;
+}
+
+/**
+ * Returns the index of the first row that has changed the sender of row `index` since it sent that message, or -1. Without a mark of its
+ * true start, the message would seem to react to that row.
+ */
+export function findOvertakingRow(rows: readonly HistoryRow[], index: number): number {
+  const row = rows[index]!;
+  if (row.kind !== 'message') return -1;
+  const sender = row.message.from;
+  const changesSender = (other: HistoryRow): boolean =>
+    other.kind === 'message' ? other.message.to === sender && other.message.fate === 'arrived' : other.kind === 'crash' && other.node === sender;
+  return rows.slice(0, index).findIndex((other) => other.event > row.sentBy && changesSender(other));
 }

@@ -17,14 +17,15 @@ import { layOutTableAlone } from './layout.ts';
 /** The cluster's share of the width, or of the height on a narrow board. */
 const CLUSTER_SHARE = { beside: 0.64, above: 0.6 } as const;
 /** The room that the cluster and the diagram need together, in multiples of the text size. */
-const MIN_WIDTH_BESIDE = 56;
+const MIN_WIDTH_BESIDE = { fewNodes: 56, manyNodes: 72 } as const;
+const MANY_NODES = 8;
 const MIN_HEIGHT_ABOVE = { small: 25, large: 46 } as const;
 const MAX_DESCRIBED_ROWS = 20;
 
 /** Returns the cluster's part of the area, or null if it needs all of it. */
 function findClusterArea({ frame: { config, nodes } }: BoardScene, area: BoardArea): BoardArea | null {
   const { width, height, text, minText = text } = area;
-  if (width >= minText * MIN_WIDTH_BESIDE && width > height * 1.2) return { ...area, width: width * CLUSTER_SHARE.beside };
+  if (width >= minText * MIN_WIDTH_BESIDE[nodes.length < MANY_NODES ? 'fewNodes' : 'manyNodes'] && width > height * 1.2) return { ...area, width: width * CLUSTER_SHARE.beside };
   const isSmall = config.proposers > 0 && nodes.length - config.nodes <= 2 && config.nodes <= 3 && !config.byHand;
   return height >= text * MIN_HEIGHT_ABOVE[isSmall ? 'small' : 'large'] ? { ...area, height: height * CLUSTER_SHARE.above } : null;
 }

@@ -5,12 +5,13 @@ import { nodesWithRole } from '../../../consensus/index.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
 import { boxShape, circleShape, crossPath, fittedText, toPath } from '../board/cluster-layout.ts';
 import type { StepMessage } from '../board/step.ts';
-import { ballotColor, mixColors } from '../drawing/colors.ts';
+import { mixColors } from '../drawing/colors.ts';
 import { lineShape, pathShape, type ImageShape, type ShapesWithHeight } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import { messageProgress } from '../flight-motion.ts';
-import { describeDiagramRow, labelMessage, listDiagramRows } from './diagram-rows.ts';
+import { describeDiagramRow, findOvertakingRow, labelMessage, listDiagramRows } from './diagram-rows.ts';
 import type { HistoryRow } from './model.ts';
+import { messageColor } from '../board/draw-messages.ts';
 
 interface DiagramLayout {
   readonly width: number;
@@ -26,6 +27,7 @@ interface DiagramLayout {
 const ROW_HEIGHT = { labeled: 1.8, repeated: 0.65 } as const;
 const NAME_HEIGHT = 1.3;
 const MAX_LANE_PITCH = 16;
+const ARROW_INSET = ROW_HEIGHT.repeated / 2;
 const ARROWHEAD_LENGTH = 0.6;
 /** The share of its way that a message has covered when it is sent, and when it is lost. */
 const ARROW_SHARE = { sent: 0.25, lost: 0.8 } as const;
@@ -39,7 +41,7 @@ function layOutDiagram({ frame: { config } }: BoardScene, area: BoardArea): Diag
     ...proposers.toSpliced(Math.ceil(proposers.length / 2), 0, ...nodesWithRole(config, 'acceptor')),
     ...nodesWithRole(config, 'learner'),
   ];
-  const nameWidth = Math.max(...order.map((id) => estimateTextWidth(`n${id}`, text))) * BOLD_WIDTH_FACTOR + text * 0.4;
+  const nameWidth = Math.max(...order.map((id) => estimateTextWidth(`n${id}`, text))) * BOLD_WIDTH_FACTOR + text * 0.8;
   const pitch = Math.min(text * MAX_LANE_PITCH, (width - Math.max(nameWidth, text * 2)) / Math.max(1, order.length - 1));
   const lanes = new Map(order.map((id, i) => [id, width / 2 + (i - (order.length - 1) / 2) * pitch]));
   return { width, text, minText: area.minText ?? text * 0.85, lanes, nameLines: Math.ceil(nameWidth / pitch) };
@@ -57,13 +59,14 @@ function drawText(layout: DiagramLayout, x: number, y: number, content: string, 
 
 /** A request is solid and a reply is dashed. A node's reply to itself is a dot on its lane. */
 export function drawArrow(
-  { colors, frame, t }: BoardScene,
+  scene: BoardScene,
   { lanes, text }: Pick<DiagramLayout, 'lanes' | 'text'>,
   message: StepMessage,
   y: number,
 ): ImageShape[] {
   const [from, to] = [lanes.get(message.from)!, lanes.get(message.to)!];
-  const color = arrowColor(colors, message);
+  const { colors, frame, t } = scene;
+  const color = messageColor(scene, message);
   if (from === to) return [circleShape({ x: from, y }, text * 0.28, { fill: color })];
   const flight = message.fate === 'sent' ? frame.flights.find(({ id }) => id === message.id) : undefined;
   const progress = flight === undefined ? 1 : ARROW_SHARE.sent + (1 - ARROW_SHARE.sent) * messageProgress(flight, t);
@@ -82,23 +85,28 @@ export function drawArrow(
   ];
 }
 
-/** Only a Reject names a higher promise. */
-const arrowColor = (colors: BoardScene['colors'], { detail, ballot }: StepMessage): string =>
-  detail?.kind === 'promised' ? colors.bad : ballotColor(colors, ballot);
+/** Joins an arrow at `y` to the earlier place where its message was sent. The tail is on the side of the lane that has no label. */
+export function drawTail(scene: BoardScene, { lanes, text }: Pick<DiagramLayout, 'lanes' | 'text'>, message: StepMessage, sentY: number, y: number): ImageShape {
+  const x = lanes.get(message.from)!;
+  const bend = text * 0.45;
+  const outerX = x - Math.sign(lanes.get(message.to)! - x) * bend;
+  const path = toPath({ x, y: sentY }, { x: outerX, y: sentY + bend }, { x: outerX, y: y - bend }, { x, y });
+  return pathShape(path, { stroke: messageColor(scene, message), width: text * 0.09, round: true });
+}
 
 function drawRow(scene: BoardScene, layout: DiagramLayout, row: HistoryRow, bottom: number, hasLabel: boolean): ImageShape[] {
   const { colors: c, frame } = scene;
   const { lanes, text, width } = layout;
   if (row.kind === 'message') {
     const { message } = row;
-    const y = bottom - text * 0.32;
+    const y = bottom - text * ARROW_INSET;
     const arrow = drawArrow(scene, layout, message, y);
     if (!hasLabel) return arrow;
     // The label is at the proposer's end, which all arrows of its group share.
     const [near, far] = (message.isReply ? [message.to, message.from] : [message.from, message.to]).map((id) => lanes.get(id)!);
     const label = labelMessage(scene, message);
     const x = near! + (Math.sign(far! - near!) || Math.sign(width / 2 - near!)) * (measure(layout, label) / 2 + text * 0.6);
-    return [...arrow, drawText(layout, x, y - text * 0.72, label, arrowColor(c, message), c.surface)];
+    return [...arrow, drawText(layout, x, y - text * 0.72, label, messageColor(scene, message), c.surface)];
   }
   const content = describeDiagramRow(scene, row);
   const isBad = row.kind === 'crash' || (row.kind === 'chosen' && row.value !== frame.chosenValues![0]?.value);
@@ -123,16 +131,21 @@ export function drawOneValueDiagram(scene: BoardScene, area: BoardArea, isTrimme
 
   // The reserve holds the note about omitted rows, and the first row's label.
   let room = area.height - top - text * (NAME_HEIGHT + ROW_HEIGHT.labeled - ROW_HEIGHT.repeated);
-  let first = rows.length;
+  const fitsWhole = rows.reduce((sum, _, i) => sum + heightOf(!isRepeated(i)), top) <= area.height && frame.board?.history?.isComplete === true;
+  let first = fitsWhole ? 0 : rows.length;
   for (; first > 0 && room >= heightOf(!isRepeated(first - 1)); first--) room -= heightOf(!isRepeated(first - 1));
 
   const isCut = first > 0 || frame.board?.history?.isComplete === false;
   const shapes = isCut ? [drawText(layout, width / 2, top + text * 0.6, 'earlier events not shown', c.ink3, c.surface)] : [];
   let bottom = top + (isCut ? text * NAME_HEIGHT : 0);
+  const rowTops = new Map<number, number>();
   for (let i = first; i < rows.length; i++) {
     const hasLabel = i === first || !isRepeated(i);
+    const [row, overtaking] = [rows[i]!, findOvertakingRow(rows, i)];
+    rowTops.set(i, bottom);
     bottom += heightOf(hasLabel);
-    shapes.push(...drawRow(scene, layout, rows[i]!, bottom, hasLabel));
+    if (row.kind === 'message' && overtaking >= 0) shapes.push(drawTail(scene, layout, row.message, rowTops.get(overtaking) ?? top, bottom - text * ARROW_INSET));
+    shapes.push(...drawRow(scene, layout, row, bottom, hasLabel));
   }
   const height = isTrimmed ? bottom + text : area.height;
   const laneShapes = [...lanes].flatMap(([id, x], i) => [

@@ -19,7 +19,7 @@ import { cellBoxOf, drawTable } from './draw-table.ts';
 import { layOutOneValue, NOTE_PITCH, type OneValueLayout } from './layout.ts';
 
 /** In multiples of the text size. */
-const MAX_RING_NOTE_WIDTH = 9;
+const MAX_RING_NOTE_WIDTH = 11;
 
 /** Returns the ballot of the node's latest attempt, with a dot for each reply that the current phase needs. */
 function describeAttempt({ colors: c, hidesBallots }: BoardScene, { id, role, promises, oneValue }: NodeViewModel): NodeNote[] {
@@ -45,7 +45,7 @@ function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   if (role !== 'acceptor' && decision !== null) notes.push({ kind: 'role', color: c.ok, wordings: [`learned ${decision}`] });
   else if (role !== 'acceptor' && node.disk.sync !== null)
     notes.push({ kind: 'activity', color: c.ink2, wordings: ['waits for fsync', 'fsync'] });
-  else if (proposed !== null) notes.push({ kind: 'property', color: c.ink, wordings: [`proposes ${proposed}`] });
+  else if (proposed !== null) notes.push({ kind: proposed === wanted ? 'property' : 'role', color: c.ink, wordings: [`proposes ${proposed}`] });
   return notes;
 }
 
@@ -53,7 +53,7 @@ function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
 function drawColumnNote({ colors }: BoardScene, layout: ClusterLayout, note: NodeNote, line: CenteredBox): ImageShape[] {
   const wording = note.wordings.find((candidate) => measureNote(layout, note, candidate) <= line.w);
   if (wording !== undefined)
-    return drawNote(colors, layout, { node: line, note, wording, box: { ...line, w: measureNote(layout, note, wording) } });
+    return drawNote(colors, layout, { node: line, note, wording, box: { ...line, w: measureNote(layout, note, wording) } }, true);
   return [fittedText(layout, line, note.wordings.at(-1)!, layout.smallText, note.color, { weight: note.kind === 'role' ? 700 : 500 })];
 }
 
@@ -74,7 +74,7 @@ function placeRingNotes(scene: BoardScene, layout: ClusterLayout, tokens: readon
     const { role } = node.oneValue!;
     const own = listNotes(scene, node);
     if (own.length === 0 && role !== 'acceptor') own.push({ kind: 'property', color: scene.colors.ink2, wordings: [role] });
-    return own.map((note): [NodeId, NodeNote] => [node.id, { ...note, wordings: note.wordings.map(shorten) }]);
+    return own.map((note): [NodeId, NodeNote] => [node.id, { ...note, wordings: [...note.wordings.slice(0, -1), shorten(note.wordings.at(-1)!)] }]);
   });
   const still = tokens.filter(({ flight }) => flight === undefined || flight.waits !== undefined || scene.isPrinted === true);
   return uncoverNotes(layout, placeNotes(layout, [...notes, ...listGroupNotes(scene)], boxesOf(still)), boxesOf(tokens));

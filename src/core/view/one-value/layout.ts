@@ -32,8 +32,8 @@ export const NOTE_PITCH = 1.3;
 const HEADING_HEIGHT = 1.7;
 const FOOTER_HEIGHT = 2.3;
 const ROW_HEIGHT = { min: 1.5, max: 4.2 } as const;
-const WIDTH = { min: 31, full: 44, roomy: 52, max: 62, minChannel: 9, maxTable: 32 } as const;
-const COLUMN_WIDTHS = { full: { promise: 5.2, vote: 6.2, status: 5.6 }, compact: { promise: 4.4, vote: 5.4, status: 0 } } as const;
+const WIDTH = { min: 31, withStatus: 40, ringBeside: 44, full: 51, roomy: 56, max: 62, minChannel: 7, maxTable: 32 } as const;
+const COLUMN_WIDTHS = { full: { promise: 4.8, vote: 6, status: 6.2 }, compact: { promise: 4.4, vote: 5.4, status: 5.2 } } as const;
 const NOTE_WIDTH = { full: 8.6, compact: 7.2 } as const;
 const NOTE_LINES = { proposer: 3, learner: 1 } as const;
 const MAX_TEXT_GROWTH = 1.25;
@@ -101,7 +101,7 @@ export function layOutTableAlone(area: BoardArea, { config }: Frame): TableLayou
   );
 }
 
-/** Returns null if the area is too small. A compact table has no status column, which an acceptor that proposes needs. */
+/** Returns null if the area is too small. A narrow table has no status column, which an acceptor that proposes needs. */
 function layOutColumns(area: BoardArea, config: OneValueCluster, needsStatus: boolean): OneValueLayout | null {
   const { width, height } = area;
   const sizes = chooseTextSizes(area, Math.max(tableLines(config.nodes, 1.9), 18));
@@ -122,7 +122,8 @@ function layOutColumns(area: BoardArea, config: OneValueCluster, needsStatus: bo
 
   const margin = Math.max(0, (width - text * WIDTH.max) / 2);
   const noteWidth = text * NOTE_WIDTH[density];
-  const { promise, vote, status } = COLUMN_WIDTHS[density];
+  const { promise, vote } = COLUMN_WIDTHS[density];
+  const status = width < text * WIDTH.withStatus ? 0 : COLUMN_WIDTHS[density].status;
   const tableWidth = text * (promise + vote + status);
   const tableLeft = width - margin - tableWidth;
   const channelLeft = margin + (isCompact ? Math.max(noteWidth, nodeWidth(others)) : noteWidth + text * 0.6 + nodeWidth(others));
@@ -130,7 +131,7 @@ function layOutColumns(area: BoardArea, config: OneValueCluster, needsStatus: bo
   const heightOf = (lines: number): number =>
     isCompact ? 2 * radius + text * (NOTE_PITCH * lines + 0.3) : Math.max(2.1 * radius, text * NOTE_PITCH * lines);
   const needed = groups.reduce((sum, { role, ids }) => sum + text * HEADING_HEIGHT + ids.length * heightOf(NOTE_LINES[role]), 0);
-  if (needed > height || channelRight - channelLeft < text * WIDTH.minChannel || (isCompact && needsStatus)) return null;
+  if (needed > height || channelRight - channelLeft < text * WIDTH.minChannel || (status === 0 && needsStatus)) return null;
 
   const table = layOutTable(sizes, boxAt(tableLeft, 0, tableWidth, height), acceptors, { name: 0, promise, vote, status });
   const nodes = new Map([...table.rows].map(([id, { y }]) => [id, boxAt(channelRight, y - radius, nodeWidth(acceptors), 2 * radius)]));
@@ -188,10 +189,10 @@ function layOutRingAndTable(area: BoardArea, { config, nodes }: Frame): OneValue
   const { width, height } = area;
   const acceptors = nodesWithRole(config, 'acceptor');
   const ids = nodes.map(({ id }) => id);
-  const isBeside = width > height * 1.35;
+  const isBeside = width > height * 1.35 && width >= (area.minText ?? area.text) * WIDTH.min;
   const lines = tableLines(acceptors.length);
   const sizes = chooseTextSizes(
-    isBeside ? { ...area, text: Math.min(area.text, width / WIDTH.full) } : area,
+    isBeside ? { ...area, text: Math.min(area.text, width / WIDTH.ringBeside) } : area,
     isBeside ? lines : lines + 14,
   );
   const { text } = sizes;

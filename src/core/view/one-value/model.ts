@@ -27,7 +27,7 @@ export interface ChosenValue {
 }
 
 export type HistoryRow = { readonly event: EventNumber } & (
-  | { readonly kind: 'message'; readonly message: StepMessage }
+  | { readonly kind: 'message'; readonly message: StepMessage; readonly sentBy: EventNumber }
   | { readonly kind: 'crash' | 'restart'; readonly node: NodeId }
   | ({ readonly kind: 'chosen' } & ChosenValue)
 );

@@ -1,7 +1,7 @@
 // Builds space-time diagram data while a time range is replayed. If there are too many messages to draw, keeps those nearest to the focus
 // time and marks the range as truncated.
 import { appendAt, isClient, type EventNumber, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
-import { formatCommandId, type Ballot } from '../../../consensus/index.ts';
+import { formatCommandId, formatEntry, type Ballot } from '../../../consensus/index.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
 import { causingEventOf } from '../../narration/described-event.ts';
@@ -46,7 +46,7 @@ class DiagramEventCollector {
     const { number: event, at, actor, happening: h, notes } = nodeStateReaderOf(moment.world).common(record);
     const actorNotes = record.noteActors === null ? notes : [];
     this.count(actorNotes, record);
-    const learned = learnedOf(actorNotes);
+    const learned = learnedOf(actorNotes, moment.world.config.oneValue);
     const marks = collectMarkers(record, moment);
     const roleNote = actorNotes.findLast((n) => n.kind === 'campaigned' || n.kind === 'elected');
     const ballot = roleNote && toBallotViewModel(roleNote.ballot);
@@ -89,11 +89,11 @@ class DiagramEventCollector {
 
 const quorumKey = (actor: number, ballot: Ballot, slot: number): string => `${actor} ${ballot.round}.${ballot.node} ${slot}`;
 
-function learnedOf(notes: readonly NodeEvent[]): LearnedSlot[] {
+function learnedOf(notes: readonly NodeEvent[], isOneValue: boolean): LearnedSlot[] {
   const found = new Map<number, LearnedSlot>();
   for (const n of notes) {
     if (n.kind === 'chosen')
-      found.set(n.slot, { slot: n.slot, ballot: n.ballot && toBallotViewModel(n.ballot), applied: false, noop: n.entry.type === 'noop' });
+      found.set(n.slot, { slot: n.slot, ballot: n.ballot && toBallotViewModel(n.ballot), applied: false, noop: n.entry.type === 'noop', ...(isOneValue && { value: formatEntry(n.entry) }) });
     if (n.kind === 'apply')
       found.set(n.slot, { slot: n.slot, ballot: found.get(n.slot)?.ballot ?? null, applied: true, noop: n.entry.type === 'noop' });
   }
@@ -181,6 +181,7 @@ export class SpaceTimeCollector {
     const clients = new Set([...operations.map((o) => o.client), ...flights.flatMap((f) => [f.from, f.to].filter(isClient))]);
     const data: SpaceTimeData = {
       ...this.start,
+      ...(world.config.oneValue && { isOneValue: true }),
       to,
       end: event,
       nodes: world.nodes.map((n) => n.id),

@@ -57,7 +57,7 @@ const describePastSync = (s: DiagramDiskSync): string => {
 /** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
 export function summarizeDiagramEvent(e: DiagramEvent, t: ProtocolUiStrings): string {
   const marks = (e.marks ?? []).map((m) => m.text);
-  const learned = (e.learned ?? []).map((l) => `${t.slot} ${l.slot} ${l.applied ? 'applied' : `known ${t.chosen}`}`);
+  const learned = (e.learned ?? []).map((l) => `${l.value ?? `${t.slot} ${l.slot}`} ${l.applied ? 'applied' : `known ${t.chosen}`}`);
   const actorName = e.actor === 0 ? 'The simulator' : formatAddress(e.actor);
   return `${actorName} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${formatWordList([...marks, ...learned])}`}.`;
 }
@@ -104,7 +104,7 @@ export function describeDiagramRange(
   return {
     summary:
       `${span}: ${pluralize(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${pluralize(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
-    nodes: s.nodes.map((n) => describeNodeHistory(spans, n)),
+    nodes: s.nodes.map((n) => describeNodeHistory(spans, n, s.isOneValue === true)),
     happenings: limitList(events.map((e) => summarizeDiagramEvent(e, t))),
     messages: limitList(flights.map(describeDiagramMessage)),
     syncs: limitList(syncs.map(describePastSync)),
@@ -117,19 +117,20 @@ function limitList(sentences: readonly string[]): readonly string[] {
 }
 
 /** Describes a node's history, such as `n2: follows n1; crashed from 402.000 ms`. */
-function describeNodeHistory(spans: readonly NodeStateSpan[], node: number): string {
+function describeNodeHistory(spans: readonly NodeStateSpan[], node: number, isOneValue: boolean): string {
   const phrases: string[] = [];
   for (const s of spans.filter((x) => x.node === node)) {
-    const stateText = describeNodeSpan(s);
+    const stateText = describeNodeSpan(s, isOneValue);
     if (phrases.at(-1)?.startsWith(stateText) !== true)
       phrases.push(phrases.length === 0 ? stateText : `${stateText} from ${formatTime(s.from)} ms`);
   }
   return `n${node}: ${phrases.length === 0 ? 'no data' : phrases.join('; ')}.`;
 }
 
-function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan): string {
+function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan, isOneValue: boolean): string {
   if (status === 'crashed') return 'crashed';
   const paused = status === 'paused' ? 'paused, ' : status === 'damaged' ? 'damaged, ' : '';
+  if (isOneValue) return paused + (role === 'follower' ? 'no attempt' : `Phase ${role === 'candidate' ? 1 : 2} of ${ballot?.text ?? ''}`);
   if (role === 'leader') return `${paused}leads ${ballot?.text ?? ''}`;
   if (role === 'candidate') return `${paused}candidate in ${ballot?.text ?? ''}`;
   return leader === 0 ? `${paused}knows no leader` : leader === node ? `${paused}follows itself` : `${paused}follows n${leader}`;

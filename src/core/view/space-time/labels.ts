@@ -59,7 +59,7 @@ export function placeDiagramLabels(
 ): readonly DiagramLabel[] {
   const placer = new LabelPlacer(layout, scale, limits);
   for (const event of data.events) placer.reserveIcons(event);
-  for (const event of data.events) placer.placeElection(event);
+  if (data.isOneValue !== true) for (const event of data.events) placer.placeElection(event);
   for (const flight of data.flights) if (priorityIds.has(flight.id)) placer.placeMessage(flight, true);
   placer.placeBallots(data);
   for (const event of data.events) placer.placeSlots(event);
@@ -122,7 +122,7 @@ class LabelPlacer {
     const lane = layout.laneOf.get(event.actor);
     const x = this.#x(event.at);
     if (event.learned === undefined || lane === undefined || x < this.#limits.left) return;
-    const text = formatSlots(event.learned.map(({ slot }) => slot));
+    const text = event.learned[0]?.value ?? formatSlots(event.learned.map(({ slot }) => slot));
     const width = estimateTextWidth(text, layout.unit * BOLD_WIDTH_FACTOR) + 4;
     const top = slotBoxTop(layout, lane);
     // Each candidate box still covers the event's time.

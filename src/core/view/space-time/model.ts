@@ -23,6 +23,7 @@ export interface SpaceTimeData {
   readonly leftOut: { readonly earlier: boolean; readonly later: boolean };
   /** If false, heartbeats that changed nothing are omitted from the diagram's messages. */
   readonly heartbeats: boolean;
+  readonly isOneValue?: true;
 }
 
 export type MessageOutcome = 'arrived' | 'lost' | 'cut' | 'standing-loss' | 'down' | 'dropped' | 'under way';
@@ -69,6 +70,8 @@ export interface LearnedSlot {
   readonly ballot: BallotViewModel | null;
   readonly applied: boolean;
   readonly noop: boolean;
+  /** Set in Paxos for one value, which names the value instead of the slot. */
+  readonly value?: string;
 }
 
 type NodeState = Pick<NodeViewModel, 'status' | 'role' | 'leader' | 'ballot'>;

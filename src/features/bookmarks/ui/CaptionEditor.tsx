@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode, type RefObject } from 'react';
 import { ChevronDown, Lock, MessageCircleQuestionMark, Trash2 } from 'lucide-react';
 import { notate } from '../../../base/index.ts';
-import { ANNOTATION_LIMITS, BOARD_VIEWS, bookmarkKeyOf, type BoardView, type Bookmark } from '../../../core/history/run-annotations.ts';
+import { ANNOTATION_LIMITS, bookmarkKeyOf, type BoardView, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { composeSlide } from '../../../core/view/board/draw-slide.ts';
 import type { Step } from '../../../core/view/board/step.ts';
@@ -10,7 +10,7 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { captureFocusChain, restoreFocus, type FocusChain } from '../../../ui/kit/focus.ts';
 import { Menu } from '../../../ui/kit/Menu.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
-import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
+import { useBoardViews } from '../../../ui/panels/guided/board-view-labels.ts';
 import { closeCaptionEditor, useCaptionEditor } from '../../../ui/state/lecture-mode.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import { openDrawer, closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
@@ -139,10 +139,12 @@ function useRequestedFocus(field: RefObject<HTMLTextAreaElement | null>): (event
 }
 
 function ViewMenu({ view, onChange }: { readonly view: BoardView; readonly onChange: (view: BoardView) => void }): ReactNode {
+  const views = useBoardViews();
+  const current = views.find(({ value }) => value === view) ?? views[0]!;
   return (
-    <Menu items={BOARD_VIEWS.map((each) => ({ label: BOARD_VIEW_LABELS[each], checked: each === view, run: () => onChange(each) }))}>
-      <Button size="sm" variant="quiet" aria-label={`Board: ${BOARD_VIEW_LABELS[view]}`}>
-        {BOARD_VIEW_LABELS[view]}
+    <Menu items={views.map(({ value, label }) => ({ label, checked: value === view, run: () => onChange(value) }))}>
+      <Button size="sm" variant="quiet" aria-label={`Board: ${current.label}`}>
+        {current.label}
         <ChevronDown className="kit-icon" aria-hidden />
       </Button>
     </Menu>

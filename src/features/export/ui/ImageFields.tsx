@@ -5,7 +5,7 @@ import { MAX_FIGURE_SLOTS } from '../../../core/print/figure-style.ts';
 import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { Select, ToggleSwitch, Segmented } from '../../../ui/kit/ChoiceControls.tsx';
-import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
+import { useBoardViews } from '../../../ui/panels/guided/board-view-labels.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import type { ImageFileFormat } from '../job/export-types.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
@@ -62,7 +62,7 @@ export function FigureFields({ still }: { readonly still: ExportImage }) {
 }
 
 export const ViewField = ({ view, onChange }: { readonly view: BoardView; readonly onChange: (view: BoardView) => void }) => (
-  <Select label="View" value={view} options={BOARD_VIEW_LABELS} onChange={onChange} />
+  <Select label="View" value={view} options={useBoardViews()} onChange={onChange} />
 );
 
 function StillPreview({ still: { image, isUnavailable }, className }: { readonly still: ExportImage; readonly className: string }) {

@@ -59,11 +59,11 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
   const sleep = clusterActionForCommand('sleep', id);
   return {
     common: [
+      ...(node.oneValue === undefined || node.oneValue.role === 'learner' ? [] : [propose(node)]),
       status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
       ...(status === 'damaged' && node.disk.full === true ? [fillOrFreeDisk(node)] : []),
       ...(status === 'paused' ? [{ ...sleep, ...RESUME_TEXTS }] : []),
-      election(node),
-      checkpoint(node, frame),
+      ...(node.oneValue === undefined ? [election(node), checkpoint(node, frame)] : []),
       diskSpeed(node, frame),
       ...(hasNetworkFault(frame) ? [clusterActionForCommand('heal')] : []),
     ],
@@ -73,6 +73,11 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
       ...(status === 'up' ? [sleep, clusterActionForCommand('crashWrite', id, 'danger')] : []),
     ],
   };
+}
+
+function propose({ id, status }: NodeViewModel): MenuAction {
+  const action = clusterActionForCommand('propose', id);
+  return status === 'up' ? action : disableAction(action, `n${id} is ${STATUS_LABELS[status]}.`);
 }
 
 function checkpoint(node: NodeViewModel, { config }: Frame): MenuAction {
@@ -97,16 +102,17 @@ function diskSpeed({ id }: NodeViewModel, { config }: Frame): MenuAction {
 }
 
 /** The keyboard form of the partition line: any two sides can be formed one node at a time. */
-function changeSide({ id }: NodeViewModel, { cuts, nodes }: Frame): MenuAction {
+function changeSide({ id }: NodeViewModel, { cuts, nodes, config }: Frame): MenuAction {
   const ids = nodes.map((node) => node.id);
   const sides = findPartitionSides(cuts, ids);
   const opposite = sides?.length === 2 ? sides.find((side) => !side.includes(id))! : [];
   const joined = ids.filter((node) => node === id || opposite.includes(node));
+  const whenAlone = config.oneValue ? 'Its messages are dropped.' : 'Clients can still reach it.';
   const left = ids.filter((node) => !joined.includes(node));
   return {
     label: opposite.length === 0 ? 'Partition it from the others' : 'Move it to the other side',
     icon: Scissors,
-    sentence: opposite.length === 0 ? 'Clients can still reach it.' : `It joins ${formatNodeList(opposite)}.`,
+    sentence: opposite.length === 0 ? whenAlone : `It joins ${formatNodeList(opposite)}.`,
     needs: 'partitions',
     run: () => sendSimInput(left.length === 0 ? { kind: 'heal' } : { kind: 'partition', groups: [joined, left] }),
   };
@@ -218,7 +224,7 @@ export function loseDisk(node: NodeViewModel): MenuAction {
     label: 'Lose disk',
     icon: DatabaseZap,
     look: 'danger',
-    sentence: `Erases every record. The node must not participate again (rule ${protocolUiTextsOf(node).rules.lostDisk}), but can rejoin under a new identity.`,
+    sentence: `Erases every record. The node must not participate again (rule ${protocolUiTextsOf(node).rules.lostDisk})${node.oneValue === undefined ? ', but can rejoin under a new identity' : ''}.`,
     needs: 'disks',
     run: () => sendSimInput({ kind: 'lose-disk', node: node.id }),
   };

@@ -43,7 +43,7 @@ export function buildClusterContextMenu(target: ClusterClickTarget, frame: Frame
   if (node !== undefined) return nodeItems(node, frame);
   if (target?.kind === 'flight') return flightItems(target.flight, frame);
   if (target?.kind === 'link') return linkItems(target.a, target.b, frame);
-  return clusterItems(frame);
+  return frame.config.oneValue ? [{ heading: 'Cluster' }, healItem(frame)] : clusterItems(frame);
 }
 
 /** Cluster-wide actions, shown when no specific item was clicked. */

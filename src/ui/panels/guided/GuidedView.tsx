@@ -1,7 +1,6 @@
 // The guided view: the board, the action bar and the caption. The parts below the board have a fixed height, so that the board never moves.
 import { Suspense } from 'react';
 import { ChevronDown, X } from 'lucide-react';
-import { BOARD_VIEWS } from '../../../core/history/run-annotations.ts';
 import { Button, ToolButton } from '../../kit/Button.tsx';
 import { Menu, type MenuAction, type MenuItem } from '../../kit/Menu.tsx';
 import { pausePlayback } from '../../state/playback.ts';
@@ -13,7 +12,7 @@ import { useUiState } from '../../state/ui-state.ts';
 import { useWhyQuestion } from '../../state/why-question.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { Board } from './Board.tsx';
-import { BOARD_VIEW_LABELS } from './board-view-labels.ts';
+import { useBoardViews } from './board-view-labels.ts';
 import { Explanation } from './Explanation.tsx';
 import './guided.css';
 import { notifyEngineTooOld } from '../../state/engine-limits.ts';
@@ -31,6 +30,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const hasSteps = useRunState((s) => s.frame?.board !== undefined);
   const isFrozen = useRunState(isOnFrozenEngine);
   const questionRoom = useRunState(findQuestionRoom);
+  const boardLabel = useBoardViews().find(({ value }) => value === 'both')!.label;
   const isEditing = useIsEditingCaption();
   const isInLesson = useUiState((c) => c.lesson !== '' && !c.embed);
   const isAsking = useWhyQuestion((s) => s.open?.isAway === false);
@@ -51,7 +51,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   };
   return (
     <div className="guided" data-short={isPhone || undefined} data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}>
-      <section className="guided-board" aria-label="Cluster and log" data-part="board">
+      <section className="guided-board" aria-label={boardLabel} data-part="board">
         <Board canAsk={!hidesBallots && !isReading} plain={hasPlainBoard} {...(showsRule && { view: 'both' })} />
         {showsRule && (
           <div className="guided-rule">
@@ -83,8 +83,8 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
 
 function BoardViewMenu() {
   const current = useRunState((s) => s.frame?.board?.view);
-  const views = BOARD_VIEWS.map((view): MenuItem => ({
-    label: BOARD_VIEW_LABELS[view],
+  const views = useBoardViews().map(({ value: view, label }): MenuItem => ({
+    label,
     checked: view === (current ?? 'both'),
     run: () => (isOnFrozenEngine() ? notifyEngineTooOld() : useUiState.setState({ boardView: view, lessonHighlight: null })),
   }));

@@ -1,0 +1,53 @@
+// The legend of Paxos for one value. Its samples come from the functions that draw the board.
+import { phrase } from '../../../base/index.ts';
+import type { BoardArea, BoardScene } from '../board/board-scene.ts';
+import { layOutSample, listMessageMarks, type Mark } from '../board/cluster-legend.ts';
+import { drawCell, drawPromise } from '../board/draw-cell.ts';
+import { drawProgress } from '../board/draw-disk-status.ts';
+import { drawNote } from '../board/draw-notes.ts';
+import type { StepMessage } from '../board/step.ts';
+import { ballotColor } from '../drawing/colors.ts';
+import type { ImageShape } from '../drawing/shapes.ts';
+import type { LogCellViewModel, NodeViewModel } from '../frame.ts';
+import { EMPTY_CELL, toBallotViewModel } from '../labels.ts';
+import { drawArrow, drawTail } from './draw-diagram.ts';
+import { drawOneValueNode } from './draw-nodes.ts';
+
+export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonly<Record<string, readonly Mark[]>> {
+  const { frame, colors } = scene;
+  const { width, height, text } = area;
+  const ballot = toBallotViewModel({ round: 1, node: 1 })!;
+  const color = ballotColor(colors, ballot);
+  const cell = { w: width, h: height, text, minText: text * 0.72, colors };
+  const vote: LogCellViewModel = { ...EMPTY_CELL, state: 'voted', ballot, text: 'tea' };
+  const box = { x: width / 2, y: height / 2, w: height, h: height };
+  const layout = { ...layOutSample(area), text: text * 0.8, radius: height / 2, nodes: new Map([[1, box]]) };
+  const node = (changes: Partial<NodeViewModel>): ImageShape[] => [drawOneValueNode(scene, layout, { ...frame.nodes[0]!, ballot, timeout: null, ...changes })];
+  const dots = drawNote(colors, layout, { node: box, box, wording: '', note: { kind: 'promise', color, wordings: [], dots: { filled: 1, count: 2 } } });
+  const request: StepMessage = { id: 1, from: 1, to: 2, ballot, arrivesAt: 0, fate: 'arrived', name: '', isReply: false, detail: null };
+  const lanes = new Map([0, width, width / 2].map((x, i) => [i + 1, x]));
+  const arrow = (changes: Partial<StepMessage>): ImageShape[] => drawArrow(scene, { lanes, text }, { ...request, ...changes }, height / 2);
+  return {
+    Acceptors: [
+      [drawPromise(cell, { ballot }, null), `The highest ${phrase('ballot')} that the acceptor has promised, in its proposer’s color`],
+      [drawCell(cell, vote), `Its latest ${phrase('vote')}, synced to its disk`],
+      [drawCell(cell, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
+      [drawCell(cell, { ...vote, state: 'chosen' }), 'Filled: the acceptor has learned that this value is chosen'],
+      [drawProgress(cell, { wordings: ['fsync'], color: colors.ink }, 0.6, color), 'A running fsync'],
+    ],
+    Nodes: [
+      [dots, 'A dot for each reply that the proposer’s current phase needs. Filled dots have arrived.'],
+      [node({ timeout: { setAt: 0, dueAt: 1.4 * frame.config.electionTimeoutMicros } }), 'The ring is the time until a proposer ends its attempt or tries again'],
+      [node({ status: 'paused' }), 'A paused node'],
+      [node({ status: 'crashed' }), 'A node that is down'],
+    ],
+    Messages: listMessageMarks(scene, area),
+    'Space–time diagram': [
+      [arrow({}), 'A request. The rows are in order of arrival, and an arrow without a label repeats the one above it.'],
+      [arrow({ isReply: true }), 'A reply'],
+      [[...arrow({ from: 3 }), drawTail(scene, { lanes, text }, { ...request, from: 3 }, 0, height / 2)], 'A message that was sent earlier, where its tail starts'],
+      [arrow({ from: 3, to: 3 }), 'An acceptor’s reply to its own request'],
+      [arrow({ fate: 'lost' }), 'A lost message'],
+    ],
+  };
+}
