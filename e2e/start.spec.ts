@@ -1,7 +1,6 @@
 // The first-visit experience and the initial load size.
 import { readdirSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { BOARD_VIEW_LABELS } from '../src/ui/panels/guided/board-view-labels.ts';
 import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../tools/first-step.ts';
 import { expect, test, findPageText } from './lab.ts';
 
@@ -81,7 +80,7 @@ test.describe('in the guided view', () => {
     await page.goto('.');
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Legend and views' }).click();
-    await page.getByRole('menu').getByText(BOARD_VIEW_LABELS.chart).click();
+    await page.getByRole('menu').getByText('Chart').click();
     await expect(page.locator('.board-picture')).toHaveText('No client has had a reply yet.');
   });
 });

@@ -22,7 +22,11 @@ export function LegendDialog() {
     <Dialog
       title="Legend"
       width="wide"
-      text={isOneValue ? '“Chosen” shows the value that a quorum has accepted in one attempt, even if no node knows it yet.' : `The log’s row “${capitalize(t.chosen)}” shows ${help.inFact}, even if no node knows them yet.`}
+      text={
+        isOneValue
+          ? '“Chosen” shows the value that a quorum has accepted in one attempt, even if no node knows it yet.'
+          : `The log’s row “${capitalize(t.chosen)}” shows ${help.inFact}, even if no node knows them yet.`
+      }
     >
       {Object.entries(frame === null ? {} : buildLegend(frame, CSS_THEME_COLORS)).map(([title, marks]) => (
         <LegendSection key={title} title={title}>
@@ -35,24 +39,26 @@ export function LegendDialog() {
           ))}
         </LegendSection>
       ))}
-      {!isOneValue && <details className="legend-more">
-        <summary>Entries, and the marks of All panels</summary>
-        <p>The line under the log’s headings is solid up to the commit index, and dotted in the leader’s window.</p>
-        <LegendSection title="Log entries">
-          {ENTRY_NOTATIONS.map(({ example, name }) => (
-            <LegendItem key={name} meaning={`${capitalize(name)}: ${explainEntryText(example).slice(example.length + 1)}`}>
-              <code>{example}</code>
-            </LegendItem>
-          ))}
-        </LegendSection>
-        <LegendSection title="Timeline markers">
-          {TIMELINE_MARKER_KINDS.filter((kind) => help.marks[kind] !== null).map((kind) => (
-            <LegendItem key={kind} meaning={capitalize(help.marks[kind] ?? TIMELINE_MARKER_ICONS[kind].description)}>
-              <TimelineMarkerIcon kind={kind} node={1} />
-            </LegendItem>
-          ))}
-        </LegendSection>
-      </details>}
+      {!isOneValue && (
+        <details className="legend-more">
+          <summary>Entries, and the marks of All panels</summary>
+          <p>The line under the log’s headings is solid up to the commit index, and dotted in the leader’s window.</p>
+          <LegendSection title="Log entries">
+            {ENTRY_NOTATIONS.map(({ example, name }) => (
+              <LegendItem key={name} meaning={`${capitalize(name)}: ${explainEntryText(example).slice(example.length + 1)}`}>
+                <code>{example}</code>
+              </LegendItem>
+            ))}
+          </LegendSection>
+          <LegendSection title="Timeline markers">
+            {TIMELINE_MARKER_KINDS.filter((kind) => help.marks[kind] !== null).map((kind) => (
+              <LegendItem key={kind} meaning={capitalize(help.marks[kind] ?? TIMELINE_MARKER_ICONS[kind].description)}>
+                <TimelineMarkerIcon kind={kind} node={1} />
+              </LegendItem>
+            ))}
+          </LegendSection>
+        </details>
+      )}
     </Dialog>
   );
 }

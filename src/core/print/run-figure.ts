@@ -98,7 +98,9 @@ function drawOneValueParts(complete: BoardScene, { view, answers }: RunFigureOpt
   if (view === 'log') return [drawAcceptorsFigure(scene)];
   if (view === 'space-time') return [drawOneValueDiagramFigure(scene)];
   const cluster = { ...drawClusterFigure(scene, drawOneValueCluster), description: describeOneValueBoard(scene, 'cluster').join(' ') };
-  return view === 'cluster' || scene.frame.board?.history === undefined ? [cluster] : [cluster, drawOneValueDiagramFigure(scene, cluster.height)];
+  return view === 'cluster' || scene.frame.board?.history === undefined
+    ? [cluster]
+    : [cluster, drawOneValueDiagramFigure(scene, cluster.height)];
 }
 
 function drawText(text: string, size: number, weight: 400 | 700, width: number): FigurePart[] {

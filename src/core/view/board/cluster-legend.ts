@@ -89,7 +89,10 @@ export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
   return [
     [token(request), 'A request, with a dashed line ahead of it. It shows only its initial if its label is repeated or has no room.'],
     [token({ ...request, answer: true }), 'A reply'],
-    [token({ ...request, answer: true }, { opacity: 0.5 }), 'Faded: a message that the step did not wait for, or that has arrived while others wait'],
+    [
+      token({ ...request, answer: true }, { opacity: 0.5 }),
+      'Faded: a message that the step did not wait for, or that has arrived while others wait',
+    ],
     ...(scene.frame.config.oneValue ? [] : [heartbeat]),
     [token(request, { message: { ...toStepMessage(request), fate: 'lost' } }), 'A lost message'],
     [token({ ...request, waits: 0 }), 'A waiting message. Click to deliver it; right-click or hold to drop or duplicate it.'],

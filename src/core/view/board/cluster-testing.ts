@@ -9,7 +9,10 @@ import type { StepPosition } from './step.ts';
 import type { CenteredBox, ImageShape } from '../drawing/shapes.ts';
 import { ANCHOR_SHARES, estimateTextWidth } from '../drawing/text-width.ts';
 
-export function sceneAtPosition({ source, index }: Pick<SteppedRun, 'source'> & { readonly index: SteppedRun['index'] | null }, position: StepPosition): BoardScene {
+export function sceneAtPosition(
+  { source, index }: Pick<SteppedRun, 'source'> & { readonly index: SteppedRun['index'] | null },
+  position: StepPosition,
+): BoardScene {
   const moment = source.momentAt(position.event);
   const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex: position.index });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
@@ -62,7 +65,6 @@ export const listTexts = (shapes: readonly ImageShape[], dx = 0, dy = 0): DrawnT
     const w = estimateTextWidth(text, size);
     return { text, size, x: dx + shape.x + (0.5 - ANCHOR_SHARES[anchor]) * w, y: dy + shape.y - size * 0.35, w, h: size * 0.8 };
   });
-
 
 /** Returns the scene at the end of a scenario's script, without steps. */
 export function sceneAtEnd(scenario: string): BoardScene {

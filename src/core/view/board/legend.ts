@@ -8,7 +8,6 @@ import { buildOneValueLegend } from '../one-value/legend.ts';
 /** Every sample fits this area. */
 export const SAMPLE_AREA = { width: 72, height: 30, text: 13 } as const;
 
-
 export function buildLegend(frame: Frame, colors: ThemeColors): Readonly<Record<string, readonly Mark[]>> {
   const { unaware: _unaware, ...first } = frame.nodes[0]!;
   const nodes = [1, 2].map((id): NodeViewModel => ({ ...first, id, status: 'up', role: 'follower', cutTo: [] }));

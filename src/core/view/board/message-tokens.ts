@@ -170,7 +170,8 @@ function grantLabels(scene: BoardScene, layout: ClusterLayout, candidates: reado
   for (const candidate of candidates) {
     const text = candidate.label.lines.join('\n');
     const limit = MAX_NODES_WITH_REPEATED_LABELS[candidate.message.detail?.kind === 'votes' ? 'promises' : 'others'];
-    const isRepeated = texts.has(text) && layout.nodes.size > (layout.channel === undefined ? limit : MAX_NODES_WITH_REPEATED_LABELS.columns);
+    const isRepeated =
+      texts.has(text) && layout.nodes.size > (layout.channel === undefined ? limit : MAX_NODES_WITH_REPEATED_LABELS.columns);
     // A label that has faded or is blocked does not pass to another message of its broadcast.
     texts.add(text);
     if (isRepeated || hasFaded(candidate) || granted.length === MAX_LABELS) continue;

@@ -120,7 +120,9 @@ export const trackThrough = (from: Point, via: Point, to: Point): Track => ({
 /** Like `trackThrough`, but with two straight lines, which never overshoot an end that is close to `via`. */
 export function trackWithCorner(from: Point, via: Point, to: Point): Track {
   const half = SEGMENTS / 2;
-  const points = Array.from({ length: SEGMENTS + 1 }, (_, i) => (i < half ? pointBetween(from, via, i / half) : pointBetween(via, to, i / half - 1)));
+  const points = Array.from({ length: SEGMENTS + 1 }, (_, i) =>
+    i < half ? pointBetween(from, via, i / half) : pointBetween(via, to, i / half - 1),
+  );
   return { points, first: half, last: half, isDirect: false };
 }
 

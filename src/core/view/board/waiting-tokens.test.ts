@@ -17,6 +17,9 @@ it.each([
     const { tokens, layout } = drawBoardView(scene, 'both', area).cluster!;
     const boxes = boxesOf(tokens.filter(({ flight }) => flight?.waits !== undefined));
     expect(boxes, screen).toHaveLength(scene.frame.flightCount);
-    expect(boxes.filter((box, i) => coversNodeOrClients(layout, box) || overlapsAny(box, boxes.slice(0, i))), screen).toEqual([]);
+    expect(
+      boxes.filter((box, i) => coversNodeOrClients(layout, box) || overlapsAny(box, boxes.slice(0, i))),
+      screen,
+    ).toEqual([]);
   }
 });

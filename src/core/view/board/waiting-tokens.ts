@@ -30,21 +30,31 @@ type Place = Pick<MessageToken, 'track' | 'box' | 'label'>;
 
 function labelOf(scene: BoardScene, layout: ClusterLayout, { message, flight }: VisibleMessage, style: TokenStyle): MessageLabel | null {
   if (style === 'disc' || style === 'large-disc' || flight?.shape === 'heartbeat') return null;
-  return buildMessageLabel(scene, layout, style === 'label' ? message : { ...message, detail: null, ...(style === 'name' && { ballot: null }) });
+  return buildMessageLabel(
+    scene,
+    layout,
+    style === 'label' ? message : { ...message, detail: null, ...(style === 'name' && { ballot: null }) },
+  );
 }
 
-/** Between two columns, a message waits beside its acceptor, in the row of the node at its other end. Returns null within a column. */
-function listPlacesBesideAcceptor({ channel, nodes, text }: ClusterLayout, ends: readonly CenteredBox[], { w, h }: Pick<CenteredBox, 'w' | 'h'>): CenteredBox[] | null {
+/** Between two columns, a message waits beside its acceptor, if possible in the row of its other end. Returns null within a column. */
+function listPlacesBesideAcceptor(
+  { channel, nodes, text }: ClusterLayout,
+  ends: readonly CenteredBox[],
+  { w, h }: Pick<CenteredBox, 'w' | 'h'>,
+): CenteredBox[] | null {
   const [partner, acceptor] = ends.toSorted((a, b) => a.x - b.x) as [CenteredBox, CenteredBox];
   if (channel === undefined || partner.x === acceptor.x) return null;
   const partners = [...nodes.values()].filter(({ x }) => x === partner.x);
   const room = channel.h / (nodes.size - partners.length);
-  const rows = Math.max(1, Math.min(partners.length, Math.floor(room / (h + text * GAP))));
-  const pitch = Math.min(room / rows, h + text * GAP * 1.2);
-  const y = acceptor.y + ((partners.indexOf(partner) % rows) - (rows - 1) / 2) * pitch;
+  const pitch = h + text * GAP * 1.05;
+  const rowCount = Math.max(1, Math.floor(room / pitch));
+  const ownRow = (Math.max(0, Math.floor((rowCount - partners.length) / 2)) + partners.indexOf(partner)) % rowCount;
+  const rows = Array.from({ length: rowCount }, (_, row) => row).sort((a, b) => Math.abs(a - ownRow) - Math.abs(b - ownRow));
   const slack = channel.w - w;
   const right = channel.x + slack / 2 - Math.min(text * 1.2, slack / 2);
-  return Array.from({ length: Math.max(0, Math.ceil((2 * slack) / text)) }, (_, i) => ({ x: right - (i * text) / 2, y, w, h }));
+  const xs = Array.from({ length: Math.max(0, Math.ceil((2 * slack) / text)) }, (_, i) => right - (i * text) / 2);
+  return xs.flatMap((x) => rows.map((row) => ({ x, y: acceptor.y + (row - (rowCount - 1) / 2) * pitch, w, h })));
 }
 
 /** Returns a free place on the message's line, or else beside it, in which case the line bends. */

@@ -44,8 +44,11 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
     if (size < (area.minText ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
     if (texts.some((other) => other !== drawn && overlapArea(other, drawn) > 0)) problems.push(`${text} overlaps other text`);
   }
-  for (const { box, message } of cluster!.tokens) if (coversNodeOrClients(cluster!.layout, box)) problems.push(`${message.name} covers a node`);
-  const ofCluster = listTexts(cluster!.shapes).map(({ text }) => text).join(' ');
+  for (const { box, message } of cluster!.tokens)
+    if (coversNodeOrClients(cluster!.layout, box)) problems.push(`${message.name} covers a node`);
+  const ofCluster = listTexts(cluster!.shapes)
+    .map(({ text }) => text)
+    .join(' ');
   for (const { id, oneValue, promised, disk } of scene.frame.nodes) {
     const { role, wanted, decision } = oneValue!;
     const isStatusFree = disk.sync === null && decision === null;
@@ -72,7 +75,9 @@ describe.each([
     const scenes = scenesOfSteps(openSteppedScenario(duel(acceptors, proposers, learners)));
     expect(scenes.length).toBeGreaterThan(4);
     const problems = withNotation({ names, values: 'plain' }, () =>
-      Object.entries(SCREENS).flatMap(([screen, area]) => scenes.flatMap((scene) => findProblems(scene, area)).map((problem) => `${screen}: ${problem}`)),
+      Object.entries(SCREENS).flatMap(([screen, area]) =>
+        scenes.flatMap((scene) => findProblems(scene, area)).map((problem) => `${screen}: ${problem}`),
+      ),
     );
     expect([...new Set(problems)]).toEqual([]);
   });
@@ -96,8 +101,7 @@ it('hides the chosen value and the decisions during a question', () => {
 });
 
 it('shows both values after a violation, although the first votes have been replaced', () => {
-  const scene = sceneAtEnd(`cluster 3 exact one-value=yes proposers=2
-break own-value
+  const scene = sceneAtEnd(`cluster 3 exact one-value=yes proposers=2 break=own-value
 propose n4 tea
 run 1s
 propose n5 milk

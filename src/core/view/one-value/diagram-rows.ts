@@ -12,7 +12,15 @@ export function listDiagramRows(scene: BoardScene): HistoryRow[] {
   const { board, flights, event } = scene.frame;
   const past = (board?.history?.rows ?? []).filter((row) => row.event < event && !(row.kind === 'chosen' && hides(scene, 'chosen')));
   const traveling = flights.filter(({ waits, sentBy }) => waits === undefined && !(sentBy === event - 1 && hides(scene, 'decisions')));
-  return [...past, ...sortByArrival(traveling).map((flight): HistoryRow => ({ event, kind: 'message', sentBy: flight.sentBy!, message: toStepMessage(flight) }))];
+  return [
+    ...past,
+    ...sortByArrival(traveling).map((flight): HistoryRow => ({
+      event,
+      kind: 'message',
+      sentBy: flight.sentBy!,
+      message: toStepMessage(flight),
+    })),
+  ];
 }
 
 /** Returns a label such as `Accept 3: tea`. A Promise without a vote has only its ballot. */
@@ -45,6 +53,8 @@ export function findOvertakingRow(rows: readonly HistoryRow[], index: number): n
   if (row.kind !== 'message') return -1;
   const sender = row.message.from;
   const changesSender = (other: HistoryRow): boolean =>
-    other.kind === 'message' ? other.message.to === sender && other.message.fate === 'arrived' : other.kind === 'crash' && other.node === sender;
+    other.kind === 'message'
+      ? other.message.to === sender && other.message.fate === 'arrived'
+      : other.kind === 'crash' && other.node === sender;
   return rows.slice(0, index).findIndex((other) => other.event > row.sentBy && changesSender(other));
 }

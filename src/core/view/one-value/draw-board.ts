@@ -25,7 +25,8 @@ const MAX_DESCRIBED_ROWS = 20;
 /** Returns the cluster's part of the area, or null if it needs all of it. */
 function findClusterArea({ frame: { config, nodes } }: BoardScene, area: BoardArea): BoardArea | null {
   const { width, height, text, minText = text } = area;
-  if (width >= minText * MIN_WIDTH_BESIDE[nodes.length < MANY_NODES ? 'fewNodes' : 'manyNodes'] && width > height * 1.2) return { ...area, width: width * CLUSTER_SHARE.beside };
+  if (width >= minText * MIN_WIDTH_BESIDE[nodes.length < MANY_NODES ? 'fewNodes' : 'manyNodes'] && width > height * 1.2)
+    return { ...area, width: width * CLUSTER_SHARE.beside };
   const isSmall = config.proposers > 0 && nodes.length - config.nodes <= 2 && config.nodes <= 3 && !config.byHand;
   return height >= text * MIN_HEIGHT_ABOVE[isSmall ? 'small' : 'large'] ? { ...area, height: height * CLUSTER_SHARE.above } : null;
 }

@@ -86,7 +86,13 @@ export function drawArrow(
 }
 
 /** Joins an arrow at `y` to the earlier place where its message was sent. The tail is on the side of the lane that has no label. */
-export function drawTail(scene: BoardScene, { lanes, text }: Pick<DiagramLayout, 'lanes' | 'text'>, message: StepMessage, sentY: number, y: number): ImageShape {
+export function drawTail(
+  scene: BoardScene,
+  { lanes, text }: Pick<DiagramLayout, 'lanes' | 'text'>,
+  message: StepMessage,
+  sentY: number,
+  y: number,
+): ImageShape {
   const x = lanes.get(message.from)!;
   const bend = text * 0.45;
   const outerX = x - Math.sign(lanes.get(message.to)! - x) * bend;
@@ -106,7 +112,7 @@ function drawRow(scene: BoardScene, layout: DiagramLayout, row: HistoryRow, bott
     const [near, far] = (message.isReply ? [message.to, message.from] : [message.from, message.to]).map((id) => lanes.get(id)!);
     const label = labelMessage(scene, message);
     const x = near! + (Math.sign(far! - near!) || Math.sign(width / 2 - near!)) * (measure(layout, label) / 2 + text * 0.6);
-    return [...arrow, drawText(layout, x, y - text * 0.72, label, messageColor(scene, message), c.surface)];
+    return [drawText(layout, x, y - text * 0.8, label, messageColor(scene, message), c.surface), ...arrow];
   }
   const content = describeDiagramRow(scene, row);
   const isBad = row.kind === 'crash' || (row.kind === 'chosen' && row.value !== frame.chosenValues![0]?.value);
@@ -131,7 +137,8 @@ export function drawOneValueDiagram(scene: BoardScene, area: BoardArea, isTrimme
 
   // The reserve holds the note about omitted rows, and the first row's label.
   let room = area.height - top - text * (NAME_HEIGHT + ROW_HEIGHT.labeled - ROW_HEIGHT.repeated);
-  const fitsWhole = rows.reduce((sum, _, i) => sum + heightOf(!isRepeated(i)), top) <= area.height && frame.board?.history?.isComplete === true;
+  const fitsWhole =
+    rows.reduce((sum, _, i) => sum + heightOf(!isRepeated(i)), top) <= area.height && frame.board?.history?.isComplete === true;
   let first = fitsWhole ? 0 : rows.length;
   for (; first > 0 && room >= heightOf(!isRepeated(first - 1)); first--) room -= heightOf(!isRepeated(first - 1));
 
@@ -144,7 +151,8 @@ export function drawOneValueDiagram(scene: BoardScene, area: BoardArea, isTrimme
     const [row, overtaking] = [rows[i]!, findOvertakingRow(rows, i)];
     rowTops.set(i, bottom);
     bottom += heightOf(hasLabel);
-    if (row.kind === 'message' && overtaking >= 0) shapes.push(drawTail(scene, layout, row.message, rowTops.get(overtaking) ?? top, bottom - text * ARROW_INSET));
+    if (row.kind === 'message' && overtaking >= 0)
+      shapes.push(drawTail(scene, layout, row.message, rowTops.get(overtaking) ?? top, bottom - text * ARROW_INSET));
     shapes.push(...drawRow(scene, layout, row, bottom, hasLabel));
   }
   const height = isTrimmed ? bottom + text : area.height;

@@ -45,7 +45,8 @@ function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   if (role !== 'acceptor' && decision !== null) notes.push({ kind: 'role', color: c.ok, wordings: [`learned ${decision}`] });
   else if (role !== 'acceptor' && node.disk.sync !== null)
     notes.push({ kind: 'activity', color: c.ink2, wordings: ['waits for fsync', 'fsync'] });
-  else if (proposed !== null) notes.push({ kind: proposed === wanted ? 'property' : 'role', color: c.ink, wordings: [`proposes ${proposed}`] });
+  else if (proposed !== null)
+    notes.push({ kind: proposed === wanted ? 'property' : 'role', color: c.ink, wordings: [`proposes ${proposed}`] });
   return notes;
 }
 
@@ -74,7 +75,10 @@ function placeRingNotes(scene: BoardScene, layout: ClusterLayout, tokens: readon
     const { role } = node.oneValue!;
     const own = listNotes(scene, node);
     if (own.length === 0 && role !== 'acceptor') own.push({ kind: 'property', color: scene.colors.ink2, wordings: [role] });
-    return own.map((note): [NodeId, NodeNote] => [node.id, { ...note, wordings: [...note.wordings.slice(0, -1), shorten(note.wordings.at(-1)!)] }]);
+    return own.map((note): [NodeId, NodeNote] => [
+      node.id,
+      { ...note, wordings: [...note.wordings.slice(0, -1), shorten(note.wordings.at(-1)!)] },
+    ]);
   });
   const still = tokens.filter(({ flight }) => flight === undefined || flight.waits !== undefined || scene.isPrinted === true);
   return uncoverNotes(layout, placeNotes(layout, [...notes, ...listGroupNotes(scene)], boxesOf(still)), boxesOf(tokens));

@@ -80,7 +80,7 @@ function layOutTable(
       vote: column(name + promise, vote),
       status: column(name + promise + vote, status),
     },
-    footer: boxAt(left, top + box.h - text * (FOOTER_HEIGHT - 0.3), box.w, text * (FOOTER_HEIGHT - 0.4)),
+    footer: boxAt(left, top + box.h - text * (FOOTER_HEIGHT - 0.2), box.w, text * (FOOTER_HEIGHT - 0.5)),
   };
 }
 

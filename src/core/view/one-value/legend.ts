@@ -22,8 +22,15 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
   const vote: LogCellViewModel = { ...EMPTY_CELL, state: 'voted', ballot, text: 'tea' };
   const box = { x: width / 2, y: height / 2, w: height, h: height };
   const layout = { ...layOutSample(area), text: text * 0.8, radius: height / 2, nodes: new Map([[1, box]]) };
-  const node = (changes: Partial<NodeViewModel>): ImageShape[] => [drawOneValueNode(scene, layout, { ...frame.nodes[0]!, ballot, timeout: null, ...changes })];
-  const dots = drawNote(colors, layout, { node: box, box, wording: '', note: { kind: 'promise', color, wordings: [], dots: { filled: 1, count: 2 } } });
+  const node = (changes: Partial<NodeViewModel>): ImageShape[] => [
+    drawOneValueNode(scene, layout, { ...frame.nodes[0]!, ballot, timeout: null, ...changes }),
+  ];
+  const dots = drawNote(colors, layout, {
+    node: box,
+    box,
+    wording: '',
+    note: { kind: 'promise', color, wordings: [], dots: { filled: 1, count: 2 } },
+  });
   const request: StepMessage = { id: 1, from: 1, to: 2, ballot, arrivesAt: 0, fate: 'arrived', name: '', isReply: false, detail: null };
   const lanes = new Map([0, width, width / 2].map((x, i) => [i + 1, x]));
   const arrow = (changes: Partial<StepMessage>): ImageShape[] => drawArrow(scene, { lanes, text }, { ...request, ...changes }, height / 2);
@@ -37,7 +44,10 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
     ],
     Nodes: [
       [dots, 'A dot for each reply that the proposer’s current phase needs. Filled dots have arrived.'],
-      [node({ timeout: { setAt: 0, dueAt: 1.4 * frame.config.electionTimeoutMicros } }), 'The ring is the time until a proposer ends its attempt or tries again'],
+      [
+        node({ timeout: { setAt: 0, dueAt: 1.4 * frame.config.electionTimeoutMicros } }),
+        'The ring is the time until a proposer ends its attempt or tries again',
+      ],
       [node({ status: 'paused' }), 'A paused node'],
       [node({ status: 'crashed' }), 'A node that is down'],
     ],
@@ -45,7 +55,10 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
     'Space–time diagram': [
       [arrow({}), 'A request. The rows are in order of arrival, and an arrow without a label repeats the one above it.'],
       [arrow({ isReply: true }), 'A reply'],
-      [[...arrow({ from: 3 }), drawTail(scene, { lanes, text }, { ...request, from: 3 }, 0, height / 2)], 'A message that was sent earlier, where its tail starts'],
+      [
+        [...arrow({ from: 3 }), drawTail(scene, { lanes, text }, { ...request, from: 3 }, 0, height / 2)],
+        'A message that was sent earlier, where its tail starts',
+      ],
       [arrow({ from: 3, to: 3 }), 'An acceptor’s reply to its own request'],
       [arrow({ fate: 'lost' }), 'A lost message'],
     ],

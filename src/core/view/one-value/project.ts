@@ -22,7 +22,9 @@ export function listChosenValues(world: AnyWorld, checks: ChosenValueLookup | nu
 function listMessageRows(world: AnyWorld, { number: event, happening, worldNotes }: AnyEventRecord): HistoryRow[] {
   const toRows = (flight: AnyInFlightMessage, fate: 'arrived' | 'lost'): HistoryRow[] => {
     const { id, from, to, ballot, arrivesAt, content, answer } = toMessageAppearance(world, flight);
-    return from === to && !answer ? [] : [{ event, kind: 'message', sentBy: flight.sentBy, message: { id, from, to, ballot, arrivesAt, fate, ...content! } }];
+    return from === to && !answer
+      ? []
+      : [{ event, kind: 'message', sentBy: flight.sentBy, message: { id, from, to, ballot, arrivesAt, fate, ...content! } }];
   };
   if (happening.kind === 'lose') return toRows(happening.flight, 'lost');
   if (happening.kind !== 'deliver') return worldNotes.flatMap((note) => (note.kind === 'dropped' ? toRows(note.flight, 'lost') : []));

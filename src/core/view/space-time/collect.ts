@@ -93,7 +93,13 @@ function learnedOf(notes: readonly NodeEvent[], isOneValue: boolean): LearnedSlo
   const found = new Map<number, LearnedSlot>();
   for (const n of notes) {
     if (n.kind === 'chosen')
-      found.set(n.slot, { slot: n.slot, ballot: n.ballot && toBallotViewModel(n.ballot), applied: false, noop: n.entry.type === 'noop', ...(isOneValue && { value: formatEntry(n.entry) }) });
+      found.set(n.slot, {
+        slot: n.slot,
+        ballot: n.ballot && toBallotViewModel(n.ballot),
+        applied: false,
+        noop: n.entry.type === 'noop',
+        ...(isOneValue && { value: formatEntry(n.entry) }),
+      });
     if (n.kind === 'apply')
       found.set(n.slot, { slot: n.slot, ballot: found.get(n.slot)?.ballot ?? null, applied: true, noop: n.entry.type === 'noop' });
   }

@@ -36,7 +36,11 @@ export function ClusterPanel() {
   return (
     <Panel
       title="Cluster"
-      note={frame === null || hidden?.includes(frame.config.oneValue ? 'chosen' : 'quorums') ? undefined : <TranslatableText text={describeLeadership(frame)} />}
+      note={
+        frame === null || hidden?.includes(frame.config.oneValue ? 'chosen' : 'quorums') ? undefined : (
+          <TranslatableText text={describeLeadership(frame)} />
+        )
+      }
       actions={actions}
       flush
       className="cluster-panel"

@@ -84,7 +84,15 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
   const draw = (shown: BoardScene): BoardDrawing =>
     size === null ? { shapes: [], cluster: null } : renderer.draw(conceal(shown), view, size);
   return (
-    <div ref={ref} className="board" role="group" aria-label="Board" data-view={view} onPointerDown={finishMotion}>
+    <div
+      ref={ref}
+      className="board"
+      role="group"
+      aria-label="Board"
+      data-view={view}
+      data-one-value={published.config.oneValue || undefined}
+      onPointerDown={finishMotion}
+    >
       <MovingPicture published={published} sceneAt={sceneAt} draw={draw} motion={motion} canAsk={canAsk} />
       <TextList
         className="unseen"
