@@ -19,12 +19,14 @@ import { watchDefaultSpeed } from '../ui/state/speed.ts';
 import { watchSavedRun } from '../ui/state/saved-run.ts';
 import { startPlayback } from '../ui/state/playback.ts';
 import { installAutoPause } from './auto-pause.ts';
+import { startNodeColors } from '../ui/state/node-colors.ts';
 
 export function renderApp(root: Root): void {
   applyAppearance();
   watchNotation();
   installShortcuts();
   startBoardRequests();
+  startNodeColors();
   watchDefaultSpeed();
   watchSavedRun(() => void startPlayback());
   installAutoPause();

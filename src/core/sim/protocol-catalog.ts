@@ -33,7 +33,7 @@ export const protocolNames = (): readonly ProtocolName[] => PROTOCOL_DEFINITIONS
 export const protocolInfoOf = (source?: HasProtocolName): ProtocolInfo => PROTOCOL_DEFINITIONS.get(source?.protocol).info;
 
 const modeOf = (source?: HasProtocolName): ProtocolDefinition<AnyProtocol>['oneValue'] =>
-  source?.oneValue === true ? PROTOCOL_DEFINITIONS.get(source.protocol).oneValue : undefined;
+  source?.oneValue ? PROTOCOL_DEFINITIONS.get(source.protocol).oneValue : undefined;
 
 export const protocolHelpOf = (source?: HasProtocolName): ProtocolHelp =>
   (modeOf(source) ?? PROTOCOL_DEFINITIONS.get(source?.protocol)).help;

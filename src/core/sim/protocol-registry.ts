@@ -15,8 +15,8 @@ export const DEFAULT_PROTOCOL: ProtocolName = 'multi-paxos';
 /** Any object with an optional protocol name, such as a configuration. */
 export interface HasProtocolName {
   readonly protocol?: ProtocolName | undefined;
-  /** Selects the protocol's mode for one value. */
-  readonly oneValue?: boolean | undefined;
+  /** Selects the protocol's mode for one value. A node's view model has an object here. */
+  readonly oneValue?: boolean | object | undefined;
 }
 
 /** Holds one part of each protocol. Reading a part that this thread has not loaded is a bug, and throws `AssertionFailure`. */

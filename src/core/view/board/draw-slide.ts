@@ -3,7 +3,7 @@
 import { formatTime, notate, pluralize, verbatim, type Micros } from '../../../base/index.ts';
 import type { BoardView, Bookmark, BookmarkQuestion } from '../../history/run-annotations.ts';
 import { describeLeadership } from '../describe-cluster.ts';
-import { THEME_COLORS, type ImageTheme, type ThemeColors } from '../drawing/colors.ts';
+import { imageColorsOf, type ImageTheme, type ThemeColors } from '../drawing/colors.ts';
 import {
   lineShape,
   makeGroupShape,
@@ -107,7 +107,7 @@ export function drawLectureSlide(
   shown: LectureSlideContent,
   { theme, view, t = frame.at, animate, captionFrame = frame, footer, isBoardOnly = false }: LectureSlideOptions,
 ): VectorImage {
-  const c = THEME_COLORS[theme];
+  const c = imageColorsOf(theme, frame.config);
   const { question, revealed } = shown;
   const { headline: sentence, reason } = slideTexts(shown, frame);
   const still = { frame, step: frame.board?.step ?? null, t, progress: 1, colors: c };

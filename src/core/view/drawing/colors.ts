@@ -1,6 +1,7 @@
 // Theme colors for shapes. The page uses CSS variables, and exported images use resolved colors.
 import type { NodeId } from '../../../base/index.ts';
 import type { BallotViewModel } from '../frame.ts';
+import type { OneValueCluster } from '../../../consensus/index.ts';
 
 /** A tenth node would reuse the first color. */
 export const NODE_COLOR_COUNT = 9;
@@ -49,6 +50,11 @@ export const themeColorsFromTokens = (read: (variable: string) => string): Theme
 
 /** Colors that follow the page's theme, contrast setting and forced colors. */
 export const CSS_THEME_COLORS = themeColorsFromTokens((variable) => `var(${variable})`);
+
+/** The first colors are the easiest to tell apart, so the separate proposers of Paxos for one value get them. */
+export function assignNodeColors<T>(palette: readonly T[], { oneValue, nodes, proposers }: OneValueCluster): readonly T[] {
+  return oneValue && proposers > 0 ? palette.map((_, i) => palette.at((i - nodes) % palette.length)!) : palette;
+}
 
 export const nodeColor = (c: ThemeColors, node: NodeId): string => c.nodes[(node - 1) % c.nodes.length]!;
 
@@ -113,3 +119,8 @@ export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
     onNode: '#0b0e12',
   },
 };
+
+export const imageColorsOf = (theme: ImageTheme, cluster: OneValueCluster): ThemeColors => ({
+  ...THEME_COLORS[theme],
+  nodes: assignNodeColors(THEME_COLORS[theme].nodes, cluster),
+});

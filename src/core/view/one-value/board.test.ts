@@ -12,6 +12,7 @@ import { buildLegend } from '../board/legend.ts';
 import { withoutAnswers } from '../board/without-answers.ts';
 import { describeNodeFrame } from '../describe-cluster.ts';
 import { describeDiagramRow, findOvertakingRow, listDiagramRows } from './diagram-rows.ts';
+import { imageColorsOf, nodeColor, THEME_COLORS } from '../drawing/colors.ts';
 
 const MIN_TEXT_PIXELS = 9;
 
@@ -118,4 +119,9 @@ it('marks an Accept as sent before the promise that it did not wait for', () => 
   expect(describeRow(6)).toBe('Accept 1.n4: v=tea from n4 to n1 is in flight');
   expect(describeRow(findOvertakingRow(rows, 6))).toBe('Promise 1.n4 from n3 to n4 arrived');
   expect(findOvertakingRow(rows, 5)).toBe(-1);
+});
+
+it.each([1, 3, 9])('gives the first colors to the proposers of %i acceptors', (nodes) => {
+  const colors = imageColorsOf('light', { oneValue: true, nodes, proposers: 2, learners: 0 });
+  expect([nodeColor(colors, nodes + 1), nodeColor(colors, nodes + 2)]).toEqual(THEME_COLORS.light.nodes.slice(0, 2));
 });

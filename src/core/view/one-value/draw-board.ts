@@ -34,7 +34,7 @@ function findClusterArea({ frame: { config, nodes } }: BoardScene, area: BoardAr
 export function drawOneValueBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
   if (view === 'log') return { shapes: drawTable(scene, layOutTableAlone(area, scene.frame)), cluster: null };
   if (view === 'space-time') return { shapes: drawOneValueDiagram(scene, area).shapes, cluster: null };
-  const part = view === 'cluster' ? null : findClusterArea(scene, area);
+  const part = view === 'cluster' || scene.frame.board?.history === undefined ? null : findClusterArea(scene, area);
   const cluster = drawOneValueCluster(scene, part ?? area);
   if (part === null) return { shapes: cluster.shapes, cluster };
   const [x, y] = part.width < area.width ? [part.width + area.text * 2, 0] : [0, part.height + area.text * 0.3];
@@ -67,5 +67,5 @@ export function describeOneValueBoard(scene: BoardScene, view: BoardView): strin
   if (view === 'log') return state;
   const flights = frame.flights.filter(({ sentBy }) => sentBy !== frame.event - 1 || !hides(scene, 'decisions'));
   const traffic = `In flight: ${flights.map(describeInFlightMessage).join('; ') || 'nothing'}.`;
-  return [...state, ...describeCuts(frame), traffic, ...(view === 'cluster' ? [] : [diagram])];
+  return [...state, ...describeCuts(frame), traffic, ...(view === 'cluster' || frame.board?.history === undefined ? [] : [diagram])];
 }

@@ -48,7 +48,7 @@ export function useDiagramPainter(
   reducedMotion: boolean,
 ): void {
   useEffect(() => {
-    // The second argument is only a cache key: the colors are read again when the theme changes.
+    // The second argument is only a cache key: the colors are read again when the theme or the order of the node colors changes.
     const colorsOf = memoizeLast((holder: Element, _theme: string) => readThemeColors(holder));
     const optionsOf = memoizeLast(toOptions);
     const stop = onPaint((frame, t) => {
@@ -59,7 +59,13 @@ export function useDiagramPainter(
       const theme = `${root.dataset['theme']} ${root.dataset['presenter'] ?? 'no'} ${matchMedia('(forced-colors: active)').matches}`;
       const ui = useUiState.getState();
       const options = optionsOf(ui.selection, ui.hoverCommand, ui.diagram, reducedMotion);
-      const scene = diagram.prepare(frame, t, options, currentPlayback(), colorsOf(holder, theme));
+      const scene = diagram.prepare(
+        frame,
+        t,
+        options,
+        currentPlayback(),
+        colorsOf(holder, `${theme} ${document.body.style.getPropertyValue('--n1')}`),
+      );
       if (scene === null) return;
       // The box's only child is as tall as all lanes, so that the box scrolls.
       (holder.firstElementChild as HTMLElement).style.height = `${scene.layout.height}px`;
