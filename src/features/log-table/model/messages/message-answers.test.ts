@@ -116,6 +116,15 @@ describe('the patterns of lecture notes', () => {
     ]);
   });
 
+  it('proposes the wanted value where the rows omit one and no vote is reported', () => {
+    expect(summaries('p1 a1?', 'p1 a1? p2 a2?', 'p2\nP1 wants X\nP2 wants Y').slice(1, 4)).toEqual([
+      'Chosen: X in ballot 1.',
+      'Must propose: X.',
+      'Must propose: X.',
+    ]);
+    expect(answer('p1 a1X', 'p1 a1X p2 a2X', 'p2\nP2 wants Y')[0]!.findings[0]!.scenario).toContain('propose n5 Y');
+  });
+
   it('names its limits', () => {
     const ballots = (count: number, suffix: string): string =>
       Array.from({ length: count }, (_, i) => `p${i + 1} a${i + 1}${suffix}`).join(' ');

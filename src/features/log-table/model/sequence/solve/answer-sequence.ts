@@ -6,7 +6,7 @@ import { findCompletion, hasCompletion, type Completion } from './completion.ts'
 import { answerChosen, listAddedRequests, listInferences } from './describe-completion.ts';
 import { listAcceptors } from './example.ts';
 import { explainStatement, explainWrongActor, type Explanation } from './explain-line.ts';
-import { answerPossible, type MessageAnswer } from './message-answer.ts';
+import { answerPossible, type MessageAnswer, type MessageFinding } from './message-answer.ts';
 import { playExample } from './play-example.ts';
 import { toProblem, withOmittedAcceptor, type Problem, type Statement } from './problem.ts';
 import { BudgetExceededError, type Budget } from './sat-solver.ts';
@@ -71,27 +71,33 @@ class SequenceSolver {
   }
 
   private answerCompleted(completion: Completion): MessageAnswer[] {
-    const { problem } = this;
-    const run = playExample(completion);
+    const details = { ...playExample(completion), inferences: listInferences(this.problem, completion) };
     const acceptors = listAcceptors(completion).length;
+    const majority = `A majority is ${majorityOf(acceptors)} of ${acceptors}.`;
     const added = listAddedRequests(completion).length;
-    const sentences = [
-      added === 0 ? 'Every line follows the rules.' : this.describeNeedForRequests(),
-      `A majority is ${majorityOf(acceptors)} of ${acceptors}.`,
-    ];
-    const possible = answerPossible(yes(sentences.join(' ')), { ...run, inferences: listInferences(problem, completion) });
-    const summary = added === 0 ? possible.summary : `Yes, with ${pluralize(added, 'request')} that the text does not show.`;
-    return [{ ...possible, summary }, answerChosen(completion, run.scenario)];
+    const possible =
+      added === 0
+        ? answerPossible(yes(`Every line follows the rules. ${majority}`), details)
+        : this.answerIncomplete(added, majority, details);
+    return [possible, answerChosen(completion, details.scenario)];
   }
 
   /** The author may have meant the text to be complete, and then needs to know what is wrong with it. */
-  private describeNeedForRequests(): string {
+  private answerIncomplete(addedRequests: number, majority: string, details: Partial<MessageFinding>): MessageAnswer {
     const { problem } = this;
     const asShown = this.scopes.slice(0, 1);
     const index = this.countLegalStatements(problem.statements, asShown);
+    const { line } = problem.statements[index]!;
     const { rule, reason } = explainStatement(problem, index, (prefix) => this.complete(prefix, asShown));
     const consequence = rule === null ? 'need a variant of Paxos' : `break rule ${rule}`;
-    return `With the inferred requests, every line follows the rules. Without them, line ${problem.statements[index]!.line} would ${consequence}: ${reason}`;
+    const decision = yes(
+      `With the inferred requests, every line follows the rules. ${majority} Without those requests, line ${line} would ${consequence}. ${reason}`,
+    );
+    const condition = `with ${pluralize(addedRequests, 'request')} that the text does not show.`;
+    if (rule !== 'L3') return { ...answerPossible(decision, details), summary: `Yes, ${condition}` };
+    // A value that the shown promises forbid is more often the point of an example, or its mistake, than an omission.
+    const answer = answerPossible(decision, { ...details, switchOffers: findSwitchOffers(problem, false) });
+    return { ...answer, summary: `Only ${condition} As written, line ${line} breaks rule L3.` };
   }
 
   /** Returns the length of the longest prefix that has a completion. */

@@ -35,6 +35,8 @@ export interface ClusterPlan {
   readonly notes: readonly string[];
 }
 
+/** Leaves room below the highest round that a scenario accepts. */
+const MAX_KEPT_ROUND = 100_000;
 const ROLE_PREFIXES = { acceptor: 'A', proposer: 'P', learner: 'L' };
 const ROLE_ORDER = Object.keys(ROLE_PREFIXES);
 
@@ -80,7 +82,7 @@ function nameNodes(example: Example, nodes: readonly PlannedNode[], notes: strin
   for (const { name, role, actor, isSeparated, ballots } of nodes) {
     const plain = name.replace(/[^\p{L}\d]/gu, '');
     const candidates = isSeparated
-      ? [...(role === 'acceptor' ? [plain.replace(/^\D*/, 'P')] : []), `${plain}b`]
+      ? [...(example.actors[actor]!.role === 'acceptor' ? [plain.replace(/^\D*/, 'P')] : []), `${plain}b`]
       : [name, plain, plain.toUpperCase()];
     const isUsable = (candidate: string): boolean =>
       candidate !== 'n1' &&
@@ -109,7 +111,10 @@ function numberBallots(example: Example, used: readonly BallotIndex[], nodes: re
   let previous: Ballot = { round: 1, node: 0 };
   for (const ballot of used) {
     const node = nodes.findIndex((planned) => planned.ballots.includes(ballot)) + 1;
-    previous = { round: Math.max(example.ballots[ballot]!.round, previous.round + Number(node <= previous.node)), node };
+    previous = {
+      round: Math.max(Math.min(example.ballots[ballot]!.round, MAX_KEPT_ROUND), previous.round + Number(node <= previous.node)),
+      node,
+    };
     ballots.set(ballot, previous);
   }
   return ballots;

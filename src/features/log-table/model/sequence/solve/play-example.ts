@@ -1,5 +1,5 @@
 // Turns an example into a scenario that the engine has executed. An actor gets a separate proposer only if its own node cannot play it.
-import { printNotation, removeGuards } from '../../../../../base/index.ts';
+import { printNotation, removeGuards, truncateText } from '../../../../../base/index.ts';
 import { MAX_TOTAL_NODES } from '../../../../../core/sim/node-limits.ts';
 import type { ActorIndex } from '../sequence.ts';
 import { planCluster, type Separation } from './cluster-plan.ts';
@@ -7,6 +7,9 @@ import { ExamplePlayer } from './example-player.ts';
 import type { Example } from './example.ts';
 import { PlaybackError } from './live-scenario.ts';
 import { MESSAGE_RUN_TITLE } from './message-answer.ts';
+
+/** The limit of a scenario in JSON. */
+const MAX_DESCRIPTION_LENGTH = 2_000;
 
 export interface ExampleRun {
   readonly scenario: string | null;
@@ -23,7 +26,11 @@ export function playExample(example: Example, separations: ReadonlyMap<ActorInde
     const lines = player.play();
     const runNotes = [...plan.notes, ...player.notes];
     const about = removeGuards(['The nodes receive the messages of the text, in order.', ...runNotes].join(' '));
-    const head = [`notation ${printNotation(plan.notation)}`, `title ${MESSAGE_RUN_TITLE}`, `about ${about}`];
+    const head = [
+      `notation ${printNotation(plan.notation)}`,
+      `title ${MESSAGE_RUN_TITLE}`,
+      `about ${truncateText(about, MAX_DESCRIPTION_LENGTH)}`,
+    ];
     return { scenario: [...head, ...lines, ''].join('\n'), runNotes };
   } catch (error) {
     if (!(error instanceof PlaybackError)) throw error;

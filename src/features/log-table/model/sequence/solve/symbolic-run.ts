@@ -107,10 +107,10 @@ export class SymbolicRun {
     return !statement.isImmediate && (statement.kind === 'send' || isRequest(statement.envelope));
   }
 
-  /** In the order of ballots and phases, a request can only enable later ones, or cause the rejection of earlier ones. */
+  /** In the order of ballots and phases, a request enables only later ones. It can also change the reply to an earlier one. */
   private offerRequests(isStart: boolean): void {
     const offeredBallots = new Set<BallotIndex>();
-    const rejectable: OptionalRequest[] = [];
+    const earlier: OptionalRequest[] = [];
     for (const request of this.optionalRequests) {
       const { type, ballot, from, to } = request.envelope;
       if (this.problem.ballots[ballot]!.origin === 'vote' && !isStart) continue;
@@ -120,8 +120,12 @@ export class SymbolicRun {
       }
       // A rejected request changes nothing, so it is added only to explain a Reject.
       const happens = this.offerRequest(request, request.hasShownReject ? TRUE : this.acceptors.get(to)!.wouldGrant(type, ballot));
-      for (const lower of rejectable) if (lower.envelope.to === to && lower.envelope.ballot < ballot) this.offerRequest(lower, happens);
-      if (request.hasShownReject) rejectable.push(request);
+      if (happens !== FALSE)
+        for (const other of earlier.filter(({ envelope }) => envelope.to === to)) {
+          const hasShownReply = other.envelope.ballot < ballot ? other.hasShownReject : this.isShown(replyTo(other.envelope, false));
+          if (hasShownReply) this.offerRequest(other, happens);
+        }
+      earlier.push(request);
     }
   }
 
@@ -197,9 +201,12 @@ export class SymbolicRun {
     circuit.require(acceptor.hasPromised[ballot]!);
     if (vote === null) return;
     if (vote === 'none') return circuit.require(acceptor.hasReportedNoVote[ballot]!);
+    // A vote without a ballot is taken for one in the promised ballot only after the text has shown that ballot's Accept.
+    const fits = (voted: BallotIndex): boolean =>
+      vote.ballot === null ? voted !== ballot || attempt.shownPromisers !== null : voted === vote.ballot;
     circuit.require(
       ...acceptor.hasReported[ballot]!.map((isReported, voted) =>
-        (vote.ballot ?? voted) === voted ? circuit.and(isReported, this.hasValue(voted, vote.value)) : FALSE,
+        fits(voted) ? circuit.and(isReported, this.hasValue(voted, vote.value)) : FALSE,
       ),
     );
   }

@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import { makeRandomStream, pickRandom, randomBelow } from '../../../../../base/index.ts';
+import { propertySeeds } from '../../../../../base/seed-testing.ts';
+import { loadAndSetUpScenario } from '../../../../../core/scenario/open-scenario.ts';
+import { readSequence } from '../parse/read-sequence.ts';
+import { answerSequence } from './answer-sequence.ts';
+import type { MessageAnswer, MessageFinding } from './message-answer.ts';
+import { answerLines, multicast, replies, sequenceOf } from './testing.ts';
+
+const findingOf = (lines: readonly string[]): MessageFinding => answerLines(lines)[0]!.findings[0]!;
+const PREPARED = multicast('P', 'A B C', 'Prepare(1)');
+const CHOSEN = [...PREPARED, ...multicast('P', 'A B', 'Accept(1, X)')];
+const SEEN = [...PREPARED, 'P -> A: Accept(1, X)', ...multicast('Q', 'A B', 'Prepare(2)')];
+
+describe('a possible sequence', () => {
+  it.each([
+    ['omitted promises', CHOSEN, 'P receives Promise(1) from A, B and C.', 'Chosen: X in ballot 1.'],
+    ['an omitted Phase 1', multicast('P', 'A B C', 'Accept(1, X)'), 'Prepare(1) from P reaches A and B.', 'Chosen: X in ballot 1.'],
+    ['an omitted Reject', [...SEEN, 'P -> B: Accept(1, X)'], 'At line 7, B rejects Accept(1), because it has promised ballot 2.', 'None.'],
+    [
+      'a vote from before the text',
+      [...multicast('P', 'A B C', 'Prepare(5)'), 'C -> P: Promise(5, 3, X)'],
+      'Accept(3) from Other reaches C.',
+      'None.',
+    ],
+    ['a vote without a ballot', [...PREPARED, 'C -> P: Promise(1, value="X")'], 'ballot old1 of Other', 'None.'],
+    ['a Reject without a cause', [...PREPARED, 'C -> P: Reject'], 'Prepare(1+) from Other reaches C.', 'None.'],
+    ['an omitted acceptor', ['P -> A1: Prepare(1)', 'P -x A2: Prepare(1)', 'P -> A1: Accept(1, X)'], 'called A3', 'None.'],
+    ['a promise that must be lost', [...SEEN, 'Q -> B: Accept(2, Y)'], 'Q does not receive Promise(2) from A', 'None.'],
+    [
+      'a promise beyond the majority',
+      [...SEEN, 'Q -> C: Prepare(2)', ...replies('B C A', 'Q', 'Promise(2)'), 'Q -> B: Accept(2, Y)'],
+      'without Promise(2) from A',
+      'None.',
+    ],
+    [
+      'a decision that needs another vote',
+      [...PREPARED, 'P -> A: Accept(1, X)', 'P -> C: Decided(X)'],
+      'Accept(1) from P reaches B.',
+      'Chosen: X in ballot 1.',
+    ],
+    [
+      'a value that depends on the promises',
+      [...SEEN, 'Q -> C: Prepare(2)', ...multicast('Q', 'B C', 'Accept(2)')],
+      'Q receives',
+      'Chosen: the value of ballot 2.',
+    ],
+    ['a value that the promises force', [...SEEN, ...multicast('Q', 'B C', 'Accept(2)')], 'Q receives', 'Chosen: X in ballot 2.'],
+    [
+      'an omitted own vote',
+      [...multicast('S2', 'S1 S3', 'Prepare(1)'), 'S1 -> S2: Prepare(2)', 'S1 -> S2: Accept(2, X)'],
+      'Prepare(2) from S1 reaches S1.',
+      'Depends on the proposer’s own Accept: X in ballot 2.',
+    ],
+  ])('may have %s', (_title, lines, inference, chosen) => {
+    const [possible, answer] = answerLines(lines);
+    expect(possible!.findings[0]).toMatchObject({ verdict: 'yes', scenario: expect.stringContaining('expect') as string });
+    expect(possible!.findings[0]!.inferences!.join(' ')).toContain(inference);
+    expect(answer!.summary).toBe(chosen);
+  });
+
+  it('names the line that breaks a rule unless requests are added', () => {
+    const [{ summary, findings }] = answerLines([...SEEN, 'Q -> B: Accept(2, Y)']) as [MessageAnswer];
+    expect(summary).toBe('Only with 1 request that the text does not show. As written, line 7 breaks rule L3.');
+    expect(findings[0]!.reason).toContain('line 7 would break rule L3');
+    expect(findings[0]!.switchOffers![0]!.ruleSwitch).toBe('own-value');
+  });
+});
+
+it.each([
+  [
+    'A1',
+    [...multicast('Q', 'A B C', 'Prepare(2)'), 'P -> A: Prepare(1)', 'A -> P: Promise(1)'],
+    'A must reject Prepare(1), because Prepare(2) at line 1',
+    undefined,
+  ],
+  ['A2', [...SEEN, 'A -> Q: Promise(2, none)'], 'A has last voted for X in ballot 1', undefined],
+  ['A3', [...SEEN, 'P -> B: Accept(1, X)', 'B -> P: Accepted(1, X)'], 'B must reject Accept(1)', 'ignore-promise'],
+  [
+    'L1',
+    ['P -> A: Prepare(1)', 'P -x B: Prepare(1)', 'P -x C: Prepare(1)', 'P -> A: Accept(1, X)'],
+    'from P to B is lost at line 2',
+    'small-quorum',
+  ],
+  [
+    'L3',
+    [...CHOSEN, ...multicast('Q', 'B C', 'Prepare(2)'), ...replies('A B', 'P', 'Accepted(1)'), 'Q -> C: Accept(2, Y)'],
+    'B reports X in ballot 1',
+    'own-value',
+  ],
+  [
+    'L3',
+    [...SEEN, 'B -> Q: Promise(2, none)', 'A -> Q: Promise(2, 1, X)', 'Q -> B: Accept(2, Y)'],
+    'A reports X in ballot 1 and B reports no vote',
+    'own-value',
+  ],
+  ['L5', [...CHOSEN, 'P -> C: Accept(1, Y)'], 'X at line 4, and Y here', undefined],
+  ['R1', [...CHOSEN, 'P -> C: Decided(Y)'], 'a majority has voted for X in ballot 1', undefined],
+])('finds that a line breaks rule %s (case %#)', (rule, lines, reason, ruleSwitch) => {
+  const finding = findingOf([...lines, 'P -> A: Prepare(1)']);
+  expect(finding).toMatchObject({ verdict: 'no', rule, line: lines.length, reason: expect.stringContaining(reason) as string });
+  expect(finding.switchOffers![0]?.ruleSwitch).toBe(ruleSwitch);
+});
+
+describe('the answer is undecided', () => {
+  it('if two proposers use one ballot', () => {
+    expect(findingOf([...PREPARED, 'Q -> A: Prepare(1)'])).toMatchObject({ verdict: 'undecided', line: 4 });
+  });
+
+  it('if the search reaches its limit', () => {
+    expect(answerSequence(sequenceOf(CHOSEN), 100)).toMatchObject([{ summary: 'Undecided.' }]);
+  });
+});
+
+it.each(propertySeeds(2))('answers random lines, and plays those that are possible (seed %i)', { tags: ['slow'] }, (seed) => {
+  const random = makeRandomStream(seed, 'random lines');
+  const randomLine = (proposers: readonly string[]): string => {
+    const ballot = 1 + randomBelow(random, 3);
+    const [proposer, acceptor] = [proposers[ballot % 2]!, pickRandom(random, ['S1', 'S2', 'S3'])];
+    const [value, arrow] = [pickRandom(random, ['X', 'X', 'Y']), randomBelow(random, 10) === 0 ? '-x' : '->'];
+    const requests = [`Prepare(${ballot})`, `Prepare(${ballot})`, `Accept(${ballot})`, `Accept(${ballot}, ${value})`, `Decided(${value})`];
+    const promises = ['', ', none', `, 1, ${value}`, `, value="${value}"`].map((vote) => `Promise(${ballot}${vote})`);
+    const faulty = pickRandom(random, [proposer, acceptor]);
+    return pickRandom(random, [
+      ...requests.map((request) => `${proposer} ${arrow} ${acceptor}: ${request}`),
+      ...[pickRandom(random, promises), `Accepted(${ballot}, ${value})`, 'Reject'].map(
+        (reply) => `${acceptor} ${arrow} ${proposer}: ${reply}`,
+      ),
+      `${acceptor} -> Learner: Accepted(${ballot}, ${value})`,
+      `Note over ${faulty}: crashes\nNote over ${faulty}: restarts`,
+    ]);
+  };
+  for (let n = 0; n < 100; n++) {
+    const proposers = pickRandom(random, [
+      ['P', 'Q'],
+      ['S1', 'S3'],
+    ]);
+    const text = Array.from({ length: 3 + randomBelow(random, 8) }, () => randomLine(proposers)).join('\n');
+    const read = readSequence(text);
+    if (!read.ok) continue;
+    const { verdict, reason, scenario, runNotes = [], inferences = [], switchOffers = [] } = answerSequence(read.value)[0]!.findings[0]!;
+    expect([reason, ...inferences, ...runNotes].join(' '), text).not.toMatch(/undefined|null|cannot play/);
+    if (verdict === 'yes') expect(loadAndSetUpScenario(scenario!), text).toMatchObject({ ok: true, value: { violation: null } });
+    for (const offer of switchOffers) expect(loadAndSetUpScenario(offer.scenario).ok, text).toBe(true);
+  }
+});
