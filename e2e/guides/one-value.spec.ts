@@ -27,6 +27,7 @@ test('Next alone leads through the story of one value, and on to Multi-Paxos', a
   });
 
   await lab.nextUntil('tea stays chosen');
+  await lab.nextUntil('That is a livelock');
   await lab.nextUntil('had time to finish');
   await lab.button('Go on to Multi-Paxos').click();
   await expect(lab.button('Crash the leader')).toBeVisible();

@@ -99,7 +99,7 @@ describe('World API', () => {
 
   it('opens every built-in scenario', () => {
     const withoutEvents = BUILT_IN_SCENARIOS.map(({ id }) => id).filter((id) => makeWorld(`world:${id}`).events === 0);
-    expect(withoutEvents, 'only the page plays a story’s chapters').toEqual(['story', 'raft-story']);
+    expect(withoutEvents, 'only the page plays a story’s chapters').toEqual(['story', 'raft-story', 'two-proposers']);
   });
 
   it('throws descriptive errors for invalid or impossible input', () => {

@@ -20,7 +20,6 @@ describe.each(ONE_VALUE_CHAPTERS)('the chapter $title', (chapter) => {
     expect(stepOf(page)).toMatchObject(chapter.introduce());
     expect(storyOf(page).status).toBe('playing');
     const steps = await pressNextUntil(page);
-    if (settings.nodes === 3) console.log(steps.map((s) => `${s.event} ${s.kind}: ${s.headline} | ${s.sentences.join(' ')}`).join('\n'));
     expect(steps.at(-1)).toMatchObject(chapter.conclude());
     expect(storyOf(page).status).toBe(chapter === ONE_VALUE_CHAPTERS.at(-1) ? 'finished' : 'waiting');
     expect(steps.flatMap(({ headline, sentences }) => [headline, ...sentences]).join(' ')).not.toMatch(
@@ -45,8 +44,9 @@ describe.each(ONE_VALUE_CHAPTERS)('the chapter $title', (chapter) => {
 });
 
 it.each(SETTINGS)('without backoff, the livelock’s last Accept is rejected too with %o', (settings) => {
-  const text = adaptChapterScenario(findBuiltInScenario('livelock')!.text, settings).replace('set backoff=yes\n', '');
-  expect(loadAndSetUpScenario(`${text}run until arrival Accept from P2\nexpect refusal`).ok).toBe(true);
+  const text = `${adaptChapterScenario(findBuiltInScenario('livelock')!.text, settings)}\nrun until sent Reject to P2`;
+  expect(loadAndSetUpScenario(text).ok).toBe(false);
+  expect(loadAndSetUpScenario(text.replace('set backoff=yes\n', '')).ok).toBe(true);
 });
 
 describe('a run without further events', () => {

@@ -11,6 +11,8 @@ type ChapterText = Pick<Step, 'headline' | 'sentences'>;
 export interface OneValueChapter extends Required<Pick<StoryChapter, 'title' | 'action' | 'scenario'>> {
   readonly runTitle: string;
   readonly introduce: () => ChapterText;
+  /** Replaces the text of a step that makes the chapter's point. It may state only what these steps establish. */
+  readonly caption: (step: Step, earlier: readonly Step[]) => Partial<ChapterText> | null;
   /** Whether the conclusion is true of this state. The user may have interfered. */
   readonly hasReachedGoal: (moment: Moment) => boolean;
   readonly conclude: () => ChapterText;
@@ -35,6 +37,8 @@ function readProposers({ world }: Moment): ProposerState[] {
   });
 }
 
+const countSteps = (steps: readonly Step[], kind: Step['kind']): number => steps.filter((step) => step.kind === kind).length;
+
 export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   {
     scenario: 'one-phase',
@@ -48,7 +52,19 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
         'First try a shortcut: each proposer sends its value without asking anything.',
       ],
     }),
-    hasReachedGoal: (moment) => moment.violation !== null && readProposers(moment)[1]?.decision === 'milk',
+    caption: ({ kind, claims: [claim] }, earlier) => {
+      if (kind === 'attempt' && countSteps(earlier, kind) === 0)
+        return { sentences: [`Each attempt has its own ${phrase('ballot')}, which consists of a round and the proposer.`] };
+      if (claim?.kind !== 'violation' || claim.violation.invariant !== 'I5') return null;
+      return {
+        headline: 'One value is chosen, but a later attempt proposes another.',
+        sentences: ['Paxos must never allow this, so Synod reports a violation.'],
+      };
+    },
+    hasReachedGoal: (moment) => {
+      const first = moment.checks.chosen(ONE_VALUE_SLOT);
+      return first !== undefined && valueOfEntry(first.entry) === 'tea' && readProposers(moment)[1]?.decision === 'milk';
+    },
     conclude: () => ({
       headline: 'Two values were chosen, so one phase is not enough.',
       sentences: ['The second proposer could not know of the first value.', 'A proposer must first ask the acceptors. That is Phase 1.'],
@@ -63,6 +79,10 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
       headline: 'The same proposers start again, now with both phases.',
       sentences: [`In Phase 1, a proposer asks a majority what they have ${phrase('voted for')}.`, 'Only in Phase 2 does it send a value.'],
     }),
+    caption: ({ kind, sentences }, earlier) =>
+      kind === 'promises-made' && countSteps(earlier, kind) === 0
+        ? { sentences: [...sentences, 'The promise keeps an older attempt from changing that answer later.'] }
+        : null,
     hasReachedGoal: (moment) =>
       !isUnsafeConfig(moment.world.config) && readProposers(moment).some(({ wanted, decision }) => wanted === 'milk' && decision === 'tea'),
     conclude: () => ({
@@ -79,6 +99,15 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
       headline: 'Paxos never chooses two values. Does it always choose one?',
       sentences: [`Here the network delays Accepts, and a rejected proposer tries again at once with a higher ${phrase('ballot')}.`],
     }),
+    caption: ({ claims: [claim] }, earlier) => {
+      const enablesBackoff =
+        claim?.kind === 'input' && claim.input.kind === 'set' && claim.input.field === 'backoff' && claim.input.value === true;
+      if (!enablesBackoff || countSteps(earlier, 'requests-rejected') < 2 || countSteps(earlier, 'value-chosen') > 0) return null;
+      return {
+        headline: 'The proposers could overtake each other forever. That is a livelock.',
+        sentences: ['Backoff is now turned on: a rejected proposer waits a random time before it tries again.'],
+      };
+    },
     hasReachedGoal: (moment) =>
       moment.world.config.backoff && readProposers(moment).some(({ decision, round }) => decision !== null && round > 1),
     conclude: () => ({

@@ -23,13 +23,20 @@ function isClosingStep({ hasReachedGoal }: OneValueChapter, { kind, event }: Ste
   return hasReachedGoal(replayTo(source, event)) && !hasReachedGoal(replayTo(source, lastInput?.event ?? 0));
 }
 
+/** These steps are about the laboratory, not about Paxos. The introduction has already named the missing rule. */
+const isAside = ({ kind, index, claims: [claim] }: Step): boolean =>
+  (kind === 'rule-skipped' && index > 0) || (claim?.kind === 'input' && claim.input.kind === 'go-on');
+
 export function narrateOneValueChapter(chapter: OneValueChapter, steps: readonly Step[], source: StepSource): Step[] {
-  return steps.map((step) => ({
-    ...step,
-    episode: chapter.title,
-    ...(compareStepPositions(step, START) === 0 && chapter.introduce()),
-    ...(isClosingStep(chapter, step, source) && chapter.conclude()),
-  }));
+  return steps
+    .filter((step) => !isAside(step))
+    .map((step, i, shown) => ({
+      ...step,
+      episode: chapter.title,
+      ...chapter.caption(step, shown.slice(0, i)),
+      ...(compareStepPositions(step, START) === 0 && chapter.introduce()),
+      ...(isClosingStep(chapter, step, source) && chapter.conclude()),
+    }));
 }
 
 /** The closing step changes only with the journal, and so does the index. */
