@@ -200,7 +200,7 @@ export const COMMANDS = {
   },
   table: {
     usage: 'TABLE [--protocol P] [--event N] [--branch B] [--notation LINE] [--json]',
-    description: 'decide whether a table of logs or of received messages is possible, what is chosen, and what can happen next',
+    description: 'decide whether a table of logs or a sequence of messages is possible, what is chosen, and what can happen next',
     options: { protocol: choice('P', protocolNames(), protocolNames().join(' or ')), event, branch, notation, json },
     problem: 'the table is impossible',
   },

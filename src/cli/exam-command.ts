@@ -75,7 +75,8 @@ async function readCustomTable(question: QuestionSettings): Promise<QuestionSett
   // The exam's names replace those of the table, and the reader reports that.
   const notation = { ...DEFAULT_NOTATION, ...currentNotation() };
   const { subject } = await readSubject({ files: [tableFile], protocol, notation, branch: null, event: null, json: false });
-  if ('ballots' in subject) throw new UserFacingError(`${tableFile} has rows of messages; expected a table of logs.`);
+  if ('ballots' in subject)
+    throw new UserFacingError(`${tableFile} has ${'rows' in subject ? 'rows' : 'a sequence'} of messages; expected a table of logs.`);
   if (subject.protocol !== protocol)
     throw new UserFacingError(`${tableFile} is for ${subject.protocol}; expected a table for ${protocol}.`);
   return { ...question, table: subject };

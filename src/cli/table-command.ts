@@ -3,13 +3,13 @@ import { notate, notationOf, explainSingleNumberBallots, currentNotation, setCur
 import { drainGenerator } from '../core/history/searching.ts';
 import type { LogTable } from '../core/table/log-table.ts';
 import { runToTable, scenarioToTable } from '../core/scenario/run-table.ts';
-import { answerTable, type TableAnswer, type TableFinding } from '../core/table/table-answers.ts';
+import type { TableFinding } from '../core/table/table-answers.ts';
 import { gridToTable } from '../core/table/table-grid.ts';
 import { withNotationLine } from '../core/table/table-notation.ts';
 import { describeAssumedProtocol, describeReading, type PastedTable, type TableReading } from '../core/table/table-text.ts';
-import { answerMessageRows } from '../features/log-table/model/messages/message-answers.ts';
-import { readMessageRows, type MessageRows } from '../features/log-table/model/messages/message-rows.ts';
-import { printMessageRows } from '../features/log-table/model/messages/print-messages.ts';
+import { answerSubject, type TableSubject } from '../features/log-table/model/answer-subject.ts';
+import { printMessages, readMessageText, type ReadMessages } from '../features/log-table/model/message-text.ts';
+import type { MessageAnswer } from '../features/log-table/model/sequence/solve/message-answer.ts';
 import { readTableFile } from '../features/log-table/state/read-table-file.ts';
 import { protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
 import { tableSolverOf } from '../core/table/table-solver.ts';
@@ -26,9 +26,9 @@ import { isFrozenEngine } from '../core/sim/engines.ts';
 import { DEFAULT_PROTOCOL } from '../core/sim/protocol-registry.ts';
 import { printDisplayedTable } from '../core/table/markdown-table.ts';
 
-/** A table of logs or rows of messages. A run has no reading. */
+/** A run has no reading. */
 interface ReadSubject {
-  readonly subject: LogTable | MessageRows;
+  readonly subject: TableSubject;
   readonly reading: TableReading | null;
   readonly notation: Notation;
 }
@@ -37,20 +37,19 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
   const { subject, reading, notation: typed } = await readSubject(options);
   const [table, messages] = 'ballots' in subject ? [null, subject] : [subject, null];
   const protocol = table?.protocol ?? DEFAULT_PROTOCOL;
-  const { title } = protocolUiTextsOf({ protocol });
+  const { title } = protocolUiTextsOf({ protocol, oneValue: 'actors' in subject });
   if (options.protocol !== null && options.protocol !== protocol)
     throw new UserFacingError(`${options.files[0]!} is for ${title}; expected --protocol ${protocol}, or no --protocol.`);
   setCurrentNotation(options.json ? {} : { ...typed, ...options.notation });
-  const answers = table === null ? answerMessageRows(messages) : answerTable(table, tableSolverOf(table));
-  const print = (notation: Notation): string =>
-    table === null ? printMessageRows(messages, notation) : printDisplayedTable(table, notation);
+  const answers = answerSubject(subject);
+  const print = (notation: Notation): string => (table === null ? printMessages(messages, notation) : printDisplayedTable(table, notation));
   const scenarioOf = ({ verdict, claim, scenario }: TableFinding): string | null => {
     if (table === null) return scenario ? withNotationLine(scenario, typed) : null;
     return verdict === 'yes' ? tableSolverOf(table).demonstrate(table, claim) : null;
   };
   if (options.json) {
     const withRuns = answers.map((answer) => ({ ...answer, findings: answer.findings.map((f) => ({ ...f, scenario: scenarioOf(f) })) }));
-    printJson({ protocol, table: print({}), reading, answers: withRuns });
+    printJson({ protocol, table: print({}), reading, ...('actors' in subject && { actors: subject.actors }), answers: withRuns });
   } else {
     const hasOwners = table?.rows.some((row) =>
       [row.promised, ...row.entries.map((e) => e?.ballot)].some((ballot) => (ballot?.node ?? 0) > 0),
@@ -86,15 +85,15 @@ export async function readSubject(
   if (event !== null || branch !== null)
     throw new UserFacingError(`${name} is a table; expected a scenario or a trace for --event and --branch.`);
   // The JSON always has the default names, so the reading says which row each of them is.
-  const printReading = ({ reading, notation }: PastedTable | MessageRows): void => {
+  const printReading = ({ reading, notation }: PastedTable | ReadMessages): void => {
     const ignored = reading.ignoredLines.map(({ line, text }) => `Ignored line ${line}: ${text}`);
     for (const sentence of [...describeReading(reading, options.json ? {} : { ...notation, ...options.notation }), ...ignored])
       printStderr(sentence);
   };
   if ('messageText' in input) {
-    const messages = unwrapOrReject(readMessageRows(input.messageText), `${displayNameOf(name)}: `);
+    const messages = unwrapOrReject(readMessageText(input.messageText), `${displayNameOf(name)}: `);
     printReading(messages);
-    return { ...messages, subject: messages };
+    return messages;
   }
   printReading(input);
   const parsed = gridToTable(input.grid);
@@ -121,9 +120,15 @@ async function readRunTable(source: TraceOperationInput, event: number | null): 
   return table;
 }
 
-const answerLines = (answers: readonly TableAnswer[]): string[] =>
+const answerLines = (answers: readonly MessageAnswer[]): string[] =>
   answers.flatMap(({ title, summary, findings }) => [
     '',
     `${title} ${summary}`,
-    ...findings.flatMap(({ subject, outcome, reason }) => [`  ${subject}: ${outcome.toLowerCase()}`, `    ${reason}`]),
+    ...findings.flatMap(({ subject, outcome, reason, inferences = [], runNotes = [], switchOffers = [] }) => [
+      `  ${subject}: ${outcome.toLowerCase()}`,
+      `    ${reason}`,
+      ...inferences.map((sentence) => `    Inferred: ${sentence}`),
+      ...runNotes.map((sentence) => `    Playback: ${sentence}`),
+      ...switchOffers.map(({ ruleSwitch, description }) => `    Possible with the rule switch ${ruleSwitch}: ${description}`),
+    ]),
   ]);

@@ -3,7 +3,10 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
 
-export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' }> = {
+const holdsSequence = async (file: File): Promise<boolean> =>
+  !/\.json$/i.test(file.name) && (await import('./state/sequence-file.ts')).isSequenceFile(file);
+
+export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' | 'pasteExample' }> = {
   dialogs: { votes: lazyComponent(async () => (await import('./ui/LogTableDialog.tsx')).LogTableDialog) },
   commands: {
     votes: {
@@ -12,10 +15,15 @@ export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' }> 
       menu: { name: 'Scenarios', order: 11 },
       run: () => openDialog('votes'),
     },
+    pasteExample: {
+      label: 'Paste an example…',
+      tooltip: 'Check and play a Paxos sequence diagram, in Mermaid or as plain lines.',
+      run: () => void import('./state/open-table-file.ts').then(({ openMessageEditor }) => openMessageEditor()),
+    },
   },
   // Scenarios and lessons are also text files, so any other text file is a table only while the editor is open.
   importFile: async (file) =>
-    /\.([ct]sv|xlsx|tex)$/i.test(file.name) || useUiState.getState().dialog === 'votes'
+    /\.([ct]sv|xlsx|tex)$/i.test(file.name) || useUiState.getState().dialog === 'votes' || (await holdsSequence(file))
       ? (await import('./state/open-table-file.ts')).openTableFile(file)
       : null,
 };

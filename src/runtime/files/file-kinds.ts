@@ -6,6 +6,7 @@ import { isChallengeFileText } from '../../core/scenario/challenge.ts';
 import { normalizeImportedText, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { isDirective } from '../../core/scenario/directive.ts';
 import { firstContentLine, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
+import { looksLikeSequence } from '../../core/syntax/detect-sequence.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 
@@ -38,7 +39,18 @@ const FILE_KINDS = {
   itf: { label: 'an ITF trace', advice: `Open it in a tool that reads Apalache’s Informal Trace Format. ${REPLAY_ADVICE}` },
   mermaid: {
     label: 'a Mermaid diagram',
-    advice: `Paste it at mermaid.live, or into a Markdown code block of type mermaid. ${REPLAY_ADVICE}`,
+    advice: `If it shows Paxos for one value, paste it into the page, or use “synod table”. To draw it, paste it at mermaid.live. ${REPLAY_ADVICE}`,
+  },
+  sequence: { label: 'a sequence of Paxos messages', advice: 'Paste it into the page, or use “synod table”.' },
+  asciiArt: { label: 'a diagram in ASCII art', advice: 'Write one message on each line instead, as in “P1 -> A1, A2: Prepare(3)”.' },
+  intervals: {
+    label: 'a history drawn as intervals',
+    advice:
+      'For “synod check”, write a line where each operation starts, as in {:process 1, :type :invoke, :f :write, :value 4}, and one with :type :ok where it ends.',
+  },
+  tlc: {
+    label: 'a list of TLC states',
+    advice: 'Write the messages instead, as in “P1 -> A2: Prepare(3)”, or the votes of one state, as in “A1: 3:x”.',
   },
   metrics: { label: 'a table of metrics', advice: `Open it in a spreadsheet program. ${REPLAY_ADVICE}` },
   tikz: { label: 'a TikZ figure', advice: 'Include it in a LaTeX document with \\input.' },
@@ -50,7 +62,7 @@ const FILE_KINDS = {
 export type FileKind = keyof typeof FILE_KINDS;
 
 /** These kinds have no format tag or keyword, so a message must not claim that the file is one. */
-const GUESSED_KINDS: readonly FileKind[] = ['lesson', 'log', 'table', 'gradebook', 'csv'];
+const GUESSED_KINDS: readonly FileKind[] = ['lesson', 'log', 'table', 'gradebook', 'csv', 'sequence', 'asciiArt', 'intervals', 'tlc'];
 
 /** The size of the cluster is not known yet, so a first directive may name any node. */
 const ANY_NODE_COUNT = 99;
@@ -68,7 +80,25 @@ const GRADEBOOK_CELLS = /[,;:\t]"?[\w.+-]+@[a-z][\w.-]*\.[a-z]{2,}"?[,;:\t]|^"?(
 /** Two rows of at least three cells. In prose, a space follows the comma. */
 const CSV_ROWS = /^(?:[^,;\t\n]*(?:[,;\t](?! )[^,;\t\n]*){2,}\n){2}/;
 
-/** How the exports that Synod does not read begin. */
+/** Notations of lectures and tools that Synod does not read. Two lines must match. */
+const UNSUPPORTED_NOTATIONS: readonly (readonly [FileKind, RegExp])[] = [
+  ['asciiArt', /^\s*[|│X!](?=.*(?:[-─]{2}[>▶►] ?[|│]|[|│] ?[<◀◄][-─]{2}))|^\s*[|│] ?[<◀◄][-─]{2}/],
+  ['intervals', /\|-+ ?(?:[WR]\w{1,3}|(?:read|write|get|put|[wr]) ?\(.{1,20}?) ?-+\|/i],
+  ['tlc', /^\s*\/\\ \w+ = /],
+];
+
+function classifyUnsupportedNotation(text: string): FileKind | null {
+  const lines = text.split('\n', 200).map((line) => line.slice(0, 200));
+  return UNSUPPORTED_NOTATIONS.find(([, pattern]) => lines.filter((line) => pattern.test(line)).length > 1)?.[0] ?? null;
+}
+
+/** Returns an error message that shows a supported form, or null if the text is in no unsupported notation. */
+export function describeUnsupportedNotation(text: string): string | null {
+  const kind = classifyUnsupportedNotation(text);
+  return kind && `The text ${describeFileKind(kind)}, which Synod does not read. ${FILE_KINDS[kind].advice}`;
+}
+
+/** How Synod's exports begin. */
 const EXPORT_SIGNATURES: readonly (readonly [FileKind, RegExp])[] = [
   ['chrome', /^\{\s*("displayTimeUnit":\s*"\w+",\s*)?"traceEvents":/],
   ['itf', /^\{\s*"vars":\s*\[[^\]]*\],\s*"states":/],
@@ -101,6 +131,7 @@ export function classifyText(text: string): FileKind | null {
   if (looksLikeVectorClockLog(start)) return 'log';
   const cleaned = normalizeImportedText(start);
   const isScenario = looksLikeScenario(cleaned) || isDirective(firstContentLine(cleaned), ANY_NODE_COUNT);
+  if (!isChallengeFileText(cleaned) && looksLikeSequence(start)) return 'sequence';
   // The comments of a scenario or challenge can look like Markdown headings.
   if (looksLikeLesson(start) && (/^ *(```|~~~)/m.test(start) || !(isScenario || isChallengeFileText(cleaned)))) return 'lesson';
   const head = cleaned.replace(LEADING_COMMENTS, '');
@@ -109,10 +140,14 @@ export function classifyText(text: string): FileKind | null {
   // A sentence can be a directive too, such as "try this", so only a heading is evidence.
   if (isScenario) return looksLikeScenario(head) ? 'scenario' : null;
   if (HISTORY_INVOCATION.test(head)) return 'history';
+  const unsupported = classifyUnsupportedNotation(start);
+  if (unsupported !== null) return unsupported;
   if (/\\begin\{tabular/.test(head) || TABLE_LAYOUT.test(head)) return 'table';
   if (GRADEBOOK_CELLS.test(head)) return 'gradebook';
   return CSV_ROWS.test(head) ? 'csv' : null;
 }
+
+export const isSequenceKind = (kind: FileKind | null): boolean => kind === 'sequence' || kind === 'mermaid';
 
 function classifyUntaggedData(head: string): FileKind | null {
   if (HISTORY_INVOCATION.test(head)) return 'history';

@@ -16,15 +16,16 @@ import { isEventDeferred, type ExportWriter } from './replay-events.ts';
 import { entryValue } from '../../sim/messages/content.ts';
 import { formatMessageLabel } from '../../sim/messages/label.ts';
 import { recoveredNodes } from '../../narration/recovery.ts';
-
-/** Mermaid's default limit is 50,000 characters. */
-const MAX_CHARACTERS = 48_000;
+import { OneValueMermaidWriter } from './mermaid-one-value.ts';
+import { escapeMermaid, MAX_MERMAID_CHARACTERS, mermaidNote } from './mermaid-text.ts';
 
 /** Writes a sequence diagram of the events starting at `from`. */
-export function makeMermaidWriter({ config }: RunHeader, from: EventNumber = 0): ExportWriter {
+export function makeMermaidWriter(header: RunHeader, from: EventNumber = 0): ExportWriter {
+  const { config } = header;
+  if (config.oneValue) return new OneValueMermaidWriter(header, from);
   const before = from === 0 ? [] : [`  Note over n1: ${from} events of the run lie before.`];
   let size = 0;
-  const isFull = (): boolean => size > MAX_CHARACTERS;
+  const isFull = (): boolean => size > MAX_MERMAID_CHARACTERS;
   return {
     begin: () => ['sequenceDiagram', ...initialMembers(config.nodes).map(participant), ...before],
     *take({ record }) {
@@ -51,14 +52,16 @@ function linesOf(r: NormalizedEventRecord, t: ProtocolUiStrings): readonly strin
   const lines: string[] = [];
   if ((h.kind === 'deliver' || h.kind === 'lose') && !isEventDeferred(r)) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
   for (const n of r.worldNotes) if (n.kind === 'dropped') lines.push(...arrow(n.flight, '-x'));
-  for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${pluralize(n.lost.length, 'record')} lost`));
-  for (const n of r.worldNotes) if (n.kind === 'added') lines.push(note(n.node, 'is added, with an empty disk'));
+  for (const n of r.worldNotes)
+    if (n.kind === 'crashed') lines.push(mermaidNote(n.node, `crashes, ${pluralize(n.lost.length, 'record')} lost`));
+  for (const n of r.worldNotes) if (n.kind === 'added') lines.push(mermaidNote(n.node, 'is added, with an empty disk'));
   const restarted = recoveredNodes(r);
   r.notes.forEach((n, i) => {
     const by = r.noteActors?.[i] ?? r.actor;
-    if (n.kind === 'recovered' && restarted.includes(by)) lines.push(note(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
-    else if (n.kind === 'elected') lines.push(note(by, `leads ${t.ballotPreposition} ${formatBallot(n.ballot)}`));
-    else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, `${t.slot} ${n.slot} ${t.chosen}: ${entryValue(n.entry)}`));
+    if (n.kind === 'recovered' && restarted.includes(by)) lines.push(mermaidNote(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
+    else if (n.kind === 'elected') lines.push(mermaidNote(by, `leads ${t.ballotPreposition} ${formatBallot(n.ballot)}`));
+    else if (n.kind === 'chosen' && n.how === 'quorum')
+      lines.push(mermaidNote(by, `${t.slot} ${n.slot} ${t.chosen}: ${entryValue(n.entry)}`));
   });
   return lines;
 }
@@ -67,16 +70,3 @@ const arrow = ({ from, to, message }: AnyInFlightMessage, line: '->>' | '-x'): r
   from === to || isHeartbeat(message)
     ? []
     : [`${formatAddress(from)}${line}${formatAddress(to)}: ${escapeMermaid(formatMessageLabel(message))}`];
-
-const note = (node: number, label: string): string => `Note over ${formatAddress(node)}: ${escapeMermaid(label)}`;
-
-/**
- * In Mermaid, `;` ends a line, `#` starts a character code, `<` a tag, `$$` a formula and `%%` a comment or directive. After `style` or
- * `classDef` and a colon, it also drops the semicolon of a character code.
- */
-const MERMAID_SYNTAX = /[#;<]|\$(?=\$)|%(?=%)|(?<=(style|classDef).*):(?=\S)/g;
-
-const escapeMermaid = (text: string): string =>
-  notate(text)
-    .replaceAll(MERMAID_SYNTAX, (c) => `#${c.charCodeAt(0)};`)
-    .replaceAll(/\s+/g, ' ');

@@ -4,7 +4,6 @@ import { drawLogTableFigure } from '../../../core/print/grid-figure.ts';
 import { toTikz } from '../../../core/print/to-tikz.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { runToTable } from '../../../core/scenario/run-table.ts';
-import { answerTable, type TableAnswer } from '../../../core/table/table-answers.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { tableSolverOf, type TableClaim } from '../../../core/table/table-solver.ts';
 import { detectTraceEngine } from '../../../runtime/engines/trace-engine.ts';
@@ -12,10 +11,8 @@ import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { openTraceOrScenario } from '../../../runtime/traces/open-source.ts';
 import { isFrozenEngine } from '../../../core/sim/engines.ts';
-import { answerMessageRows } from '../model/messages/message-answers.ts';
-import type { MessageRows } from '../model/messages/message-rows.ts';
-
-export type TableSubject = LogTable | MessageRows;
+import { answerSubject, type TableSubject } from '../model/answer-subject.ts';
+import type { MessageAnswer } from '../model/sequence/solve/message-answer.ts';
 
 interface SolveTableRequest {
   readonly subject: TableSubject;
@@ -23,8 +20,8 @@ interface SolveTableRequest {
   readonly notation: Notation;
 }
 
-export const solveTable = ({ subject, notation }: SolveTableRequest): readonly TableAnswer[] =>
-  withNotation(notation, () => ('ballots' in subject ? answerMessageRows(subject) : answerTable(subject, tableSolverOf(subject))));
+export const solveTable = ({ subject, notation }: SolveTableRequest): readonly MessageAnswer[] =>
+  withNotation(notation, () => answerSubject(subject));
 
 /** Returns a scenario that shows the claim happening. */
 export function demonstrateTableClaim({ table, claim }: { readonly table: LogTable; readonly claim: TableClaim }): string {

@@ -6,6 +6,16 @@ interface TableExample {
   readonly text: string;
 }
 
+export const SEQUENCE_EXAMPLE = `P1 wants tea
+P2 wants milk
+P1 -> A1, A2: Prepare(1)
+P1 -> A2: Accept(1, tea)
+P1 -x A1: Accept(1, tea)
+P2 -> A2, A3: Prepare(2)
+A2 -> P2: Promise(2, accepted=(1, tea))
+A3 -> P2: Promise(2, none)
+P2 -> A2, A3: Accept(2, tea)`;
+
 export const TABLE_EXAMPLES: readonly TableExample[] = [
   {
     title: 'Paxos: a majority in different ballots',
@@ -31,6 +41,11 @@ export const TABLE_EXAMPLES: readonly TableExample[] = [
     title: 'Paxos: the messages that each acceptor receives',
     description: 'Three proposers compete. Which value does the last one propose?',
     text: ['S1: p1 a1A        p3', 'S2: p1     p2 a1A p3 a3?', 'S3:        p2 a2B    a3?'].join('\n'),
+  },
+  {
+    title: 'Paxos: messages in time order',
+    description: 'The second proposer wants milk. Why does it propose tea?',
+    text: SEQUENCE_EXAMPLE,
   },
   {
     title: 'Raft: seven different logs',

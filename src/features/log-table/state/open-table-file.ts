@@ -1,11 +1,17 @@
-// Opens a file in the table editor.
+// Opens the table editor with a file, or with a text field for messages.
 import { showImportError } from '../../../ui/state/open-file.ts';
 import type { OpenRunResult } from '../../../ui/state/open-run.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { MAX_WORKBOOK_BYTES } from '../../../runtime/files/workbook.ts';
 import { readTableFile } from './read-table-file.ts';
-import { showTableInput, showTableMessage, useTableEditor } from './table-editor.ts';
+import { setPastedText, showTableInput, showTableMessage, useTableEditor } from './table-editor.ts';
 import { verbatim } from '../../../base/index.ts';
+
+export function openMessageEditor(): void {
+  if (useTableEditor.getState().messageText === null) showTableInput({ messageText: '' });
+  setPastedText(null);
+  openDialog('votes');
+}
 
 /** Returns null if the file holds something else, such as a run or a scenario, despite its extension. */
 export async function openTableFile(file: File): Promise<OpenRunResult | null> {
@@ -19,6 +25,7 @@ export async function openTableFile(file: File): Promise<OpenRunResult | null> {
   if (read === null) return null;
   if (read.ok) {
     showTableInput(read.value);
+    if ('messageText' in read.value) setPastedText(null);
     openDialog('votes');
     return { ok: true };
   }

@@ -2,7 +2,7 @@
 import { verbatim, formatWordList, errorResult, ok, type Result } from '../../../base/index.ts';
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, TEXT_TOO_LONG } from '../../../core/table/table-text.ts';
-import { classifyText, describeBinaryFile, describeWrongKind, type FileKind } from '../../../runtime/files/file-kinds.ts';
+import { classifyText, describeBinaryFile, describeWrongKind, isSequenceKind, type FileKind } from '../../../runtime/files/file-kinds.ts';
 import { decodeTextFile, detectEncoding } from '../../../runtime/files/file-text.ts';
 import { isWorkbook, readWorkbook, sheetToCsv, type WorkbookSheet } from '../../../runtime/files/workbook.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';
@@ -28,7 +28,8 @@ export async function readTableFile(bytes: Uint8Array, name: string, protocol: P
   const text = new TextDecoder(detectEncoding(bytes)).decode(bytes);
   const start = normalizeImportedText(text.slice(0, MAX_TABLE_CHARACTERS));
   const kind = classifyText(text);
-  if (JSON_DOCUMENT.test(start) || SCENARIO_LINE.test(start) || !TABLE_LIKE_KINDS.includes(kind)) return null;
+  const isOtherKind = JSON_DOCUMENT.test(start) || SCENARIO_LINE.test(start) || !TABLE_LIKE_KINDS.includes(kind);
+  if (isOtherKind && !isSequenceKind(kind)) return null;
   if (text.length > MAX_TABLE_CHARACTERS) return errorResult(`${name}: ${TEXT_TOO_LONG}`);
   // The cleaned text is for scenarios: it changes case and indentation, which matter in a table.
   const cleaned = decodeTextFile(bytes, name);

@@ -7,6 +7,7 @@ import { notateCells, tableToGrid, toEditableNotation, type TableGrid } from '..
 import { displayNotationOf, namesToNotation } from '../../../core/table/table-notation.ts';
 import { describeAssumedProtocol, type TableReading } from '../../../core/table/table-text.ts';
 import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
+import { describeUnsupportedNotation } from '../../../runtime/files/file-kinds.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { persistDraft } from '../../../ui/state/form-drafts.ts';
@@ -20,7 +21,7 @@ interface EditedTable {
   readonly grid: TableGrid;
   /** How the table differed from its text when it was pasted or opened. Null for a table from another source. */
   readonly reading: TableReading | null;
-  /** Rows of received messages, which the editor shows in place of the grid. */
+  /** A text of messages, which the editor shows in place of the grid. */
   readonly messageText: string | null;
 }
 
@@ -149,6 +150,8 @@ export function adoptRunProtocol(): void {
 
 /** Replaces the table with the one in the text. Returns an error message, or '' on success. */
 export function importTableText(text: string): string {
+  const unsupported = describeUnsupportedNotation(text);
+  if (unsupported !== null) return unsupported;
   const read = readTableInput(text, useTableEditor.getState().grid.protocol);
   if (!read.ok) return read.error;
   showTableInput(read.value);

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import { errorMessageOf, printNotation, notationOf, type Notation } from '../../../base/index.ts';
-import type { TableAnswer } from '../../../core/table/table-answers.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import type { TableSubject } from '../job/table-jobs.ts';
+import type { TableSubject } from '../model/answer-subject.ts';
+import type { MessageAnswer } from '../model/sequence/solve/message-answer.ts';
 
 interface SolvedTable {
   readonly subject: TableSubject;
-  readonly answers: readonly TableAnswer[];
+  readonly answers: readonly MessageAnswer[];
   /** The reason why the solver failed, or ''. */
   readonly error: string;
 }

@@ -13,8 +13,8 @@ import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { isGridEmpty, changeGridProtocol, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
-import { readMessageRows, type MessageRows } from '../model/messages/message-rows.ts';
-import { printMessageRows } from '../model/messages/print-messages.ts';
+import { describeUnsupportedNotation } from '../../../runtime/files/file-kinds.ts';
+import { isSequenceText, printMessages, readMessageText, type Messages, type ReadMessages } from '../model/message-text.ts';
 import { playFinding, saveMarkdown, saveScenario, saveTableFigure, startRunFromTable, tableScenarioText } from '../state/table-actions.ts';
 import { useTableRequest } from '../state/table-request.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
@@ -35,13 +35,13 @@ import type { TableFinding } from '../../../core/table/table-answers.ts';
 import { DialogMenu } from '../../../ui/kit/DialogMenu.tsx';
 import { GridEditor } from './GridEditor.tsx';
 import { RequestActions } from './RequestActions.tsx';
-import { MessageEditor } from './MessageEditor.tsx';
+import { MessageEditor, MessageHint } from './MessageEditor.tsx';
 import { displaySentence, ReadingSummary, TableAnswers } from './TableAnswers.tsx';
 import './log-table.css';
 import { protocolNames, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
-import { TABLE_EXAMPLES } from '../model/examples.ts';
-import { phrase } from '../../../base/index.ts';
+import { SEQUENCE_EXAMPLE, TABLE_EXAMPLES } from '../model/examples.ts';
+import { errorResult, phrase, type Result } from '../../../base/index.ts';
 import { printMarkdownTable } from '../../../core/table/markdown-table.ts';
 
 export function LogTableDialog() {
@@ -53,9 +53,10 @@ export function LogTableDialog() {
   const parsed = useMemo(() => gridToTable(grid), [grid]);
   const table = parsed.ok && !isGridEmpty(grid) ? parsed.table : null;
   const errors = parsed.ok ? [] : parsed.errors;
-  const read = useMemo(() => (messageText?.trim() ? readMessageRows(messageText) : null), [messageText]);
+  const read = useMemo(() => (messageText?.trim() ? readTypedMessages(messageText) : null), [messageText]);
+  const isSequence = useMemo(() => messageText !== null && isSequenceText(messageText), [messageText]);
   const messages = read?.ok === true ? read.value : null;
-  const subject = messages ?? table;
+  const subject = messages?.subject ?? table;
   const [ownNotation, reading] = [messages?.notation ?? grid.notation ?? {}, messages?.reading ?? gridReading];
   const notation = displayNotationOf({ notation: ownNotation });
   const solved = useTableAnswers(maySolve ? subject : null, notation);
@@ -68,10 +69,12 @@ export function LogTableDialog() {
   const hasUnreadText = (pastedText ?? '').trim() !== '';
   const problem = message?.isError === true ? message.text : read?.ok === false ? read.error : errors[0]?.message;
   const scenario = table === null ? (finding?.scenario ?? null) : tableScenarioText(table);
+  const summary = reading !== null && !hasUnreadText && <ReadingSummary reading={reading} notation={notation} />;
+  const editor = { isSequence, hintId, messages: maySolve ? (messages?.subject ?? null) : null, markedLine: finding?.line ?? null };
   return (
     <Dialog
       width="full"
-      title="Table of logs"
+      title={isSequence ? 'Sequence of messages' : 'Table of logs'}
       onClose={request === null ? closeDialog : () => request.onFinish(null)}
       actions={
         request !== null ? (
@@ -80,7 +83,7 @@ export function LogTableDialog() {
           <>
             <ExportMenu
               table={table}
-              messages={messages}
+              messages={messages?.subject ?? null}
               scenario={scenario}
               notation={notation}
               ownNotation={ownNotation}
@@ -105,21 +108,21 @@ export function LogTableDialog() {
           {messageText === null ? (
             <GridEditor grid={grid} errors={errors} hintId={hintId} />
           ) : (
-            <MessageEditor text={messageText} messages={maySolve ? messages : null} hintId={hintId} />
+            <MessageEditor text={messageText} {...editor} />
           )}
           <Status className="kit-sentence" data-tone={problem === undefined ? undefined : 'bad'}>
             {displaySentence(problem ?? message?.text ?? '', notation)}
           </Status>
           <p id={hintId} className="kit-sentence">
-            {messageText === null ? <CellHint grid={grid} /> : <MessageHint />}
+            {messageText === null ? <CellHint grid={grid} /> : <MessageHint isSequence={isSequence} />}
           </p>
         </section>
         <section aria-label="Answers">
-          {reading !== null && !hasUnreadText && <ReadingSummary reading={reading} notation={notation} />}
+          {!isSequence && summary}
           {hasUnreadText ? (
             <UnreadTextNote />
           ) : subject === null ? (
-            <NoAnswers invalidInput={read !== null ? 'text' : errors.length > 0 ? 'marked cells' : null} />
+            <NoAnswers isSequence={isSequence} invalidInput={read !== null ? 'text' : errors.length > 0 ? 'marked cells' : null} />
           ) : !maySolve ? (
             <SolverConsent onAllowed={() => setMaySolve(true)} />
           ) : solved === null ? (
@@ -129,6 +132,7 @@ export function LogTableDialog() {
           ) : (
             <TableAnswers answers={solved.answers} notation={notation} isStale={solved.subject !== subject} onPlay={play} />
           )}
+          {isSequence && summary}
           <Status className="unseen">
             {possibility === undefined ? '' : displaySentence(`${possibility.title} ${possibility.summary}`, notation)}
           </Status>
@@ -136,6 +140,11 @@ export function LogTableDialog() {
       </div>
     </Dialog>
   );
+}
+
+function readTypedMessages(text: string): Result<ReadMessages> {
+  const unsupported = describeUnsupportedNotation(text);
+  return unsupported === null ? readMessageText(text) : errorResult(unsupported);
 }
 
 const UnreadTextNote = () => (
@@ -156,14 +165,22 @@ function SolverConsent({ onAllowed }: { readonly onAllowed: () => void }) {
   );
 }
 
-function NoAnswers({ invalidInput }: { readonly invalidInput: 'text' | 'marked cells' | null }) {
+function NoAnswers({ isSequence, invalidInput }: { readonly isSequence: boolean; readonly invalidInput: 'text' | 'marked cells' | null }) {
+  if (isSequence && invalidInput === null)
+    return (
+      <EmptyState
+        title="No messages yet"
+        text="Synod checks whether your example is possible, and plays it with the same names, numbers and values."
+        action={<Button onClick={() => void importTableText(SEQUENCE_EXAMPLE)}>Start from an example</Button>}
+      />
+    );
   return (
     <EmptyState
       title="No answers yet"
       text={
         invalidInput !== null
           ? `Correct the ${invalidInput} to see the answers.`
-          : 'Fill in the table, or choose an example. “Paste a table” also reads rows of messages, such as p1 a1A p2.'
+          : 'Fill in the table, or choose an example. “Paste a table” also reads sequence diagrams and rows of messages, such as p1 a1A p2.'
       }
     />
   );
@@ -172,7 +189,7 @@ function NoAnswers({ invalidInput }: { readonly invalidInput: 'text' | 'marked c
 interface ExportMenuProps {
   readonly table: LogTable | null;
   /** Exported if there is no table. */
-  readonly messages: MessageRows | null;
+  readonly messages: Messages | null;
   readonly scenario: string | null;
   /** The notation in which the dialog shows the table. */
   readonly notation: Notation;
@@ -186,7 +203,7 @@ function ExportMenu({ table, messages, scenario, notation, ownNotation, disabled
     ...(table === null ? [] : FIGURES.map(([label, format]) => ({ label, run: () => void saveTableFigure(table, format, notation) }))),
     {
       label: 'Markdown table',
-      run: () => saveMarkdown(table === null ? printMessageRows(messages!, notation) : printMarkdownTable(table, notation)),
+      run: () => saveMarkdown(table === null ? printMessages(messages!, notation) : printMarkdownTable(table, notation)),
     },
     ...(scenario === null ? [] : [{ label: 'Scenario', run: () => saveScenario(scenario, ownNotation) }]),
   ];
@@ -222,14 +239,6 @@ function CellHint({ grid }: { readonly grid: TableGrid }) {
     </>
   );
 }
-
-const MessageHint = () => (
-  <>
-    Write <code>p1</code> for a Prepare with {phrase('ballot')} 1, and <code>a1A</code> for an Accept with {phrase('ballot')} 1 and the
-    value A. Write <code>a1?</code> to ask for the value. A row may also have <code>dA</code> for a decision, <code>crash</code> and{' '}
-    <code>reboot</code>. Clear the table to return to the grid of logs.
-  </>
-);
 
 /** Imports text that is pasted while no text field has the focus. Returns a function that stops listening. */
 function listenForPastedTables(): () => void {

@@ -2,11 +2,12 @@
 import { useState } from 'react';
 import { Play } from 'lucide-react';
 import { capitalize, notate, pluralize, verbatim, type Notation } from '../../../base/index.ts';
-import type { TableAnswer, TableFinding } from '../../../core/table/table-answers.ts';
+import type { TableFinding } from '../../../core/table/table-answers.ts';
 import { describeReading, type TableReading } from '../../../core/table/table-text.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Chip } from '../../../ui/kit/Chip.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
+import type { MessageAnswer } from '../model/sequence/solve/message-answer.ts';
 
 /** Converts a sentence to the table's notation, and keeps the page from converting it again. */
 export const displaySentence = (text: string, notation: Notation): string => verbatim(notate(text, notation));
@@ -35,7 +36,7 @@ export function ReadingSummary({ reading, notation }: { readonly reading: TableR
 
 interface TableAnswersProps {
   readonly notation: Notation;
-  readonly answers: readonly TableAnswer[];
+  readonly answers: readonly MessageAnswer[];
   /** True while the answers belong to an earlier version of the table. */
   readonly isStale: boolean;
   readonly onPlay: (finding: TableFinding) => Promise<void>;
@@ -52,7 +53,13 @@ export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswer
   return (
     <div className="log-table-answers" aria-busy={isStale}>
       {answers.map(({ question, title, summary, findings }) => (
-        <details key={title} open={question === 'possible' && findings[0]!.verdict !== 'yes'}>
+        <details
+          key={title}
+          open={
+            question === 'possible' &&
+            (findings[0]!.verdict !== 'yes' || findings[0]!.scenario === null || (findings[0]!.inferences ?? []).length > 0)
+          }
+        >
           <summary>
             <strong>{display(title)}</strong>
             <span>{oneSentencePerLine(display(summary))}</span>
@@ -79,12 +86,38 @@ export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswer
                 <p>
                   <TranslatableText text={display(finding.reason)} />
                 </p>
+                {finding.switchOffers?.map(({ ruleSwitch, description, scenario }) => (
+                  <div key={ruleSwitch} className="log-table-offer">
+                    <Button size="sm" icon={Play} disabled={isStale || isOpening} onClick={() => play({ ...finding, scenario })}>
+                      Play with {ruleSwitch}
+                    </Button>
+                    <span>{display(description)}</span>
+                  </div>
+                ))}
+                <SentenceList title="Inferred" sentences={finding.inferences?.map(display)} />
+                <SentenceList title="Playback" sentences={finding.runNotes?.map(display)} />
               </li>
             ))}
           </ul>
         </details>
       ))}
     </div>
+  );
+}
+
+function SentenceList({ title, sentences = [] }: { readonly title: string; readonly sentences: readonly string[] | undefined }) {
+  if (sentences.length === 0) return null;
+  return (
+    <>
+      <div>{title}</div>
+      <ul className="log-table-sentences" aria-label={title}>
+        {sentences.map((sentence, i) => (
+          <li key={i}>
+            <TranslatableText text={sentence} />
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 

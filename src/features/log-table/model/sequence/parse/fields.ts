@@ -61,7 +61,7 @@ const FIRST_MASK = 0xe000;
 const MASK = /[\ue000-\ue1ff]/g;
 const QUOTED = /"[^"]*"|(?<![\p{sc=Latin}\d'])'[^']*'(?![\p{sc=Latin}\d])|[\ue000-\ue1ff]/gu;
 const FILLER =
-  /^(?:[\s!:_]|-(?!\d)|(?:request|message|response|reply|with|for|ok)\b|请求|請求|消息|响应|要求|リクエスト|요청|\)|\((?:phase ?)?[12][ab]\)(?= ?\())+/i;
+  /^(?:[\s!:_]|-(?!\d)|(?:request|message|response|reply|with|for|ok|(?:prepare|accept)(?=\())\b|请求|請求|消息|响应|要求|リクエスト|요청|\)|\((?:phase ?)?[12][ab]\)(?= ?\())+/i;
 const REMARK_START = /\n| [-–—]+ |[—←]|→|\/\/| # | [([]/;
 const SEPARATOR =
   /[,;()[\]{}\n|@!。—→←✓✔✗✘\p{Extended_Pictographic}]| (?:[-–+&]|with|and|at|from|in|for|but|where)(?= )| (?=adopted|inherited|because|instead)/u;

@@ -36,7 +36,7 @@ const EXAMPLES: Readonly<Record<SequenceMessage['type'], string>> = {
 
 /** Words that repeat what the message's name or its delivery already says. */
 const STATUS =
-  /^(?:(?:ok|status|success|granted)[=:])?(ok|yes|true|false|ack|success|promised?|accept(ed)?|prepare|rejected|lost|duplicate|in flight)$/i;
+  /^(?:(?:ok|status|success|granted)[=:])?(ok|yes|true|false|ack|success|promised?|accept(ed)?|prepare|rejected|lost|duplicate|in flight|arrives|(is )?lost|the crash)$/i;
 
 function take({ fields }: Label, test: (field: Field) => boolean): Field | undefined {
   const index = fields.findIndex(test);

@@ -79,7 +79,8 @@ function findEarliest(spellings: typeof SPELLINGS, label: string, searched: stri
 }
 
 /** Blanks out quoted values, which may contain any word. */
-export const withoutQuoted = (text: string): string => text.replace(/"[^"]*"/g, (quoted) => ' '.repeat(quoted.length));
+export const withoutQuoted = (text: string): string =>
+  text.replace(/"[^"]*"|(?<!\w)'[^' ]*'(?!\w)/g, (quoted) => ' '.repeat(quoted.length));
 
 export function findMessageWord(label: string): FoundWord | null {
   // A heading such as “Prepare phase:” may precede a reply.

@@ -1,0 +1,231 @@
+// Exports a run of Paxos for one value as a Mermaid sequence diagram that Synod can read back (docs/reference/sequences.md).
+// An arrow is drawn where its message arrives. A later crash or arrival can change an earlier line, so the lines are written at the end.
+import { formatAddress, notate, pluralize, verbatim, capitalize, type EventNumber, type Lsn, type NodeId } from '../../../base/index.ts';
+import { formatBallot, initialNodeCount, oneValueRoleOf, valueOfEntry, type Ballot, type Entry } from '../../../consensus/index.ts';
+import { recoveredNodes } from '../../narration/recovery.ts';
+import {
+  nodeStateReaderOf,
+  type AnyInFlightMessage,
+  type AnyMessage,
+  type NormalizedEventRecord,
+  type RunHeader,
+} from '../../sim/index.ts';
+import { entryValue } from '../../sim/messages/content.ts';
+import { logEntryInMessage, messageBallotOf, messageContentOf } from '../../sim/messages/table.ts';
+import { escapeMermaid, MAX_MERMAID_CHARACTERS, mermaidNote } from './mermaid-text.ts';
+import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
+
+/** A place in the diagram. It is omitted while its text is empty. */
+interface Line {
+  text: string;
+}
+
+/** A message and its duplicates. */
+interface SentMessage {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly type: string;
+  readonly label: string;
+  /** The place at which the message was sent. */
+  readonly departure: Line;
+  /** True once the sender's state has changed so that it could not send the message now. The diagram must then show the departure. */
+  isOutdated: boolean;
+  /** The arrows of the copies that have arrived or were lost. */
+  readonly arrows: Line[];
+  /** True for a Reject that rests on a promise which a crash has erased. */
+  isRetracted: boolean;
+}
+
+/** A request that an acceptor has handled since its last crash. */
+interface HandledRequest {
+  readonly message: SentMessage;
+  readonly arrow: Line;
+  readonly written: readonly Lsn[];
+  readonly rejects: readonly SentMessage[];
+}
+
+/** Leaves room for the participants, and for the lines of the event that fills the diagram. */
+const RESERVED_CHARACTERS = 2_000;
+
+const isRequest = ({ type }: SentMessage): boolean => type === 'Prepare' || type === 'Accept';
+const quoteValue = (value: string): string => verbatim(value.includes('"') ? `'${value}'` : `"${value}"`);
+const quoteEntry = (entry: Entry): string => quoteValue(valueOfEntry(entry) ?? '');
+const voteKey = (ballot: Ballot, shortValue: string): string => `${formatBallot(ballot)} ${shortValue}`;
+
+const printArrow = ({ from, to, label }: SentMessage, arrow: string, remark = ''): string =>
+  `${formatAddress(from)}${arrow}${formatAddress(to)}: ${escapeMermaid(remark === '' ? label : `${label} (${remark})`)}`;
+
+export class OneValueMermaidWriter implements ExportWriter {
+  private readonly header: RunHeader;
+  private readonly from: EventNumber;
+  private lines: Line[] = [];
+  /** By the ID of each copy. */
+  private readonly messages = new Map<number, SentMessage>();
+  /** The messages that have no arrow yet. */
+  private readonly undrawn = new Set<SentMessage>();
+  private handled: HandledRequest[] = [];
+  /** The proposed entries by `voteKey`, because a Promise's label has only a shortened value. */
+  private readonly proposals = new Map<string, Entry>();
+  /** The label of each node's latest Accept. */
+  private readonly acceptLabels = new Map<NodeId, string>();
+  private size = 0;
+  private lastEvent: EventNumber = 0;
+
+  constructor(header: RunHeader, from: EventNumber) {
+    this.header = header;
+    this.from = from;
+  }
+
+  *begin(): Iterable<string> {
+    const { config } = this.header;
+    yield 'sequenceDiagram';
+    for (let node = 1; node <= initialNodeCount(config); node++)
+      yield `  participant ${formatAddress(node)} as ${capitalize(oneValueRoleOf(config, node))} ${notate(formatAddress(node))}`;
+    yield `  Note over n1,${formatAddress(config.nodes)}: ${pluralize(config.nodes, 'acceptor')}`;
+    if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluralize(this.from, 'event')}.`;
+  }
+
+  take({ record }: ExportEvent): Iterable<string> {
+    this.lastEvent = record.number;
+    if (!isEventDeferred(record)) this.addEvent(nodeStateReaderOf(this.header).common(record));
+    if (record.number < this.from) [this.lines, this.size] = [[], 0];
+    return [];
+  }
+
+  isFull(): boolean {
+    return this.size > MAX_MERMAID_CHARACTERS - RESERVED_CHARACTERS;
+  }
+
+  *end(): Iterable<string> {
+    for (const { text } of this.lines) if (text !== '') yield `  ${text}`;
+    if (this.isFull()) yield `  Note over n1: The run goes on after event ${this.lastEvent}.`;
+  }
+
+  private addLine(text: string): Line {
+    const line = { text: '' };
+    this.lines.push(line);
+    this.setText(line, text);
+    return line;
+  }
+
+  private setText(line: Line, text: string): void {
+    const sizeOf = ({ length }: string): number => (length === 0 ? 0 : length + 3);
+    this.size += sizeOf(text) - sizeOf(line.text);
+    line.text = text;
+  }
+
+  private addEvent(record: NormalizedEventRecord): void {
+    const { happening, worldNotes } = record;
+    const arrived = happening.kind === 'deliver' ? this.messageOf(happening.flight, record) : null;
+    if (arrived !== null) this.drawArrival(arrived);
+    if (happening.kind === 'deliver' && messageContentOf(happening.flight.message).detail?.kind === 'value' && arrived?.type === 'Promise')
+      this.markOutdated(arrived.to, ({ type }) => type === 'Accept');
+    if (happening.kind === 'lose') this.drawLoss(this.messageOf(happening.flight, record));
+    if (happening.kind === 'input' && happening.input.kind === 'propose' && !worldNotes.some(({ kind }) => kind === 'refused'))
+      this.addLine(mermaidNote(happening.input.node, `wants ${quoteValue(happening.input.value)}`));
+    const request = this.addDecisions(record, arrived) ?? arrived;
+    const sent = record.sent.map((flight) => this.messageOf(flight, record));
+    if (request !== null && isRequest(request)) {
+      const rejects = sent.filter(({ type }) => type === 'Reject');
+      this.handled.push({ message: request, arrow: request.arrows.at(-1)!, written: record.written.map(({ lsn }) => lsn), rejects });
+    }
+    for (const note of worldNotes) {
+      if (note.kind === 'dropped') this.drawLoss(this.messageOf(note.flight, record));
+      if (note.kind === 'crashed') this.drawCrash(note.node, note.lost.slice(note.lostSyncedRows ?? 0));
+    }
+    for (const node of recoveredNodes(record)) this.addLine(mermaidNote(node, 'restarts'));
+  }
+
+  /** An acceptor that proposes handles its own requests without a message. Draws such a request, and returns it. */
+  private addDecisions({ notes, actor }: NormalizedEventRecord, arrived: SentMessage | null): SentMessage | null {
+    let own: SentMessage | null = null;
+    for (const note of notes) {
+      if (
+        note.kind === 'campaigned' ||
+        note.kind === 'stepped-down' ||
+        note.kind === 'supported' ||
+        (note.kind === 'vote' && arrived?.type === 'Accept')
+      )
+        this.markOutdated(actor, isRequest);
+      if (note.kind === 'campaigned' && actor <= this.header.config.nodes)
+        own = this.depart(actor, actor, 'Prepare', `Prepare(${formatBallot(note.ballot)})`);
+      if (note.kind === 'propose') {
+        this.proposals.set(voteKey(note.ballot, entryValue(note.entry)), note.entry);
+        this.acceptLabels.set(actor, `Accept(${formatBallot(note.ballot)}, ${quoteEntry(note.entry)})`);
+      }
+      if (note.kind === 'vote' && arrived?.type !== 'Accept') own = this.depart(actor, actor, 'Accept', this.acceptLabels.get(actor)!);
+      if (note.kind === 'chosen' && note.how === 'quorum') this.addLine(mermaidNote(actor, `${quoteEntry(note.entry)} is chosen`));
+    }
+    if (own !== null) this.drawArrival(own);
+    return own;
+  }
+
+  private depart(from: NodeId, to: NodeId, type: string, label: string): SentMessage {
+    const message: SentMessage = { from, to, type, label, departure: this.addLine(''), isOutdated: false, arrows: [], isRetracted: false };
+    this.undrawn.add(message);
+    return message;
+  }
+
+  private messageOf({ id, copyOf = id, from, to, message }: AnyInFlightMessage, record: NormalizedEventRecord): SentMessage {
+    const sent = this.messages.get(copyOf) ?? this.depart(from, to, message.type, this.labelOf(message, record));
+    this.messages.set(id, sent).set(copyOf, sent);
+    return sent;
+  }
+
+  /** `happening` is that of the event which sends the message. */
+  private labelOf(message: AnyMessage, { happening }: NormalizedEventRecord): string {
+    const { detail } = messageContentOf(message);
+    if (detail?.kind === 'promised' && happening.kind === 'deliver') {
+      const request = happening.flight.message;
+      return `Reject ${request.type}(${formatBallot(messageBallotOf(request)!)}, promised=${formatBallot(detail.ballot)})`;
+    }
+    const ballot = formatBallot(messageBallotOf(message)!);
+    if (message.type === 'Promise') {
+      if (detail?.kind !== 'value' || detail.ballot === undefined) return `Promise(${ballot}, none)`;
+      const voted = this.proposals.get(voteKey(detail.ballot, detail.value));
+      return `Promise(${ballot}, accepted=(${formatBallot(detail.ballot)}, ${voted === undefined ? detail.value : quoteEntry(voted)}))`;
+    }
+    const entry = logEntryInMessage(message);
+    return entry === undefined ? `${message.type}(${ballot})` : `${message.type}(${ballot}, ${quoteEntry(entry)})`;
+  }
+
+  private markOutdated(sender: NodeId, test: (message: SentMessage) => boolean): void {
+    for (const message of this.undrawn) if (message.from === sender && test(message)) message.isOutdated = true;
+  }
+
+  private drawArrival(message: SentMessage): void {
+    if (message.isRetracted) return;
+    const isFirst = this.undrawn.delete(message);
+    if (isFirst && message.isOutdated)
+      this.setText(message.departure, mermaidNote(message.from, `sends ${message.label} to ${formatAddress(message.to)} (in flight)`));
+    const remark = !isFirst ? 'duplicate' : message.isOutdated ? 'arrives' : '';
+    message.arrows.push(this.addLine(printArrow(message, isRequest(message) || message.type === 'Decided' ? '->>' : '-->>', remark)));
+  }
+
+  /** The loss of a duplicate is not drawn. */
+  private drawLoss(message: SentMessage): void {
+    if (message.isRetracted || !this.undrawn.delete(message)) return;
+    const line = message.isOutdated ? message.departure : this.addLine('');
+    this.setText(line, printArrow(message, '-x', 'lost'));
+    message.arrows.push(line);
+  }
+
+  /** A diagram has no disks, so a request whose record was not synced is drawn as lost, with the requests after it. */
+  private drawCrash(node: NodeId, lost: readonly Lsn[]): void {
+    const requests = this.handled.filter(({ message }) => message.to === node);
+    const first = requests.findIndex(({ written }) => written.some((lsn) => lost.includes(lsn)));
+    for (const { message, arrow, rejects } of first < 0 ? [] : requests.slice(first)) {
+      const isFirstLine = arrow === message.arrows[0] && message.departure.text === '';
+      const text = printArrow(message, '-x', isFirstLine ? 'lost in the crash' : 'arrives, but is lost in the crash');
+      this.setText(arrow, message.from === node && message.type === 'Prepare' ? '' : text);
+      for (const reject of rejects) {
+        reject.isRetracted = true;
+        for (const line of reject.arrows) this.setText(line, '');
+        this.setText(reject.departure, mermaidNote(node, `rejects ${message.label} before its fsync ends`));
+      }
+    }
+    this.handled = this.handled.filter(({ message }) => message.to !== node);
+    this.markOutdated(node, () => true);
+    this.addLine(mermaidNote(node, 'crashes'));
+  }
+}

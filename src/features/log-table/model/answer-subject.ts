@@ -1,0 +1,15 @@
+// Chooses the solver for a table of logs, rows of messages or a sequence.
+import type { LogTable } from '../../../core/table/log-table.ts';
+import { answerTable } from '../../../core/table/table-answers.ts';
+import { tableSolverOf } from '../../../core/table/table-solver.ts';
+import type { Messages } from './message-text.ts';
+import { answerMessageRows } from './messages/message-answers.ts';
+import { answerSequence } from './sequence/solve/answer-sequence.ts';
+import type { MessageAnswer } from './sequence/solve/message-answer.ts';
+
+export type TableSubject = LogTable | Messages;
+
+export function answerSubject(subject: TableSubject): readonly MessageAnswer[] {
+  if ('actors' in subject) return answerSequence(subject);
+  return 'ballots' in subject ? answerMessageRows(subject) : answerTable(subject, tableSolverOf(subject));
+}

@@ -1,0 +1,45 @@
+// Reads a text of Paxos messages, which lists them in time order or in one row for each acceptor.
+import { ok, type Notation, type Result } from '../../../base/index.ts';
+import { looksLikeSequence } from '../../../core/syntax/detect-sequence.ts';
+import { printMarkdownRows } from '../../../core/table/markdown-table.ts';
+import type { TableReading } from '../../../core/table/table-text.ts';
+import { looksLikeMessageRows, readMessageRows, type MessageRows } from './messages/message-rows.ts';
+import { printMessageRows } from './messages/print-messages.ts';
+import { describeActors, listLineReadings } from './sequence/describe-sequence.ts';
+import { readSequence } from './sequence/parse/read-sequence.ts';
+import type { Sequence } from './sequence/sequence.ts';
+
+export type Messages = MessageRows | Sequence;
+
+export interface ReadMessages {
+  readonly subject: Messages;
+  readonly reading: TableReading;
+  readonly notation: Notation;
+}
+
+/** A text in neither form, such as a half-typed one, counts as a sequence unless a line begins like a row. */
+export const isSequenceText = (text: string): boolean =>
+  looksLikeSequence(text) || !(/^\w+:/m.test(text) || looksLikeMessageRows(text, null) || readMessageRows(text).ok);
+
+export function readMessageText(text: string): Result<ReadMessages> {
+  const read = isSequenceText(text) ? readSequence(text) : readMessageRows(text);
+  if (!read.ok) return read;
+  const subject = read.value;
+  if ('rows' in subject) return ok({ subject, reading: subject.reading, notation: subject.notation });
+  const notes = [describeActors(subject), ...subject.assumptions];
+  // The sentences about a sequence have the text's own names, which no notation may convert.
+  return ok({
+    subject,
+    reading: { names: [], ignoredLines: subject.ignoredLines, notes },
+    notation: { names: 'n1', ballots: '2.n5', values: 'commands' },
+  });
+}
+
+/** Returns a Markdown table that shows how each message was read. */
+export function printMessages(messages: Messages, notation: Notation): string {
+  if ('rows' in messages) return printMessageRows(messages, notation);
+  return printMarkdownRows(
+    ['Line', 'Read as'],
+    listLineReadings(messages).map(({ line, text }) => [String(line), text]),
+  );
+}
