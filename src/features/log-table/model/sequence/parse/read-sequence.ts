@@ -8,14 +8,15 @@ import { classifyStatements } from './classify.ts';
 import { EXPECTED_MESSAGE, readDiagram, type Statement } from './diagram.ts';
 import { EventList } from './event-list.ts';
 import { ReadingLog } from './reading-log.ts';
-import { refuseSeveralCases, refuseSeveralCommands, refuseSeveralSlots } from './single-run.ts';
+import { refuseOtherProtocols, refuseSeveralCases, refuseSeveralCommands, refuseSeveralSlots } from './single-run.ts';
 
 export const readSequence = (text: string): Result<Sequence> => catchRefusal(() => readOrRefuse(text));
 
 function readOrRefuse(text: string): Sequence {
   const log = new ReadingLog();
   const diagram = readDiagram(text, log);
-  refuseSeveralSlots(diagram.statements, log);
+  refuseOtherProtocols(diagram.statements);
+refuseSeveralSlots(diagram.statements, log);
   refuseSeveralCases(diagram.statements, log);
   const statements = classifyStatements(joinBallotPairs(diagram.statements), log);
   if (!statements.some(({ kind }) => kind === 'message'))

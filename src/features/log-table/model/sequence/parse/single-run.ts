@@ -1,4 +1,4 @@
-// Refuses a diagram that shows more than one decision, which would wrongly look like a violation of the rules for one value.
+// Refuses a diagram that shows more than one decision or another protocol, which would wrongly look like a violation of the rules for one value.
 import { quote, refuse } from '../../../../../core/table/table-source.ts';
 import type { SequenceEvent } from '../sequence.ts';
 import type { Statement } from './diagram.ts';
@@ -10,13 +10,18 @@ const EXPECTED_ONE_VALUE =
 const SLOT =
   /(?:\b(?:slot|instance|inst|(?:log_?)?index|idx|i(?= ?=)|log(?=\[))(?:_?id)?|槽位?|实例)[ =:#[]{0,3}(\d+|[ijkns](?:\+\d)?\b)/gi;
 
-export function refuseSeveralSlots(statements: readonly Statement[], log: ReadingLog): void {
+export function refuseOtherProtocols(statements: readonly Statement[]): void {
+const variant = statements.find(({ label }) => /flexible (quorum|paxos)|fast (paxos|round|quorum)/i.test(withoutQuoted(label)));
+if (variant !== undefined) refuse(variant.source.line, quote(variant.label), 'classic Paxos, in which every quorum is a majority');
   const raft = statements.find(
-    ({ kind, label }) => kind === 'arrow' && /append ?entries|request ?vote|pre-?prepare/i.test(withoutQuoted(label)),
+    ({ kind, label }) => kind === 'arrow' && /append ?entries|request ?vote|pre-?(prepare|accept)/i.test(withoutQuoted(label)),
   );
   if (raft !== undefined)
     refuse(raft.source.line, `${quote(raft.label)}, a message of another protocol`, 'Paxos messages, as in “P1 -> A2: Prepare(3)”');
-  const slots = statements.flatMap(({ label, source }) =>
+  }
+
+export function refuseSeveralSlots(statements: readonly Statement[], log: ReadingLog): void {
+const slots = statements.flatMap(({ label, source }) =>
     [...withoutQuoted(label).matchAll(SLOT)].map(([written, slot]) => ({ written, slot, source })),
   );
   const second = slots.find(({ slot }) => slot !== slots[0]!.slot);
