@@ -60,3 +60,27 @@ test('a table of logs is answered while it is edited, plays an answer, and start
   await expect(lab.card(2)).toHaveAttribute('data-role', 'leader');
   await expect(lab.cell(0, 1)).toHaveText('y');
 });
+
+test('a pasted sequence diagram is checked, corrected and played', async ({ lab, page }) => {
+  const lines = [
+    'P->>A: Prepare(3)',
+    'P->>B: Prepare(3)',
+    'P->>A: Accept(3, Plum)',
+    'P->>B: Accept(3, Plum)',
+    'Q->>B: Prepare(8)',
+    'Q->>C: Prepare(8)',
+    'Q->>C: Accept(8, Pear)',
+  ];
+  const diagram = ['sequenceDiagram', ...lines].join('\n');
+  const dialog = page.getByRole('dialog', { name: 'Sequence of messages' });
+  await lab.openPaused();
+  await page.evaluate((text) => navigator.clipboard.writeText(text), diagram);
+  await page.keyboard.press('ControlOrMeta+V');
+  await expect(dialog.locator('.log-table-marked-line')).toHaveAttribute('data-line', '8');
+  await expect(dialog.getByRole('button', { name: /^Play with / }).first()).toBeVisible();
+  await expect(dialog.getByRole('button', { name: 'Play the messages' })).toBeDisabled();
+  await dialog.getByLabel('The messages in time order').fill(diagram.replace('Pear', 'Plum'));
+  await dialog.getByRole('button', { name: 'Play the messages' }).click();
+  await expect(dialog).toBeHidden();
+  await expect(lab.card(5)).toHaveAccessibleName(/\bQ\b/);
+});

@@ -123,3 +123,23 @@ it('prints the same single numbers in the table and the answers, and says how th
 it('prints the same JSON in every notation', async () => {
   expect(await table(AMBIGUOUS_VALUES, '--json', '--notation', 'names=S1 words=proposal')).toEqual(await table(AMBIGUOUS_VALUES, '--json'));
 });
+it('names the first line of a sequence diagram that breaks a rule, and the switch that allows it', async () => {
+  const lines = ['P -> A, B: Prepare(3)', 'P -> A, B: Accept(3, plum)', 'Q -> B, C: Prepare(8)', 'Q -> B, C: Accept(8, pear)'];
+  const { code, out } = await table(['# Notes', '```mermaid', 'sequenceDiagram', ...lines, '```'].join('\n'), '--json');
+  expect(code).toBe(1);
+  expect(JSON.parse(out)).toMatchObject({
+    reading: { ignoredLines: [{ line: 1 }] },
+    actors: ['A', 'B', 'C', 'P', 'Q'].map((name) => ({ name })),
+    answers: [{ findings: [{ line: 7, rule: 'L3' }] }],
+  });
+  expect((await table(lines.join('\n'))).out).toContain('Possible with the rule switch');
+  expect((await table(lines.join('\n').replace('pear', 'plum'))).code).toBe(0);
+});
+
+it.each([
+  ['P    A  B\nX--->|->|  Prepare(1)\n|<---X--X  Promise(1)', /ASCII art.*P1 -> A1/],
+  ['C1: |-Wx1-|\nC2:    |-Rx1-|', /intervals.*:invoke/],
+  ['State 2:\n/\\ maxBal = (a1 :> 1)\n/\\ msgs = {}', /TLC states.*P1 -> A2/],
+])('shows a form that works in place of %j', async (text, error) => {
+  expect(await table(text)).toMatchObject({ code: 3, err: expect.stringMatching(error) as string });
+});

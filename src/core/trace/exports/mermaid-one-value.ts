@@ -1,6 +1,16 @@
 // Exports a run of Paxos for one value as a Mermaid sequence diagram that Synod can read back (docs/reference/sequences.md).
 // An arrow is drawn where its message arrives. A later crash or arrival can change an earlier line, so the lines are written at the end.
-import { formatAddress, majorityOf, notate, pluralize, verbatim, capitalize, type EventNumber, type Lsn, type NodeId } from '../../../base/index.ts';
+import {
+  formatAddress,
+  majorityOf,
+  notate,
+  pluralize,
+  verbatim,
+  capitalize,
+  type EventNumber,
+  type Lsn,
+  type NodeId,
+} from '../../../base/index.ts';
 import { formatBallot, initialNodeCount, oneValueRoleOf, valueOfEntry, type Ballot, type Entry } from '../../../consensus/index.ts';
 import { recoveredNodes } from '../../narration/recovery.ts';
 import {
@@ -83,9 +93,10 @@ export class OneValueMermaidWriter implements ExportWriter {
       yield `  participant ${formatAddress(node)} as ${capitalize(oneValueRoleOf(config, node))} ${notate(formatAddress(node))}`;
     yield `  Note over n1,${formatAddress(config.nodes)}: ${pluralize(config.nodes, 'acceptor')}`;
     const majority = majorityOf(config.nodes);
-const [quorum1, quorum2] = [config.quorum1 || majority, config.quorum2 || majority];
-if (quorum1 !== majority || quorum2 !== majority) yield `  Note over n1: Flexible quorums: ${quorum1} in Phase 1, and ${quorum2} in Phase 2`;
-if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluralize(this.from, 'event')}.`;
+    const [quorum1, quorum2] = [config.quorum1 || majority, config.quorum2 || majority];
+    if (quorum1 !== majority || quorum2 !== majority)
+      yield `  Note over n1: Flexible quorums: ${quorum1} in Phase 1, and ${quorum2} in Phase 2`;
+    if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluralize(this.from, 'event')}.`;
   }
 
   take({ record }: ExportEvent): Iterable<string> {
@@ -120,6 +131,9 @@ if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluraliz
   private addEvent(record: NormalizedEventRecord): void {
     const { happening, worldNotes } = record;
     const arrived = happening.kind === 'deliver' ? this.messageOf(happening.flight, record) : null;
+    // An acceptor whose disk is lost or damaged ignores every request.
+    if (arrived !== null && isRequest(arrived) && record.notes.some(({ kind }) => kind === 'ignore'))
+      return this.drawLoss(arrived, 'dropped by the acceptor');
     if (arrived !== null) this.drawArrival(arrived);
     if (happening.kind === 'deliver' && messageContentOf(happening.flight.message).detail?.kind === 'value' && arrived?.type === 'Promise')
       this.markOutdated(arrived.to, ({ type }) => type === 'Accept');
@@ -159,7 +173,9 @@ if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluraliz
       if (note.kind === 'vote' && arrived?.type !== 'Accept') own = this.depart(actor, actor, 'Accept', this.acceptLabels.get(actor)!);
       if (note.kind === 'chosen' && note.how === 'quorum') this.addLine(mermaidNote(actor, `${quoteEntry(note.entry)} is chosen`));
     }
-    if (own !== null) this.drawArrival(own);
+    if (own === null) return null;
+    own.isOutdated = false;
+    this.drawArrival(own);
     return own;
   }
 
@@ -206,10 +222,10 @@ if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluraliz
   }
 
   /** The loss of a duplicate is not drawn. */
-  private drawLoss(message: SentMessage): void {
+  private drawLoss(message: SentMessage, remark = 'lost'): void {
     if (message.isRetracted || !this.undrawn.delete(message)) return;
     const line = message.isOutdated ? message.departure : this.addLine('');
-    this.setText(line, printArrow(message, '-x', 'lost'));
+    this.setText(line, printArrow(message, '-x', remark));
     message.arrows.push(line);
   }
 
@@ -224,7 +240,7 @@ if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluraliz
       for (const reject of rejects) {
         reject.isRetracted = true;
         for (const line of reject.arrows) this.setText(line, '');
-        this.setText(reject.departure, mermaidNote(node, `rejects ${message.label} before its fsync ends`));
+        this.setText(reject.departure, mermaidNote(node, `rejects ${message.label} because of an unsynced promise`));
       }
     }
     this.handled = this.handled.filter(({ message }) => message.to !== node);

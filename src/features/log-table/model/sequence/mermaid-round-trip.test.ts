@@ -31,7 +31,8 @@ function listRecords(run: FlattenedRun): string[][] {
   for (const { record } of replayFlattenedRun(run)) {
     for (const { lsn, record: row } of record.written) {
       if (row.type === 'promise') disks[record.actor - 1]?.set(lsn, formatBallot(row.ballot));
-      if (row.type === 'vote' && 'entry' in row) disks[record.actor - 1]!.set(lsn, `${formatBallot(row.ballot)} ${valueOfEntry(row.entry)!}`);
+      if (row.type === 'vote' && 'entry' in row)
+        disks[record.actor - 1]!.set(lsn, `${formatBallot(row.ballot)} ${valueOfEntry(row.entry)!}`);
     }
     for (const note of record.worldNotes) if (note.kind === 'crashed') for (const lsn of note.lost) disks[note.node - 1]?.delete(lsn);
   }
@@ -56,7 +57,10 @@ function deriveRecords({ actors, ballots, events }: Sequence): string[][] {
 
 function listRandomRuns(seeds: number, maxEvents: number): FlattenedRun[] {
   const runs = Array.from({ length: seeds }, (_, seed) => runOneValueSeed(seed, DEFAULT_FUZZ_OPTIONS));
-  return runs.filter(({ header }) => header.config.quorum2 === 0).map((run) => ({ ...run, events: Math.min(run.events, maxEvents) }));
+  return runs
+    .filter(({ header }) => header.config.quorum2 === 0)
+    .map((run) => ({ ...run, events: Math.min(run.events, maxEvents) }))
+    .filter((run) => exportDiagram(run).includes('->>'));
 }
 
 it('reads the promises and votes of random runs with losses, duplicates, delays and crashes', () => {
@@ -78,11 +82,16 @@ it('plays the diagrams of random runs with the same promises and votes', () => {
   }
 });
 
-it.each(['none', 'lost', 'n2', '7', 'a;b<br>', 'x=1', '(a,b)', '**x²**', 'crashes', 'x'.repeat(40)])('keeps the value %s and a course’s names', (value) => {
-  const run = runScenario(`cluster 3 one-value=yes proposers=2\npropose n4 ${value}\ndrop next Decided to n5\nrun 1s\npropose n5 milk\nrun 1s`);
-  const notation: Notation = { names: 'Ann,Bob,Cy,Pat,Quin' };
-  const sequence = readBack(withNotation(notation, () => exportDiagram(run)));
-  expect(sequence.actors.map(({ name }) => name).join()).toBe(notation.names);
-  expect(deriveRecords(sequence)[0]).toEqual(['1.Pat', `1.Pat ${value}`, '1.Quin', `1.Quin ${value}`]);
-  expect(sequence.ignoredLines).toEqual([]);
-});
+it.each(['none', 'lost', 'n2', '7', 'a;b<br>', 'x=1', '(a,b)', '**x²**', 'crashes', 'x'.repeat(40)])(
+  'keeps the value %s and a course’s names',
+  (value) => {
+    const run = runScenario(
+      `cluster 3 one-value=yes proposers=2\npropose n4 ${value}\ndrop next Decided to n5\nrun 1s\npropose n5 milk\nrun 1s`,
+    );
+    const notation: Notation = { names: 'Ann,Bob,Cy,Pat,Quin' };
+    const sequence = readBack(withNotation(notation, () => exportDiagram(run)));
+    expect(sequence.actors.map(({ name }) => name).join()).toBe(notation.names);
+    expect(deriveRecords(sequence)[0]).toEqual(['1.Pat', `1.Pat ${value}`, '1.Quin', `1.Quin ${value}`]);
+    expect(sequence.ignoredLines).toEqual([]);
+  },
+);

@@ -21,9 +21,13 @@ const DEFAULT_GROUP_SIZE = 3;
 export function listActors(lifelines: readonly Lifeline[], statements: readonly ClassifiedStatement[], log: ReadingLog): ActorList {
   const stated = findAcceptorCount(statements);
   const roles = assignRoles(lifelines, statements, stated?.count, log);
-  const groups = lifelines.filter((lifeline) => roles.has(lifeline) && roles.get(lifeline) !== 'proposer' && isGroup(lifeline));
+  const plural = lifelines.filter((lifeline) => roles.has(lifeline) && roles.get(lifeline) !== 'proposer' && isGroup(lifeline));
+  // Beside “Acceptors” or a stated count, “Acceptor” means each of them.
+  const generic = lifelines.filter(({ label }) => /^acceptor$/i.test(label));
+  const groups =
+    generic.length === 1 && (plural.length > 0 || stated !== null) && !plural.some(isRemainder) ? [...plural, ...generic] : plural;
   const withRole = (role: Actor['role']): Lifeline[] => lifelines.filter((each) => roles.get(each) === role && !groups.includes(each));
-  const drawn = withRole('acceptor');
+  const drawn = sortSeries(withRole('acceptor'));
   const count = Math.max(drawn.length, stated?.count ?? countGroupMembers(groups, drawn));
   const actors: Actor[] = [];
   const byLifeline = new Map<Lifeline, readonly ActorIndex[]>();
@@ -58,6 +62,13 @@ export function listActors(lifelines: readonly Lifeline[], statements: readonly 
       `The text has ${count} acceptors among ${actors.length} actors; expected 1 to ${MAX_INITIAL_NODES} acceptors, and at most ${MAX_TOTAL_NODES} actors.`,
     );
   return { actors, byLifeline, countSource: stated?.count === count ? stated.source : null };
+}
+
+/** Puts names such as S1, S3 and S2 in the order of their numbers. */
+function sortSeries(lifelines: readonly Lifeline[]): readonly Lifeline[] {
+  const isSeries = new Set(lifelines.map(({ id }) => id.replace(/\d+$/, '0'))).size === 1;
+  const numberOf = ({ id }: Lifeline): number => Number(/\d+$/.exec(id)?.[0]);
+  return isSeries ? lifelines.toSorted((a, b) => numberOf(a) - numberOf(b)) : lifelines;
 }
 
 const isRemainder = ({ label }: Lifeline): boolean => /other|remaining|其他|其余|s \w?[2-9] ?[-–.,&]/i.test(label);

@@ -40,6 +40,7 @@ class ArrowClassifier {
   private readonly words: ReadonlyMap<Arrow, FoundWord | null>;
   /** Clients and other lifelines that take no part in Paxos. */
   private readonly outsiders: ReadonlySet<Lifeline>;
+  private readonly learners: ReadonlySet<Lifeline>;
   private readonly groups: ReadonlySet<Lifeline>;
   /** The requests and decisions so far. */
   private readonly sent: MessageArrow[] = [];
@@ -50,11 +51,18 @@ class ArrowClassifier {
     this.words = new Map(arrows.map((arrow) => [arrow, findMessageWord(arrow.label)]));
     const lifelines = [...new Set(arrows.flatMap(({ from, to }) => [from, to]))];
     this.outsiders = new Set(lifelines.filter((lifeline) => this.isOutsider(lifeline)));
+    this.learners = new Set(lifelines.filter((lifeline) => this.isLearner(lifeline)));
     this.groups = new Set(lifelines.filter(isGroup));
   }
 
   private uses(end: 'from' | 'to', lifeline: Lifeline, ...words: FoundWord['word'][]): boolean {
     return this.arrows.some((arrow) => arrow[end] === lifeline && words.some((word) => word === this.words.get(arrow)?.word));
+  }
+
+  private isLearner(lifeline: Lifeline): boolean {
+    const takesPart =
+      this.uses('from', lifeline, 'prepare', 'promise', 'accept', 'propose') || this.uses('to', lifeline, 'prepare', 'promise');
+    return !takesPart && (namedRoleOf(lifeline) === 'learner' || /^L\d?$/.test(lifeline.label));
   }
 
   private isOutsider(lifeline: Lifeline): boolean {
@@ -83,7 +91,13 @@ class ArrowClassifier {
     const written = found?.written ?? label;
     if (!written.toLowerCase().startsWith(type.toLowerCase()) && !/^nack|^decide$/i.test(written))
       this.log.assume(`${quote(written)} means ${type}`, source);
-    const message: MessageArrow = { ...arrow, kind: 'message', type, prefix: found?.prefix ?? '', rest: found?.rest ?? label };
+    const message: MessageArrow = {
+      ...arrow,
+      kind: 'message',
+      type,
+      prefix: found?.prefix ?? '',
+      rest: found?.rest ?? (isRequest(type) ? label.replace(/^[^\d([]*(?=[([])/, '') : label),
+    };
     if (isRequest(type) || type === 'Decided') this.sent.push(message);
     return message;
   }
@@ -105,10 +119,12 @@ class ArrowClassifier {
     const isProposer = ownRequests.length > 0 || namedRoleOf(from) === 'proposer';
     const word = found?.word;
     const isRejected = found !== null && statesRejection(found.rest);
+    const isToOwnAcceptor = from !== to && received.length === 0 && ownRequests.some((request) => request.to === to);
+    if (isToOwnAcceptor && (word === 'promise' || word === 'reject' || word === 'accepted') && !this.uses('from', to, 'prepare'))
+      refuseLabel(arrow);
     const reply = isRejected ? 'Reject' : answered === 'Prepare' ? 'Promise' : 'Accepted';
-    if (namedRoleOf(from) === 'learner' && !isProposer && !received.some(({ type }) => isRequest(type)))
-      return word === 'decided' && answered === undefined && namedRoleOf(to) === 'learner' ? 'Decided' : null;
-    if (namedRoleOf(to) === 'learner' && word !== 'reject' && !this.uses('to', to, 'prepare', 'promise')) {
+    if (this.learners.has(from)) return word === 'decided' && answered === undefined && this.learners.has(to) ? 'Decided' : null;
+    if (this.learners.has(to) && word !== 'reject') {
       if (word === 'accepted' && (received.length > 0 || namedRoleOf(from) === 'acceptor')) return 'Accepted';
       return isProposer || received.at(-1)?.type === 'Decided' ? 'Decided' : 'Accepted';
     }
@@ -118,10 +134,8 @@ class ArrowClassifier {
       case 'promise':
         return isRejected ? 'Reject' : 'Promise';
       case 'reject':
-        return isProposer && answered === undefined && /^(prepare|accept)/i.test(found!.written) ? refuseLabel(arrow) : 'Reject';
+        return 'Reject';
       case 'accepted': {
-        if (isProposer && received.length === 0 && from !== to && namedRoleOf(to) === 'acceptor' && namedRoleOf(from) !== 'acceptor')
-          return refuseLabel(arrow);
         // Some texts answer both requests with “Accepted”.
         const hasPromises = [...this.words.values()].some((other) => other?.word === 'promise');
         const isBeforeAccept =
@@ -141,9 +155,26 @@ class ArrowClassifier {
         if (!isProposer) return received.at(-1)?.type === 'Accept' ? 'Accepted' : 'Decided';
         return /commit|提交/i.test(found!.written) && ownRequests.at(-1) !== undefined && !this.namesAccept(from) ? 'Accept' : 'Decided';
       case undefined:
-        if (answered === 'Decided' && !/\d/.test(arrow.label)) return null;
+        if (!/\d/.test(arrow.label) && (answered === 'Decided' || [from, to].every((end) => this.onlyProposes(end)))) return null;
+        if (answered === undefined) return this.inferRequest(arrow) ?? refuseLabel(arrow);
         return answered === 'Prepare' && statesNoVote(arrow.label) ? 'Promise' : refuseLabel(arrow);
     }
+  }
+
+  private onlyProposes(lifeline: Lifeline): boolean {
+    return this.uses('from', lifeline, 'prepare') && !this.uses('to', lifeline, 'prepare', 'accept');
+  }
+
+  /** A request with an unknown name is identified by its reply. */
+  private inferRequest(arrow: Arrow): 'Prepare' | 'Accept' | null {
+    const { from, to, label } = arrow;
+    const alike = this.sent.findLast((other) => other.from === from && other.label === label)?.type;
+    if (alike !== undefined && isRequest(alike)) return alike;
+    const next = this.arrows.slice(this.arrows.indexOf(arrow) + 1).find((other) => (other.from === to) !== (other.to === to));
+    const reply = next?.from === to ? this.words.get(next)?.word : undefined;
+    if (reply === 'promise') return this.uses('from', from, 'prepare') ? null : 'Prepare';
+    const isVote = reply === 'accepted' || reply === 'accept' || reply === 'decided';
+    return isVote && this.sent.some((other) => other.from === from) && !this.namesAccept(from) ? 'Accept' : null;
   }
 
   private namesAccept(proposer: Lifeline): boolean {
@@ -161,7 +192,7 @@ class ArrowClassifier {
 }
 
 const isAboutFailure = ({ label, hasCross }: Arrow): boolean =>
-  [LOSS, CRASH, DELAY].some((pattern) => pattern.test(label)) || (hasCross && !/\d/.test(label));
+  [LOSS, CRASH, DELAY].some((pattern) => pattern.test(label)) || (hasCross && !/\d|\p{L}{2}/u.test(label));
 
 const refuseLabel = ({ source, label }: Arrow): never =>
   refuse(

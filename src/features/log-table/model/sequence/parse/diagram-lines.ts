@@ -47,16 +47,25 @@ const NAMED_CHARACTERS: ReadonlyMap<string, string> = new Map(Object.entries({ l
 
 /** Returns a label as it is displayed, with `\n` for a line break, and with ASCII quotes and punctuation. */
 export function toPlainLabel(label: string): string {
-  return label
+  // A quoted word is a value, whose characters are not markup.
+  const parts = label.split(/((?<!\\|color=|style=)(?<=\S ?)"[^"\s<]+")/);
+  return decodeCharacters(parts.map((part, i) => (i % 2 === 0 ? removeMarkup(part) : part)).join(''))
+    .trim()
+    .replace(/^"([^"]*)"$/, '$1');
+}
+
+function removeMarkup(text: string): string {
+  return text
     .normalize('NFKC')
     .replace(/<\/?br ?\/?>|\\n| %%/gi, '\n')
     .replace(/<\/?(?:b|i|em|strong|sub|code|small|font|span)(?: [^<>]*)?>|\*\*|`|\$\$|\ufe0f|^ ?(?:no)?wrap:/g, '')
     .replace(/[“”„«»「」]|\\"/g, '"')
     .replace(/[‘’′]/g, "'")
-    .replaceAll('、', ',')
-    .replace(/&?#(\d{1,5});|[#&]([a-z]+);/g, (written, code?: string, name?: string) =>
-      code === undefined ? (NAMED_CHARACTERS.get(name!) ?? written) : String.fromCodePoint(Number(code)),
-    )
-    .trim()
-    .replace(/^"([^"]*)"$/, '$1');
+    .replaceAll('、', ',');
+}
+
+function decodeCharacters(text: string): string {
+  return text.replace(/&?#(\d{1,5});|[#&]([a-z]+);/g, (written, code?: string, name?: string) =>
+    code === undefined ? (NAMED_CHARACTERS.get(name!) ?? written) : String.fromCodePoint(Number(code)),
+  );
 }

@@ -66,6 +66,9 @@ const ARROWS = [
 const SENDS =
   /^(?:(?<left>[\p{L}\d]+):? )?sends (?<label>\p{L}[\p{L} ]*!?\(.*\)) to (?<right>[\p{L}\d]+(?:(?:, ?| and )[\p{L}\d]+)*)(?<mark> \([\w ]+\))?\.?$/u;
 
+const REPLY_ON_SAME_LINE = /(?<=^ ?(?:prepare|accept)!? ?\([^()]*\)) ?(?:[-=]+>|[→←]|<-+) ?(?=promise|accepted|ok\b|nack)/i;
+const SECOND_ARROW = /\w ?(?:--?>>?|→) ?\w+ ?: ?(?:prepare|promise|accept|reject|nack)/i;
+
 const unquote = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1');
 const keyOf = (name: string): string => name.replace(/[\s_]/g, '');
 
@@ -122,7 +125,7 @@ class DiagramReader {
     else if (/^(else|and|option)( |$)/i.test(text) && this.blocks.length > 0) this.blocks.at(-1)!.branches.push({ source, statements: [] });
     else if (/^end( box| ?%%.*)?$/i.test(text)) this.closeBlock();
     else if (note !== null) this.readNote(note[1]!, toPlainLabel(note[2] ?? ''), source);
-    else this.readArrowOrProse(text.replace(LIST_MARKER, '').replace(/\*\*|`/g, ''), source);
+    else this.readArrowOrProse(text.replace(LIST_MARKER, '').replace(/("[^"]*")|\*\*|`/g, '$1'), source);
   }
 
   private readNote(names: string, label: string, source: SourceLine): void {
@@ -134,7 +137,13 @@ class DiagramReader {
 
   private readArrowOrProse(text: string, source: SourceLine): void {
     const parts = [...ARROWS, SENDS].find((pattern) => pattern.test(text))?.exec(text)!.groups;
-    if (parts?.['left'] !== undefined) return this.addArrows(parts, source);
+    if (parts?.['left'] !== undefined) {
+      const [label = '', reply] = parts['label']!.split(REPLY_ON_SAME_LINE);
+      if (SECOND_ARROW.test(parts['label']!)) refuse(source.line, 'a second message', EXPECTED_MESSAGE);
+      this.addArrows({ ...parts, label }, source);
+      if (reply !== undefined) this.addArrows({ ...parts, left: parts['right'], right: parts['left'], label: reply }, source);
+      return;
+    }
     const label = toPlainLabel(text);
     const isAboutActor = this.findLifeline(label.split(/[ :]/)[0]!) !== undefined || /^\p{L}\d+\b/u.test(label);
     const word = findMessageWord(label);

@@ -42,11 +42,17 @@ export class EventList {
     this.actors = actors;
     this.log = log;
     this.values = new ValueNames(log);
-    this.reader = new MessageReader(ballots, this.values, log);
+    this.reader = new MessageReader(
+      statements.filter((each): each is MessageArrow => each.kind === 'message' && each.type === 'Accept'),
+      ballots,
+      this.values,
+      log,
+    );
   }
 
   /** The ballots of the result are IDs. */
   build(): SequenceEvent[] {
+    this.addInitialCrashes();
     for (const [position, statement] of this.statements.entries()) {
       this.position = position;
       if (statement.kind === 'message') this.addArrow(statement);
@@ -55,6 +61,16 @@ export class EventList {
     for (const index of this.inFlight)
       if (this.doubtful.has(index)) this.log.assume('A delayed request without a reply never arrives', this.events[index]);
     return this.events;
+  }
+
+  /** A lifeline such as “A3 (down)” that never sends is down from the start. */
+  private addInitialCrashes(): void {
+    for (const [lifeline, actors] of this.actors.byLifeline) {
+      const isCalledDown = CRASH.test(lifeline.label) || /\bfailed\b/i.test(lifeline.label);
+      if (!isCalledDown || actors.length > 1 || this.statements.some((each) => each.kind === 'message' && each.from === lifeline)) continue;
+      this.log.assume(`${quote(lifeline.label)} is down from the start`);
+      this.setDown(actors[0]!, true, this.statements[0]!.source);
+    }
   }
 
   private actorsOf(lifeline: Lifeline): readonly ActorIndex[] {

@@ -69,6 +69,7 @@ const SEPARATOR =
 export function splitFields(rest: string): Field[] {
   const quoted: string[] = [];
   const masked = rest
+    .replace(/(?<=, ?|=)(?![✅❌✔])\p{Extended_Pictographic}(?=\))/gu, '"$&"')
     .replace(QUOTED, (text) => String.fromCharCode(FIRST_MASK + quoted.push(text) - 1))
     .replace(/[<⟨]([^<> ][^<>]*)[>⟩]/g, '($1)')
     .replace(/(?<=\b\p{L}) ?([+-]) ?(?=\d)/gu, '$1')

@@ -19,7 +19,7 @@ export function namedRoleOf({ id, label }: Lifeline): NamedRole | null {
 
 /** True for a lifeline that stands for several acceptors. */
 export const isGroup = ({ label }: Lifeline): boolean =>
-  /^(?!(acceptor|proposer|learner) \w+$).*(accept[oe]r\(?s|\b(nodes|replicas|followers|servers|peers|others|all|everyone|quorum|majority|cluster)\b|^\*$|集群|多数|所有|们|群)/is.test(
+  /^(?!(acceptor|proposer|learner) \w+$).*(accept[oe]r\(?s|\b(nodes|replicas|followers|servers|peers|others|all|each|every|everyone|quorum|majority|cluster)\b|^\*$|集群|多数|所有|们|群)/is.test(
     label,
   ) && !/^(?!.*accept).*(learner|proposer|client)|^\p{L}+ ?\d\b(?![-.,–])/isu.test(label);
 

@@ -61,7 +61,11 @@ export class MessageReader {
   /** The values that the promises for each ballot report. */
   private readonly reported = new Map<BallotId, string[]>();
 
-  constructor(ballots: BallotList, values: ValueNames, log: ReadingLog) {
+  /** The fields of all Accepts, including later ones. */
+  private readonly acceptFields: ReadonlySet<string>;
+
+  constructor(accepts: readonly MessageArrow[], ballots: BallotList, values: ValueNames, log: ReadingLog) {
+    this.acceptFields = new Set(accepts.flatMap(({ rest }) => splitFields(rest)).map(({ text }) => text));
     this.ballots = ballots;
     this.values = values;
     this.log = log;
@@ -354,7 +358,9 @@ export class MessageReader {
     if (isVariable(field) || !/^[\p{sc=Latin}\d_'.-]+$/u.test(field.text) || (field.key === null && field.place !== 'argument'))
       return false;
     if (/^v_?[a-z]$/i.test(field.text)) return false;
-    return ballot !== undefined || !isGenericBallot(this.ballots.labelOf(promised)) || /^\p{Lu}$/u.test(field.text);
+    if (ballot !== undefined || /^\p{Lu}$/u.test(field.text) || this.acceptFields.has(field.text)) return true;
+    // Another word may mean “none” in some language.
+    return !isGenericBallot(this.ballots.labelOf(promised)) && /^\p{L}?\d*$/u.test(field.text);
   }
 
   /** A Reject may name the rejected ballot, the promised ballot, both or neither. */

@@ -64,6 +64,11 @@ const WEAK_SPELLINGS: readonly (readonly [MessageWord, RegExp])[] = [
   ['accepted', wordPattern('(?:p|phase ?)?2b')],
   ['reject', /^(?:no|fail(?:ed)?|error)(?=$|[!,.]| ?\()/i],
   ['ok', wordPattern('ok(?:ay)?|ack(?:nowledged?)?|yes|agreed?|granted|success', '同意|确认|成功|通过|^[✓✔✅]')],
+  ['prepare', /^p(?= ?\(?\d[\d.]*\)?$)/i],
+  ['accept', /^a(?=[ (]\d[\d.]*[, ]+\w+\)?$)/i],
+];
+
+const VAGUE_SPELLINGS: typeof SPELLINGS = [
   ['propose', wordPattern('proposal', '提议|(?<!无)提案|제안')],
   ['decided', wordPattern('notify|inform|announce', '通知|提交')],
 ];
@@ -86,13 +91,17 @@ export function findMessageWord(label: string): FoundWord | null {
   // A heading such as “Prepare phase:” may precede a reply.
   const heading = /^(?:phase ?\d\w? ?\(\w+\)|\w+ phase|\w* ?\p{sc=Han}{0,2}阶段) ?:/iu.exec(label)?.[0].length ?? 0;
   const whole = withoutQuoted(label);
-  const body = ' '.repeat(heading) + whole.slice(heading);
+  // So may a reason, as in “A majority has promised, so send Accept”.
+  const reason =
+    /^[^([]*?(?:\b(?:sends?|so|then|retry(?: with)?)|发送|发起|重试):? ?(?=prepare|accept(?!ed|or))/i.exec(whole)?.[0].length ?? 0;
+  const skipped = Math.max(heading, reason);
+  const body = whole.slice(skipped).padStart(whole.length);
   // In `OK(accepted=none)`, the name is outside the brackets.
   for (const searched of [body.split(/[([{,]/)[0]!, body, whole]) {
     const found = findEarliest(SPELLINGS, label, searched) ?? findEarliest(WEAK_SPELLINGS, label, searched);
     if (found !== null) return found;
   }
-  return null;
+  return findEarliest(VAGUE_SPELLINGS, label, whole);
 }
 
 export const CONDITIONAL = wordPattern(
@@ -124,6 +133,6 @@ export function statesRejection(rest: string): boolean {
   // “Promise to reject lower ballots” and “Promise/Reject” state no rejection.
   return (
     !/(\bto|[/|]|'ll) ?$/.test(text.slice(0, match.index)) &&
-    !/^ ?[\p{L}<]/u.test(text.slice(match.index + match[0].length).replace(/^ (by|because)/, '.'))
+    !/^ ?[\p{L}<]/u.test(text.slice(match.index + match[0].length).replace(/^ (by|because|since|due)|^因/, '.'))
   );
 }

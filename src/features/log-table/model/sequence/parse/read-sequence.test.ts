@@ -36,7 +36,7 @@ function itReads(before: readonly string[], arrow: string, spellings: Readonly<R
 
 describe('labels', () => {
   itReads([], 'P -> A', {
-    'Prepare 5': `PREPARE 5 | 1. Prepare(n=5) | Phase 1a: Prepare (ballot: 5) | 1a(5) | Prepare Request [5, ] | prepare #5 | Prepare<5> |
+    'Prepare 5': `PREPARE 5 | P 5 | Rejected, so Prepare(5) | 1. Prepare(n=5) | Phase 1a: Prepare (ballot: 5) | 1a(5) | Prepare Request [5, ] | prepare #5 | Prepare<5> |
       PrepareRequest{proposalId: 5} | 发送Prepare请求（编号5） | 准备请求(提案编号=5) | Prepare(5)<br/>"May I propose?" | Prepare(slot=1, n=5) |
       Send prepare with proposal number 5 | Prepare(n₁=5) | Prepare(5) - retry after timeout | "Prepare(5)" | <prepare, 5> | Prepare(5, X) |
       Prepare<br/>n=5 | Prepare<br/>(proposal 5) | Phase 1 (Prepare): n=5 | Prepare(proposal #5) | Prepare(5, from=P) | Prepare(Proposal-5)`,
@@ -50,7 +50,7 @@ describe('labels', () => {
     'Promise 5 ?': `Promise | OK | ack(5) | PrepareOK(5) | Promise(5, last_n, last_v) | Promise(5) + last accepted value, if any | Promise/Reject |
       Promise(5, na, va) | Promise (won't accept n < 5) | Promise to reject ballots below 5 | Promise(n) | Promise(5, v or null) | Promise(5) ✓ |
       Promise(5, {Va,Vb}) | Promise(5, prev?) | Promise (no lower ballots) | Promise(5, accepted_value) | Promise (majority) | 承诺不再接受编号小于5的提案 |
-      Promise(5, highest accepted proposal) | Promise(5): will not accept anything below 5 | Promise(5, ...)`,
+      Promise(5, highest accepted proposal) | Promise(5): will not accept anything below 5 | Promise(5, ...) | Promise(5, nessuno)`,
     'Promise 5 none': `Promise(5, null) | Promise(5, ⊥, ⊥) | Promise(null, null) | Promise(5, no prior value) | Promise (nothing accepted yet) |
       Promise(5, 0, nil) | Promise(n=5, accepted=[]) | OK(accepted=none) | Promise(5, -, -) | Promise(5)<br/>no previous value | 尚无提案 |
       Promise(5, 无) | Promise 5, nothing to report | Promise(5, -1, "") | Promise(5, no_accepted_value) | Promise(0, null) | Promise(5, v=∅)`,
@@ -64,7 +64,7 @@ describe('labels', () => {
     'Reject 5 Prepare 8': 'Nack(8) | Reject(5, 8) | Reject (5 < 8) | Rejected: already promised 8 | ❌ Nack(5, promised=8)',
   });
   itReads([PREPARE], 'P -> A', {
-    'Accept 5 X': `Accept!(5,X) | accept 5 X | Accept(X) | Accept(X, 5) | Propose(n=5, v="X") | 2a(5, X) | Accept Request [5, X] | Commit(5, X) |
+    'Accept 5 X': `Accept!(5,X) | A 5 X | A majority promised, send Accept(5, X) | accept 5 X | Accept(X) | Accept(X, 5) | Propose(n=5, v="X") | 2a(5, X) | Accept Request [5, X] | Commit(5, X) |
       Accept ballot 5 with value X | Accept(n=5 v=X) | Accept(n, X) | 接受请求(编号5, 值X) | Accept(5, X) (not its own Y) | Accept(5, “X”) |
       Accept(5)<br/>value=X | Accept(5, value='X') ← adopted | Accept(slot=1, 5, X) | Accept(5, v=X adopted) | Accept(5, X (adopted))`,
     'Accept 5 ?': 'Accept | Accept(5) | Accept(5, ?) | Accept(5, highest accepted value or own) | Accept(5, v = its own value)',
@@ -92,6 +92,11 @@ describe('labels', () => {
     const lines = ['P -> A: propose(5)', 'A -> P: agree', ACCEPT];
     expect(eventsOf(...lines)).toEqual(['P>A Prepare 5', 'A>P Promise 5 ?', 'P>A Accept 5 X']);
     expect(read(...lines).assumptions).toEqual(['“propose” means Prepare (line 1).', '“agree” means Promise (line 2).']);
+  });
+
+  it('identifies a request with an unknown name by its reply', () => {
+    const events = eventsOf('P -> A: Ask(5)', 'A -> P: Promise', 'P -> A: Store(5, X)', 'A -> P: Accepted');
+    expect(events).toEqual(['P>A Prepare 5', 'A>P Promise 5 ?', 'P>A Accept 5 X', 'A>P Accepted 5 ?']);
   });
 
   it('leaves a variable open after a promise has reported a value', () => {
@@ -168,7 +173,7 @@ describe('actors', () => {
   });
 
   it('counts a proposer as an acceptor if it is named like them', () => {
-    expect(rolesOf('S1 -> S2, S3: Prepare(5)')).toBe('S1:a S2:a S3:a');
+    expect(rolesOf('S3 -> S2, S1: Prepare(5)')).toBe('S1:a S2:a S3:a');
     expect(rolesOf('P1 -> S2, S3: Prepare(5)')).toBe('S2:a S3:a P1:p');
   });
 
@@ -189,6 +194,7 @@ describe('faults and notes', () => {
     ['P -> A: Prepare(5) (duplicate)', 'line 1 arrives'],
     ['A: crash | P -> A: Prepare(6) | Note over A: recovers', 'A crash | P>A Prepare 6 lost | A restart'],
     ['Note over P,A: P 宕机 | P -> A: Prepare(6)', 'P crash | P restart | P>A Prepare 6'],
+    ['P -> B: Prepare(5) → Promise(5, none)', 'P>B Prepare 5 | B>P Promise 5 none'],
     ['A reboots', 'A crash | A restart'],
     ['P wants tea', 'P wants tea'],
     ['Note over P: Value "X" is CHOSEN by a majority', 'chosen X'],
@@ -212,6 +218,8 @@ describe('faults and notes', () => {
 describe('refusals', () => {
   it.each([
     ['P -> A: hello 7', /^Line 2: .*“P1 -> A2: Prepare\(3\)”/],
+    ['P -> A: Promise(5)', /^Line 2: /],
+    [`${PREPARE} ${ACCEPT}`, /^Line 2: found a second message/],
     ['A promises 5', /^Line 2: .*“P1 -> A2: Prepare\(3\)”/],
     ['P <<->> A: Accept(5, X)', /^Line 2: /],
     ['P -> A: Accept(5, 1, X)', /^Line 2: .*“Accept\(3, X\)”/],

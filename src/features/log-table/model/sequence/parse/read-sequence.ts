@@ -16,7 +16,7 @@ function readOrRefuse(text: string): Sequence {
   const log = new ReadingLog();
   const diagram = readDiagram(text, log);
   refuseOtherProtocols(diagram.statements);
-refuseSeveralSlots(diagram.statements, log);
+  refuseSeveralSlots(diagram.statements, log);
   refuseSeveralCases(diagram.statements, log);
   const statements = classifyStatements(joinBallotPairs(diagram.statements), log);
   if (!statements.some(({ kind }) => kind === 'message'))

@@ -11,17 +11,17 @@ const SLOT =
   /(?:\b(?:slot|instance|inst|(?:log_?)?index|idx|i(?= ?=)|log(?=\[))(?:_?id)?|槽位?|实例)[ =:#[]{0,3}(\d+|[ijkns](?:\+\d)?\b)/gi;
 
 export function refuseOtherProtocols(statements: readonly Statement[]): void {
-const variant = statements.find(({ label }) => /flexible (quorum|paxos)|fast (paxos|round|quorum)/i.test(withoutQuoted(label)));
-if (variant !== undefined) refuse(variant.source.line, quote(variant.label), 'classic Paxos, in which every quorum is a majority');
+  const variant = statements.find(({ label }) => /flexible (quorum|paxos)|fast (paxos|round|quorum)/i.test(withoutQuoted(label)));
+  if (variant !== undefined) refuse(variant.source.line, quote(variant.label), 'classic Paxos, in which every quorum is a majority');
   const raft = statements.find(
     ({ kind, label }) => kind === 'arrow' && /append ?entries|request ?vote|pre-?(prepare|accept)/i.test(withoutQuoted(label)),
   );
   if (raft !== undefined)
     refuse(raft.source.line, `${quote(raft.label)}, a message of another protocol`, 'Paxos messages, as in “P1 -> A2: Prepare(3)”');
-  }
+}
 
 export function refuseSeveralSlots(statements: readonly Statement[], log: ReadingLog): void {
-const slots = statements.flatMap(({ label, source }) =>
+  const slots = statements.flatMap(({ label, source }) =>
     [...withoutQuoted(label).matchAll(SLOT)].map(([written, slot]) => ({ written, slot, source })),
   );
   const second = slots.find(({ slot }) => slot !== slots[0]!.slot);
