@@ -4,6 +4,7 @@ import { formatWordList, majorityOf, maxOf, phrase } from '../../base/index.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../consensus/index.ts';
 import { MAX_TABLE_NODES } from './log-table.ts';
 import { isBlankCell, parseEntryCell, parsePromiseCell, splitBallotCell, splitEntryCell, splitUnnumberedVote } from './table-grid.ts';
+import { REMARK_ADVICE } from './prose.ts';
 import type { NodeCells } from './table-numbering.ts';
 import { parseHeading, quote, refuse, splitNumberedName } from './table-source.ts';
 import { formatTableBallot } from './table-value.ts';
@@ -105,7 +106,7 @@ function readVote(row: NodeCells, slot: number): Vote | null {
     refuse(
       row.line,
       `${quote(cell)} in slot ${slot}`,
-      'a value such as put, a vote such as 2:put, or - in an empty slot. Names such as S1 show which lines are logs',
+      `a name such as S1, and entries of one form, such as put or 2:put. ${REMARK_ADVICE}`,
     );
   return { row, value, ballot: parseEntryCell(cell, false)?.ballot ?? null, isChosen: isChosenCell(cell) };
 }

@@ -17,7 +17,7 @@ const HTML_TAG_TEXTS: readonly (readonly [RegExp, string])[] = [
 const MAX_MARKUP_CHARACTERS = 5_000;
 
 const EMPHASIS = /(?<![^\s,;:[(])([*_]{1,2})[\p{L}\d][^*]{0,60}?(?<!\s)\1(?![^\s,;:\])])/u;
-const LATEX_COMMAND = /(?<!\\)\\([a-z]+\{|q?quad\b|infty\b)/i;
+const LATEX_COMMAND = /(?<!\\)\\([a-z]+\{|infty\b)/i;
 
 /** True for markup that is unlikely to be part of a value, so that it is also read outside Markdown. */
 export const hasMarkup = (cell: string): boolean =>

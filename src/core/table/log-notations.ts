@@ -12,6 +12,9 @@ interface RewrittenLogs {
   readonly note: string;
 }
 
+/** Such as `T=3`. Beside entries of another form, it could be the node's current term. */
+export const NAMED_TERM = /^(?:T|[Tt]erm) ?= ?(\d+)$/;
+
 const filledCells = (log: readonly string[]): string[] => log.filter((text) => !isBlankCell(text));
 
 /** Reads `3.1 x`, which spaces have split into two cells, as one entry. */
@@ -26,6 +29,8 @@ export function joinSplitEntries(logs: Logs): Logs {
 
 /** Reads Raft logs that are written as `1.1 1.2 4.3` (term and index) or as `114` (one digit for each term). Paxos has no such cells. */
 export function expandTermNotations(logs: Logs): RewrittenLogs {
+  if (filledCells(logs.flat()).every((text) => NAMED_TERM.test(text)))
+    return { logs: logs.map((log) => log.map((text) => text.replace(NAMED_TERM, '$1'))), note: '' };
   const terms = termsBesideIndexes(logs, /^(?<term>\d+)\.(?<index>\d+)$/);
   if (terms !== null) return { logs: terms, note: '' };
   const words = logs.map((log) => log[0] ?? '').map((word) => (isBlankCell(word) ? '' : word));

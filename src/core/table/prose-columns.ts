@@ -50,10 +50,11 @@ export function removeProseColumns(rows: readonly TextRow[], syntax: CellSyntax)
   const body = table.filter((row) => row !== headings);
   const columnAt = (index: number): string[] => body.map(({ cells }) => cells[index] ?? '').filter((cell) => cell !== '');
   const used = Array.from({ length: width }, (_, i) => i).filter((i) => columnAt(i).length > 0);
-  // The first column has the names. Without a heading, only the last column can be prose, and only beside a column of data.
+  // The first column has the names. Without a heading, only the last column can be prose, and only if it differs from the one before it.
+  const hasDataBeforeLast = used.length > 2 && columnAt(used.at(-2)!).some(syntax.isData);
   const prose = used.slice(1).filter((i) => {
     const heading = headingCells[i] ?? '';
-    return (heading !== '' || (i === used.at(-1) && used.length > 2)) && isProseColumn(heading, columnAt(i), syntax);
+    return (heading !== '' || (i === used.at(-1) && hasDataBeforeLast)) && isProseColumn(heading, columnAt(i), syntax);
   });
   const [proseColumns, tableRows] = [new Set(prose), new Set(table)];
   return {

@@ -17,10 +17,17 @@ const MAX_LISTED_REMARKS = 20;
 
 /** True for `S1 1 1 4   leader`. After only one number, the word could be a vote for the node “leader”. */
 const isStatusAfterTerms = (before: string, words: string): boolean =>
-  /\s\d+ +\d+ +$/.test(before) && /^\p{Ll}+( \p{Ll}+)*$/u.test(words) && mentionsStatus(words);
+  /\s\d+ \d+ +$/.test(before) && /^\p{Ll}+( \p{Ll}+)*$/u.test(words) && mentionsStatus(words);
+
+/** After a log in brackets, a single word or a variable could also be a further cell. */
+const isUnmarkedRemark = (words: string): boolean =>
+  !/^\w+[=:]/.test(words) && (mentionsStatus(words) || /^[✓✔✗✘✅❌]|^\p{L}+,? \p{Ll}{2}/u.test(words));
 
 /** Returns the offset of the remark that ends the text, or the length of the text. */
 function findTrailingRemark(text: string, { isData, splitsWords }: CellSyntax): number {
+  // A value of a log may begin with `#`, but a message cannot.
+  const comment = text.search(splitsWords ? /(?=(#|\/\/) [^\t|,;]{1,200}$)(?<=[\d\]] +)/ : /(?=#|\/\/)(?<=\w\S{0,9}( \|)? +)/);
+  if (comment >= 0) return comment;
   for (const { 0: mark, index, groups = {} } of text.matchAll(REMARK_START)) {
     if (text.length - index > MAX_REMARK_CHARACTERS) continue;
     const [before, remark] = [text.slice(Math.max(0, index - MAX_REMARK_CHARACTERS), index), text.slice(index).trimEnd()];
@@ -28,10 +35,12 @@ function findTrailingRemark(text: string, { isData, splitsWords }: CellSyntax): 
     if (before.trim() === '' || CELL_SEPARATOR.test(remark) || /[[({][^\])}]*$/.test(before)) continue;
     if (groups['comment'] !== undefined) return index;
     const followsLog = before.trimEnd().endsWith(']');
-    if (mark === '' && !followsLog && !isStatusAfterTerms(before, words)) continue;
+    if (mark === '' && !(followsLog ? isUnmarkedRemark(words) : isStatusAfterTerms(before, words))) continue;
     if (!/\p{L}{3}|\p{Lo}{2}|^[✓✔✗✘✅❌]/u.test(words) || isData(mark.startsWith('(') ? remark : words)) continue;
     // Directly after a name, the words may stand for the row's content.
     if (NODE_NAME.test(before.replace(/[`*$]/g, '').trim()) && !mentionsStatus(words) && !/empty|nothing/i.test(words)) continue;
+    // One word after an Accept could be its value.
+    if (!splitsWords && !words.includes(' ') && !mentionsStatus(words) && /\ba\w*\W{0,2}[\d.]+\W*$/i.test(before)) continue;
     const isEvident = isProse(words) || mentionsStatus(words) || followsLog;
     if (mark.startsWith('(')) {
       // In `3 (add)`, the word is the value of an entry.
@@ -39,8 +48,8 @@ function findTrailingRemark(text: string, { isData, splitsWords }: CellSyntax): 
       if (/^[^()]*\)$/.test(words) && (isEvident || !couldBeValue)) return index;
     } else if (groups['arrow'] !== undefined) {
       // `x ← one` is an assignment, and `put → get` a log.
-      if (isEvident || !splitsWords || !/\p{L} $/u.test(before) || /^\p{L}+ \p{L}/u.test(words)) return index;
-    } else if (isEvident && (groups['dash'] === undefined || /\d\S*\s+$|\]\s*$/.test(before))) return index;
+      if (isEvident || !splitsWords || !/\p{L} $/u.test(before) || /^[←⟵⇐<]\W*\p{L}+ \p{L}/u.test(remark)) return index;
+    } else if (isEvident && (groups['dash'] === undefined || followsLog || /\s\d\S*\s+$/.test(before) || !splitsWords)) return index;
   }
   return text.length;
 }

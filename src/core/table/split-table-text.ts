@@ -7,7 +7,7 @@ import { MAX_TABLE_NODES } from './log-table.ts';
 import { checkIsRemark, familyOf, isRole, PAGE_NUMBER } from './node-rows.ts';
 import { splitPrintedState } from './printed-state.ts';
 import { removeProseColumns } from './prose-columns.ts';
-import { isComment, isNumberedTitle } from './prose.ts';
+import { isComment, isNumberedTitle, isProse } from './prose.ts';
 import { removeCellRemarks, removeLineRemarks } from './row-remarks.ts';
 import {
   catchRefusal,
@@ -33,6 +33,8 @@ const ROW_START =
   /(?<![^\s,;/|])((?:(?:[Nn]ode|[Ss]erver|[Aa]cceptor|[Rr]eplica) )?(?:\p{L}{0,8}\d{1,2}|\p{Lu}\p{Ll}{0,11}|[a-z]))(?:: | ?[:=]? ?(?=\[)|(?<=(?:^|[;/] )[Sn]\d) (?=\w))/gu;
 /** One entry in its own box, such as `[T=1]` or `[term=1, x]`. */
 const BOXED_ENTRY = /\[(?:t|term) ?[=:] ?(\d{1,9})((?:[,:] ?| )(?!(?:t|term|i|idx|index) ?[=:])[^\s,()[\]]{1,40})?\]/gi;
+/** LaTeX's spaces and line breaks, in rows outside a table environment. */
+const LATEX_SPACING = /(?<!\\)\\(q?quad\b|hline\b|[,; ]|\\(?=\s*(\\hline)?$))/g;
 const MAX_JOINED_ROWS_CHARACTERS = 5_000;
 /** Lines that are no part of a table in any format. Other remarks are found by comparing them with the rows of the nodes. */
 const REMARK_LINES = [
@@ -59,7 +61,7 @@ export function splitTableText(text: string, syntax: CellSyntax): CellGrid {
   const lines = original.map((text, i) => ({ line: i + 1, text }));
   const isLatex = original.some(hasLatexTable) || isInMostRows(lines, (text) => /&.*\\\\/.test(text.slice(-2_000)));
   const bare = isLatex ? [] : lines.flatMap(splitJoinedRows).map((line) => removeLineRemarks(line, syntax));
-  const split = isLatex ? splitLatexTable(original) : splitByFormat(bare, syntax);
+  const split = isLatex ? splitLatexLines(lines) : splitByFormat(bare, syntax);
   const annotated = new Set(bare.flatMap(({ line, remarks }) => (remarks.length > 0 ? line : [])));
   const withRemarks = <T extends SourceLine>(source: T): T =>
     annotated.has(source.line) && source.text !== '' ? { ...source, text: original[source.line - 1]! } : source;
@@ -117,14 +119,30 @@ function isInMostRows(lines: readonly SourceLine[], test: (text: string) => bool
 }
 
 /** Writes `[T=1]` as `(t1)` of the same length, because square brackets otherwise enclose a whole log. */
-const unboxEntries = (text: string): string =>
-  text.replace(BOXED_ENTRY, (box, term: string, value: string | undefined) => `(t${term}${value ?? ''}`.padEnd(box.length - 1) + ')');
+function unboxEntries(text: string): string {
+  // Beside entries of another form, the box could hold the node's current term.
+  if (/\s\[?\d/.test(text.replace(NAME_AND_COLON, '').replace(BOXED_ENTRY, ''))) return text;
+  return text.replace(
+    BOXED_ENTRY,
+    (box, term: string, value: string | undefined) => `(t${term}${value ?? ''}`.padEnd(box.length - 1) + ')',
+  );
+}
+
+const toSpaces = ({ length }: string): string => ' '.repeat(length);
+
+/** Without a table environment, a title would become a part of the first cell. */
+function splitLatexLines(lines: readonly SourceLine[]): SplitText {
+  const hasEnvironment = lines.some(({ text }) => hasLatexTable(text));
+  const isTitle = (line: SourceLine): boolean => !hasEnvironment && !/[&\\]/.test(line.text) && (isRemarkLine(line) || isProse(line.text));
+  const split = splitLatexTable(lines.map((line) => (isTitle(line) ? '' : line.text)));
+  return { ...split, ignored: [...split.ignored, ...lines.filter(isTitle)] };
+}
 
 function splitByFormat(source: readonly SourceLine[], { splitsWords }: CellSyntax): SplitText {
   const listsTerms = source.some(({ text }) => /\d,? (t|term) ?= ?\d+\]/i.test(text));
   const all = source.map(({ line, text }) => ({
     line,
-    text: (listsTerms ? text : unboxEntries(text)).replace(/[│┃║]/g, '|').replace(BULLET, ({ length }) => ' '.repeat(length)),
+    text: (listsTerms ? text : unboxEntries(text)).replace(/[│┃║]/g, '|').replace(BULLET, toSpaces).replace(LATEX_SPACING, toSpaces),
   }));
   const [lines, ignored] = [all.filter(isContent), all.filter(isRemarkLine)];
   const printed = splitsWords ? splitPrintedState(all.map((line) => (isRemarkLine(line) ? { ...line, text: '' } : line))) : null;
@@ -140,7 +158,9 @@ function splitByFormat(source: readonly SourceLine[], { splitsWords }: CellSynta
   }
   const separators = isInMostRows(lines, (text) => NAME_AND_COLON.test(text.replace(/[*`$]/g, ''))) ? ['\t'] : ['\t', ';', ','];
   const separator = separators.find((s) => isInMostRows(lines, (text) => text.replace(BRACKETED, '').includes(s)));
-  if (separator !== undefined) return { format: 'spreadsheet', rows: splitDelimited(lines, separator).map(withoutMarkup), ignored };
+  // A line that need not be split may have other quotation marks, as in `accept(1,"A")`.
+  if (separator !== undefined && (splitsWords || catchRefusal(() => splitDelimited(lines, separator)).ok))
+    return { format: 'spreadsheet', rows: splitDelimited(lines, separator).map(withoutMarkup), ignored };
   return { format: 'words', rows: splitsWords ? joinNumberedNames(lines.map(splitMarkedUpWords)) : lines.map(toSingleCell), ignored };
 }
 

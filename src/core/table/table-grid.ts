@@ -37,7 +37,7 @@ export function columnHeading(table: HasProtocolName, column: number): string {
 export const cellName = (table: HasProtocolName, row: number, column: number): string =>
   `n${row + 1}, ${columnHeading(table, column).toLowerCase()}`;
 
-const NOTHING = /^(|[-–—−·.∅⊥]|--+|-1|none|nil|<nil>|null|empty|n\/a)$/i;
+const NOTHING = /^(|[-–—−·.∅⊥]|--+|-1|none|nil|<nil>|null|empty|\(empty\)|n\/a)$/i;
 const UNKNOWN = /^(|\?|unknown)$/i;
 
 /** Also true for a vote without a ballot and a value, such as `(0, ⊥)`. */
@@ -73,7 +73,9 @@ export interface UnnumberedVote {
 
 /** Splits `?:x`, `∞`, or any spelling of an entry with `∞` as its ballot. */
 export function splitUnnumberedVote(text: string): UnnumberedVote | null {
-  if (text.length > MAX_CELL_CHARACTERS || !/^\?:|∞|inf/i.test(text) || splitEntryCell(text, false) !== null) return null;
+  if (text.length > MAX_CELL_CHARACTERS || !/^\?:|∞|inf/i.test(text)) return null;
+  if (text === '∞') return { isChosen: true, value: null };
+  if (splitEntryCell(text, false) !== null) return null;
   const numbered = text.replace(/^\?(?=:)|∞|\binf(inity)?\b/i, '1');
   const entry = numbered === '1' ? { value: null } : splitEntryCell(numbered, false);
   return entry && { isChosen: !text.startsWith('?:'), value: entry.value };
@@ -91,13 +93,13 @@ export function splitEntryCell(text: string, terms: boolean): WrittenEntry | nul
     .replace(/^[(⟨<](.*)[)⟩>]$/s, '$1')
     .replace(/\s+/g, ' ')
     .trim()
-    .replace(/^(term ?[=:]? ?|T ?= ?)(?=\d)/i, (word) => (terms ? '' : word))
+    .replace(/^term ?(?=\d)/i, (word) => (terms ? '' : word))
     .replace(/^[(⟨<](\d+), ?(\w+)[)⟩>]/, '$1.$2');
   const ballotFirst = /^([^ ,:;]+)(?:(?:[,:;] ?| [,:;] | )(.+))?$/.exec(inner);
   const valueFirst = /^(.+?)(?: in | ?[@,] ?| | ?(?=\())\(?([^ ,@()]+)\)?$/.exec(inner);
-  // The last argument of `put(x,1)` is not a ballot.
-  const isCall = /\([^)]*$/.test(valueFirst?.[1] ?? '');
-  return toEntry(ballotFirst?.[1], ballotFirst?.[2], terms) ?? (isCall ? null : toEntry(valueFirst?.[2], valueFirst?.[1], terms));
+  // The number in `put(x,1)` or `x ← 1` is not a ballot.
+  const isOperand = /\([^)]*$| (←|:?=)$/.test(valueFirst?.[1] ?? '');
+  return toEntry(ballotFirst?.[1], ballotFirst?.[2], terms) ?? (isOperand ? null : toEntry(valueFirst?.[2], valueFirst?.[1], terms));
 }
 
 function toEntry(ballotText: string | undefined, valueText: string | undefined, terms: boolean): WrittenEntry | null {

@@ -27,17 +27,17 @@ import {
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, hasTerms } from './log-table.ts';
 import { readPrintedLogs } from './printed-state.ts';
 import { describeRemarks } from './row-remarks.ts';
-import { isProse, mentionsStatus } from './prose.ts';
+import { LOG_SYNTAX } from './log-syntax.ts';
 import { splitTableText } from './split-table-text.ts';
 import { gridToTable, isBlankCell, splitEntryCell, stateColumnsOf, type TableGrid } from './table-grid.ts';
 import { listTypedNames, namesToNotation, type NamedNode } from './table-notation.ts';
 import {
   catchRefusal,
-  isEntry,
+  quote,
+  refuse,
   TableTextError,
   toIgnoredLine,
   type CellGrid,
-  type CellSyntax,
   type Column,
   type SourceLine,
   type TextRow,
@@ -97,19 +97,6 @@ export function describeReading({ names, notes }: TableReading, notation: Notati
 
 export const describeAssumedProtocol = (grid: TableGrid): string =>
   `The table fits both protocols and is read as ${protocolUiTextsOf(grid).title}.`;
-
-/** Words that state a part of a node's disk, or stand in for it. */
-const STATE_WORDS =
-  /^\(?(no-?op|unknown|ditto|same\b|and \d+ more|etc\b|(current ?_?)?term\W{0,3}\d|promised?\W{0,3}\d|voted ?_?for|(n_?[pa]|min_?proposal|log) ?[=:])/i;
-
-function isLogData(text: string): boolean {
-  if (STATE_WORDS.test(text) || /\[|^\W*[\d∞]\S*$|\b\d[\d.]*:\p{L}|\p{L}@\d/u.test(text)) return true;
-  return (
-    !isProse(text) && !/\b(index|slot|entry)\b/i.test(text) && !mentionsStatus(text) && (isEntry(text) || /\b\d[\d.]*,? +\d/.test(text))
-  );
-}
-
-const LOG_SYNTAX: CellSyntax = { splitsWords: true, isData: isLogData };
 
 function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const split = splitTableText(text, LOG_SYNTAX);
@@ -238,12 +225,18 @@ function describeShortRows({ columns, rows, showsGaps }: TableLayout, logs: Logs
   const headed = columns.filter(({ kind, heading }) => (kind === 'slot' || kind === 'ballot') && heading !== undefined).length;
   const short = rows.filter(({ text }, i) => counts[i]! < (headed || maxOf(counts)) && !logs[i]!.every(isBlankCell) && !text.includes('['));
   if (short.length === 0) return '';
+  const usualGap = widestGapOf(rows[counts.indexOf(maxOf(counts))]!);
+  const gapped = logs.some(hasUnnumberedVotes) ? short.find((row) => widestGapOf(row) > usualGap + 1) : undefined;
+  if (gapped !== undefined)
+    refuse(gapped.line, `a gap in ${quote(gapped.text)}`, 'each value under its slot number, or - in an empty slot');
   const lines = `${short.length === 1 ? 'line' : 'lines'} ${formatWordList(
     short.map(({ line }) => String(line)),
     MAX_TABLE_NODES,
   )}`;
   return `A short row is read as a log that ends early${headed === 0 ? '' : ` (${lines})`}. Write - in an empty slot before ${phrase('a vote')}.`;
 }
+
+const widestGapOf = ({ spans = [] }: TextRow): number => maxOf(spans.slice(1).map(([start], i) => start - spans[i]![1]));
 
 const slotNumbersOf = (columns: readonly Column[]): number[] =>
   columns.flatMap(({ kind, slot }) => (kind === 'slot' || kind === 'ballot' ? slot! : []));

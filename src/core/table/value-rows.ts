@@ -1,6 +1,7 @@
 // Finds the logs in a table that has values but no ballots, such as `S1 put inc get`. The later stages tell an entry from prose by its
 // ballot, so each value gets the unknown ballot `?`.
-import { MAX_TABLE_SLOTS } from './log-table.ts';
+import { NAMED_TERM } from './log-notations.ts';
+import { MAX_TABLE_NODES, MAX_TABLE_SLOTS } from './log-table.ts';
 import { canBeName, familyOf, isRole } from './node-rows.ts';
 import { isProse, mentionsStatus } from './prose.ts';
 import { isBlankCell, splitUnnumberedVote } from './table-grid.ts';
@@ -10,6 +11,8 @@ import { toOneWord } from './table-value.ts';
 /** A mark such as `*` or `✓` may mean that the value is chosen, so a value has none. */
 const VALUE = /^\p{L}([\p{L}\p{M}\p{N}_'′=←+?/:-]|\([^()]*\))*$/u;
 const MAX_VALUE_WORDS = 3;
+/** The largest table, with room for its headings and remarks. */
+const MAX_WORDS = MAX_TABLE_NODES * MAX_TABLE_SLOTS * (MAX_VALUE_WORDS + 1);
 
 const filledCellsOf = ({ cells }: TextRow): string[] => cells.filter((cell) => cell !== '');
 const hasBallot = (cell: string): boolean => isEntry(cell) && splitUnnumberedVote(cell) === null;
@@ -24,7 +27,11 @@ function toEntry(cell: string): string | null {
   const isRemark =
     mentionsStatus(words) || /^(unknown|ditto|same|hole|gap|missing)\b|:$/i.test(words) || words.split(' ').length > MAX_VALUE_WORDS;
   const value = toOneWord(words.replaceAll(', ', ','));
-  return (isRemark && words === cell) || hasBallot(cell) || !VALUE.test(value.replaceAll(' ', '_')) || !isEntry(`?:${value}`)
+  return (isRemark && words === cell) ||
+    hasBallot(cell) ||
+    NAMED_TERM.test(cell) ||
+    !VALUE.test(value.replaceAll(' ', '_')) ||
+    !isEntry(`?:${value}`)
     ? null
     : `?:${value}`;
 }
@@ -112,7 +119,7 @@ function toValueRow(row: TextRow, labelCells: number, splitCell: (cell: string) 
 function isLog(candidate: ValueRow, all: readonly ValueRow[], hasHeadings: boolean): boolean {
   const { row, label, entries } = candidate;
   const others = all.filter((other) => other !== candidate);
-  const sharesValue = others.some((other) => entries.some((entry, i) => !isBlankCell(entry!) && other.entries[i] === entry));
+  const sharesValue = others.some((other) => entries.some((entry, i) => other.entries[i] === entry && !isBlankCell(entry!)));
   const values = row.cells.slice(1).join(' ');
   if (!canBeName(label) || (!isName(label) && !(hasHeadings && /^\d+$/.test(label))) || parseHeading(label)?.kind === 'ignored')
     return false;
@@ -123,10 +130,20 @@ function isLog(candidate: ValueRow, all: readonly ValueRow[], hasHeadings: boole
   if (family !== null && others.some((other) => familyOf(other.label) === family)) return true;
   // `Leader: S1` names a node.
   if (isRole(label)) return !others.some((other) => other.label === values.trim());
-  if (isProse(label) || mentionsStatus(label)) return false;
+  if (isProse(label) || mentionsStatus(label) || /^(result|outcome|decided|applied|answer|client|proposer|learner)/i.test(label))
+    return false;
   if (hasHeadings && row.spans === undefined) return true;
   const isAmongLogs = others.some((other) => other.row.line === row.line + 1) && (hasHeadings || candidate !== all[0]);
   return (sharesValue || isAmongLogs) && (hasHeadings || all.some((other) => other.entries.length > 1));
+}
+
+/** Names the cell that keeps a node's row from being a log. */
+function checkOtherNodes(all: readonly ValueRow[], logs: readonly ValueRow[]): void {
+  for (const { row, label, entries } of all) {
+    if (!entries.includes(null) || !NODE_NAME.test(label) || isProse(row.text) || logs.some((log) => log.label === label)) continue;
+    const cell = row.cells[row.cells.indexOf(label) + 1 + entries.indexOf(null)] ?? row.text;
+    refuse(row.line, quote(cell), 'a value such as put or "down", ∞:put for a chosen value, or - in an empty slot');
+  }
 }
 
 /** Without headings, uneven spaces could separate slots, join the words of one value, or stand for a slot that every log skips. */
@@ -145,6 +162,7 @@ function checkSpacing(logs: readonly ValueRow[]): void {
 
 /** Returns the rows unchanged if the table has ballots, terms or promises. */
 export function markValuesWithoutBallots(rows: readonly TextRow[]): readonly TextRow[] {
+  if (rows.flatMap(filledCellsOf).length > MAX_WORDS) return rows;
   const start = rows.findIndex((row) => isHeadingRow(row) || isRowOfNames(row) || NODE_NAME.test(filledCellsOf(row)[0] ?? ''));
   const hasNodeColumns = start >= 0 && isRowOfNames(rows[start]!);
   const headings = start >= 0 && (hasNodeColumns || isHeadingRow(rows[start]!)) ? rows[start] : undefined;
@@ -154,18 +172,19 @@ export function markValuesWithoutBallots(rows: readonly TextRow[]): readonly Tex
   const isNumbered = withBallots.length > 1 || withBallots.some((row) => hasNodeColumns || NODE_NAME.test(filledCellsOf(row)[0]!));
   if (isNumbered || rows.some((row) => row.cells.some(isStateHeading) && !isProse(row.text))) return rows;
   const splitCell = selectCellSplitter(headings, body);
-  const candidates = joined.flatMap((row) => {
+  const valueRows = joined.map((row) => {
     const first = row.cells.findIndex((cell) => cell !== '');
     const hasLabel = !hasNodeColumns || parseHeading(row.cells[first]!)?.kind === 'slot';
-    const candidate = toValueRow(row, hasLabel ? first + 1 : 0, splitCell);
-    return candidate.entries.includes(null) ? [] : candidate;
+    return toValueRow(row, hasLabel ? first + 1 : 0, splitCell);
   });
+  const candidates = valueRows.filter(({ entries }) => !entries.includes(null));
   const logs = candidates.filter((candidate) =>
     hasNodeColumns
       ? candidate.label !== '' || (candidate.entries.length === headings!.cells.length && !isProse(candidate.row.text))
       : isLog(candidate, candidates, headings !== undefined),
   );
   if (!logs.some(({ entries }) => entries.some((entry) => entry!.startsWith('?:')))) return rows;
+  checkOtherNodes(valueRows, logs);
   checkInfinity(logs);
   if (headings === undefined) checkSpacing(logs);
   // Without a column of ballots, a column of values holds the votes.

@@ -34,7 +34,7 @@ export const VALUE = String.raw`v?\?+|no-op|[\p{L}\d](?:[\p{L}\d'′=+_]{0,28}[\
 const OPENING = String.raw`!? ?[(<⟨[] *`;
 const CLOSING = String.raw` *[)>⟩\]]`;
 const LABELED_BALLOT = `(?:[nb] ?= ?)?${BALLOT}`;
-const LABELED_VALUE = `(?:v ?= ?)?['"]?(?<value>${VALUE})['"]?`;
+const LABELED_VALUE = `(?:v ?= *)?'?(?<value>${VALUE})'?`;
 const END = String.raw`(?=$|[\s,;.(\]✓✔✗✘→]|-+>)`;
 
 const pattern = (source: string): RegExp => new RegExp(`^(?:${source})${END}`, 'iu');
@@ -46,7 +46,7 @@ const SPELLINGS: readonly (readonly [WrittenEvent['kind'], RegExp])[] = [
   ['prepare', pattern(`(?:p|prep|prepare)${OPENING}${LABELED_BALLOT}${CLOSING}`)],
   ['prepare', pattern(`(?:p|prep|prepare) ?${BALLOT}`)],
   ['accept', pattern(`(?:a|acc|accept)${OPENING}${LABELED_BALLOT}(?: *[,;:/ ] *${LABELED_VALUE})?${CLOSING}`)],
-  ['accept', pattern(`(?:a|acc|accept!?) ?${BALLOT}[(<⟨[](?!rej|nack|ok\\b|accepted|crash|lost|dropped)${LABELED_VALUE}${CLOSING}`)],
+  ['accept', pattern(`(?:a|acc|accept!?) ?${BALLOT}[(<⟨[] ?(?!rej|nack|ok\\b|accepted|crash|lost|dropped)${LABELED_VALUE}${CLOSING}`)],
   ['accept', pattern(`(?:a|acc|accept!?) ?${BALLOT}(?:[:/=.-]?${LABELED_VALUE})?`)],
   ['decided', pattern(`(?:d|decided?)${OPENING}${LABELED_VALUE}${CLOSING}`)],
   ['decided', pattern(`(?:decided? |d(?!ecide))(?<value>${VALUE})`)],
@@ -161,7 +161,7 @@ export function holdsEvents(text: string): boolean {
   if (first !== null) {
     // A remark may begin with “crashed”, and any word that begins with d looks like a decision.
     const rest = skipFiller(content.slice(first.text.length));
-    if (first.ballot !== '' || rest === '' || matchEvent(rest) !== null || /^decide/i.test(content)) return true;
+    if (first.ballot !== '' || !/^\p{L}/u.test(rest) || matchEvent(rest) !== null || /^decide/i.test(content)) return true;
   }
   return CHANGES_ROW.test(content) || /^\S*\d\S*$|\b[pa]\d\S*,? +[pa]\d/i.test(content) || SHORT_REPLY.exec(content)?.[0] === content;
 }

@@ -34,7 +34,7 @@ function toNamedLine(source: SourceLine, content: string): NamedLine {
   const plain = content
     .normalize('NFKC')
     .replace(/_\{([\d.]+)\}|_(?=\d)/g, '$1')
-    .replace(/\s/g, ' ')
+    .replace(/\s|"/g, ' ')
     .trimEnd();
   const [prefix = '', beforeColon, word = ''] = NAME.exec(plain) ?? [];
   const firstEvent = matchEvent(skipFiller(plain.slice(prefix.length)));
