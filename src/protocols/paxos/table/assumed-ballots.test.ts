@@ -31,6 +31,7 @@ it.each([
 });
 
 it.each([
+  ['S1 up "down"\nS2 up', 'up down / up'],
   ['A x y z\nB x y\nC x', 'x y z / x y / x'],
   ['S1: [add x, add y]\nS2: [add x]\nS3: []', 'add_x add_y / add_x / '],
   ['     1      2\nS1   add x  add y\nS2          add y', 'add_x add_y / - add_y'],
