@@ -67,6 +67,8 @@ test('a pasted sequence diagram is checked, corrected and played', async ({ lab,
     'P->>B: Prepare(3)',
     'P->>A: Accept(3, Plum)',
     'P->>B: Accept(3, Plum)',
+    'A-->>P: Accepted',
+    'B-->>P: Accepted',
     'Q->>B: Prepare(8)',
     'Q->>C: Prepare(8)',
     'Q->>C: Accept(8, Pear)',
@@ -76,7 +78,7 @@ test('a pasted sequence diagram is checked, corrected and played', async ({ lab,
   await lab.openPaused();
   await page.evaluate((text) => navigator.clipboard.writeText(text), diagram);
   await page.keyboard.press('ControlOrMeta+V');
-  await expect(dialog.locator('.log-table-marked-line')).toHaveAttribute('data-line', '8');
+  await expect(dialog.locator('.log-table-marked-line')).toHaveAttribute('data-line', '10');
   await expect(dialog.getByRole('button', { name: /^Play with / }).first()).toBeVisible();
   await expect(dialog.getByRole('button', { name: 'Play the messages' })).toBeDisabled();
   await dialog.getByLabel('The messages in time order').fill(diagram.replace('Pear', 'Plum'));

@@ -120,7 +120,10 @@ function isLog(candidate: ValueRow, all: readonly ValueRow[], hasHeadings: boole
   const { row, label, entries } = candidate;
   const others = all.filter((other) => other !== candidate);
   const sharesValue = others.some((other) => entries.some((entry, i) => other.entries[i] === entry && !isBlankCell(entry!)));
-  const values = row.cells.slice(1).join(' ').replace(/\bon\b|"[^"]*"/g, '');
+  const values = row.cells
+    .slice(1)
+    .join(' ')
+    .replace(/\bon\b|"[^"]*"/g, '');
   if (!canBeName(label) || (!isName(label) && !(hasHeadings && /^\d+$/.test(label))) || parseHeading(label)?.kind === 'ignored')
     return false;
   if (row.spans !== undefined && (isProse(values) || mentionsStatus(values))) return false;

@@ -11,6 +11,8 @@ import { runFuzzSeed } from '../../search/run-seed.ts';
 import { makeHistoryWriter } from './client-history.ts';
 import { makeEdnFormatter } from './edn.ts';
 import { replayFlattenedRun, type FlattenedRun, type ExportWriter } from './replay-events.ts';
+import { runOneValueSeed } from '../../search/one-value-search.ts';
+import { DEFAULT_FUZZ_OPTIONS } from '../../search/run-seed.ts';
 import { makeMermaidWriter } from './mermaid.ts';
 import { makeMetricsWriter } from './metrics.ts';
 import { makeShivizWriter } from './shiviz.ts';
@@ -55,7 +57,7 @@ describe('ShiViz', () => {
 describe('Mermaid', () => {
   it('parses every exported diagram within the size limit, and rejects an invalid diagram', { tags: ['slow'] }, async () => {
     const { parse } = mermaid();
-    for (const run of RUNS.slice(0, 2)) {
+    for (const run of [...RUNS.slice(0, 2), runOneValueSeed(1, DEFAULT_FUZZ_OPTIONS)]) {
       const diagram = textOf(makeMermaidWriter(run.header), run);
       expect(await parse(diagram)).toMatchObject({ diagramType: 'sequence' });
       expect(diagram.length).toBeLessThan(50_000);

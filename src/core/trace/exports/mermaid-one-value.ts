@@ -212,18 +212,25 @@ export class OneValueMermaidWriter implements ExportWriter {
     for (const message of this.undrawn) if (message.from === sender && test(message)) message.isOutdated = true;
   }
 
+  /** One fsync can release the Prepares of two attempts. The diagram must show that they were sent in order. */
+  private markOvertaken({ from, type, label }: SentMessage): void {
+    if (type === 'Prepare') this.markOutdated(from, (other) => other.type === 'Prepare' && other.label !== label);
+  }
+
   private drawArrival(message: SentMessage): void {
     if (message.isRetracted) return;
     const isFirst = this.undrawn.delete(message);
+    if (isFirst) this.markOvertaken(message);
     if (isFirst && message.isOutdated)
       this.setText(message.departure, mermaidNote(message.from, `sends ${message.label} to ${formatAddress(message.to)} (in flight)`));
     const remark = !isFirst ? 'duplicate' : message.isOutdated ? 'arrives' : '';
     message.arrows.push(this.addLine(printArrow(message, isRequest(message) || message.type === 'Decided' ? '->>' : '-->>', remark)));
   }
 
-  /** The loss of a duplicate is not drawn. */
+  /** The loss of a duplicate, or of a node's message to itself, is not drawn. */
   private drawLoss(message: SentMessage, remark = 'lost'): void {
-    if (message.isRetracted || !this.undrawn.delete(message)) return;
+    if (message.isRetracted || !this.undrawn.delete(message) || message.from === message.to) return;
+    this.markOvertaken(message);
     const line = message.isOutdated ? message.departure : this.addLine('');
     this.setText(line, printArrow(message, '-x', remark));
     message.arrows.push(line);
@@ -236,7 +243,7 @@ export class OneValueMermaidWriter implements ExportWriter {
     for (const { message, arrow, rejects } of first < 0 ? [] : requests.slice(first)) {
       const isFirstLine = arrow === message.arrows[0] && message.departure.text === '';
       const text = printArrow(message, '-x', isFirstLine ? 'lost in the crash' : 'arrives, but is lost in the crash');
-      this.setText(arrow, message.from === node && message.type === 'Prepare' ? '' : text);
+      this.setText(arrow, message.from === node ? '' : text);
       for (const reject of rejects) {
         reject.isRetracted = true;
         for (const line of reject.arrows) this.setText(line, '');

@@ -4,13 +4,19 @@ import type { OpenRunResult } from '../../../ui/state/open-run.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { MAX_WORKBOOK_BYTES } from '../../../runtime/files/workbook.ts';
 import { readTableFile } from './read-table-file.ts';
-import { setPastedText, showTableInput, showTableMessage, useTableEditor } from './table-editor.ts';
+import { setPastedText, showTableInput, showTableMessage, undoTableEdit, useTableEditor } from './table-editor.ts';
 import { verbatim } from '../../../base/index.ts';
 
 export function openMessageEditor(): void {
   if (useTableEditor.getState().messageText === null) showTableInput({ messageText: '' });
   setPastedText(null);
   openDialog('votes');
+  // If the text field stays empty, the editor returns to the table that it had.
+  const unsubscribe = useUiState.subscribe(({ dialog }) => {
+    if (dialog === 'votes') return;
+    unsubscribe();
+    if (useTableEditor.getState().messageText === '' && useTableEditor.getState().typedCell === '') undoTableEdit();
+  });
 }
 
 /** Returns null if the file holds something else, such as a run or a scenario, despite its extension. */

@@ -103,7 +103,7 @@ export function LogTableDialog() {
     >
       <div className="log-table">
         <section aria-label="Table">
-          <TableToolbar />
+          <TableToolbar isSequence={isSequence} />
           {pastedText !== null && <PasteForm text={pastedText} />}
           {messageText === null ? (
             <GridEditor grid={grid} errors={errors} hintId={hintId} />
@@ -288,7 +288,7 @@ const EXAMPLE_ITEMS = TABLE_EXAMPLES.map(({ title, description, text }) => ({
 }));
 
 /** The controls above the grid: the sources of a table, its protocol and its size. */
-function TableToolbar() {
+function TableToolbar({ isSequence }: { readonly isSequence: boolean }) {
   const { grid, undoStack, messageText, pastedText } = useTableEditor();
   const [nodes, slots] = [grid.cells.length, slotCountOf(grid)];
   return (
@@ -299,20 +299,24 @@ function TableToolbar() {
             Examples
           </Button>
         </DialogMenu>
-        <Button
-          size="sm"
-          icon={ClipboardPaste}
-          pressed={pastedText !== null}
-          onClick={() => setPastedText(pastedText === null ? '' : null)}
-        >
-          Paste a table
-        </Button>
+        {(!isSequence || pastedText !== null) && (
+          <Button
+            size="sm"
+            icon={ClipboardPaste}
+            pressed={pastedText !== null}
+            onClick={() => setPastedText(pastedText === null ? '' : null)}
+          >
+            Paste a table
+          </Button>
+        )}
         <Button size="sm" icon={FolderOpen} onClick={openFilePicker}>
           Open a file
         </Button>
-        <Button size="sm" onClick={() => void importRunLogs()}>
-          Use the current run’s logs
-        </Button>
+        {!isSequence && (
+          <Button size="sm" onClick={() => void importRunLogs()}>
+            Use the current run’s logs
+          </Button>
+        )}
         <IconButton size="sm" variant="quiet" icon={Undo2} label="Undo" disabled={undoStack.length === 0} onClick={undoTableEdit} />
         <IconButton
           size="sm"

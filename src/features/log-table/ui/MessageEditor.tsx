@@ -110,7 +110,7 @@ export function MessageHint({ isSequence }: { readonly isSequence: boolean }) {
   return isSequence ? (
     <>
       Paste a Mermaid sequence diagram, or write lines such as <code>P1 -&gt; A2: Prepare(3)</code>, <code>P1 -x A2: Accept(3, X)</code> for
-      a lost message, <code>P2 wants Y</code> and <code>A2 crashes</code>. Replies are optional.
+      a lost message, <code>P2 wants Y</code> and <code>A2 crashes</code>. Replies are optional. Clear the table to enter logs instead.
     </>
   ) : (
     <>

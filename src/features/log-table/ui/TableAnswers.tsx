@@ -89,7 +89,7 @@ export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswer
                 {finding.switchOffers?.map(({ ruleSwitch, description, scenario }) => (
                   <div key={ruleSwitch} className="log-table-offer">
                     <Button size="sm" icon={Play} disabled={isStale || isOpening} onClick={() => play({ ...finding, scenario })}>
-                      Play with {ruleSwitch}
+                      Play with the switch {ruleSwitch}
                     </Button>
                     <span>{display(description)}</span>
                   </div>

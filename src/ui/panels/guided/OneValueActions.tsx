@@ -15,7 +15,7 @@ const PROPOSERS_IN_BAR = 2;
 const COMMANDS: readonly BarAction[] = [
   { command: 'deliverByHand', label: 'Deliver by hand' },
   { command: 'startOver', label: 'Start over' },
-  { command: 'votes', label: 'Paste an example' },
+  { command: 'pasteExample', label: 'Paste an example' },
 ];
 
 interface OneValueActionsProps {

@@ -192,7 +192,7 @@ class ArrowClassifier {
 }
 
 const isAboutFailure = ({ label, hasCross }: Arrow): boolean =>
-  [LOSS, CRASH, DELAY].some((pattern) => pattern.test(label)) || (hasCross && !/\d|\p{L}{2}/u.test(label));
+  (!/\(\d/.test(label) && [LOSS, CRASH, DELAY].some((pattern) => pattern.test(label))) || (hasCross && !/\d|\p{L}{2}/u.test(label));
 
 const refuseLabel = ({ source, label }: Arrow): never =>
   refuse(

@@ -128,7 +128,7 @@ export class EventList {
     const original = isInFlight ? null : this.findOriginal(event, ARRIVAL.test(remark));
     if (original !== null) {
       if (!isLost && !isUnreachable) this.addArrival(original, source);
-      else if (!ARRIVAL.test(remark)) this.inFlight.delete(original);
+      else this.loseCopy(original, source);
     } else {
       if (this.down.has(from)) this.assumeRestart(from, source);
       this.deliverRequestOf(event);
@@ -169,6 +169,11 @@ export class EventList {
     this.inFlight.delete(sent);
     this.doubtful.delete(sent);
     this.events.push({ line, text, kind: 'arrival', sent });
+  }
+
+  private loseCopy(sent: number, source: SourceLine): void {
+    this.inFlight.delete(sent);
+    this.log.assume(`Line ${source.line} means that a copy of the message on line ${this.events[sent]!.line} is lost`);
   }
 
   private deliverRequestOf(reply: MessageEvent): void {

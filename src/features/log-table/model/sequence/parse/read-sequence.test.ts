@@ -261,7 +261,7 @@ it('refuses any text, or reads it as a well-formed sequence that accounts for ev
     const result = readSequence(lines.map((parts) => parts.join('')).join('\n'));
     if (!result.ok) return;
     readCount++;
-    const { actors, events, ignoredLines } = result.value;
+    const { actors, events, ignoredLines, assumptions } = result.value;
     expect(new Set(actors.map((actor) => actor.name)).size).toBe(actors.length);
     const down = new Set<number>();
     for (const event of events) {
@@ -275,7 +275,8 @@ it('refuses any text, or reads it as a well-formed sequence that accounts for ev
       if (message.type !== 'Decided')
         expect(actors[message.type === 'Prepare' || message.type === 'Accept' ? to : from]!.role).toBe('acceptor');
     }
-    const accounted = [...events, ...ignoredLines].map((source) => source.line);
+    const explained = assumptions.map((sentence) => Number(/^Line (\d+) means/.exec(sentence)?.[1]));
+    const accounted = [...explained, ...[...events, ...ignoredLines].map((source) => source.line)];
     lines.forEach((parts, i) => parts.length === 5 && expect(accounted).toContain(i + 1));
   };
   fc.assert(fc.property(fc.array(line, { maxLength: 10 }), check), { seed: 55, numRuns: 1_000 });
