@@ -140,6 +140,17 @@ function isLog(candidate: ValueRow, all: readonly ValueRow[], hasHeadings: boole
   return (sharesValue || isAmongLogs) && (hasHeadings || all.some((other) => other.entries.length > 1));
 }
 
+/** A first word is a value if it is under a slot's heading, or if it is a plain word that occurs again. */
+function checkNames(logs: readonly ValueRow[], headings: TextRow | undefined): void {
+  const unnamed = logs.find(({ row, label }) => {
+    const isUnderSlot = row.spans === undefined && parseHeading(headings?.cells[row.cells.indexOf(label)] ?? '')?.kind === 'slot';
+    const occursAgain = logs.some((other) => other.row !== row && other.row.cells.includes(label));
+    return isUnderSlot || (occursAgain && familyOf(label) === null && !isRole(label));
+  });
+  if (unnamed !== undefined)
+    refuse(unnamed.row.line, `${quote(unnamed.row.text)} without a node`, 'a name before the values, as in “S1 put inc”');
+}
+
 /** Names the cell that keeps a node's row from being a log. */
 function checkOtherNodes(all: readonly ValueRow[], logs: readonly ValueRow[]): void {
   for (const { row, label, entries } of all) {
@@ -187,6 +198,7 @@ export function markValuesWithoutBallots(rows: readonly TextRow[]): readonly Tex
       : isLog(candidate, candidates, headings !== undefined),
   );
   if (!logs.some(({ entries }) => entries.some((entry) => entry!.startsWith('?:')))) return rows;
+  if (!hasNodeColumns) checkNames(logs, headings);
   checkOtherNodes(valueRows, logs);
   checkInfinity(logs);
   if (headings === undefined) checkSpacing(logs);

@@ -50,6 +50,8 @@ it.each([
   ['S1 ∞:x\nS2 -\nS3 -', 'only 1 of 3 logs'],
   ['S1 ∞:x\nS2 1:x\nS3 2:y', 'in place of ∞'],
   ['S1 ∞ x\nS2 ∞ x', '∞ beside a value'],
+  ['Node,1,2\n,put,inc\n,get,inc', 'without a node'],
+  ['put inc get\nput inc', 'without a node'],
   ['S1 x y\nS2 x*', '“x*”'],
   ['S1 x y\nS2 crashed', '“crashed”'],
   ['S1 mov add     ret\nS2 mov', 'uneven spaces'],
