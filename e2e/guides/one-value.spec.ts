@@ -61,7 +61,7 @@ test('a user builds an example by hand', async ({ lab, page }) => {
 
 test('an unfinished example can be continued', async ({ lab }) => {
   await lab.open('#world=two-proposers');
-  await lab.world('cluster 3 exact one-value=yes proposers=1\npropose n4 tea to n1\nrun 1s');
+  await lab.world('title An example\ncluster 3 exact one-value=yes proposers=1\npropose n4 tea to n1\nrun 1s');
   for (const message of ['Prepare', 'Accept', 'Decided']) {
     await lab.button(`n4 sends ${message}`).click();
     while ((await lab.frame()).board!.later.length > 0) await lab.next();

@@ -29,6 +29,7 @@ export const oneValueHelp = perVocabulary((): ProtocolHelp => {
       I14: 'Recoverable value: with safe settings, any Phase 1 quorum of intact disks has the chosen value.',
     },
     settings: {
+      cardKibPerSecond: 'A node’s total outgoing bandwidth (0: no limit).',
       nodes: 'The number of acceptors. By default, a quorum is a majority of them.',
       electionTimeoutMicros: 'T: a proposer gives up a phase after a random time between T and 2T without a quorum.',
       quorum1:

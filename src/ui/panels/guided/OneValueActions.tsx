@@ -10,6 +10,7 @@ import { useRunState } from '../../state/run-state.ts';
 import type { BarAction, BarWidth } from './ActionBar.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { listProposerActions, listProposers } from './proposer-actions.ts';
+import { useUiState } from '../../state/ui-state.ts';
 
 const PROPOSERS_IN_BAR = 2;
 const COMMANDS: readonly BarAction[] = [
@@ -31,10 +32,11 @@ function listNodeActions(frame: Frame, node: NodeViewModel): readonly MenuAction
 
 export function OneValueActions({ width, menuItems, settings }: OneValueActionsProps) {
   const frame = useRunState((s) => s.frame);
+  const isInLesson = useUiState(({ lesson }) => lesson !== '');
   if (frame?.config.oneValue !== true) return null;
   const byProposer = listProposers(frame).map((node) => listNodeActions(frame, node));
   const inBar = byProposer.slice(0, PROPOSERS_IN_BAR).map((actions) => actions[0]!);
-  const commandCount = width === 'narrow' ? 0 : COMMANDS.length;
+  const commandCount = width === 'narrow' || isInLesson ? 0 : COMMANDS.length;
   const inMenu: MenuItem[] = [
     { command: 'propose' },
     ...byProposer.flat().filter((action) => !inBar.includes(action)),

@@ -48,10 +48,11 @@ function findContinuation({ config, nodes }: Frame, { id, role, status, promises
   );
 }
 
-/** Lists a proposer's actions, the most useful first. An attempt that a higher ballot has overtaken is better abandoned. */
+/** Lists a proposer's actions, the most useful first. An attempt is worth continuing if it waits, and has the highest ballot. */
 export function listProposerActions(frame: Frame, node: NodeViewModel): readonly ProposerAction[] {
   const [propose, continuation] = [proposeAction(frame, node), findContinuation(frame, node)];
   if (continuation === null) return [propose];
+  const isBusy = frame.flights.some(({ waits }) => waits === undefined) || frame.nodes.some(({ disk }) => disk.heldCount > 0);
   const isOvertaken = frame.nodes.some(({ promised }) => promised && node.ballot && compareBallots(promised, node.ballot) > 0);
-  return isOvertaken ? [propose, continuation] : [continuation, propose];
+  return isBusy || isOvertaken ? [propose, continuation] : [continuation, propose];
 }
