@@ -53,12 +53,14 @@ function BoardFields({ settings: { options, slots, frame } }: { readonly setting
           onChange={(boardOnly) => updateExportOptions({ boardOnly })}
         />
       )}
-      <ToggleSwitch
-        label={`Fixed ${slot} range`}
-        checked={range !== null}
-        sentence={`Every step shows the same columns of the log, at most ${MAX_SLIDE_SLOTS}.`}
-        onChange={(isOn) => setRange(isOn ? { first: last - DEFAULT_SLOTS + 1, last } : null)}
-      />
+      {!frame.config.oneValue && (
+        <ToggleSwitch
+          label={`Fixed ${slot} range`}
+          checked={range !== null}
+          sentence={`Every step shows the same columns of the log, at most ${MAX_SLIDE_SLOTS}.`}
+          onChange={(isOn) => setRange(isOn ? { first: last - DEFAULT_SLOTS + 1, last } : null)}
+        />
+      )}
       {range !== null && <SlotRangeFields range={range} limit={MAX_SLIDE_SLOTS} onChange={setRange} />}
     </div>
   );
