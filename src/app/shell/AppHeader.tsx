@@ -43,7 +43,7 @@ function Logo() {
         <line key={n} x1={RING[0]!.x} y1={RING[0]!.y} x2={x} y2={y} stroke="var(--line-strong)" strokeWidth="1.1" />
       ))}
       {RING.map(({ n, x, y }) => (
-        <circle key={n} cx={x} cy={y} r={n === 1 ? 3.3 : 2.4} fill={`var(--n${n})`} />
+        <circle key={n} cx={x} cy={y} r={n === 1 ? 3.3 : 2.4} fill={`var(--theme-n${n}, var(--n${n}))`} />
       ))}
     </svg>
   );

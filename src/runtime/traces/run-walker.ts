@@ -54,7 +54,9 @@ function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunC
     frame() {
       const { world, checks, violation } = moment;
       const frame = buildViewFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, describeLatestEvent(moment), { violation });
-      return { ...frame, nextAt: moment.nextAt(journal) };
+      // The usual picture of Paxos for one value includes the diagram, whose data is part of the board.
+      const board = world.config.oneValue && buildBoardFrame(moment, loadSteps().source, null, { view: 'both', stepIndex: 0 });
+      return { ...frame, ...(board && { board }), nextAt: moment.nextAt(journal) };
     },
     steps: (from, to) => loadSteps().index.between(from, Math.min(to, end), 'all'),
     board(view, stepIndex, log) {

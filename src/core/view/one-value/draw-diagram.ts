@@ -97,7 +97,7 @@ export function drawTail(
   const bend = text * 0.45;
   const outerX = x - Math.sign(lanes.get(message.to)! - x) * bend;
   const path = toPath({ x, y: sentY }, { x: outerX, y: sentY + bend }, { x: outerX, y: y - bend }, { x, y });
-  return pathShape(path, { stroke: messageColor(scene, message), width: text * 0.09, round: true });
+  return pathShape(path, { stroke: mixColors(messageColor(scene, message), 0.6, scene.colors.surface), width: text * 0.09, round: true });
 }
 
 function drawRow(scene: BoardScene, layout: DiagramLayout, row: HistoryRow, bottom: number, hasLabel: boolean): ImageShape[] {
@@ -152,7 +152,7 @@ export function drawOneValueDiagram(scene: BoardScene, area: BoardArea, isTrimme
     rowTops.set(i, bottom);
     bottom += heightOf(hasLabel);
     if (row.kind === 'message' && overtaking >= 0)
-      shapes.push(drawTail(scene, layout, row.message, rowTops.get(overtaking) ?? top, bottom - text * ARROW_INSET));
+      shapes.unshift(drawTail(scene, layout, row.message, rowTops.get(overtaking) ?? top, bottom - text * ARROW_INSET));
     shapes.push(...drawRow(scene, layout, row, bottom, hasLabel));
   }
   const height = isTrimmed ? bottom + text : area.height;

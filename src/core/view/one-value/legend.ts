@@ -12,11 +12,12 @@ import type { LogCellViewModel, NodeViewModel } from '../frame.ts';
 import { EMPTY_CELL, toBallotViewModel } from '../labels.ts';
 import { drawArrow, drawTail } from './draw-diagram.ts';
 import { drawOneValueNode } from './draw-nodes.ts';
+import { nodesWithRole } from '../../../consensus/index.ts';
 
 export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonly<Record<string, readonly Mark[]>> {
   const { frame, colors } = scene;
   const { width, height, text } = area;
-  const ballot = toBallotViewModel({ round: 1, node: 1 })!;
+  const ballot = toBallotViewModel({ round: 1, node: nodesWithRole(frame.config, 'proposer')[0] ?? 1 })!;
   const color = ballotColor(colors, ballot);
   const cell = { w: width, h: height, text, minText: text * 0.72, colors };
   const vote: LogCellViewModel = { ...EMPTY_CELL, state: 'voted', ballot, text: 'tea' };

@@ -12,6 +12,7 @@ import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
 import type { ExportImage } from './use-export-image.ts';
+import { isOneValueRun, useRunState } from '../../../ui/state/run-state.ts';
 
 export function PictureFields({ still, theme }: { readonly still: ExportImage; readonly theme: ImageTheme }) {
   const view = useExportState((s) => s.options.pictureView);
@@ -31,6 +32,7 @@ export function FigureFields({ still }: { readonly still: ExportImage }) {
   const { figureView: view, figureAs, figure } = useExportState((s) => s.options);
   const { chosen } = useProtocolTexts();
   const { slots, setSlots } = still;
+  const hasLog = !useRunState(isOneValueRun);
   const update = (change: Partial<typeof figure>): void => updateExportOptions({ figure: { ...figure, ...change } });
   return (
     <div className="export-figure">
@@ -54,7 +56,7 @@ export function FigureFields({ still }: { readonly still: ExportImage }) {
           disabled={figure.question}
           onChange={(caption) => update({ caption })}
         />
-        {(view === 'log' || view === 'both') && <SlotRangeFields range={slots} limit={MAX_FIGURE_SLOTS} onChange={setSlots} />}
+        {hasLog && (view === 'log' || view === 'both') && <SlotRangeFields range={slots} limit={MAX_FIGURE_SLOTS} onChange={setSlots} />}
       </div>
       <StillPreview still={still} className="export-figure-preview" />
     </div>
@@ -115,13 +117,14 @@ export const ExportThemeField = ({ theme }: { readonly theme: ImageTheme }) => (
 
 export function ThemeAndLogFields({ theme }: { readonly theme: ImageTheme }) {
   const log = useExportState((s) => s.options.log);
+  const views = useBoardViews().filter(({ value }) => value === 'both' || value === 'cluster');
   return (
     <div className="export-pair">
       <ExportThemeField theme={theme} />
       <Segmented
         label="Content of the picture"
         value={log ? 'both' : 'cluster'}
-        options={{ both: 'Cluster and log', cluster: 'Cluster' }}
+        options={views}
         onChange={(shown) => updateExportOptions({ log: shown === 'both' })}
       />
     </div>
