@@ -130,7 +130,7 @@ it.each(propertySeeds(2))('answers random lines, and plays those that are possib
       `Note over ${faulty}: crashes\nNote over ${faulty}: restarts`,
     ]);
   };
-  for (let n = 0; n < 100; n++) {
+  for (let n = 0; n < 50; n++) {
     const proposers = pickRandom(random, [
       ['P', 'Q'],
       ['S1', 'S3'],

@@ -72,10 +72,17 @@ function listAdditionLiterals({ optionalRequests, problem }: SymbolicRun): Liter
     .map(({ isAdded }) => isAdded);
 }
 
-/** Earlier history comes before the first line. Any other request arrives as late as it can, so that it disturbs the shown ones least. */
+/**
+ * A server receives its own request when it sends the other copies, and earlier history comes before the first line. Any other request
+ * arrives as late as it can, so that it disturbs the shown ones least.
+ */
 function listTimePreferences({ optionalRequests, problem }: SymbolicRun): Literal[] {
   const firstShown = problem.ballots.findIndex(({ proposer }) => problem.actors[proposer]!.isInferred !== true);
-  return optionalRequests.toReversed().flatMap(({ envelope, arrivals }) => (envelope.ballot < firstShown ? arrivals : arrivals.map(not)));
+  const own = optionalRequests.filter(({ envelope }) => envelope.from === envelope.to);
+  return [
+    ...own.flatMap(({ arrivals, arrivalsBeforeSend = arrivals.length }) => arrivals.slice(arrivalsBeforeSend)),
+    ...optionalRequests.toReversed().flatMap(({ envelope, arrivals }) => (envelope.ballot < firstShown ? arrivals : arrivals.map(not))),
+  ];
 }
 
 /** A proposer uses the promises that the text shows, and as few others as it can. If the text shows none, it uses all that it can. */

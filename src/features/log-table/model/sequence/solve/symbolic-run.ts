@@ -36,6 +36,8 @@ export interface OptionalRequest {
   isAdded: Literal;
   /** One literal for each time at which the request may arrive. */
   readonly arrivals: Literal[];
+  /** The number of `arrivals` before the text first sends this request to another acceptor. */
+  arrivalsBeforeSend?: number;
 }
 
 interface Attempt {
@@ -166,6 +168,9 @@ export class SymbolicRun {
   private executeMessage({ kind, envelope, message, line }: MessageStatement): void {
     if (kind === 'send') this.requireSendable(envelope, message);
     if (kind === 'send' && isReply(envelope)) return;
+    for (const request of this.optionalRequests)
+      if (request.envelope.type === envelope.type && request.envelope.ballot === envelope.ballot)
+        request.arrivalsBeforeSend ??= request.arrivals.length;
     const isDelivery = kind === 'deliver';
     if (isDelivery) this.delivered.add(keyOf(envelope));
     if (isDelivery && envelope.type === 'Decided') this.informed.add(envelope.to);
