@@ -3,7 +3,7 @@ import { expect, test } from '../new-user.ts';
 
 test('the guide’s table and its rows of messages are pasted, answered and played', async ({ lab, page }) => {
   const guide = await readFile(new URL('../../docs/guide/tables.md', import.meta.url), 'utf8');
-  const [table, messages] = [...guide.matchAll(/```\n([^`]+)```/g)].map((match) => match[1]!);
+  const [table, , messages] = [...guide.matchAll(/```\n([^`]+)```/g)].map((match) => match[1]!);
   const dialog = page.getByRole('dialog', { name: 'Table of logs' });
   const openDialog = (): Promise<void> => lab.choose('Scenarios', 'Start from a table of logs');
   const paste = async (text: string): Promise<void> => {

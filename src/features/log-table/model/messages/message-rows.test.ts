@@ -119,6 +119,7 @@ it.each([
   ['S1: p1 a1A\nS2: p1 ~~a1A~~', 'Line 2'],
   ['S1 & p1 & \\multirow{2}{*}{a1A} \\\\\nS2 & p1 & \\\\', 'in a merged cell'],
   ['S1: p1 a1 (foo)', 'found “(foo)”'],
+  ['Firstofthenodes p1 a1A\nSecondofthenodes p1 a1A', 'an acceptor’s name'],
   ['S1: p1 a1 dog', 'as in a1:dog'],
   ['S1: p1 crash p2', 'found “p2” after a crash'],
   ['S1: p1 p2.1', 'every ballot in the same form as 1'],
