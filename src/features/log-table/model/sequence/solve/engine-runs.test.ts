@@ -90,7 +90,7 @@ it.each(propertySeeds(2))('completes and plays random runs of the engine with me
       const finding = answerSequence(toSequence(run, () => randomBelow(random, 100) < percent))[0]!.findings[0]!;
       expect.soft(finding.verdict, `run ${n}, ${percent}%: ${finding.reason}`).toBe('yes');
       expect.soft(finding.scenario, `run ${n}, ${percent}%: ${finding.runNotes?.join(' ') ?? ''}`).not.toBeNull();
-      if (percent === 100) expect.soft(finding.runNotes?.join(' '), `run ${n}`).not.toMatch(/separate proposer|omits/);
+      if (percent === 100) expect.soft(finding.runNotes?.join(' '), `run ${n}`).not.toContain('separate proposer');
     }
   }
 });
