@@ -39,6 +39,6 @@ test('the guide’s table and its rows of messages are pasted, answered and play
     await dialog.getByRole('button', { name: 'Play the messages' }).click();
     await expect(dialog).toBeHidden();
     await page.keyboard.press('End');
-    await expect(lab.headline()).toHaveText('P3 learns that A in slot 1 is chosen.');
+    await expect(lab.headline()).toHaveText('P3 learns that A is chosen.');
   });
 });
