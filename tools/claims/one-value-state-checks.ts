@@ -2,7 +2,7 @@
 import { ONE_VALUE_SLOT } from '../../src/consensus/index.ts';
 import type { OneValueStateClaims } from '../../src/core/claims/one-value-claims.ts';
 import { voteInRecord } from './choices.ts';
-import { ensure, ensureEqual, ensureSameSet, isEqual, range } from './ensure.ts';
+import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
 import { diskRowsOf, isAbove, isAlive, quorumSizeOf, termBallot, voteOf } from './nodes.ts';
 import { countedReplies, decisionOf, firstChoiceOf, neededBy, pickVote, proposedEntryOf, wantedBy } from './one-value-facts.ts';
 import type { Checks, Scene } from './scene.ts';
@@ -21,6 +21,15 @@ export const ONE_VALUE_STATE_CHECKS: Checks<keyof OneValueStateClaims> = {
   'value-outcome'(claim, scene) {
     scene.ensureSupport(claim);
     ensureEqual(claim.chosen, pickVote(firstChoiceOf(scene)), 'chosen value');
+  },
+  'conflicting-choice'(claim, scene) {
+    const { ballot, entry, first, voters } = claim;
+    scene.ensureSupport(claim);
+    ensure(isEqual(first, firstChoiceOf(scene)?.entry) && !isEqual(first, entry), 'that other value was not chosen first');
+    const proposal = scene.run.choices.find({ slot: ONE_VALUE_SLOT, ballot, entry });
+    ensureList(voters, 'voters');
+    for (const id of voters) ensure((proposal?.syncedIn.get(id) ?? Infinity) < scene.count, `n${id} has not synced the vote`);
+    ensure(voters.length >= quorumSizeOf(scene.config, scene.config.nodes, 'proposal'), 'the voters are no quorum');
   },
   'vote-count'(claim, scene) {
     scene.ensureSupport(claim);

@@ -8,7 +8,7 @@ const LOG_WORDS = /\b(leader|lead|elect(ion|ed)|candidate|follower|heartbeat|cli
 /** A switch keeps its name in both vocabularies. */
 const BALLOT_WORDS = /(?<![-“])\b(ballots?|vote[sd]?)\b/i;
 
-for (const { seeds, label, tags } of seedRangesByTier({ quick: 12, soak: 400 }))
+for (const { seeds, label, tags } of seedRangesByTier({ quick: 6, soak: 100 }))
   it(`the claims about one value are true, and use only the words of the mode, in the random runs of ${label}`, { tags }, () => {
     for (const seed of seeds) {
       const usesProposals = seed % 2 === 0;

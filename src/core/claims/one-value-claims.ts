@@ -71,6 +71,8 @@ export interface OneValueStateClaims {
   roles: { acceptors: readonly NodeId[]; proposers: readonly NodeId[]; learners: readonly NodeId[] };
   /** The first chosen value, and the ballot that chose it. */
   'value-outcome': { chosen: Vote | null };
+  /** These acceptors, a quorum, have synced this vote, although `first` is another value and was chosen first. */
+  'conflicting-choice': Vote & { voters: readonly NodeId[]; first: Entry };
   /** Nothing is chosen. Exactly these acceptors have this vote on disk or in their write cache, and a quorum is `needed` of them. */
   'vote-count': Vote & { nodes: readonly NodeId[]; needed: number };
   /** The decisions of all nodes that are up or paused. `isChosen` if that value is the first chosen one. */

@@ -13,6 +13,7 @@ import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld, InputJournalEntry, SimulationInput } from '../sim/types.ts';
 import { validateInput } from '../sim/validate-input.ts';
 import { Replay, type FailingRun, type RunStart } from './shrink.ts';
+import { configuredQuorumSize } from '../sim/quorums.ts';
 
 const MAX_MOVES = 8;
 /** For proposers that want no value yet. */
@@ -55,9 +56,11 @@ export class DisagreementAttempt {
     const { world, stream } = this;
     if (world.config.byHand) this.apply({ kind: 'set', field: 'byHand', value: false });
     // The messages of an automatic attempt go to all acceptors, and a decision that all of them hold is hard to lose.
-    const [missed] = world.flights().filter(() => randomBelow(stream, 2) === 0);
-    if (missed !== undefined) this.apply({ kind: 'drop', flight: missed.id });
-    if (randomBelow(stream, 2) === 0) this.runOneRoundTrip();
+    const reached = this.pickAcceptors();
+    for (const { id, to } of world.flights())
+      if (to <= world.config.nodes && !reached.includes(to)) this.apply({ kind: 'drop', flight: id });
+    if (randomBelow(stream, 2) === 0) this.injectFault();
+    if (randomBelow(stream, 4) > 0) this.runOneRoundTrip();
     const proposers = nodesWithRole(world.config, 'proposer');
     const initiators = proposers.length > 1 ? proposers : [...proposers, ...nodesWithRole(world.config, 'acceptor')];
     for (let moves = 0; moves < MAX_MOVES && this.isActive(); moves++) {
@@ -69,8 +72,7 @@ export class DisagreementAttempt {
 
   private advanceProposer(id: NodeId): void {
     const { world, stream } = this;
-    const to = nodesWithRole(world.config, 'acceptor').filter(() => randomBelow(stream, 3) > 0);
-    if (to.length === 0) return;
+    const to = this.pickAcceptors();
     const reader = nodeStateReaderOf(world);
     const wanted = reader.wanted?.(world.node(id).node);
     // A node learns no second value while it remembers the first.
@@ -85,12 +87,21 @@ export class DisagreementAttempt {
     this.apply({ kind: 'send', node: id, message: 'Accept', to });
   }
 
+  /** Returns a smallest quorum, or sometimes one acceptor fewer. */
+  private pickAcceptors(): NodeId[] {
+    const { world, stream } = this;
+    const size = Math.max(1, configuredQuorumSize(world.config, 'phase1') - (randomBelow(stream, 4) === 0 ? 1 : 0));
+    const acceptors = [...nodesWithRole(world.config, 'acceptor')];
+    while (acceptors.length > size) acceptors.splice(randomBelow(stream, acceptors.length), 1);
+    return acceptors;
+  }
+
   private injectFault(): void {
-    const node = pickRandom(this.stream, this.world.nodes).id;
+    const node = pickRandom(this.stream, nodesWithRole(this.world.config, 'acceptor'));
     const fault = pickRandom(this.stream, ['crash', 'crash-in-write', 'fail-sync', 'lose-disk'] as const);
     if (fault === 'crash-in-write') this.crashingNode = node;
     else if (fault === 'fail-sync') this.apply({ kind: fault, node });
-    else this.crashAndRestart(node, fault === 'lose-disk');
+    else this.crashAndRestart(node, fault === 'lose-disk' && this.world.config.switches.includes('amnesia'));
   }
 
   private crashAndRestart(node: NodeId, losesDisk: boolean): void {

@@ -67,6 +67,11 @@ it('shows the delay of a whole broadcast as one step', () => {
   ]);
 });
 
+it('says when a broken rule lets a second value be chosen, and again in the summary', () => {
+  const steps = stepsOf(['one-phase']).filter(({ headline }) => display(headline) === 'Both tea and milk are chosen.');
+  expect(steps.map(({ kind }) => kind)).toEqual(['conflicting-choice', 'summary']);
+});
+
 it('has a caption for each message that is delivered by hand, and no summary while others wait', () => {
   const lines = ['cluster 3 one-value=yes proposers=1 by-hand=yes', 'propose n4 tea', 'run 5ms'];
   const clicks = ['Prepare n4 -> n1', 'Promise n1 -> n4', 'Prepare n4 -> n2', 'Prepare n4 -> n3', 'Promise n2 -> n4', 'Promise n3 -> n4'];

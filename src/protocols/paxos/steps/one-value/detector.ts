@@ -28,7 +28,7 @@ import {
   draftProposal,
   draftTimeout,
 } from './protocol-drafts.ts';
-import { claimDecisions, claimHeldMessages, claimNow, claimOutcome, type RunState } from './state-claims.ts';
+import { claimDecisions, claimHeldMessages, claimNow, claimFinalOutcome, type RunState } from './state-claims.ts';
 
 interface AddedStep {
   readonly draft: Draft;
@@ -54,6 +54,8 @@ export class OneValueDetector implements Detector {
   /** The last step, if it is a detail. */
   private lastDetail: AddedStep | null = null;
   private episode = 'Attempts';
+  /** The episode of the latest attempt, which resumes after that of a fault. */
+  private attemptEpisode = this.episode;
 
   constructor(moment: Moment, journal: readonly InputJournalEntry[]) {
     const world = asPaxosWorld(moment.world);
@@ -113,7 +115,7 @@ export class OneValueDetector implements Detector {
     const summary = claimNow(run, 'summary', { leader: null, ...(endsChapter && { endsChapter }) });
     const wentOn: Claims =
       violation === null ? [] : [{ kind: 'went-on', invariant: violation.invariant, slot: violation.slot, events: [violation.event] }];
-    return [summary, claimOutcome(run), ...claimDecisions(run), ...wentOn, ...claimHeldMessages(run)];
+    return [summary, claimFinalOutcome(run), ...claimDecisions(run), ...wentOn, ...claimHeldMessages(run)];
   }
 
   private recordCandidacies(): void {
@@ -149,6 +151,7 @@ export class OneValueDetector implements Detector {
     const added = { draft, isManual, step: this.makeStep([...draft.actions, ...(draft.state ?? [])]) };
     this.steps.push(added.step);
     this.episode = added.step.episode;
+    if (draft.actions.some(({ kind }) => kind === 'attempt' || kind === 'value-selected')) this.attemptEpisode = this.episode;
     if (draft.isDetail === true) this.lastDetail = added;
     else this.lastMain = added;
     this.recordAttempt(added);
@@ -195,6 +198,10 @@ export class OneValueDetector implements Detector {
         return `n${headline.node} prepares`;
       case 'value-selected':
         return `n${headline.node} proposes`;
+      case 'promises-made':
+      case 'requests-rejected':
+      case 'votes-cast':
+        return this.attemptEpisode;
       case 'decision-learned':
         return 'Decision';
       default:

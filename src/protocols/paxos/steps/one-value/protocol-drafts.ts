@@ -27,11 +27,14 @@ import {
   claimProgress,
   claimUnreachableQuorum,
   countedVotersOf,
+  findConflictingChoices,
   isChosenValue,
   listDecisions,
   toOptionalVote,
   toVote,
 } from './state-claims.ts';
+import { diskRowsBetween } from '../../../../core/sim/disk.ts';
+import { configuredQuorumSize } from '../../../../core/sim/quorums.ts';
 
 const findNote = <K extends PaxosDecisionKind>({ record }: EventContext, kind: K): PaxosDecisionOfKind<K> | undefined =>
   record.notes.find((note): note is PaxosDecisionOfKind<K> => note.kind === kind);
@@ -168,8 +171,9 @@ function draftRoutineDelivery(c: EventContext, flight: Flight<MultiPaxos>): Draf
   }
   if (c.delivery === undefined || c.record.worldNotes.some(({ kind }) => kind === 'busy')) return [];
   const why = findNote(c, 'ignore')?.why;
-  const reason =
-    c.world.node(flight.to).status === 'paused' ? 'queued' : why === 'stale' || why === 'damaged' || why === 'directed' ? why : 'repeated';
+  const { status } = c.world.node(flight.to);
+  const reasonIfUp = why === 'stale' || why === 'directed' ? why : 'repeated';
+  const reason = status === 'paused' ? 'queued' : status === 'damaged' ? status : reasonIfUp;
   return [{ actions: [claimNow(c, 'message-unused', { message, reason })], isDetail }];
 }
 
@@ -179,9 +183,23 @@ export function draftLoss(c: EventContext, flight: Flight<MultiPaxos>, why: Loss
   return [{ actions: [lost], state: claimProgressOf(c, flight.message), group: groupOfMessage(flight) }];
 }
 
+/** Explains a sync that completes a quorum for another value than the chosen one. */
+function draftConflictingChoice(c: EventContext): Draft[] {
+  const { happening } = c.record;
+  if (happening.kind !== 'sync') return [];
+  const { disk } = c.world.node(happening.node);
+  const synced = diskRowsBetween(disk, disk.durable - happening.rows, disk.durable);
+  const ballots = synced.flatMap(({ record }) => (record.type === 'vote' && !isChosenValue(c, record.entry) ? record.ballot : []));
+  if (ballots.length === 0) return [];
+  const needed = configuredQuorumSize(c.world.config, 'phase2');
+  return findConflictingChoices(c)
+    .filter(({ ballot, voters }) => voters.length === needed && ballots.some((other) => sameBallot(other, ballot)))
+    .map((choice) => ({ actions: [claimNow(c, 'conflicting-choice', choice)] }));
+}
+
 export function draftChoice(c: EventContext): Draft[] {
   const chosen = c.checks.chosen(ONE_VALUE_SLOT) as ChosenEntry | undefined;
-  if (chosen?.event !== c.record.number) return [];
+  if (chosen?.event !== c.record.number) return draftConflictingChoice(c);
   const fields = { ...toVote(chosen), voters: nodesInBitmask(chosen.voters), acceptors: c.world.config.nodes };
   return [{ actions: [claimNow(c, 'value-chosen', fields)], state: claimDecisions(c) }];
 }

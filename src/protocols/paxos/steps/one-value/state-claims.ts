@@ -56,8 +56,31 @@ export const countedVotersOf = ({ settings, oneValue }: PaxosNode, ballot: Ballo
 
 export const claimOutcome = (run: RunState): Claim => claimNow(run, 'value-outcome', { chosen: chosenVoteOf(run) });
 
-function hasWrittenVote({ disk }: SimNode<MultiPaxos>, { ballot, entry }: Vote): boolean {
+/** Finds the values other than the first chosen one for which a quorum of disks has synced votes in one ballot. */
+export function findConflictingChoices(run: RunState): ClaimFields['conflicting-choice'][] {
+  const first = chosenVoteOf(run)?.entry;
+  if (first === undefined) return [];
+  const votes = acceptorsOf(run).flatMap(({ id, disk }) =>
+    [...newestRecords(disk, disk.durable)].flatMap((record) =>
+      record.type === 'vote' && !sameEntry(record.entry, first) ? { ...toVote(record), id } : [],
+    ),
+  );
+  return [...groupBy(votes, ({ ballot, entry }) => `${formatBallot(ballot)} ${valueOfEntry(entry)}`).values()]
+    .map((group) => ({ ...toVote(group[0]!), first, voters: [...new Set(group.map(({ id }) => id))] }))
+    .filter(({ voters }) => voters.length >= configuredQuorumSize(run.world.config, 'phase2'));
+}
+
+/** Like `claimOutcome`, but reads the whole disks, to report a second chosen value. */
+export function claimFinalOutcome(run: RunState): Claim {
+  const [conflict] = findConflictingChoices(run);
+  return conflict === undefined ? claimOutcome(run) : claimNow(run, 'conflicting-choice', conflict);
+}
+
+function hasWrittenVote({ disk, node }: SimNode<MultiPaxos>, { ballot, entry }: Vote): boolean {
+  const { broken } = node.settings;
+  const isInBallotOrder = !broken.has('ignore-promise') && !broken.has('vote-keeps-promise');
   for (const record of newestRecords(disk)) {
+    if (isInBallotOrder && 'ballot' in record && compareBallots(record.ballot, ballot) < 0) return false;
     if (record.type === 'vote' && sameBallot(record.ballot, ballot) && sameEntry(record.entry, entry)) return true;
   }
   return false;

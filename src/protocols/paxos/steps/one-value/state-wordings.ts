@@ -28,6 +28,14 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
         ? 'Nothing is chosen yet.'
         : `${nameEntry(chosen.entry)} was chosen${t.hidesBallots ? '' : ` ${inBallot(chosen.ballot, t)}`}.`,
   }),
+  'conflicting-choice': ({ first, voters, ...vote }, t) => ({
+    label: 'Two values',
+    text: [
+      `Both ${nameEntry(first)} and ${nameEntry(vote.entry)} are chosen.`,
+      `${formatNodeNames(voters)}, a quorum, ${agree(voters, 'has', 'have')} ${phrase('voted for')} ${nameVote(vote, t)}, although ${nameEntry(first)} was chosen first.`,
+    ],
+    nodes: voters,
+  }),
   'vote-count'({ nodes, needed, ...vote }, t) {
     if (nodes.length >= needed)
       return {

@@ -16,6 +16,7 @@ import {
   acceptorsOf,
   chosenVoteOf,
   claimDecisions,
+  claimFinalOutcome,
   claimHeldMessages,
   claimNow,
   claimOutcome,
@@ -112,7 +113,7 @@ function explainOutcome(inquiry: Inquiry, run: RunState): Findings {
   const chosen = chosenVoteOf(run);
   if (chosen !== null)
     return {
-      claims: [claimOutcome(run), ...claimDecisions(run)],
+      claims: [claimFinalOutcome(run), ...claimDecisions(run)],
       causes: findCauses(inquiry, [selectionOf(chosen), (c) => c.kind === 'value-chosen']),
     };
   const votes = acceptorsOf(run).flatMap((acceptor) => readAcceptor(acceptor).vote ?? []);
