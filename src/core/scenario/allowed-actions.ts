@@ -17,6 +17,16 @@ export const ACTION_GROUPS = {
 } as const;
 type ActionGroup = keyof typeof ACTION_GROUPS;
 
+const { crashes, partitions, messages, disks, rules } = ACTION_GROUPS;
+export const ONE_VALUE_ACTION_GROUPS: Readonly<Record<string, string>> = {
+  commands: 'propose values',
+  crashes,
+  partitions,
+  messages,
+  disks,
+  rules,
+};
+
 /** The settings that can change during a run, by their word. */
 export const LIVE_SETTINGS: ReadonlyMap<string, ConfigFieldName> = new Map(
   CONFIG_FIELD_NAMES.filter((name) => CONFIG_FIELDS[name].live).map((name) => [CONFIG_FIELDS[name].option ?? name, name]),
@@ -86,8 +96,10 @@ export function describeAllowWord(word: string): string {
   return field === undefined ? ACTION_GROUPS[word as ActionGroup] : `change the setting “${CONFIG_FIELDS[field].label}”`;
 }
 
-export function describeAllowed(allowed: readonly string[]): string {
-  const actions = allowed.filter((word) => !LIVE_SETTINGS.has(word)).map(describeAllowWord);
+export function describeAllowed(allowed: readonly string[], isOneValue = false): string {
+  const actions = allowed
+    .filter((word) => !LIVE_SETTINGS.has(word))
+    .flatMap((word) => (isOneValue ? (ONE_VALUE_ACTION_GROUPS[word] ?? []) : describeAllowWord(word)));
   const settings = allowed.flatMap((word) => LIVE_SETTINGS.get(word) ?? []).map((field) => `“${CONFIG_FIELDS[field].label}”`);
   const actionText = actions.length === 0 ? 'No action on the cluster is allowed.' : `Allowed actions: ${actions.join('; ')}.`;
   return `${actionText} All settings are locked${settings.length === 0 ? '' : `, except ${formatWordList(settings)}`}.`;

@@ -56,7 +56,9 @@ export function FigureFields({ still }: { readonly still: ExportImage }) {
           disabled={figure.question}
           onChange={(caption) => update({ caption })}
         />
-        {hasLog && (view === 'log' || view === 'both') && <SlotRangeFields range={slots} limit={MAX_FIGURE_SLOTS} onChange={setSlots} />}
+        {hasLog && !isOneValueRun() && (view === 'log' || view === 'both') && (
+          <SlotRangeFields range={slots} limit={MAX_FIGURE_SLOTS} onChange={setSlots} />
+        )}
       </div>
       <StillPreview still={still} className="export-figure-preview" />
     </div>

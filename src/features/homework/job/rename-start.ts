@@ -81,6 +81,8 @@ function renameInputNodes(order: NodeOrder, input: SimulationInput): SimulationI
   const rename = (id: Address): Address => renameNode(order, id);
   if (input.kind === 'partition') return { ...input, groups: input.groups.map((group) => group.map(rename)) };
   if (input.kind === 'reconfigure') return { ...input, members: input.members.map(rename) };
+  if ((input.kind === 'propose' || input.kind === 'send') && input.to !== undefined)
+    return { ...input, node: rename(input.node), to: input.to.map(rename) };
   if ('node' in input) return { ...input, node: rename(input.node) };
   const renamed = 'from' in input ? { ...input, from: rename(input.from) } : input;
   return 'to' in renamed && renamed.to !== undefined ? { ...renamed, to: rename(renamed.to) } : renamed;

@@ -78,7 +78,8 @@ const listGoalCommands = ({ goals }: GradableAssignment): readonly string[] =>
 const keyOf = (command: string): string => command.split('=')[0]!;
 
 function listRenamedKeys(assignment: GradableAssignment, start: ChallengeStart): ReadonlySet<string> {
-  if (!hasRenamableDisks(start)) return new Set();
+  // The texts of Paxos for one value name a value `v=5` as just `5`.
+  if (!hasRenamableDisks(start) || start.header.config.oneValue) return new Set();
   const keys = new Set([...listStartOperations(start).map(({ key }) => key), ...listGoalCommands(assignment).map(keyOf)]);
   for (const key of listSimulatedKeys(start)) keys.delete(key);
   // A text can name a table's value `v=5` as just `5`, which cannot be recognized as a value.

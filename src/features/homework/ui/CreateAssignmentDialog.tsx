@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { capitalize, errorMessageOf, formatTime, formatWordList, notate, pluralize, verbatim } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import { ACTION_GROUPS, LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
+import { ACTION_GROUPS, LIVE_SETTINGS, ONE_VALUE_ACTION_GROUPS } from '../../../core/scenario/allowed-actions.ts';
 import { STUDENT_ID_NAMES, withDefaultNodeNames } from '../../../core/scenario/assignment.ts';
 import { findGoalWarnings } from '../../../core/scenario/warnings.ts';
 import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
@@ -154,9 +154,6 @@ function StartOver() {
     </div>
   );
 }
-
-const { crashes, partitions, messages, disks, rules } = ACTION_GROUPS;
-const ONE_VALUE_ACTION_GROUPS = { commands: 'propose values', crashes, partitions, messages, disks, rules };
 
 function AllowedActions({ allowed }: Pick<AssignmentDraft, 'allowed'>) {
   const toggle = (word: string): void =>
@@ -330,7 +327,7 @@ function describeBlindCheck(check: CheckResult<BlindCheck>, isWarmUp: boolean): 
   if (check === null) return 'Trying blind strategies…';
   if (typeof check === 'string') return `The blind strategies could not be tried: ${check}`;
   if (check.passedBy === null)
-    return 'No blind strategy (only playing, restarting nodes, starting elections or changing an allowed setting) passes. Use Preview to try the assignment.';
+    return `No blind strategy (only playing, restarting nodes${isOneValueRun() ? '' : ', starting elections'} or changing an allowed setting) passes. Use Preview to try the assignment.`;
   return `Students can pass without understanding: ${check.passedBy}.${isWarmUp ? '' : ' Make a goal stricter, allow less, or mark the assignment as a warm-up.'}`;
 }
 
