@@ -24,8 +24,8 @@ export function listDiagramRows(scene: BoardScene): HistoryRow[] {
 }
 
 /** Returns a label such as `Accept 3: tea`. A Promise without a vote has only its ballot. */
-export function labelMessage({ frame, hidesBallots = false }: BoardScene, { name, ballot, detail }: StepMessage): string {
-  const title = hidesBallots || ballot === null ? name : `${name} ${ballot.text}`;
+export function labelMessage({ frame, hidesBallots = false }: BoardScene, { name, ballot, detail, from, to }: StepMessage): string {
+  const title = [from === to && 'own', name, !hidesBallots && ballot?.text].filter(Boolean).join(' ');
   const details = detail?.kind === 'votes' ? [] : listWordings(detail, termsOf(frame.config), { ballots: hidesBallots })[0]!;
   return [title, ...details].join(': ');
 }
@@ -54,7 +54,7 @@ export function findOvertakingRow(rows: readonly HistoryRow[], index: number): n
   const sender = row.message.from;
   const changesSender = (other: HistoryRow): boolean =>
     other.kind === 'message'
-      ? other.message.to === sender && other.message.fate === 'arrived'
+      ? other.message.to === sender && other.message.from !== sender && other.message.fate === 'arrived'
       : other.kind === 'crash' && other.node === sender;
   return rows.slice(0, index).findIndex((other) => other.event > row.sentBy && changesSender(other));
 }
