@@ -1,6 +1,5 @@
 import { currentNotation } from '../../base/index.ts';
-import type { Operation } from '../../consensus/index.ts';
-import { BARE_VALUE_KEY } from '../syntax/token-reader.ts';
+import { type Operation, BARE_VALUE_KEY } from '../../consensus/index.ts';
 
 const KEYS = ['x', 'y', 'z'];
 const PLAIN_VALUES = ['add', 'cmp', 'ret', 'mov', 'jmp', 'sub', 'div', 'shl'];

@@ -219,8 +219,6 @@ export function readPartsPerMillion(word: string): number | null {
 
 const EXPECTED_OPERATION = 'a command: x=4, x? (get), del x, x=4 if v2, x=4 if absent';
 
-export { BARE_VALUE_KEY };
-
 /** Words that can follow a missing command, so that they are never read as a plain value. */
 const NOT_A_PLAIN_VALUE = /^(to|from|by|and|or|within|get|del|delete|no-?op)$|[=?×]|.{41}/;
 

@@ -1,7 +1,16 @@
 // Converts between the values and ballots of a table and their text. Textbooks write a value as one word, such as `x`. A run stores that
 // value as the command `v=x`.
-import { NO_BALLOT, spellEntry, spellOperation, NOOP, type Ballot, type Entry, type Operation } from '../../consensus/index.ts';
-import { NO_OP_KEYWORD, readOperation, TokenReader, tryParse, BARE_VALUE_KEY } from '../syntax/token-reader.ts';
+import {
+  NO_BALLOT,
+  spellEntry,
+  spellOperation,
+  NOOP,
+  type Ballot,
+  type Entry,
+  type Operation,
+  BARE_VALUE_KEY,
+} from '../../consensus/index.ts';
+import { NO_OP_KEYWORD, readOperation, TokenReader, tryParse } from '../syntax/token-reader.ts';
 import type { TableEntry } from './log-table.ts';
 
 const BARE_VALUE = /^[^\s=]{0,39}[^\s=,]$/;

@@ -1,10 +1,10 @@
 // The captions that both protocols use.
 import { nameEntries, nameOperation } from '../../claims/parts.ts';
-import { BARE_VALUE_KEY } from '../../syntax/token-reader.ts';
 import { caption, hasClaim, type Caption, type CaptionContext } from './caption.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { WriteComparison } from './slow-write.ts';
 import { articleAOr, verbatim } from '../../../base/index.ts';
+import { BARE_VALUE_KEY } from '../../../consensus/index.ts';
 
 export const START = caption(
   'start',

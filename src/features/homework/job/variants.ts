@@ -10,10 +10,9 @@ import { ANNOTATION_LIMITS, makeRunAnnotations } from '../../../core/history/run
 import { printAssignment } from '../../../core/scenario/assignment.ts';
 import { listClientKeys } from '../../../core/sim/clients.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
-import { BARE_VALUE_KEY } from '../../../core/syntax/token-reader.ts';
 import { writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests } from '../../../core/trace/truncate-run.ts';
-import { spellOperation } from '../../../consensus/index.ts';
+import { spellOperation, BARE_VALUE_KEY } from '../../../consensus/index.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readChallengeStartState, type ChallengeStart } from '../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';

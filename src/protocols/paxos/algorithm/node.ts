@@ -99,7 +99,7 @@ export interface OneValueState {
   /** Whether the current attempt sends messages only on request (rule V5). */
   isDirected: boolean;
   /** For each ballot, a bitmask of the acceptors whose votes the node has counted. Immutable. */
-  votesSeen: Readonly<Record<string, number>>;
+  votesSeen: ReadonlyMap<string, number>;
   /** The chosen value, and a ballot that has chosen it (rule V3). */
   decision: Vote | null;
 }

@@ -55,7 +55,7 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
     holders: new Map(),
     followerLease: { until: 0, upTo: 0, ballot: NO_BALLOT },
     reads: [],
-    ...(settings.oneValue && { oneValue: { wanted: null, isDirected: false, votesSeen: {}, decision: null } }),
+    ...(settings.oneValue && { oneValue: { wanted: null, isDirected: false, votesSeen: new Map(), decision: null } }),
   };
   if (recovered.checkpoint !== null) restoreCheckpoint(node, recovered.checkpoint);
   if (settings.broken.has('forget-vote-ballot')) forgetVoteBallots(node);

@@ -17,7 +17,8 @@ const oneValue = getCourseLesson('one-value');
 
 const wantedValue = ({ world }: LessonStopState, node: number): string | null => valueOfEntry(world.node(node).node.oneValue!.wanted!);
 const countedPromises = ({ world }: LessonStopState): number[] => [...world.node(1).node.candidacy!.promises.keys()];
-const countedVotes = ({ world }: LessonStopState): number => countMembersInMask([1, 2, 3], world.node(1).node.oneValue!.votesSeen['1.n1']!);
+const countedVotes = ({ world }: LessonStopState): number =>
+  countMembersInMask([1, 2, 3], world.node(1).node.oneValue!.votesSeen.get('1.n1')!);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   roles: {

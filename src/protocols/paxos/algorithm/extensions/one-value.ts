@@ -85,7 +85,7 @@ function onProposeRequest(node: OneValueNode, input: Extract<ProposerInput, { ki
 }
 
 function startAttempt(node: OneValueNode, why: 'asked' | 'retry', acceptors: readonly NodeId[], out: PaxosNodeEffect[]): void {
-  node.oneValue.votesSeen = {};
+  node.oneValue.votesSeen = new Map();
   prepareBallot(node, why, acceptors, out);
   if (usesTimers(node)) setCandidacyTimer(node, out);
 }
@@ -127,9 +127,9 @@ function countVote(node: OneValueNode, from: NodeId, m: Accepted, out: PaxosNode
   const entry = m.entry ?? (sameBallot(ballot, node.ballot) ? proposedEntry(node) : undefined);
   if (entry === undefined) return reportIgnoredMessage(m.type, 'stale', out);
   const key = formatBallot(ballot);
-  const voters = (oneValue.votesSeen[key] ?? 0) | nodeBit(from);
-  if (voters === oneValue.votesSeen[key]) return reportIgnoredMessage(m.type, 'repeated', out);
-  oneValue.votesSeen = { ...oneValue.votesSeen, [key]: voters };
+  const voters = (oneValue.votesSeen.get(key) ?? 0) | nodeBit(from);
+  if (voters === oneValue.votesSeen.get(key)) return reportIgnoredMessage(m.type, 'repeated', out);
+  oneValue.votesSeen = new Map(oneValue.votesSeen).set(key, voters);
   const count = countMembersInMask(settings.members, voters);
   const needed = requiredVotes(node, settings, 'phase2');
   out.push({ kind: 'count', slot: SLOT, ballot, by: from, count, needed });

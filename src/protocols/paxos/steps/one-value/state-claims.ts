@@ -52,7 +52,7 @@ export function isChosenValue(run: RunState, entry: Entry): boolean {
 }
 
 export const countedVotersOf = ({ settings, oneValue }: PaxosNode, ballot: Ballot): NodeId[] =>
-  settings.members.filter((id) => ((oneValue!.votesSeen[formatBallot(ballot)] ?? 0) & nodeBit(id)) !== 0);
+  settings.members.filter((id) => ((oneValue!.votesSeen.get(formatBallot(ballot)) ?? 0) & nodeBit(id)) !== 0);
 
 export const claimOutcome = (run: RunState): Claim => claimNow(run, 'value-outcome', { chosen: chosenVoteOf(run) });
 
