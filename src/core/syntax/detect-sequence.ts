@@ -13,8 +13,9 @@ const MESSAGE_LINES = [
   String.raw`^\w+ ?-+ ?prepare[^>]{0,30}-> ?[\w, ]+$`,
   String.raw`^(?:\d+[.)] )?\w+ sends prepare ?\(.{1,20}\) to \w`,
 ].map((source) => new RegExp(source, 'iu'));
-/** A lesson may show a diagram, and a remark below rows of messages may quote a message. */
-const OTHER_FORMAT_LINE = /^(?:(?:```|~~~)+ ?scenario|cluster \d|[-*] \[[ x]\] |\w+: p\d[\d.]*(?: [pa]\d|$))/;
+/** A lesson may show a diagram, and a scenario or a remark below rows of messages may quote a message. */
+const OTHER_FORMAT_LINE =
+  /^(?:(?:```|~~~)+ ?scenario|(?:cluster|about|try|run|holds|engine) \w|[-*] \[[ x]\] |\w+: p\d[\d.]*(?: [pa]\d|$))/;
 
 /** True for a Mermaid sequence diagram, also within Markdown, and for lines such as `P1 -> A2: Prepare(3)`. */
 export function looksLikeSequence(text: string): boolean {

@@ -180,6 +180,8 @@ export class OneValueMermaidWriter implements ExportWriter {
   }
 
   private depart(from: NodeId, to: NodeId, type: string, label: string): SentMessage {
+    // One fsync can release the Prepares of two attempts. The diagram must show that they were sent in order.
+    if (type === 'Prepare') this.markOutdated(from, (other) => other.type === 'Prepare' && other.label !== label);
     const message: SentMessage = { from, to, type, label, departure: this.addLine(''), isOutdated: false, arrows: [], isRetracted: false };
     this.undrawn.add(message);
     return message;
@@ -212,15 +214,9 @@ export class OneValueMermaidWriter implements ExportWriter {
     for (const message of this.undrawn) if (message.from === sender && test(message)) message.isOutdated = true;
   }
 
-  /** One fsync can release the Prepares of two attempts. The diagram must show that they were sent in order. */
-  private markOvertaken({ from, type, label }: SentMessage): void {
-    if (type === 'Prepare') this.markOutdated(from, (other) => other.type === 'Prepare' && other.label !== label);
-  }
-
   private drawArrival(message: SentMessage): void {
     if (message.isRetracted) return;
     const isFirst = this.undrawn.delete(message);
-    if (isFirst) this.markOvertaken(message);
     if (isFirst && message.isOutdated)
       this.setText(message.departure, mermaidNote(message.from, `sends ${message.label} to ${formatAddress(message.to)} (in flight)`));
     const remark = !isFirst ? 'duplicate' : message.isOutdated ? 'arrives' : '';
@@ -230,7 +226,6 @@ export class OneValueMermaidWriter implements ExportWriter {
   /** The loss of a duplicate, or of a node's message to itself, is not drawn. */
   private drawLoss(message: SentMessage, remark = 'lost'): void {
     if (message.isRetracted || !this.undrawn.delete(message) || message.from === message.to) return;
-    this.markOvertaken(message);
     const line = message.isOutdated ? message.departure : this.addLine('');
     this.setText(line, printArrow(message, '-x', remark));
     message.arrows.push(line);

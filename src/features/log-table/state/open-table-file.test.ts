@@ -77,3 +77,10 @@ it.each([
 ])('leaves %s to the other readers', async (name, content) => {
   expect(await openFile(name, content)).toBeNull();
 });
+
+it('takes Markdown with a sequence diagram for messages, unless it is a lesson', async () => {
+  const notes = '# Notes\n\n## Phase 1\n\n```mermaid\nsequenceDiagram\nP->>A: Prepare(1)\n```\n';
+  expect(await logTableManifest.importFile!(new File([`${notes}\n\`\`\`scenario\ncluster 3\n\`\`\``], 'lesson.md'))).toBeNull();
+  expect(await logTableManifest.importFile!(new File([notes], 'notes.md'))).toEqual({ ok: true });
+  expect(useTableEditor.getState().messageText).toBe(notes);
+});

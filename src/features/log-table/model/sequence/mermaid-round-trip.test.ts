@@ -1,6 +1,7 @@
 // Exports random runs of Paxos for one value as Mermaid, and reads them back.
 import { expect, it } from 'vitest';
 import { withNotation, type Notation } from '../../../../base/index.ts';
+import { propertySeeds } from '../../../../base/seed-testing.ts';
 import { formatBallot, valueOfEntry } from '../../../../consensus/index.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { runOneValueSeed } from '../../../../core/search/one-value-search.ts';
@@ -56,7 +57,7 @@ function deriveRecords({ actors, ballots, events }: Sequence): string[][] {
 }
 
 function listRandomRuns(seeds: number, maxEvents: number): FlattenedRun[] {
-  const runs = Array.from({ length: seeds }, (_, seed) => runOneValueSeed(seed, DEFAULT_FUZZ_OPTIONS));
+  const runs = propertySeeds(seeds).map((seed) => runOneValueSeed(seed, DEFAULT_FUZZ_OPTIONS));
   return runs
     .filter(({ header }) => header.config.quorum2 === 0)
     .map((run) => ({ ...run, events: Math.min(run.events, maxEvents) }))

@@ -279,6 +279,6 @@ it('refuses any text, or reads it as a well-formed sequence that accounts for ev
     const accounted = [...explained, ...[...events, ...ignoredLines].map((source) => source.line)];
     lines.forEach((parts, i) => parts.length === 5 && expect(accounted).toContain(i + 1));
   };
-  fc.assert(fc.property(fc.array(line, { maxLength: 10 }), check), { seed: 55, numRuns: 1_000 });
+  fc.assert(fc.property(fc.array(line, { maxLength: 10 }), check), { numRuns: 1_000 });
   expect(readCount).toBeGreaterThan(300);
 });
