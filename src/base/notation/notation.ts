@@ -65,7 +65,8 @@ export function nodeNamesToField(names: readonly string[]): Result<string> {
     const found = `found the node name “${truncateText(name, 40)}”`;
     if (!/^\p{L}[\p{L}\d]*$/u.test(name)) return errorResult(`${found}; expected a letter followed by letters and digits.`);
     if (name.length > MAX_NODE_NAME_LENGTH) return errorResult(`${found}; expected at most ${MAX_NODE_NAME_LENGTH} characters.`);
-    if (RESERVED_NAME.test(name)) return errorResult(`${found}, which has another meaning in Synod; expected a different name.`);
+    if (RESERVED_NAME.test(name) && name !== `n${i + 1}`)
+      return errorResult(`${found}, which has another meaning in Synod; expected a different name.`);
     if (names.indexOf(name) < i) return errorResult(`${found} twice; expected a different name for each node.`);
   }
   return ok(isSequence ? first : names.join(','));

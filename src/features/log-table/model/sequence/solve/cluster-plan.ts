@@ -85,10 +85,7 @@ function nameNodes(example: Example, nodes: readonly PlannedNode[], notes: strin
       ? [...(example.actors[actor]!.role === 'acceptor' ? [plain.replace(/^\D*/, 'P')] : []), `${plain}b`]
       : [name, plain, plain.toUpperCase()];
     const isUsable = (candidate: string): boolean =>
-      candidate !== 'n1' &&
-      nodeNamesToField([candidate]).ok &&
-      !names.includes(candidate) &&
-      (candidate === name || !typed.includes(candidate));
+      nodeNamesToField([...names, candidate]).ok && (candidate === name || !typed.includes(candidate));
     const chosen = candidates.find(isUsable) ?? unusedName(ROLE_PREFIXES[role], [...typed, ...names]);
     names.push(chosen);
     if (isSeparated) {

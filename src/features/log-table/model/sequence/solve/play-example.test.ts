@@ -130,6 +130,10 @@ describe('the run of an example', () => {
     expect(answers[0]!.findings[0]!.runNotes![0]).toContain('Constantinople is P1');
   });
 
+  it('keeps default names beside other names', () => {
+    expect(actorsOf(scenarioOf(answerLines(multicast('P', 'n1 n2 n3', 'Prepare(1)'))))).toBe('n1 n2 n3 P');
+  });
+
   it('sends only the requests of the text', () => {
     const lines = [...multicast('P', 'A B', 'Prepare(1)'), 'P -> C: Accept(1, X)'];
     const inputs = load(scenarioOf(answerLines(lines))).journal.map(({ input }) => input);
