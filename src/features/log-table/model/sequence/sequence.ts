@@ -52,7 +52,7 @@ export interface MessageEvent extends SourceLine {
 }
 
 /** An earlier message, or a duplicate of it, arrives. */
-export interface ArrivalEvent extends SourceLine {
+interface ArrivalEvent extends SourceLine {
   readonly kind: 'arrival';
   /** The index of its `MessageEvent` in `Sequence.events`. */
   readonly sent: number;

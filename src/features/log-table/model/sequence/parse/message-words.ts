@@ -1,7 +1,7 @@
 // The words by which diagrams name Paxos messages and their fate.
 
 /** `accept`, `propose`, `ok` and `decided` name different messages, depending on who sends them and when. */
-export type MessageWord = 'prepare' | 'promise' | 'accept' | 'accepted' | 'propose' | 'reject' | 'ok' | 'decided';
+type MessageWord = 'prepare' | 'promise' | 'accept' | 'accepted' | 'propose' | 'reject' | 'ok' | 'decided';
 
 export interface FoundWord {
   readonly word: MessageWord;

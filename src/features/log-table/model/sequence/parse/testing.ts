@@ -1,7 +1,7 @@
 // Prints a sequence compactly, so that a test can state a whole reading.
 import type { BallotIndex, Sequence, SequenceEvent, SequenceMessage } from '../sequence.ts';
 
-export function printMessage({ ballots }: Sequence, message: SequenceMessage): string {
+function printMessage({ ballots }: Sequence, message: SequenceMessage): string {
   const label = (ballot: BallotIndex | null): string => (ballot === null ? '?' : ballots[ballot]!.label);
   if (message.type === 'Decided') return `Decided ${message.value ?? '?'}`;
   const name = `${message.type} ${label(message.ballot)}`;
