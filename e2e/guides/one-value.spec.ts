@@ -64,6 +64,7 @@ test('an unfinished example can be continued', async ({ lab }) => {
   await lab.world('title An example\ncluster 3 exact one-value=yes proposers=1\npropose n4 tea to n1\nrun 1s');
   for (const message of ['Prepare', 'Accept', 'Decided']) {
     await lab.button(`n4 sends ${message}`).click();
+    await expect(lab.button('n4 tries again')).toBeVisible();
     while ((await lab.frame()).board!.later.length > 0) await lab.next();
   }
   expect((await lab.node(3)).oneValue?.decision).not.toBeNull();

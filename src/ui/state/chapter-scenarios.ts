@@ -1,5 +1,6 @@
 // Moves through a story whose chapters are separate runs.
 import { latestSimFrame } from './frame-source.ts';
+import type { ChapterOptions } from './one-value-runs.ts';
 import { useRunState } from './run-state.ts';
 import { useSequenceGuide } from './sequence-guide.ts';
 import { runTransition } from './transitions.ts';
@@ -9,7 +10,7 @@ export function findChapterScenario(which: 'current' | 'next'): string | undefin
   return story?.chapters[story[which] ?? -1]?.scenario;
 }
 
-export const openChapterScenario: typeof import('./one-value-runs.ts').openChapter = (scenario, options) =>
+export const openChapterScenario = (scenario: string, options?: ChapterOptions): Promise<boolean> =>
   runTransition(async () => (await import('./one-value-runs.ts')).openChapter(scenario, options));
 
 /** Returns the chapter that Next or Play opens at the end of this run. A lecture, an assignment or a waiting message keeps the run open. */

@@ -10,7 +10,7 @@ import { startPlayback } from './playback.ts';
 import { useRunState } from './run-state.ts';
 import { isMotionReduced } from '../kit/reduced-motion.ts';
 
-interface ChapterOptions extends Partial<ChapterSettings> {
+export interface ChapterOptions extends Partial<ChapterSettings> {
   readonly paused?: boolean;
 }
 
