@@ -1,5 +1,5 @@
 // Groups the events of a run for one value into steps. Only their order matters, so a run has the same steps at any timing.
-import type { EventNumber, NodeId } from '../../../../base/index.ts';
+import type { NodeId } from '../../../../base/index.ts';
 import { nodesWithRole, sameBallot } from '../../../../consensus/index.ts';
 import type { Claim } from '../../../../core/claims/claim.ts';
 import type { Vocabulary } from '../../../../core/claims/parts.ts';
@@ -12,7 +12,6 @@ import { episodeOf } from '../../../../core/steps/episodes.ts';
 import { renderStep, vocabularyOf } from '../../../../core/steps/render-step.ts';
 import { explainStart } from '../../../../core/steps/run-steps.ts';
 import { protocolStepsOf, type Claims } from '../../../../core/steps/step-context.ts';
-import { listChapterEnds } from '../../../../core/steps/story/progress.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 import type { Candidacy } from '../../algorithm/node.ts';
 import { asPaxosWorld } from '../../simulation/paxos-world.ts';
@@ -44,7 +43,6 @@ export class OneValueDetector implements Detector {
   private readonly moment: Moment;
   private readonly run: RunState;
   private readonly history: CommandHistory;
-  private readonly chapterEnds: readonly EventNumber[];
   private readonly candidacies = new Map<NodeId, Candidacy | null>();
   /** By message ID. */
   private readonly deliveries = new Map<number, EventContext['delivery']>();
@@ -63,7 +61,6 @@ export class OneValueDetector implements Detector {
     this.moment = moment;
     this.run = { world, checks: moment.checks, journal };
     this.history = new CommandHistory(world, moment.checks);
-    this.chapterEnds = listChapterEnds(journal);
     this.vocabulary = vocabularyOf(config);
     this.recordCandidacies();
     if (world.events > 0) return;
@@ -90,8 +87,6 @@ export class OneValueDetector implements Detector {
     for (const draft of [...draftEvent(c), ...draftChoice(c)]) this.add(draft, isManual);
     for (const prepare of claimBroadcasts(c, 'Prepare')) this.addPrepare(record.actor, prepare);
     for (const draft of draftViolation(c, moment.violation)) this.add(draft, isManual);
-    if (moment.violation?.event !== record.number && this.chapterEnds.includes(moment.event))
-      this.add({ actions: this.summarize(true) }, false);
     this.recordDelivery(c);
     this.recordCandidacies();
   }
@@ -100,7 +95,7 @@ export class OneValueDetector implements Detector {
     const { record, violation, wentOn } = this.moment;
     if (record === null || (violation !== null && !wentOn) || this.awaitsDelivery()) return;
     this.foldLastDetail();
-    this.summary = this.makeStep(this.summarize(false));
+    this.summary = this.makeStep(this.summarize());
   }
 
   /** A directed example is complete although it leaves messages undelivered. Any other run continues when the user delivers them. */
@@ -109,10 +104,10 @@ export class OneValueDetector implements Detector {
     return lastAttempt?.to === undefined && this.run.world.agenda.held().length > 0;
   }
 
-  private summarize(endsChapter: boolean): Claims {
+  private summarize(): Claims {
     const { run } = this;
     const { violation } = this.moment;
-    const summary = claimNow(run, 'summary', { leader: null, ...(endsChapter && { endsChapter }) });
+    const summary = claimNow(run, 'summary', { leader: null });
     const wentOn: Claims =
       violation === null ? [] : [{ kind: 'went-on', invariant: violation.invariant, slot: violation.slot, events: [violation.event] }];
     return [summary, claimFinalOutcome(run), ...claimDecisions(run), ...wentOn, ...claimHeldMessages(run)];
