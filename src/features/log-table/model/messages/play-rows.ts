@@ -141,7 +141,10 @@ export function findSwitchOffersForRows(messages: MessageRows): SwitchOffer[] {
     const reply = statedReplyTo(delivery, messages);
     return reply === null ? [request] : [request, { ...event, from: event.to, to: event.from, message: reply }];
   });
-  return findSwitchOffers(toProblem({ actors, ballots, events, isAcceptorCountStated: true, ignoredLines: [], assumptions: [] }), false);
+  return findSwitchOffers(
+    toProblem({ actors, ballots, events, isAcceptorCountStated: true, ignoredLines: [], uncheckedLines: [], assumptions: [] }),
+    false,
+  );
 }
 
 function statedReplyTo({ kind, rank: ballot, mark, reportedVote }: Delivery, { ballots }: MessageRows): SequenceMessage | null {

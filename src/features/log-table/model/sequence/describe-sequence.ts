@@ -33,12 +33,10 @@ function describeMessage({ ballots }: Sequence, message: SequenceMessage): strin
       return call('Accept', label(message.ballot), message.value ?? '?');
     case 'Accepted':
       return call('Accepted', label(message.ballot), message.value);
-    case 'Reject':
-      return call(
-        `Reject ${message.request}`,
-        label(message.ballot),
-        message.promised === null ? null : `promised=${label(message.promised)}`,
-      );
+    case 'Reject': {
+      const promised = message.promised === null ? null : `promised=${label(message.promised)}`;
+      return `${call('Reject', label(message.ballot), promised)} in reply to ${message.request}`;
+    }
     case 'Decided':
       return call('Decided', message.value ?? '?');
   }

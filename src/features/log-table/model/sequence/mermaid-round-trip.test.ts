@@ -94,5 +94,6 @@ it.each(['none', 'lost', 'n2', '7', 'a;b<br>', 'x=1', '(a,b)', '**x²**', 'crash
     expect(sequence.actors.map(({ name }) => name).join()).toBe(notation.names);
     expect(deriveRecords(sequence)[0]).toEqual(['1.Pat', `1.Pat ${value}`, '1.Quin', `1.Quin ${value}`]);
     expect(sequence.ignoredLines).toEqual([]);
+    expect(sequence.assumptions.join(' ')).not.toContain('A note is read only');
   },
 );

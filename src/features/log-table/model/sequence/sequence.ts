@@ -45,7 +45,8 @@ export interface MessageEvent extends SourceLine {
   readonly to: ActorIndex;
   readonly message: SequenceMessage;
   /**
-   * `immediate`: the message arrives at this line. A reply was produced when its request arrived, which may be many lines earlier.
+   * `immediate`: the message arrives at this line, unless it is a request that the solver must delay. A reply was produced when its
+   * request arrived, which may be many lines earlier.
    * `delayed`: it is sent at this line, and arrives at each `ArrivalEvent` that refers to it, or never.
    */
   readonly delivery: 'immediate' | 'lost' | 'delayed';
@@ -90,6 +91,8 @@ export interface Sequence {
   readonly events: readonly SequenceEvent[];
   /** Notes and remarks that have no effect on the result. */
   readonly ignoredLines: readonly SourceLine[];
+  /** The lines with a note or remark that is not read in full, and so may state an outcome. Phase headings are excluded. */
+  readonly uncheckedLines: readonly number[];
   /** One sentence for each interpretation that the text does not settle. */
   readonly assumptions: readonly string[];
 }

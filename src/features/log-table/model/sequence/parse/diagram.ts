@@ -68,6 +68,7 @@ const SENDS =
 
 const REPLY_ON_SAME_LINE = /(?<=^ ?(?:prepare|accept)!? ?\([^()]*\)) ?(?:[-=]+>|[→←]|<-+) ?(?=promise|accepted|ok\b|nack)/i;
 const SECOND_ARROW = /\w ?(?:--?>>?|→) ?\w+ ?: ?(?:prepare|promise|accept|reject|nack)/i;
+const ACTOR_NAME = /^(?:[APSNL]\d+|(?:proposer|acceptor|learner|leader|node|server)(?:s|\d*)|all)$/i;
 
 const unquote = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1');
 const keyOf = (name: string): string => name.replace(/[\s_]/g, '');
@@ -148,7 +149,11 @@ class DiagramReader {
     const isAboutActor = this.findLifeline(label.split(/[ :]/)[0]!) !== undefined || /^\p{L}\d+\b/u.test(label);
     const word = findMessageWord(label);
     const hasMessage = word !== null && word.word !== 'decided' && /\d/.test(word.rest) && (isAboutActor || /^!?\(/.test(word.rest));
-    const hasArrow = /^\S+ ?(<*-+[>x]|<-|[→←↔])/.test(label) || (/-+>|→/.test(label) && word !== null && word.word !== 'decided');
+    // In prose without actors, an arrow means “therefore”.
+    const namesActor =
+      isAboutActor || label.split(/[^\p{L}\d_]+/u).some((name) => ACTOR_NAME.test(name) || this.findLifeline(name) !== undefined);
+    const hasArrow =
+      /^\S+ ?(<*-+[>x]|<-|[→←↔])/.test(label) || (namesActor && /-+>|→/.test(label) && word !== null && word.word !== 'decided');
     if (hasArrow || (hasMessage && !/^\W*(phase|round)/i.test(label))) refuse(source.line, quote(text), EXPECTED_MESSAGE);
     this.add({ kind: 'note', source, over: [], label });
   }

@@ -1,4 +1,5 @@
 // Turns the statements of a diagram into events, and decides which messages are lost or delayed and which actors are down.
+import { formatWordList } from '../../../../../base/index.ts';
 import { quote, refuse, type SourceLine } from '../../../../../core/table/table-source.ts';
 import type { ActorIndex, MessageEvent, SequenceEvent, SequenceMessage } from '../sequence.ts';
 import type { ActorList } from './actors.ts';
@@ -7,9 +8,27 @@ import { isRequest, type ClassifiedStatement, type MessageArrow, type OtherArrow
 import { MAX_SEQUENCE_MESSAGES, type Lifeline, type Note } from './diagram.ts';
 import { MessageReader } from './message-reader.ts';
 import { ARRIVAL, CONDITIONAL, CRASH, DELAY, LOSS, SILENCE, statesRejection, withoutQuoted } from './message-words.ts';
-import { findNamedLifelines, readChosenValue, readFaults, readRequestedValue, readWantedValue } from './notes.ts';
+import {
+  findNamedLifelines,
+  isPhaseHeading,
+  readChosenValue,
+  readFaults,
+  readMajorityValue,
+  readRequestedValue,
+  readWantedValue,
+  statesOnly,
+  type NoteFact,
+} from './notes.ts';
 import type { ReadingLog } from './reading-log.ts';
 import { ValueNames } from './values.ts';
+
+const FACT_NAMES: Readonly<Record<NoteFact, string>> = {
+  chosen: 'the chosen value',
+  fault: 'a crash or restart',
+  loss: 'a lost request',
+  want: 'the wanted value',
+  count: 'the number of acceptors',
+};
 
 const isSameMessage = (a: SequenceMessage, b: SequenceMessage): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -56,7 +75,8 @@ export class EventList {
     for (const [position, statement] of this.statements.entries()) {
       this.position = position;
       if (statement.kind === 'message') this.addArrow(statement);
-      else if (!this.addRemark(statement) && statement.source !== this.actors.countSource) this.log.ignore(statement.source);
+      else if (statement.kind === 'note') this.logUnreadParts(statement, this.addNote(statement));
+      else if (!this.addOtherArrow(statement) && statement.source !== this.actors.countSource) this.log.ignore(statement.source);
     }
     for (const index of this.inFlight)
       if (this.doubtful.has(index)) this.log.assume('A delayed request without a reply never arrives', this.events[index]);
@@ -216,25 +236,43 @@ export class EventList {
     this.events.push({ ...source, kind: isDown ? 'crash' : 'restart', actor });
   }
 
-  /** Returns false if the statement has no effect. */
-  private addRemark(statement: Note | OtherArrow): boolean {
-    const { label, source } = statement;
-    if (statement.kind === 'client') return this.addWant([statement.to], readRequestedValue(label), source);
-    if (statement.kind !== 'note') return this.loseRequest([statement.from, statement.to], source);
+  /** Returns false if the arrow has no effect. */
+  private addOtherArrow({ kind, from, to, label, source }: OtherArrow): boolean {
+    return kind === 'client' ? this.addWant([to], readRequestedValue(label), source) : this.loseRequest([from, to], source);
+  }
+
+  private logUnreadParts({ label, source }: Note, facts: readonly NoteFact[]): void {
+    if (facts.length === 0) {
+      this.log.ignore(source);
+      if (!isPhaseHeading(label)) this.log.markUnchecked(source);
+      return;
+    }
+    const names = [...this.actors.byLifeline.keys()].flatMap((lifeline) => [lifeline.id, lifeline.label]);
+    if (statesOnly(label, facts, [...names, ...this.values.listTexts()])) return;
+    this.log.assume(
+      `A note is read only for ${formatWordList(facts.map((fact) => FACT_NAMES[fact]))}, and the rest is not checked`,
+      source,
+    );
+    this.log.markUnchecked(source);
+  }
+
+  /** Returns the kinds of fact that are read from the note. */
+  private addNote(note: Note): NoteFact[] {
+    const { label, source } = note;
     const lifelines = [...this.actors.byLifeline.keys()];
     const subjectsIn = (text: string): readonly Lifeline[] => {
       const named = findNamedLifelines(withoutQuoted(text), lifelines);
-      return named.length > 0 || statement.over.length > 1 ? named : statement.over;
+      return named.length > 0 || note.over.length > 1 ? named : note.over;
     };
     const prose = withoutQuoted(label);
     const isAboutLoss =
       LOSS.test(prose) && !CONDITIONAL.test(prose) && !/repl|respon|\back|promise|accepted|time|state|disk|响应|回复|超时/i.test(prose);
-    const effects = [
-      this.addChosen(statement),
-      this.addFaults(statement, lifelines) || (isAboutLoss && this.loseRequest(subjectsIn(label), source)),
-      this.addWant(subjectsIn(label.split(/wants/i)[0]!), readWantedValue(label), source),
-    ];
-    return effects.includes(true);
+    const facts: NoteFact[] = source === this.actors.countSource ? ['count'] : [];
+    if (this.addChosen(note)) facts.push('chosen');
+    if (this.addFaults(note, lifelines)) facts.push('fault');
+    else if (isAboutLoss && this.loseRequest(subjectsIn(label), source)) facts.push('loss');
+    if (this.addWant(subjectsIn(label.split(/wants/i)[0]!), readWantedValue(label), source)) facts.push('want');
+    return facts;
   }
 
   private addFaults(note: Note, lifelines: readonly Lifeline[]): boolean {
@@ -286,12 +324,26 @@ export class EventList {
     return true;
   }
 
+  /** Votes in different ballots choose nothing, so “a majority accepts X” states a choice only if X has a single ballot. */
+  private findMajorityValue(label: string): string | null {
+    const text = readMajorityValue(label);
+    const value = text === null ? undefined : this.values.find(text);
+    if (value === undefined) return null;
+    const ballots = this.events.flatMap((event) => {
+      if (event.kind !== 'message') return [];
+      const { message } = event;
+      const vote = message.type === 'Accept' || message.type === 'Accepted' ? message : message.type === 'Promise' ? message.vote : null;
+      return vote !== null && vote !== 'none' && (vote.value ?? value) === value ? [vote.ballot] : [];
+    });
+    return new Set(ballots).size === 1 && ballots[0] !== null ? text : null;
+  }
+
   private addChosen({ label, source }: Note): boolean {
     // Between the phases, “X is chosen” may describe the proposer's choice.
     const next = this.statements.slice(this.position).find((other) => other.kind === 'message');
     const previous = this.findLastMessage(() => true)?.[1].message.type;
     if (previous === undefined || (previous === 'Promise' && next?.type === 'Accept')) return false;
-    const text = readChosenValue(label, this.values.listTexts());
+    const text = readChosenValue(label, this.values.listTexts()) ?? this.findMajorityValue(label);
     if (text !== null) this.events.push({ ...source, kind: 'chosen', value: this.values.add(text, source) });
     return text !== null;
   }

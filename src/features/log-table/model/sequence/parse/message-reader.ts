@@ -101,7 +101,10 @@ export class MessageReader {
       .filter(({ text }) => /[\p{L}\d]/u.test(text))
       .map(({ written }) => written)
       .join(', ');
-    if (remark !== '') this.log.assume(`${quote(remark)} is a remark or a placeholder, and is not checked`, arrow.source);
+    if (remark !== '') {
+      this.log.assume(`${quote(remark)} is a remark or a placeholder, and is not checked`, arrow.source);
+      this.log.markUnchecked(arrow.source);
+    }
     return { message, wanted };
   }
 

@@ -79,3 +79,40 @@ export function readChosenValue(label: string, known: readonly string[]): string
   const match = new RegExp(pattern).exec(lowered);
   return match?.[1] ?? match?.[2] ?? null;
 }
+
+/** Reads the value of a note that says only “a majority accepts X”. */
+export function readMajorityValue(label: string): string | null {
+  const pattern =
+    /^(?:(?:a |the )?(?:majority|quorum) (?:has )?accept(?:s|ed) (?:value )?|多数派已?接受了? ?)["']?([^"'\s]+?)["']?[.!。]?$/i;
+  return pattern.exec(label)?.[1] ?? null;
+}
+
+/** The words with which a note states each kind of fact. */
+const FACT_WORDS = {
+  chosen: /^(?:chosen|decided|consensus|reached|on|majority|quorum|accept(?:s|ed)|多数派已?接受了?)$/,
+  fault: /^(?:(?:crash|restart|reboot|recover|fail)(?:e?s|ed)?|die[sd]|dead|goes|down|offline|comes|back|up|online|宕机|崩溃|重启|恢复)$/,
+  loss: /^(?:message|request|to|lost|dropped|unreachable)$/,
+  want: /^(?:wants|to|propose|write|v)$/,
+  count: /^(?:\d|acceptors|nodes|servers)$/,
+};
+const FILLER_WORD = /^(?:a|the|and|is|are|was|has|been|now|value)$/;
+
+export type NoteFact = keyof typeof FACT_WORDS;
+
+const splitWords = (text: string): string[] => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
+
+/** True if a note has no words beyond those of the facts, and the `names` of actors and values. */
+export function statesOnly(label: string, facts: readonly NoteFact[], names: readonly string[]): boolean {
+  const nameWords = new Set(names.flatMap(splitWords));
+  return splitWords(label).every(
+    (word) => nameWords.has(word) || FILLER_WORD.test(word) || facts.some((fact) => FACT_WORDS[fact].test(word)),
+  );
+}
+
+const PHASE = /phase|round|step|阶段/i;
+const HEADING_WORDS =
+  /paxos|phase|round|step|prepare|promise|propose|accept(?:ed)?|learn(?:ing)?|commit|request|and|\d[ab]?|阶段|[第一二三]|准备|承诺|接受|学习/gi;
+
+/** True for “Phase 2: Accept”, but not for “Phase 2 succeeds”. */
+export const isPhaseHeading = (label: string): boolean =>
+  PHASE.test(label) && !/\d\/\d/.test(label) && !/\p{L}/u.test(label.replace(HEADING_WORDS, ''));

@@ -282,3 +282,32 @@ it('refuses any text, or reads it as a well-formed sequence that accounts for ev
   fc.assert(fc.property(fc.array(line, { maxLength: 10 }), check), { numRuns: 1_000 });
   expect(readCount).toBeGreaterThan(300);
 });
+
+it.each([
+  ['Note over P: P crashes, although everyone agreed', 'a crash or restart'],
+  ['Note over P: 2 of 3 accepted', 'the number of acceptors'],
+])('lists “%s” as partly read', (note, fact) => {
+  const { assumptions, uncheckedLines } = read(PREPARE, note);
+  expect(assumptions).toContain(`A note is read only for ${fact}, and the rest is not checked (line 2).`);
+  expect(uncheckedLines).toEqual([2]);
+});
+
+it('reads “majority accepts X” as a choice only if X has one ballot', () => {
+  const [accept, note] = ['P -> A: Accept(5, X)', 'Note over A: A majority accepts X'];
+  expect(eventsOf(PREPARE, accept, note)).toContain('chosen X');
+  expect(eventsOf(PREPARE, accept, 'Q -> B: Accept(6, X)', note)).not.toContain('chosen X');
+});
+
+it('reads a pair without its own parentheses as a ballot', () => {
+  expect(eventsOf('P -> A: Prepare(4, 2)', 'P -> A: Accept(4, 2, X)', 'Q -> A: Prepare(5, 1)', 'A -> Q: Promise(5, 1, 4, 2, X)')).toEqual([
+    'P>A Prepare 4.2',
+    'P>A Accept 4.2 X',
+    'Q>A Prepare 5.1',
+    'A>Q Promise 5.1 4.2:X',
+  ]);
+});
+
+it('ignores prose with an arrow only if it names no actor', () => {
+  expect(read(PREPARE, 'enough have promised -> go on').uncheckedLines).toEqual([2]);
+  expect(readSequence(`${PREPARE}\nthen A -> P promise`).ok).toBe(false);
+});

@@ -1,6 +1,6 @@
 // Reads Paxos messages in time order from a Mermaid sequence diagram or from plain lines. docs/reference/sequences.md has the syntax.
 import type { Result } from '../../../../../base/index.ts';
-import { catchRefusal, TableTextError } from '../../../../../core/table/table-source.ts';
+import { catchRefusal, quote, TableTextError } from '../../../../../core/table/table-source.ts';
 import type { Sequence } from '../sequence.ts';
 import { listActors } from './actors.ts';
 import { BallotList, mapBallots } from './ballots.ts';
@@ -18,7 +18,7 @@ function readOrRefuse(text: string): Sequence {
   refuseOtherProtocols(diagram.statements);
   refuseSeveralSlots(diagram.statements, log);
   refuseSeveralCases(diagram.statements, log);
-  const statements = classifyStatements(joinBallotPairs(diagram.statements), log);
+  const statements = classifyStatements(joinBareBallotPairs(joinBallotPairs(diagram.statements), log), log);
   if (!statements.some(({ kind }) => kind === 'message'))
     throw new TableTextError(`The text has no Paxos messages; expected ${EXPECTED_MESSAGE}.`);
   const actorList = listActors(diagram.lifelines, statements, log);
@@ -34,6 +34,7 @@ function readOrRefuse(text: string): Sequence {
       event.kind === 'message' ? { ...event, message: mapBallots(event.message, (id) => order.indexOf(id)) } : event,
     ),
     ignoredLines: log.listIgnoredLines(),
+    uncheckedLines: log.listUncheckedLines(),
     assumptions: log.listAssumptions(),
   };
 }
@@ -46,4 +47,22 @@ function joinBallotPairs(statements: readonly Statement[]): Statement[] {
   const owners = new Set(statements.map(({ label }) => PREPARED_PAIR.exec(label)?.[2]));
   const join = (pair: string, round: string, owner: string): string => (owners.has(owner) ? ` ${round}.${owner}` : pair);
   return statements.map((statement) => ({ ...statement, label: statement.label.replace(PAIR, join) }));
+}
+
+const BARE_PAIR = /(?<=[(,=] ?)(\d+), ?(\w+)(?=[,)])/g;
+
+/** `Prepare(3, 1)` may carry a value. It has the ballot 3.1 if an Accept repeats such a pair before its value. */
+function joinBareBallotPairs(statements: readonly Statement[], log: ReadingLog): readonly Statement[] {
+  const listPairs = (pattern: RegExp): string[] => statements.flatMap(({ label }) => pattern.exec(label)?.slice(1).join('.') ?? []);
+  const prepared = new Set(listPairs(/prepare ?\((\d+), ?(\p{L}?\d+)\)/iu));
+  if (!listPairs(/(?:accept!?|propose) ?\((\d+), ?(\w+),/i).some((pair) => prepared.has(pair))) return statements;
+  return statements.map((statement) => {
+    const label = statement.label.replace(BARE_PAIR, (pair, round: string, owner: string) => {
+      const ballot = `${round}.${owner}`;
+      if (!prepared.has(ballot)) return pair;
+      log.assume(`${quote(pair)} is the ballot ${ballot}`, statement.source);
+      return ballot;
+    });
+    return { ...statement, label };
+  });
 }

@@ -7,6 +7,11 @@ export class ReadingLog {
   private readonly ignored = new Map<string, SourceLine>();
   /** The lines to which each sentence applies. */
   private readonly assumed = new Map<string, Set<number>>();
+  private readonly unchecked = new Set<number>();
+
+  markUnchecked({ line }: SourceLine): void {
+    this.unchecked.add(line);
+  }
 
   ignore(source: SourceLine): void {
     this.ignored.set(`${source.line} ${source.text}`, toIgnoredLine(source));
@@ -21,6 +26,10 @@ export class ReadingLog {
 
   listIgnoredLines(): SourceLine[] {
     return [...this.ignored.values()].sort((a, b) => a.line - b.line);
+  }
+
+  listUncheckedLines(): number[] {
+    return [...this.unchecked].sort((a, b) => a - b);
   }
 
   listAssumptions(): string[] {

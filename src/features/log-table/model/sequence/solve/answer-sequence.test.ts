@@ -21,9 +21,14 @@ describe('a possible sequence', () => {
       'a vote from before the text',
       [...multicast('P', 'A B C', 'Prepare(5)'), 'C -> P: Promise(5, 3, X)'],
       'Accept(3) from Other reaches C.',
-      'None.',
+      'Not determined: X in ballot 3.',
     ],
-    ['a vote without a ballot', [...PREPARED, 'C -> P: Promise(1, value="X")'], 'ballot old1 of Other', 'None.'],
+    [
+      'a vote without a ballot',
+      [...PREPARED, 'C -> P: Promise(1, value="X")'],
+      'ballot old1 of Other',
+      'Not determined: X in ballot old1.',
+    ],
     ['a Reject without a cause', [...PREPARED, 'C -> P: Reject'], 'Prepare(1+) from Other reaches C.', 'None.'],
     ['an omitted acceptor', ['P -> A1: Prepare(1)', 'P -x A2: Prepare(1)', 'P -> A1: Accept(1, X)'], 'called A3', 'None.'],
     ['a promise that must be lost', [...SEEN, 'Q -> B: Accept(2, Y)'], 'Q does not receive Promise(2) from A', 'None.'],
@@ -50,7 +55,7 @@ describe('a possible sequence', () => {
       'an omitted own vote',
       [...multicast('S2', 'S1 S3', 'Prepare(1)'), 'S1 -> S2: Prepare(2)', 'S1 -> S2: Accept(2, X)'],
       'Prepare(2) from S1 reaches S1.',
-      'Depends on the proposer’s own Accept: X in ballot 2.',
+      'Depends on whether the proposer accepts its own proposal: X in ballot 2.',
     ],
   ])('may have %s', (_title, lines, inference, chosen) => {
     const [possible, answer] = answerLines(lines);
@@ -61,7 +66,9 @@ describe('a possible sequence', () => {
 
   it('names the line that breaks a rule unless requests are added', () => {
     const [{ summary, findings }] = answerLines([...SEEN, 'Q -> B: Accept(2, Y)']) as [MessageAnswer];
-    expect(summary).toBe('Only with 1 request that the text does not show. As written, line 7 breaks rule L3.');
+    expect(summary).toBe(
+      'Only with 1 request that the text does not show, or if a request arrives later than drawn. As drawn, line 7 breaks rule L3.',
+    );
     expect(findings[0]!.reason).toContain('line 7 would break rule L3');
     expect(findings[0]!.switchOffers![0]!.ruleSwitch).toBe('own-value');
   });
@@ -70,12 +77,17 @@ describe('a possible sequence', () => {
 it.each([
   [
     'A1',
-    [...multicast('Q', 'A B C', 'Prepare(2)'), 'P -> A: Prepare(1)', 'A -> P: Promise(1)'],
+    [...multicast('Q', 'A B C', 'Prepare(2)'), 'A -> Q: Promise(2)', 'P -> A: Prepare(1)', 'A -> P: Promise(1)'],
     'A must reject Prepare(1), because Prepare(2) at line 1',
     undefined,
   ],
-  ['A2', [...SEEN, 'A -> Q: Promise(2, none)'], 'A has last voted for X in ballot 1', undefined],
-  ['A3', [...SEEN, 'P -> B: Accept(1, X)', 'B -> P: Accepted(1, X)'], 'B must reject Accept(1)', 'ignore-promise'],
+  [
+    'A2',
+    [...PREPARED, 'P -> A: Accept(1, X)', 'A -> P: Accepted', 'Q -> A: Prepare(2)', 'A -> Q: Promise(2, none)'],
+    'A has last voted for X in ballot 1',
+    undefined,
+  ],
+  ['A3', [...SEEN, 'B -> Q: Promise(2)', 'P -> B: Accept(1, X)', 'B -> P: Accepted(1, X)'], 'B must reject Accept(1)', 'ignore-promise'],
   [
     'L1',
     ['P -> A: Prepare(1)', 'P -x B: Prepare(1)', 'P -x C: Prepare(1)', 'P -> A: Accept(1, X)'],
@@ -102,7 +114,48 @@ it.each([
   expect(finding.switchOffers![0]?.ruleSwitch).toBe(ruleSwitch);
 });
 
+describe('a request that must arrive later than drawn', () => {
+  const OVERTAKEN = [...SEEN, 'P -> B: Accept(1, X)', 'B -> P: Accepted(1, X)'];
+
+  it('is delayed, played and offered with a switch', () => {
+    expect(answerLines(OVERTAKEN)[0]!.summary).toBe('Only if a request arrives later than drawn. As drawn, line 8 breaks rule A3.');
+    const { inferences, scenario, switchOffers } = findingOf(OVERTAKEN);
+    expect(inferences).toContain('After line 7, the delayed Prepare(2) of line 6 reaches B.');
+    expect(loadAndSetUpScenario(scenario!)).toMatchObject({ ok: true, value: { violation: null } });
+    expect(switchOffers![0]!.ruleSwitch).toBe('ignore-promise');
+  });
+
+  it('is played if its acceptor crashes', () => {
+    const lines = [...SEEN, 'A -> Q: Promise(2, none)', 'A crashes'];
+    expect(findingOf(lines)).toMatchObject({ verdict: 'yes', scenario: expect.any(String) as string });
+  });
+
+  it('does not hide a later error', () => {
+    const finding = findingOf([...OVERTAKEN, 'B -> Q: Promise(2, none)']);
+    expect(finding).toMatchObject({ verdict: 'no', line: 9, rule: 'A2' });
+    expect(finding.reason).toContain('As drawn, line 8 breaks rule A3.');
+  });
+
+  it('explains a Reject without another proposer', () => {
+    const { inferences } = findingOf([...PREPARED, 'Q -> A: Prepare(2)', 'A -> P: Nack']);
+    expect(inferences).toEqual(['After line 4, the delayed Prepare(1) of line 1 reaches A.']);
+  });
+});
+
+it.each([
+  [[...CHOSEN, 'Phase 3: Learn', 'X is chosen', 'A crashes'], 'Yes.'],
+  [[...CHOSEN, 'Phase 2 went wrong'], 'Yes. This answer covers the messages only, not the notes or remarks on line 6.'],
+  [[...SEEN, 'P -> B: Accept(1, X)'], 'Yes. B must reject the request of line 7.'],
+])('qualifies the summary with unchecked notes and omitted Rejects (case %#)', (lines, summary) => {
+  expect(answerLines(lines)[0]!.summary).toBe(summary);
+});
+
 describe('the answer is undecided', () => {
+  it('if an acceptor notifies a preempted proposer', () => {
+    const lines = [...PREPARED, 'A -> P: Promise(1)', 'Q -> A: Prepare(2)', 'A -> P: Reject(1, promised=2)'];
+    expect(findingOf(lines)).toMatchObject({ verdict: 'undecided', line: 6 });
+  });
+
   it('if two proposers use one ballot', () => {
     expect(findingOf([...PREPARED, 'Q -> A: Prepare(1)'])).toMatchObject({ verdict: 'undecided', line: 4 });
   });

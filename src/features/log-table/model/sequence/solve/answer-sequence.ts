@@ -3,7 +3,7 @@ import { majorityOf, partitionPoint, pluralize } from '../../../../../base/index
 import { no, undecided, yes } from '../../../../../core/table/table-solver.ts';
 import type { Sequence } from '../sequence.ts';
 import { findCompletion, hasCompletion, type Completion } from './completion.ts';
-import { answerChosen, listAddedRequests, listInferences } from './describe-completion.ts';
+import { answerChosen, listAddedRequests, listInferences, summarizeOmittedRejects } from './describe-completion.ts';
 import { listAcceptors } from './example.ts';
 import { explainStatement, explainWrongActor, type Explanation } from './explain-line.ts';
 import { answerPossible, type MessageAnswer, type MessageFinding } from './message-answer.ts';
@@ -12,6 +12,7 @@ import { toProblem, withOmittedAcceptor, type Problem, type Statement } from './
 import { BudgetExceededError, type Budget } from './sat-solver.ts';
 import { findSwitchOffers } from './switch-offers.ts';
 import type { CompletionRules } from './symbolic-run.ts';
+import { nameLines } from './wording.ts';
 
 /** Bounds each search: that for the first line that breaks a rule, and that for a completion. */
 const MAX_WORK = 30_000_000;
@@ -24,7 +25,7 @@ export function answerSequence(sequence: Sequence, maxWork = MAX_WORK): readonly
     if (!(error instanceof BudgetExceededError)) throw error;
     return [
       answerPossible(
-        undecided('The search for omitted messages has reached its limit. Shorten the text, or show more of its Prepares and Accepts.'),
+        undecided('The search for omitted and delayed messages has reached its limit. Shorten the text, or show more of its messages.'),
       ),
     ];
   }
@@ -35,19 +36,39 @@ interface Scope extends CompletionRules {
   readonly actors: Problem['actors'];
 }
 
+interface BrokenLine extends Explanation {
+  readonly line: number;
+}
+
+const describeBrokenLine = ({ line, rule }: BrokenLine): string =>
+  `line ${line} ${rule === null ? 'needs a variant of Paxos' : `breaks rule ${rule}`}`;
+
+function describeMajority(completion: Completion): string {
+  const acceptors = listAcceptors(completion).length;
+  return `A majority is ${majorityOf(acceptors)} of ${acceptors}.`;
+}
+
 class SequenceSolver {
   private readonly problem: Problem;
   /** Each scope includes the previous one: only replies, also requests, and also an acceptor. */
   private readonly scopes: readonly Scope[];
+  /** The same scopes, in which a request may also arrive later than its arrow. */
+  private readonly delayScopes: readonly Scope[];
+  private readonly uncheckedLines: readonly number[];
+  /** What a positive answer covers. */
+  private readonly checkedUnit: 'line' | 'message';
   private readonly maxWork: number;
 
   constructor(sequence: Sequence, maxWork: number) {
     this.problem = toProblem(sequence);
     this.maxWork = maxWork;
-    const asShown = { actors: this.problem.actors, addsRequests: false, ruleSwitch: null };
+    const asShown = { actors: this.problem.actors, addsRequests: false, delaysRequests: false, ruleSwitch: null };
     const withRequests = { ...asShown, addsRequests: true };
     const larger = sequence.isAcceptorCountStated ? null : withOmittedAcceptor(this.problem);
     this.scopes = [asShown, withRequests, ...(larger === null ? [] : [{ ...withRequests, actors: larger.actors }])];
+    this.delayScopes = this.scopes.map((scope) => ({ ...scope, delaysRequests: true }));
+    this.uncheckedLines = sequence.uncheckedLines;
+    this.checkedUnit = sequence.uncheckedLines.length === 0 ? 'line' : 'message';
   }
 
   answer(): MessageAnswer[] {
@@ -55,55 +76,98 @@ class SequenceSolver {
     if (listAcceptors(problem).length === 0) return [answerPossible(undecided('The text has no acceptor.'))];
     const unexpected = problem.statements.find((statement) => explainWrongActor(problem, statement) !== null);
     const statements = problem.statements.slice(0, unexpected && problem.statements.indexOf(unexpected));
-    const index = this.countLegalStatements(statements, this.scopes);
-    if (index < statements.length) {
-      const explanation = explainStatement(problem, index, (prefix) => this.complete(prefix, this.scopes));
-      return [this.answerBrokenLine(statements[index]!, explanation, unexpected === undefined)];
-    }
-    if (unexpected !== undefined) return [this.answerBrokenLine(unexpected, explainWrongActor(problem, unexpected)!, false)];
-    return this.answerCompleted(this.complete(statements, this.scopes)!);
+    const legalAsDrawn = this.countLegalStatements(statements, this.scopes);
+    const legal = this.countLegalStatements(statements, this.delayScopes, legalAsDrawn);
+    if (legal < statements.length) return [this.answerBrokenLine(this.explainImpossible(legal, legalAsDrawn), unexpected === undefined)];
+    if (unexpected !== undefined)
+      return [this.answerBrokenLine({ ...explainWrongActor(problem, unexpected)!, line: unexpected.line }, false)];
+    if (legalAsDrawn < legal)
+      return this.answerCompleted(this.complete(statements, this.delayScopes)!, this.explain(legalAsDrawn, this.scopes));
+    const completion = this.complete(statements, this.scopes)!;
+    // A drawn request that overtakes another explains a Reject better than an attempt that the text never mentions.
+    const addsAttempt = listAddedRequests(completion).some(({ envelope }) => problem.ballots[envelope.ballot]!.origin === 'reject');
+    const delayed = addsAttempt ? this.complete(statements, this.delayScopes.slice(0, 1)) : null;
+    return this.answerCompleted(delayed ?? completion, null);
   }
 
-  private answerBrokenLine({ line }: Statement, { rule, reason }: Explanation, triesSwitches: boolean): MessageAnswer {
+  private explain(index: number, scopes: readonly Scope[]): BrokenLine {
+    const { line } = this.problem.statements[index]!;
+    return { line, ...explainStatement(this.problem, index, (prefix) => this.complete(prefix, scopes)) };
+  }
+
+  /** Explains the first line that breaks a rule if no request is added or delayed. */
+  private explainAsShown(): BrokenLine {
+    const asShown = this.scopes.slice(0, 1);
+    return this.explain(this.countLegalStatements(this.problem.statements, asShown), asShown);
+  }
+
+  private explainImpossible(index: number, indexAsDrawn: number): BrokenLine {
+    const asDrawn = this.explain(indexAsDrawn, this.scopes);
+    if (index === indexAsDrawn || asDrawn.rule === null) return asDrawn;
+    const broken = this.explain(index, this.delayScopes);
+    if (broken.line === asDrawn.line) return broken;
+    return {
+      ...broken,
+      reason: `${broken.reason} The earlier lines need a delayed request. As drawn, ${describeBrokenLine(asDrawn)}. ${asDrawn.reason}`,
+    };
+  }
+
+  private answerBrokenLine({ line, rule, reason }: BrokenLine, triesSwitches: boolean): MessageAnswer {
     if (rule === null) return answerPossible(undecided(`Synod cannot check line ${line}. ${reason}`), { line });
     const switchOffers = triesSwitches ? findSwitchOffers(this.problem, true) : [];
     return answerPossible(no(`Line ${line} breaks rule ${rule}. ${reason}`), { line, rule, switchOffers });
   }
 
-  private answerCompleted(completion: Completion): MessageAnswer[] {
+  /** `needsDelay` is the first line that only a delay makes legal, if there is one. */
+  private answerCompleted(completion: Completion, needsDelay: BrokenLine | null): MessageAnswer[] {
     const details = { ...playExample(completion), inferences: listInferences(this.problem, completion) };
-    const acceptors = listAcceptors(completion).length;
-    const majority = `A majority is ${majorityOf(acceptors)} of ${acceptors}.`;
-    const added = listAddedRequests(completion).length;
     const possible =
-      added === 0
-        ? answerPossible(yes(`Every line follows the rules. ${majority}`), details)
-        : this.answerIncomplete(added, majority, details);
-    return [possible, answerChosen(completion, details.scenario)];
+      completion.delayedRequests.length > 0 ? this.answerDelayed(completion, needsDelay, details) : this.answerInOrder(completion, details);
+    const sentences = [possible.summary, ...summarizeOmittedRejects(this.problem, completion)];
+    if (this.uncheckedLines.length > 0)
+      sentences.push(`This answer covers the messages only, not the notes or remarks on ${nameLines(this.uncheckedLines)}.`);
+    return [{ ...possible, summary: sentences.join(' ') }, answerChosen(completion, details.scenario)];
   }
 
-  /** The author may have meant the text to be complete, and then needs to know what is wrong with it. */
-  private answerIncomplete(addedRequests: number, majority: string, details: Partial<MessageFinding>): MessageAnswer {
-    const { problem } = this;
-    const asShown = this.scopes.slice(0, 1);
-    const index = this.countLegalStatements(problem.statements, asShown);
-    const { line } = problem.statements[index]!;
-    const { rule, reason } = explainStatement(problem, index, (prefix) => this.complete(prefix, asShown));
+  private answerDelayed(completion: Completion, needsDelay: BrokenLine | null, details: Partial<MessageFinding>): MessageAnswer {
+    const broken = needsDelay ?? this.explainAsShown();
+    const asDrawn = `As drawn, ${describeBrokenLine(broken)}.`;
+    const delayed = completion.delayedRequests.length;
+    const added = listAddedRequests(completion).length;
+    const decision = yes(
+      `With the inferred arrivals, every ${this.checkedUnit} follows the rules. ${describeMajority(completion)} ${asDrawn} ${broken.reason}`,
+    );
+    const delay = `if ${delayed === 1 ? 'a request arrives' : 'requests arrive'} later than drawn`;
+    const addition = added === 0 ? '' : `, and with ${pluralize(added, 'request')} that the text does not show`;
+    const answer = answerPossible(decision, { ...details, switchOffers: findSwitchOffers(this.problem, needsDelay !== null) });
+    return { ...answer, summary: `${needsDelay === null ? 'Yes,' : 'Only'} ${delay}${addition}. ${asDrawn}` };
+  }
+
+  private answerInOrder(completion: Completion, details: Partial<MessageFinding>): MessageAnswer {
+    const { problem, checkedUnit } = this;
+    const majority = describeMajority(completion);
+    const addedRequests = listAddedRequests(completion).length;
+    if (addedRequests === 0) return answerPossible(yes(`Every ${checkedUnit} follows the rules. ${majority}`), details);
+    // The author may have meant the text to be complete, and then needs to know what is wrong with it.
+    const { line, rule, reason } = this.explainAsShown();
     const consequence = rule === null ? 'need a variant of Paxos' : `break rule ${rule}`;
     const decision = yes(
-      `With the inferred requests, every line follows the rules. ${majority} Without those requests, line ${line} would ${consequence}. ${reason}`,
+      `With the inferred requests, every ${checkedUnit} follows the rules. ${majority} Without those requests, line ${line} would ${consequence}. ${reason}`,
     );
-    const condition = `with ${pluralize(addedRequests, 'request')} that the text does not show.`;
-    if (rule !== 'L3') return { ...answerPossible(decision, details), summary: `Yes, ${condition}` };
+    const condition = `with ${pluralize(addedRequests, 'request')} that the text does not show`;
+    if (rule !== 'L3') return { ...answerPossible(decision, details), summary: `Yes, ${condition}.` };
     // A value that the shown promises forbid is more often the point of an example, or its mistake, than an omission.
     const answer = answerPossible(decision, { ...details, switchOffers: findSwitchOffers(problem, false) });
-    return { ...answer, summary: `Only ${condition} As written, line ${line} breaks rule L3.` };
+    const isDelayEnough = hasCompletion(problem, this.delayScopes[0]!, { remaining: this.maxWork });
+    const alternative = isDelayEnough ? ', or if a request arrives later than drawn' : '';
+    return { ...answer, summary: `Only ${condition}${alternative}. As drawn, line ${line} breaks rule L3.` };
   }
 
   /** Returns the length of the longest prefix that has a completion. */
-  private countLegalStatements(statements: readonly Statement[], scopes: readonly Scope[]): number {
+  private countLegalStatements(statements: readonly Statement[], scopes: readonly Scope[], knownLegal = 0): number {
+    if (knownLegal === statements.length) return knownLegal;
     const budget: Budget = { remaining: this.maxWork };
-    let count = 0;
+    let count = knownLegal;
     for (const scope of scopes) {
       const isLegal = (length: number): boolean =>
         hasCompletion({ ...this.problem, actors: scope.actors, statements: statements.slice(0, length) }, scope, budget);

@@ -22,6 +22,8 @@ export interface Completion extends Example {
   readonly inferredPromises: readonly Envelope[];
   /** The promises that arrive in time, but that the proposer must leave out of its quorum. The steps deliver them after its Accept. */
   readonly unusedPromises: readonly MessageStep[];
+  /** The requests that do not arrive at the line that draws them. */
+  readonly delayedRequests: readonly Pick<MessageStep, 'envelope' | 'line'>[];
   /** The ballots whose value the text does not determine. */
   readonly openBallots: readonly BallotIndex[];
   /** False if the budget ended before the search had ruled out a completion with fewer requests. */
@@ -31,18 +33,18 @@ export interface Completion extends Example {
 /** @throws BudgetExceededError */
 export function hasCompletion(problem: Problem, rules: CompletionRules, budget: Budget): boolean {
   const run = new SymbolicRun(problem, rules, new Circuit(budget));
-  return run.circuit.solve(listAdditionLiterals(run).map(not)) !== null;
+  return run.circuit.solve(listChangeLiterals(run).map(not)) !== null;
 }
 
 /** @throws BudgetExceededError */
 export function findCompletion(problem: Problem, rules: CompletionRules, budget: Budget): Completion | null {
   const run = new SymbolicRun(problem, rules, new Circuit(budget));
   const { circuit } = run;
-  const added = listAdditionLiterals(run);
+  const changes = listChangeLiterals(run);
   const ownValues = listOwnValuePreferences(run);
-  const preferences = [...added.map(not), ...listTimePreferences(run), ...listPromisePreferences(run), ...ownValues];
+  const preferences = [...changes.map(not), ...listTimePreferences(run), ...listPromisePreferences(run), ...ownValues];
   const read = (model: Model): Completion => {
-    const fixed = [...added, ...ownValues].map((literal) => (model(literal) ? literal : not(literal)));
+    const fixed = [...changes, ...ownValues].map((literal) => (model(literal) ? literal : not(literal)));
     return { ...readExample(run, model), openBallots: listOpenBallots(run, model, fixed), isSmallest: false };
   };
   let model = circuit.solve(preferences);
@@ -51,7 +53,7 @@ export function findCompletion(problem: Problem, rules: CompletionRules, budget:
   try {
     for (;;) {
       // The bound is a preference, not a clause, so that the model says whether it can be met.
-      const hasFewer: Literal = not(circuit.atLeast(added.filter(model).length, added));
+      const hasFewer: Literal = not(circuit.atLeast(changes.filter(model).length, changes));
       model = circuit.solve([hasFewer, ...preferences])!;
       if (!model(hasFewer)) return { ...completion, isSmallest: true };
       completion = read(model);
@@ -62,6 +64,12 @@ export function findCompletion(problem: Problem, rules: CompletionRules, budget:
   }
 }
 
+/** A change is a delayed or an added request. */
+const listChangeLiterals = (run: SymbolicRun): Literal[] => [
+  ...run.delayableRequests.map(({ isLate }) => isLate),
+  ...listAdditionLiterals(run),
+];
+
 /** The least plausible requests come first: those of unnamed ballots. A server's requests to itself come last. */
 function listAdditionLiterals({ optionalRequests, problem }: SymbolicRun): Literal[] {
   const plausibility = ({ envelope }: OptionalRequest): number =>
@@ -69,17 +77,18 @@ function listAdditionLiterals({ optionalRequests, problem }: SymbolicRun): Liter
   return optionalRequests
     .toReversed()
     .sort((a, b) => plausibility(a) - plausibility(b))
-    .map(({ isAdded }) => isAdded);
+    .map(({ hasArrived }) => hasArrived);
 }
 
 /**
- * A server receives its own request when it sends the other copies, and earlier history comes before the first line. Any other request
- * arrives as late as it can, so that it disturbs the shown ones least.
+ * A server receives its own request when it sends the other copies, and earlier history comes before the first line. Any other added
+ * request arrives as late as it can, so that it disturbs the shown ones least. A delayed request arrives as early as it can.
  */
-function listTimePreferences({ optionalRequests, problem }: SymbolicRun): Literal[] {
+function listTimePreferences({ delayableRequests, optionalRequests, problem }: SymbolicRun): Literal[] {
   const firstShown = problem.ballots.findIndex(({ proposer }) => problem.actors[proposer]!.isInferred !== true);
   const own = optionalRequests.filter(({ envelope }) => envelope.from === envelope.to);
   return [
+    ...delayableRequests.flatMap(({ arrivals }) => arrivals),
     ...own.flatMap(({ arrivals, arrivalsBeforeSend = arrivals.length }) => arrivals.slice(arrivalsBeforeSend)),
     ...optionalRequests.toReversed().flatMap(({ envelope, arrivals }) => (envelope.ballot < firstShown ? arrivals : arrivals.map(not))),
   ];
@@ -145,6 +154,7 @@ function readExample(run: SymbolicRun, model: Model): Omit<Completion, 'openBall
     ruleSwitch: run.rules.ruleSwitch,
     inferredPromises: [...inferredPromises.values()],
     unusedPromises,
+    delayedRequests: run.delayableRequests.filter(({ isLate }) => model(isLate)),
   };
 }
 

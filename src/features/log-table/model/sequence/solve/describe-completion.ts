@@ -1,12 +1,12 @@
 // Says what a completion adds to its text, and which value it chooses.
-import { capitalize, groupBy, majorityOf, phrase } from '../../../../../base/index.ts';
+import { capitalize, groupBy, majorityOf, maxOf, phrase } from '../../../../../base/index.ts';
 import { dependsOnHistory, no, yes } from '../../../../../core/table/table-solver.ts';
 import type { BallotIndex } from '../sequence.ts';
 import type { Completion } from './completion.ts';
 import { isMessageStep, keyOf, listAcceptors, listGranted, replyTo, type MessageStep } from './example.ts';
 import type { MessageAnswer, MessageFinding } from './message-answer.ts';
 import type { Problem } from './problem.ts';
-import { describeChoiceRule, nameActors, nameBallot, nameMessage, nameVote } from './wording.ts';
+import { describeChoiceRule, nameActors, nameBallot, nameLines, nameMessage, nameVote } from './wording.ts';
 
 export const listAddedRequests = ({ steps }: Completion): MessageStep[] =>
   steps.filter(isMessageStep).filter(({ kind, line }) => kind === 'deliver' && line === undefined);
@@ -20,6 +20,7 @@ export function listInferences(problem: Problem, completion: Completion): string
     ),
     ...describeOmittedAttempts(problem, completion),
     ...describeAddedRequests(completion),
+    ...describeDelays(completion),
     ...describePromises(problem, completion),
     ...describeOmittedRejects(problem, completion),
     ...(completion.isSmallest ? [] : ['The search has reached its limit, so a completion with fewer requests may exist.']),
@@ -37,13 +38,30 @@ function describeOmittedAttempts(problem: Problem, completion: Completion): stri
   });
 }
 
+function describeTime({ steps }: Completion, step: MessageStep): string {
+  if (step.line !== undefined && !step.isLate) return `At line ${step.line}`;
+  const earlierLines = steps
+    .slice(0, steps.indexOf(step))
+    .filter(isMessageStep)
+    .flatMap(({ line }) => line ?? []);
+  return earlierLines.length === 0 ? 'Before the first message' : `After line ${maxOf(earlierLines)}`;
+}
+
+function describeDelays(completion: Completion): string[] {
+  const arrivals = completion.steps.filter(isMessageStep).filter(({ isLate }) => isLate);
+  const groups = groupBy(completion.delayedRequests, ({ envelope, line }) => {
+    const arrival = arrivals.find((step) => step.line === line && keyOf(step.envelope) === keyOf(envelope));
+    const request = `${nameMessage(completion, envelope)} of line ${line!}`;
+    return arrival === undefined ? `${request} never reaches` : `${describeTime(completion, arrival)}, the delayed ${request} reaches`;
+  });
+  return Array.from(groups, ([start, group]) => `${start} ${nameActors(completion, ...group.map(({ envelope }) => envelope.to))}.`);
+}
+
 function describeAddedRequests(completion: Completion): string[] {
-  const steps = completion.steps.filter(isMessageStep);
-  const describeTime = (step: MessageStep): string => {
-    const line = steps.slice(0, steps.indexOf(step)).findLast((other) => other.line !== undefined)?.line;
-    return line === undefined ? 'Before the first message' : `After line ${line}`;
-  };
-  const groups = groupBy(listAddedRequests(completion), (step) => `${describeTime(step)}, ${nameMessage(completion, step.envelope)}`);
+  const groups = groupBy(
+    listAddedRequests(completion),
+    (step) => `${describeTime(completion, step)}, ${nameMessage(completion, step.envelope)}`,
+  );
   return Array.from(groups, ([subject, group]) => {
     const receivers = nameActors(completion, ...group.map(({ envelope }) => envelope.to));
     return `${subject} from ${nameActors(completion, group[0]!.envelope.from)} reaches ${receivers}.`;
@@ -71,11 +89,26 @@ function describePromises(problem: Problem, completion: Completion): string[] {
   });
 }
 
+/** Lists the requests that are rejected although the text shows no Reject. */
+const listOmittedRejects = ({ shown }: Problem, { steps }: Completion): MessageStep[] =>
+  steps
+    .filter(isMessageStep)
+    .filter(({ envelope, reaction }) => reaction?.isRejected === true && !shown.has(keyOf(replyTo(envelope, true))));
+
 const describeOmittedRejects = (problem: Problem, completion: Completion): string[] =>
-  completion.steps.filter(isMessageStep).flatMap(({ envelope, reaction, line }) => {
-    if (reaction?.isRejected !== true || problem.shown.has(keyOf(replyTo(envelope, true)))) return [];
-    return `At line ${line!}, ${nameActors(problem, envelope.to)} rejects ${nameMessage(problem, envelope)}, because it has promised ${nameBallot(problem, reaction.promised)}.`;
+  listOmittedRejects(problem, completion).map((step) => {
+    const { envelope, reaction } = step;
+    return `${describeTime(completion, step)}, ${nameActors(problem, envelope.to)} rejects ${nameMessage(problem, envelope)}, because it has promised ${nameBallot(problem, reaction!.promised)}.`;
   });
+
+/** Returns one sentence, or none if the text shows every Reject. */
+export function summarizeOmittedRejects(problem: Problem, completion: Completion): string[] {
+  const rejected = listOmittedRejects(problem, completion);
+  if (rejected.length === 0) return [];
+  const acceptors = nameActors(problem, ...new Set(rejected.map(({ envelope }) => envelope.to)));
+  const lines = nameLines(rejected.map(({ line }) => line!));
+  return [`${acceptors} must reject the ${rejected.length === 1 ? 'request' : 'requests'} of ${lines}.`];
+}
 
 export function answerChosen(completion: Completion, scenario: string | null): MessageAnswer {
   const findings = completion.ballots.flatMap(({ value }, ballot) => (value === null ? [] : decideChosen(completion, ballot, scenario)));
@@ -104,11 +137,16 @@ function decideChosen(completion: Completion, ballot: BallotIndex, scenario: str
       ? { ...finding, ...dependsOnHistory(`${reason} The text does not determine the value.`, nodes), outcome: 'Chosen' }
       : { ...finding, ...yes(reason, nodes), outcome: 'Chosen', scenario };
   }
+  const accepts = completion.steps.filter(isMessageStep).filter(({ envelope }) => envelope.type === 'Accept' && envelope.ballot === ballot);
+  if (accepts.every(({ line }) => line === undefined)) {
+    const reason = `The text does not show which acceptors receive ${nameMessage(completion, { type: 'Accept', ballot })}. Synod infers only the Accepts that other lines need.`;
+    return { ...finding, ...dependsOnHistory(reason, nodes), outcome: 'Not determined' };
+  }
   const count = `${voters.length === 0 ? 'no acceptor' : `only ${nameActors(completion, ...voters)}`} ${phrase('voted for')} it`;
   const { proposer } = completion.ballots[ballot]!;
   if (missing === 1 && omitsOwnVote(completion, ballot)) {
     const reason = `${capitalize(count)}. The text does not show whether ${nameActors(completion, proposer)} ${phrase('votes for')} its own proposal, which would make a majority.`;
-    return { ...finding, ...dependsOnHistory(reason, nodes), outcome: 'Depends on the proposer’s own Accept' };
+    return { ...finding, ...dependsOnHistory(reason, nodes), outcome: 'Depends on whether the proposer accepts its own proposal' };
   }
   return { ...finding, ...no(`In the shown and inferred messages, ${count}. ${describeChoiceRule()}`, nodes), outcome: 'Not chosen' };
 }

@@ -79,7 +79,7 @@ function toSequence({ actors, records }: RandomRun, isKept: () => boolean): Sequ
     }
   }
   const labeled = ballots.map(({ round, node }) => ({ label: `${round}.${node}`, round, proposer: node - 1 }));
-  return { actors, ballots: labeled, events, isAcceptorCountStated: true, ignoredLines: [], assumptions: [] };
+  return { actors, ballots: labeled, events, isAcceptorCountStated: true, ignoredLines: [], uncheckedLines: [], assumptions: [] };
 }
 
 it.each(propertySeeds(2))('completes and plays random runs of the engine with messages deleted (seed %i)', { tags: ['slow'] }, (seed) => {

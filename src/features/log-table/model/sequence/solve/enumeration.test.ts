@@ -64,8 +64,22 @@ function allowedValues(state: State, ballot: number, quorum: readonly number[]):
   return highest === undefined ? VALUES : [highest.value];
 }
 
-/** Returns the first line without a completion, or else the fewest requests that a completion adds. */
-function enumerate(lines: readonly Line[]): { line: number } | { added: number } {
+const isPhase1 = ({ type }: Line): boolean => !type.includes('Accept');
+
+/** A request has only one reply. */
+const contradicts = (line: Line, reply: Line): boolean =>
+  line.type !== 'Prepare' &&
+  line.type !== 'Accept' &&
+  line.acceptor === reply.acceptor &&
+  line.ballot === reply.ballot &&
+  isPhase1(line) === isPhase1(reply) &&
+  print(line) !== print(reply);
+
+/**
+ * Returns the first line without a completion, or else the fewest requests that a completion adds. To save time, it drops the states that
+ * contradict one of `legalLines`. If those lines have no completion, it still returns one of them.
+ */
+function enumerate(lines: readonly Line[], allowsDelays: boolean, legalLines: readonly Line[] = []): { line: number } | { added: number } {
   let states = [START];
   for (const [i, line] of lines.entries()) {
     const arrived = lines.slice(0, i).filter(({ isLost }) => isLost !== true);
@@ -83,6 +97,8 @@ function enumerate(lines: readonly Line[]): { line: number } | { added: number }
     };
     const reached = new Map<string, State>();
     const visit = (state: State): void => {
+      const latest = state.replies.at(-1);
+      if (latest !== undefined && legalLines.some((other) => contradicts(other, latest))) return;
       const key = JSON.stringify([state.replies.map(print).sort(), state.values, state.inferredQuorums]);
       if (reached.has(key)) return;
       reached.set(key, state);
@@ -92,7 +108,9 @@ function enumerate(lines: readonly Line[]): { line: number } | { added: number }
             ['Prepare', 'Promise'],
             ['Accept', 'Accepted'],
           ] as const) {
-            if (find(lines, type, a, b) || find(state.replies, reply, a, b) || find(state.replies, `Reject${type}`, a, b)) continue;
+            const isDelayed = allowsDelays && find(arrived, type, a, b) !== undefined;
+            if ((find(lines, type, a, b) && !isDelayed) || find(state.replies, reply, a, b) || find(state.replies, `Reject${type}`, a, b))
+              continue;
             if (b < state.promised[a]! && !find(lines, `Reject${type}`, a, b)) continue;
             for (const next of type === 'Accept' ? pick(state, b) : [state])
               visit({ ...receive(next, type, a, b), added: state.added + 1 });
@@ -110,7 +128,7 @@ function enumerate(lines: readonly Line[]): { line: number } | { added: number }
       if (type !== 'Prepare' && type !== 'Accept') return state.replies.map(print).includes(print(line)) ? state : [];
       const ready =
         type === 'Prepare' ? [state] : pick(state, ballot).filter((s) => s.values[ballot] === value && respectsShownPromises(s));
-      return ready.map((s) => (line.isLost === true ? s : receive(s, type, acceptor, ballot)));
+      return ready.map((s) => (line.isLost === true || allowsDelays ? s : receive(s, type, acceptor, ballot)));
     });
     if (states.length === 0) return { line: i + 1 };
   }
@@ -172,6 +190,7 @@ const toSequence = (lines: readonly Line[]): Sequence => ({
   }),
   isAcceptorCountStated: true,
   ignoredLines: [],
+  uncheckedLines: [],
   assumptions: [],
 });
 
@@ -187,7 +206,11 @@ it.each(propertySeeds(2))(
       const { verdict, line, scenario, runNotes } = findings[0]!;
       const text = lines.map((other) => `${print(other)}${other.isLost === true ? ' lost' : ''}`).join('\n');
       counts[verdict]++;
-      expect(verdict === 'yes' ? { added: Number(/\d+/.exec(summary)?.[0] ?? 0) } : { line }, text).toEqual(enumerate(lines));
+      const asDrawn = enumerate(lines, false);
+      const expected = 'added' in asDrawn ? asDrawn : enumerate(lines, true, lines.slice(0, line && line - 1));
+      expect(line, text).toBe('line' in expected ? expected.line : undefined);
+      if ('added' in asDrawn) expect(Number(/(\d+) request/.exec(summary)?.[1] ?? 0), text).toBe(asDrawn.added);
+      else if ('added' in expected) expect(summary, text).toContain(`As drawn, line ${asDrawn.line} `);
       if (verdict === 'yes') expect(scenario, `${text}\n${runNotes!.join(' ')}`).not.toBeNull();
     }
     if (USES_DEFAULT_SEEDS) expect(Math.min(counts.yes, counts.no)).toBeGreaterThan(5);

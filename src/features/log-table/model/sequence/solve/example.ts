@@ -45,6 +45,8 @@ export interface MessageStep {
   readonly reaction?: Reaction;
   /** The line of the text. Absent if the step is inferred, or comes from a row. */
   readonly line?: number;
+  /** Present if a request arrives later than `line`, where the text draws it. */
+  readonly isLate?: true;
 }
 
 export interface FaultStep {

@@ -62,7 +62,10 @@ function omitContent(message: SequenceMessage): SequenceMessage {
   return message.type === 'Prepare' ? message : { ...message, value: null };
 }
 
-const atLine = ({ line }: Pick<MessageStep, 'line'>): string => (line === undefined ? '(inferred)' : `at line ${line}`);
+function atLine({ line, isLate }: MessageStep): string {
+  if (line === undefined) return '(inferred)';
+  return isLate ? `(delayed from line ${line})` : `at line ${line}`;
+}
 
 /** Lists the requests that an acceptor has received. */
 const listReceived = ({ steps }: Completion, acceptor: number): MessageStep[] =>
@@ -163,7 +166,7 @@ function describeObstacle(problem: Problem, before: Completion, reply: Envelope)
 
 const acceptorRuleOf = (reply: Envelope): string => (phaseOf(reply) === 'Prepare' ? 'A1' : 'A3');
 
-function explainReply(problem: Problem, before: Completion, { envelope }: MessageStatement): Explanation {
+function explainReply(problem: Problem, before: Completion, { envelope, message }: MessageStatement): Explanation {
   const rule = acceptorRuleOf(envelope);
   const acceptor = nameActors(problem, envelope.from);
   const requestName = nameMessage(problem, requestOf(before, envelope));
@@ -173,6 +176,14 @@ function explainReply(problem: Problem, before: Completion, { envelope }: Messag
     return { rule, reason: describeObstacle(problem, before, envelope) ?? noTime };
   }
   const received = listReceived(before, envelope.from);
+  const isSecondReply = before.steps.filter(isMessageStep).some((step) => keyOf(step.envelope) === keyOf(replyTo(request.envelope, false)));
+  const statedPromise = message.type === 'Reject' ? message.promised : null;
+  const hasCause = received.some(({ envelope: { ballot } }) => ballot > envelope.ballot && (statedPromise ?? ballot) === ballot);
+  if (isSecondReply && hasCause)
+    return {
+      rule: null,
+      reason: `${acceptor} has already answered ${requestName}. Some variants of Paxos notify a preempted proposer, but Synod’s acceptor replies once to each request. If this Reject answers a duplicate, draw the request again.`,
+    };
   if (envelope.request === 'Prepare' && received[received.indexOf(request) - 1]?.reaction!.promised === envelope.ballot)
     return {
       rule: null,

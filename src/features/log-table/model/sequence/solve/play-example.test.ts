@@ -102,7 +102,7 @@ describe.each(STANDARD_CASES)('%s', (_title, chosen, phases) => {
     ['a diagram with separate proposers', ' P1 P5', () => answerLines(toDiagram(phases, 'P', true))],
   ])('plays as %s with its own actors in at most 20 steps', (_form, proposers, answer) => {
     const answers = answer();
-    expect(answers.slice(0, 2).map(({ summary }) => summary)).toEqual(['Yes.', chosen]);
+    expect(answers.slice(0, 2).map(({ summary }) => summary)).toEqual([expect.stringMatching(/^Yes\.( S3 must reject [^.]+\.)?$/), chosen]);
     expect(actorsOf(scenarioOf(answers)).split(' ').sort()).toEqual(`S1 S2 S3 S4 S5${proposers}`.split(' ').sort());
     expect(countSteps(scenarioOf(answers))).toBeLessThanOrEqual(MAX_STEPS);
   });

@@ -18,7 +18,7 @@ export function findSwitchOffers(problem: Problem, mayAddRequests: boolean): Swi
   const offers: SwitchOffer[] = [];
   const trySwitches = (addsRequests: boolean): void => {
     for (const ruleSwitch of MODELED_SWITCHES) {
-      const completion = findCompletion(problem, { addsRequests, ruleSwitch }, budget);
+      const completion = findCompletion(problem, { addsRequests, delaysRequests: false, ruleSwitch }, budget);
       // A switch that works only if a proposer also ignores a promise does not explain the example.
       if (completion === null || (completion.unusedPromises.length > 0 && offers.length > 0)) continue;
       const { scenario } = playExample(completion);

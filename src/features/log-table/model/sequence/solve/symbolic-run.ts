@@ -20,6 +20,8 @@ import { SymbolicAcceptor, type SymbolicReaction } from './symbolic-acceptor.ts'
 
 export interface CompletionRules {
   readonly addsRequests: boolean;
+  /** Whether a request may arrive later than its arrow. */
+  readonly delaysRequests: boolean;
   readonly ruleSwitch: ModeledSwitch | null;
 }
 
@@ -29,13 +31,24 @@ interface SymbolicStep {
   readonly reaction?: SymbolicReaction;
 }
 
-/** A request that the text does not show. */
-export interface OptionalRequest {
+/** A request whose time of arrival the solver picks. */
+interface PendingRequest {
   readonly envelope: Envelope & { readonly type: RequestType };
   readonly hasShownReject: boolean;
-  isAdded: Literal;
+  /** The line that sends the request, if the text shows it. */
+  readonly line?: number;
+  hasArrived: Literal;
   /** One literal for each time at which the request may arrive. */
   readonly arrivals: Literal[];
+}
+
+/** A request that the text draws, and that may arrive later. */
+interface DelayableRequest extends PendingRequest {
+  readonly isLate: Literal;
+}
+
+/** A request that the text does not show. */
+export interface OptionalRequest extends PendingRequest {
   /** The number of `arrivals` before the text first sends this request to another acceptor. */
   arrivalsBeforeSend?: number;
 }
@@ -61,8 +74,10 @@ export class SymbolicRun {
   readonly steps: SymbolicStep[] = [];
   /** By ballot. */
   readonly attempts: readonly Attempt[];
-  /** Ordered by ballot and phase. */
   readonly optionalRequests: readonly OptionalRequest[];
+  readonly delayableRequests: DelayableRequest[] = [];
+  /** Ordered by ballot and phase. */
+  private pendingRequests: readonly PendingRequest[];
   private readonly acceptors: ReadonlyMap<ActorIndex, SymbolicAcceptor>;
   private readonly quorumSize: number;
   private readonly crashed = new Set<ActorIndex>();
@@ -88,10 +103,12 @@ export class SymbolicRun {
       wanted: null,
     }));
     this.optionalRequests = rules.addsRequests ? listOptionalRequests(problem) : [];
+    this.pendingRequests = this.optionalRequests;
     for (const [i, statement] of problem.statements.entries()) {
       if (i === 0 || this.dependsOnRequests(statement)) this.offerRequests(i === 0);
       this.execute(statement);
     }
+    for (const request of this.pendingRequests) if (request.line !== undefined) this.offerRequest(request, TRUE);
     for (const ballot of problem.ballots.keys()) this.constrainValue(ballot);
   }
 
@@ -112,8 +129,8 @@ export class SymbolicRun {
   /** In the order of ballots and phases, a request enables only later ones. It can also change the reply to an earlier one. */
   private offerRequests(isStart: boolean): void {
     const offeredBallots = new Set<BallotIndex>();
-    const earlier: OptionalRequest[] = [];
-    for (const request of this.optionalRequests) {
+    const earlier: PendingRequest[] = [];
+    for (const request of this.pendingRequests) {
       const { type, ballot, from, to } = request.envelope;
       if (this.problem.ballots[ballot]!.origin === 'vote' && !isStart) continue;
       if (type === 'Accept' && this.attempts[ballot]!.hasValue !== TRUE && !offeredBallots.has(ballot) && !this.crashed.has(from)) {
@@ -121,7 +138,8 @@ export class SymbolicRun {
         this.pickValue(ballot, this.circuit.addVariable());
       }
       // A rejected request changes nothing, so it is added only to explain a Reject.
-      const happens = this.offerRequest(request, request.hasShownReject ? TRUE : this.acceptors.get(to)!.wouldGrant(type, ballot));
+      const mayBeRejected = request.hasShownReject || request.line !== undefined;
+      const happens = this.offerRequest(request, mayBeRejected ? TRUE : this.acceptors.get(to)!.wouldGrant(type, ballot));
       if (happens !== FALSE)
         for (const other of earlier.filter(({ envelope }) => envelope.to === to)) {
           const hasShownReply = other.envelope.ballot < ballot ? other.hasShownReject : this.isShown(replyTo(other.envelope, false));
@@ -132,18 +150,19 @@ export class SymbolicRun {
   }
 
   /** Returns whether the request arrives now. */
-  private offerRequest(request: OptionalRequest, isAllowed: Literal): Literal {
+  private offerRequest(request: PendingRequest, isAllowed: Literal): Literal {
     const { circuit } = this;
-    const { envelope } = request;
-    const conditions = [isAllowed, not(request.isAdded), envelope.type === 'Accept' ? this.attempts[envelope.ballot]!.hasValue : TRUE];
+    const { envelope, line } = request;
+    const conditions = [isAllowed, not(request.hasArrived), envelope.type === 'Accept' ? this.attempts[envelope.ballot]!.hasValue : TRUE];
     circuit.spend(conditions.length);
     if (this.crashed.has(envelope.to) || conditions.some((condition) => circuit.simplify(condition) === FALSE)) return FALSE;
     const happens = circuit.addVariable();
     for (const condition of conditions) circuit.require(not(happens), condition);
-    request.isAdded = circuit.or(request.isAdded, happens);
+    request.hasArrived = circuit.or(request.hasArrived, happens);
     request.arrivals.push(happens);
-    this.steps.push({ step: { kind: 'send', envelope }, happens });
-    this.steps.push({ step: { kind: 'deliver', envelope }, happens, reaction: this.deliverRequest(envelope, happens) });
+    if (line === undefined) this.steps.push({ step: { kind: 'send', envelope }, happens });
+    const step: ExampleStep = { kind: 'deliver', envelope, ...(line !== undefined && { line, isLate: true }) };
+    this.steps.push({ step, happens, reaction: this.deliverRequest(envelope, happens) });
     return happens;
   }
 
@@ -165,17 +184,46 @@ export class SymbolicRun {
     this.steps.push({ step: { kind, actor }, happens: TRUE });
   }
 
-  private executeMessage({ kind, envelope, message, line }: MessageStatement): void {
+  private executeMessage({ kind, envelope, message, line, isImmediate }: MessageStatement): void {
     if (kind === 'send') this.requireSendable(envelope, message);
-    if (kind === 'send' && isReply(envelope)) return;
+    if (kind === 'send' && isReply(envelope)) return this.endDelay(envelope);
     for (const request of this.optionalRequests)
       if (request.envelope.type === envelope.type && request.envelope.ballot === envelope.ballot)
         request.arrivalsBeforeSend ??= request.arrivals.length;
     const isDelivery = kind === 'deliver';
     if (isDelivery) this.delivered.add(keyOf(envelope));
     if (isDelivery && envelope.type === 'Decided') this.informed.add(envelope.to);
-    const reaction = isDelivery && isRequest(envelope) && { reaction: this.deliverRequest(envelope, TRUE) };
-    this.steps.push({ step: { kind, envelope, line }, happens: TRUE, ...reaction });
+    const deliversRequest = isDelivery && isRequest(envelope);
+    const happens = deliversRequest && isImmediate && this.rules.delaysRequests ? this.allowDelay(envelope, line) : TRUE;
+    const reaction = deliversRequest && { reaction: this.deliverRequest(envelope, happens) };
+    this.steps.push({ step: { kind, envelope, line }, happens, ...reaction });
+  }
+
+  /** Returns whether the request arrives at its own line. */
+  private allowDelay(envelope: Envelope, line: number): Literal {
+    const isLate = this.circuit.addVariable();
+    const request: DelayableRequest = {
+      envelope: { ...envelope, type: envelope.type as RequestType },
+      hasShownReject: this.isShown(replyTo(envelope, true)),
+      line,
+      isLate,
+      hasArrived: not(isLate),
+      arrivals: [],
+    };
+    const rank = (other: PendingRequest): number => 2 * other.envelope.ballot + Number(other.envelope.type === 'Accept');
+    this.delayableRequests.push(request);
+    this.pendingRequests = [...this.pendingRequests, request].sort((a, b) => rank(a) - rank(b));
+    return not(isLate);
+  }
+
+  /** A reply proves that its request has arrived. Of several copies in flight, it answers the first. */
+  private endDelay(reply: Envelope): void {
+    const request = this.pendingRequests.find(
+      ({ envelope, line }) => line !== undefined && keyOf(replyTo(envelope, reply.type === 'Reject')) === keyOf(reply),
+    );
+    if (request === undefined) return;
+    this.circuit.require(request.hasArrived);
+    this.pendingRequests = this.pendingRequests.filter((other) => other !== request);
   }
 
   private deliverRequest(envelope: Envelope, happens: Literal): SymbolicReaction {
@@ -304,5 +352,5 @@ function listOptionalRequests(problem: Problem): OptionalRequest[] {
       return types.flatMap((type) => listAcceptors(problem).map((to) => ({ type, ballot, from: proposer, to })));
     })
     .filter((envelope) => !problem.shown.has(keyOf(envelope)))
-    .map((envelope) => ({ envelope, hasShownReject: problem.shown.has(keyOf(replyTo(envelope, true))), isAdded: FALSE, arrivals: [] }));
+    .map((envelope) => ({ envelope, hasShownReject: problem.shown.has(keyOf(replyTo(envelope, true))), hasArrived: FALSE, arrivals: [] }));
 }

@@ -16,6 +16,13 @@ export const nameBallot = ({ ballots }: Named, ballot: BallotIndex): string => `
 export const nameMessage = ({ ballots }: Named, { type, ballot }: Pick<Envelope, 'type' | 'ballot'>): string =>
   type === 'Decided' ? type : `${type}(${verbatim(ballots[ballot]!.label)})`;
 
+const MAX_NAMED_LINES = 12;
+
+export function nameLines(lines: readonly number[]): string {
+  const sorted = [...new Set(lines)].sort((a, b) => a - b);
+  return `${sorted.length === 1 ? 'line' : 'lines'} ${formatWordList(sorted.map(String), MAX_NAMED_LINES)}`;
+}
+
 /** Returns, for example, `X in ballot 3`, `the value of ballot 3` or `no vote`. */
 export function nameVote(completion: Completion, ballot: BallotIndex): string {
   if (ballot === NO_BALLOT_INDEX) return `no ${phrase('vote')}`;
