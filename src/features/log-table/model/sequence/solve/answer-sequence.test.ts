@@ -160,6 +160,12 @@ describe('the answer is undecided', () => {
     expect(findingOf([...PREPARED, 'Q -> A: Prepare(1)'])).toMatchObject({ verdict: 'undecided', line: 4 });
   });
 
+  it('if only the search for delays reaches its limit, and names the line as drawn', () => {
+    const prepares = [1, 2, 3, 4, 5, 6].map((ballot) => `P${ballot} -> A, B, C: Prepare(${ballot})`);
+    const lines = [...prepares, 'A -> P6: Promise(6)', 'P1 -> A: Accept(1, X)', 'A -> P1: Accepted'];
+    expect(answerSequence(sequenceOf(lines), 400_000)[0]!.findings[0]).toMatchObject({ verdict: 'undecided', line: 9 });
+  });
+
   it('if the search reaches its limit', () => {
     expect(answerSequence(sequenceOf(CHOSEN), 100)).toMatchObject([{ summary: 'Undecided.' }]);
   });

@@ -24,9 +24,7 @@ export function answerSequence(sequence: Sequence, maxWork = MAX_WORK): readonly
   } catch (error) {
     if (!(error instanceof BudgetExceededError)) throw error;
     return [
-      answerPossible(
-        undecided('The search for omitted and delayed messages has reached its limit. Shorten the text, or show more of its messages.'),
-      ),
+      answerPossible(undecided('The search for omitted messages has reached its limit. Shorten the text, or show more of its messages.')),
     ];
   }
 }
@@ -77,7 +75,8 @@ class SequenceSolver {
     const unexpected = problem.statements.find((statement) => explainWrongActor(problem, statement) !== null);
     const statements = problem.statements.slice(0, unexpected && problem.statements.indexOf(unexpected));
     const legalAsDrawn = this.countLegalStatements(statements, this.scopes);
-    const legal = this.countLegalStatements(statements, this.delayScopes, legalAsDrawn);
+    const legal = this.countLegalWithDelays(statements, legalAsDrawn);
+    if (legal === null) return [this.answerDelayLimit(this.explain(legalAsDrawn, this.scopes))];
     if (legal < statements.length) return [this.answerBrokenLine(this.explainImpossible(legal, legalAsDrawn), unexpected === undefined)];
     if (unexpected !== undefined)
       return [this.answerBrokenLine({ ...explainWrongActor(problem, unexpected)!, line: unexpected.line }, false)];
@@ -110,6 +109,11 @@ class SequenceSolver {
       ...broken,
       reason: `${broken.reason} The earlier lines need a delayed request. As drawn, ${describeBrokenLine(asDrawn)}. ${asDrawn.reason}`,
     };
+  }
+
+  private answerDelayLimit(broken: BrokenLine): MessageAnswer {
+    const limit = 'The search for delays that would make this line legal has reached its limit.';
+    return answerPossible(undecided(`As drawn, ${describeBrokenLine(broken)}. ${broken.reason} ${limit}`), { line: broken.line });
   }
 
   private answerBrokenLine({ line, rule, reason }: BrokenLine, triesSwitches: boolean): MessageAnswer {
@@ -161,6 +165,16 @@ class SequenceSolver {
     const isDelayEnough = hasCompletion(problem, this.delayScopes[0]!, { remaining: this.maxWork });
     const alternative = isDelayEnough ? ', or if a request arrives later than drawn' : '';
     return { ...answer, summary: `Only ${condition}${alternative}. As drawn, line ${line} breaks rule L3.` };
+  }
+
+  /** Returns null if the search reaches its limit. */
+  private countLegalWithDelays(statements: readonly Statement[], legalAsDrawn: number): number | null {
+    try {
+      return this.countLegalStatements(statements, this.delayScopes, legalAsDrawn);
+    } catch (error) {
+      if (error instanceof BudgetExceededError) return null;
+      throw error;
+    }
   }
 
   /** Returns the length of the longest prefix that has a completion. */
