@@ -86,3 +86,10 @@ test('a pasted sequence diagram is checked, corrected and played', async ({ lab,
   await expect(dialog).toBeHidden();
   await expect(lab.card(5)).toHaveAccessibleName(/\bQ\b/);
 });
+
+test('pasted rows play with their own proposers, or with the rule that they break turned off', async ({ lab, page }) => {
+  await lab.openPaused();
+  await paste(lab, 'S1: P3.1 A3.1 X\nS2: P3.1 A3.1 X P4.3 A4.3 Y\nS3: P4.3 A4.3 Y');
+  await page.getByRole('button', { name: 'Play with the rule turned off' }).click();
+  await expect(page.getByRole('button', { name: /^S3 proposes Y/ })).toBeVisible();
+});

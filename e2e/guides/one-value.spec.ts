@@ -36,7 +36,7 @@ test('Next alone leads through the story of one value, and on to Multi-Paxos', a
 
 test('a user builds an example by hand', async ({ lab, page }) => {
   await lab.open('#world=one-phase');
-  await lab.button('Start over').click();
+  await lab.button('New cluster').click();
   await lab.button('Deliver by hand').click();
   await expect(lab.button('Deliver by hand')).toHaveAttribute('aria-pressed', 'true');
   await lab.button('More actions').click();

@@ -1,7 +1,7 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, reports unusable input, and ignores unrelated text. Loaded on
 // demand.
 import { findUrlFragments, verbatim, type FragmentParams } from '../base/index.ts';
-import { classifyText, isSequenceKind } from '../runtime/files/file-kinds.ts';
+import { classifyText, opensInTableEditor } from '../runtime/files/file-kinds.ts';
 import { EXPECTED_INPUT_HINT, openTraceFile, showImportError } from '../ui/state/open-file.ts';
 import { useReplaceRunPrompt } from '../ui/state/unsaved-changes.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
@@ -16,7 +16,7 @@ export type ImportedText =
   | { readonly kind: 'link'; readonly params: FragmentParams }
   /** The `trace` kind covers the content of any file that Synod recognizes, which is opened or refused like that file. */
   | { readonly kind: 'trace'; readonly text: string }
-  | { readonly kind: 'sequence' }
+  | { readonly kind: 'table' }
   | { readonly kind: 'refused'; readonly why: string }
   | { readonly kind: 'nothing' };
 
@@ -36,7 +36,7 @@ export async function importPastedContent(pasted: DropOrPasteContent): Promise<v
   if (classified.kind === 'link') await navigate(classified.params);
   else if (classified.kind === 'trace') await openTraceFile({ name: 'The pasted text', text: classified.text }, { offersPlayback: true });
   // As a file, the text keeps its case and its line numbers, which the cleaning of a scenario would change.
-  else if (classified.kind === 'sequence') await openTraceFile(new File([pasted.text], 'The pasted text'));
+  else if (classified.kind === 'table') await openTraceFile(new File([pasted.text], 'The pasted text'));
   else if (classified.kind === 'refused') showImportError(classified.why);
 }
 
@@ -44,7 +44,7 @@ export async function importPastedContent(pasted: DropOrPasteContent): Promise<v
 export function classifyImportedText(text: string): ImportedText {
   const trimmed = text.trim();
   const kind = classifyText(trimmed);
-  if (isSequenceKind(kind)) return { kind: 'sequence' };
+  if (opensInTableEditor(kind)) return { kind: 'table' };
   if (trimmed.startsWith('{') || kind !== null) return { kind: 'trace', text: trimmed };
   // Look for links only after ruling out whole files, because a lesson or a run's notes may contain a link.
   const fragments = findUrlFragments(trimmed);

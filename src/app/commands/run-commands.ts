@@ -30,7 +30,7 @@ export const RUN_COMMANDS = {
     run: () => rerun((seed) => (seed * 31 + 17) % SEED_RANGE),
   },
   startOver: {
-    label: 'Start over',
+    label: 'New cluster',
     tooltip: 'Starts an empty cluster with the same nodes.',
     onlyFor: 'one-value',
     run: startOver,

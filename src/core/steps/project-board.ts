@@ -1,6 +1,6 @@
 // Builds a `BoardFrame`, and the `Motion` between two steps. Except at an election, which reads the disks, the cost depends neither on the
 // length of the run nor on the distance between the steps.
-import type { EventNumber, Slot } from '../../base/index.ts';
+import type { EventNumber, Slot, NodeId } from '../../base/index.ts';
 import { formatShortOperation } from '../../consensus/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { BoardView } from '../history/run-annotations.ts';
@@ -80,11 +80,18 @@ export function buildBoardFrame(
     recentStep,
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
+    ...(world.config.oneValue && { firstProposals: listFirstProposals(source) }),
     log: shownLog,
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
     ...collectPast(moment, source, view),
   };
+}
+
+function listFirstProposals({ journal }: StepSource): NonNullable<BoardFrame['firstProposals']> {
+  const values = new Map<NodeId, string>();
+  for (const { input } of journal) if (input.kind === 'propose' && !values.has(input.node)) values.set(input.node, input.value);
+  return [...values].map(([node, value]) => ({ node, value }));
 }
 
 /** Returns the earlier events that the view draws. */

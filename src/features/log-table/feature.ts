@@ -3,8 +3,8 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
 
-const holdsSequence = async (file: File): Promise<boolean> =>
-  !/\.json$/i.test(file.name) && (await import('./state/sequence-file.ts')).isSequenceFile(file);
+const looksLikeTable = async (file: File): Promise<boolean> =>
+  !/\.json$/i.test(file.name) && (await import('./state/detect-table-file.ts')).isTableOrSequence(file);
 
 export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' | 'pasteExample' }> = {
   dialogs: { votes: lazyComponent(async () => (await import('./ui/LogTableDialog.tsx')).LogTableDialog) },
@@ -23,7 +23,7 @@ export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' | '
   },
   // Scenarios and lessons are also text files, so any other text file is a table only while the editor is open.
   importFile: async (file) =>
-    /\.([ct]sv|xlsx|tex)$/i.test(file.name) || useUiState.getState().dialog === 'votes' || (await holdsSequence(file))
+    /\.([ct]sv|xlsx|tex)$/i.test(file.name) || useUiState.getState().dialog === 'votes' || (await looksLikeTable(file))
       ? (await import('./state/open-table-file.ts')).openTableFile(file)
       : null,
 };

@@ -32,7 +32,7 @@ const FILE_KINDS = {
       'To check another system’s trace, convert it to event lines (docs/reference/event-lines.md) or a client history, and use “synod check”.',
   },
   log: { label: 'the log of another program', advice: 'To draw it, open it in the page, or use “synod export --format svg”.' },
-  table: { label: 'a table of logs', advice: 'Paste it under Scenarios > Start from a table of logs in the page, or use “synod table”.' },
+  table: { label: 'a table of logs', advice: 'Paste it into the page, or use “synod table”.' },
   gradebook: { label: 'a gradebook', advice: 'Add it under Teach > Grade submissions in the page, or use “synod grade --gradebook”.' },
   csv: { label: 'CSV', advice: 'Synod reads CSV as a table of logs (“synod table”), or as a gradebook or marks (“synod grade”).' },
   chrome: { label: 'a Perfetto timeline', advice: `Open it at ui.perfetto.dev or in chrome://tracing. ${REPLAY_ADVICE}` },
@@ -148,6 +148,8 @@ export function classifyText(text: string): FileKind | null {
 }
 
 export const isSequenceKind = (kind: FileKind | null): boolean => kind === 'sequence' || kind === 'mermaid';
+
+export const opensInTableEditor = (kind: FileKind | null): boolean => kind === 'table' || isSequenceKind(kind);
 
 function classifyUntaggedData(head: string): FileKind | null {
   if (HISTORY_INVOCATION.test(head)) return 'history';

@@ -34,6 +34,8 @@ export interface BoardFrame {
   readonly later: readonly StepMarker[];
   /** Set if the run tells the story. */
   readonly story?: StoryFrame;
+  /** In Paxos for one value, the first value that each node is asked to propose in this branch, even later, in that order. */
+  readonly firstProposals?: readonly { readonly node: NodeId; readonly value: string }[];
   readonly log: LogViewModel;
   readonly columns?: ColumnChoice;
   /** Set at the step in which a leader is elected. */

@@ -1,7 +1,15 @@
 // Gives the words of a caption the colors of the things that they name. The things come from the step's claims, and their names from the
 // functions that word those claims, so a caption is only searched for names that are already known.
 import { notate } from '../../../base/index.ts';
-import { compareBallots, formatEntry, formatShortOperation, type Ballot, type Entry, type Operation } from '../../../consensus/index.ts';
+import {
+  compareBallots,
+  formatEntry,
+  formatShortOperation,
+  type Ballot,
+  type Entry,
+  type Operation,
+  valueEntry,
+} from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { nameEntry, nameOperation, type MessageRef } from '../../claims/parts.ts';
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
@@ -72,6 +80,8 @@ export function findNameColors(claims: readonly Claim[], frame: Frame, colors: T
   const addBallot = (ballot: BallotViewModel | null): void => {
     if (ballot !== null) for (const name of [texts.nameBallot(ballot.text), ballot.text]) add(name, ballot);
   };
+  // A single value keeps the color of its first proposer, so that an adopted value stands out from the one that it replaces.
+  for (const { node, value } of frame.board?.firstProposals ?? []) add(nameEntry(valueEntry(value)), toBallotViewModel({ round: 1, node }));
   for (const claim of claims) {
     if (claim.kind === 'fill') add('no-op', toBallotViewModel(claim.ballot));
     for (const mention of listMentions(claim)) {

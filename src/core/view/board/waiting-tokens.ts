@@ -30,10 +30,12 @@ type Place = Pick<MessageToken, 'track' | 'box' | 'label'>;
 
 function labelOf(scene: BoardScene, layout: ClusterLayout, { message, flight }: VisibleMessage, style: TokenStyle): MessageLabel | null {
   if (style === 'disc' || style === 'large-disc' || flight?.shape === 'heartbeat') return null;
+  // Between two columns, the second line of an empty promise would move the other messages and cost them their values.
+  const isEmptyPromise = layout.channel !== undefined && message.detail?.kind === 'votes' && message.detail.count === 0;
   return buildMessageLabel(
     scene,
     layout,
-    style === 'label' ? message : { ...message, detail: null, ...(style === 'name' && { ballot: null }) },
+    style === 'label' && !isEmptyPromise ? message : { ...message, detail: null, ...(style === 'name' && { ballot: null }) },
   );
 }
 

@@ -43,7 +43,7 @@ function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   const notes = describeAttempt(scene, node);
   if (wanted !== null) notes.unshift({ kind: 'role', color, wordings: [`wants ${wanted}`] });
   if (role !== 'acceptor' && decision !== null) notes.push({ kind: 'role', color: c.ok, wordings: [`learned ${decision}`] });
-  else if (role !== 'acceptor' && node.disk.sync !== null)
+  else if (role !== 'acceptor' && node.disk.heldCount > 0)
     notes.push({ kind: 'activity', color: c.ink2, wordings: ['waits for fsync', 'fsync'] });
   else if (proposed !== null)
     notes.push({ kind: proposed === wanted ? 'property' : 'role', color: c.ink, wordings: [`proposes ${proposed}`] });

@@ -69,6 +69,7 @@ export function LogTableDialog() {
   const hasUnreadText = (pastedText ?? '').trim() !== '';
   const problem = message?.isError === true ? message.text : read?.ok === false ? read.error : errors[0]?.message;
   const scenario = table === null ? (finding?.scenario ?? null) : tableScenarioText(table);
+  const offer = finding?.verdict === 'no' ? finding.switchOffers?.[0] : undefined;
   const summary = reading !== null && !hasUnreadText && <ReadingSummary reading={reading} notation={notation} />;
   const editor = { isSequence, hintId, messages: maySolve ? (messages?.subject ?? null) : null, markedLine: finding?.line ?? null };
   return (
@@ -92,10 +93,14 @@ export function LogTableDialog() {
             <Button
               variant="primary"
               icon={Play}
-              disabled={scenario === null || finding?.verdict === 'no'}
-              onClick={() => void (table === null ? play(finding!) : startRunFromTable(table, ownNotation))}
+              disabled={offer === undefined && (scenario === null || finding?.verdict === 'no')}
+              onClick={() =>
+                void (table === null
+                  ? play({ ...finding!, ...(offer && { scenario: offer.scenario }) })
+                  : startRunFromTable(table, ownNotation))
+              }
             >
-              {messageText === null ? 'Start a run' : 'Play the messages'}
+              {messageText === null ? 'Start a run' : offer === undefined ? 'Play the messages' : 'Play with the rule turned off'}
             </Button>
           </>
         )

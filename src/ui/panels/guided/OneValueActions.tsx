@@ -15,7 +15,7 @@ import { useUiState } from '../../state/ui-state.ts';
 const PROPOSERS_IN_BAR = 2;
 const COMMANDS: readonly BarAction[] = [
   { command: 'deliverByHand', label: 'Deliver by hand' },
-  { command: 'startOver', label: 'Start over' },
+  { command: 'startOver', label: 'New cluster' },
   { command: 'pasteExample', label: 'Paste an example' },
 ];
 

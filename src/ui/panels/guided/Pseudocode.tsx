@@ -71,7 +71,7 @@ function RuleLines({ rule: { title, codes, heading, lines }, isReadOnly }: { rea
       )}
       {codes.length > 0 && !isReadOnly && (
         <Button size="sm" variant="quiet" onClick={() => openRulesDialog(codes)}>
-          Specification: {codes.join(', ')}
+          Specification: {codes.length === 1 ? 'rule' : 'rules'} {codes.join(', ')}
         </Button>
       )}
     </div>

@@ -11,17 +11,23 @@ export interface ProposerAction {
 
 const DEFAULT_VALUES = ['tea', 'milk', 'coffee', 'juice', 'water', 'cocoa', 'soda', 'cider', 'broth'];
 
-/** Without separate proposers, the acceptors propose. */
-export function listProposers({ config, nodes }: Frame): readonly NodeViewModel[] {
-  const separate = nodes.filter(({ oneValue }) => oneValue?.role === 'proposer');
-  const acceptors = nodes.slice(0, config.nodes);
-  return separate.length === 0 ? acceptors : [...separate, ...acceptors.filter(({ oneValue }) => oneValue?.wantedValue)];
+/** The value that the node wants now, or at another time in this branch. */
+const findOwnValue = ({ board }: Frame, { id, oneValue }: NodeViewModel): string | undefined =>
+  oneValue?.wantedValue ?? board?.firstProposals?.find(({ node }) => node === id)?.value;
+
+/** Without separate proposers, all acceptors are listed. If several of them have a value, those come first. */
+export function listProposers(frame: Frame): readonly NodeViewModel[] {
+  const separate = frame.nodes.filter(({ oneValue }) => oneValue?.role === 'proposer');
+  const acceptors = frame.nodes.slice(0, frame.config.nodes);
+  const proposing = acceptors.filter((node) => findOwnValue(frame, node) !== undefined);
+  if (separate.length > 0) return [...separate, ...proposing];
+  return proposing.length > 1 ? [...new Set([...proposing, ...acceptors])] : acceptors;
 }
 
-/** Returns the node's wanted value, or else a default that differs from its neighbors'. */
-export function suggestValue({ config }: Frame, { id, oneValue }: NodeViewModel): string {
-  const rank = [...nodesWithRole(config, 'proposer'), ...nodesWithRole(config, 'acceptor')].indexOf(id);
-  return oneValue?.wantedValue ?? DEFAULT_VALUES[rank % DEFAULT_VALUES.length]!;
+/** Returns the node's own value, or else a default that differs from its neighbors'. */
+export function suggestValue(frame: Frame, node: NodeViewModel): string {
+  const rank = [...nodesWithRole(frame.config, 'proposer'), ...nodesWithRole(frame.config, 'acceptor')].indexOf(node.id);
+  return findOwnValue(frame, node) ?? DEFAULT_VALUES[rank % DEFAULT_VALUES.length]!;
 }
 
 function proposeAction(frame: Frame, node: NodeViewModel): ProposerAction {
@@ -52,7 +58,8 @@ function findContinuation({ config, nodes }: Frame, { id, role, status, promises
 export function listProposerActions(frame: Frame, node: NodeViewModel): readonly ProposerAction[] {
   const [propose, continuation] = [proposeAction(frame, node), findContinuation(frame, node)];
   if (continuation === null) return [propose];
-  const isBusy = frame.flights.some(({ waits }) => waits === undefined) || frame.nodes.some(({ disk }) => disk.heldCount > 0);
+  const isBusy =
+    frame.flights.some(({ waits, from }) => waits === undefined || from === node.id) || frame.nodes.some(({ disk }) => disk.heldCount > 0);
   const isOvertaken = frame.nodes.some(({ promised }) => promised && node.ballot && compareBallots(promised, node.ballot) > 0);
   return isBusy || isOvertaken ? [propose, continuation] : [continuation, propose];
 }

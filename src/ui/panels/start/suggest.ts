@@ -44,7 +44,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   if (waiting !== undefined)
     return {
       act: { kind: 'deliver', flight: waiting.id },
-      label: `Deliver ${waiting.label}`,
+      label: frame.config.oneValue ? `Deliver ${waiting.type} from n${waiting.from} to n${waiting.to}` : `Deliver ${waiting.label}`,
       reason: `This message is waiting at ${formatAddress(waiting.to)}. You can deliver messages in any order.`,
     };
   if (frame.config.oneValue) return null;

@@ -2,7 +2,7 @@
 import type { TableAnswer, TableFinding } from '../../../../../core/table/table-answers.ts';
 import type { TableDecision } from '../../../../../core/table/table-solver.ts';
 
-export const MESSAGE_RUN_TITLE = 'Messages from a table';
+export const MESSAGE_RUN_TITLE = 'Your example';
 
 /** A rule switch with which the engine has played an impossible example. */
 export interface SwitchOffer {

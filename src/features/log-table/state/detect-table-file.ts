@@ -1,14 +1,14 @@
-// Recognizes a file of messages in time order without loading the table editor.
+// Recognizes a table or a sequence of messages without loading the table editor.
 import { MAX_SCENARIO_CHARACTERS } from '../../../base/index.ts';
-import { classifyText, isSequenceKind } from '../../../runtime/files/file-kinds.ts';
+import { classifyText, opensInTableEditor } from '../../../runtime/files/file-kinds.ts';
 import { detectEncoding } from '../../../runtime/files/file-text.ts';
 
-export async function isSequenceFile(file: File): Promise<boolean> {
+export async function isTableOrSequence(file: File): Promise<boolean> {
   // The general reader reports a file that cannot be read.
   const start = await file
     .slice(0, MAX_SCENARIO_CHARACTERS)
     .arrayBuffer()
     .catch(() => new ArrayBuffer(0));
   const bytes = new Uint8Array(start);
-  return isSequenceKind(classifyText(new TextDecoder(detectEncoding(bytes)).decode(bytes)));
+  return opensInTableEditor(classifyText(new TextDecoder(detectEncoding(bytes)).decode(bytes)));
 }
