@@ -3,7 +3,7 @@
 const SNIFF_LENGTH = 100_000;
 const MERMAID_HEADER = /^[\s>]*sequenceDiagram\b/i;
 const MESSAGE_NAME = String.raw`(?:prepare|promise|accept(?!or)|propos(?:e|al)\b|[12][ab]\b|准备|承诺|接受)`;
-const SENDER = String.raw`^(?:\w{1,6}(?: \d+)?: )?[^:|<>→←#]{1,60}`;
+const SENDER = String.raw`^(?:\w{1,6}(?: \d+[ab]?)?: )?[^:|<>→←#]{1,60}`;
 const ARROW = '(?:[-–—─=]>>?|-[x)]|<-|[→←⟶⇒➜])';
 /** A row of messages, such as `A1 -> Prepare(1) -> a1:X`, has no receiver. */
 const RECEIVER = String.raw`(?! ?${MESSAGE_NAME})`;

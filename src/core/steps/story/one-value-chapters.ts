@@ -55,6 +55,8 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
     caption: ({ kind, claims: [claim] }, earlier) => {
       if (kind === 'attempt' && countSteps(earlier, kind) === 0)
         return { sentences: [`Each attempt has its own ${phrase('ballot')}, which consists of a round and the proposer.`] };
+      if (kind === 'votes-cast' && countSteps(earlier, kind) === 0)
+        return { sentences: [`Each ${phrase('vote:counted')} also counts as a promise to reject lower ${phrase('ballots')}.`] };
       if (claim?.kind !== 'violation' || claim.violation.invariant !== 'I5') return null;
       return {
         headline: 'One value is chosen, but a later attempt proposes another.',

@@ -186,7 +186,9 @@ class ArrowClassifier {
     const { from } = arrow;
     if (this.uses('from', from, 'prepare')) return 'Accept';
     const reply = this.arrows.slice(this.arrows.indexOf(arrow)).find((other) => other.to === from && other.from !== from);
-    if (this.uses('from', from, 'accept') || (reply !== undefined && this.words.get(reply)?.word === 'promise')) return 'Prepare';
+    const commits = this.arrows.some((other) => other.from === from && other.to === arrow.to && /^commit/i.test(other.label));
+    if (commits || this.uses('from', from, 'accept') || (reply !== undefined && this.words.get(reply)?.word === 'promise'))
+      return 'Prepare';
     return this.sent.findLast((other) => /propos/i.test(other.label) && other.from !== from)?.type === 'Prepare' ? 'Prepare' : 'Accept';
   }
 }

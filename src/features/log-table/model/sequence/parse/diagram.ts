@@ -51,7 +51,7 @@ const LAYOUT = /^(?:(?:autonumber|activate|deactivate|destroy|links?|skinparam|h
 const TITLE = /^(title|accTitle|accDescr)\b/i;
 const BLOCK_START = /^(alt|opt|loop|par|par_over|critical|break|rect|box|group)(?: |$)/i;
 const NOTE = /^[hr]?note (?:over|(?:left|right)(?: of)?) ?([^:]*)(?::(.*))?$/i;
-const LIST_MARKER = /^(?:[-*•] |\(?\d{1,3}[ab]?[.):] ?|(?:t|time|step) ?=?\d{1,4}[.:] )/i;
+const LIST_MARKER = /^(?:[-*•] |\(?\d{1,3}[ab]?[.):] ?|(?:t|time|step) ?=?\d{1,4}[.:] |phase ?[12][ab]?: (?=\w+ ?(?:--?>|→)))/i;
 const NAMES = String.raw`[\p{L}\d"*{[(][^:<>|→←]{0,100}?`;
 const RIGHT_ARROW = String.raw`[-–—─=]{1,8}(?:>x(?= )|>>?|\)|\|[\\/]|\\\\|//)|[→⟶⇒➜]`;
 const arrowPattern = (arrow: string): RegExp =>
@@ -66,7 +66,8 @@ const ARROWS = [
 const SENDS =
   /^(?:(?<left>[\p{L}\d]+):? )?sends (?<label>\p{L}[\p{L} ]*!?\(.*\)) to (?<right>[\p{L}\d]+(?:(?:, ?| and )[\p{L}\d]+)*)(?<mark> \([\w ]+\))?\.?$/u;
 
-const REPLY_ON_SAME_LINE = /(?<=^ ?(?:prepare|accept)!? ?\([^()]*\)) ?(?:[-=]+>|[→←]|<-+) ?(?=promise|accepted|ok\b|nack)/i;
+const REPLY_ON_SAME_LINE =
+  /(?<=^ ?(?:prepare|accept)!?(?: ?\([^()]*\)| [^()<>→←]*[\w'"])) ?(?:[-=]+>|[→←]|<-+) ?(?=promise|accepted|ok\b|nack)/i;
 const SECOND_ARROW = /\w ?(?:--?>>?|→) ?\w+ ?: ?(?:prepare|promise|accept|reject|nack)/i;
 const ACTOR_NAME = /^(?:[APSNL]\d+|(?:proposer|acceptor|learner|leader|node|server)(?:s|\d*)|all)$/i;
 

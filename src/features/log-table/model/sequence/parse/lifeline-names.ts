@@ -8,7 +8,7 @@ type NamedRole = Actor['role'] | 'client';
 const ROLE_NAMES: readonly (readonly [NamedRole, RegExp])[] = [
   ['acceptor', /ac+ept[oe]u?r|aceptador|aceitador|akzeptor|follower|voter|акцептор|接受者|接收者|决策者|受理者|アクセプタ|수락자/i],
   ['proposer', /propos[eio]|proponent|leader|coordinator|提案者|提议者|提議者|プロポーザ|제안자/i],
-  ['learner', /learner|aprendiz|学习者|學習者|学習者|ラーナ|학습자/i],
+  ['learner', /lear?ner|aprendiz|学习者|學習者|学習者|ラーナ|학습자/i],
   ['client', /client|user|\bapp|customer|database|storage|disk|state ?machine|клиент|客户|客戶|用户|クライアント|클라이언트/i],
 ];
 

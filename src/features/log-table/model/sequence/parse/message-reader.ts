@@ -2,7 +2,7 @@
 import { quote, refuse } from '../../../../../core/table/table-source.ts';
 import type { ActorIndex, ReportedVote, SequenceMessage } from '../sequence.ts';
 import { isBallotLabel, isNumberedBallot, type BallotId, type BallotList } from './ballots.ts';
-import type { MessageArrow } from './classify.ts';
+import { isRequest, type MessageArrow } from './classify.ts';
 import { isVariableName, mentionsEarlierVote, splitFields, type Field } from './fields.ts';
 import { CONDITIONAL, withoutQuoted } from './message-words.ts';
 import type { ReadingLog } from './reading-log.ts';
@@ -37,6 +37,12 @@ const EXAMPLES: Readonly<Record<SequenceMessage['type'], string>> = {
 /** Words that repeat what the message's name or its delivery already says. */
 const STATUS =
   /^(?:(?:ok|status|success|granted)[=:])?(ok|yes|true|false|ack|success|promised?|accept(ed)?|prepare|rejected|lost|duplicate|in flight|arrives|(is )?lost|the crash)$/i;
+
+/** After a request, such a word may state its reply, so it must be listed as unchecked. */
+const REPLY_STATUS = /^(ok|yes|ack|success|promised?|accepted)$/i;
+
+const isRedundant = ({ written }: Field, { type }: MessageArrow): boolean =>
+  STATUS.test(written) && !(isRequest(type) && REPLY_STATUS.test(written));
 
 function take({ fields }: Label, test: (field: Field) => boolean): Field | undefined {
   const index = fields.findIndex(test);
@@ -84,7 +90,7 @@ export class MessageReader {
     const fields = [...splitFields(arrow.rest), ...leading].filter(
       (field) =>
         field.key !== 'slot' &&
-        (!STATUS.test(field.written) || (arrow.type === 'Accept' && field.place === 'argument') || this.isProposed(field.written)),
+        (!isRedundant(field, arrow) || (arrow.type === 'Accept' && field.place === 'argument') || this.isProposed(field.written)),
     );
     const label = { arrow, from, to, fields };
     const message = this.readFields(label);

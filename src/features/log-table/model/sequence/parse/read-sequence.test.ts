@@ -40,7 +40,7 @@ describe('labels', () => {
       PrepareRequest{proposalId: 5} | 发送Prepare请求（编号5） | 准备请求(提案编号=5) | Prepare(5)<br/>"May I propose?" | Prepare(slot=1, n=5) |
       Send prepare with proposal number 5 | Prepare(n₁=5) | Prepare(5) - retry after timeout | "Prepare(5)" | <prepare, 5> | Prepare(5, X) |
       Prepare<br/>n=5 | Prepare<br/>(proposal 5) | Phase 1 (Prepare): n=5 | Prepare(proposal #5) | Prepare(5, from=P) | Prepare(Proposal-5)`,
-    'Prepare 5.P': 'Prepare((5, P)) | Prepare(b=(5,P)) | Prepare 5.P',
+    'Prepare 5.P': 'Prepare((5, P)) | Prepare({5, P}) | Prepare(b=(5,P)) | Prepare 5.P',
     'Prepare n+1': 'Prepare(n + 1)',
     'Prepare N': 'Prepare(N) | Prepare (proposal number N) | Prepare(N > M) | prepare N | Prepare(提案编号N)',
     'Prepare 1': 'prepare | Prepare request | Prepare (Phase 1)',
@@ -194,6 +194,8 @@ describe('faults and notes', () => {
     ['P -> A: Prepare(5) (duplicate)', 'line 1 arrives'],
     ['A: crash | P -> A: Prepare(6) | Note over A: recovers', 'A crash | P>A Prepare 6 lost | A restart'],
     ['Note over P,A: P 宕机 | P -> A: Prepare(6)', 'P crash | P restart | P>A Prepare 6'],
+    ['P -> B: Prepare n=5 → Promise', 'P>B Prepare 5 | B>P Promise 5 ?'],
+    ['Phase 1a: P -> B: Prepare(5)', 'P>B Prepare 5'],
     ['P -> B: Prepare(5) → Promise(5, none)', 'P>B Prepare 5 | B>P Promise 5 none'],
     ['A reboots', 'A crash | A restart'],
     ['P wants tea', 'P wants tea'],
@@ -310,4 +312,16 @@ it('reads a pair without its own parentheses as a ballot', () => {
 it('ignores prose with an arrow only if it names no actor', () => {
   expect(read(PREPARE, 'enough have promised -> go on').uncheckedLines).toEqual([2]);
   expect(readSequence(`${PREPARE}\nthen A -> P promise`).ok).toBe(false);
+});
+
+it('reads Propose and Commit as the two phases', () => {
+  expect(eventsOf('P -> A: Propose(5)', 'A -> P: OK', 'P -> A: Commit(5, X)')).toEqual([
+    'P>A Prepare 5',
+    'A>P Promise 5 ?',
+    'P>A Accept 5 X',
+  ]);
+});
+
+it('does not drop a word after a request that may state its reply', () => {
+  expect(read(PREPARE, `${ACCEPT} accepted`).uncheckedLines).toEqual([2]);
 });

@@ -39,7 +39,7 @@ function readOrRefuse(text: string): Sequence {
   };
 }
 
-const PAIR = /[(<⟨[](\d+), ?(\w+)[)>⟩\]]/g;
+const PAIR = /[(<⟨[{](\d+), ?(\w+)[)>⟩\]}]/g;
 const PREPARED_PAIR = new RegExp(String.raw`prepare ?(?:\(|\(?\w+ ?= ?)${PAIR.source}`, 'i');
 
 /** Rewrites a ballot such as that of `Prepare((3, P1))` as `3.P1` in every label, where it would look like a ballot and a value. */
