@@ -99,6 +99,7 @@ export default defineConfig({
           name: 'engine',
           include: ['src/**/*.test.ts', '{compat,tools}/**/*.test.ts'],
           exclude: [...PAGE, ...ISOLATED],
+          setupFiles: [...TESTS.setupFiles, 'tools/reset-notation.ts'],
           isolate: false,
         },
       },

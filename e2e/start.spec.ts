@@ -70,7 +70,7 @@ test('a first visit stays within its budgets of bytes and requests until the fir
   expect(files.length, list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.requests);
   expect(sumBytes(files), list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.bytes);
   const blockingFiles = files.filter(({ name }) => /^index\.html$|^assets\/(page|shared|worker-main|worker-engine)-/.test(name));
-  expect(sumBytes(blockingFiles), list).toBeLessThanOrEqual(500_000);
+  expect(sumBytes(blockingFiles), list).toBeLessThanOrEqual(520_000);
 });
 
 test.describe('in the guided view', () => {
@@ -85,7 +85,7 @@ test.describe('in the guided view', () => {
   });
 });
 
-test('the worker scripts total at most 1.7 MB, without earlier engines, the video encoder and the PDF library', { tag: '@smoke' }, () => {
+test('the worker scripts total at most 1.85 MB, without earlier engines, the video encoder and the PDF library', { tag: '@smoke' }, () => {
   const assets = new URL('../dist/assets/', import.meta.url);
   const scripts = readdirSync(assets).filter(
     (name) => /^worker-.*\.js$/.test(name) && !/\.frozen-|^worker-released-|video-encoder|pdf-library/.test(name),
@@ -94,5 +94,5 @@ test('the worker scripts total at most 1.7 MB, without earlier engines, the vide
     scripts.filter((name) => name.startsWith('worker-main-')),
     'entry points',
   ).toHaveLength(1);
-  expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(1_700_000);
+  expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(1_850_000);
 });

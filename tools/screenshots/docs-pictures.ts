@@ -25,6 +25,7 @@ export const DOCS_PICTURES: Readonly<Record<string, string>> = {
   'local-link.png': 'guided-link-copied',
   'measure.png': 'dialog-measure-done',
   'my-runs.png': 'dialog-my-runs',
+  'one-value.png': 'guided-one-value',
   'practice.png': 'practice-acceptor',
   'projector.png': 'lecture-hall-asked',
   'random-testing.png': 'drawer-search-found',

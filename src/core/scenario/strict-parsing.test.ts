@@ -147,6 +147,8 @@ const LINES = [
     drop Accept 2 3.n1 x=4 n1 -> n2; drop Accept 3 from n1 to n2; delay 2nd any 2..3 by 5ms; duplicate all Request x?; hold next Accept; deliver any
     add-node; reconfigure n1 n2 by stop-the-world; cancel reconfigure; stall n1 by 5ms; fill-disk n1; free-disk n1; battery-failure n1
     fail-sync n1
+    propose n1 tea ballot 3 to n2 n3
+    send Accept n1 to n2 n3
     checkpoint n1; election-timer n1; lose-disk n1; damage n1 3; run 1s; step; run until sent Accept 2 within 1s; show log n1; show checks; trace all
     drop every Accepted n2 -> n1; stop dropping Heartbeat`),
   ...CONDITIONS.map((condition) => `expect ${condition}`),

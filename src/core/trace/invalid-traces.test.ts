@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { makeSessionId } from '../../consensus/entry.ts';
 import { SAMPLE_TRACE } from './testing.ts';
 import { readTrace, TRACE_FILE_VERSION, writeTrace } from './trace-file.ts';
+import { settingsAddedAfter } from '../sim/config.ts';
 
 const errorOf = (text: string): string => {
   const read = readTrace(text);
@@ -41,7 +42,12 @@ describe('an invalid trace file', () => {
     ],
     [
       'version 5 with an input of version 6',
-      changed(0, (l) => ({ ...l, version: 5, engine: 5 })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"drop-every"'),
+      changed(0, (l) => ({
+        ...l,
+        version: 5,
+        engine: 5,
+        config: Object.fromEntries(Object.entries(l['config'] as object).filter(([name]) => !(name in settingsAddedAfter(5)))),
+      })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"drop-every"'),
       /^Line \d+: found an input “drop-every”, which version 5 does not have\.$/,
     ],
     [

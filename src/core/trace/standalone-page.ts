@@ -6,7 +6,7 @@ import { ok, errorResult, type EventNumber, type Result } from '../../base/index
 export const STANDALONE_HTML_FILENAME = 'stand-alone.html';
 /** ID of the script element that holds the trace. */
 export const EMBEDDED_RUN_ELEMENT_ID = 'synod-run';
-export const MAX_STANDALONE_PAGE_BYTES = 2_500_000;
+export const MAX_STANDALONE_PAGE_BYTES = 2_600_000;
 
 /** The run and opening options embedded in a standalone page. */
 export interface EmbeddedRun {

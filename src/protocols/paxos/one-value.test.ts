@@ -22,7 +22,7 @@ const decisions = (world: AnyWorld) => world.nodes.map(({ node }) => nodeStateRe
 const TEA: SimulationInput = { kind: 'propose', node: 4, value: 'tea' };
 
 describe('Paxos for one value', () => {
-  it('does nothing until a node proposes, and nothing after every node knows the decision (V1, V3)', () => {
+  it('does nothing until a node proposes, and nothing after every node knows the decision [V1] [V3]', () => {
     expect(start({}).nextAt()).toBeNull();
     const world = start({}, TEA, { kind: 'propose', node: 5, value: 'milk' });
     run(world);
@@ -31,7 +31,7 @@ describe('Paxos for one value', () => {
     expect(world.nodes.map(({ node }) => node.log.last())).toEqual([1, 1, 1, 1, 1, 1]);
   });
 
-  it.each([true, false])('retries as the same node until a quorum answers, with backoff=%s (V4)', (backoff) => {
+  it.each([true, false])('retries as the same node until a quorum answers, with backoff=%s [V4]', (backoff) => {
     const world = start({ backoff }, { kind: 'isolate', node: 4 }, TEA);
     const notes = run(world, 30).flatMap((record) => record.notes);
     expect(notes.filter(({ kind }) => kind === 'candidate').slice(0, 2)).toMatchObject(
@@ -43,7 +43,15 @@ describe('Paxos for one value', () => {
     expect(decisions(world)[3]).toEqual(valueEntry('tea'));
   });
 
-  it('never times out while messages are delivered by hand (V4)', () => {
+  it('makes a late proposer adopt the reported value [V2]', () => {
+    const world = start({}, { kind: 'drop-every', type: 'Decided' }, TEA);
+    run(world);
+    world.apply({ kind: 'propose', node: 5, value: 'milk' }, world.now);
+    run(world);
+    expect(decisions(world)[4]).toEqual(valueEntry('tea'));
+  });
+
+  it('never times out while messages are delivered by hand [V4]', () => {
     const world = start({ byHand: true }, TEA);
     expect(run(world)).toHaveLength(1);
     expect(world.flights()).toHaveLength(3);
@@ -58,7 +66,7 @@ describe('Paxos for one value', () => {
     [{ kind: 'send', node: 4, message: 'Decided', to: [1] }, 'does not know the decision'],
     [{ kind: 'send', node: 5, message: 'Prepare', to: [1] }, 'no attempt'],
     [{ kind: 'campaign', node: 1 }, 'does not have this action'],
-  ])('refuses %j (V1, V5)', (input, reason) => {
+  ])('refuses %j [V1] [V5]', (input, reason) => {
     expect(validateInput(start({}, TEA), input)).toContain(reason);
   });
 

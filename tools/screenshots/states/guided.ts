@@ -47,6 +47,12 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
     await t.lab.choose('Scenarios', 'My runs');
     await expect(t.page.locator('#drawer').getByText('A slow disk').first()).toBeVisible();
   },
+  'guided-one-value': async (t) => {
+    await stepThrough(t);
+    await t.lab.choose('Protocol', 'Paxos for one value');
+    await expect(t.lab.button('Protocol: One value')).toBeVisible();
+    await t.lab.nextUntil('must give up');
+  },
   'guided-rule': async (t) => {
     await stepThrough(t, ...TO_THE_GAP);
     await t.lab.button('Show the rule').click();

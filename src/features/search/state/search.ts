@@ -79,7 +79,8 @@ export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest
 function followRun(config: WorldConfig | undefined, before?: WorldConfig): void {
   if (config === undefined || isRandomSearchRunning(useRandomSearch.getState())) return;
   const { protocol, oneValue } = config;
-  if (protocol !== before?.protocol || oneValue !== before.oneValue) updateRandomSearchRequest({ protocol, oneValue });
+  const [protocolBefore, oneValueBefore] = [before?.protocol, before?.oneValue];
+  if (protocol !== protocolBefore || oneValue !== oneValueBefore) updateRandomSearchRequest({ protocol, oneValue });
 }
 followRun(useRunState.getState().frame?.config);
 useRunState.subscribe((now, before) => followRun(now.frame?.config, before.frame?.config));

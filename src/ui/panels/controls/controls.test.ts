@@ -38,6 +38,7 @@ describe('fields', () => {
       'Batching',
       'Checkpoints',
       'CPU',
+      'One value',
     ]);
     expect(configSectionsInGroup('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks']);
     const fields = (live: boolean) => configSectionsInGroup('cluster', live).flatMap((p) => p.fields);

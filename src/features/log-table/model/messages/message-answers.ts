@@ -17,8 +17,9 @@ import {
   type History,
   type Values,
 } from './message-history.ts';
-import { NO_RANK, splitBallot, type MessageRows, type Rank, type RowEvent } from './message-rows.ts';
+import type { MessageRows, RowEvent } from './message-rows.ts';
 import { findSwitchOffersForRows, playRows } from './play-rows.ts';
+import { NO_RANK, splitBallot, type Rank } from './row-ballots.ts';
 
 /** Bounds the combinations of omitted values, each of which is tried. */
 const MAX_COMBINATIONS = 6_000;

@@ -1,7 +1,8 @@
 // Finds the runs of single-decree Paxos in which each acceptor receives exactly its row. A row determines the acceptor's replies. What
 // remains open is the order across rows, the promises that each proposer used, and the values that the text omits.
 import { majorityOf, type NodeId } from '../../../../base/index.ts';
-import { NO_RANK, type MessageRows, type Rank, type RowEvent } from './message-rows.ts';
+import type { MessageRows, RowEvent } from './message-rows.ts';
+import { NO_RANK, type Rank } from './row-ballots.ts';
 
 /** An event with the state of its acceptor just before it. */
 export interface Delivery extends RowEvent {

@@ -20,10 +20,7 @@ import { ballotOrderOf, matchEvent, readRowEvents, skipFiller, type WrittenEvent
 import { previewNamedLines, readNamedLines, textAfterName, type NamedLine } from './row-lines.ts';
 import { checkNoProposerRow, isWantedValueLine, readWantedValues } from './proposer-rows.ts';
 import { describeRemarks } from '../../../../core/table/row-remarks.ts';
-
-/** An index into `MessageRows.ballots`. */
-export type Rank = number;
-export const NO_RANK: Rank = -1;
+import { NO_RANK, type Rank } from './row-ballots.ts';
 
 export interface RowEvent extends WrittenEvent {
   readonly rank: Rank;
@@ -198,8 +195,6 @@ function unifyValues(rows: readonly (readonly WrittenEvent[])[], lines: readonly
     }),
   );
 }
-
-export const splitBallot = (ballot: string): readonly [round: number, owner?: number] => ballot.split('.').map(Number) as [number];
 
 function listBallots(rows: readonly (readonly WrittenEvent[])[], lines: readonly SourceLine[]): string[] {
   const events = rows.flatMap((row, i) => row.map((event) => ({ ...event, line: lines[i]!.line })));

@@ -15,8 +15,9 @@ import { playExample, type ExampleRun } from '../sequence/solve/play-example.ts'
 import { toProblem } from '../sequence/solve/problem.ts';
 import { findSwitchOffers } from '../sequence/solve/switch-offers.ts';
 import { chosenRanks, deliveriesOf, nodesOf, rankOfFreeValue, type Delivery, type History } from './message-history.ts';
-import { NO_RANK, type MessageRows, type Rank } from './message-rows.ts';
+import type { MessageRows } from './message-rows.ts';
 import { listRowActors } from './row-actors.ts';
+import { NO_RANK, type Rank } from './row-ballots.ts';
 
 /** A smaller difference between the starts of two rows may come from their names. */
 const MIN_INDENT = 3;

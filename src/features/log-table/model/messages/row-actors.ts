@@ -4,7 +4,8 @@ import { listTypedNames } from '../../../../core/table/table-notation.ts';
 import type { Actor, ActorIndex } from '../sequence/sequence.ts';
 import type { ExampleBallot } from '../sequence/solve/example.ts';
 import { deliveriesOf, selectByOutcome } from './message-history.ts';
-import { splitBallot, type MessageRows } from './message-rows.ts';
+import type { MessageRows } from './message-rows.ts';
+import { splitBallot } from './row-ballots.ts';
 
 interface RowActors {
   readonly actors: readonly Actor[];

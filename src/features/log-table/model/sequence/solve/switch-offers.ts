@@ -9,8 +9,7 @@ import { BudgetExceededError, type Budget } from './sat-solver.ts';
 
 const MAX_WORK = 15_000_000;
 
-const describeSwitch = (ruleSwitch: ModeledSwitch): string =>
-  protocolHelpOf({ protocol: 'multi-paxos', oneValue: true }).switches[ruleSwitch]!;
+const describeSwitch = (ruleSwitch: ModeledSwitch): string => protocolHelpOf({ oneValue: true }).switches[ruleSwitch]!;
 
 /** Requests are added only if `mayAddRequests` is set, and no switch is enough without them. */
 export function findSwitchOffers(problem: Problem, mayAddRequests: boolean): SwitchOffer[] {

@@ -1,4 +1,4 @@
-import { expect, test } from '../new-user.ts';
+import { expect, test } from './new-user.ts';
 
 test('a waiting message is delivered with one press, and dropped or duplicated from its menu', async ({ lab, page }) => {
   await lab.open('#world=by-hand');
