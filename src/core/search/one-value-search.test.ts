@@ -10,13 +10,14 @@ import { DEFAULT_FUZZ_OPTIONS } from './run-seed.ts';
 import { searchSeed } from './search-seed.ts';
 import { shrinkIncrementally } from './shrink.ts';
 import { drainGenerator } from '../history/searching.ts';
+import { propertySeeds } from '../../base/seed-testing.ts';
 
 const OPTIONS = { ...DEFAULT_FUZZ_OPTIONS, oneValue: true };
 const WORDS_OF_A_LOG = /lead|elect|candida|follower|heartbeat|client|slot|no-op|entr(y|ies)/i;
 
 describe('the random search of Paxos for one value', () => {
   it('finds no violation, illegal action or stall with every rule on (V3, V4)', () => {
-    for (let seed = 1; seed <= 15; seed++) {
+    for (const seed of propertySeeds(15)) {
       const { worst, chosen } = searchSeed(seed, OPTIONS);
       expect(worst && [seed, worst.why, worst.illegalAction]).toBeNull();
       expect(chosen).toBeGreaterThan(10);
@@ -25,14 +26,14 @@ describe('the random search of Paxos for one value', () => {
 
   it.each(ONE_VALUE_SWITCHES)('finds a violation with %s, and writes it as a scenario', (name) => {
     let worst = null;
-    for (let seed = 1; seed <= 300 && worst === null; seed++) ({ worst } = searchSeed(seed, { ...OPTIONS, switches: [name] }));
+    for (const seed of propertySeeds(300)) worst ??= searchSeed(seed, { ...OPTIONS, switches: [name] }).worst;
     const small = drainGenerator(shrinkIncrementally({ ...worst!, violation: worst!.violation! }, 60));
     expect([small.violation.says, ...small.violation.facts].join(' ')).not.toMatch(WORDS_OF_A_LOG);
     expect(violatingRunToScenario(small)).toMatchObject({ ok: true, value: expect.stringContaining('one-value=yes') as unknown });
   });
 
   it('has legal event lines, and describes its events without the words of a log', () => {
-    for (let seed = 1; seed <= 40; seed++) {
+    for (const seed of propertySeeds(40)) {
       const { header, journal, events } = runOneValueSeed(seed, OPTIONS);
       const world = makeAnyWorld(header);
       const validator = new EventLineValidator(header);

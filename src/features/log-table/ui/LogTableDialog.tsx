@@ -1,6 +1,6 @@
 // Edits a table of logs, as found in exams and incident reports, and shows what follows from it.
 import { useEffect, useId, useMemo, useState } from 'react';
-import { Download, Play, ChevronDown, ClipboardPaste, Eraser, FolderOpen, Minus, Plus, Undo2 } from 'lucide-react';
+import { Download, ChevronDown, ClipboardPaste, Eraser, FolderOpen, Minus, Plus, Undo2 } from 'lucide-react';
 import type { Notation } from '../../../base/notation/notation.ts';
 import { hasTerms, quorumOptionsOf, MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable } from '../../../core/table/log-table.ts';
 import { gridToTable, type TableGrid } from '../../../core/table/table-grid.ts';
@@ -15,7 +15,7 @@ import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { isGridEmpty, changeGridProtocol, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
 import { describeUnsupportedNotation } from '../../../runtime/files/file-kinds.ts';
 import { isSequenceText, printMessages, readMessageText, type Messages, type ReadMessages } from '../model/message-text.ts';
-import { playFinding, saveMarkdown, saveScenario, saveTableFigure, startRunFromTable, tableScenarioText } from '../state/table-actions.ts';
+import { playFinding, saveMarkdown, saveScenario, saveTableFigure, tableScenarioText } from '../state/table-actions.ts';
 import { useTableRequest } from '../state/table-request.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
 import {
@@ -43,6 +43,7 @@ import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { SEQUENCE_EXAMPLE, TABLE_EXAMPLES } from '../model/examples.ts';
 import { errorResult, phrase, type Result } from '../../../base/index.ts';
 import { printMarkdownTable } from '../../../core/table/markdown-table.ts';
+import { PlayButton } from './PlayButton.tsx';
 
 export function LogTableDialog() {
   const { grid, reading: gridReading, messageText, pastedText, message } = useTableEditor();
@@ -69,7 +70,6 @@ export function LogTableDialog() {
   const hasUnreadText = (pastedText ?? '').trim() !== '';
   const problem = message?.isError === true ? message.text : read?.ok === false ? read.error : errors[0]?.message;
   const scenario = table === null ? (finding?.scenario ?? null) : tableScenarioText(table);
-  const offer = finding?.verdict === 'no' ? finding.switchOffers?.[0] : undefined;
   const summary = reading !== null && !hasUnreadText && <ReadingSummary reading={reading} notation={notation} />;
   const editor = { isSequence, hintId, messages: maySolve ? (messages?.subject ?? null) : null, markedLine: finding?.line ?? null };
   return (
@@ -90,18 +90,7 @@ export function LogTableDialog() {
               ownNotation={ownNotation}
               disabled={table === null && possibility === undefined}
             />
-            <Button
-              variant="primary"
-              icon={Play}
-              disabled={offer === undefined && (scenario === null || finding?.verdict === 'no')}
-              onClick={() =>
-                void (table === null
-                  ? play({ ...finding!, ...(offer && { scenario: offer.scenario }) })
-                  : startRunFromTable(table, ownNotation))
-              }
-            >
-              {messageText === null ? 'Start a run' : offer === undefined ? 'Play the messages' : 'Play with the rule turned off'}
-            </Button>
+            <PlayButton table={table} hasMessages={messageText !== null} finding={finding} notation={ownNotation} />
           </>
         )
       }

@@ -20,7 +20,7 @@ import { ballotOrderOf, matchEvent, readRowEvents, skipFiller, type WrittenEvent
 import { previewNamedLines, readNamedLines, textAfterName, type NamedLine } from './row-lines.ts';
 import { checkNoProposerRow, isWantedValueLine, readWantedValues } from './proposer-rows.ts';
 import { describeRemarks } from '../../../../core/table/row-remarks.ts';
-import { NO_RANK, type Rank } from './row-ballots.ts';
+import { type Rank } from './row-ballots.ts';
 
 export interface RowEvent extends WrittenEvent {
   readonly rank: Rank;

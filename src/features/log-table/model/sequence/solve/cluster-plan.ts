@@ -146,8 +146,7 @@ function chooseWantedValues(example: Example, used: readonly BallotIndex[], note
     const known =
       wanted ?? latest.get(proposer) ?? example.ballots.find((other) => other.proposer === proposer && other.wanted !== null)?.wanted;
     const value = known ?? unusedName('own', [...taken, ...values.values()]);
-    if (value !== known)
-      notes.push(`The text does not say which value ${nameActors(example, proposer)} wants, so the run calls it ${value}.`);
+    if (value !== known) notes.push(`Synod has read no wanted value for ${nameActors(example, proposer)}, so the run calls it ${value}.`);
     values.set(ballot, value);
     latest.set(proposer, value);
   }
