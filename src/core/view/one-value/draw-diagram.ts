@@ -29,8 +29,8 @@ const NAME_HEIGHT = 1.3;
 const MAX_LANE_PITCH = 16;
 const ARROW_INSET = ROW_HEIGHT.repeated / 2;
 const ARROWHEAD_LENGTH = 0.6;
-/** The share of its way that a message has covered when it is sent, and when it is lost. */
-const ARROW_SHARE = { sent: 0.25, lost: 0.8 } as const;
+/** The share of its way that a message has covered when it is sent, when it is due but has not arrived, and when it is lost. */
+const ARROW_SHARE = { sent: 0.25, due: 0.85, lost: 0.8 } as const;
 
 /** The proposers are on both sides of the acceptors, so that rivals' arrows come from opposite directions. */
 function layOutDiagram({ frame: { config } }: BoardScene, area: BoardArea): DiagramLayout {
@@ -69,7 +69,7 @@ export function drawArrow(
   const color = messageColor(scene, message);
   if (from === to) return [circleShape({ x: from, y }, text * 0.28, { fill: color })];
   const flight = message.fate === 'sent' ? frame.flights.find(({ id }) => id === message.id) : undefined;
-  const progress = flight === undefined ? 1 : ARROW_SHARE.sent + (1 - ARROW_SHARE.sent) * messageProgress(flight, t);
+  const progress = flight === undefined ? 1 : ARROW_SHARE.sent + (ARROW_SHARE.due - ARROW_SHARE.sent) * messageProgress(flight, t);
   const direction = Math.sign(to - from);
   const isLost = message.fate === 'lost';
   // A cross far from its receiver would seem to belong to another lane.

@@ -1,6 +1,6 @@
 // Exports random runs of Paxos for one value as Mermaid, and reads them back.
 import { expect, it } from 'vitest';
-import { withNotation, type Notation } from '../../../../base/index.ts';
+import { withNotation, type Notation, notationOf } from '../../../../base/index.ts';
 import { propertySeeds } from '../../../../base/seed-testing.ts';
 import { formatBallot, valueOfEntry } from '../../../../consensus/index.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
@@ -82,6 +82,15 @@ it('plays the diagrams of random runs with the same promises and votes', () => {
     expect(listRecords(runScenario(finding.scenario!)), diagram).toEqual(listRecords(run));
   }
 });
+
+it.each(['names=S1 ballots=2.5', 'names=A ballots=25 values=plain', 'names=Server1 words=proposal'])(
+  'accepts its diagrams with %s',
+  (line) => {
+    const diagrams = listRandomRuns(12, 90).map((run) => withNotation(notationOf(line), () => exportDiagram(run)));
+    for (const diagram of diagrams) expect(answerSequence(readBack(diagram))[0]!.findings[0]!.verdict, diagram).toBe('yes');
+    expect(diagrams.join()).toContain('Reject');
+  },
+);
 
 it.each(['none', 'lost', 'n2', '7', 'a;b<br>', 'x=1', '(a,b)', '**x²**', 'crashes', 'x'.repeat(40)])(
   'keeps the value %s and a course’s names',

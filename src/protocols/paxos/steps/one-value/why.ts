@@ -64,8 +64,8 @@ function acceptorHistoryOf({ node, promised, vote }: ClaimFields['acceptor-state
     (c) => c.kind === 'attempt' && c.node === node && isPromised(c.ballot),
     (c) => c.kind === 'requests-rejected' && isAfterVote(c.ballot) && c.rejections.some(({ message }) => message.to === node),
     (c) => c.kind === 'messages-lost' && c.losses.some(({ message: m }) => m.to === node && m.type === 'Accept' && isAfterVote(m.ballot!)),
-    (c) => c.kind === 'votes-cast' && vote !== null && isSameVote(c, vote) && c.nodes.includes(node),
     ...(vote === null ? [] : [selectionOf(vote)]),
+    (c) => c.kind === 'votes-cast' && vote !== null && isSameVote(c, vote) && c.nodes.includes(node),
   ];
 }
 

@@ -145,7 +145,7 @@ function chooseWantedValues(example: Example, used: readonly BallotIndex[], note
     const { proposer, wanted } = example.ballots[ballot]!;
     const known =
       wanted ?? latest.get(proposer) ?? example.ballots.find((other) => other.proposer === proposer && other.wanted !== null)?.wanted;
-    const value = known ?? unusedName('own', [...taken, ...values.values()]);
+    const value = known ?? unusedName('unnamed', [...taken, ...values.values()]);
     if (value !== known) notes.push(`Synod has read no wanted value for ${nameActors(example, proposer)}, so the run calls it ${value}.`);
     values.set(ballot, value);
     latest.set(proposer, value);
