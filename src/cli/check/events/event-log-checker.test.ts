@@ -39,6 +39,7 @@ describe('runs with all rules on', () => {
       'runs-twice': ['exactly-once', 'linearizability'],
       'read-asks-nobody': ['linearizability'],
       'stale-checkpoint': ['checkpoint'],
+      'one-phase': ['quorum', 'agreement'],
       'own-value': ['adoption', 'agreement'],
       'disjoint-quorums': ['agreement', 'results', 'digest', 'linearizability'],
       'early-answers': ['sent-before-sync', 'quorum'],
