@@ -44,6 +44,7 @@ const PAXOS_TERMS = /\b(ballots?|slots?|promise[sd]?|Prepare|Accept(ed)?|chosen|
 
 /** Views that mention Paxos regardless of the open run's protocol. */
 const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
+  'propose', // Opens only in Paxos for one value.
   // The course views teach Paxos, and each built-in scenario sets its own protocol.
   'lessons',
   'practice',

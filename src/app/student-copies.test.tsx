@@ -19,7 +19,7 @@ import { useRunState } from '../ui/state/run-state.ts';
 import { saveRunAsFile } from '../ui/state/save-run.ts';
 import { saveAsWebPage } from '../ui/state/share-actions.ts';
 import { copyShareLink, useLinkDialog } from '../ui/state/share.ts';
-import { closeDialog } from '../ui/state/ui-state.ts';
+import { closeDialog, useUiState } from '../ui/state/ui-state.ts';
 import { describeUnsavedChanges, useReplaceRunPrompt } from '../ui/state/unsaved-changes.ts';
 import { importDroppedFiles } from './drop-and-paste.ts';
 import { WORKER_JOB_LOADERS } from './jobs.ts';
@@ -136,7 +136,9 @@ it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student co
   expect(useExportState.getState().options.audience).toBe('students');
   if (opensIn === null) return;
   await act(() => importDroppedFiles({ files: [file], folders: [] }));
-  expect(lastNotice()).toContain(opensIn);
+  if (format === 'mermaid') expect(useUiState.getState().dialog).toBe('votes');
+  else expect(lastNotice()).toContain(opensIn);
+  act(closeDialog);
 });
 
 it('marks the run as saved only when the file has the notes', async () => {

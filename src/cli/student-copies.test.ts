@@ -64,7 +64,7 @@ it.each(CLI_EXPORT_FORMAT_IDS)('the %s export has notes only with a warning, and
   for (const command of ['show', 'verify', 'run', 'table', 'check', 'lesson'].filter((name) => opensIn !== `synod ${name}`)) {
     if (command === 'table' && format === 'lesson') continue; // A lesson may contain a table.
     const { out, err } = await runCli([command, at(format)]);
-    expect.soft(out + err, command).toContain(opensIn);
+    expect.soft(out + err, command).toContain(command === 'table' && format === 'mermaid' ? 'Is this sequence possible? Yes' : opensIn);
   }
 });
 

@@ -13,7 +13,7 @@ import {
   type Notation,
 } from '../../base/index.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
-import { protectEntryText, formatBallot, spellOperation } from '../../consensus/index.ts';
+import { protectEntryText, formatBallot, spellOperation, BARE_VALUE_KEY } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { EVENT_CONDITIONS, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { protectPattern, printMessagePattern, parseMessagePattern } from './message-pattern.ts';
@@ -179,6 +179,8 @@ function consumeLogTerms(words: TokenReader): number[] {
 function consumeContent(words: TokenReader): string | null {
   const next = words.peek();
   if (next === undefined || isConnective(next) || ['everywhere', 'on', 'in'].includes(next)) return null;
+  // Unlike the value of a command, a proposed value can contain “=”, as in `v=x=1`.
+  if (next.startsWith(`${BARE_VALUE_KEY}=`) && next.split('=').length > 2) return words.take('a value');
   return words.takeIf(NO_OP_KEYWORD) || words.takeIf('noop') ? NO_OP_KEYWORD : spellOperation(readOperation(words));
 }
 

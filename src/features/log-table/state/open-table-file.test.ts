@@ -70,8 +70,12 @@ it('names the cause if a CSV file is not a table of logs, and keeps the table', 
   expect(useTableEditor.getState().undoStack).toEqual([]);
 });
 
+it('opens a text file that looks like a table', async () => {
+  expect(await openFile('quiz.txt', 'S1 1 4\nS2 1\n')).toEqual({ ok: true });
+});
+
 it.each([
-  ['quiz.txt', 'S1 1 4\nS2 1\n'],
+  ['quiz.txt', 'title A quiz\ncluster 3\n'],
   ['scenario.csv', 'cluster 3\nrun 1s\n'],
   ['run.csv', '{"format":"synod-trace"}'],
 ])('leaves %s to the other readers', async (name, content) => {

@@ -165,7 +165,8 @@ it('edits rows of messages as text, and returns to the grid', async () => {
   expect(document.body.textContent).toContain('Line 2: found “q1”');
   type('A: p1 a1X\nB: -');
   await findText(/only A promises ballot 1/);
-  expect(screen.getByText('Play the messages').closest('button')!.disabled).toBe(true);
+  expect(screen.queryByText('Play the messages')).toBeNull();
+  expect(screen.getByText('Play with the rule turned off').closest('button')!.disabled).toBe(false);
   fireEvent.click(screen.getByLabelText('Undo'));
   await findText('May propose: X, any value.');
   fireEvent.click(screen.getByLabelText('Clear the table'));

@@ -40,7 +40,7 @@ describe('fields', () => {
       'CPU',
       'One value',
     ]);
-    expect(configSectionsInGroup('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks']);
+    expect(configSectionsInGroup('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks', 'One value']);
     const fields = (live: boolean) => configSectionsInGroup('cluster', live).flatMap((p) => p.fields);
     expect([...fields(true)].sort()).toEqual([...configFieldsInGroup('cluster', true)].sort());
     // Rarely used fields are in collapsed sections; common ones are not.
