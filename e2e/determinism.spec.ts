@@ -21,10 +21,10 @@ function openPreset(world: BuiltInScenario): LoadedScenario {
   return result.value;
 }
 
-/** Executes the scenario in Node for up to `events` events, stopping early at a violation or when no events remain. */
+/** Executes the scenario in Node for up to `events` events, unless a violation stops the run or no events remain. */
 function execute({ header, journal }: LoadedScenario, events: number): Moment {
   const moment = Moment.first(header);
-  while (moment.event < events && moment.violation === null && moment.step(journal) !== null);
+  while (moment.event < events && !moment.stops(journal) && moment.step(journal) !== null);
   return moment;
 }
 

@@ -102,7 +102,9 @@ it.each(['none', 'lost', 'n2', '7', 'a;b<br>', 'x=1', '(a,b)', '**x²**', 'crash
     const sequence = readBack(withNotation(notation, () => exportDiagram(run)));
     expect(sequence.actors.map(({ name }) => name).join()).toBe(notation.names);
     expect(deriveRecords(sequence)[0]).toEqual(['1.Pat', `1.Pat ${value}`, '1.Quin', `1.Quin ${value}`]);
-    expect(listRecords(runScenario(answerSequence(sequence)[0]!.findings[0]!.scenario!))).toEqual(listRecords(run));
+    const finding = answerSequence(sequence)[0]!.findings[0]!;
+    expect(finding.scenario, JSON.stringify(finding)).not.toBeNull();
+    expect(listRecords(runScenario(finding.scenario!))).toEqual(listRecords(run));
     expect(sequence.ignoredLines).toEqual([]);
     expect(sequence.assumptions.join(' ')).not.toContain('A note is read only');
   },

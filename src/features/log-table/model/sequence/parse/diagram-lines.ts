@@ -48,7 +48,7 @@ const NAMED_CHARACTERS: ReadonlyMap<string, string> = new Map(Object.entries({ l
 /** Returns a label as it is displayed, with `\n` for a line break, and with ASCII quotes and punctuation. */
 export function toPlainLabel(label: string): string {
   // A quoted word is a value, whose characters are not markup.
-  const parts = label.split(/((?<!\\|color=|style=)(?<=\S ?)"[^"\s<]+")/);
+  const parts = label.split(/((?<!\\|color=|style=)(?<=\S ?)"[^"\s<]+"|^ ?"[^"\s<]+"(?= \w))/);
   return decodeCharacters(parts.map((part, i) => (i % 2 === 0 ? removeMarkup(part) : part)).join(''))
     .trim()
     .replace(/^"([^"]*)"$/, '$1');

@@ -126,15 +126,15 @@ class DiagramReader {
     else if (keyword !== undefined) this.openBlock(keyword, source);
     else if (/^(else|and|option)( |$)/i.test(text) && this.blocks.length > 0) this.blocks.at(-1)!.branches.push({ source, statements: [] });
     else if (/^end( box| ?%%.*)?$/i.test(text)) this.closeBlock();
-    else if (note !== null) this.readNote(note[1]!, toPlainLabel(note[2] ?? ''), source);
+    else if (note !== null) this.readNote(note[1]!, note[2] ?? '', source);
     else this.readArrowOrProse(text.replace(LIST_MARKER, '').replace(/("[^"]*")|\*\*|`/g, '$1'), source);
   }
 
-  private readNote(names: string, label: string, source: SourceLine): void {
-    const sent = SENDS.exec(label)?.groups;
+  private readNote(names: string, text: string, source: SourceLine): void {
+    const sent = SENDS.exec(text.trim())?.groups;
     if (sent?.['mark'] === ' (in flight)') return this.addArrows({ ...sent, left: sent['left'] ?? names }, source);
     const over = splitNames(names).map((id) => this.findLifeline(id) ?? this.addLifeline({ id, label: id }, source));
-    this.add({ kind: 'note', source, over, label });
+    this.add({ kind: 'note', source, over, label: toPlainLabel(text) });
   }
 
   private readArrowOrProse(text: string, source: SourceLine): void {
