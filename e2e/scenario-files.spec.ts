@@ -80,7 +80,7 @@ test('a pasted sequence diagram is checked, corrected and played', async ({ lab,
   await page.keyboard.press('ControlOrMeta+V');
   await expect(dialog.locator('.log-table-marked-line')).toHaveAttribute('data-line', '10');
   await expect(dialog.getByRole('button', { name: /^Play with / }).first()).toBeVisible();
-  await expect(dialog.getByRole('button', { name: 'Play the messages' })).toBeDisabled();
+  await expect(dialog.getByRole('button', { name: 'Play with the rule turned off' })).toBeEnabled();
   await dialog.getByLabel('The messages in time order').fill(diagram.replace('Pear', 'Plum'));
   await dialog.getByRole('button', { name: 'Play the messages' }).click();
   await expect(dialog).toBeHidden();
@@ -91,5 +91,6 @@ test('pasted rows play with their own proposers, or with the rule that they brea
   await lab.openPaused();
   await paste(lab, 'S1: P3.1 A3.1 X\nS2: P3.1 A3.1 X P4.3 A4.3 Y\nS3: P4.3 A4.3 Y');
   await page.getByRole('button', { name: 'Play with the rule turned off' }).click();
+  await lab.button('Guided view').click();
   await expect(page.getByRole('button', { name: /^S3 proposes Y/ })).toBeVisible();
 });
