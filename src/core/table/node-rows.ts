@@ -82,7 +82,7 @@ function selectUnnamedRows(rows: readonly TextRow[], notes: string[]): TextRow[]
   return nodes;
 }
 
-/** True for a word, or a word and a number, such as `Vorlesung 2`. */
+/** Whether the row may be a title such as `Lecture 2`, which also looks like a node with one log entry. */
 const couldBeTitle = (row: TextRow): boolean =>
   (row.spans === undefined ? otherCellsOf(row).length === 0 && /^\p{L}+\d*$/u.test(nameOf(row)) : /^\p{L}+ ?\d*$/u.test(row.text.trim())) &&
   !NODE_NAME.test(nameOf(row)) &&

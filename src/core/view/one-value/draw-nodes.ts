@@ -84,7 +84,7 @@ function placeRingNotes(scene: BoardScene, layout: ClusterLayout, tokens: readon
   return uncoverNotes(layout, placeNotes(layout, [...notes, ...listGroupNotes(scene)], boxesOf(still)), boxesOf(tokens));
 }
 
-/** Phase 2 has no crown, and a separate proposer always has its own color. */
+/** A proposer in Phase 2 is drawn without the leader's crown. A separate proposer always has its own color. */
 export function drawOneValueNode(scene: BoardScene, layout: ClusterLayout, node: NodeViewModel): ImageShape {
   const ballot = node.oneValue!.role === 'proposer' ? { round: 0, node: node.id, text: '' } : node.ballot;
   return drawNode(scene, layout, { ...node, ballot, role: node.role === 'follower' ? 'follower' : 'candidate' });

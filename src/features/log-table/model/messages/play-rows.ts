@@ -12,7 +12,7 @@ import {
 } from '../sequence/solve/example.ts';
 import type { SwitchOffer } from '../sequence/solve/message-answer.ts';
 import { playExample, type ExampleRun } from '../sequence/solve/play-example.ts';
-import { toProblem } from '../sequence/solve/problem.ts';
+import { toSolverProblem } from '../sequence/solve/problem.ts';
 import { findSwitchOffers } from '../sequence/solve/switch-offers.ts';
 import { chosenRanks, deliveriesOf, nodesOf, rankOfFreeValue, type Delivery, type History } from './message-history.ts';
 import type { MessageRows } from './message-rows.ts';
@@ -143,7 +143,7 @@ export function findSwitchOffersForRows(messages: MessageRows): SwitchOffer[] {
     return reply === null ? [request] : [request, { ...event, from: event.to, to: event.from, message: reply }];
   });
   return findSwitchOffers(
-    toProblem({ actors, ballots, events, isAcceptorCountStated: true, ignoredLines: [], uncheckedLines: [], assumptions: [] }),
+    toSolverProblem({ actors, ballots, events, isAcceptorCountStated: true, ignoredLines: [], uncheckedLines: [], assumptions: [] }),
     false,
   );
 }

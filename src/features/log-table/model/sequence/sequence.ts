@@ -55,7 +55,7 @@ export interface MessageEvent extends SourceLine {
 /** An earlier message, or a duplicate of it, arrives. */
 interface ArrivalEvent extends SourceLine {
   readonly kind: 'arrival';
-  /** The index of its `MessageEvent` in `Sequence.events`. */
+  /** The index in `Sequence.events` of the event that sent the message. */
   readonly sent: number;
 }
 

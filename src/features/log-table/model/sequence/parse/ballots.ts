@@ -60,7 +60,7 @@ export class BallotList {
     this.comparisons.add(`${keyOf(higher)}>${keyOf(lower)}`);
   }
 
-  /** False if the labels do not settle the order. */
+  /** Whether ballot `a` is known to be higher than `b`. False if their order is unknown, as for `m` and `n`. */
   isHigher(a: string | null, b: string | null): boolean {
     if (a === null || b === null) return false;
     const [numberA, numberB] = [NUMBERED.exec(a), NUMBERED.exec(b)];

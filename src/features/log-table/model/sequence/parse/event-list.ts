@@ -69,7 +69,7 @@ export class EventList {
     );
   }
 
-  /** The ballots of the result are IDs. */
+  /** The returned ballots are `BallotId`s, which are not sorted yet. */
   build(): SequenceEvent[] {
     this.addInitialCrashes();
     for (const [position, statement] of this.statements.entries()) {

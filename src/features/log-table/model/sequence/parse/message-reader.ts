@@ -77,7 +77,7 @@ export class MessageReader {
     this.log = log;
   }
 
-  /** The ballots of the result are IDs. `wanted` is a value that a Prepare carries. */
+  /** The returned ballots are `BallotId`s, which are not sorted yet. `wanted` is a value that a Prepare carries. */
   read(arrow: MessageArrow, from: ActorIndex, to: ActorIndex): { readonly message: SequenceMessage; readonly wanted: string | null } {
     // Data may precede the name, as in “Value X chosen”.
     const leading = splitFields(arrow.prefix).filter(

@@ -8,7 +8,7 @@ import { listAcceptors } from './example.ts';
 import { explainStatement, explainWrongActor, type Explanation } from './explain-line.ts';
 import { answerPossible, type MessageAnswer, type MessageFinding } from './message-answer.ts';
 import { playExample } from './play-example.ts';
-import { toProblem, withOmittedAcceptor, type Problem, type Statement } from './problem.ts';
+import { toSolverProblem, withOmittedAcceptor, type Problem, type Statement } from './problem.ts';
 import { BudgetExceededError, type Budget } from './sat-solver.ts';
 import { findSwitchOffers } from './switch-offers.ts';
 import type { CompletionRules } from './symbolic-run.ts';
@@ -58,7 +58,7 @@ class SequenceSolver {
   private readonly maxWork: number;
 
   constructor(sequence: Sequence, maxWork: number) {
-    this.problem = toProblem(sequence);
+    this.problem = toSolverProblem(sequence);
     this.maxWork = maxWork;
     const asShown = { actors: this.problem.actors, addsRequests: false, delaysRequests: false, ruleSwitch: null };
     const withRequests = { ...asShown, addsRequests: true };

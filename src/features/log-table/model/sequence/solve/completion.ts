@@ -64,7 +64,7 @@ export function findCompletion(problem: Problem, rules: CompletionRules, budget:
   }
 }
 
-/** A change is a delayed or an added request. */
+/** Each delayed request and each added request counts as one change to the sequence. */
 const listChangeLiterals = (run: SymbolicRun): Literal[] => [
   ...run.delayableRequests.map(({ isLate }) => isLate),
   ...listAdditionLiterals(run),

@@ -31,7 +31,7 @@ const isSamePhase = (step: ExampleStep | undefined, envelope: Envelope): step is
 
 const toWord = (value: string): string => value.replace(/\s+/g, '_');
 
-/** Mutable. */
+/** Writes the scenario that plays a solved sequence of messages on the engine. Mutable. */
 export class ExamplePlayer {
   readonly notes = new Set<string>();
   /** The proposer that is acting. After a `PlaybackError`, a separate node for it may help. */

@@ -108,7 +108,7 @@ export function listGranted({ steps }: Example, type: RequestType, ballot: Ballo
   return granted.filter((step) => granted.find(({ envelope }) => envelope.to === step.envelope.to) === step);
 }
 
-/** Returns the prefix with the lowest number from `first` on that gives an unused name. */
+/** Appends a number to `prefix`, counting up from `first` until the name is unused: `new1`, `new2` and so on. */
 export function unusedName(prefix: string, used: readonly (string | null)[], first = 1): string {
   let number = first;
   while (used.includes(`${prefix}${number}`)) number++;

@@ -40,7 +40,7 @@ export interface Problem {
 
 export const isMessageStatement = (statement: Statement): statement is MessageStatement => 'envelope' in statement;
 
-export function toProblem(sequence: Sequence): Problem {
+export function toSolverProblem(sequence: Sequence): Problem {
   const names = sequence.actors.map(({ name }) => name);
   const otherProposer = {
     name: names.includes('Other') ? unusedName('Other', names) : 'Other',
