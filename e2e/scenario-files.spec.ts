@@ -90,7 +90,8 @@ test('a pasted sequence diagram is checked, corrected and played', async ({ lab,
 test('pasted rows play with their own proposers, or with the rule that they break turned off', async ({ lab, page }) => {
   await lab.openPaused();
   await paste(lab, 'S1: P3.1 A3.1 X\nS2: P3.1 A3.1 X P4.3 A4.3 Y\nS3: P4.3 A4.3 Y');
-  await page.getByRole('button', { name: 'Play with the rule turned off' }).click();
-  await lab.button('Guided view').click();
+  await lab.waitForPlayAfter(() => page.getByRole('button', { name: 'Play with the rule turned off' }).click());
+  await lab.pause();
+  await lab.command('Go to the start');
   await expect(page.getByRole('button', { name: /^S3 proposes Y/ })).toBeVisible();
 });

@@ -80,7 +80,7 @@ export function buildBoardFrame(
     recentStep,
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
-    ...(world.config.oneValue && { firstProposals: listFirstProposals(source) }),
+    ...(world.config.oneValue && { firstProposals: listFirstProposals(source.journal) }),
     log: shownLog,
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
@@ -88,7 +88,7 @@ export function buildBoardFrame(
   };
 }
 
-function listFirstProposals({ journal }: StepSource): NonNullable<BoardFrame['firstProposals']> {
+export function listFirstProposals(journal: StepSource['journal']): NonNullable<BoardFrame['firstProposals']> {
   const values = new Map<NodeId, string>();
   for (const { input } of journal) if (input.kind === 'propose' && !values.has(input.node)) values.set(input.node, input.value);
   return [...values].map(([node, value]) => ({ node, value }));

@@ -367,6 +367,8 @@ export interface Frame {
   readonly log: LogViewModel;
   /** Set in Paxos for one value. More than one value violates agreement. */
   readonly chosenValues?: readonly ChosenValue[];
+  /** Set in the displayed frame, whose buttons need the values also without a board. */
+  readonly firstProposals?: BoardFrame['firstProposals'];
   readonly strip?: LogStripFrame;
   readonly leader: { readonly node: NodeId; readonly ballot: BallotViewModel } | null;
   readonly checks: readonly InvariantCheckViewModel[];

@@ -16,6 +16,7 @@ import type { BoardOptions } from './step-cursor.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';
+import { listFirstProposals } from '../../core/steps/project-board.ts';
 import type { Playhead } from './playhead.ts';
 import { rewordViolations } from './reword-violations.ts';
 import { describeDivergence, formatBranchName } from './branch-names.ts';
@@ -223,6 +224,7 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
     ...violations,
     nextAt: t.nextAt(),
     wentOn: shown.wentOn,
+    ...(world.config.oneValue && { firstProposals: listFirstProposals(t.current.journal) }),
   };
 }
 

@@ -12,8 +12,8 @@ export interface ProposerAction {
 const DEFAULT_VALUES = ['tea', 'milk', 'coffee', 'juice', 'water', 'cocoa', 'soda', 'cider', 'broth'];
 
 /** The value that the node wants now, or at another time in this branch. */
-const findOwnValue = ({ board }: Frame, { id, oneValue }: NodeViewModel): string | undefined =>
-  oneValue?.wantedValue ?? board?.firstProposals?.find(({ node }) => node === id)?.value;
+const findOwnValue = ({ firstProposals }: Frame, { id, oneValue }: NodeViewModel): string | undefined =>
+  oneValue?.wantedValue ?? firstProposals?.find(({ node }) => node === id)?.value;
 
 /** Without separate proposers, all acceptors are listed. If several of them have a value, those come first. */
 export function listProposers(frame: Frame): readonly NodeViewModel[] {
