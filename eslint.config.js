@@ -25,6 +25,7 @@ const CORE_ORDER = [
   'checks',
   'metrics',
   'narration',
+  'rule-code',
   'claims',
   'rules',
   'history',

@@ -1,0 +1,106 @@
+// Check: calls each function of rule code on small inputs, and reports the properties that it violates.
+import {
+  RULE_FUNCTION_NAMES,
+  RuleCodeError,
+  type RuleArguments,
+  type RuleCall,
+  type RuleFailure,
+  type RuleFunctionName,
+  type RuleProgram,
+} from '../../consensus/rule-code.ts';
+import { compileRules } from '../../consensus/rule-sandbox.ts';
+import { judgeCall } from './judge-call.ts';
+import { findDisjointQuorum } from './judge-quorum.ts';
+import { probe } from './probe.ts';
+import { RULE_PROPERTIES, RULE_PROPERTY_IDS, type RulePropertyId } from './properties.ts';
+import { SMALL_INPUTS } from './small-inputs.ts';
+
+export interface RuleFinding {
+  readonly property: RulePropertyId;
+  /** The simplest call that violates the property. */
+  readonly call: RuleCall;
+  /** For an unsafe quorum: a disjoint quorum of the other function. It has no `lines` if that function is built in. */
+  readonly otherCall?: RuleCall;
+  /** A sample of the other calls that violate the property. */
+  readonly moreCalls: readonly RuleCall[];
+}
+
+export interface RuleReport {
+  /** The functions that the source defines. */
+  readonly functions: readonly RuleFunctionName[];
+  readonly warnings: RuleProgram['warnings'];
+  /** The failure of the whole source, or the first failure of each function. The function's remaining inputs were not tried. */
+  readonly failures: readonly RuleFailure[];
+  /** At most one for each property, safety first. */
+  readonly findings: readonly RuleFinding[];
+  /** The number of distinct calls that returned. */
+  readonly calls: number;
+}
+
+const SAMPLE_SIZE = 12;
+
+/** Makes each distinct call once, and never calls a function again after it has failed. */
+class RecordingProgram implements RuleProgram {
+  readonly functions: RuleProgram['functions'];
+  readonly warnings: RuleProgram['warnings'];
+  readonly calls = new Map<string, unknown>();
+  readonly errors = new Map<RuleFunctionName, RuleCodeError>();
+  private readonly program: RuleProgram;
+
+  constructor(program: RuleProgram) {
+    this.program = program;
+    this.functions = program.functions;
+    this.warnings = program.warnings;
+  }
+
+  call<Name extends RuleFunctionName>(name: Name, args: RuleArguments[Name]): RuleCall<Name> {
+    const earlierError = this.errors.get(name);
+    if (earlierError !== undefined) throw earlierError;
+    const key = JSON.stringify([name, args]);
+    try {
+      if (!this.calls.has(key)) this.calls.set(key, this.program.call(name, args));
+    } catch (error) {
+      if (error instanceof RuleCodeError) this.errors.set(name, error);
+      throw error;
+    }
+    return this.calls.get(key) as RuleCall<Name>;
+  }
+}
+
+/** The sandbox must be loaded. Errors of the code are reported, not thrown. */
+export function checkRules(source: string): RuleReport {
+  try {
+    return checkProgram(new RecordingProgram(compileRules(source)));
+  } catch (error) {
+    if (!(error instanceof RuleCodeError)) throw error;
+    return { functions: [], warnings: [], failures: [error.failure], findings: [], calls: 0 };
+  }
+}
+
+function checkProgram(program: RecordingProgram): RuleReport {
+  const functions = RULE_FUNCTION_NAMES.filter((name) => program.functions[name] !== undefined);
+  const violations = new Map(RULE_PROPERTY_IDS.map((property) => [property, new Set<RuleCall>()]));
+  for (const name of functions)
+    for (const args of SMALL_INPUTS[name]()) {
+      const call = probe(program, name, args);
+      if (call === null) break;
+      for (const property of judgeCall(call, program)) violations.get(property)!.add(call);
+    }
+  const findings = [...violations].flatMap(([property, [call, ...others]]) => (call ? [toFinding(property, call, others, program)] : []));
+  return {
+    functions,
+    warnings: program.warnings,
+    failures: functions.flatMap((name) => program.errors.get(name)?.failure ?? []),
+    findings: ['safety', 'progress'].flatMap((kind) => findings.filter(({ property }) => RULE_PROPERTIES[property].kind === kind)),
+    calls: program.calls.size,
+  };
+}
+
+function toFinding(property: RulePropertyId, call: RuleCall, others: readonly RuleCall[], program: RuleProgram): RuleFinding {
+  const otherCall = call.name === 'isElected' || call.name === 'isChosen' ? findDisjointQuorum(call, program) : null;
+  // Half of the sample is the next simplest calls, and half is spread over the rest.
+  const half = SAMPLE_SIZE / 2;
+  const stride = Math.ceil(others.length / half);
+  const moreCalls = others.filter((_, index) => index < half || index % stride === 0);
+  return { property, call, ...(otherCall && { otherCall }), moreCalls };
+}

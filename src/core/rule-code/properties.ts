@@ -1,0 +1,69 @@
+// The properties that Check requires of rule code.
+import type { RuleFunctionName } from '../../consensus/rule-code.ts';
+
+export interface RuleProperty {
+  readonly functionName: RuleFunctionName;
+  /** Without a safety property, a run can lose or corrupt data. Without a progress property, it can stall. */
+  readonly kind: 'safety' | 'progress';
+  readonly description: string;
+}
+
+const safety = (functionName: RuleFunctionName, description: string): RuleProperty => ({ functionName, kind: 'safety', description });
+const progress = (functionName: RuleFunctionName, description: string): RuleProperty => ({ functionName, kind: 'progress', description });
+
+export const RULE_PROPERTIES = {
+  'prepare-keeps-promise': safety('onPrepare', 'A Prepare must never lower the promised ballot.'),
+  'prepare-records-promise': safety('onPrepare', 'An acceptor that promises a ballot must remember it.'),
+  'prepare-reports-votes': safety('onPrepare', 'A promise must report the acceptor’s vote in every slot, unchanged.'),
+  'prepare-waits-for-fsync': safety('onPrepare', 'A promise must be on disk before it is sent, even if it repeats an earlier one.'),
+  'prepare-is-answered': progress('onPrepare', 'A Prepare with a higher ballot must get a promise for that ballot.'),
+  'accept-respects-promise': safety('onAccept', 'An acceptor must not accept a ballot below its promise.'),
+  'accept-keeps-promise': safety('onAccept', 'An Accept must never lower the promised ballot.'),
+  'accept-records-vote': safety('onAccept', 'An acceptor that replies Accepted must store the ballot and the value as its vote.'),
+  'accept-keeps-vote': safety('onAccept', 'An Accept that is not accepted must not erase a vote, replace a later vote, or invent one.'),
+  'accept-raises-promise': safety('onAccept', 'After a vote, the acceptor must refuse lower ballots, which could replace that vote.'),
+  'accept-waits-for-fsync': safety('onAccept', 'A vote must be on disk before Accepted is sent, even if it repeats an earlier one.'),
+  'accept-is-answered': progress(
+    'onAccept',
+    'An acceptor must accept the ballot that it has promised, and keep accepting it until a higher one arrives.',
+  ),
+  'elected-by-quorum': safety('isElected', 'The nodes that elect a leader must overlap every set of nodes that can choose a value.'),
+  'elected-ignores-duplicates': safety('isElected', 'Two promises from one node must count as one.'),
+  'elected-ignores-old-ballots': safety('isElected', 'A promise for an earlier ballot must not count.'),
+  'elected-when-enough': progress(
+    'isElected',
+    'A majority that overlaps every choosing quorum must elect a leader, because the other nodes may be down.',
+  ),
+  'proposes-highest-vote': safety(
+    'valueToPropose',
+    'If any vote is reported, the leader must propose the value of the vote with the highest ballot.',
+  ),
+  'chosen-by-quorum': safety('isChosen', 'The nodes that choose a value must overlap every set of nodes that can elect a leader.'),
+  'chosen-ignores-duplicates': safety('isChosen', 'Two Accepted messages from one node must count as one.'),
+  'chosen-ignores-old-ballots': safety('isChosen', 'An Accepted message for an earlier ballot must not count.'),
+  'chosen-when-enough': progress(
+    'isChosen',
+    'A majority that overlaps every electing quorum must choose a value, because the other nodes may be down.',
+  ),
+  'distrusts-old-vote': safety(
+    'isMyVoteChosen',
+    'A vote from a ballot below the leader’s must not count as chosen, because its value may differ.',
+  ),
+  'apply-stops-at-gap': safety('applyThrough', 'A node must not apply past a slot that it does not know to be chosen.'),
+  'apply-advances': progress('applyThrough', 'A node must apply the next slot once it is chosen.'),
+  'skips-last-command': safety('isDuplicate', 'A retry of a client’s last command must not be executed again.'),
+  'skips-earlier-command': safety('isDuplicate', 'A late copy of a client’s earlier command must not be executed.'),
+  'executes-new-command': safety('isDuplicate', 'A new command must be executed, because the client is told that it was.'),
+  'restores-promise': safety('restore', 'A restart must restore the highest promised ballot.'),
+  'restores-checkpoint-promise': safety('restore', 'A restart must restore the promise in a checkpoint, which replaces earlier records.'),
+  'restores-vote': safety('restore', 'A restart must restore the last vote of each slot, with its ballot and value.'),
+  'restores-vote-promise': safety('restore', 'After a restart, the acceptor must still refuse ballots below its votes.'),
+} as const;
+
+export type RulePropertyId = keyof typeof RULE_PROPERTIES;
+
+export const RULE_PROPERTY_IDS = Object.keys(RULE_PROPERTIES) as readonly RulePropertyId[];
+
+/** Lists the properties whose condition is true. */
+export const listViolated = (conditions: Partial<Record<RulePropertyId, boolean>>): readonly RulePropertyId[] =>
+  RULE_PROPERTY_IDS.filter((id) => conditions[id] === true);
