@@ -114,10 +114,17 @@ export class RuleCodeError extends Error {
   }
 }
 
+/** A likely mistake that does not prevent the code from running, such as a misspelled function name. */
+export interface RuleWarning {
+  readonly message: string;
+  readonly line: number;
+}
+
 /** Compiled rule code. It keeps no state between calls. */
 export interface RuleProgram {
   /** The functions that the source defines. The others keep the built-in rule. */
   readonly functions: Readonly<Partial<Record<RuleFunctionName, { readonly firstLine: number; readonly lastLine: number }>>>;
+  readonly warnings: readonly RuleWarning[];
   /** Calls a defined function and validates its result. Throws a `RuleCodeError`. */
   call<Name extends RuleFunctionName>(name: Name, args: RuleArguments[Name]): RuleCall<Name>;
 }

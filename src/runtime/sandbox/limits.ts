@@ -1,0 +1,9 @@
+// The limits of rule code in API version 1. They are counts, so they do not depend on the machine's speed.
+
+export const MAX_SOURCE_LENGTH = 20_000;
+/** Statements in one call, including those at the top level of the source. */
+export const MAX_STATEMENTS = 10_000;
+/** The depth of the syntax tree. */
+export const MAX_NESTING = 200;
+export const STACK_BYTES = 64 * 1024;
+export const MEMORY_BYTES = 32 * 1024 * 1024;

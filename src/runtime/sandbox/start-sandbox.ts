@@ -1,0 +1,8 @@
+// The root of the code that `loadRuleSandbox` loads on demand.
+import { registerRuleCompiler } from '../../consensus/rule-sandbox.ts';
+import { Interpreter } from './interpreter.ts';
+import { createRuleCompiler } from './sandbox-program.ts';
+
+export async function startSandbox(): Promise<void> {
+  registerRuleCompiler(createRuleCompiler(await Interpreter.load()));
+}
