@@ -30,7 +30,8 @@ export function judgeCall(call: RuleCall, program: RuleProgram): readonly RulePr
 function judgeProposal({ args: [votes], result }: RuleCall<'valueToPropose'>): readonly RulePropertyId[] {
   const highest = Math.max(...votes.map((vote) => vote.ballot));
   const isHighest = votes.some((vote) => vote.ballot === highest && vote.value === result);
-  return listViolated({ 'proposes-highest-vote': votes.length > 0 && !isHighest });
+  const isReported = votes.some((vote) => vote.value === result);
+  return listViolated({ 'proposes-reported-value': votes.length > 0 && !isReported, 'proposes-highest-vote': isReported && !isHighest });
 }
 
 // `false` is always harmless, because the node then fetches the entry. A vote in a higher ballot has the chosen value.

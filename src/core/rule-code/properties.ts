@@ -34,10 +34,11 @@ export const RULE_PROPERTIES = {
     'isElected',
     'A majority that overlaps every choosing quorum must elect a leader, because the other nodes may be down.',
   ),
-  'proposes-highest-vote': safety(
+  'proposes-reported-value': safety(
     'valueToPropose',
-    'If any vote is reported, the leader must propose the value of the vote with the highest ballot.',
+    'If any vote is reported, the leader must propose a reported value, because it may be chosen.',
   ),
+  'proposes-highest-vote': safety('valueToPropose', 'Of the reported votes, the leader must propose the one with the highest ballot.'),
   'chosen-by-quorum': safety('isChosen', 'The nodes that choose a value must overlap every set of nodes that can elect a leader.'),
   'chosen-ignores-duplicates': safety('isChosen', 'Two Accepted messages from one node must count as one.'),
   'chosen-ignores-old-ballots': safety('isChosen', 'An Accepted message for an earlier ballot must not count.'),
