@@ -103,12 +103,14 @@ function remapLessonIds(items: BackupFileContents['items']): BackupFileContents[
 
 function describe(runs: number, items: BackupFileContents['items']): string {
   const lessons = items.filter(([key]) => contentKindFromKey(key) === 'lesson').length;
+  const drafts = items.filter(([key]) => contentKindFromKey(key) === 'code').length;
   const marks = items.filter(([key]) => contentKindFromKey(key) === 'mark').length;
   const parts = [
     runs > 0 && pluralize(runs, 'run'),
     lessons > 0 && pluralize(lessons, 'lesson'),
     marks > 0 && 'your marks of submissions',
-    items.length > lessons + marks && 'your progress',
+    drafts > 0 && 'your code',
+    items.length > lessons + marks + drafts && 'your progress',
   ];
   return parts.some(Boolean) ? formatWordList(parts.filter((part) => part !== false)) : '';
 }

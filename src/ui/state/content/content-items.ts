@@ -30,6 +30,8 @@ const SCHEMAS = {
   }),
   /** Keyed by run. `trace` is the published text, which tells the student's work from the teacher's. */
   origin: v.object({ ...CourseOriginSchema.entries, trace: v.string() }),
+  /** Keyed by draft: the source of rule code. See `codeVersionKey` for a draft's other versions. */
+  code: v.string(),
   /** Keyed by lesson: the furthest lesson stop reached, and the answer chosen at each stop. */
   progress: v.object({ stop: CountSchema, answers: v.record(v.string(), CountSchema), done: v.boolean() }),
   /** Keyed by lesson: the stored run in which the user left the lesson. */
@@ -90,6 +92,7 @@ export function applyContentEdit(items: Map<string, unknown>, key: string, befor
   if (kind === 'progress') items.set(key, mergeProgress(...([current, before ?? NO_PROGRESS, after] as Versions<'progress'>)));
   else if (kind === 'practice') items.set(key, mergeCounts(...([current, before ?? NO_ATTEMPTS, after] as Versions<'practice'>)));
   else items.set(key, after);
+  if (kind === 'code' && current !== after) items.set(codeVersionKey(key, current), current);
   if (kind !== 'lesson') return;
   const displaced = current as ContentItem<'lesson'>;
   if (displaced.text !== (before as ContentItem<'lesson'> | null)?.text) addLesson(items, key, displaced, 'conflict');
@@ -123,6 +126,7 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
   const kind = contentKindFromKey(key);
   if (current === null) items.set(key, value);
   else if (kind === 'lesson') addLesson(items, key, value as ContentItem<'lesson'>, 'backup');
+  else if (kind === 'code' && current !== value) items.set(codeVersionKey(key, value), value);
   else if (kind === 'progress') {
     const [ours, theirs] = [current as ContentItem<'progress'>, value as ContentItem<'progress'>];
     const answers = { ...theirs.answers, ...ours.answers };
@@ -136,6 +140,9 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
     items.set(key, { ...theirs, ...ours, points: ours.points ?? theirs.points, comment: ours.comment || theirs.comment, idAccepted });
   }
 }
+
+/** The key of a version of a draft that an edit conflict, a backup or a reset would otherwise lose. */
+export const codeVersionKey = (key: string, source: unknown): string => `${key}~${jsonChecksum(source)}`;
 
 /** Returns `key`, or a deterministically derived key if `key` already holds a lesson with different text. */
 export function uniqueLessonKey(items: ContentItemMap, key: string, text: string): string {
