@@ -5,6 +5,8 @@ import type { NodeId, Slot } from '../base/index.ts';
 export interface RuleCode {
   readonly api: 1;
   readonly source: string;
+  /** The IDs of the properties whose violations get a step. All of them if absent. */
+  readonly focus?: readonly string[];
 }
 
 /** `round * 100 + node`, so that `<` compares ballots. 0 means none. */

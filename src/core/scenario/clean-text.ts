@@ -35,11 +35,14 @@ const WORD_ARROW = '\uf0e0';
 // Normalization of scenario and challenge files. Line numbers are preserved.
 
 /** Keywords followed by free text or a file name, which must not be normalized. */
-const FREE_TEXT_KEYWORDS: Readonly<Record<Exclude<MetadataFieldName, 'engine' | 'notation'> | 'question' | 'hint' | 'from', true>> = {
+const FREE_TEXT_KEYWORDS: Readonly<
+  Record<Exclude<MetadataFieldName, 'engine' | 'notation' | 'rules'> | 'question' | 'hint' | 'from', true>
+> = {
   title: true,
   about: true,
   group: true,
   try: true,
+  code: true,
   question: true,
   hint: true,
   from: true,

@@ -36,8 +36,9 @@ import {
   throwUnexpectedToken,
   TokenReader,
 } from '../syntax/token-reader.ts';
+import { takeCodeText, takeRulesOptions } from './code-lines.ts';
 
-export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine' | 'notation';
+export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine' | 'notation' | 'rules' | 'code';
 export type TraceLevel = 'none' | 'protocol' | 'all';
 
 export type ScenarioDirective =
@@ -120,6 +121,8 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   engine: takeEngine,
   notation: (words) => ({ kind: 'head', name: 'notation', text: printNotation(orThrow(parseNotation(words.rest()))) }),
   cluster: takeCluster,
+  rules: (words) => ({ kind: 'head', name: 'rules', text: takeRulesOptions(words) }),
+  code: (words) => ({ kind: 'head', name: 'code', text: takeCodeText(words) }),
   holds: (words, nodes) => ({ kind: 'holds', held: parseHoldsLine(words, nodes) }),
   set: takeSet,
   command: takeCommand,

@@ -2,7 +2,7 @@
 // its size is limited.
 import { MAX_SCENARIO_CHARACTERS, ok, errorResult, notationOf, type Result, type Notation } from '../../base/index.ts';
 import { DEFAULT_CONFIG, newestEngineWith, type RunHeader, type WorldConfig } from '../sim/index.ts';
-import { isDirective, parseDirective, type ScenarioDirective } from './directive.ts';
+import { isDirective, parseDirective, type MetadataFieldName, type ScenarioDirective } from './directive.ts';
 import { tryParse, TokenReader, isPlainValue, toFileError } from '../syntax/token-reader.ts';
 import type { HoldsLine } from '../table/holds-line.ts';
 import { holdsLinesToDisks } from './initial-disks.ts';
@@ -10,6 +10,8 @@ import { hasTerms } from '../table/log-table.ts';
 import { protocolUiTextsOf, protocolInfoOf } from '../sim/protocol-catalog.ts';
 import { scenarioDefaultsOf } from './options.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
+import { assembleRuleCode } from './code-lines.ts';
+import { parseWorldConfig } from '../sim/config.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -64,8 +66,9 @@ export function parseScenarioWithoutDisks(text: string): Result<Scenario> {
   const state: ParserState = { nodes: DEFAULT_CONFIG.nodes, notation: {}, steps: [], started: false, hasActions: false };
   const blocks = readBlocks(text, state);
   if (!blocks.ok) return blocks;
-  const error = findUnsupportedHoldsLine(state.steps);
-  return error === null ? ok(assemble(blocks.value, state)) : errorResult(error);
+  const scenario = assemble(blocks.value, state);
+  const error = findUnsupportedHoldsLine(state.steps) ?? findRuleCodeError(scenario.config, state);
+  return error === null ? ok(scenario) : errorResult(error);
 }
 
 /** Parses directives for a cluster of `nodes` nodes that is already running. */
@@ -80,6 +83,8 @@ interface ParserState {
   started: boolean;
   /** True once a directive that runs or inspects the simulation is parsed. Initial state (`holds`) can no longer be set. */
   hasActions: boolean;
+  /** The location of the `rules` line, once it is parsed. */
+  rulesLocation?: string;
 }
 
 function readBlocks(text: string, state: ParserState): Result<readonly ScenarioBlock[]> {
@@ -91,7 +96,8 @@ function readBlocks(text: string, state: ParserState): Result<readonly ScenarioB
     if (!block.ok) return block;
     blocks.push(block.value);
   }
-  const steps = state.steps.reduce((sum, { directive: d }) => sum + (d.kind === 'input' ? (d.times ?? 1) : 1), 0);
+  const counted = state.steps.filter(({ directive }) => !isHeadLine(directive, 'code'));
+  const steps = counted.reduce((sum, { directive: d }) => sum + (d.kind === 'input' ? (d.times ?? 1) : 1), 0);
   return steps > MAX_STEPS ? errorResult(`The scenario has ${steps} directives; expected at most ${MAX_STEPS}.`) : ok(blocks);
 }
 
@@ -126,7 +132,10 @@ function readBlock(lines: readonly NumberedLine[], state: ParserState): Result<S
   return ok({ source: commands.map(([, l]) => l.trimEnd()), steps, expected });
 }
 
-const isEngineLine = (d: ScenarioDirective): boolean => d.kind === 'head' && d.name === 'engine';
+const isHeadLine = (d: ScenarioDirective, name: MetadataFieldName): boolean => d.kind === 'head' && d.name === name;
+
+const headTextsOf = (steps: readonly ScenarioStep[], name: MetadataFieldName): string[] =>
+  steps.flatMap(({ directive: d }) => (d.kind === 'head' && d.name === name ? [d.text] : []));
 
 /** A line such as `command add` selects plain values. */
 export const isPlainCommandLine = (text: string): boolean => isPlainValue(/^\s*command\s+(\p{L}\S*)/u.exec(text)?.[1]);
@@ -144,17 +153,22 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   if (d.kind === 'cluster' && d.names !== undefined) state.notation = { ...state.notation, names: d.names };
   if (d.kind === 'head' && d.name === 'notation') state.notation = { ...state.notation, ...notationOf(d.text) };
   if (d.kind === 'input' && d.input.kind === 'add-node') state.nodes += d.times ?? 1;
+  if (isHeadLine(d, 'rules')) state.rulesLocation = where;
   state.started ||= d.kind !== 'head' && d.kind !== 'trace';
   state.hasActions ||= !['head', 'trace', 'cluster', 'holds'].includes(d.kind);
   return ok({ where, directive: d });
 }
 
 /** Returns null if the directive may follow the earlier steps. */
-function describeMisplacement(d: ScenarioDirective, { steps, started, hasActions }: ParserState): string | null {
-  if (isEngineLine(d) && steps.some((s) => isEngineLine(s.directive))) return 'a second engine line; expected at most one';
+function describeMisplacement(d: ScenarioDirective, { steps, started, hasActions, rulesLocation }: ParserState): string | null {
+  if (isHeadLine(d, 'engine') && steps.some((s) => isHeadLine(s.directive, 'engine'))) return 'a second engine line; expected at most one';
   if (d.kind === 'cluster' && started) return 'a repeated or late cluster line; expected only one, before the first action';
   if (d.kind === 'head' && d.name === 'notation' && started)
     return 'a late notation line; expected it before the cluster line and the first action';
+  if (isHeadLine(d, 'rules') && (hasActions || rulesLocation !== undefined))
+    return 'a repeated or late rules line; expected only one, before the first action';
+  if (isHeadLine(d, 'code') && (hasActions || rulesLocation === undefined))
+    return 'a misplaced code line; expected it after “rules api=1” and before the first action';
   if (d.kind !== 'holds') return null;
   const { node } = d.held;
   if (hasActions) return `“holds n${node}” after the run has started; expected it before the first action`;
@@ -163,7 +177,15 @@ function describeMisplacement(d: ScenarioDirective, { steps, started, hasActions
 
 function configOf(steps: readonly ScenarioStep[], engine: number | null = null): WorldConfig {
   const settings = steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.settings;
-  return { ...scenarioDefaultsOf(engine ?? newestEngineWith(settings?.switches ?? [])), ...settings };
+  const config = { ...scenarioDefaultsOf(engine ?? newestEngineWith(settings?.switches ?? [])), ...settings };
+  const [options] = headTextsOf(steps, 'rules');
+  return options === undefined ? config : { ...config, rules: assembleRuleCode(options, headTextsOf(steps, 'code')) };
+}
+
+function findRuleCodeError(config: WorldConfig, { rulesLocation }: ParserState): string | null {
+  if (rulesLocation === undefined) return null;
+  const checked = parseWorldConfig(config);
+  return checked.ok ? null : `${rulesLocation}: ${checked.error}`;
 }
 
 /** Returns the scenario as it runs on a built-in engine, with that engine's defaults. */
@@ -189,7 +211,7 @@ function findUnsupportedHoldsLine(steps: readonly ScenarioStep[]): string | null
 }
 
 function assemble(blocks: readonly ScenarioBlock[], { steps, notation }: ParserState): Scenario {
-  const metadata = (name: string): string[] => steps.flatMap(({ directive: d }) => (d.kind === 'head' && d.name === name ? [d.text] : []));
+  const metadata = (name: MetadataFieldName): string[] => headTextsOf(steps, name);
   const engine = metadata('engine').map(Number)[0] ?? null;
   return {
     title: metadata('title').join(' '),

@@ -19,6 +19,7 @@ import { hasTerms } from '../table/log-table.ts';
 import { messageBallotOf, messageSlotOf } from '../sim/messages/table.ts';
 import type { AnyWorld } from '../sim/types.ts';
 import type { HasProtocolName } from '../sim/protocol-registry.ts';
+import { printRuleCode } from './code-lines.ts';
 
 export function printDirective(d: ScenarioDirective): string {
   switch (d.kind) {
@@ -59,11 +60,11 @@ function printMessageDirective(d: Extract<ScenarioDirective, { kind: 'message' }
 export const formatOrdinal = (n: number): string =>
   `${n}${n % 100 > 10 && n % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
 
-/** Prints a run's initial state as scenario directives: `cluster` for the configuration, and `holds` for the disks. */
+/** Prints a run's initial state as scenario directives: `cluster` for the configuration, its rule code, and `holds` for the disks. */
 export function printRunHeader({ config, disks, student }: RunHeader): readonly string[] {
   const table = disks === undefined ? [] : disksToHoldsLines(disks, config, student !== undefined);
   const held = table ?? throwUnexpectedToken('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
-  return [printClusterDirective(config), ...held.map(printHoldsLine)];
+  return [printClusterDirective(config), ...printRuleCode(config.rules), ...held.map(printHoldsLine)];
 }
 
 /** Prints `cluster n1 n2 n3 seed=7 …`, with only the options that differ from the defaults of its engine. */

@@ -18,6 +18,7 @@ import { scenarioDefaultsOf } from './options.ts';
 import { parseScenario, type Scenario, type ScenarioBlock } from './parse-scenario.ts';
 import { printClusterDirective, printDirective } from './print-directive.ts';
 import { SHOW_DIRECTIVE_TARGETS } from './show.ts';
+import { printRuleCode } from './code-lines.ts';
 
 const SCENARIO_FORMAT = 'synod-scenario';
 const SCENARIO_VERSION = 1;
@@ -87,6 +88,7 @@ function assemble(json: ScenarioJson, parseText: typeof parseScenario): Result<S
   if (nodeSyncMicros.slice(nodes).some((micros) => micros !== null))
     return errorResult(`The cluster: found nodeSyncMicros for ${nodeSyncMicros.length} nodes; expected at most ${nodes}.`);
   if (json.cluster !== undefined) addLine(printClusterDirective(config), 'The cluster');
+  for (const line of printRuleCode(config.rules)) addLine(line, 'The cluster');
   for (const [i, step] of json.steps.entries()) {
     const location = `Step ${i + 1}`;
     const line = tryParse(location, () => jsonStepToLine(step));
@@ -105,7 +107,7 @@ function assemble(json: ScenarioJson, parseText: typeof parseScenario): Result<S
 
 /** Serializes a scenario as JSON, without the expected output of golden scenarios. */
 export function writeScenarioJson(s: Scenario): string {
-  const hasCluster = s.blocks.some((b) => b.steps.some((step) => step.directive.kind === 'cluster'));
+  const hasCluster = s.config.rules !== undefined || s.blocks.some((b) => b.steps.some((step) => step.directive.kind === 'cluster'));
   const { steps, ...head } = {
     format: SCENARIO_FORMAT,
     version: SCENARIO_VERSION,

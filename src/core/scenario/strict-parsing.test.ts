@@ -146,7 +146,7 @@ const LINES = [
     timeout n1 ballot 3 as proposer; transfer to n2; partition n1 n2 | n3; isolate n1; cut n1 -> n2; mend n1 -> n2; heal; power failure; go on
     drop Accept 2 3.n1 x=4 n1 -> n2; drop Accept 3 from n1 to n2; delay 2nd any 2..3 by 5ms; duplicate all Request x?; hold next Accept; deliver any
     add-node; reconfigure n1 n2 by stop-the-world; cancel reconfigure; stall n1 by 5ms; fill-disk n1; free-disk n1; battery-failure n1
-    fail-sync n1
+    fail-sync n1; rules api=1
     propose n1 tea ballot 3 to n2 n3
     send Accept n1 to n2 n3
     checkpoint n1; election-timer n1; lose-disk n1; damage n1 3; run 1s; step; run until sent Accept 2 within 1s; show log n1; show checks; trace all
@@ -164,7 +164,14 @@ describe('inserting a word', () => {
   it('starts from valid lines that cover every directive except free text', () => {
     expect(LINES.filter((line) => parse(line.join(' ')) === null)).toEqual([]);
     const directives = /a directive: (.*)\./.exec(errorOf('fly'))![1]!.split(', ');
-    expect(directives.filter((name) => !LINES.some(([first]) => first === name))).toEqual(['title', 'about', 'try', 'group', 'notation']);
+    expect(directives.filter((name) => !LINES.some(([first]) => first === name))).toEqual([
+      'title',
+      'about',
+      'try',
+      'group',
+      'notation',
+      'code',
+    ]);
   });
 
   it('is always rejected if the word is not a keyword', () => {

@@ -3,11 +3,11 @@
 
 const SNIFF_LENGTH = 4_000;
 
-/** True for JSON with the scenario format tag, or for text whose first non-comment line is `title`, `engine`, `notation` or `cluster`. */
+/** True for JSON with the scenario format tag, or for text whose first non-comment line is a directive of a scenario's head. */
 export function looksLikeScenario(text: string): boolean {
   const start = text.slice(0, SNIFF_LENGTH).trimStart();
   if (start.startsWith('{')) return /"format"\s*:\s*"synod-scenario"/.test(start);
-  return /^(title\s+\S|engine\s+\d+$|notation\s+\w+=|cluster\s+([A-Za-z]+[01]|[1-9Aa])\b)/.test(firstContentLine(start));
+  return /^(title\s+\S|engine\s+\d+$|(notation|rules)\s+\w+=|cluster\s+([A-Za-z]+[01]|[1-9Aa])\b)/.test(firstContentLine(start));
 }
 
 /** Characters to scan when detecting a lesson file. Front matter, comments or a long introduction can precede its first step. */

@@ -60,6 +60,7 @@ const MAX_SLOT = 1_000_000_000;
 
 /** Reads the whitespace-separated words of one line from left to right. */
 export class TokenReader {
+  readonly text: string;
   private readonly list: readonly string[];
   private next = 0;
   private readonly nodes: number;
@@ -67,6 +68,7 @@ export class TokenReader {
 
   /** `nodes` is the cluster size, if known. Node names are validated against it. `notation` is accepted beside the default one. */
   constructor(text: string, nodes = MAX_NODE_ID, notation: Notation = {}) {
+    this.text = text;
     this.notation = notation;
     this.list = text.match(/\S+/g) ?? [];
     this.nodes = nodes;

@@ -28,6 +28,7 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
     ...['hide', 'script', 'logFloor', 'lecture', 'privateNotes', 'generatedTitle', 'explanation', 'skipped'].map(field),
     ...['checkpoint', 'fail-sync', 'propose', 'send'].map(inputKind),
     ruleSwitch('retry-fsync'),
+    setting('rules'),
   ],
 };
 
