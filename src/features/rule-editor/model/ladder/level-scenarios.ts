@@ -1,208 +1,188 @@
 // The scenarios of Build Paxos. Every wait has a time limit, because the student's code may never do what the scenario waits for.
-import type { Level } from "./level.ts";
+import type { Level } from './level.ts';
 
-type LevelScenario = Pick<Level, "scenario" | "goal">;
+type LevelScenario = Pick<Level, 'scenario' | 'goal'>;
 
 /** No timer fires unless a level shortens it, so that each message belongs to the level's story. */
-const cluster = (
-  size: number,
-  { resend = "10s", clientTimeout = "60s" } = {},
-): string =>
+const cluster = (size: number, { resend = '10s', clientTimeout = '60s' } = {}): string =>
   `cluster ${size} exact timeout=10s heartbeat=5s resend=${resend} client-timeout=${clientTimeout}`;
 
 const elect = (node: string): string => `timeout ${node}\nrun 50ms`;
-const send = (command: string, node: string): string =>
-  `command ${command} to ${node}\nrun 50ms`;
-const intercept = (action: string, message: string): string =>
-  `run until sent ${message} within 50ms\n${action} ${message}`;
-const script = (
-  setup: readonly string[],
-  ...lines: readonly string[]
-): string => `${setup.join("\n")}\n\n${lines.join("\n")}\n`;
+const send = (command: string, node: string): string => `command ${command} to ${node}\nrun 50ms`;
+const intercept = (action: string, message: string): string => `run until sent ${message} within 50ms\n${action} ${message}`;
+const script = (setup: readonly string[], ...lines: readonly string[]): string => `${setup.join('\n')}\n\n${lines.join('\n')}\n`;
 
-const THREE_WITH_LEADER = [cluster(3), elect("n1")];
+const THREE_WITH_LEADER = [cluster(3), elect('n1')];
 /** Each of n1 and n3 can form a majority with n2, and does not hear of the other. */
-const SEPARATE_RIVALS = "cut n1 -> n3\ncut n3 -> n1";
+const SEPARATE_RIVALS = 'cut n1 -> n3\ncut n3 -> n1';
 
 const READ_GOAL = {
-  condition: "acknowledged x?",
-  description:
-    "Your read of x gets an answer that misses no acknowledged write.",
+  condition: 'acknowledged x?',
+  description: 'Your read of x gets an answer that misses no acknowledged write.',
 };
 
 export const LEVEL_SCENARIOS = {
-  "node-down": {
-    scenario: script(THREE_WITH_LEADER, "crash n3", send("x=1", "n1")),
+  'node-down': {
+    scenario: script(THREE_WITH_LEADER, 'crash n3', send('x=1', 'n1')),
     goal: {
-      condition: "acknowledged x=1",
-      description: "Your write is acknowledged.",
+      condition: 'acknowledged x=1',
+      description: 'Your write is acknowledged.',
     },
   },
-  "second-proposer": {
-    scenario: script(
-      THREE_WITH_LEADER,
-      send("x=1", "n1"),
-      "partition n1 | n2 n3",
-      elect("n2"),
-      send("x?", "n2"),
-    ),
+  'second-proposer': {
+    scenario: script(THREE_WITH_LEADER, send('x=1', 'n1'), 'partition n1 | n2 n3', elect('n2'), send('x?', 'n2')),
     goal: READ_GOAL,
   },
-  "late-accept": {
+  'late-accept': {
     scenario: script(
       [...THREE_WITH_LEADER, SEPARATE_RIVALS],
-      "command x=1 to n1",
-      intercept("hold", "Accept n1 -> n2"),
-      elect("n3"),
-      "deliver Accept n1 -> n2",
-      "run 50ms",
-      send("x?", "n3"),
+      'command x=1 to n1',
+      intercept('hold', 'Accept n1 -> n2'),
+      elect('n3'),
+      'deliver Accept n1 -> n2',
+      'run 50ms',
+      send('x?', 'n3'),
     ),
     goal: READ_GOAL,
   },
-  "late-prepare": {
+  'late-prepare': {
     scenario: script(
       [cluster(3), SEPARATE_RIVALS],
-      "timeout n1",
-      intercept("hold", "Prepare n1 -> n2"),
-      elect("n3"),
-      "deliver Prepare n1 -> n2",
-      "run 50ms",
-      send("x=1", "n1"),
-      send("x?", "n3"),
+      'timeout n1',
+      intercept('hold', 'Prepare n1 -> n2'),
+      elect('n3'),
+      'deliver Prepare n1 -> n2',
+      'run 50ms',
+      send('x=1', 'n1'),
+      send('x?', 'n3'),
     ),
     goal: READ_GOAL,
   },
   // The chosen value is neither the first report, nor the last, nor the most frequent.
-  "conflicting-votes": {
+  'conflicting-votes': {
     scenario: script(
       [
         cluster(5),
-        ...["n1", "n3"].map(
-          (node) => `holds ${node} promised 1.n1, voted 1 1.n1 x=1`,
-        ),
-        ...["n2", "n4", "n5"].map(
-          (node) => `holds ${node} promised 2.n5, voted 1 2.n5 x=2`,
-        ),
+        ...['n1', 'n3'].map((node) => `holds ${node} promised 1.n1, voted 1 1.n1 x=1`),
+        ...['n2', 'n4', 'n5'].map((node) => `holds ${node} promised 2.n5, voted 1 2.n5 x=2`),
       ],
-      "partition n1 n2 n3 | n4 n5",
-      "timeout n1 ballot 3",
-      "run 50ms",
-      send("x?", "n1"),
+      'partition n1 n2 n3 | n4 n5',
+      'timeout n1 ballot 3',
+      'run 50ms',
+      send('x?', 'n1'),
     ),
     goal: {
       ...READ_GOAL,
-      description: "Your read of x returns the chosen value, 2.",
+      description: 'Your read of x returns the chosen value, 2.',
     },
   },
   duplicate: {
     scenario: script(
-      [cluster(5), elect("n1")],
-      "partition n1 n2 | n3 n4 n5",
-      "command x=1 to n1",
-      intercept("duplicate", "Accepted n2 -> n1"),
-      "run 50ms",
-      elect("n3"),
-      send("x?", "n3"),
+      [cluster(5), elect('n1')],
+      'partition n1 n2 | n3 n4 n5',
+      'command x=1 to n1',
+      intercept('duplicate', 'Accepted n2 -> n1'),
+      'run 50ms',
+      elect('n3'),
+      send('x?', 'n3'),
     ),
     goal: READ_GOAL,
   },
-  "old-promise": {
+  'old-promise': {
     scenario: script(
       [cluster(3), SEPARATE_RIVALS],
-      "timeout n1",
-      intercept("hold", "Promise n2 -> n1"),
-      elect("n3"),
-      send("x=1", "n3"),
-      "timeout n1",
-      "run 5ms",
-      "deliver Promise n2 -> n1",
-      "run 50ms",
-      send("x?", "n1"),
+      'timeout n1',
+      intercept('hold', 'Promise n2 -> n1'),
+      elect('n3'),
+      send('x=1', 'n3'),
+      'timeout n1',
+      'run 5ms',
+      'deliver Promise n2 -> n1',
+      'run 50ms',
+      send('x?', 'n1'),
     ),
     goal: READ_GOAL,
   },
   restart: {
     scenario: script(
-      [...THREE_WITH_LEADER, "cut n1 -> n3"],
-      send("x=1", "n1"),
-      "crash n1",
-      "crash n2",
-      "restart n2",
-      elect("n3"),
-      send("x?", "n3"),
+      [...THREE_WITH_LEADER, 'cut n1 -> n3'],
+      send('x=1', 'n1'),
+      'crash n1',
+      'crash n2',
+      'restart n2',
+      elect('n3'),
+      send('x?', 'n3'),
     ),
     goal: READ_GOAL,
   },
-  "power-failure": {
+  'power-failure': {
     scenario: script(
-      [...THREE_WITH_LEADER, "set sync=100ms"],
-      send("x=1", "n1"),
-      "power failure",
-      "timeout n2",
-      "run 350ms",
-      "command x? to n2",
-      "run 250ms",
+      [...THREE_WITH_LEADER, 'set sync=100ms'],
+      send('x=1', 'n1'),
+      'power failure',
+      'timeout n2',
+      'run 350ms',
+      'command x? to n2',
+      'run 250ms',
     ),
     goal: READ_GOAL,
   },
-  "lost-promise": {
+  'lost-promise': {
     scenario: script(
-      [cluster(3, { resend: "200ms" }), elect("n1"), SEPARATE_RIVALS],
-      "stall n2 100ms",
-      elect("n3"),
-      "crash n2 keeping 0",
-      "restart n2",
-      send("x=1", "n1"),
-      "command x? to n3",
-      "run until acknowledged x? within 500ms",
+      [cluster(3, { resend: '200ms' }), elect('n1'), SEPARATE_RIVALS],
+      'stall n2 100ms',
+      elect('n3'),
+      'crash n2 keeping 0',
+      'restart n2',
+      send('x=1', 'n1'),
+      'command x? to n3',
+      'run until acknowledged x? within 500ms',
     ),
     goal: READ_GOAL,
   },
   gap: {
     scenario: script(
       THREE_WITH_LEADER,
-      "command x=1 to n1",
-      "run 15ms",
-      "delay all Accept 1 by 50ms",
-      "command y=2 to n1",
-      "run 100ms",
-      send("x?", "n1"),
+      'command x=1 to n1',
+      'run 15ms',
+      'delay all Accept 1 by 50ms',
+      'command y=2 to n1',
+      'run 100ms',
+      send('x?', 'n1'),
     ),
     goal: {
-      condition: "acknowledged 3",
-      description: "Both writes take effect, and your read of x returns 1.",
+      condition: 'acknowledged 3',
+      description: 'Both writes take effect, and your read of x returns 1.',
     },
   },
-  "outdated-vote": {
+  'outdated-vote': {
     scenario: script(
       THREE_WITH_LEADER,
-      "partition n1 | n2 n3",
-      send("x=1", "n1"),
-      elect("n2"),
-      send("x=2", "n2"),
-      "heal",
-      "command y=3 to n2",
-      "run until applied 1 everywhere within 200ms",
+      'partition n1 | n2 n3',
+      send('x=1', 'n1'),
+      elect('n2'),
+      send('x=2', 'n2'),
+      'heal',
+      'command y=3 to n2',
+      'run until applied 1 everywhere within 200ms',
     ),
     goal: {
-      condition: "applied 1 everywhere",
-      description: "Every node applies `x=2` in slot 1.",
+      condition: 'applied 1 everywhere',
+      description: 'Every node applies `x=2` in slot 1.',
     },
   },
   retry: {
     scenario: script(
-      [cluster(3, { clientTimeout: "150ms" }), elect("n1")],
-      "command x=1 to n1",
-      intercept("drop", "Reply"),
-      "command x=2 to n1",
-      "run 200ms",
-      send("x?", "n1"),
+      [cluster(3, { clientTimeout: '150ms' }), elect('n1')],
+      'command x=1 to n1',
+      intercept('drop', 'Reply'),
+      'command x=2 to n1',
+      'run 200ms',
+      send('x?', 'n1'),
     ),
     goal: {
-      condition: "acknowledged 3",
-      description:
-        "Each write takes effect once, and your read of x returns 2.",
+      condition: 'acknowledged 3',
+      description: 'Each write takes effect once, and your read of x returns 2.',
     },
   },
 } satisfies Record<string, LevelScenario>;

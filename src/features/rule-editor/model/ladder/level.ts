@@ -1,12 +1,9 @@
 // The types of Build Paxos, a ladder of levels. In each level, the student repairs one function of the naive code.
-import type { EventNumber } from "../../../../base/index.ts";
-import type {
-  RuleFailure,
-  RuleFunctionName,
-} from "../../../../consensus/rule-code.ts";
-import type { RuleFinding } from "../../../../core/rule-code/check-rules.ts";
-import type { RulePropertyId } from "../../../../core/rule-code/properties.ts";
-import type { Violation } from "../../../../core/sim/types.ts";
+import type { EventNumber } from '../../../../base/index.ts';
+import type { RuleFailure, RuleFunctionName } from '../../../../consensus/rule-code.ts';
+import type { RuleFinding } from '../../../../core/rule-code/check-rules.ts';
+import type { RulePropertyId } from '../../../../core/rule-code/properties.ts';
+import type { Violation } from '../../../../core/sim/types.ts';
 
 /** A level's texts mark code with backticks. */
 export interface Level {
@@ -28,11 +25,11 @@ export interface Level {
 }
 
 export type LevelOutcome =
-  | { readonly kind: "success" }
-  | { readonly kind: "violation"; readonly violation: Violation }
+  | { readonly kind: 'success' }
+  | { readonly kind: 'violation'; readonly violation: Violation }
   /** The run ended without a violation, but did not reach the level's goal. */
-  | { readonly kind: "stall" }
-  | { readonly kind: "failure"; readonly failure: RuleFailure };
+  | { readonly kind: 'stall' }
+  | { readonly kind: 'failure'; readonly failure: RuleFailure };
 
 export interface LevelRun {
   /** The level's scenario with the code, up to the first line that the code prevents. It opens if the code compiles. */
@@ -44,21 +41,21 @@ export interface LevelRun {
 }
 
 export type LevelProblem =
-  /** The code did not compile, or a call did not complete. A timeout means that the level was not judged. */
-  | { readonly kind: "failure"; readonly failure: RuleFailure }
+  /** The code did not compile, or a call did not complete. */
+  | { readonly kind: 'failure'; readonly failure: RuleFailure }
   | {
-      readonly kind: "missing-function";
+      readonly kind: 'missing-function';
       readonly functionName: RuleFunctionName;
     }
-  | { readonly kind: "finding"; readonly finding: RuleFinding }
+  | { readonly kind: 'finding'; readonly finding: RuleFinding }
   /** The code lacks a property of the earlier level `levelId`. */
   | {
-      readonly kind: "regression";
+      readonly kind: 'regression';
       readonly levelId: string;
       readonly finding: RuleFinding;
     }
   /** The scenario ended in a violation or a stall. */
-  | { readonly kind: "scenario" };
+  | { readonly kind: 'scenario' };
 
 export interface LevelResult {
   readonly id: string;
