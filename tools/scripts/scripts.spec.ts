@@ -204,6 +204,12 @@ test.describe('checks and measurements', () => {
     expect(output).toMatch(/: [1-9]\d* of \d+ \(\d/);
   });
 
+  testJob('rule-mutants', 'demonstrates the mutants of one function, and lists those that Check accepts', async (script) => {
+    const output = await script.run(...words('--function isMyVoteChosen'));
+    expect(output).toMatch(/^Safety: ([1-9]\d*) of \1 /m);
+    expect(output).toMatch(/^ {2}isMyVoteChosen, line \d+: .* → false$/m);
+  });
+
   testJob('fuzz', 'finds nothing with all rules on', async (script) => {
     expect(await script.run(...words('--seeds 1..2 --protocol both'))).toMatch(/^Nothing found in 2 seeds on both protocols, [1-9]/);
   });

@@ -26,7 +26,7 @@ export class ScenarioRunner {
   last: AnyEventRecord | null = null;
   /** The scenario's current time, at or after the last event. */
   clock: Micros = 0;
-  private readonly listen: EventRecordListener | null;
+  listen: EventRecordListener | null;
   readonly maxEvents: number;
 
   constructor(header: RunHeader, listen: EventRecordListener | null, maxEvents = MAX_EVENTS) {

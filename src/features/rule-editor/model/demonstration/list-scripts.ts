@@ -1,0 +1,80 @@
+// Selects the scenario templates of a property, and fills them from a finding's calls.
+import type { RuleFinding } from '../../../../core/rule-code/check-rules.ts';
+import type { RulePropertyId } from '../../../../core/rule-code/properties.ts';
+import { chosenSlots, consecutiveCommands, lateRequestCopy, singleWrite, staleVoteHearsCommit } from './log-templates.ts';
+import {
+  crashBeforePromiseSync,
+  latePrepare,
+  latePrepareCopy,
+  prepareBelowInitialPromise,
+  repeatedStaleAccept,
+  restartAfterPromise,
+  restartBeforeStaleAccept,
+  restartFromCheckpoint,
+  staleLeader,
+  voteWithoutPrepare,
+  writeAfterElection,
+} from './promise-templates.ts';
+import { bareMajority, delayedPromises, delayedVotes, minorityChooses, minorityElects } from './quorum-templates.ts';
+import { printScript, type Script } from './script-builder.ts';
+import { onlyWithLog, withRivals, type Template } from './template.ts';
+import {
+  competingVotes,
+  crashBeforeVoteSync,
+  renewedVote,
+  replacedVote,
+  reportedVotes,
+  takeover,
+  takeoverAfterRestart,
+  takeoverAfterStaleAccept,
+  takeoverOfInitialLog,
+  takeoverOfTwoSlots,
+  takeoverWithRepeatedPrepare,
+} from './vote-templates.ts';
+
+/** A property has only templates whose outcome depends on it, because the same function may have other mistakes too. */
+const TEMPLATES: Readonly<Record<RulePropertyId, readonly Template[]>> = {
+  'prepare-keeps-promise': [withRivals(latePrepare, latePrepareCopy, prepareBelowInitialPromise)],
+  'prepare-records-promise': [withRivals(writeAfterElection, latePrepare)],
+  'prepare-reports-votes': [
+    withRivals(takeover, competingVotes(false), takeoverWithRepeatedPrepare),
+    onlyWithLog(withRivals(takeoverOfTwoSlots('x?'), takeoverOfTwoSlots('y?'))),
+    onlyWithLog(takeoverOfInitialLog),
+  ],
+  'prepare-waits-for-fsync': [withRivals(crashBeforePromiseSync(false), crashBeforePromiseSync(true))],
+  'prepare-is-answered': [withRivals(singleWrite, takeover)],
+  'accept-respects-promise': [withRivals(staleLeader, writeAfterElection)],
+  'accept-keeps-promise': [withRivals(staleLeader, repeatedStaleAccept)],
+  'accept-records-vote': [withRivals(takeover, competingVotes(false), replacedVote('none')), renewedVote(false)],
+  'accept-keeps-vote': [withRivals(takeoverAfterStaleAccept)],
+  'accept-raises-promise': [voteWithoutPrepare(false)],
+  'accept-waits-for-fsync': [withRivals(crashBeforeVoteSync(false), crashBeforeVoteSync(true), replacedVote('crash-before-sync'))],
+  'accept-is-answered': [withRivals(singleWrite, takeover, replacedVote('none'))],
+  'elected-by-quorum': [minorityElects],
+  'elected-ignores-duplicates': [minorityElects],
+  'elected-ignores-old-ballots': [delayedPromises],
+  'elected-when-enough': [bareMajority],
+  'proposes-reported-value': [withRivals(takeover), reportedVotes],
+  'proposes-highest-vote': [withRivals(competingVotes(false)), reportedVotes],
+  'chosen-by-quorum': [minorityChooses],
+  'chosen-ignores-duplicates': [minorityChooses],
+  'chosen-ignores-old-ballots': [delayedVotes],
+  'chosen-when-enough': [bareMajority],
+  'distrusts-old-vote': [onlyWithLog(withRivals(staleVoteHearsCommit))],
+  'apply-stops-at-gap': [onlyWithLog(chosenSlots)],
+  'apply-advances': [onlyWithLog(chosenSlots)],
+  'skips-last-command': [onlyWithLog(lateRequestCopy)],
+  'skips-earlier-command': [onlyWithLog(lateRequestCopy)],
+  'executes-new-command': [onlyWithLog(consecutiveCommands)],
+  'restores-promise': [withRivals(restartAfterPromise, restartBeforeStaleAccept)],
+  'restores-checkpoint-promise': [onlyWithLog(withRivals(restartFromCheckpoint))],
+  'restores-vote': [withRivals(takeoverAfterRestart, competingVotes(true), replacedVote('restart')), renewedVote(true)],
+  'restores-vote-promise': [voteWithoutPrepare(true)],
+};
+
+/** Returns distinct scripts. Those of the finding's simplest call come first. */
+export function listScripts({ property, call, moreCalls }: RuleFinding, oneValue: boolean): readonly Script[] {
+  const builders = [call, ...moreCalls].flatMap((failing) => TEMPLATES[property].flatMap((template) => template(failing, oneValue)));
+  const scripts = builders.map((builder) => builder.build());
+  return [...new Map(scripts.map((script) => [printScript(script), script])).values()];
+}

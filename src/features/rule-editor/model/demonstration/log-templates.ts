@@ -1,0 +1,50 @@
+// Scenarios about learning, applying and repeating commands.
+import type { Ballot } from '../../../../consensus/index.ts';
+import { DELAY_MILLIS, READ, ScriptBuilder, WRITE } from './script-builder.ts';
+import type { RivalScript, Template } from './template.ts';
+
+const FIRST_BALLOT: Ballot = { round: 1, node: 1 };
+
+const countUpTo = (last: number): number[] => Array.from({ length: last }, (_, index) => index + 1);
+
+/** n1 is elected, and one client writes x=1, x=2 and so on. A copy of the request numbered `copied` is held. */
+function writeInSequence(count: number, copied = 0): ScriptBuilder {
+  const script = new ScriptBuilder(3, false);
+  script.elect(FIRST_BALLOT, script.nodes);
+  for (const sequence of countUpTo(count)) {
+    script.add(`command x=${sequence} to n1`);
+    if (sequence === copied) script.add('duplicate Request', 'hold 2nd Request');
+    script.add(5 * DELAY_MILLIS);
+  }
+  return script;
+}
+
+export const singleWrite: RivalScript = (script, { low }) => script.lead(low, script.nodes, WRITE);
+
+/** A node with a vote that was not chosen hears the new leader's commit index, which the second Accept carries. */
+export const staleVoteHearsCommit: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
+  script
+    .startWith({ ballot: low, electors: lowGroup, voters: [low.node], value: 'x=0' })
+    .lead(high, highGroup, WRITE)
+    .submit(high.node, script.nodes, ['y=2']);
+
+/** The leader knows the slots of the failing call to be chosen. The Accepts for the slots between them are lost. */
+export const chosenSlots: Template = ({ name, args }) => {
+  if (name !== 'applyThrough') return [];
+  const [applied, chosen] = args;
+  const last = Math.max(applied, ...chosen);
+  return [last, last + 2].map((end) => {
+    const slots = countUpTo(end).slice(applied);
+    const requests = slots.filter((slot) => slot < end && !chosen.includes(slot)).map((slot) => `drop all Accept ${slot}`);
+    const script = writeInSequence(applied);
+    const writes = slots.map((slot) => `x=${slot}`);
+    return script.submit(1, script.nodes, writes, { requests });
+  });
+};
+
+/** A copy of a request arrives after the client's last command is done. */
+export const lateRequestCopy: Template = ({ name, args }) =>
+  name === 'isDuplicate' ? [writeInSequence(args[1], args[0]).add('deliver Request', 4 * DELAY_MILLIS)] : [];
+
+export const consecutiveCommands: Template = ({ name, args }) =>
+  name === 'isDuplicate' ? [writeInSequence(args[0]).submit(1, [1, 2, 3], READ)] : [];
