@@ -12,6 +12,8 @@ export interface QuorumSettings {
   readonly quorum2: number;
   /** Rule W1: number of witnesses. They are the highest-numbered initial members. */
   readonly witnesses: number;
+  /** Bitmasks of the sets that rule code accepts although they are smaller than the quorum size, such as half of the nodes with n1. */
+  readonly smallerQuorums?: Readonly<Record<'phase1' | 'phase2', readonly number[]>>;
 }
 
 /** Rules F1, F3: configured quorum sizes apply only while the cluster has its initial size. Otherwise a quorum is a majority. */

@@ -1,5 +1,6 @@
 // The interface of rule code: JavaScript functions that replace the decisions of Paxos. Only JSON enters and leaves the sandbox.
 import type { NodeId, Slot } from '../base/index.ts';
+import type { Entry } from './entry.ts';
 
 /** The API version fixes the functions, the order of their lists and the sandbox's limits. */
 export interface RuleCode {
@@ -97,6 +98,14 @@ export type RuleInput<Name extends RuleFunctionName = RuleFunctionName> = {
 export type RuleCall<Name extends RuleFunctionName = RuleFunctionName> = {
   [N in Name]: { readonly name: N; readonly args: RuleArguments[N]; readonly result: RuleResults[N]; readonly lines: readonly number[] };
 }[Name];
+
+/** Reports a node's call of rule code, before the notes of its consequences. `entries` has the entry of each value in the call. */
+export interface RuleCallNote {
+  readonly kind: 'rule-call';
+  readonly call: RuleCall;
+  readonly slot?: Slot;
+  readonly entries: Readonly<Record<CodeValue, Entry>>;
+}
 
 export interface RuleFailure {
   /** `timeout` depends on the machine's speed, so it means that the code was not judged. */

@@ -8,16 +8,19 @@ import type { AnyRuleSwitch } from './protocol-registry.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
 import { MAX_TOTAL_NODES } from './node-limits.ts';
 import { protocolUsesSetting } from './protocol-catalog.ts';
+import type { RuleCode } from '../../consensus/rule-code.ts';
 
 export type { ConfigFieldName };
 
-/** A simulation's configuration: the scalar fields, plus `engine`, `nodeSyncMicros` and `switches`, which are validated separately. */
+/** A simulation's configuration: the scalar fields, plus `engine`, `nodeSyncMicros`, `switches` and `rules`. */
 export type WorldConfig = { readonly [Name in ConfigFieldName]: FieldValueOf<ConfigFieldTable[Name]> } & {
   /** The engine version whose rules decide the run's events. */
   readonly engine: number;
   /** Per-node overrides of `syncMicros`, indexed by node ID minus 1. Null means no override. */
   readonly nodeSyncMicros: readonly (Micros | null)[];
   readonly switches: readonly AnyRuleSwitch[];
+  /** The code that replaces built-in rules. It never changes within a run. */
+  readonly rules?: RuleCode;
 };
 
 /** A configuration in a file or in browser storage. These formats record the engine version beside the configuration. */
@@ -86,7 +89,7 @@ export function parseWorldConfig(found: unknown): Result<WorldConfig> {
 
 /** Checks that individually valid fields are consistent with each other. */
 export function validateConfigConsistency(config: WorldConfig): Result<WorldConfig> {
-  const unsupported = findOneValueError(config) ?? unsupportedSwitchError(config);
+  const unsupported = findOneValueError(config) ?? findRuleCodeConfigError(config) ?? unsupportedSwitchError(config);
   if (unsupported !== null) return errorResult(unsupported);
   const known = ruleSwitchesOf(config);
   const foreign = config.switches.find((name) => !known.includes(name));
@@ -108,7 +111,29 @@ export function findOneValueError(config: WorldConfig): string | null {
   return total > MAX_TOTAL_NODES ? `${total} acceptors, proposers and learners; expected at most ${MAX_TOTAL_NODES}.` : null;
 }
 
+const FIRST_ENGINE_WITH_RULE_CODE = 7;
+
+/** Explains why this configuration cannot run its rule code. Returns null if it can, or has none. */
+export function findRuleCodeConfigError(config: WorldConfig): string | null {
+  if (config.rules === undefined) return null;
+  if (!protocolUsesSetting(config, 'oneValue')) return `Rule code works only with Paxos, but the run uses ${config.protocol}.`;
+  if (config.engine < FIRST_ENGINE_WITH_RULE_CODE)
+    return `Rule code needs engine ${FIRST_ENGINE_WITH_RULE_CODE} or later, but the run uses engine ${config.engine}.`;
+  if (config.witnesses > 0) return describeRuleCodeConflict('witnesses');
+  if (config.quorum1 > 0 || config.quorum2 > 0) return describeRuleCodeConflict('configured quorum sizes');
+  return config.switches.length > 0 ? describeRuleCodeConflict('rule switches') : null;
+}
+
+export const describeRuleCodeConflict = (feature: string): string => `A run with rule code cannot have ${feature}.`;
+
+function checkRuleCode(value: unknown): Result<unknown> {
+  const { api, source } = (value ?? {}) as Partial<RuleCode>;
+  if (value === undefined || (api === 1 && typeof source === 'string')) return ok(value);
+  return errorResult(`rules is ${quoteValue(value)}; expected {"api": 1, "source": "…"}.`);
+}
+
 function validateProperty(name: string, value: unknown): Result<unknown> {
+  if (name === 'rules') return checkRuleCode(value);
   if (name === 'nodeSyncMicros') return checkNodeSync(value);
   if (name === 'engine')
     return BUILT_IN_ENGINES.includes(value as number)

@@ -1,4 +1,4 @@
-// Recognizes deliberately unsafe configurations. The first page load includes this file, so it must not import the settings table.
+// Recognizes unsafe configurations. The first page load includes this file, so it must not import the settings table.
 import type { WorldConfig } from './config.ts';
 import { describeUnsafeQuorums } from './quorums.ts';
 
@@ -6,5 +6,8 @@ import { describeUnsafeQuorums } from './quorums.ts';
 export const repliesBeforeSync = (c: WorldConfig): boolean => c.syncPolicy === 'early' || c.syncPolicy === 'background';
 
 /** Whether the configuration is deliberately unsafe: a rule is disabled, replies precede syncs, or quorums do not intersect. */
-export const isUnsafeConfig = (c: WorldConfig): boolean =>
+export const isBrokenOnPurpose = (c: WorldConfig): boolean =>
   c.switches.length > 0 || repliesBeforeSync(c) || describeUnsafeQuorums(c) !== null;
+
+/** Whether the guarantees of the protocol cannot be assumed. Rule code may or may not keep them. */
+export const isUnsafeConfig = (c: WorldConfig): boolean => c.rules !== undefined || isBrokenOnPurpose(c);

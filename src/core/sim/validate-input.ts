@@ -1,7 +1,7 @@
 // Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
 import { formatAddress, isClient, phrase, type Micros, type NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
-import { findOneValueError, validateConfigField } from './config.ts';
+import { describeRuleCodeConflict, findOneValueError, findRuleCodeConfigError, validateConfigField } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
 import { MAX_TOTAL_NODES } from './node-limits.ts';
 import type { RunHeader, SimulationInput, AnyWorld } from './types.ts';
@@ -24,8 +24,17 @@ const INPUTS_FOR_A_LOG: readonly SimulationInput['kind'][] = [
   'checkpoint',
 ];
 
+const INPUTS_WITHOUT_RULE_CODE: Partial<Record<SimulationInput['kind'], string>> = {
+  reconfigure: 'membership changes',
+  'cancel-reconfigure': 'membership changes',
+  'add-node': 'added nodes',
+  'break-rule': 'rule switches',
+};
+
 /** Returns the reason why the input is rejected, or null. */
 export function validateInput(world: AnyWorld, input: SimulationInput): string | null {
+  const conflict = world.config.rules && INPUTS_WITHOUT_RULE_CODE[input.kind];
+  if (conflict !== undefined) return describeRuleCodeConflict(conflict);
   const ids = world.nodes.map((n) => n.id);
   const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
   if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
@@ -147,5 +156,5 @@ export function findRunHeaderError({ config, disks = [] }: RunHeader): string | 
       ) ?? null;
     if (error !== null) return `The disk of n${i + 1}: ${error}.`;
   }
-  return findOneValueError(config) ?? unsupportedSwitchError(config);
+  return findOneValueError(config) ?? findRuleCodeConfigError(config) ?? unsupportedSwitchError(config);
 }

@@ -328,6 +328,7 @@ export class World<P extends AnyProtocol> {
 
   /** Starts the nodes and the client workload. Called once, by `makeWorldForProtocol`. */
   begin(): void {
+    if (this.config.rules !== undefined) addTextToDigest(this.running, `${this.config.rules.api} ${this.config.rules.source}`);
     const members = initialMembers(Math.max(initialNodeCount(this.config), this.header.disks?.length ?? 0));
     const settings = nodeSettingsOf(this);
     this.nodes = members.map((id, i) => makeSimNode(this.rules, id, this.config, settings, this.header.disks?.[i]));

@@ -1,7 +1,7 @@
 // What every node does when it applies a configuration entry, and again α slots later, when that configuration takes effect (rules M1, M3).
 import type { Slot } from '../../../base/index.ts';
 import { configurationForSlot, nodeBit, type Entry, type Configuration } from '../../../consensus/index.ts';
-import { activeConfigurations, announcesMembers, isQuorum, isRemoved, newestConfiguration } from './configuration.ts';
+import { activeConfigurations, announcesMembers, hasPromiseQuorum, isRemoved, newestConfiguration } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { OutgoingMessage, Prepare } from './messages.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
@@ -61,7 +61,7 @@ export function syncCommitIndex(node: PaxosNode, then: readonly OutgoingMessage[
  * These include the leader itself if it was elected as a separate proposer (rule E10).
  */
 export function requestMissingPromises(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
-  const members = new Set(activeConfigurations(node).flatMap((c) => (isQuorum(node, c, l.promised, 'phase1') ? [] : c.members)));
+  const members = new Set(activeConfigurations(node).flatMap((c) => (hasPromiseQuorum(node, c, l.promised) ? [] : c.members)));
   const message: Prepare = { type: 'Prepare', ballot: l.ballot, firstSlot: node.commitIndex + 1 };
   for (const to of members) if ((l.promised & nodeBit(to)) === 0) out.push({ kind: 'send', to, message });
 }

@@ -3,6 +3,7 @@
 import type { Address } from '../../../base/index.ts';
 import {
   compareBallots,
+  higherBallot,
   sameBallot,
   fixedTimerEffect,
   countMembersInMask,
@@ -10,13 +11,15 @@ import {
   type Ballot,
   type MessageBatch,
 } from '../../../consensus/index.ts';
-import { buildPromiseMessage, promiseRecord } from './acceptor.ts';
-import { activeMembers, governingConfiguration, isQuorumOfAllConfigs, requiredVotes } from './configuration.ts';
+import { buildPromiseMessage, promiseRecord, reportPrepareAnswer, updatePromise } from './acceptor.ts';
+import { activeMembers, governingConfiguration, requiredVotes } from './configuration.ts';
 import { type PaxosNodeEffect, type CandidacyReason, reportIgnoredMessage } from './effects.ts';
 import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
 import type { Candidacy, PaxosNode } from './node.ts';
 import { backOff, backoffFactor, becomeCandidate, becomeFollower, stepDown, trackHighestRound } from './role.ts';
 import { hasKnownFault, knownFaultNote } from '../../../consensus/known-faults.ts';
+import { BUILT_IN_DECISIONS } from './decisions/built-in.ts';
+import { decisionsOf } from './decisions/select.ts';
 
 /** Starts an election, which asks all members for promises until it times out. */
 export function startPhase1(node: PaxosNode, why: CandidacyReason, out: PaxosNodeEffect[], options: Pick<Prepare, 'resigned'> = {}): void {
@@ -36,14 +39,17 @@ export function prepareBallot(
 ): void {
   const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
   const candidacy: Candidacy = { ballot, firstSlot: node.commitIndex + 1, promises: new Map(), ...options };
-  const previous = node.promised;
   becomeCandidate(node, candidacy, why, out);
-  node.promised = ballot;
   const prepare = makePrepare(candidacy);
   const own = buildPromiseMessage(node, prepare);
-  out.push({ kind: 'promise', ballot, previous, votes: own.votes.length });
-  if (node.settings.broken.has('skip-phase-1')) return void out.push({ kind: 'write', record: promiseRecord(node), then: [] });
-  writeOwnPromise(node, toOthers(node, acceptors, prepare), own, out);
+  // A candidate that is not a member only records its ballot, and does not count its own promise (rule E10).
+  const isAcceptor = activeMembers(node).includes(node.id);
+  const answer = (isAcceptor ? decisionsOf(node) : BUILT_IN_DECISIONS).answerPrepare(node.promised, own.votes, ballot, out);
+  reportPrepareAnswer(ballot, node.promised, answer, out);
+  updatePromise(node, answer.promised);
+  if (node.settings.broken.has('skip-phase-1')) return writeOwnBallot(node, [], [], true, out);
+  const toSelf = isAcceptor && answer.reply === 'grant' ? [{ to: node.id, message: { ...own, votes: answer.reported } }] : [];
+  writeOwnBallot(node, toOthers(node, acceptors, prepare), toSelf, answer.waitsForSync, out);
 }
 
 export function setCandidacyTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
@@ -51,30 +57,37 @@ export function setCandidacyTimer(node: PaxosNode, out: PaxosNodeEffect[]): void
   out.push({ kind: 'timer', timer: 'candidacy', min: timeout, max: 2 * timeout - 1 });
 }
 
-const makePrepare = ({ promises: _, wasPrepareHeld: _held, ...request }: Candidacy): Prepare => ({ type: 'Prepare', ...request });
+const makePrepare = ({ ballot, firstSlot, resigned }: Candidacy): Prepare => ({
+  type: 'Prepare',
+  ballot,
+  firstSlot,
+  ...(resigned && { resigned }),
+});
 
 // No Prepare is sent before the ballot is on disk. Otherwise the node could use the ballot again after a restart (rule D1).
-function writeOwnPromise(node: PaxosNode, prepares: readonly OutgoingMessage[], own: PromiseMessage, out: PaxosNodeEffect[]): void {
-  // A candidate counts its own promise only if it is a member (rule E10).
-  const toSelf: OutgoingMessage[] = activeMembers(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
-  const { broken } = node.settings;
-  const early = [...(broken.has('reuse-ballot') ? prepares : []), ...(broken.has('promise-before-sync') ? toSelf : [])];
+function writeOwnBallot(
+  node: PaxosNode,
+  prepares: readonly OutgoingMessage[],
+  toSelf: readonly OutgoingMessage[],
+  promiseWaitsForSync: boolean,
+  out: PaxosNodeEffect[],
+): void {
+  const early = [...(node.settings.broken.has('reuse-ballot') ? prepares : []), ...(promiseWaitsForSync ? [] : toSelf)];
+  const record = promiseRecord(node, higherBallot(node.ballot, node.promised));
   for (const { to, message } of early) out.push({ kind: 'send', to, message });
-  out.push({ kind: 'write', record: promiseRecord(node), then: [...prepares, ...toSelf].filter((o) => !early.includes(o)) });
+  out.push({ kind: 'write', record, then: [...prepares, ...toSelf].filter((o) => !early.includes(o)) });
 }
 
 const toOthers = (node: PaxosNode, nodes: readonly Address[], message: Message): OutgoingMessage[] =>
   nodes.filter((m) => m !== node.id).map((to) => ({ to, message }));
 
-/** Counts a promise. A promise for an earlier ballot does not count, because the acceptor may have voted since it sent it (rule L1). */
+/** Counts a promise (rule L1). */
 export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: PaxosNodeEffect[]): void {
   const c = node.candidacy;
-  if (c === null || (!sameBallot(c.ballot, m.ballot) && !node.settings.broken.has('count-old-promise')))
-    return reportIgnoredMessage(m.type, 'stale', out);
-  if (c.promises.has(from)) return reportIgnoredMessage(m.type, 'repeated', out);
-  if (!activeMembers(node).includes(from)) return reportIgnoredMessage(m.type, 'stale', out);
-  c.promises.set(from, m);
-  reportPromiseCount(node, c.ballot, from, nodeBitmask(c.promises.keys()), out);
+  if (c === null) return reportIgnoredMessage(m.type, 'stale', out);
+  const status = decisionsOf(node).recordPromise(node, c, from, m, out);
+  if (status === 'counted') reportPromiseCount(node, c.ballot, from, nodeBitmask(c.promises.keys()), out);
+  else if (status !== 'examined') reportIgnoredMessage(m.type, status, out);
 }
 
 /** `promised` is a bitmask of the nodes that have promised the ballot so far. */
@@ -83,10 +96,7 @@ export function reportPromiseCount(node: PaxosNode, ballot: Ballot, by: Address,
   out.push({ kind: 'promised', ballot, by, count: countMembersInMask(c.members, promised), needed: requiredVotes(node, c, 'phase1') });
 }
 
-/** A candidate is elected when a quorum of every active configuration has promised its ballot (rule L1). */
-export const isElected = (node: PaxosNode): boolean =>
-  node.candidacy !== null &&
-  (node.settings.broken.has('skip-phase-1') || isQuorumOfAllConfigs(node, nodeBitmask(node.candidacy.promises.keys()), 'phase1'));
+export const isElected = (node: PaxosNode): boolean => node.candidacy !== null && decisionsOf(node).isElected(node, node.candidacy);
 
 /** A candidate or leader steps down if an acceptor has promised a higher ballot (rules E2, L7). */
 export function onReject(node: PaxosNode, m: Reject, out: PaxosNodeEffect[]): void {

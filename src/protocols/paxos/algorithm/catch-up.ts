@@ -94,7 +94,7 @@ export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, 
     markChosen(node, slot, node.leaderBallot, entry, 'catch-up', out);
     node.leadership?.proposals.delete(slot); // The members of this slot may be gone, and would never vote.
   });
-  advanceCommitIndex(node);
+  advanceCommitIndex(node, out);
   if (node.commitIndex === before) reportIgnoredMessage('CatchUpReply', 'repeated', out);
   else if (node.commitIndex < m.commitIndex) requestChosenEntries(node, from, m.commitIndex, out);
 }
@@ -114,6 +114,6 @@ export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCh
   if (!installCheckpoint(node, from, m, out)) return;
   if (newestConfiguration(node).slot !== newest.slot) onConfigurationLearned(node, newest, out);
   if (governingConfiguration(node).slot !== governing.slot) onConfigurationInEffect(node, governing, out);
-  advanceCommitIndex(node);
+  advanceCommitIndex(node, out);
   if (node.behind !== null && node.behind.upTo > node.commitIndex) requestChosenEntries(node, from, node.behind.upTo, out);
 }

@@ -39,6 +39,10 @@ export const isQuorum = (node: PaxosNode, c: Pick<Configuration, 'members'>, bit
 export const isQuorumOfAllConfigs = (node: PaxosNode, bits: number, phase: QuorumPhase): boolean =>
   activeConfigurations(node).every((c) => isQuorum(node, c, bits, phase));
 
+/** Whether a leader has enough promises. A run with rule code has one configuration, for which the election has decided that. */
+export const hasPromiseQuorum = (node: PaxosNode, c: Configuration, promised: number): boolean =>
+  isQuorum(node, c, promised, 'phase1') || node.settings.rules !== undefined;
+
 /** Returns the newest configuration that this node has applied. It may not be in effect yet. */
 export const newestConfiguration = (node: PaxosNode): Configuration => configurationForSlot(node, Infinity);
 

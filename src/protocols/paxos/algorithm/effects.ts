@@ -3,6 +3,7 @@ import type { Micros, NodeId, SessionId, Slot } from '../../../base/index.ts';
 import type { Ballot, Entry, CommonNodeDecision, HostEffect, GenericNodeInput, ReadMode } from '../../../consensus/index.ts';
 import type { Message, MessageType } from './messages.ts';
 import type { DiskRecord } from './records.ts';
+import type { RuleCallNote } from '../../../consensus/rule-code.ts';
 
 export type TimerName =
   | 'election'
@@ -31,6 +32,7 @@ export type PaxosNodeEffect = HostEffect<Message, DiskRecord, TimerName> | Paxos
  */
 export type PaxosDecision =
   | CommonNodeDecision
+  | RuleCallNote
   | {
       readonly kind: 'recover';
       readonly replayed: number;

@@ -11,15 +11,17 @@ import {
   nodeBit,
   type Entry,
 } from '../../../consensus/index.ts';
-import { storeVote, writeThenSend } from './acceptor.ts';
-import { activeConfigurations, isQuorum, isQuorumOfAllConfigs, requiredVotes } from './configuration.ts';
+import { carryOutAcceptAnswer } from './acceptor.ts';
+import { activeConfigurations, hasPromiseQuorum, requiredVotes } from './configuration.ts';
 import { type PaxosDecisionOfKind, type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import { startHeartbeats } from './heartbeats.ts';
 import { acceptRecipients, confirmChoice } from './hooks.ts';
-import { advanceCommitIndex, highestChosenSlot, markChosen } from './learner.ts';
-import type { Accept, Accepted, PromiseMessage, ReportedVote } from './messages.ts';
+import { advanceCommitIndex, markChosen } from './learner.ts';
+import type { Accept, Accepted, PromiseMessage } from './messages.ts';
 import type { HighestReportedVote, LeaderState, PaxosNode, Proposal } from './node.ts';
 import { becomeLeader, stepDown } from './role.ts';
+import { decisionsOf } from './decisions/select.ts';
+import { highestChosenSlot } from './log.ts';
 
 const EVERYONE = -1;
 
@@ -47,24 +49,12 @@ export function mergePromise(node: PaxosNode, l: LeaderState, by: NodeId, promis
   }
   l.checkpointed = Math.max(l.checkpointed, promise.checkpointIndex);
   l.recoverTo = Math.max(l.recoverTo, l.chosenUpTo);
-  for (const vote of promise.votes) if (vote.slot >= l.nextSlot || needsProposal(node, l, vote.slot)) adoptHighestVote(node, l, by, vote);
+  for (const vote of promise.votes) {
+    if (vote.slot < l.nextSlot && !needsProposal(node, l, vote.slot)) continue;
+    l.reported.set(vote.slot, decisionsOf(node).mergeReport(l.reported.get(vote.slot), by, vote));
+    l.recoverTo = Math.max(l.recoverTo, vote.slot);
+  }
 }
-
-/**
- * The central rule of Paxos (rule L3): in each slot, the leader adopts the reported vote with the highest ballot. If an entry is chosen,
- * some member of the leader's quorum has voted for it, and every later ballot has proposed that same entry.
- */
-function adoptHighestVote(node: PaxosNode, l: LeaderState, by: NodeId, { slot, ballot, entry }: ReportedVote): void {
-  const adopted = l.reported.get(slot);
-  if (adopted === undefined || (compareBallots(ballot, adopted.ballot) > 0 && !node.settings.broken.has('adopt-any-vote')))
-    l.reported.set(slot, { ballot, entry, by: [by] });
-  else if (sameBallot(ballot, adopted.ballot)) l.reported.set(slot, { ...adopted, by: [...adopted.by, by] });
-  l.recoverTo = Math.max(l.recoverTo, slot);
-}
-
-/** The reported vote whose entry the leader must propose in the slot, if there is one (rule L3). */
-export const adoptedVote = (node: PaxosNode, l: LeaderState, slot: Slot): HighestReportedVote | undefined =>
-  node.settings.broken.has('own-value') ? undefined : l.reported.get(slot);
 
 const needsProposal = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =>
   slot > node.commitIndex && node.log.chosen(slot) === undefined && !l.proposals.has(slot);
@@ -73,11 +63,13 @@ const needsProposal = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =>
 export function proposeAdoptedEntries(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   while (l.nextSlot <= l.recoverTo && mayPropose(node, l, l.nextSlot)) {
     const slot = l.nextSlot++;
-    if (!needsProposal(node, l, slot)) continue;
-    const adopted = adoptedVote(node, l, slot);
-    if (adopted === undefined) propose(node, l, slot, NOOP, 'filled', out);
-    else propose(node, l, slot, adopted.entry, 'adopted', out, adopted);
+    if (needsProposal(node, l, slot)) proposeFromReports(node, l, slot, NOOP, out);
   }
+}
+
+function proposeFromReports(node: PaxosNode, l: LeaderState, slot: Slot, wanted: Entry | null, out: PaxosNodeEffect[]): void {
+  const { entry, adopted } = decisionsOf(node).valueToPropose(slot, l.reported.get(slot), wanted, out);
+  propose(node, l, slot, entry, adopted === undefined ? 'filled' : 'adopted', out, adopted);
 }
 
 /**
@@ -87,9 +79,8 @@ export function proposeAdoptedEntries(node: PaxosNode, l: LeaderState, out: Paxo
 export function proposeChosenEntries(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   for (let slot = node.commitIndex + 1; slot <= l.chosenUpTo && mayPropose(node, l, slot); slot++) {
     if (!needsProposal(node, l, slot)) continue;
-    const adopted = l.reported.get(slot);
-    if (adopted === undefined) return stepDown(node, NO_BALLOT, 'overtaken', out);
-    propose(node, l, slot, adopted.entry, 'adopted', out, adopted);
+    if (!l.reported.has(slot)) return stepDown(node, NO_BALLOT, 'overtaken', out);
+    proposeFromReports(node, l, slot, null, out);
   }
 }
 
@@ -103,13 +94,13 @@ export function mayPropose(node: PaxosNode, l: LeaderState, slot: Slot): boolean
 /** Whether a quorum has promised in each configuration that governs an unchosen slot up to `slot` (rule M4). */
 export function hasPromisesThrough(node: PaxosNode, l: LeaderState, slot: Slot): boolean {
   for (const c of activeConfigurations(node))
-    if (c.from <= slot && !isQuorum(node, c, l.promised, 'phase1')) return node.settings.broken.has('two-memberships');
+    if (c.from <= slot && !hasPromiseQuorum(node, c, l.promised)) return node.settings.broken.has('two-memberships');
   return true;
 }
 
 /** Whether the leader knows every entry that a lower ballot has chosen. Until then, its state may be out of date. */
 export const isPhase1Complete = (node: PaxosNode, l: LeaderState): boolean =>
-  node.commitIndex >= l.recoverTo && isQuorumOfAllConfigs(node, l.promised, 'phase1');
+  node.commitIndex >= l.recoverTo && activeConfigurations(node).every((c) => hasPromiseQuorum(node, c, l.promised));
 
 /** Phase 2a: asks the slot's members to vote. The leader's own vote counts only after its sync, like any other (rule D3). */
 export function propose(
@@ -126,8 +117,10 @@ export function propose(
   openProposal(l, slot, entry, why, out, adopted);
   const accept = makeAccept(node, l, slot, entry);
   for (const to of acceptRecipients(node, l, slot)) if (to !== node.id) out.push({ kind: 'send', to, message: accept });
-  out.push({ kind: 'vote', slot, ballot, entry, again: false });
-  writeThenSend(node, storeVote(node, accept), node.id, { type: 'Accepted', ballot, slot }, 'vote-before-sync', out);
+  // The proposal is new, so a vote in the same ballot is left from an earlier use of the ballot, and must be replaced.
+  const vote = node.log.vote(slot);
+  const previous = vote !== undefined && sameBallot(vote.ballot, ballot) ? undefined : vote;
+  carryOutAcceptAnswer(node, node.id, accept, previous, decisionsOf(node).answerAccept(node.promised, previous, accept, out), out);
 }
 
 /** Fixes the entry that this ballot proposes in the slot (rule L5). */
@@ -153,20 +146,27 @@ export const makeAccept = (node: PaxosNode, { ballot }: LeaderState, slot: Slot,
   commitIndex: node.commitIndex,
 });
 
-/** Counts a vote. The entry is chosen when a quorum of the slot's members has voted for it in this ballot (rule R1). */
+/** Counts a vote, and commits the entry if it is now chosen (rule R1). */
 export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
-  if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnoredMessage('Accepted', 'stale', out);
-  l.recentVotes.set(from, m.slot);
+  if (l === null || compareBallots(m.ballot, l.ballot) > 0) return reportIgnoredMessage('Accepted', 'stale', out);
+  const decisions = decisionsOf(node);
+  const isCurrent = sameBallot(l.ballot, m.ballot);
+  if (isCurrent) l.recentVotes.set(from, m.slot);
   const p = l.proposals.get(m.slot);
-  if (p === undefined || (p.votes & nodeBit(from)) !== 0) return reportIgnoredMessage('Accepted', 'repeated', out);
-  p.votes |= nodeBit(from);
-  l.heard.set(from, now);
+  const isNew = isCurrent && p !== undefined && (p.votes & nodeBit(from)) === 0;
+  if (p === undefined || (!isNew && (p.chosen || decisions.recordAccepted === undefined)))
+    return reportIgnoredMessage('Accepted', isCurrent ? 'repeated' : 'stale', out);
+  decisions.recordAccepted?.(p, from, m);
+  if (isNew) {
+    p.votes |= nodeBit(from);
+    l.heard.set(from, now);
+  }
   const c = configurationForSlot(node, m.slot);
   const count = countMembersInMask(c.members, p.votes);
-  const needed = requiredVotes(node, c, 'phase2');
-  out.push({ kind: 'count', slot: m.slot, ballot: m.ballot, by: from, count, needed });
-  if (count >= needed) commit(node, l, m.slot, p, now, out);
+  const votes = { kind: 'count', slot: m.slot, ballot: l.ballot, by: from, count, needed: requiredVotes(node, c, 'phase2') } as const;
+  if (isNew) out.push(votes);
+  if (decisions.isChosen(node, votes, p, out)) commit(node, l, m.slot, p, now, out);
 }
 
 /** Ends a proposal that has a quorum of votes. */
@@ -174,5 +174,5 @@ export function commit(node: PaxosNode, l: LeaderState, slot: Slot, p: Proposal,
   if (!confirmChoice(node, l, slot, p, now, out)) return;
   l.proposals.delete(slot);
   markChosen(node, slot, l.ballot, p.entry, 'quorum', out);
-  advanceCommitIndex(node);
+  advanceCommitIndex(node, out);
 }

@@ -1,12 +1,14 @@
 // The learner: finds out which entries are chosen, and applies them in slot order (rules R1–R4). It never affects which entries are
 // chosen. `catch-up.ts` fetches the entries that a node has missed.
 import { assert, type Address, type NodeId, type Slot } from '../../../base/index.ts';
-import { sameBallot, type Ballot, type AppliedCommandOutcome, type Entry } from '../../../consensus/index.ts';
+import type { AppliedCommandOutcome, Ballot, CommandId, Entry } from '../../../consensus/index.ts';
 import { applyConfiguration } from './apply-configuration.ts';
 import type { PaxosDecisionOfKind, PaxosNodeEffect } from './effects.ts';
 import { hasStateMachine } from './hooks.ts';
 import type { PaxosNode } from './node.ts';
 import { replyAfterApply } from './replies.ts';
+import { BUILT_IN_DECISIONS } from './decisions/built-in.ts';
+import { decisionsOf } from './decisions/select.ts';
 
 /** The maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
@@ -25,18 +27,8 @@ export function markChosen(
   out.push({ kind: 'chosen', slot, ballot, entry, how });
 }
 
-/** Advances the commit index over consecutive chosen slots, up to the first gap. */
-export function advanceCommitIndex(node: PaxosNode): void {
-  const { log, settings } = node;
-  if (settings.broken.has('apply-past-gap')) node.commitIndex = Math.max(node.commitIndex, highestChosenSlot(node));
-  while (log.chosen(node.commitIndex + 1) !== undefined) node.commitIndex++;
-}
-
-/** Returns the highest slot that the log shows as chosen, which may lie above a gap. */
-export function highestChosenSlot(node: PaxosNode): Slot {
-  let slot = node.log.last();
-  while (slot > node.commitIndex && node.log.chosen(slot) === undefined) slot--;
-  return slot;
+export function advanceCommitIndex(node: PaxosNode, out: PaxosNodeEffect[]): void {
+  node.commitIndex = decisionsOf(node).applyThrough(node, out);
 }
 
 /**
@@ -45,14 +37,14 @@ export function highestChosenSlot(node: PaxosNode): Slot {
  */
 export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Ballot, from: Address, out: PaxosNodeEffect[]): void {
   if (commitIndex <= node.commitIndex) return;
-  const trustsAnyVote = node.settings.broken.has('believe-commit-index');
+  const decisions = decisionsOf(node);
   const last = Math.min(commitIndex, node.commitIndex + MAX_LOOK_AHEAD);
   for (let slot = node.commitIndex + 1; slot <= last; slot++) {
     const vote = node.log.vote(slot);
-    if (vote !== undefined && (trustsAnyVote || sameBallot(vote.ballot, ballot)))
+    if (vote !== undefined && node.log.chosen(slot) === undefined && decisions.isMyVoteChosen(slot, vote, ballot, out))
       markChosen(node, slot, vote.ballot, vote.entry, 'commit-index', out);
   }
-  advanceCommitIndex(node);
+  advanceCommitIndex(node, out);
   if (node.commitIndex < commitIndex) scheduleCatchUp(node, from, commitIndex, out);
 }
 
@@ -78,7 +70,9 @@ export function applyChosenEntries(node: PaxosNode, out: PaxosNodeEffect[]): boo
   while (node.appliedIndex < node.commitIndex) {
     const slot = ++node.appliedIndex;
     const entry = node.log.chosen(slot);
-    assert(entry !== undefined || node.settings.broken.size > 0, 'R3: every slot up to the commit index holds a chosen entry', { slot });
+    assert(entry !== undefined || decisionsOf(node) !== BUILT_IN_DECISIONS, 'R3: every slot up to the commit index holds a chosen entry', {
+      slot,
+    });
     if (entry !== undefined && hasStateMachine(node)) execute(node, slot, entry, out);
     if (entry?.type === 'configuration') applyConfiguration(node, slot, entry, out);
   }
@@ -90,9 +84,16 @@ function execute(node: PaxosNode, slot: Slot, entry: Entry, out: PaxosNodeEffect
   const results: AppliedCommandOutcome[] = [];
   if (entry.type === 'commands')
     for (const command of entry.commands) {
-      const { result, repeated } = node.machine.apply(command, !node.settings.broken.has('no-dedup'));
+      const repeated = isDuplicate(node, command, out);
+      const { result } = repeated ? node.machine.session(command.session)! : node.machine.apply(command, false);
       results.push({ session: command.session, sequence: command.sequence, result, repeated });
     }
   out.push({ kind: 'apply', slot, entry, digest: node.machine.digest(), results });
   for (const r of results) replyAfterApply(node, r, out);
+}
+
+/** A session's first command is never a duplicate (rule S2). */
+export function isDuplicate(node: PaxosNode, { session, sequence }: CommandId, out: PaxosNodeEffect[]): boolean {
+  const last = node.machine.session(session);
+  return last !== undefined && decisionsOf(node).isDuplicate(sequence, last.sequence, out);
 }

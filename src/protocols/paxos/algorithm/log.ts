@@ -55,3 +55,10 @@ export class SlotLog {
     return new SlotLog(this.votes.clone(), this.chosenEntries.clone(), this.floor);
   }
 }
+
+/** Returns the highest slot that the log shows as chosen, which may lie above a gap. */
+export function highestChosenSlot({ log, commitIndex }: { readonly log: SlotLog; readonly commitIndex: Slot }): Slot {
+  let slot = log.last();
+  while (slot > commitIndex && log.chosen(slot) === undefined) slot--;
+  return slot;
+}

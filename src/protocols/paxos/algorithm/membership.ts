@@ -4,7 +4,7 @@ import type { Address, Micros, NodeId } from '../../../base/index.ts';
 import { NOOP, nodeBit, isWitness, type MembershipPolicy } from '../../../consensus/index.ts';
 import { reportPromiseCount } from './candidate.ts';
 import { learnChosenPrefix } from './catch-up.ts';
-import { hasPendingConfiguration, isQuorum, newestConfiguration } from './configuration.ts';
+import { hasPendingConfiguration, hasPromiseQuorum, isQuorum, newestConfiguration } from './configuration.ts';
 import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
 import { acknowledgedRoundMask, responsiveNodesMask, sendHeartbeat } from './heartbeats.ts';
 import { hasPromisesThrough, mayPropose, mergePromise, propose } from './leader.ts';
@@ -102,7 +102,7 @@ export function resumeIfChangeInEffect(node: PaxosNode, l: LeaderState, out: Pax
 export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m: PromiseMessage, out: PaxosNodeEffect[]): void {
   if ((l.promised & nodeBit(from)) !== 0) return reportIgnoredMessage('Promise', 'repeated', out);
   const c = newestConfiguration(node);
-  const hadQuorum = isQuorum(node, c, l.promised, 'phase1');
+  const hadQuorum = hasPromiseQuorum(node, c, l.promised);
   mergePromise(node, l, from, m);
   reportPromiseCount(node, l.ballot, from, l.promised, out);
   // The previous source has not answered in time, and the sender's checkpoint keeps the leader from proposing those slots (rule L2).

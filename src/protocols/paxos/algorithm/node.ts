@@ -12,9 +12,9 @@ import type {
   TakeoverBackoff,
 } from '../../../consensus/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
-import type { CandidacyReason } from './effects.ts';
+import type { CandidacyReason, PaxosNodeEffect } from './effects.ts';
 import type { SlotLog } from './log.ts';
-import type { ProbeReply, PromiseMessage } from './messages.ts';
+import type { Accepted, ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
@@ -90,10 +90,22 @@ export interface PaxosNode extends NodeWithWaitingClients {
   reads: FollowerRead[];
   /** Set only in Paxos for one value. */
   readonly oneValue?: OneValueState;
+  /** The calls of rule code during recovery, until the node starts and reports them. */
+  recoveryCalls?: readonly PaxosNodeEffect[];
+}
+
+export interface ReceivedReply<M> {
+  readonly from: NodeId;
+  readonly message: M;
+}
+
+export interface ReplyHistory<M = Accepted> {
+  /** Only for rule code: the replies so far, including duplicates and earlier ballots (rule U2). Immutable. */
+  replies?: readonly ReceivedReply<M>[];
 }
 
 /** A crash loses all of this state. */
-export interface OneValueState {
+export interface OneValueState extends ReplyHistory {
   /** The value that the node was last asked to propose (rule V1). */
   wanted: Entry | null;
   /** Whether the current attempt sends messages only on request (rule V5). */
@@ -141,7 +153,7 @@ export interface BallotElection {
   readonly replies: Map<NodeId, ProbeReply>;
 }
 
-export interface Candidacy {
+export interface Candidacy extends ReplyHistory<PromiseMessage> {
   readonly ballot: Ballot;
   readonly firstSlot: Slot;
   readonly promises: Map<NodeId, PromiseMessage>;
@@ -149,9 +161,11 @@ export interface Candidacy {
   readonly resigned?: Ballot;
   /** Set if a Prepare was still waiting for an fsync at the last resend interval (rule L6). */
   wasPrepareHeld?: true;
+  /** Set once `isElected` of rule code has returned true. */
+  isElectedByCode?: true;
 }
 
-export interface Proposal {
+export interface Proposal extends ReplyHistory {
   readonly entry: Entry;
   /** Bitmask of voters: bit n for node n. */
   votes: number;
@@ -165,6 +179,8 @@ export interface Proposal {
 /** The highest-ballot vote that the leader's quorum reported for a slot. */
 export interface HighestReportedVote extends Vote {
   readonly by: readonly NodeId[];
+  /** Only for rule code: all of the slot's reported votes, sorted by sender. */
+  readonly reports?: readonly (Vote & { readonly from: NodeId })[];
 }
 
 export interface MembershipChange {

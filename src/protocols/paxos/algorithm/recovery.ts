@@ -1,6 +1,6 @@
 // Rebuilds a node by replaying its disk records (rule D7). A node whose disk is damaged or lost does not vote (rules D7, D8).
 import type { NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, NO_BALLOT, NO_TAKEOVER_BACKOFF, type Ballot } from '../../../consensus/index.ts';
+import { NO_BALLOT, NO_TAKEOVER_BACKOFF, type Ballot } from '../../../consensus/index.ts';
 import { logFloorOf, restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
 import { SlotLog } from './log.ts';
 import { StateMachine } from '../../../consensus/state-machine.ts';
@@ -8,10 +8,16 @@ import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { PaxosSettings } from './settings.ts';
 import { NO_LEASE } from './extensions/leases.ts';
+import { BUILT_IN_DECISIONS } from './decisions/built-in.ts';
+import type { Decisions } from './decisions/decisions.ts';
+import { decisionsOf } from './decisions/select.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 
 /** Builds a restarted node from its records. `damage` is the reason why the disk cannot be trusted, or null. */
 export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
-  const recovered = replay(records);
+  const stored = [...records];
+  const recoveryCalls: PaxosNodeEffect[] = [];
+  const recovered = replay(stored, decisionsOf({ settings }), recoveryCalls);
   const node: PaxosNode = {
     id,
     settings,
@@ -29,7 +35,8 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
     ble: null,
     reached: 0,
     takeover: NO_TAKEOVER_BACKOFF,
-    roundSeen: recovered.promised.round,
+    // The node never reuses a ballot on its disk, even if rule code has not restored it (rule D1).
+    roundSeen: stored.reduce((round, r) => ('ballot' in r ? Math.max(round, r.ballot.round) : round), recovered.promised.round),
     commitIndex: recovered.commitIndex,
     appliedIndex: 0,
     machine: new StateMachine(),
@@ -58,16 +65,17 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
     ...(settings.oneValue && { oneValue: { wanted: null, isDirected: false, votesSeen: new Map(), decision: null } }),
   };
   if (recovered.checkpoint !== null) restoreCheckpoint(node, recovered.checkpoint);
-  if (settings.broken.has('forget-vote-ballot')) forgetVoteBallots(node);
+  if (recoveryCalls.length > 0) node.recoveryCalls = recoveryCalls;
   return node;
 }
 
-// Deliberate bug, enabled by the `forget-vote-ballot` switch: the only ballot that the node reads from its disk is its promise.
-function forgetVoteBallots({ log, promised }: PaxosNode): void {
-  for (let slot = log.floor + 1; slot <= log.lastVote(); slot++) {
-    const vote = log.vote(slot);
-    if (vote !== undefined) log.setVote(slot, { ballot: promised, entry: vote.entry });
+export function reportRecovery(node: PaxosNode, applied: Slot, out: PaxosNodeEffect[]): void {
+  const { replayed, promised, damage, recoveryCalls } = node;
+  if (recoveryCalls !== undefined) {
+    for (const call of recoveryCalls) out.push(call);
+    delete node.recoveryCalls;
   }
+  out.push({ kind: 'recover', replayed, promised, applied, damage });
 }
 
 // Rule D8: a disk without an identity record is lost or wiped, and is never treated as a new node's disk.
@@ -95,10 +103,11 @@ export const beginDiskReplay = (): DiskReplayState => ({
   replayed: 0,
 });
 
-// Rule D7: recovers the newest checkpoint and the later records. `promised` is the highest ballot in any record.
-function replay(records: Iterable<DiskRecord>): DiskReplayState {
+// Recovers the newest checkpoint and the later records (rule D7).
+function replay(records: readonly DiskRecord[], decisions: Decisions, out: PaxosNodeEffect[]): DiskReplayState {
   const recovered = beginDiskReplay();
-  for (const r of records) replayRecord(recovered, r);
+  decisions.restore(recovered, records, out);
+  for (const r of records) replayLearnerState(recovered, r);
   if (recovered.checkpoint !== null) {
     recovered.log.truncate(logFloorOf(recovered.checkpoint));
     recovered.commitIndex = Math.max(recovered.commitIndex, recovered.checkpoint.index);
@@ -107,15 +116,19 @@ function replay(records: Iterable<DiskRecord>): DiskReplayState {
   return recovered;
 }
 
+/** Replays one record under the built-in rules. */
 export function replayRecord(recovered: DiskReplayState, r: DiskRecord): void {
+  BUILT_IN_DECISIONS.restore(recovered, [r], []);
+  replayLearnerState(recovered, r);
+}
+
+function replayLearnerState(recovered: DiskReplayState, r: DiskRecord): void {
   recovered.replayed++;
   if (r.type === 'identity') {
     recovered.identity = r.node;
     return;
   }
-  if (r.type === 'vote') recovered.log.setVote(r.slot, r);
   if (r.type === 'learned') recovered.log.setChosen(r.slot, r.entry);
-  else if (compareBallots(r.ballot, recovered.promised) > 0) recovered.promised = r.ballot;
   if (r.type === 'checkpoint' && r.checkpoint.index >= (recovered.checkpoint?.index ?? 0)) recovered.checkpoint = r.checkpoint;
   if (r.commitIndex > recovered.commitIndex) recovered.commitIndex = r.commitIndex;
 }

@@ -17,6 +17,7 @@ import { mayPropose, propose } from './leader.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
 import { onRead } from './extensions/reads.ts';
 import { isReadyToHandOver } from './handover.ts';
+import { isDuplicate } from './learner.ts';
 
 /** Maximum queued requests per node. Further requests are redirected. */
 const MAX_QUEUED_REQUESTS = 1000;
@@ -24,7 +25,7 @@ const MAX_QUEUED_REQUESTS = 1000;
 export function onRequest(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: PaxosNodeEffect[]): void {
   if (isWitness(node.settings, node.id)) return sendRedirect(node, client, m, out); // Rule W1: a witness serves no requests.
   if (m.operation.op === 'get' && bypassesLog(node, m)) return onRead(node, client, m, now, out);
-  if (!node.settings.broken.has('no-dedup') && replyIfDuplicate(node, client, m, out)) return;
+  if (isDuplicate(node, m, out)) return void replyIfDuplicate(node, client, m, out);
   const { session, sequence, operation } = m;
   if (node.role === 'follower' && !startsPhase1(node)) return sendRedirect(node, client, m, out);
   if (node.queue.length >= MAX_QUEUED_REQUESTS) return sendRedirect(node, client, m, out);

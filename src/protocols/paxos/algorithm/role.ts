@@ -96,7 +96,10 @@ export function becomeCandidate(node: PaxosNode, candidacy: Candidacy, why: Cand
 export function becomeLeader(node: PaxosNode, out: PaxosNodeEffect[]): LeaderState {
   const { role, candidacy, promised } = node;
   assert(role === 'candidate' && candidacy !== null, 'only a candidate becomes the leader', { role });
-  assert(sameBallot(candidacy.ballot, promised), 'a candidate steps down when it promises a higher ballot', { promised });
+  const isPromiseSetByCode = node.settings.rules !== undefined;
+  assert(sameBallot(candidacy.ballot, promised) || isPromiseSetByCode, 'a candidate steps down when it promises a higher ballot', {
+    promised,
+  });
   node.role = 'leader';
   node.candidacy = null;
   node.leadership = makeLeaderState(node);

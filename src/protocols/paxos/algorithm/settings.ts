@@ -2,6 +2,7 @@ import type { Micros } from '../../../base/index.ts';
 import type { QuorumSettings, OneValueCluster } from '../../../consensus/index.ts';
 import type { PaxosRuleSwitch } from './switches.ts';
 import type { CommonSettings, DisabledRules } from '../../../consensus/settings.ts';
+import type { RuleCode } from '../../../consensus/rule-code.ts';
 
 export interface PaxosSettings extends CommonSettings, QuorumSettings, OneValueCluster {
   /** Rules E1, E3, E4, E7: election mode, which determines which node starts Phase 1 and when. */
@@ -25,6 +26,7 @@ export interface PaxosSettings extends CommonSettings, QuorumSettings, OneValueC
   readonly byHand: boolean;
   /** Disabled rules. Empty for correct Paxos. */
   readonly broken: DisabledRules<PaxosRuleSwitch>;
+  readonly rules?: RuleCode;
 }
 
 /** Coordinated checkpoints (rule C4) need a stable leader, so in Basic Paxos mode each node takes its own (rule C3). */

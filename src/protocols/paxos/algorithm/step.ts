@@ -2,7 +2,8 @@
 // disk or randomness. The caller executes the returned effects (core/sim/node-host.ts). Each input goes to its handler, and then
 // `runEnabledNodeActions` makes any progress that became possible.
 //
-// To learn the algorithm, read `acceptor.ts`, `candidate.ts`, `leader.ts` and `learner.ts` in that order. The `extensions` folder is optional.
+// To learn the algorithm, read `decisions/built-in.ts`, and then the roles: `acceptor.ts`, `candidate.ts`, `leader.ts` and `learner.ts`.
+// The `extensions` folder is optional.
 import { assertNever, type Address, type Micros } from '../../../base/index.ts';
 import { sameBallot, fixedTimerEffect, type MessageBatch } from '../../../consensus/index.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
@@ -46,6 +47,7 @@ import { reportQueuedRequest, onBatchTimer, onRequest } from './requests.ts';
 import { resendAccepts } from './resend.ts';
 import { resetElectionTimer } from './role.ts';
 import { isOneValueNode, stepOneValueNode } from './extensions/one-value.ts';
+import { reportRecovery } from './recovery.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
 export function stepPaxosNode(node: PaxosNode, input: NodeInput, now: Micros): PaxosNodeEffect[] {
@@ -92,11 +94,10 @@ function handle(node: PaxosNode, input: NodeInput, now: Micros, out: PaxosNodeEf
 
 // Rule D7: reports the recovery result before the known chosen entries are replayed through the state machine.
 function start(node: PaxosNode, isNew: boolean, now: Micros, out: PaxosNodeEffect[]): void {
-  const { replayed, promised, damage } = node;
-  out.push({ kind: 'recover', replayed, promised, applied: node.commitIndex, damage });
-  if (damage !== null) return;
+  reportRecovery(node, node.commitIndex, out);
+  if (node.damage !== null) return;
   if (!isNew) blockPromisesOnRestart(node, now);
-  advanceCommitIndex(node);
+  advanceCommitIndex(node, out);
   resetElectionTimer(node, out);
   if (node.settings.election === 'ble') startBallotElection(node, out);
   takeDueCheckpoint(node, applyChosenEntries(node, out), out);
@@ -124,7 +125,7 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
     case 'Promise':
       return onAnyPromise(node, from, m, out);
     case 'Accept':
-      return onAccept(node, from, m, now, out);
+      return void onAccept(node, from, m, now, out);
     case 'Accepted':
       return onAccepted(node, from, m, now, out);
     case 'Reject':

@@ -284,6 +284,7 @@ export class MembershipTracker {
 
   /** Rules F1, F3: a quorum is a majority, unless a size is configured and the cluster has its initial size. */
   isQuorum(slot: Slot, voters: number, phase: 'phase1' | 'phase2' = 'phase2'): boolean {
+    if (this.sizes.smallerQuorums?.[phase].some((quorum) => (voters & quorum) === quorum)) return true;
     const members = this.membersForSlot(slot);
     let n = 0;
     for (const m of members) if ((voters & (1 << m)) !== 0) n++;

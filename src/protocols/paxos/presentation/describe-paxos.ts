@@ -35,6 +35,7 @@ const NOTE_DESCRIBERS: NoteDescribers = {
   ...READ_DESCRIBERS,
   transfer: describeLeaderTransfer,
   'known-fault': () => null,
+  'rule-call': () => null,
 };
 
 export const DESCRIBED_DECISION_KINDS = Object.keys(NOTE_DESCRIBERS) as readonly PaxosDecisionKind[];

@@ -164,6 +164,7 @@ function mapNote(n: PaxosDecision): NodeEventOrList {
       return isReportedStage(n.stage) ? { kind: 'membership', stage: n.stage } : [];
     case 'lease':
       return n.what === 'refused' ? { kind: 'lease-refused' } : [];
+    case 'rule-call':
     case 'pre-vote':
     case 'ble':
     case 'thrifty':

@@ -21,11 +21,13 @@ import { onAccept, onPrepare } from '../acceptor.ts';
 import { isElected, onPromise, onReject, prepareBallot, setCandidacyTimer } from '../candidate.ts';
 import { requiredVotes } from '../configuration.ts';
 import { reportIgnoredMessage, type NodeInput, type PaxosNodeEffect, type TimerName } from '../effects.ts';
-import { adoptedVote, makeAccept, mergePromise, openProposal } from '../leader.ts';
+import { makeAccept, mergePromise, openProposal } from '../leader.ts';
 import { markChosen } from '../learner.ts';
 import type { Accept, Accepted, Decided, Message } from '../messages.ts';
 import type { OneValueState, PaxosNode } from '../node.ts';
 import { backOff, becomeFollower, becomeLeader, stepDown, trackHighestRound } from '../role.ts';
+import { decisionsOf } from '../decisions/select.ts';
+import { reportRecovery } from '../recovery.ts';
 
 export type OneValueNode = PaxosNode & { readonly oneValue: OneValueState };
 
@@ -35,8 +37,7 @@ const RETRY_WITHOUT_BACKOFF_MICROS: Micros = 1_000;
 
 export function stepOneValueNode(node: OneValueNode, input: NodeInput, now: Micros): PaxosNodeEffect[] {
   const out: PaxosNodeEffect[] = [];
-  if (input.kind === 'start')
-    out.push({ kind: 'recover', replayed: node.replayed, promised: node.promised, applied: 0, damage: node.damage });
+  if (input.kind === 'start') reportRecovery(node, 0, out);
   else if (input.kind === 'propose') onProposeRequest(node, input, out);
   else if (input.kind === 'send') onSendRequest(node, input, now, out);
   else if (input.kind === 'message') onMessage(node, input.from, input.message, now, out);
@@ -86,6 +87,7 @@ function onProposeRequest(node: OneValueNode, input: Extract<ProposerInput, { ki
 
 function startAttempt(node: OneValueNode, why: 'asked' | 'retry', acceptors: readonly NodeId[], out: PaxosNodeEffect[]): void {
   node.oneValue.votesSeen = new Map();
+  delete node.oneValue.replies;
   prepareBallot(node, why, acceptors, out);
   if (usesTimers(node)) setCandidacyTimer(node, out);
 }
@@ -105,8 +107,8 @@ function pickValue(node: OneValueNode, out: PaxosNodeEffect[]): void {
   const l = becomeLeader(node, out);
   node.attempts = attempts; // In a livelock every Phase 1 succeeds, so its success must not shorten the backoff.
   for (const [by, promise] of candidacy.promises) mergePromise(node, l, by, promise);
-  const adopted = adoptedVote(node, l, SLOT);
-  openProposal(l, SLOT, adopted?.entry ?? oneValue.wanted, adopted === undefined ? 'new' : 'adopted', out, adopted);
+  const { entry, adopted } = decisionsOf(node).valueToPropose(SLOT, l.reported.get(SLOT), oneValue.wanted, out);
+  openProposal(l, SLOT, entry, adopted === undefined ? 'new' : 'adopted', out, adopted);
   if (usesTimers(node)) setCandidacyTimer(node, out);
 }
 
@@ -114,26 +116,30 @@ const proposedEntry = ({ leadership }: PaxosNode): Entry | undefined => leadersh
 
 /** The learners hear of a vote when the proposer does: after its fsync (rules V3, D3). */
 function voteAndInformLearners(node: OneValueNode, from: NodeId, m: Accept, now: Micros, out: PaxosNodeEffect[]): void {
-  onAccept(node, from, m, now, out);
+  if (!onAccept(node, from, m, now, out)) return;
   const message: Accepted = { type: 'Accepted', ballot: m.ballot, slot: SLOT, entry: m.entry };
   const then = nodesWithRole(node.settings, 'learner').map((to) => ({ to, message }));
-  if (then.length > 0 && out.some(({ kind }) => kind === 'vote')) out.push({ kind: 'write', record: null, then });
+  if (then.length > 0) out.push({ kind: 'write', record: null, then });
 }
 
 /** A proposer counts the votes in its current ballot, and a learner those in every ballot (rules V3, R1). */
 function countVote(node: OneValueNode, from: NodeId, m: Accepted, out: PaxosNodeEffect[]): void {
   const { oneValue, settings } = node;
-  const { ballot } = m;
-  const entry = m.entry ?? (sameBallot(ballot, node.ballot) ? proposedEntry(node) : undefined);
-  if (entry === undefined) return reportIgnoredMessage(m.type, 'stale', out);
+  const decisions = decisionsOf(node);
+  const ballot = m.entry === undefined ? node.ballot : m.ballot;
+  const entry = m.entry ?? proposedEntry(node);
+  if (entry === undefined || compareBallots(m.ballot, ballot) > 0) return reportIgnoredMessage(m.type, 'stale', out);
   const key = formatBallot(ballot);
-  const voters = (oneValue.votesSeen.get(key) ?? 0) | nodeBit(from);
-  if (voters === oneValue.votesSeen.get(key)) return reportIgnoredMessage(m.type, 'repeated', out);
-  oneValue.votesSeen = new Map(oneValue.votesSeen).set(key, voters);
-  const count = countMembersInMask(settings.members, voters);
-  const needed = requiredVotes(node, settings, 'phase2');
-  out.push({ kind: 'count', slot: SLOT, ballot, by: from, count, needed });
-  if (count < needed) return;
+  const voters = oneValue.votesSeen.get(key) ?? 0;
+  const isCurrent = sameBallot(m.ballot, ballot);
+  const isNew = isCurrent && (voters & nodeBit(from)) === 0;
+  if (!isNew && decisions.recordAccepted === undefined) return reportIgnoredMessage(m.type, isCurrent ? 'repeated' : 'stale', out);
+  decisions.recordAccepted?.(oneValue, from, m);
+  if (isNew) oneValue.votesSeen = new Map(oneValue.votesSeen).set(key, voters | nodeBit(from));
+  const count = countMembersInMask(settings.members, oneValue.votesSeen.get(key) ?? 0);
+  const votes = { kind: 'count', slot: SLOT, ballot, by: from, count, needed: requiredVotes(node, settings, 'phase2') } as const;
+  if (isNew) out.push(votes);
+  if (!decisions.isChosen(node, votes, oneValue, out)) return;
   const announces = node.role === 'leader' && !oneValue.isDirected;
   learn(node, { ballot, entry }, 'quorum', out);
   // The learners count the votes themselves.

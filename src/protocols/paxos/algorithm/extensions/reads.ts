@@ -14,7 +14,7 @@ import {
 import { type PaxosNodeEffect, reportIgnoredMessage } from '../effects.ts';
 import { acknowledgedRoundMask, sendHeartbeat } from '../heartbeats.ts';
 import { isPhase1Complete } from '../leader.ts';
-import { highestChosenSlot } from '../learner.ts';
+import { highestChosenSlot } from '../log.ts';
 import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
 import type { LeaseGrant, LeaseRequest } from '../messages.ts';
 import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from '../node.ts';

@@ -1,0 +1,75 @@
+// Finds the quorums of rule code by asking it about every set of nodes (rule U5).
+import { majorityOf, type NodeId } from '../../base/index.ts';
+import { nodeBitmask, type QuorumSettings } from '../../consensus/index.ts';
+import { RuleCodeError, type RuleCode, type RuleProgram } from '../../consensus/rule-code.ts';
+import { compileRules } from '../../consensus/rule-sandbox.ts';
+
+export interface CodeQuorums extends Required<Pick<QuorumSettings, 'smallerQuorums'>> {
+  /** For each phase, the smallest size at which the code accepts every set. It is 0 for a majority, and if there is no such size. */
+  readonly sizes: Pick<QuorumSettings, 'quorum1' | 'quorum2'>;
+  /** Whether every set that elects shares a node with every set that chooses. */
+  readonly intersect: boolean;
+}
+
+interface PhaseQuorums {
+  readonly size: number;
+  /** Bitmasks of all accepted sets, and of those with fewer than `size` nodes. */
+  readonly all: readonly number[];
+  readonly smaller: readonly number[];
+}
+
+/** The ballots of the questions are in round 2. */
+const BALLOT_BASE = 200;
+
+const quorumsByCode = new WeakMap<RuleCode, Map<number, CodeQuorums>>();
+
+export function findCodeQuorums(code: RuleCode, nodes: number): CodeQuorums {
+  const bySize = quorumsByCode.get(code) ?? new Map<number, CodeQuorums>();
+  if (!bySize.has(nodes)) quorumsByCode.set(code, bySize.set(nodes, probeQuorums(compileRules(code.source), nodes)));
+  return bySize.get(nodes)!;
+}
+
+function probeQuorums(program: RuleProgram, nodes: number): CodeQuorums {
+  const electing = probePhase(program, 'isElected', nodes);
+  const choosing = probePhase(program, 'isChosen', nodes);
+  const toSetting = ({ size }: PhaseQuorums): number => (size === majorityOf(nodes) ? 0 : size);
+  return {
+    sizes: { quorum1: toSetting(electing), quorum2: toSetting(choosing) },
+    smallerQuorums: { phase1: electing.smaller, phase2: choosing.smaller },
+    intersect: electing.size + choosing.size > nodes && electing.all.every((a) => choosing.all.every((b) => (a & b) !== 0)),
+  };
+}
+
+function probePhase(program: RuleProgram, name: 'isElected' | 'isChosen', nodes: number): PhaseQuorums {
+  const sets = listNodeSets(nodes);
+  const accepted = findAcceptedSets(program, name, sets, nodes) ?? sets.filter((set) => set.length >= majorityOf(nodes));
+  const rejectedSizes = new Set(sets.filter((set) => !accepted.includes(set)).map((set) => set.length));
+  const size = Array.from({ length: nodes }, (_, i) => i + 1).find((n) => !rejectedSizes.has(n)) ?? majorityOf(nodes);
+  return { size, all: accepted.map(nodeBitmask), smaller: accepted.filter((set) => set.length < size).map(nodeBitmask) };
+}
+
+/** Returns null if the code omits the function or fails. A failure stops the run only when a node makes the failing call. */
+function findAcceptedSets(
+  program: RuleProgram,
+  name: 'isElected' | 'isChosen',
+  sets: readonly NodeId[][],
+  nodes: number,
+): NodeId[][] | null {
+  if (program.functions[name] === undefined) return null;
+  try {
+    return sets.filter((set) => {
+      const ballot = BALLOT_BASE + set[0]!; // The ballot belongs to a node of the set, because code may require the leader's own reply.
+      return program.call(name, [ballot, set.map((from) => ({ from, ballot })), nodes]).result;
+    });
+  } catch (error) {
+    if (error instanceof RuleCodeError && error.failure.kind !== 'timeout') return null;
+    throw error;
+  }
+}
+
+/** Lists the nonempty sets of the nodes 1 to `nodes`. */
+function listNodeSets(nodes: number): readonly NodeId[][] {
+  let sets: NodeId[][] = [[]];
+  for (let id = 1; id <= nodes; id++) sets = sets.flatMap((set) => [set, [...set, id]]);
+  return sets.slice(1);
+}

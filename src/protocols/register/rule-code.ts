@@ -1,0 +1,10 @@
+// Registers what a run with rule code needs, apart from the sandbox. `loadRuleSandbox` imports this module.
+import './current-engine.ts';
+import { compileRules } from '../../consensus/rule-sandbox.ts';
+import { findCodeQuorums } from '../../core/sim/code-quorums.ts';
+import { setCodeQuorumFinder } from '../../core/sim/quorums.ts';
+import { makeCodeDecisions } from '../paxos/algorithm/decisions/from-code.ts';
+import { setRuleCodeAdapter } from '../paxos/algorithm/decisions/select.ts';
+
+setRuleCodeAdapter(({ source }) => makeCodeDecisions(compileRules(source)));
+setCodeQuorumFinder(findCodeQuorums);
