@@ -1,11 +1,21 @@
 // The branches of a run: their data, the questions that the timeline asks about them, and their collection.
-import { errorResult, formatEventNumber, ok, sameJson, type EventNumber, type Micros, type Result } from '../../base/index.ts';
+import {
+  errorResult,
+  errorMessageOf,
+  formatEventNumber,
+  ok,
+  sameJson,
+  type EventNumber,
+  type Micros,
+  type Result,
+} from '../../base/index.ts';
 import type { InputJournalEntry, SimulationInput } from '../sim/types.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Moment } from './moment.ts';
 import type { RunBranch } from './run.ts';
 import type { Timeline } from './timeline.ts';
 import { countAppliedInputs } from './running-script.ts';
+import { RuleCodeError, type RuleFailure } from '../../consensus/rule-code.ts';
 
 /** The digest of a branch after `event` events, used to verify a replay. */
 export interface TraceDigest {
@@ -13,11 +23,18 @@ export interface TraceDigest {
   readonly digest: number;
 }
 
-/** An engine assertion failure. The branch cannot continue past this event. */
-interface EngineAssertionHalt {
+/** An engine assertion failure, or a failure of rule code. The branch cannot continue past this event. */
+interface BranchHalt {
   readonly event: EventNumber;
   readonly says: string;
+  readonly ruleFailure?: RuleFailure;
 }
+
+export const makeBranchHalt = (event: EventNumber, error: unknown): BranchHalt => ({
+  event,
+  says: errorMessageOf(error),
+  ...(error instanceof RuleCodeError && { ruleFailure: error.failure }),
+});
 
 /** A branch of a run: its fork point, inputs, last event and state snapshots. Mutable and owned by `Timeline`. */
 export interface Branch {
@@ -34,7 +51,7 @@ export interface Branch {
   tipAt: Micros;
   /** Simulation state after an inactive branch's last event. Null if it has not been computed since the run was opened. */
   end: Moment | null;
-  halt: EngineAssertionHalt | null;
+  halt: BranchHalt | null;
   /** True if an invariant check has failed on this branch. */
   violated: boolean;
   /** State snapshots from the fork onward, in event order. Earlier snapshots belong to the parent branch. */
@@ -86,6 +103,7 @@ export function explainBlockedBranch({ journal, halt }: Branch, tip: Moment): st
   const { violation } = tip;
   if (violation !== null && tip.stops(journal))
     return `The run stopped at event ${formatEventNumber(violation.event)}: invariant ${violation.invariant} is violated. Step back and try a different action, or choose “Continue anyway”.`;
+  if (halt?.ruleFailure !== undefined) return `The rule code stopped the run before event ${formatEventNumber(halt.event)}. ${halt.says}`;
   return halt === null
     ? null
     : `The engine stopped before event ${formatEventNumber(halt.event)} because an internal assertion failed: ${halt.says}.`;

@@ -1,12 +1,13 @@
 // A run with its full history: the latest state, the displayed state, branches and snapshots. An input at the latest event extends the
 // branch, and an input in the past forks it. Every state is derived by replaying the inputs. Synchronous and free of I/O: the caller
 // persists an input between `act` and `forward`.
-import { assert, errorMessageOf, errorResult, ok, withNotation, type Result, type EventNumber, type Micros } from '../../base/index.ts';
+import { assert, errorResult, ok, withNotation, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   explainBlockedBranch,
+  makeBranchHalt,
   findInputError,
   actionStartOf,
   pendingInputs,
@@ -183,7 +184,7 @@ export class Timeline {
 
   // The failed event left the simulation state partly updated, so rebuild the state by replaying up to that event.
   private halt(event: EventNumber, error: unknown): void {
-    this.current.halt = { event, says: errorMessageOf(error) };
+    this.current.halt = makeBranchHalt(event, error);
     this.live = this.replayFromKeyframe(this.current, event);
   }
 

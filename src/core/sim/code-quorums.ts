@@ -62,7 +62,7 @@ function findAcceptedSets(
       return program.call(name, [ballot, set.map((from) => ({ from, ballot })), nodes]).result;
     });
   } catch (error) {
-    if (error instanceof RuleCodeError && error.failure.kind !== 'timeout') return null;
+    if (error instanceof RuleCodeError) return null;
     throw error;
   }
 }

@@ -1,4 +1,5 @@
 // The root of the code that `loadRuleSandbox` loads on demand.
+import '../../protocols/register/rule-code.ts';
 import { registerRuleCompiler } from '../../consensus/rule-sandbox.ts';
 import { Interpreter } from './interpreter.ts';
 import { createRuleCompiler } from './sandbox-program.ts';

@@ -65,6 +65,7 @@ export class PaxosChecks implements InvariantChecks {
     const initialViolation = fresh
       ? null
       : initCheckersFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads, asReleased);
+    if (world.config.rules !== undefined) for (const n of nodes) this.promises.assumeVotesSent(n.id, n.disk);
     if (world.events === 0) this.before = initialViolation;
   }
 
@@ -139,7 +140,7 @@ export class PaxosChecks implements InvariantChecks {
     let last: Message | null = null; // A broadcast message is checked once.
     for (let i = 0; i < sent.length; i++) {
       const flight = sent[i]!;
-      if (flight.message !== last && flight.sentBy === number) this.report(this.onSend(flight, number));
+      if (flight.message !== last && flight.sentBy === number) this.report(this.onSend(flight, number, world));
       last = flight.message;
     }
   }
@@ -218,6 +219,7 @@ export class PaxosChecks implements InvariantChecks {
     this.promises.onRestart(node);
     this.applied.resetAppliedIndex(node, checkpointIndexOnDisk(n, n.disk.rows.length));
     this.report(this.promises.onCrash(node, n.disk, event, this.counts));
+    if (world.config.rules !== undefined) this.promises.assumeVotesSent(node, n.disk);
   }
 
   private onTruncate(node: NodeId, index: Slot, world: World<MultiPaxos>): void {
@@ -252,18 +254,20 @@ export class PaxosChecks implements InvariantChecks {
     this.report(makeInvariantFinding('I13', [node], slot, summary, governed, `In that slot, ${this.choices.describeVotes(slot)}.`));
   }
 
-  private onSend(flight: Flight<MultiPaxos>, event: EventNumber): InvariantFinding | null {
+  private onSend(flight: Flight<MultiPaxos>, event: EventNumber, { config }: World<MultiPaxos>): InvariantFinding | null {
     const { from, message: m } = flight;
     switch (m.type) {
       case 'Prepare':
         return this.promises.onOwnBallot(from, m.ballot, event, this.counts);
       case 'Promise':
+        if (config.rules !== undefined) return this.promises.onPromiseOfCode(from, m.ballot, event, this.counts);
         return this.promises.onPromise(from, m.ballot, event, this.counts);
       case 'Accept':
         this.report(this.promises.onOwnBallot(from, m.ballot, event, this.counts));
         return this.onProposal(from, m, event);
       case 'Accepted':
-        this.report(this.promises.onVote(from, m.ballot, m.slot, event, this.counts));
+        if (config.rules !== undefined) this.report(this.promises.onVoteOfCode(from, m.ballot, m.slot, event, this.counts));
+        else this.report(this.promises.onVote(from, m.ballot, m.slot, event, this.counts));
         if (!this.asReleased && this.syncedChoices === null) {
           if (!this.choices.needsVote(from, m.ballot, m.slot)) return null;
           this.syncedChoices = this.choices.clone(this.choices.memberships());

@@ -81,6 +81,29 @@ export class AcceptorPromiseChecker {
     return null;
   }
 
+  /** Rule code may promise a lower ballot, as long as it keeps the higher promise (rule U6). */
+  onPromiseOfCode(node: NodeId, ballot: Ballot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
+    return compareBallots(ballot, this.words[node]!.ballot) < 0 ? null : this.onPromise(node, ballot, event, tried);
+  }
+
+  /** Rule code may acknowledge its last vote again, and its vote is a promise only in that slot (rule U6). */
+  onVoteOfCode(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
+    const w = this.words[node]!;
+    const last = w.votes.get(slot) ?? 0;
+    if (encodeBallot(ballot) === last) return null;
+    if (compareBallots(ballot, w.ballot) < 0) return this.onVote(node, ballot, slot, event, tried);
+    tried.I3!++;
+    if (encodeBallot(ballot) < last) return lowerVoteFinding(node, slotWords(slot, this.isOneValue), last, ballot, event);
+    w.votes.set(slot, encodeBallot(ballot));
+    return null;
+  }
+
+  /** Treats the votes on a disk as sent, because rule code may acknowledge them at any time. */
+  assumeVotesSent(node: NodeId, disk: SimDisk<MultiPaxos>): void {
+    const { votes } = this.words[node]!;
+    for (const [slot, ballot] of summarizeDisk(disk).votes) votes.set(slot, Math.max(ballot, votes.get(slot) ?? 0));
+  }
+
   /** Invariant I2: checks the ballot of a sent `Prepare` or `Accept`. */
   onOwnBallot(node: NodeId, ballot: Ballot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I2!++;
@@ -196,6 +219,17 @@ const sentFact = (node: NodeId, w: NodeCommitments): string =>
   w.what === 'promise'
     ? `${formatEventPrefix(w.event)} n${node} sent its promise for ${phrase('ballot')} ${formatBallot(w.ballot)}.`
     : `${formatEventPrefix(w.event)} n${node} sent its ${phrase('vote:counted')} ${phrase('in ballot')} ${formatBallot(w.ballot)}, which also counts as a promise.`;
+
+function lowerVoteFinding(node: NodeId, words: SlotWords, last: number, ballot: Ballot, event: EventNumber): InvariantFinding {
+  return makeInvariantFinding(
+    'I3',
+    [node],
+    words.slot,
+    `n${node} sends Accepted for a lower ${phrase('ballot')} than it has already accepted${words.inSlot}.`,
+    `n${node} has accepted ${phrase('ballot')} ${formatEncodedBallot(last)}${words.inSlot}.`,
+    `${formatEventPrefix(event)} it sends Accepted${words.forSameSlot} ${phrase('in ballot')} ${formatBallot(ballot)}.`,
+  );
+}
 
 function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: EventNumber, harmedAt: EventNumber): InvariantFinding {
   return makeInvariantFinding(

@@ -3,14 +3,12 @@ import type { Slot } from '../../../../base/index.ts';
 import { NOOP, sameEntry, type Ballot, type Entry, type Vote } from '../../../../consensus/index.ts';
 import {
   CODE_NOOP,
-  RuleCodeError,
   type CodeBallot,
   type CodeValue,
   type CodeVote,
   type RuleArguments,
   type RuleCall,
   type RuleFunctionName,
-  type RuleInput,
   type RuleProgram,
   type RuleResults,
 } from '../../../../consensus/rule-code.ts';
@@ -27,7 +25,6 @@ export class CodeCall {
   /** The names so far, grouped by the entry's first command, so that naming a long log takes linear time. */
   private readonly names = new Map<string, CodeValue[]>();
   private nameCount = 0;
-  private input: RuleInput | null = null;
 
   constructor(program: RuleProgram) {
     this.program = program;
@@ -51,23 +48,16 @@ export class CodeCall {
 
   run<Name extends RuleFunctionName>(name: Name, args: RuleArguments[Name], out: PaxosNodeEffect[], slot?: Slot): RuleResults[Name] {
     const call = this.program.call(name, args);
-    this.input = { name, args } as RuleInput;
     out.push({ kind: 'rule-call', call: call as RuleCall, entries: this.entries, ...(slot !== undefined && { slot }) });
     return call.result;
   }
 
+  /** The sandbox has verified that each value of a result occurs in the arguments. */
   entryOf(value: CodeValue): Entry {
-    return Object.hasOwn(this.entries, value) ? this.entries[value]! : this.refuseResult('uses a value that it has not received.');
+    return this.entries[value]!;
   }
 
   decodeVote({ ballot, value }: CodeVote): Vote {
     return { ballot: fromCodeBallot(ballot), entry: this.entryOf(value) };
-  }
-
-  /** Stops the run at a result that a node cannot carry out. `problem` continues a sentence that starts with the function's name. */
-  refuseResult(problem: string): never {
-    const input = this.input!;
-    const line = this.program.functions[input.name]!.firstLine;
-    throw new RuleCodeError({ kind: 'invalid-result', message: `${input.name} ${problem}`, line, input });
   }
 }

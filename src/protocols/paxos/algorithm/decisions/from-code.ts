@@ -3,6 +3,7 @@ import type { NodeId, Slot } from '../../../../base/index.ts';
 import { compareBallots, NOOP, sameBallot, sameEntry, type Ballot, type Vote } from '../../../../consensus/index.ts';
 import {
   RULE_FUNCTION_NAMES,
+  RuleCodeError,
   type CodeRecord,
   type CodeReply,
   type RuleFunctionName,
@@ -20,6 +21,9 @@ type Adapter = (program: RuleProgram) => Partial<Decisions>;
 const MAX_COPIES_OF_REPLY = 2;
 const MAX_REPLIES_PER_SENDER = 16;
 
+/** With this many slots in one call, quadratic code stays within the sandbox's limit. */
+const MAX_CHOSEN_SLOTS = 32;
+
 const REPLIES = { promise: 'grant', accepted: 'grant', reject: 'reject', none: 'none' } as const;
 
 const onPrepare: Adapter = (program) => ({
@@ -27,8 +31,6 @@ const onPrepare: Adapter = (program) => ({
     const call = new CodeCall(program);
     const node = { promised: toCodeBallot(promised), votes: votes.map((vote) => ({ slot: vote.slot, ...call.encodeVote(vote) })) };
     const result = call.run('onPrepare', [node, { ballot: toCodeBallot(ballot) }], out);
-    const slots = new Set(votes.map(({ slot }) => slot));
-    if (result.reported.some(({ slot }) => !slots.has(slot))) call.refuseResult('reports a slot that is not in node.votes.');
     return {
       reply: REPLIES[result.reply ?? 'none'],
       promised: fromCodeBallot(result.promised),
@@ -42,8 +44,15 @@ const onAccept: Adapter = (program) => ({
   answerAccept(promised, vote, m, out) {
     const call = new CodeCall(program);
     const node = { promised: toCodeBallot(promised), vote: vote === undefined ? null : call.encodeVote(vote) };
-    const result = call.run('onAccept', [node, call.encodeVote(m)], out, m.slot);
-    if (result.vote === null && vote !== undefined) call.refuseResult('removes node.vote. A vote can only be replaced.');
+    const args = [node, call.encodeVote(m)] as const;
+    const result = call.run('onAccept', args, out, m.slot);
+    if (result.vote === null && vote !== undefined)
+      throw new RuleCodeError({
+        kind: 'invalid-result',
+        message: 'onAccept removes node.vote, but a vote on disk can only be replaced.',
+        line: program.functions.onAccept!.firstLine,
+        input: { name: 'onAccept', args },
+      });
     const isUnchanged = result.vote?.ballot === node.vote?.ballot && result.vote?.value === node.vote?.value;
     return {
       reply: REPLIES[result.reply ?? 'none'],
@@ -131,12 +140,17 @@ const isMyVoteChosen: Adapter = (program) => ({
 
 const applyThrough: Adapter = (program) => ({
   applyThrough({ commitIndex, log }, out) {
-    const chosen: Slot[] = [];
-    for (let slot = commitIndex + 1; slot <= log.last(); slot++) if (log.chosen(slot) !== undefined) chosen.push(slot);
-    if (chosen.length === 0) return commitIndex;
-    const result = new CodeCall(program).run('applyThrough', [commitIndex, chosen], out);
-    // A node cannot undo an entry, and has none to apply beyond the last chosen slot.
-    return Math.min(Math.max(result, commitIndex), chosen.at(-1)!);
+    let applied = commitIndex;
+    for (;;) {
+      const chosen: Slot[] = [];
+      for (let slot = applied + 1; slot <= log.last() && chosen.length < MAX_CHOSEN_SLOTS; slot++)
+        if (log.chosen(slot) !== undefined) chosen.push(slot);
+      if (chosen.length === 0) return applied;
+      const result = new CodeCall(program).run('applyThrough', [applied, chosen], out);
+      // A node cannot undo an entry, and has none to apply beyond the last chosen slot.
+      if (result <= applied) return applied;
+      applied = Math.min(result, chosen.at(-1)!);
+    }
   },
 });
 
