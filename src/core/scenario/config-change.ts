@@ -10,7 +10,7 @@ import { ruleSwitchesOf } from '../sim/switches.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
 
 /** The configuration overrides of a what-if comparison run. */
-export type ConfigChange = Partial<Omit<WorldConfig, 'engine'>>;
+export type ConfigChange = Partial<Omit<WorldConfig, 'engine' | 'rules'>>;
 
 /** Returns the what-if run's configuration. Raises `alpha` to at least `window`, since it would otherwise cap it (rule M3). */
 export function applyConfigChange(config: WorldConfig, change: ConfigChange): WorldConfig {

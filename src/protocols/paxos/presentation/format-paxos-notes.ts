@@ -34,6 +34,8 @@ function formatOneValueDecision(n: PaxosDecision): string {
 
 function formatLogDecision(n: PaxosDecision): string {
   switch (n.kind) {
+    case 'rule-call':
+      return `call ${n.call.name}`;
     case 'recover':
       if (n.damage !== null) return `takes no part: ${n.damage}`;
       return `recovers ${n.replayed} ${n.replayed === 1 ? 'record' : 'records'}: promised ${formatBallot(n.promised)}, chosen up to ${n.applied}`;
