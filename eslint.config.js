@@ -49,6 +49,7 @@ const SHARED_FEATURES = [
   'what-if',
   'lessons',
   'export',
+  'rule-editor',
   'homework',
   'log-table',
   'exam',

@@ -14,6 +14,7 @@ import { lessonsManifest } from '../features/lessons/feature.ts';
 import { logTableManifest } from '../features/log-table/feature.ts';
 import { paletteManifest } from '../features/palette/feature.ts';
 import { practiceManifest } from '../features/practice/feature.ts';
+import { ruleEditorManifest } from '../features/rule-editor/feature.ts';
 import { storedRunsManifest } from '../features/runs/feature.ts';
 import { randomSearchManifest } from '../features/search/feature.ts';
 import { sweepManifest } from '../features/sweep/feature.ts';
@@ -36,6 +37,7 @@ const FEATURES = [
   learnManifest,
   lessonsManifest,
   homeworkManifest,
+  ruleEditorManifest,
   practiceManifest,
   examManifest,
   handoutsManifest,

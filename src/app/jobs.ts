@@ -4,6 +4,7 @@ export const WORKER_JOB_LOADERS = {
   search: async () => (await import('../features/search/job/search.ts')).searchForViolation,
   breakLine: async () => (await import('../features/search/job/break-line.ts')).breakLine,
   runRuleExample: async () => (await import('../features/search/job/break-line.ts')).runRuleExample,
+  checkDraft: async () => (await import('../features/rule-editor/job/check-draft.ts')).checkDraft,
   explore: async () => (await import('../features/explore/job/explore.ts')).runModelCheckerJob,
   sweep: async () => (await import('../features/sweep/job/sweep.ts')).measureSweep,
   compareProtocols: async () => (await import('../features/compare/job/compare-protocols.ts')).compareProtocols,

@@ -9,6 +9,7 @@ import { makeThrottle } from '../ui/state/throttle.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
 import { nextHistoryEntry, parseHistoryEntry, shouldSkipHistoryEntry, type HistoryEntry, type PagePlace } from './history-entry.ts';
 import { formatPageAddress, formatPageHash, updatePageTitle } from './url-sync.ts';
+import { useEditorPlace } from '../features/rule-editor/state/editor-place.ts';
 import { useOpenCourseItem } from '../features/learn/state/open-item.ts';
 
 /** Browsers reject more than 100 URL updates in 30 seconds. */
@@ -95,8 +96,10 @@ class PageHistory {
     if (this.#pendingNavigations > 0 || isOpening || position === null) return;
     const { embed, lecture } = useUiState.getState();
     const place = currentPlace();
+    const isReplaced = place.run !== this.#entry.place.run && this.#entry.place.run === useEditorPlace.getState().replacedRun;
     // An embedded page shares its history with the slides around it, and a lecture has its own navigation.
-    const next = this.#isArriving || embed || lecture !== 'off' ? { ...this.#entry, place } : nextHistoryEntry(this.#entry, place);
+    const next =
+      this.#isArriving || isReplaced || embed || lecture !== 'off' ? { ...this.#entry, place } : nextHistoryEntry(this.#entry, place);
     const entry = { ...next, position, pageLoad: performance.timeOrigin };
     const address = formatPageAddress() ?? position;
     if (entry.index > this.#entry.index) history.pushState(entry, '', address);
@@ -113,7 +116,8 @@ export function startPageHistory(handlers: NavigationHandlers): Promise<boolean>
   const pageHistory = new PageHistory(handlers, stored ?? adoptLink(0));
   const { recordSoon, recordLater } = pageHistory;
   for (const event of ['popstate', 'hashchange']) window.addEventListener(event, () => pageHistory.handleNavigation());
-  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, usePendingLesson, useOpenCourseItem]) store.subscribe(recordSoon);
+  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, usePendingLesson, useOpenCourseItem, useEditorPlace])
+    store.subscribe(recordSoon);
   useUiState.subscribe((now, before) => {
     const fields = ['lesson', 'lessonAt', 'dialog', 'drawer', 'embed', 'lecture'] as const;
     if (fields.some((field) => now[field] !== before[field])) recordSoon();

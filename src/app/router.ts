@@ -29,7 +29,8 @@ import { announcedCourse } from '../features/learn/state/announced-course.ts';
 export const startRouter = (): Promise<boolean> => keepDialogDuring(() => startPageHistory({ load, followLink, restore }));
 
 /** A link that the user appends to the address of a lesson, an exercise or a course item replaces that address. */
-const parseAddress = (hash: string): FragmentParams => parseFragment(hash.replace(/^#(lesson|practise|question|course)=[^#]*(?=#)/, ''));
+const parseAddress = (hash: string): FragmentParams =>
+  parseFragment(hash.replace(/^#(lesson|practise|question|course|build)=[^#]*(?=#)/, ''));
 
 const wasLoadedByReload = (): boolean =>
   (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).some(({ type }) => type === 'reload');
@@ -69,6 +70,8 @@ async function restore(to: HistoryEntry, from: HistoryEntry): Promise<void> {
   if (!isSameRunOrLesson(currentPlace(), to.place)) await runTransition(() => restoreRunOrLesson(to));
   // A link may have changed only the playhead. Otherwise the playhead stays, so that closing a dialog does not rewind the run.
   else if ((to.index > from.index ? to : from).openedBy === 'link') await openPosition(position, true);
+  const address = parseFragment(location.hash);
+  if (address.has('build')) await openFeatureRoutes(address);
   // A dialog's content does not survive a reload.
   const dialog = [...featureRegistry.dialogs.keys()].find((name) => name === to.place.dialog && wasWrittenByThisPage(to)) ?? null;
   const drawer = findDrawer(to.place.sheet);

@@ -7,6 +7,7 @@ import { useRunState, type RunState } from '../ui/state/run-state.ts';
 import { isUserLessonId } from '../features/lessons/state/user-lessons.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
+import { useEditorPlace } from '../features/rule-editor/state/editor-place.ts';
 import { useOpenCourseItem } from '../features/learn/state/open-item.ts';
 
 /** Page title in the audience view, where the run's title could reveal the outcome. */
@@ -30,11 +31,13 @@ export function formatPageHash(): string | null {
   return `#${formatFragment({ world, assignment, event: frame.event, now: live, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
 }
 
-/** Returns the fragment of the open exercise, course item or built-in lesson, or null. It replaces the run's fragment in the address bar. */
+/** Returns the fragment of the open exercise, editor, course item or built-in lesson, or null. It replaces the run's fragment in the address bar. */
 export function formatPageAddress(): string | null {
   const { dialog, lesson, lessonAt, embed, lecture } = useUiState.getState();
   const dialogFragment = useDialogFragments.getState()[dialog ?? ''] ?? null;
   if (dialogFragment !== null) return `#${dialogFragment}`;
+  const build = useEditorPlace.getState().address;
+  if (build !== undefined && lecture === 'off') return `#${formatFragment({ build })}`;
   const course = useOpenCourseItem.getState().id;
   if (course !== null && (lecture === 'off' || lesson === '')) return `#${formatFragment({ course, embed })}`;
   if (lesson === '' || isUserLessonId(lesson) || lecture !== 'off') return null;

@@ -17,6 +17,7 @@ export const DOCS_PICTURES: Readonly<Record<string, string>> = {
   'assignment-editor.png': 'dialog-assign-solved',
   'bookmark.png': 'lecture-editor',
   'branches.png': 'dialog-compare',
+  'build-paxos.png': 'guided-build-paxos',
   'exam.png': 'practice-exam',
   'figure.png': 'dialog-export-diagram',
   'grading.png': 'dialog-grades',

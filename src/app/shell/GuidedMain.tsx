@@ -47,7 +47,7 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
           aria-expanded={isReading}
           onClick={() => selectPhoneTab(isReading ? 'log' : 'lesson')}
         >
-          {isReading ? 'Show the caption and actions' : `Show the ${guide.tabLabel.toLowerCase()}`}
+          {isReading ? `Show the ${guide.coversBoard ? 'board' : 'caption and actions'}` : `Show the ${guide.tabLabel.toLowerCase()}`}
         </Button>
       )}
       {hasSheet ? <Drawer sheet /> : <GuidedView isPhone={isPhone} isReading={isReading} />}

@@ -1,6 +1,7 @@
 // Where the guided view shows its banners. The place is fixed when a run opens, so that a later banner does not move the board.
 import { create } from 'zustand';
 import { isUnsafeConfig } from '../../core/sim/unsafe-config.ts';
+import { useEditorPlace } from '../../features/rule-editor/state/editor-place.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { isElectionTimeoutTooShort } from '../../core/sim/election-time.ts';
@@ -34,10 +35,12 @@ export function useReservesBannerRow(): boolean {
 
 export function useBannerPlace(): BannerPlace {
   const reservesRow = useReservesBannerRow();
+  // The editor opens many runs, and needs the height.
+  const isEditing = useEditorPlace((s) => s.isOpen);
   return useUiState(({ embed, lesson }) => {
     // An embed has neither a header nor a lesson's panel.
     if (embed) return 'row';
     if (lesson !== '') return 'lesson';
-    return reservesRow ? 'row' : 'header';
+    return reservesRow && !isEditing ? 'row' : 'header';
   });
 }

@@ -1,7 +1,7 @@
 import { Suspense, type ComponentProps, type ComponentType } from 'react';
 import { listFeatureHooks, type FeatureHooks } from '../state/feature-registry.ts';
 
-type SlotName = 'BoardHint' | 'BrokenLineResult' | 'CaptionEditor' | 'Overlay' | 'PathItemEnd';
+type SlotName = 'BoardHint' | 'BrokenLineResult' | 'CaptionEditor' | 'EditRuleButton' | 'Overlay' | 'PathItemEnd';
 
 /** Renders the components that features provide under the name `slot`. */
 export function FeatureSlot<Name extends SlotName>({

@@ -16,7 +16,7 @@ export function HiddenFileInput() {
       className="unseen"
       tabIndex={-1}
       aria-hidden
-      accept=".json,.synod,.txt,.md,.log,.csv,.tsv,.tex,.xlsx,application/json,text/markdown"
+      accept=".json,.js,.synod,.txt,.md,.log,.csv,.tsv,.tex,.xlsx,application/json,text/markdown"
       onChange={(event) => {
         const input = event.currentTarget;
         const file = input.files?.[0];

@@ -107,6 +107,8 @@ export interface InstructionPanelSpec {
   readonly useIsOpen: () => boolean;
   /** Closes the panel. Offered to the user if the panel fails to render. */
   readonly close?: () => void;
+  /** Set if the panel also takes the board's place on a phone. */
+  readonly coversBoard?: true;
   /** Set if the panel shows the text of the current bookmark. */
   readonly showsBookmarks?: true;
   /** Renders the guided view's caption: the step's, which is `children`, or a question in its place. */
@@ -149,6 +151,8 @@ export interface FeatureHooks {
 
   /** While mounted, searches for the way in which the open run goes wrong with the rule switch, and offers the result. */
   readonly BrokenLineResult?: ComponentType<{ readonly ruleSwitch: AnyRuleSwitch }>;
+  /** Opens the function of rule code that the rule switch breaks, if there is one. */
+  readonly EditRuleButton?: ComponentType<{ readonly ruleSwitch: AnyRuleSwitch }>;
   /** Called by the space-time diagram's export button, with the visible time range. */
   readonly exportDiagram?: (span: { readonly from: Micros; readonly to: Micros } | null) => Promise<void>;
 }

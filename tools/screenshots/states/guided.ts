@@ -53,6 +53,13 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
     await expect(t.lab.button('Protocol: One value')).toBeVisible();
     await t.lab.nextUntil('must give up');
   },
+  'guided-build-paxos': async (t) => {
+    await t.open('#build=second-proposer', { view: 'guided' });
+    await t.lab.button('Harm').click();
+    await expect(t.lab.button('Repair valueToPropose')).toBeVisible();
+    await t.lab.button('Wrong call').click();
+    await expect(t.page.locator('[data-mark=wrong]').first()).toBeVisible();
+  },
   'guided-rule': async (t) => {
     await stepThrough(t, ...TO_THE_GAP);
     await t.lab.button('Show the rule').click();

@@ -61,6 +61,7 @@ function RuleLines({ rule: { title, codes, heading, lines }, isReadOnly }: { rea
                 <span className="unseen">: {code}</span>
               </Button>
             )}
+            {ruleSwitch !== null && !isReadOnly && <FeatureSlot slot="EditRuleButton" ruleSwitch={ruleSwitch} />}
           </li>
         ))}
       </ol>

@@ -1,0 +1,172 @@
+// @vitest-environment happy-dom
+// @module-tag slow
+import 'fake-indexeddb/auto';
+import { EditorView } from '@codemirror/view';
+import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { REFERENCE_FUNCTIONS, REFERENCE_SOURCE } from '../core/rule-code/reference.ts';
+import { withRuleCode } from '../core/scenario/rule-code.ts';
+import { initContentStore, lessonContentStore } from '../features/lessons/state/content.ts';
+import { LEVELS, NAIVE_SOURCE } from '../features/rule-editor/model/ladder/levels.ts';
+import { readDraft, saveDraftNow } from '../features/rule-editor/state/drafts.ts';
+import { LADDER_ID, markLevelPassed } from '../features/rule-editor/state/level-progress.ts';
+import { editRules, openAssignmentEditor, openLadder } from '../features/rule-editor/state/open-editor.ts';
+import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
+import { startBoardRequests } from '../ui/state/board-request.ts';
+import { engine } from '../ui/state/engine-client.ts';
+import { openTraceFile } from '../ui/state/open-file.ts';
+import { openScenarioPaused } from '../ui/state/open-run.ts';
+import { useRunState } from '../ui/state/run-state.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
+import { WORKER_JOB_LOADERS } from './jobs.ts';
+import { closePage, currentFrame, renderPage, settle } from './page-testing.tsx';
+
+const CLUSTER = 'cluster 3 exact';
+const FORGETFUL = REFERENCE_FUNCTIONS.onAccept.replace('  fsync();\n', '');
+
+const click = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
+const findEditor = async () => EditorView.findFromDOM(await screen.findByRole('textbox', { name: 'Your code' }))!;
+const shownCode = async () => (await findEditor()).state.doc.toString();
+const resultText = () => document.querySelector('.check-result')?.textContent;
+const primaryActions = () => [...document.querySelectorAll('.rule-editor [data-look=primary]')].map((button) => button.textContent);
+const markedLines = (kind: string) => [...document.querySelectorAll(`[data-mark=${kind}]`)].map((line) => line.textContent.trim());
+
+async function type(source: string) {
+  const view = await findEditor();
+  act(() => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: source } }));
+}
+
+async function check(source: string) {
+  await type(source);
+  await click('Check');
+  await screen.findByRole('button', { name: 'Check' });
+}
+
+beforeAll(async () => {
+  serveJobsInProcess(WORKER_JOB_LOADERS);
+  await renderPage(CLUSTER);
+  startBoardRequests();
+  await initContentStore();
+});
+beforeEach(async () => {
+  await act(() => openScenarioPaused('The original', CLUSTER));
+  expect(document.querySelector('.rule-editor'), 'another run closes the editor').toBeNull();
+  act(() => {
+    for (const [key, value] of lessonContentStore.items) if (key.startsWith('code/')) lessonContentStore.edit(key, value, null);
+    useUiState.setState({ view: 'guided', lessons: {}, notation: '' });
+  });
+});
+afterAll(closePage);
+
+it('edits a built-in rule, shows the finding on the board, and stores only the latest run', async () => {
+  const storedRuns = (await engine.request('runs')).length;
+  await click('Show the rule');
+  fireEvent.click((await screen.findAllByRole('button', { name: 'Edit onAccept' }))[0]!);
+  expect(await shownCode()).toBe(`${REFERENCE_FUNCTIONS.onAccept}\n`);
+  await check(`${FORGETFUL}\n`);
+  await check(FORGETFUL);
+  expect(resultText()).toMatch(/^Unsafe.*onAccept\(/);
+  expect(await engine.request('runs')).toHaveLength(storedRuns + 1);
+  await click('Wrong call');
+  await waitFor(() => expect(markedLines('wrong')).toContain('accepted();'));
+
+  await type(REFERENCE_FUNCTIONS.onAccept);
+  expect(markedLines('wrong')).toEqual([]);
+  expect(resultText()).toContain('Outdated');
+  expect(primaryActions()).toEqual(['Check']);
+  await click('Close the editor');
+  await waitFor(() => expect(useRunState.getState().run!.title).toBe('The original'));
+});
+
+it.each([CLUSTER, `${CLUSTER} one-value=yes proposers=2`])('runs code in which nothing is found, from %s', async (scenario) => {
+  await act(() => openScenarioPaused('The original', scenario));
+  const { oneValue } = currentFrame().config;
+  await act(editRules);
+  await check(REFERENCE_SOURCE);
+  expect(resultText()).toMatch(/^Nothing found/);
+  await click('Run in a cluster');
+  await waitFor(() => expect(useRunState.getState().playing).toBe(true));
+  expect(currentFrame().config.rules?.source).toBe(REFERENCE_SOURCE);
+  expect(currentFrame().config.oneValue).toBe(oneValue);
+});
+
+it('offers no Edit in Raft', async () => {
+  await act(() => openScenarioPaused('Raft', 'cluster 3 protocol=raft'));
+  await click('Show the rule');
+  await screen.findAllByRole('button', { name: /^Break this line/ });
+  await settle();
+  expect(screen.queryByRole('button', { name: /^Edit / })).toBeNull();
+});
+
+it.each(['while (true) {}', 'return 1 +;', 'return missing;'])('marks the line of %j, and keeps the draft', async (line) => {
+  const source = `function isDuplicate() {\n${line}\n}`;
+  await act(editRules);
+  await check(source);
+  expect(markedLines('error')).toEqual([line]);
+  expect(primaryActions()).toEqual(['Go to line 2']);
+  expect(lessonContentStore.items.get('code/free')).toBe(source);
+});
+
+it('keeps names in code and in its errors under another notation', async () => {
+  act(() => useUiState.setState({ notation: 'names=S1' }));
+  await act(editRules);
+  await check('function isDuplicate() { return n1; }');
+  expect(resultText()).toContain('n1');
+  expect((await findEditor()).dom.closest('[translate=no]')?.textContent).toContain('return n1;');
+});
+
+it('opens a file and the code of a run without changing the draft', async () => {
+  await act(editRules);
+  await type('// mine');
+  await act(() => openTraceFile({ name: 'rules.js', text: '// a file\r\n' }));
+  expect(await shownCode()).toBe('// a file\n');
+  await type('// an edited file');
+  await act(() => openScenarioPaused('Shared', withRuleCode(CLUSTER, FORGETFUL)));
+  await act(editRules);
+  expect(await shownCode()).toBe(FORGETFUL);
+  expect(readDraft('free')).toBe('// mine');
+});
+
+it.each([
+  ['a reset', () => click('Reset the code'), '// mine'],
+  ['a concurrent edit', () => act(async () => lessonContentStore.edit('code/free', null, '// other')), '// mine'],
+  ['a backup', () => act(() => lessonContentStore.import([['code/free', '// other']])), '// other'],
+])('can restore the version that %s displaces', async (_, displace, displaced) => {
+  await act(editRules);
+  await type('// mine');
+  act(saveDraftNow);
+  await displace();
+  expect(await shownCode()).not.toBe(displaced);
+  await click('Restore it');
+  expect(await shownCode()).toBe(displaced);
+});
+
+it('leads through a level with one primary action at a time, and on to the ending', async () => {
+  await act(() => openLadder());
+  expect(await shownCode()).toBe(NAIVE_SOURCE);
+  await waitFor(() => expect(primaryActions()).toEqual(['Watch it fail']));
+  await click('Harm');
+  await click('Hint');
+  await click('Next hint');
+  expect(screen.getAllByText(/^Hint \d/).map((hint) => hint.textContent)).toEqual(['Hint 2 of 3.']);
+  expect(primaryActions()).toEqual(['Repair isChosen']);
+  await check(NAIVE_SOURCE.replace('>= size', '>= 1'));
+  expect(resultText()).toContain('another case fails');
+  await check(REFERENCE_SOURCE);
+  expect(primaryActions()).toEqual(['Next level']);
+
+  act(() => LEVELS.slice(1, -1).forEach(({ id }) => markLevelPassed(LADDER_ID, id)));
+  await act(() => openLadder());
+  await click('Finish');
+  await screen.findByRole('button', { name: 'Run in a cluster' });
+  expect(primaryActions()).toEqual(['Run in a cluster']);
+  expect(useUiState.getState().lessons[LADDER_ID]?.done).toBe(true);
+});
+
+it('gives an assignment its own draft, and returns to its run', async () => {
+  await act(() => openAssignmentEditor({ draftKey: 'homework', title: 'Homework', levelIds: ['gap'] }));
+  await check(REFERENCE_SOURCE);
+  await click('Go to your submission');
+  await waitFor(() => expect(useRunState.getState().run!.title).toBe('The original'));
+  expect([readDraft('homework'), readDraft(LADDER_ID)]).toEqual([REFERENCE_SOURCE, null]);
+});

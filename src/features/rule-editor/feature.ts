@@ -1,0 +1,29 @@
+// The editor for rule code, and Build Paxos.
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
+import { useEditorPlace } from './state/editor-place.ts';
+
+const loadEditor = () => import('./state/open-editor.ts');
+
+export const ruleEditorManifest: Feature<{ commands: 'buildPaxos' | 'editRules'; routes: 'build' }> = {
+  commands: {
+    buildPaxos: {
+      label: 'Build Paxos',
+      tooltip: 'Repair naive JavaScript code, one failure at a time.',
+      menu: { name: 'Learn', order: 13 },
+      run: async () => (await loadEditor()).openLadder(),
+    },
+    editRules: { label: 'Edit your code', run: async () => (await loadEditor()).editRules() },
+  },
+  routes: { build: async () => (await loadEditor()).openEditorLink },
+  routesWithOwnRun: ['build'],
+  importText: async (name, text) => (/\.js$/i.test(name) ? (await loadEditor()).openCodeFile(name, text) : null),
+  guide: {
+    tabLabel: 'Code',
+    coversBoard: true,
+    Panel: lazyComponent(async () => (await import('./ui/RuleEditorPanel.tsx')).RuleEditorPanel),
+    useIsOpen: () => useEditorPlace((s) => s.isOpen),
+    close: () => void loadEditor().then((editor) => editor.leaveEditor()),
+  },
+  EditRuleButton: lazyComponent(async () => (await import('./ui/EditRuleButton.tsx')).EditRuleButton),
+};

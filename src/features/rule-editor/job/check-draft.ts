@@ -1,0 +1,65 @@
+// The job behind the editor's Check button: finds the problem to repair first, and the run that shows it.
+import type { EventNumber } from '../../../base/index.ts';
+import type { RuleFunctionName, RuleWarning } from '../../../consensus/rule-code.ts';
+import { compileRules } from '../../../consensus/rule-sandbox.ts';
+import { checkRules, type RuleFinding } from '../../../core/rule-code/check-rules.ts';
+import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
+import { demonstrateFinding } from '../model/demonstration/demonstrate.ts';
+import { judgeLevels } from '../model/ladder/judge-level.ts';
+import type { LevelOutcome, LevelProblem } from '../model/ladder/level.ts';
+
+interface DraftCheckRequest {
+  readonly source: string;
+  /** Null checks all properties. */
+  readonly levelId: string | null;
+  readonly oneValue: boolean;
+}
+
+export interface CheckedRun {
+  readonly scenario: string;
+  readonly outcome: LevelOutcome['kind'];
+  readonly startEvent: EventNumber;
+  readonly endEvent: EventNumber;
+}
+
+export interface DraftCheck {
+  readonly source: string;
+  /** Most useful first. The run shows the first one, unless its outcome is a success. */
+  readonly problems: readonly LevelProblem[];
+  readonly warnings: readonly RuleWarning[];
+  readonly run: CheckedRun | null;
+  /** For a level: how its own scenario ended. */
+  readonly levelOutcome?: LevelOutcome;
+  /** For a check of all properties: what was tried. */
+  readonly coverage?: { readonly functions: readonly RuleFunctionName[]; readonly calls: number };
+}
+
+export async function checkDraft({ source, levelId, oneValue }: DraftCheckRequest): Promise<DraftCheck> {
+  await loadRuleSandbox();
+  return levelId === null ? checkAllProperties(source, oneValue) : checkLevel(source, levelId);
+}
+
+function checkAllProperties(source: string, oneValue: boolean): DraftCheck {
+  const { failures, findings, warnings, functions, calls } = checkRules(source);
+  const problems = [
+    ...failures.map((failure): LevelProblem => ({ kind: 'failure', failure })),
+    ...findings.map((finding): LevelProblem => ({ kind: 'finding', finding })),
+  ];
+  const run = problems[0]?.kind === 'finding' ? findRun(source, problems[0].finding, oneValue) : null;
+  return { source, problems, warnings, run, coverage: { functions, calls } };
+}
+
+function checkLevel(source: string, levelId: string): DraftCheck {
+  const { problems, run } = judgeLevels(source, [levelId])[0]!;
+  if (run === null) return { source, problems, warnings: [], run };
+  const [problem] = problems;
+  // A partial repair can survive the level's scenario. Another run then shows what is still wrong.
+  const otherRun = run.outcome.kind === 'success' && problem && 'finding' in problem ? findRun(source, problem.finding, false) : null;
+  const { warnings } = compileRules(source);
+  return { source, problems, warnings, run: otherRun ?? { ...run, outcome: run.outcome.kind }, levelOutcome: run.outcome };
+}
+
+function findRun(source: string, finding: RuleFinding, oneValue: boolean): CheckedRun | null {
+  const demonstration = demonstrateFinding(source, finding, { oneValue });
+  return demonstration && { ...demonstration, startEvent: 0 };
+}

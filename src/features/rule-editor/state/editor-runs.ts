@@ -1,0 +1,76 @@
+// Opens the editor's runs on the board, and moves through them.
+import { withRuleCode } from '../../../core/scenario/rule-code.ts';
+import { LAST_STEP_INDEX, type StepPosition } from '../../../core/view/board/step.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { frameSource } from '../../../ui/state/frame-source.ts';
+import { openScenarioPaused } from '../../../ui/state/open-run.ts';
+import { playUntil, startPlayback } from '../../../ui/state/playback.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { goToBookmark } from '../../../ui/state/step-playback.ts';
+import { afterTransitions, runTransition } from '../../../ui/state/transitions.ts';
+import { selectPhoneTab } from '../../../ui/state/ui-state.ts';
+import { describeUnsavedChanges } from '../../../ui/state/unsaved-changes.ts';
+import type { CheckedRun } from '../job/check-draft.ts';
+import { useEditorPlace } from './editor-place.ts';
+import { currentDocument, editorScope, sourceOf, useEditor, type RunPositions } from './editor-store.ts';
+
+const LOG_CLUSTER = 'cluster 3\ntimeout n1\ncommand x=1 to n1';
+const ONE_VALUE_CLUSTER = 'cluster 3 one-value=yes proposers=2\npropose P1 tea';
+
+/** Calls `open`, and then deletes the run that it replaced, if the editor had opened that run and the user has not changed it. */
+export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }>): Promise<boolean> {
+  const { run } = useRunState.getState();
+  const isDisposable =
+    run?.id === useEditor.getState().ownRun && run.id !== currentDocument().origin?.id && describeUnsavedChanges(run, '') === '';
+  if (isDisposable) useEditorPlace.setState({ replacedRun: run.id });
+  const { ok } = await editorScope.keepDuring(open);
+  // The run stays if another tab has it open.
+  if (ok && isDisposable) await engine.request('remove-run', { run: run.id }).catch(() => undefined);
+  return ok;
+}
+
+async function openOwnRun(title: string, scenario: string): Promise<boolean> {
+  const isOpened = await replaceOwnRun(() => openScenarioPaused(title, scenario));
+  if (isOpened) useEditor.setState({ ownRun: useRunState.getState().run!.id, positions: null });
+  return isOpened;
+}
+
+/** Opens a check's run, paused at its start. A scenario opens at its end, which must not appear first. */
+export function openCheckedRun(title: string, { scenario, startEvent, endEvent }: CheckedRun): Promise<RunPositions | null> {
+  const open = async (): Promise<RunPositions | null> => {
+    if (!(await openOwnRun(title, scenario))) return null;
+    const steps = await engine.request('steps-between', { from: 0, to: endEvent });
+    const start = { event: startEvent, index: LAST_STEP_INDEX };
+    await engine.request('show-step', { to: start });
+    const branch = useRunState.getState().run!.branches.find(({ current }) => current)!.id;
+    const wrongCalls = steps.filter(({ kind }) => kind === 'rule-broken');
+    const wrongCall = wrongCalls.find(({ event }) => event > startEvent) ?? wrongCalls[0];
+    return { branch, start, wrongCall, end: steps.at(-1) ?? start };
+  };
+  return runTransition(() => frameSource.holdDuring(open));
+}
+
+/** The user's own actions may have started another branch. */
+export const goToPosition = ({ branch }: RunPositions, { event, index }: StepPosition): Promise<void> =>
+  goToBookmark({ branch, event, step: index });
+
+/** On a phone, the board takes the editor's place. */
+export function showOnBoard(positions: RunPositions, position: StepPosition): Promise<void> {
+  selectPhoneTab('log');
+  return goToPosition(positions, position);
+}
+
+export async function watchRun(positions: RunPositions): Promise<void> {
+  await showOnBoard(positions, positions.start);
+  await playUntil(positions.end);
+}
+
+export function runInCluster(): Promise<void> {
+  const document = currentDocument();
+  const scenario = withRuleCode(document.oneValue ? ONE_VALUE_CLUSTER : LOG_CLUSTER, sourceOf(document));
+  return afterTransitions(async () => {
+    if (!(await runTransition(() => openOwnRun('A cluster with your code', scenario)))) return;
+    selectPhoneTab('log');
+    await startPlayback();
+  });
+}

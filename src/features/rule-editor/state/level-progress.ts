@@ -1,0 +1,25 @@
+// The progress in Build Paxos. A level is stored like a lesson.
+import { useUiState, type UiState } from '../../../ui/state/ui-state.ts';
+import { LEVELS } from '../model/ladder/levels.ts';
+
+/** The key of the ladder's draft, and of the progress that is done when all levels are passed. */
+export const LADDER_ID = 'build-paxos';
+
+const progressIdOf = (draftKey: string, levelId: string): string => `${draftKey}/${levelId}`;
+
+export const isLevelPassed = (lessons: UiState['lessons'], draftKey: string, levelId: string): boolean =>
+  lessons[progressIdOf(draftKey, levelId)]?.done === true;
+
+export const countPassedLevels = (lessons: UiState['lessons']): number =>
+  LEVELS.filter(({ id }) => isLevelPassed(lessons, LADDER_ID, id)).length;
+
+function markDone(id: string): void {
+  useUiState.setState(({ lessons }) => {
+    lessons[id] = { stop: 0, answers: {}, done: true };
+  });
+}
+
+export function markLevelPassed(draftKey: string, levelId: string): void {
+  markDone(progressIdOf(draftKey, levelId));
+  if (countPassedLevels(useUiState.getState().lessons) === LEVELS.length) markDone(LADDER_ID);
+}

@@ -1,0 +1,149 @@
+// The ways into the editor, and the way out.
+import { formatInteger, jsonChecksum, verbatim } from '../../../base/index.ts';
+import type { RuleFunctionName } from '../../../consensus/rule-code.ts';
+import { REFERENCE_FUNCTIONS } from '../../../core/rule-code/reference.ts';
+import { MAX_SOURCE_LENGTH } from '../../../runtime/sandbox/limits.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openTraceFile, showImportError } from '../../../ui/state/open-file.ts';
+import { openStoredRun, type OpenRunResult } from '../../../ui/state/open-run.ts';
+import { pausePlayback } from '../../../ui/state/playback.ts';
+import { isOneValueRun, useRunState } from '../../../ui/state/run-state.ts';
+import { useShownRule } from '../../../ui/state/step-playback.ts';
+import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
+import { findLevel, LEVELS, startingSource } from '../model/ladder/levels.ts';
+import { readDraft, replaceDraft, writeDraft } from './drafts.ts';
+import { useEditorPlace } from './editor-place.ts';
+import { replaceOwnRun } from './editor-runs.ts';
+import { checkJob, closeEditor, currentDocument, focusCode, NO_CHECK, sourceOf, useEditor, type EditorDocument } from './editor-store.ts';
+import { findRuleFunction } from './find-functions.ts';
+import { isLevelPassed, LADDER_ID } from './level-progress.ts';
+import { runCheck } from './run-check.ts';
+
+const FREE_DRAFT_KEY = 'free';
+/** The address of every document that is not a level of the ladder. It reopens the tab's last document. */
+const DRAFT_ADDRESS = 'draft';
+
+async function openDocument(document: EditorDocument): Promise<void> {
+  const level = findLevel(document.levelId ?? '');
+  checkJob.cancel();
+  leaveLesson();
+  useShownRule.setState({ isShown: false });
+  useUiState.setState({ view: 'guided', drawer: null, phoneTab: 'lesson' });
+  useEditor.setState({ ...NO_CHECK, lastDocument: document, cursorRequest: { target: level?.functionName ?? 1, takesFocus: false } });
+  useEditorPlace.setState({ isOpen: true });
+  await Promise.all([pausePlayback(), document.levelIds.length > 0 && runCheck({ opensLevel: true })]);
+  // An earlier change of the address would be recorded in the previous run's history entry.
+  if (useEditorPlace.getState().isOpen && currentDocument() === document)
+    useEditorPlace.setState({ address: (document.kind === 'ladder' && document.levelId) || DRAFT_ADDRESS });
+}
+
+/** Null opens the ending. The ladder's starting code has the earlier levels repaired, so that a link can open any level. */
+export function openLevel(document: EditorDocument, levelId: string | null): Promise<void> {
+  const { kind, levelIds } = document;
+  const brokenLevels = kind === 'ladder' && levelId !== null ? levelIds.slice(levelIds.indexOf(levelId)) : levelIds;
+  return openDocument({ ...document, levelId, initialSource: startingSource(brokenLevels) });
+}
+
+export const findUnfinishedLevel = ({ draftKey, levelIds }: EditorDocument): string | null =>
+  levelIds.find((id) => !isLevelPassed(useUiState.getState().lessons, draftKey, id)) ?? null;
+
+const LADDER: EditorDocument = {
+  kind: 'ladder',
+  title: 'Build Paxos',
+  draftKey: LADDER_ID,
+  initialSource: '',
+  levelIds: LEVELS.map(({ id }) => id),
+  levelId: null,
+  oneValue: false,
+  origin: null,
+};
+
+export const openLadder = (levelId?: string): Promise<void> => openLevel(LADDER, levelId ?? findUnfinishedLevel(LADDER));
+
+interface AssignedLevels extends Pick<EditorDocument, 'draftKey' | 'title'> {
+  readonly levelIds: readonly string[];
+}
+
+/** Closing the editor returns to the open run, which holds the assignment. */
+export async function openAssignmentEditor({ draftKey, title, levelIds }: AssignedLevels): Promise<void> {
+  const ordered = LADDER.levelIds.filter((id) => levelIds.includes(id));
+  const document: EditorDocument = { ...LADDER, kind: 'assignment', draftKey, title, levelIds: ordered, origin: await captureOrigin() };
+  await openLevel(document, findUnfinishedLevel(document) ?? ordered.at(-1) ?? null);
+}
+
+async function captureOrigin(): Promise<EditorDocument['origin']> {
+  const { run } = useRunState.getState();
+  if (run === null) return null;
+  return { id: run.id, title: run.title, trace: run.storage.kind === 'indexeddb' ? null : (await engine.request('save')).text };
+}
+
+async function openWithoutLevels(fields: Pick<EditorDocument, 'kind' | 'title' | 'draftKey' | 'initialSource'>): Promise<void> {
+  await openDocument({ ...fields, levelIds: [], levelId: null, oneValue: isOneValueRun(), origin: await captureOrigin() });
+}
+
+/** The source identifies the draft, so opening the same code again offers the user's edits as another version. */
+function openImportedCode(title: string, source: string): Promise<void> {
+  const initialSource = source.replace(/\r\n?/g, '\n');
+  const draftKey = `imported-${jsonChecksum(initialSource)}`;
+  if (readDraft(draftKey) !== null) replaceDraft(draftKey, initialSource, initialSource);
+  return openWithoutLevels({ kind: 'imported', title, draftKey, initialSource });
+}
+
+export async function openCodeFile(name: string, source: string): Promise<OpenRunResult> {
+  if (source.length > MAX_SOURCE_LENGTH) {
+    const error = `${verbatim(name)} is longer than the limit of ${formatInteger(MAX_SOURCE_LENGTH)} characters for code.`;
+    showImportError(error);
+    return { ok: false, error };
+  }
+  await openImportedCode(name, source);
+  return { ok: true };
+}
+
+/** Opens the code of the open run, or else the free draft. A missing function `name` is added with the built-in rule. */
+export async function editRules(name?: RuleFunctionName): Promise<void> {
+  if (!useEditorPlace.getState().isOpen) await openCodeOfRun(name ?? 'onAccept');
+  if (!useEditorPlace.getState().isOpen) return;
+  const document = currentDocument();
+  const source = sourceOf(document);
+  if (name !== undefined && document.levelIds.length === 0 && findRuleFunction(source, name) === undefined)
+    writeDraft(document.draftKey, `${source.trimEnd()}\n\n${REFERENCE_FUNCTIONS[name]}\n`.trimStart());
+  useShownRule.setState({ isShown: false });
+  selectPhoneLessonTab();
+  focusCode(name ?? findLevel(document.levelId ?? '')?.functionName ?? 1);
+}
+
+function openCodeOfRun(name: RuleFunctionName): Promise<void> {
+  const { frame, run } = useRunState.getState();
+  const { lastDocument, ownRun } = useEditor.getState();
+  const source = frame?.config.rules?.source;
+  if (lastDocument !== null && source !== undefined && run?.id === ownRun) return openDocument(lastDocument);
+  if (source === readDraft(LADDER_ID)) return openLadder();
+  if (source !== undefined && source !== readDraft(FREE_DRAFT_KEY)) return openImportedCode('The code of this run', source);
+  return openWithoutLevels({ kind: 'free', title: 'Your code', draftKey: FREE_DRAFT_KEY, initialSource: `${REFERENCE_FUNCTIONS[name]}\n` });
+}
+
+/** Handles `#build=LEVEL`. */
+export async function openEditorLink(address: string): Promise<boolean> {
+  if (address === useEditorPlace.getState().address) return true;
+  const { lastDocument } = useEditor.getState();
+  if (address === DRAFT_ADDRESS) await (lastDocument === null ? editRules() : openDocument(lastDocument));
+  else {
+    const level = findLevel(address);
+    await openLadder(level?.id);
+    if (address !== '' && level === undefined)
+      showNotice({ id: 'address', title: `Build Paxos has no level “${verbatim(address)}”`, text: 'It continues where you left off.' });
+  }
+  return true;
+}
+
+/** Closes the editor, and returns to the run from which it was opened. */
+export async function leaveEditor(): Promise<void> {
+  const { origin, kind } = currentDocument();
+  const { positions } = useEditor.getState();
+  closeEditor();
+  // A cluster that runs the user's code stays open.
+  if (origin === null || origin.id === useRunState.getState().run?.id || (kind !== 'assignment' && positions === null)) return;
+  const { id, title, trace } = origin;
+  await replaceOwnRun(() => (trace === null ? openStoredRun(id, title) : openTraceFile({ name: title, text: trace })));
+}

@@ -1,0 +1,44 @@
+// Checks the draft in a job, and shows the result's run on the board.
+import { runJob } from '../../../runtime/jobs/run-job.ts';
+import { isPhoneLayout } from '../../../ui/kit/layout-mode.ts';
+import { isMotionReduced } from '../../../ui/kit/reduced-motion.ts';
+import { playUntil } from '../../../ui/state/playback.ts';
+import { findLevel } from '../model/ladder/levels.ts';
+import { saveDraftNow } from './drafts.ts';
+import { goToPosition, openCheckedRun } from './editor-runs.ts';
+import { checkJob, currentDocument, sourceOf, useEditor } from './editor-store.ts';
+import { markLevelPassed } from './level-progress.ts';
+
+/** Canceling a check does not stop the opening of its run, so the next check waits for it. */
+let opening: Promise<unknown> = Promise.resolve();
+
+/** With `opensLevel`, the run waits at its start. */
+export function runCheck({ opensLevel = false } = {}): Promise<void> {
+  const document = currentDocument();
+  const { draftKey, levelId, oneValue } = document;
+  saveDraftNow();
+  useEditor.setState({ isChecking: true, jobError: null, isIntroducing: opensLevel });
+  return checkJob.run(
+    async ({ signal }) => {
+      const check = await runJob('checkDraft', { source: sourceOf(document), levelId, oneValue }, { signal });
+      await Promise.allSettled([opening]);
+      signal.throwIfAborted();
+      const title = levelId === null ? 'A run with your code' : `Build Paxos: ${findLevel(levelId)!.title}`;
+      const opened = check.run && openCheckedRun(title, check.run);
+      opening = opened ?? opening;
+      const positions = await opened;
+      signal.throwIfAborted();
+      const [problem] = check.problems;
+      if (levelId !== null && problem === undefined) markLevelPassed(draftKey, levelId);
+      const isIntroducing = opensLevel && problem?.kind === 'finding' && check.levelOutcome?.kind !== 'success' && positions !== null;
+      useEditor.setState({ check, positions, isChecking: false, isIntroducing });
+      if (problem?.kind === 'failure' && problem.failure.line !== null && check.source === sourceOf(document))
+        useEditor.setState({ cursorRequest: { target: problem.failure.line, takesFocus: false } });
+      if (opensLevel || positions === null) return;
+      if (problem === undefined && !isMotionReduced() && !isPhoneLayout()) await playUntil(positions.end);
+      else if (problem === undefined) await goToPosition(positions, positions.end);
+      else if (levelId !== null && positions.wrongCall !== undefined) await goToPosition(positions, positions.wrongCall);
+    },
+    (jobError) => useEditor.setState({ jobError, isChecking: false }),
+  );
+}

@@ -1,0 +1,100 @@
+// The CodeMirror editor, with the help for the function at its cursor.
+import { useEffect, useEffectEvent, useId, useRef, useState } from 'react';
+import { isolateHistory } from '@codemirror/commands';
+import { EditorSelection, Transaction, type ChangeSpec } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import type { RuleFunctionName } from '../../../consensus/rule-code.ts';
+import type { CursorRequest } from '../state/editor-store.ts';
+import { findRuleFunction, findRuleFunctionAt } from '../state/find-functions.ts';
+import { FUNCTION_HELP, GENERAL_HELP, signatureOf } from './api-help.ts';
+import { CodeText } from './CodeText.tsx';
+import { EDITOR_EXTENSIONS, setLineMarks, type LineMark } from './editor-extensions.ts';
+import './code-editor.css';
+
+interface CodeEditorProps {
+  readonly source: string;
+  readonly marks: readonly LineMark[];
+  /** Each new object moves the cursor. */
+  readonly cursorRequest: CursorRequest | null;
+  readonly onChange: (source: string) => void;
+}
+
+export function CodeEditor({ source, marks, cursorRequest, onChange }: CodeEditorProps) {
+  const parent = useRef<HTMLDivElement>(null);
+  const editor = useRef<EditorView>(null);
+  const helpId = useId();
+  const [functionName, setFunctionName] = useState<RuleFunctionName | undefined>();
+  const [initialSource] = useState(source);
+  const reportChange = useEffectEvent(onChange);
+
+  useEffect(() => {
+    const listener = EditorView.updateListener.of(({ state, docChanged, selectionSet, transactions }) => {
+      if (!docChanged && !selectionSet) return;
+      const text = state.doc.toString();
+      setFunctionName(findRuleFunctionAt(text, state.selection.main.head)?.name);
+      if (docChanged && !transactions.some((each) => each.annotation(Transaction.remote))) reportChange(text);
+    });
+    const label = EditorView.contentAttributes.of({ 'aria-label': 'Your code', 'aria-describedby': helpId, tabindex: '0' });
+    const view = new EditorView({ parent: parent.current!, doc: initialSource, extensions: [EDITOR_EXTENSIONS, listener, label] });
+    editor.current = view;
+    return () => view.destroy();
+  }, [helpId, initialSource]);
+
+  useEffect(() => {
+    const view = editor.current!;
+    const shown = view.state.doc.toString();
+    if (shown !== source)
+      view.dispatch({ changes: findChange(shown, source), annotations: [Transaction.remote.of(true), isolateHistory.of('full')] });
+  }, [source]);
+
+  useEffect(() => showMarks(editor.current!, marks), [marks]);
+
+  useEffect(() => {
+    if (cursorRequest !== null) moveCursor(editor.current!, cursorRequest);
+  }, [cursorRequest]);
+
+  return (
+    <>
+      <div ref={parent} className="code-editor" />
+      <p id={helpId} className="code-help">
+        <CodeText
+          text={functionName === undefined ? GENERAL_HELP : `\`${signatureOf(functionName)}\` ${FUNCTION_HELP[functionName].description}`}
+        />
+      </p>
+    </>
+  );
+}
+
+/** Leaves the common start and end alone, so that the cursor keeps its place. */
+function findChange(before: string, after: string): ChangeSpec {
+  const shorter = Math.min(before.length, after.length);
+  let start = 0;
+  while (start < shorter && before[start] === after[start]) start++;
+  let end = 0;
+  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
+  return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
+}
+
+const endOfLine = ({ state: { doc } }: EditorView, line: number): number => doc.line(Math.max(1, Math.min(line, doc.lines))).to;
+
+/** The editor follows the executed lines, unless the user is working in it. */
+function showMarks(view: EditorView, marks: readonly LineMark[]): void {
+  view.dispatch({ effects: setLineMarks.of(marks) });
+  const mark = marks.find(({ kind }) => kind === 'wrong') ?? marks.find(({ kind }) => kind === 'executed');
+  if (mark === undefined || view.hasFocus) return;
+  const position = endOfLine(view, mark.line);
+  const { from = position, to = position } = findRuleFunctionAt(view.state.doc.toString(), position) ?? {};
+  view.dispatch({ selection: { anchor: position }, effects: EditorView.scrollIntoView(EditorSelection.range(to, from)) });
+}
+
+function moveCursor(view: EditorView, { target, takesFocus }: CursorRequest): void {
+  const { doc } = view.state;
+  const isLine = typeof target === 'number';
+  const anchor = isLine ? endOfLine(view, target) : doc.lineAt(findRuleFunction(doc.toString(), target)?.from ?? doc.length).to;
+  let top = doc.lineAt(anchor);
+  // The comment above a function stays in view.
+  while (top.number > 1 && doc.line(top.number - 1).text.startsWith('//')) top = doc.line(top.number - 1);
+  const effects = EditorView.scrollIntoView(top.from, { y: isLine ? 'center' : 'start' });
+  view.dispatch({ selection: { anchor }, effects });
+  if (takesFocus) view.focus();
+}

@@ -1,0 +1,83 @@
+// The text above the editor: a level's hardship, task and hints, the ladder's ending, or what to do with code that has no levels.
+import { useEffect, useRef, useState } from 'react';
+import { Lightbulb } from 'lucide-react';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { Level } from '../model/ladder/level.ts';
+import { findLevel } from '../model/ladder/levels.ts';
+import { useEditor, type EditorDocument } from '../state/editor-store.ts';
+import { LADDER_ID } from '../state/level-progress.ts';
+import { CodeText } from './CodeText.tsx';
+
+export function TaskDescription({ document: { kind, levelId, levelIds } }: { readonly document: EditorDocument }) {
+  const hasProblems = useEditor((s) => s.check !== null && s.check.problems.length > 0);
+  if (levelId !== null) return <LevelTask level={findLevel(levelId)!} isFirst={levelId === levelIds[0]} />;
+  if (kind === 'ladder')
+    return (
+      <div className="rule-editor-task">
+        <FocusedHeading text={hasProblems ? 'The final check' : 'You have built Multi-Paxos'} />
+        <p>
+          You passed all {levelIds.length} levels.{' '}
+          {hasProblems
+            ? 'Check now tests all functions, and has found a problem.'
+            : 'Now run your code in a cluster, and try to break it with crashes and partitions.'}
+        </p>
+        <FeatureSlot slot="PathItemEnd" kind="Lesson" name={LADDER_ID} />
+      </div>
+    );
+  return (
+    <p className="rule-editor-task">
+      {kind === 'imported' ? 'You are editing a copy, and your other drafts are unchanged.' : 'These functions replace the built-in rules.'}{' '}
+      Change a line, and press Check to see what can go wrong.
+    </p>
+  );
+}
+
+/** Takes the focus when it appears, because the button that opened the level is gone. */
+function FocusedHeading({ text }: { readonly text: string }) {
+  const ref = useRef<HTMLHeadingElement>(null);
+  useEffect(() => ref.current!.focus(), []);
+  return (
+    <h3 ref={ref} tabIndex={-1}>
+      {text}
+    </h3>
+  );
+}
+
+function LevelTask({ level: { title, hardship, task, hints }, isFirst }: { readonly level: Level; readonly isFirst: boolean }) {
+  const [hint, setHint] = useState<number | null>(null);
+  const isIntroducing = useEditor((s) => s.isIntroducing);
+  const isPassed = useEditor((s) => s.check?.problems.length === 0);
+  const endEvent = useEditor((s) => s.positions?.end.event);
+  const isAtEnd = useRunState(({ frame }) => frame !== null && endEvent !== undefined && frame.event >= endEvent);
+  useEffect(() => {
+    if (isAtEnd) useEditor.setState({ isIntroducing: false });
+  }, [isAtEnd]);
+  const nextHint = hint === null ? 0 : hint + 1 < hints.length ? hint + 1 : null;
+  return (
+    <div className="rule-editor-task">
+      <div className="rule-editor-task-title">
+        <FocusedHeading text={title} />
+        {!isPassed && !isIntroducing && (
+          <Button size="sm" variant="quiet" icon={Lightbulb} onClick={() => setHint(nextHint)}>
+            {hint === null ? 'Hint' : nextHint === null ? 'Hide the hint' : 'Next hint'}
+          </Button>
+        )}
+      </div>
+      {isIntroducing && isFirst && <p>Every node runs the code below. It works until something goes wrong.</p>}
+      <Status as="div" skipInitial>
+        <CodeText text={isIntroducing || isPassed ? hardship : task} />
+      </Status>
+      {hint !== null && !isPassed && (
+        <Status className="rule-editor-hint">
+          <b>
+            Hint {hint + 1} of {hints.length}.
+          </b>{' '}
+          <CodeText text={hints[hint]!} />
+        </Status>
+      )}
+    </div>
+  );
+}
