@@ -81,11 +81,12 @@ export const LOCKDOWN_SCRIPT = `'use strict';
 undefined`;
 
 /**
- * Evaluates to a function of a wrapped source and the JSON of a `HarnessRequest`, which returns the JSON of a `RawOutcome`. Everything that
- * the code can reach is created for that call.
+ * Given a buffer for the current line, creates the harness: a function of a wrapped source and the JSON of a `HarnessRequest`, which returns
+ * the JSON of a `RawOutcome`. Every mutable object that the code can reach is created for that call.
  */
 export const HARNESS_SCRIPT = `'use strict';
-(reportLine) => {
+(lineBuffer) => {
+  const lineCell = new Uint32Array(lineBuffer);
   const copy = (value, depth) => {
     if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return value;
     if (typeof value === 'string') return value.slice(0, 1000);
@@ -107,7 +108,7 @@ export const HARNESS_SCRIPT = `'use strict';
     }
   };
 
-  const run = (program, { name, args, hasNode, reportsLines }) => {
+  const run = (program, { name, args, hasNode }) => {
     const node = hasNode ? args[0] : {};
     const lines = new Set();
     const assignmentLines = { __proto__: null };
@@ -118,7 +119,7 @@ export const HARNESS_SCRIPT = `'use strict';
     const count = (next) => {
       if (++statements > ${MAX_STATEMENTS}) throw null;
       lines.add((line = next));
-      if (reportsLines) reportLine(line);
+      lineCell[0] = line;
     };
     const state = () => JSON.stringify(copy([node.promised, node.vote?.ballot, node.vote?.value], 1));
     const reply = (kind) => (votes) => {

@@ -7,3 +7,5 @@ export const MAX_STATEMENTS = 10_000;
 export const MAX_NESTING = 200;
 export const STACK_BYTES = 64 * 1024;
 export const MEMORY_BYTES = 32 * 1024 * 1024;
+/** The interpreter's work in one call, in the units of meter-wasm.ts. It also limits built-in functions and regular expressions. */
+export const MAX_FUEL = 30_000_000;
