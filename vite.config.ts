@@ -25,6 +25,8 @@ const TESTS = {
 /** The modules of the entry script, which becomes part of the HTML. No other chunk can import them. */
 const ENTRY_ONLY = /[\\/](index\.html|app[\\/]main\.ts|react-dom[\\/]client\.js|react-dom-client\.\w+\.js|scheduler[\\/].+)$/;
 
+const SANDBOX_LIBRARY = { name: 'sandbox-library', test: /[\\/]node_modules[\\/](@jitl|acorn)[\\/]/ };
+
 const { main, workers } = licenseNoticePlugins();
 
 export default defineConfig({
@@ -48,6 +50,7 @@ export default defineConfig({
             // Other exports also use fflate, and must not load the PDF library with it.
             { name: 'compression', test: /(?<!fontkit)[\\/]node_modules[\\/]fflate[\\/]/ },
             { name: 'pdf-library', test: /[\\/]node_modules[\\/](pdfkit|fontkit|bidi-js)[\\/]/ },
+            SANDBOX_LIBRARY,
           ],
         },
       },
@@ -74,6 +77,8 @@ export default defineConfig({
             { name: 'shared', tags: ['$initial'], test: (id) => !ENTRY_ONLY.test(id) },
             { name: 'page', test: /[\\/]src[\\/]app[\\/]start-page\.ts$/ },
             { name: 'popups', test: /[\\/](Menu|Tooltip)Popup\.tsx$/ },
+            SANDBOX_LIBRARY,
+            { name: 'editor-library', test: /[\\/]node_modules[\\/]@(codemirror|lezer)[\\/]/ },
           ],
         },
       },

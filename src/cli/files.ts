@@ -11,6 +11,7 @@ import { chooseEngine, type ChooseEngineOptions, type EngineChoice } from '../ru
 import { detectTraceEngine, isTraceText } from '../runtime/engines/trace-engine.ts';
 import { looksLikeJsonObject } from '../core/scenario/engine-line.ts';
 import { recordInput, type FormatTest } from './input-protection.ts';
+import { loadSandboxIfNeeded } from '../runtime/sandbox/load-sandbox.ts';
 
 const CHUNK_BYTES = 1 << 20;
 
@@ -143,6 +144,7 @@ export async function engineForScenario({ name, text }: TraceOperationInput, opt
 
 /** The result can be passed to `loadTraceOperations` and to the functions that it returns. */
 export async function withEngineVersion(source: TraceOperationInput): Promise<TraceOperationInput & { readonly engine: number }> {
+  await loadSandboxIfNeeded(source.text);
   if (isTraceText(source.text)) return { ...source, engine: detectTraceEngine(source.text) };
   const { engine, runs } = await engineForScenario(source);
   return { ...source, text: runs[0]!.text, engine };

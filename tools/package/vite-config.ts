@@ -29,7 +29,12 @@ export default defineConfig({
   publicDir: false,
   plugins: [declarationsPlugin(), licenseNoticePlugins().main],
   // On Node, this dependency of PDFKit reads a data file from its own folder. Its browser variant embeds the data.
-  resolve: { alias: { '#binary-trie': `${ROOT}node_modules/unicode-properties/binaryTrie.browser.js` } },
+  resolve: {
+    alias: {
+      '#binary-trie': `${ROOT}node_modules/unicode-properties/binaryTrie.browser.js`,
+      '#quickjs-binary': `${ROOT}src/runtime/sandbox/binary-inline.ts`,
+    },
+  },
   ssr: { noExternal: true, target: 'node' },
   build: {
     ssr: true,

@@ -81,7 +81,12 @@ const buildOnce = (): ReturnType<typeof build> =>
     logLevel: 'warn',
     publicDir: false,
     plugins: [react()],
-    resolve: { alias: [{ find: /\/browser-pdf\.ts$/, replacement: '/browser-pdf-unavailable.ts' }] },
+    resolve: {
+      alias: [
+        { find: /\/browser-pdf\.ts$/, replacement: '/browser-pdf-unavailable.ts' },
+        { find: /\/start-sandbox\.ts$/, replacement: '/sandbox-unavailable.ts' },
+      ],
+    },
     build: {
       target: BROWSER_TARGETS,
       write: false,

@@ -19,6 +19,7 @@ import type { RunCursor } from './engine.ts';
 import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
 import { findScenarioWarnings } from '../../core/scenario/warnings.ts';
 import { loadAlgorithmsOf } from './load-released.ts';
+import { loadSandboxIfNeeded } from '../sandbox/load-sandbox.ts';
 
 export interface EngineChoice {
   readonly engine: number;
@@ -76,10 +77,13 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
 
   const switches = parsed.flatMap(({ scenario }) => scenario.config.switches);
   const engine = named ?? newestEngineWith(switches);
-  await loadAlgorithmsOf(engine);
+  const configs = parsed.map(({ scenario }) => scenario.config);
+  await Promise.all([loadAlgorithmsOf(engine), loadSandboxIfNeeded(configs)]);
+  // Earlier engines cannot run rule code.
+  const mayFallBack = named === undefined && configs.every(({ rules }) => rules === undefined);
   const first = runOnBuiltInEngine(engine, parsed, options);
   const fallback =
-    first.error !== null && first.violation === null && named === undefined ? await fallBack(engine, parsed, options, first.error) : null;
+    first.error !== null && first.violation === null && mayFallBack ? await fallBack(engine, parsed, options, first.error) : null;
   if (fallback?.ok === true) return fallback;
   reportOutput(first, options);
   if (first.error === null) return ok({ engine, notice: named === undefined ? describeRetiredSwitch(switches) : null, runs: first.runs });

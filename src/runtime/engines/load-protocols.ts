@@ -3,6 +3,7 @@ import type { RunHeader } from '../../core/sim/types.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { loadAlgorithmsOf } from './load-released.ts';
 import { DEFAULT_PROTOCOL } from '../../core/sim/protocol-registry.ts';
+import { loadSandboxIfNeeded } from '../sandbox/load-sandbox.ts';
 
 export function throwLoadError(cause: unknown): never {
   throw new UserFacingError('A part of the simulator could not be loaded. Check the network connection, and reload the page.', { cause });
@@ -13,8 +14,8 @@ export async function loadProtocols(): Promise<void> {
   await import('../../protocols/register/current-engine.ts').catch(throwLoadError);
 }
 
-/** Prepares the engine worker for a run. Loads nothing for a Multi-Paxos run of the current engine that starts with empty disks. */
+/** Prepares the engine worker for a run. Loads nothing for a Multi-Paxos run of the current engine with empty disks and no rule code. */
 export async function loadCodeForRun({ config, disks }: RunHeader): Promise<void> {
   const needsProtocols = config.protocol !== DEFAULT_PROTOCOL || config.oneValue || disks !== undefined;
-  await Promise.all([loadAlgorithmsOf(config.engine), needsProtocols && loadProtocols()]);
+  await Promise.all([loadAlgorithmsOf(config.engine), loadSandboxIfNeeded(config), needsProtocols && loadProtocols()]);
 }

@@ -11,7 +11,6 @@ import { readScenario } from '../../core/scenario/scenario-json.ts';
 import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 import { isIntroTitle } from '../../core/steps/story/chapters.ts';
 import { loadCodeForRun, loadProtocols } from '../engines/load-protocols.ts';
-import { loadAlgorithmsOf } from '../engines/load-released.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../storage/open-store.ts';
 import { durableDiskRows } from './disk-mirror.ts';
@@ -34,7 +33,7 @@ export interface TimelineToOpen extends TimelineWithObserver {
 
 /** Executes a scenario, and shows its end, or its start if it is an opening story. Throws an error naming the invalid line. */
 export async function timelineFromScenario(context: HandlerContext, title: string, text: string): Promise<TimelineToOpen> {
-  await loadAlgorithmsOf(unwrapOrReject(readScenario(text)).config.engine);
+  await loadCodeForRun({ config: unwrapOrReject(readScenario(text)).config });
   const s = unwrapOrReject(loadAndSetUpScenario(text));
   const runTitle = title || s.title || 'A scenario';
   const about = makeRunAnnotations(runTitle, printNotation(s.notation));
@@ -56,7 +55,7 @@ export async function timelineFromTrace(
   const [{ readTrace }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
   const file = readTrace(text);
   if (!file.ok) return file;
-  await loadAlgorithmsOf(file.value.run.header.config.engine);
+  await loadCodeForRun(file.value.run.header);
   const replayed = await replayTraceFile(context, file.value);
   context.sender.opened();
   return replayed.ok

@@ -1,5 +1,6 @@
 // Finds the rule functions that a source declares, and the declarations that will not do what their author expects.
 import type { AnyNode } from 'acorn';
+import { nearestWord } from '../../base/nearest-word.ts';
 import { RULE_FUNCTION_NAMES, type RuleFunctionName, type RuleWarning } from '../../consensus/rule-code.ts';
 import { PROVIDED_NAMES } from './harness.ts';
 import { childrenOf, createSyntaxError, type ParsedSource } from './parse-source.ts';
@@ -43,11 +44,40 @@ export function findDeclarations(source: ParsedSource): Declarations {
       warnings.push({ line, message: `${name} is created again for each call, so it cannot remember anything between calls.` });
     }
   }
+  const log = source.nodes.find((node) => node.type === 'Identifier' && node.name === 'console');
+  if (log)
+    warnings.push({
+      line: source.lineAt(log.start),
+      message: 'The console shows nothing in rule code. Check shows the arguments and the result of a wrong call.',
+    });
+  for (const node of source.nodes) {
+    const name = definedFunctionName(node);
+    if (name === null || !isRuleName(name) || rules.has(name)) continue;
+    const message = `Synod cannot call ${name} here. Declare it as “function ${name}(…)”, outside all other functions, classes and objects.`;
+    throw createSyntaxError(message, source.lineAt(node.start));
+  }
   return { rules, warnings: warnings.sort((a, b) => a.line - b.line) };
 }
 
+/** The name under which a declaration, method or assignment defines a function. */
+function definedFunctionName(node: AnyNode): string | null {
+  const nameOf = (target: AnyNode | null | undefined): string | null => {
+    if (target?.type === 'MemberExpression') return nameOf(target.property);
+    return target?.type === 'Identifier' ? target.name : null;
+  };
+  if (node.type === 'FunctionDeclaration' || (node.type === 'VariableDeclarator' && isFunction(node.init))) return nameOf(node.id);
+  if ('key' in node && isFunction(node.value)) return nameOf(node.key);
+  if (node.type === 'ExportSpecifier') return nameOf(node.exported);
+  return node.type === 'AssignmentExpression' && isFunction(node.right) ? nameOf(node.left) : null;
+}
+
 function describeUnused(name: string): string {
-  return `${name} is never called, because it is not the name of a rule.`;
+  const nearest = nearestWord(
+    name,
+    RULE_FUNCTION_NAMES.map((rule) => rule.toLowerCase()),
+  );
+  const meant = RULE_FUNCTION_NAMES.find((rule) => rule.toLowerCase() === nearest);
+  return `${name} is never called, because it is not the name of a rule.${meant ? ` Did you mean ${meant}?` : ''}`;
 }
 
 function bindingsOf(source: ParsedSource, node: AnyNode): Binding[] {

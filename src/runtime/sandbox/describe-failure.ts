@@ -1,4 +1,5 @@
 // Explains why rule code stopped.
+import { formatInteger } from '../../base/index.ts';
 import type { RuleFailure } from '../../consensus/rule-code.ts';
 import { SOURCE_FILE_NAME, type RawCompletion, type RawException, type RawOutcome } from './harness.ts';
 import { MAX_STATEMENTS } from './limits.ts';
@@ -6,7 +7,7 @@ import { MAX_STATEMENTS } from './limits.ts';
 type Cause = Omit<RuleFailure, 'input'>;
 
 const LIMIT_MESSAGES = {
-  statements: `The code ran more than ${MAX_STATEMENTS} statements in one call. Look for a loop that never ends.`,
+  statements: `The code ran more than ${formatInteger(MAX_STATEMENTS)} statements in one call. Look for a loop that never ends.`,
   stack: 'The code has too many nested calls. Look for a function that keeps calling itself.',
   memory: 'The code ran out of memory. Look for an array or a string that is very large or keeps growing.',
   work: 'The code did too much work in one call. Look for a very large array or string, or a slow regular expression.',
@@ -48,5 +49,7 @@ function explainException({ name, message }: RawException): string {
   if (message.endsWith('not a function')) return 'The code calls something that is not a function. Check the name before the parentheses.';
   if (message.endsWith('is read-only')) return `${message}. A const or a built-in object cannot be changed; declare a variable with let.`;
   if (message.endsWith('not extensible')) return 'The code cannot add fields to built-in or frozen objects.';
+  if (message.endsWith('not iterable')) return 'The code loops over or spreads something that is not an array or a Set.';
+  if (message.endsWith('is not initialized')) return `${message}. Move its declaration before its first use.`;
   return `${name}: ${message}${/[.!?]$/.test(message) ? '' : '.'}`;
 }

@@ -1,5 +1,6 @@
 // Parses rule code, and refuses the syntax that the sandbox does not support.
 import { parse, type AnyNode, type Program } from 'acorn';
+import { formatInteger } from '../../base/index.ts';
 import { RuleCodeError } from '../../consensus/rule-code.ts';
 import { MAX_NESTING, MAX_SOURCE_LENGTH } from './limits.ts';
 
@@ -29,7 +30,7 @@ export const childrenOf = (node: AnyNode): AnyNode[] =>
 
 export function parseSource(source: string): ParsedSource {
   if (source.length > MAX_SOURCE_LENGTH) {
-    const message = `The code has ${source.length} characters. The limit is ${MAX_SOURCE_LENGTH}.`;
+    const message = `The code has ${formatInteger(source.length)} characters. The limit is ${formatInteger(MAX_SOURCE_LENGTH)}.`;
     throw new RuleCodeError({ kind: 'limit', message, line: null, input: null });
   }
   const text = source

@@ -11,6 +11,7 @@ import { describeEngineFaults } from '../../core/trace/describe-engine-faults.ts
 import { formatViolationCause } from './describe-run.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { isFrozenEngine } from '../../core/sim/engines.ts';
+import { loadSandboxIfNeeded } from '../sandbox/load-sandbox.ts';
 
 /**
  * Exports a legacy run to another tool's format. The legacy engine supplies the events and the current code formats them, so format fixes
@@ -61,6 +62,7 @@ export async function loadTraceOperations({
   text,
   engine = detectTraceEngine(text),
 }: Pick<TraceOperationInput, 'text'> & { readonly engine?: number }): Promise<TraceOperations> {
+  await loadSandboxIfNeeded(text);
   const version = resolveEngineVersion(engine);
   if (!isFrozenEngine(version)) return currentTraceOperations;
   const { traces: legacy } = await loadEngine(version);

@@ -16,6 +16,7 @@ import { findUserLesson, useUserLessons } from '../../lessons/state/user-lessons
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
 import { generateLessonFrames } from '../model/worksheet.ts';
+import { loadSandboxIfNeeded } from '../../../runtime/sandbox/load-sandbox.ts';
 
 export const ALL_LESSONS = 'all';
 
@@ -149,7 +150,7 @@ async function prepareLesson(lesson: Lesson): Promise<Lesson> {
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.message}`);
   const { engine } = await selectLessonEngine(lesson.id);
   if (isFrozenEngine(engine)) throw new Error(`The lesson needs engine ${engine}. Save it as a file, and use the handout command.`);
-  await loadAlgorithmsOf(engine);
+  await Promise.all([loadAlgorithmsOf(engine), loadSandboxIfNeeded(lesson)]);
   const prepared = { ...lesson, engine, id: findUserLesson(lesson.id)?.name ?? lesson.id };
   for (const stop of lastLessonStopPerRun(prepared))
     if (!loadAndSetUpScenario(scenarioUpToLessonStop(prepared, stop)).ok)

@@ -11,6 +11,7 @@ import { truncateRun } from '../../../core/trace/truncate-run.ts';
 import { readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { UserFacingError, unwrapOrReject, isUserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { verbatim } from '../../../base/index.ts';
+import { loadSandboxIfNeeded } from '../../../runtime/sandbox/load-sandbox.ts';
 
 export interface GradableAssignment extends GradingChallenge, HomeworkAssignment {
   readonly title: string;
@@ -26,6 +27,7 @@ export interface GradableAssignment extends GradingChallenge, HomeworkAssignment
 export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradableAssignment> {
   const assignment = readGradingAssignment(name, text, readOtherFile);
   const { scenario, world, engine } = assignment;
+  await loadSandboxIfNeeded(scenario);
   if (isTraceText(text) || world !== null) return assignment;
   const { from } = unwrapOrReject(parseChallenge(text, name));
   const start = isTraceText(scenario)

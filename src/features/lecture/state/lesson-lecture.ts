@@ -11,6 +11,7 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import { legacyLessonEventCounts, openLessonRun, parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useUserLessons } from '../../lessons/state/user-lessons.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
+import { loadSandboxIfNeeded } from '../../../runtime/sandbox/load-sandbox.ts';
 
 /** The lesson stop at which a presented lesson continues in a new simulation run. */
 export interface LessonResumePoint {
@@ -43,6 +44,7 @@ export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ re
   const opened = await openLessonRun(lesson, last);
   if (!opened.ok) return null;
   await requestOrShowError('Could not present the lesson', async () => {
+    await loadSandboxIfNeeded(lesson);
     const { bookmarks } = lessonToBookmarks(lesson, stop, await legacyLessonEventCounts(lesson));
     const supported = useRunState.getState().earlierEngine === 3 ? bookmarks.map(withQuestionInSpeakerNotes) : bookmarks;
     for (const bookmark of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });
