@@ -1,10 +1,11 @@
 // Lessons written for release 5eccacf keep their meaning, also after Prettier or another editor has saved them.
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { format } from 'prettier';
 import { describe, expect, it } from 'vitest';
 import { digestText, formatDigest } from '../src/base/digest.ts';
 import { renderInlineHtml, renderBlocksHtml } from '../src/features/handouts/model/markup.ts';
-import type { LessonQuestion } from '../src/features/lessons/model/lesson.ts';
+import { getCourseLesson } from '../src/features/lessons/model/course-testing.ts';
+import type { Lesson, LessonQuestion } from '../src/features/lessons/model/lesson.ts';
 import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
 import { cleanImportedText } from '../src/runtime/files/file-text.ts';
 
@@ -60,7 +61,7 @@ function meaningOf(text: string): unknown {
       renderBlocksHtml(s.prose),
       s.highlights.map((l) => [l.panel, l.nodes, l.slots, l.clients, renderInlineHtml(l.label)]),
       rendered(s.question),
-      s.task && [renderInlineHtml(s.task.ask), s.task.goal, renderInlineHtml(s.task.done)],
+      s.task && [renderInlineHtml(s.task.ask), s.task.goal, renderInlineHtml(s.task.done!)],
     ]),
   ];
 }
@@ -72,6 +73,17 @@ const read = (name: string): string =>
 it.each(Object.entries(RELEASED))('%s keeps its meaning with LF and CRLF', (name, digest) => {
   expect(digestOf(read(name))).toBe(digest);
   expect(digestOf(read(name).replaceAll('\n', '\r\n'))).toBe(digest);
+});
+
+// Stored progress and `#lesson=ID&step=N` refer to stops, options and review questions by position.
+it.each(globSync('released/*/lessons/*.md', { cwd: import.meta.dirname }))('the course keeps the ID and the positions of %s', (path) => {
+  const released = parseLesson(readFileSync(new URL(path, import.meta.url), 'utf8')).lesson!;
+  const verdictsOf = (question: LessonQuestion | null): unknown => question?.options.map(({ right }) => right);
+  const positionsOf = ({ stops, reviewQuestions = [] }: Lesson): unknown => [
+    stops.slice(0, released.stops.length).map(({ id, question }) => [id, verdictsOf(question)]),
+    reviewQuestions.slice(0, released.reviewQuestions?.length ?? 0).map(verdictsOf),
+  ];
+  expect(positionsOf(getCourseLesson(released.id))).toEqual(positionsOf(released));
 });
 
 const LONG = `${'word '.repeat(23)}slot`;

@@ -1,5 +1,6 @@
 // Screen reader support: roles, names, focus and announcements, by keyboard alone.
 import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
+import { turnOf } from '../src/features/lessons/model/lesson.ts';
 import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import { stepUntilVisible } from './lesson-steps.ts';
@@ -43,7 +44,9 @@ async function takeStop(page: Page, user: KeyboardPageDriver, lesson: Lesson, i:
     next === undefined
       ? page.getByRole('region', { name: 'End of the lesson' })
       : page.getByRole('heading', { name: inlineToPlainText(next.title), exact: true });
-  if (question?.answered !== 'as-it-happens') await page.keyboard.press('ArrowRight');
+  const turn = turnOf(lesson.stops[i]!);
+  if (turn !== null) await expect(liveRegionOf(page)).toContainText(inlineToPlainText(turn.ask));
+  if (question?.answered !== 'as-it-happens' || turn !== null) await page.keyboard.press('ArrowRight');
   await stepUntilVisible(destination);
   await expect(destination).toBeFocused();
   await expect(liveRegionOf(page)).toContainText(reply);

@@ -157,6 +157,7 @@ const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition
   sent: 'is sent',
   arrival: 'arrives',
   loss: 'is lost',
+  dropped: 'is dropped manually',
 });
 
 function describeOccurrence({ name, who: by, slot, pattern }: EventCondition, t: ProtocolUiStrings): string {

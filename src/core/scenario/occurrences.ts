@@ -71,6 +71,10 @@ export const EVENT_CONDITIONS = {
   sent: { args: 'pattern', matches: (m, r) => r.sent.some((f) => f.from !== f.to && matchesMessagePattern(m.pattern!, f)) },
   arrival: { args: 'pattern', matches: (m, r) => r.happening.kind === 'deliver' && matchesMessagePattern(m.pattern!, r.happening.flight) },
   loss: { args: 'pattern', matches: (m, r) => r.happening.kind === 'lose' && matchesMessagePattern(m.pattern!, r.happening.flight) },
+  dropped: {
+    args: 'pattern',
+    matches: (m, r) => r.worldNotes.some((n) => n.kind === 'dropped' && matchesMessagePattern(m.pattern!, n.flight)),
+  },
 } satisfies Record<string, EventConditionSpec>;
 
 export type EventConditionName = keyof typeof EVENT_CONDITIONS;

@@ -1,7 +1,7 @@
 // Screenshot states for each phase of the lesson player, and for the first stop of the first lesson in each course part.
 import { expect, type Locator } from '@playwright/test';
 import { COURSE_UNITS, LESSONS, inlineToPlainText, optionDisplayOrder } from '../../../src/features/lessons/model/index.ts';
-import { stepUntilVisible } from '../../../e2e/lesson-steps.ts';
+import { leaveAnsweredStop, stepUntilVisible } from '../../../e2e/lesson-steps.ts';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 /** A lesson that has both kinds of question and a task. */
@@ -11,6 +11,7 @@ async function beginLesson(t: PageDriver, id: string): Promise<Locator> {
   await t.open();
   const lesson = LESSONS.find((l) => l.id === id)!;
   const drawer = await t.drawer(1);
+  await drawer.locator('.path-more > summary').click();
   await drawer.getByRole('button', { name: `Start ${lesson.title}`, exact: true }).click();
   const player = t.page.locator('[data-part="lesson"]');
   await expect(player.getByRole('heading', { name: inlineToPlainText(lesson.stops[0]!.title) })).toBeVisible();
@@ -33,11 +34,7 @@ async function goToNextStop(player: Locator, stop: number, option?: number): Pro
       .locator('.answer')
       .nth(option ?? optionPosition(stop, true))
       .click();
-  if (question === null || question.answered === 'at-once')
-    await player
-      .page()
-      .getByRole('button', { name: /^(Next|Finish)$/ })
-      .click();
+  await leaveAnsweredStop(player.page(), SAMPLE_LESSON.stops[stop]!);
   const next = SAMPLE_LESSON.stops[stop + 1];
   const destination =
     next === undefined ? player.locator('.lesson-finish') : player.getByRole('heading', { name: inlineToPlainText(next.title) });
@@ -82,7 +79,7 @@ export const LESSON_SCREENSHOTS: ScreenshotSetups = {
     await expect(player.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
   },
   'lesson-task': async (t) => {
-    const stop = SAMPLE_LESSON.stops.findIndex((s) => s.task !== null);
+    const stop = SAMPLE_LESSON.stops.findLastIndex((s) => s.task !== null);
     const player = await goToStop(t, stop);
     await t.scrollToTop(player.locator('.lesson-task'));
   },

@@ -96,7 +96,7 @@ function contentOf(c: ScenarioCondition): string | null {
 
 // The model checker does not count events, and it never loses a message explicitly, tears a record, pauses a node or harms a disk.
 function isUnmodeled(c: ScenarioCondition): boolean {
-  if (c.kind === 'moment') return c.moment.name === 'loss' || c.moment.name === 'disk-full';
+  if (c.kind === 'moment') return c.moment.name === 'loss' || c.moment.name === 'dropped' || c.moment.name === 'disk-full';
   if (c.kind === 'status') return c.status === 'paused' || c.status === 'damaged';
   return c.kind === 'events' || c.kind === 'torn' || c.kind === 'disk-is-full';
 }

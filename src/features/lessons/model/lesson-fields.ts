@@ -22,6 +22,7 @@ const STOP_FIELDS = {
   goal: 'Goal',
   done: 'Done',
   board: 'Board',
+  'later steps': 'Later steps',
   hide: 'Hide',
   // `FIELD_PATTERN` tries the names in order, so the longer name comes first.
   'worksheet text': 'Worksheet text',
@@ -50,6 +51,7 @@ export interface ParsedLessonField {
 const FIELD_KEYWORDS: Readonly<Partial<Record<LessonField, readonly string[]>>> = {
   ballots: ['hidden'],
   'other steps': ['skipped'],
+  'later steps': ['optional'],
   worksheet: WORKSHEET_MODES,
 };
 

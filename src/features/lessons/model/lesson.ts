@@ -68,6 +68,8 @@ export interface LessonStop {
   /** Which of the event's steps the board draws, with the stop's title as its caption. By default, it draws the state and all messages. */
   readonly boardStep?: number;
   readonly task: LessonTask | null;
+  /** True if the student can finish the lesson here, because the later stops are optional. */
+  readonly endsRequiredPart?: boolean;
   /** Absent if the step has no worksheet field and no text between its question and the options. */
   readonly worksheet?: LessonWorksheetSettings;
 }
@@ -138,10 +140,24 @@ export interface LessonAnswerOption {
 /** An optional goal that the student reaches by acting on the cluster. */
 export interface LessonTask {
   readonly ask: string;
-  /** A condition on the cluster state, not on an event. The student's task is complete once the condition holds. */
+  /** The task is complete once this condition holds. Only a turn can have a condition on an event. */
   readonly goal: string;
-  readonly done: string;
+  /** Null for a turn: a task that follows the stop's question, and whose goal moves the lesson on to the next stop. */
+  readonly done: string | null;
 }
+
+export const turnOf = ({ task }: LessonStop): LessonTask | null => (task?.done === null ? task : null);
+
+/** Returns the first stop from `stop` on at which the student can finish the lesson. */
+export function findFinishingStop({ stops }: Lesson, stop = 0): number {
+  const end = stops.findIndex(({ endsRequiredPart }, i) => i >= stop && endsRequiredPart === true);
+  return end === -1 ? stops.length - 1 : end;
+}
+
+export const withoutOptionalStops = (lesson: Lesson): Lesson => ({
+  ...lesson,
+  stops: lesson.stops.slice(0, findFinishingStop(lesson) + 1),
+});
 
 /** Matches the one-word verdict that starts answer feedback, such as "Right.", optionally in bold or italics. */
 const VERDICT = /^([*_]{0,3})\p{L}+(?:[.!]\1|\1[.!]) */u;

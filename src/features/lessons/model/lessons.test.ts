@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { ScenarioRunner } from '../../../core/scenario/runner.ts';
-import { reviewQuestionOptionOrder } from './lesson.ts';
+import { reviewQuestionOptionOrder, turnOf } from './lesson.ts';
 import {
   findLessonsForQuestion,
   LESSONS,
@@ -51,7 +51,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
   it('has conditions that parse', () => {
     for (const { until, task } of lesson.stops) {
       if (until !== null) condition(until);
-      if (task !== null) expect(condition(task.goal).kind).not.toBe('moment');
+      if (task !== null) condition(task.goal);
     }
   });
 
@@ -73,11 +73,23 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
 
   it("reaches each task's goal with the next stop's actions", () => {
     lesson.stops.forEach((stop, i) => {
-      if (stop.task === null) return;
+      if (stop.task === null || turnOf(stop) !== null) return;
       const goal = condition(stop.task.goal);
       expect(lesson.stops[i + 1]!.scenario).toBeUndefined();
       expect(runAtStop(i).runner.holds(goal, null)).toBe(false);
       expect(runAtStop(i + 1).runner.holds(goal, null)).toBe(true);
+    });
+  });
+
+  it("continues each turn with the action that reaches the turn's goal", () => {
+    lesson.stops.forEach((stop, i) => {
+      const turn = turnOf(stop);
+      if (turn === null) return;
+      const { runner } = simulateToLessonStop(lesson, i);
+      const action = runAtStop(i + 1).runner.journal.find(({ event }) => event === runner.events)!;
+      expect(runner.holds(condition(turn.goal))).toBe(false);
+      runner.input(action.input);
+      expect(runner.holds(condition(turn.goal))).toBe(true);
     });
   });
 

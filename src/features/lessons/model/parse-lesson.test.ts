@@ -118,7 +118,7 @@ describe('parseLesson', () => {
       expect.stringMatching(/^30: The correct option has no explanation/),
     ]);
     expect(errorsAfterEdit('Look at log', 'Look at lag')).toEqual([expect.stringMatching(/^20: Found “lag”; expected one of: stage, log/)]);
-    expect(errorsAfterEdit('- Goal: crashed n1\n', '')).toEqual([expect.stringMatching(/^21: A task needs all three fields/)]);
+    expect(errorsAfterEdit('- Goal: crashed n1\n', '')).toEqual([expect.stringMatching(/^21: A task needs the fields/)]);
     expect(errorsAfterEdit('crashed n1', 'broken n1')).toEqual([expect.stringMatching(/^22: /)]);
     expect(errorsAfterEdit('10 ms a second', 'fast')).toEqual([expect.stringMatching(/^5: Found “fast”; expected a playback speed/)]);
     expect(errorsAfterEdit(/```\n\n### Recall/, '\n\n### Recall')).toEqual([expect.stringMatching(/^35: This block is not closed/)]);

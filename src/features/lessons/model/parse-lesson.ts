@@ -266,6 +266,15 @@ class LessonParser {
     const speed = this.numberField(part, 'speed');
     const boardStep = parseBoardField(part.fields.get('board')?.text ?? '');
     const hide = parseHideField((part.fields.get('hide') ?? this.head!.fields.get('hide'))?.text ?? '');
+    const ending = part.fields.get('later steps');
+    const task = this.task(part, notation);
+    if (ending !== undefined && part.questionDraft?.kind === 'predict')
+      this.reportError(
+        ending.line,
+        'The lesson cannot end at a prediction, because the next step reveals its answer. Use “### Question: …”.',
+      );
+    if (task?.done === null && (ending !== undefined || index === this.stops.length - 1))
+      this.reportError(part.fields.get('try')!.line, 'The lesson ends at this step, so its task needs “- Done: …”.');
     return {
       id: part.id,
       title: part.title,
@@ -280,7 +289,8 @@ class LessonParser {
       question: part.questionDraft === null ? null : this.question(part.questionDraft),
       ...(hide !== null && { hide }),
       ...(boardStep !== null && { boardStep }),
-      task: this.task(part, notation),
+      task,
+      ...(ending !== undefined && { endsRequiredPart: true }),
       ...this.worksheet(part),
     };
   }
@@ -320,17 +330,17 @@ class LessonParser {
   private task({ fields }: SectionDraft, notation: Notation): LessonStop['task'] {
     const [instruction, goal, done] = (['try', 'goal', 'done'] as const).map((f) => fields.get(f));
     if (instruction === undefined && goal === undefined && done === undefined) return null;
-    if (instruction === undefined || goal === undefined || done === undefined) {
+    if (instruction === undefined || goal === undefined) {
       const { line } = (instruction ?? goal ?? done)!;
-      this.reportError(line, 'A task needs all three fields: “- Try: …”, “- Goal: …” and “- Done: …”.');
+      this.reportError(line, 'A task needs the fields “- Try: …” and “- Goal: …”.');
       return null;
     }
     const stored = toDefaultCondition(goal.text, notation);
     const condition = stored.ok ? parseCondition(stored.value) : stored;
     if (!condition.ok) this.reportError(goal.line, condition.error);
-    else if (condition.value.kind === 'moment')
+    else if (condition.value.kind === 'moment' && done !== undefined)
       this.reportError(goal.line, `The goal ${quoted(goal.text)} is an event. Use a state, such as “leader n3”.`);
-    return stored.ok ? { ask: instruction.text, goal: stored.value, done: done.text } : null;
+    return stored.ok ? { ask: instruction.text, goal: stored.value, done: done?.text ?? null } : null;
   }
 }
 

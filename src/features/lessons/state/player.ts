@@ -8,7 +8,7 @@ import { openStoredRun, type OpenRunResult } from '../../../ui/state/open-run.ts
 import type { StepTarget } from '../../../ui/state/sequence-guide.ts';
 import { moveInSequence } from '../../../ui/state/step-playback.ts';
 import { FIRST_BRANCH_NAME } from '../../../core/history/run.ts';
-import type { Lesson } from '../model/lesson.ts';
+import { findFinishingStop, turnOf, type Lesson } from '../model/lesson.ts';
 import { LESSONS } from '../model/index.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
 import { selectPhoneLessonTab, selectPhoneTab, useUiState } from '../../../ui/state/ui-state.ts';
@@ -250,7 +250,9 @@ export async function playInLesson(lesson: Lesson): Promise<void> {
 async function leaveStop(lesson: Lesson): Promise<void> {
   const { stop, place } = useLesson.getState();
   const next = lesson.stops[stop + 1];
-  if (next === undefined) return saveProgress(lesson, { ...lessonProgressOf(lesson.id), done: true });
+  const progress = lessonProgressOf(lesson.id);
+  if (next === undefined || (stop === findFinishingStop(lesson, stop) && !progress.done))
+    return saveProgress(lesson, { ...progress, done: true });
   // Engine 3 has no steps.
   if (next.scenario !== undefined || place === null || isOnFrozenEngine()) return void (await openLessonStop(lesson, stop + 1));
   const passage = await runTransition(() => frameSource.holdDuring(() => loadPassage(lesson, place.event)));
@@ -311,9 +313,19 @@ function hasRunChangedSince(place: RunPosition): boolean {
 export function answerLessonQuestion(lesson: Lesson, option: number): void {
   const { stop } = useLesson.getState();
   saveProgress(lesson, withLessonAnswer(lessonProgressOf(lesson.id), stop, option));
-  if (lesson.stops[stop]?.question?.answered === 'as-it-happens') void leaveStop(lesson);
-  // The feedback is in the lesson's panel.
-  else selectPhoneLessonTab();
+  const current = lesson.stops[stop];
+  // Immediate feedback is in the lesson's panel, and a turn needs the board.
+  if (current?.question?.answered !== 'as-it-happens') selectPhoneLessonTab();
+  else if (turnOf(current) !== null && !isOnOwnRun(useLesson.getState())) selectPhoneTab('log');
+  else void leaveStop(lesson);
+}
+
+/** Moves on after the student has reached a turn's goal. The lesson repeats that action, so a run with no other change is not kept. */
+export async function completeLessonTurn(lesson: Lesson): Promise<void> {
+  const { phase, place } = useLesson.getState();
+  if (phase !== 'there' || place === null) return;
+  useLesson.setState({ place: { ...place, acts: place.acts + 1 } });
+  await leaveStop(lesson);
 }
 
 /** Restarts the lesson from its first stop and clears the student's answers. */

@@ -1,5 +1,5 @@
 // Pure functions over a lesson and the progress stored on this device.
-import type { Lesson, LessonAnswerOption, LessonQuestion } from '../model/lesson.ts';
+import { findFinishingStop, turnOf, type Lesson, type LessonAnswerOption, type LessonQuestion, type LessonTask } from '../model/lesson.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 
 export const EMPTY_LESSON_PROGRESS: LessonProgress = { stop: 0, answers: {}, done: false };
@@ -26,6 +26,16 @@ export function findPredictionFeedback(lesson: Lesson, progress: LessonProgress,
 export const isAwaitingAnswer = (lesson: Lesson, progress: LessonProgress, stop: number): boolean =>
   (lesson.stops[stop]?.question ?? null) !== null && answerAtLessonStop(lesson, progress, stop) === null;
 
+/** Returns the stop's turn, once its question is answered. */
+export const findOpenTurn = (lesson: Lesson, progress: LessonProgress, stop: number): LessonTask | null =>
+  stop >= lesson.stops.length || isAwaitingAnswer(lesson, progress, stop) ? null : turnOf(lesson.stops[stop]!);
+
+/** Whether the student has finished the lesson, but not its optional stops. */
+export const hasOptionalStopsLeft = (lesson: Lesson, progress: LessonProgress): boolean =>
+  progress.done &&
+  findFinishingStop(lesson) < lesson.stops.length - 1 &&
+  (progress.stop < lesson.stops.length - 1 || isAwaitingAnswer(lesson, progress, progress.stop));
+
 /** Returns the number of correct answers as `right` and the number of answered questions as `of`. */
 export function scoreLesson(lesson: Lesson, progress: LessonProgress): { readonly right: number; readonly of: number } {
   const answers = lesson.stops.map((_, i) => answerAtLessonStop(lesson, progress, i)).filter((a) => a !== null);
@@ -41,5 +51,6 @@ export function withLessonStopReached(lesson: Lesson, progress: LessonProgress, 
   return { ...progress, stop: Math.min(lesson.stops.length - 1, Math.max(progress.stop, stop)) };
 }
 
-export const formatLessonProgress = (lesson: Lesson, progress: LessonProgress): string =>
-  `step ${Math.min(progress.stop, lesson.stops.length - 1) + 1} of ${lesson.stops.length}`;
+/** The total includes the optional stops only after the student has entered them. */
+export const formatLessonProgress = (lesson: Lesson, { stop }: Pick<LessonProgress, 'stop'>): string =>
+  `step ${Math.min(stop, lesson.stops.length - 1) + 1} of ${findFinishingStop(lesson, stop) + 1}`;

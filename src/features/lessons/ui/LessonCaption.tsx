@@ -1,4 +1,4 @@
-// Shows a stop's question or title in the caption's place. A question's feedback appears in the lesson's panel.
+// Shows a stop's question, turn or title in the caption's place. A question's feedback appears in the lesson's panel.
 import type { ReactNode } from 'react';
 import { verbatim } from '../../../base/index.ts';
 import { FittedText } from '../../../ui/kit/FittedText.tsx';
@@ -7,9 +7,10 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { optionDisplayOrder } from '../model/lesson.ts';
 import { answerLessonQuestion, findLessonById, isOnOwnRun, useLesson } from '../state/player.ts';
-import { answerAtLessonStop, EMPTY_LESSON_PROGRESS } from '../state/progress.ts';
+import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findOpenTurn } from '../state/progress.ts';
 import { useUserLessons } from '../state/user-lessons.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
+import { LessonTurnCaption } from './LessonTask.tsx';
 import { PredictionAnswers } from './PredictionQuestion.tsx';
 
 /** All panels has no caption, and in a run that the student has changed, the caption explains that run. */
@@ -31,6 +32,8 @@ export function LessonCaption({ children }: { readonly children: ReactNode }) {
   const current = lesson?.stops[stop];
   if (phase === 'opening') return null;
   if (lesson === null || current === undefined || !asksInCaption || phase === 'running') return children;
+  const turn = findOpenTurn(lesson, progress, stop);
+  if (turn !== null) return <LessonTurnCaption lesson={lesson} turn={turn} />;
   const { question, title, boardStep } = current;
   if (question === null) {
     if (boardStep === undefined || !isAtStop) return children;

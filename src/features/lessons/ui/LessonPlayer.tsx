@@ -1,5 +1,5 @@
 // Lesson panel next to the running cluster. The user may act on the cluster at any stop, and can undo those actions.
-import { CircleCheck, CornerUpLeft, Eye, GraduationCap, OctagonAlert, ShieldCheck, Target, X } from 'lucide-react';
+import { CornerUpLeft, Eye, GraduationCap, OctagonAlert, ShieldCheck, X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { verbatim } from '../../../base/index.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
@@ -8,7 +8,6 @@ import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
 import { TextList } from '../../../ui/kit/Lists.tsx';
 import { fontSizeOf, observeSize } from '../../../ui/kit/observe-size.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { engine } from '../../../ui/state/engine-client.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { setSequenceGuide, type SequenceGuide, type StepTarget } from '../../../ui/state/sequence-guide.ts';
 import { moveInSequence } from '../../../ui/state/step-playback.ts';
@@ -22,9 +21,8 @@ import {
   showLogOrSpaceTimeView,
   useUiState,
 } from '../../../ui/state/ui-state.ts';
-import { watchRun } from '../../../ui/state/watch-run.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
-import { optionDisplayOrder, type Lesson, type LessonHighlight, type LessonTask } from '../model/lesson.ts';
+import { findFinishingStop, optionDisplayOrder, type Lesson, type LessonHighlight } from '../model/lesson.ts';
 import { buildLessonSequence } from '../state/lesson-sequence.ts';
 import {
   answerLessonQuestion,
@@ -35,11 +33,19 @@ import {
   playInLesson,
   useLesson,
 } from '../state/player.ts';
-import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findPredictionFeedback, isAwaitingAnswer } from '../state/progress.ts';
+import {
+  answerAtLessonStop,
+  EMPTY_LESSON_PROGRESS,
+  findOpenTurn,
+  findPredictionFeedback,
+  formatLessonProgress,
+  isAwaitingAnswer,
+} from '../state/progress.ts';
 import { useUserLessons } from '../state/user-lessons.ts';
 import { chooseInitialHighlight, LessonHighlightStyle, toActiveHighlight } from './LessonHighlightStyle.tsx';
 import { BlockMarkdown, InlineMarkdown } from './LessonProse.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
+import { LessonTaskLine, LessonTurnLine } from './LessonTask.tsx';
 import { PaxosRolesTable } from './PaxosRolesTable.tsx';
 import { PredictionFeedback, PredictionQuestion } from './PredictionQuestion.tsx';
 import './lesson.css';
@@ -82,36 +88,6 @@ function LessonViolationNotice() {
   );
 }
 
-/** A hands-on task in a lesson. Its goal is checked whenever the playhead moves. */
-function LessonTaskLine({ task }: { readonly task: LessonTask }) {
-  const done = useGoalAchieved(task.goal);
-  return (
-    <div className="lesson-task" data-done={done || undefined}>
-      {done ? <CircleCheck className="kit-icon" aria-hidden /> : <Target className="kit-icon" aria-hidden />}
-      <Status skipInitial>
-        <b>{done ? 'Done. ' : 'Try it. '}</b>
-        <InlineMarkdown source={done ? task.done : task.ask} />
-      </Status>
-    </div>
-  );
-}
-
-/** Returns true if the lesson task's goal condition has been met at any time since the component mounted. */
-function useGoalAchieved(goal: string): boolean {
-  const [held, setHeld] = useState(false);
-  useEffect(() => {
-    if (held) return undefined;
-    return watchRun(() => {
-      engine.request('holds', { condition: goal }).then(
-        (reply) => reply.holds && setHeld(true),
-        // Ignore a failed goal check; the next change of the run state triggers another check.
-        () => undefined,
-      );
-    });
-  }, [goal, held]);
-  return held;
-}
-
 export function LessonPlayer() {
   const id = useUiState((c) => c.lesson);
   // Re-render when the lesson text changes, because a user's lesson can be edited while it is shown.
@@ -142,7 +118,7 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
       <header className="kit-panel-head">
         <GraduationCap className="kit-icon" aria-hidden />
         <p className="lesson-where">
-          <b>{verbatim(lesson.title)}</b> <span>{`step ${stop + 1} of ${lesson.stops.length}`}</span>
+          <b>{verbatim(lesson.title)}</b> <span>{formatLessonProgress(lesson, { stop })}</span>
         </p>
         <IconButton
           icon={X}
@@ -181,7 +157,8 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
   const isMoving = useLesson((l) => l.phase !== 'there');
   const pendingFeedback = findPredictionFeedback(lesson, progress, stop);
   const givenAnswer = answerAtLessonStop(lesson, progress, stop);
-  const ended = progress.done && stop === lesson.stops.length - 1;
+  const ended = progress.done && stop === findFinishingStop(lesson, stop) && !isMoving && !isAwaitingAnswer(lesson, progress, stop);
+  const turn = isMoving ? null : findOpenTurn(lesson, progress, stop);
   const heading = useRef<HTMLHeadingElement>(null);
   // Focus the heading at each new stop so that screen readers announce it.
   useEffect(() => focusLessonIfAllowed(heading.current), [stop]);
@@ -212,11 +189,12 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
       {until?.startsWith('violation') === true && <LessonViolationNotice />}
       {roles && <PaxosRolesTable slot={roles.slots?.[0] ?? 1} />}
       <HighlightButtons highlights={highlights} />
-      {task !== null && <LessonTaskLine key={stop} task={task} />}
+      {task !== null && task.done !== null && <LessonTaskLine key={stop} task={task} />}
       {ended && prediction}
-      {(ended || question !== null) && (
-        <LessonEnding scrollKey={`${ended ? 'ended' : ''} ${replied ? 'replied' : ''}`}>
-          {ended ? <LessonSummary lesson={lesson} progress={progress} /> : prediction}
+      {(ended || question !== null || turn !== null) && (
+        <LessonEnding scrollKey={`${ended ? 'ended' : ''} ${replied || turn !== null ? 'replied' : ''}`}>
+          {ended ? <LessonSummary lesson={lesson} progress={progress} stop={stop} /> : prediction}
+          {turn !== null && <LessonTurnLine lesson={lesson} turn={turn} />}
         </LessonEnding>
       )}
     </>
@@ -268,6 +246,7 @@ function useLessonGuide(lesson: Lesson): boolean {
     if (isLecture) return undefined;
     const isAsking = isAwaitingAnswer(lesson, progress, state.stop);
     const isLast = state.stop >= lesson.stops.length - 1;
+    const canFinish = isLast || (state.stop === findFinishingStop(lesson, state.stop) && !progress.done);
     const move = async (to: StepTarget): Promise<boolean> => {
       if (to !== 'next' || !isAsking) return moveInLesson(lesson, to);
       focusQuestion();
@@ -280,7 +259,7 @@ function useLessonGuide(lesson: Lesson): boolean {
           play: async () => void (await (isAsking ? move('next') : playInLesson(lesson))),
           sequence: buildLessonSequence(lesson, progress, state),
           caption: isLast ? 'This is the last step of the lesson.' : 'Explore the board, or press Next when you are ready.',
-          ...(isAsking ? { nextLabel: 'Question' } : isLast && { nextLabel: 'Finish' }),
+          ...(isAsking ? { nextLabel: 'Question' } : canFinish && { nextLabel: 'Finish' }),
           hasNext: isAsking || !(isLast && progress.done),
           hasPrevious: state.stop > 0 || state.phase === 'running',
         };

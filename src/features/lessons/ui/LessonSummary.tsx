@@ -7,14 +7,14 @@ import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
-import { replaceUnsafeFileNameCharacters, verbatim } from '../../../base/index.ts';
+import { pluralize, replaceUnsafeFileNameCharacters, verbatim } from '../../../base/index.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { writeAnswersFile } from '../state/answers.ts';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
-import { restartLesson } from '../state/player.ts';
+import { moveInLesson, restartLesson } from '../state/player.ts';
 import { scoreLesson } from '../state/progress.ts';
 import { selectReviewQuestions, withReviewAnswer, type ReviewQuestionCard } from '../state/recall.ts';
 import { PredictionQuestion } from './PredictionQuestion.tsx';
@@ -64,7 +64,8 @@ function serializeAnswers(lesson: Lesson, { answers }: LessonProgress, author: s
 
 const MAX_REVIEW_QUESTIONS = 2;
 
-export function LessonSummary({ lesson, progress }: LessonSummaryProps) {
+export function LessonSummary({ lesson, progress, stop }: LessonSummaryProps & { readonly stop: number }) {
+  const optionalStops = lesson.stops.length - 1 - stop;
   const { right, of } = scoreLesson(lesson, progress);
   const [cards] = useState(() => selectReviewQuestions(LESSONS, useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
   const [reviewing, setReviewing] = useState(cards.length > 0);
@@ -83,6 +84,11 @@ export function LessonSummary({ lesson, progress }: LessonSummaryProps) {
         ) : (
           <div className="kit-actions lesson-finish-actions">
             <FeatureSlot slot="PathItemEnd" kind="Lesson" name={lesson.id} />
+            {optionalStops > 0 && (
+              <Button
+                onClick={() => void moveInLesson(lesson, 'next')}
+              >{`Continue with ${pluralize(optionalStops, 'optional step')}`}</Button>
+            )}
             <Button onClick={leaveLesson}>Explore this cluster</Button>
             <Button onClick={() => void restartLesson(lesson)}>Restart lesson</Button>
             <Button onClick={() => toggleDrawer('lessons')}>Learning path</Button>

@@ -48,7 +48,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       hasEventText(at, /^n3 becomes the leader of ballot 1\.n3, with promises from a quorum \(n1 and n3\)\. It proposes t=3 in slot 1/),
     'After a failed attempt, n1 would normally wait for a random time, which is called backoff.': (at) =>
       hasEventText(at, /^n1 .*abandons its election with ballot 1\.n1, .*It backs off for a random time/),
-    'To show why, the lesson makes n1 retry immediately with ballot 2.n1, and delays n3’s message to n2 slightly.': 'reasoning',
+    'To see why, you will make n1 retry immediately with ballot 2.n1, while the network delays n3’s message to n2 slightly.': 'reasoning',
     'The Prepare for 2.n1 reaches n2 just before n3’s proposal.': 'reasoning',
   },
   refused: {

@@ -4,7 +4,6 @@ import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {
   everyNode,
-  appliedIndexes,
   chosenEntryText,
   listInFlightMessages,
   nodeKnowsSlotChosen,
@@ -42,14 +41,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'How could n3 detect that it has missed a command?': 'reasoning',
   },
   log: {
-    't=3 is in slot 1, and m=1 is in slot 2.': ({ world: w }) => chosenEntryText(w, 1, 1) === 't=3' && chosenEntryText(w, 1, 2) === 'm=1',
-    'Again, the message for slot 1 did not reach n3.': (at) => hasEventText(at, /^n1’s Accept \(1, 1\.n1, t=3\) to n3 is dropped/),
-    'So n3 has slot 2, but its slot 1 is empty.': ({ world: w }) =>
-      nodeKnowsSlotChosen(w, 3, 2) &&
-      !nodeKnowsSlotChosen(w, 3, 1) &&
-      w.node(3).node.log.vote(1) === undefined &&
-      jsonEqual(appliedIndexes(w, 3), [0]),
-    'What will n3 do now?': 'reasoning',
+    'n1 has put t=3 in slot 1 and is sending it to the other nodes.': (at) =>
+      hasEventText(at, /^n1 proposes t=3 in slot 1/) && jsonEqual(listInFlightMessages(at.world, 'Accept'), ['n1>n2 1', 'n1>n3 1']),
+    'This time you will drop the message to n3 yourself.': 'reasoning',
+    'Then m=1 will go into slot 2 and reach every node.': () => {
+      const { world: w } = simulateToLessonStop(oneLog, oneLog.stops.length - 1);
+      return everyNode(w, (n) => chosenEntryText(w, n, 2) === 'm=1' && w.node(n).node.log.vote(2) !== undefined);
+    },
+    'What will n3 do when it has slot 2 but not slot 1?': 'reasoning',
   },
   equal: {
     'n3 fetched slot 1 from n1 and applied slots 1 and 2 in order.': (at) =>

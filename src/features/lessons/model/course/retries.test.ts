@@ -48,7 +48,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       findChosenOnDisks(at.world, 1) !== null,
     'No node knows this yet, because n2’s Accepted is still in flight to n1.': ({ world: w }) =>
       jsonEqual(listInFlightMessages(w, 'Accepted'), ['n2>n1 1']) && !everyNode(w, (n) => nodeKnowsSlotChosen(w, n, 1)),
-    'Next, a partition will separate n1 from n2 and n3, and that message will be lost.': 'reasoning',
+    'Next, that message will be lost, and a partition will separate n1 from n2 and n3.': 'reasoning',
     'You wait for 250 ms and get no reply.': ({ world: w }) => w.config.clientTimeoutMicros === 250_000,
     'What can you conclude about x=1?': 'reasoning',
   },
