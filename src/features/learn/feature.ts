@@ -31,7 +31,7 @@ export const learnManifest: Feature<{
     },
     lessons: {
       label: 'Learning path',
-      tooltip: `All lessons, exercises and assignments, in order${announcedCourse === null ? '' : ', and your course'}.`,
+      tooltip: `The core path, with more lessons, exercises and assignments${announcedCourse === null ? '' : ', and your course'}.`,
       menu: { name: 'Learn', order: 11 },
       shortcut: { key: 'L', group: 'Page', exitsEmbed: true },
       before: 'worlds',

@@ -121,8 +121,8 @@ export interface DroppedFiles {
 }
 
 export interface FinishedWork {
-  readonly kind: 'Lesson' | 'Exercise' | 'Assignment';
-  /** The ID of a lesson or of an exercise's level, or the title of an assignment, whose file has no ID. */
+  readonly kind: 'Lesson' | 'Ladder' | 'Exercise' | 'Assignment';
+  /** The ID of a lesson, of the ladder or of an exercise's level, or the title of an assignment, whose file has no ID. */
   readonly name: string;
 }
 

@@ -1,22 +1,35 @@
 import { expect, it } from 'vitest';
 import { BUILT_IN_ASSIGNMENTS } from '../../homework/model/assignments.ts';
-import { LESSONS } from '../../lessons/model/index.ts';
+import { estimateLessonMinutes, LESSONS } from '../../lessons/model/index.ts';
+import { turnOf, withoutOptionalStops } from '../../lessons/model/lesson.ts';
 import { PRACTICE_LEVELS } from '../../practice/model/exercise.ts';
-import { findUnfinishedItem, PATH_ITEMS, type PathItem } from './learning-path.ts';
+import { CORE_ITEMS, findUnfinishedItem, PATH_ITEMS, type PathItem } from './learning-path.ts';
 
 const idsOf = (kind: PathItem['kind']): string[] => PATH_ITEMS.filter((item) => item.kind === kind).map(({ id }) => id);
 const finished = (items: readonly PathItem[]) => Object.fromEntries(items.map(({ id }) => [id, { done: true }]));
 
-it('contains each lesson, exercise level and assignment once, and keeps the order of lessons and levels', () => {
-  expect(idsOf('Lesson')).toEqual(LESSONS.map(({ id }) => id));
+it('contains each lesson, exercise level and assignment once, and keeps the order of levels', () => {
+  expect(idsOf('Lesson').sort()).toEqual(LESSONS.map(({ id }) => id).sort());
   expect(idsOf('Exercise')).toEqual(PRACTICE_LEVELS.map(({ id }) => `exercise:${id}`));
   expect(idsOf('Assignment').sort()).toEqual(BUILT_IN_ASSIGNMENTS.map(({ id }) => `assignment:${id}`).sort());
+});
+
+it('lists each lesson after its prerequisites', () => {
+  const ids = idsOf('Lesson');
+  for (const { id, buildsOn = [] } of LESSONS) expect(ids.slice(0, ids.indexOf(id)), id).toEqual(expect.arrayContaining([...buildsOn]));
+});
+
+it.each(CORE_ITEMS.filter((item) => item.kind === 'Lesson'))('$id is short, and the student causes a fault in it', ({ lesson }) => {
+  const required = withoutOptionalStops(lesson);
+  expect(estimateLessonMinutes(required)).toBeLessThanOrEqual(10);
+  expect(required.stops.some((stop) => turnOf(stop) !== null)).toBe(true);
 });
 
 it('finds the first unfinished item, from the start or after an item', () => {
   expect(findUnfinishedItem({})?.id).toBe('one-log');
   expect(findUnfinishedItem({ 'one-log': { done: false }, majority: { done: true } })?.id).toBe('one-log');
   expect(findUnfinishedItem({ majority: { done: true } }, PATH_ITEMS[0])?.id).toBe('one-value');
-  expect(findUnfinishedItem(finished(PATH_ITEMS.slice(0, 4)))?.id).toBe('assignment:first-leader');
+  expect(findUnfinishedItem(finished(CORE_ITEMS.slice(0, -1)))?.kind).toBe('Ladder');
+  expect(findUnfinishedItem(finished(CORE_ITEMS))?.id).toBe('assignment:first-leader');
   expect(findUnfinishedItem(finished(PATH_ITEMS))).toBeUndefined();
 });

@@ -1,8 +1,9 @@
-// The learning path: the course's lessons, each followed by the exercises and assignments that practice it.
+// The learning path: a core of short lessons and Build Paxos, and then the other lessons, exercises and assignments by topic.
 import { assert, verbatim } from '../../../base/index.ts';
 import { BUILT_IN_ASSIGNMENTS, wordAssignmentText, type BuiltInAssignment } from '../../homework/model/assignments.ts';
 import { COURSE_UNITS, type Lesson } from '../../lessons/model/index.ts';
 import { PRACTICE_LEVELS, type PracticeLevel } from '../../practice/model/exercise.ts';
+import { LADDER_ID } from '../../rule-editor/model/ladder/levels.ts';
 
 export type PathItem = {
   /** The key of the item's stored progress. It must not change. */
@@ -11,9 +12,24 @@ export type PathItem = {
   readonly description: string;
 } & (
   | { readonly kind: 'Lesson'; readonly lesson: Lesson }
+  | { readonly kind: 'Ladder' }
   | { readonly kind: 'Exercise'; readonly level: PracticeLevel }
   | { readonly kind: 'Assignment'; readonly assignment: BuiltInAssignment }
 );
+
+export interface PathUnit {
+  readonly title: string;
+  readonly items: readonly PathItem[];
+}
+
+const CORE_LESSON_IDS = ['one-log', 'majority', 'one-value', 'ballots', 'phase-one', 'leader-dies', 'retries', 'persist-first'];
+
+const LADDER_ITEM: PathItem = {
+  kind: 'Ladder',
+  id: LADDER_ID,
+  title: 'Build Paxos',
+  description: 'Start with naive JavaScript, watch it fail, and repair one function at a time.',
+};
 
 /** By lesson, the IDs of the items that follow it. */
 const PRACTICE_AFTER: Readonly<Record<string, readonly string[]>> = {
@@ -79,7 +95,7 @@ export const lessonToPathItem = (lesson: Lesson): PathItem => ({
   lesson,
 });
 
-export const PATH_UNITS: readonly { readonly title: string; readonly items: readonly PathItem[] }[] = [
+const ALL_UNITS: readonly PathUnit[] = [
   ...COURSE_UNITS.map(({ title, lessons }) => ({
     title,
     items: lessons.flatMap((lesson) => [lessonToPathItem(lesson), ...(PRACTICE_AFTER[lesson.id] ?? []).map(getPracticeItem)]),
@@ -87,7 +103,18 @@ export const PATH_UNITS: readonly { readonly title: string; readonly items: read
   { title: 'Advanced practice', items: FINAL_PRACTICE.map(getPracticeItem) },
 ];
 
-export const PATH_ITEMS: readonly PathItem[] = PATH_UNITS.flatMap((unit) => unit.items);
+const isCoreLesson = ({ id }: PathItem): boolean => CORE_LESSON_IDS.includes(id);
+
+export const CORE_ITEMS: readonly PathItem[] = [...ALL_UNITS.flatMap(({ items }) => items.filter(isCoreLesson)), LADDER_ITEM];
+
+export const MORE_UNITS: readonly PathUnit[] = ALL_UNITS.map(({ title, items }) => ({
+  title,
+  items: items.filter((item) => !isCoreLesson(item)),
+}));
+
+export const MORE_ITEMS: readonly PathItem[] = MORE_UNITS.flatMap((unit) => unit.items);
+
+export const PATH_ITEMS: readonly PathItem[] = [...CORE_ITEMS, ...MORE_ITEMS];
 
 /** Prepares an item's title or description for display. A lesson keeps its own wording in every notation. */
 export const inOwnWording = ({ kind }: { readonly kind: string }, text: string): string => (kind === 'Lesson' ? verbatim(text) : text);

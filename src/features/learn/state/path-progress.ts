@@ -4,7 +4,7 @@ import { openTraceFile } from '../../../ui/state/open-file.ts';
 import { closeDialog, closeDrawer, openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { setAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';
 import { restartLesson, resumeLesson } from '../../lessons/state/player.ts';
-import { EMPTY_LESSON_PROGRESS } from '../../lessons/state/progress.ts';
+import { EMPTY_LESSON_PROGRESS, hasOptionalStopsLeft } from '../../lessons/state/progress.ts';
 import { resumeOrStartExercise } from '../../practice/state/practice-store.ts';
 import { findUnfinishedItem, type PathItem } from '../model/learning-path.ts';
 
@@ -20,7 +20,11 @@ export async function openPathItem(item: PathItem): Promise<void> {
   closeDialog();
   // The lesson editor's preview would replace the run.
   if (useUiState.getState().drawer === 'writing') closeDrawer();
-  if (item.kind === 'Lesson') return useUiState.getState().lessons[item.id]?.done ? restartLesson(item.lesson) : resumeLesson(item.lesson);
+  if (item.kind === 'Ladder') return (await import('../../rule-editor/state/open-editor.ts')).openLadder();
+  if (item.kind === 'Lesson') {
+    const progress = useUiState.getState().lessons[item.id] ?? EMPTY_LESSON_PROGRESS;
+    return progress.done && !hasOptionalStopsLeft(item.lesson, progress) ? restartLesson(item.lesson) : resumeLesson(item.lesson);
+  }
   requestLessonFocus();
   if ((await openTraceFile({ name: item.title, text: item.assignment.text })).ok) showAssignment();
 }

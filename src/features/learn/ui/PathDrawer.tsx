@@ -9,21 +9,33 @@ import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { copyShareLink } from '../../../ui/state/share.ts';
-import { useUiState } from '../../../ui/state/ui-state.ts';
+import { useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import { useAssignmentBookmark, useIsAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';
 import { COURSE_QUESTIONS, estimateLessonMinutes, findLessonsForQuestion, LESSONS } from '../../lessons/model/index.ts';
+import { withoutOptionalStops } from '../../lessons/model/lesson.ts';
 import { openLessonEditor } from '../../lessons/state/authoring.ts';
 import { deleteUserLesson } from '../../lessons/state/lesson-edits.ts';
 import { formatLessonFragment } from '../../lessons/state/lesson-links.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { restartLesson } from '../../lessons/state/player.ts';
-import { formatLessonProgress } from '../../lessons/state/progress.ts';
+import { formatLessonProgress, hasOptionalStopsLeft } from '../../lessons/state/progress.ts';
 import { findMissedReviewQuestions, type ReviewQuestionCard } from '../../lessons/state/recall.ts';
 import { useUserLessons, type UserLesson } from '../../lessons/state/user-lessons.ts';
 import { BlockMarkdown } from '../../lessons/ui/LessonProse.tsx';
 import { ReviewQuestions } from '../../lessons/ui/LessonSummary.tsx';
+import { LEVELS } from '../../rule-editor/model/ladder/levels.ts';
+import { countPassedLevels } from '../../rule-editor/state/level-progress.ts';
 import { isCourseMedia, listCourseEntries, type CourseItem } from '../model/course.ts';
-import { findUnfinishedItem, inOwnWording, lessonToPathItem, PATH_ITEMS, PATH_UNITS, type PathItem } from '../model/learning-path.ts';
+import {
+  CORE_ITEMS,
+  findUnfinishedItem,
+  inOwnWording,
+  lessonToPathItem,
+  MORE_ITEMS,
+  MORE_UNITS,
+  type PathItem,
+  type PathUnit,
+} from '../model/learning-path.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import { loadCourse, openCourseLink, useCourse } from '../state/course.ts';
 import { openPathItem, showAssignment } from '../state/path-progress.ts';
@@ -33,44 +45,73 @@ import './path.css';
 
 const OTHER_LESSONS = LESSONS.filter((lesson) => !COURSE_QUESTIONS.some((question) => lesson.teaches.includes(question.id)));
 
-const UNITS_BY_QUESTION: typeof PATH_UNITS = [
+const UNITS_BY_QUESTION: readonly PathUnit[] = [
   ...COURSE_QUESTIONS.map((question, i) => ({ title: `${i + 1}. ${question.ask}`, lessons: findLessonsForQuestion(question, LESSONS) })),
   { title: 'Other topics', lessons: OTHER_LESSONS },
 ].map(({ title, lessons }) => ({ title, items: lessons.map(lessonToPathItem) }));
 
+const countDone = (progress: UiState['lessons'], items: readonly PathItem[]): number =>
+  items.filter(({ id }) => progress[id]?.done === true).length;
+
 export function PathDrawer() {
-  const [order, setOrder] = useState<'path' | 'questions'>('path');
   const progress = useUiState((c) => c.lessons);
   const next = findUnfinishedItem(progress);
-  const countDone = (items: readonly PathItem[]): number => items.filter(({ id }) => progress[id]?.done === true).length;
+  const done = countDone(progress, CORE_ITEMS);
   return (
     <div className="path">
       <ReopenAssignment />
       <CourseSection />
-      <label className="kit-row path-progress">
-        <progress value={countDone(PATH_ITEMS)} max={PATH_ITEMS.length} />
-        {`${announcedCourse === null ? '' : 'Built-in path: '}${countDone(PATH_ITEMS)} of ${PATH_ITEMS.length} done`}
-      </label>
-      {next === undefined ? (
-        <p>You have finished the path. Learn &gt; Practice always has new exam questions and exercises.</p>
-      ) : (
-        <CommandButton command="continuePath" className="path-next" variant="primary" icon={Play}>
-          {`${countDone(PATH_ITEMS) === 0 && progress[next.id] === undefined ? 'Start' : 'Continue'}: ${inOwnWording(next, next.title)}`}
-        </CommandButton>
-      )}
-      <MissedQuestions />
-      <Segmented label="Order" bare value={order} onChange={setOrder} options={{ path: 'In order', questions: 'By question' }} />
-      {(order === 'path' ? PATH_UNITS : UNITS_BY_QUESTION).map(({ title, items }) => (
-        <Section key={title} title={title} note={order === 'path' ? `${countDone(items)} of ${items.length}` : undefined}>
-          <ol>
-            {items.map((item) => (
-              <PathCard key={item.id} item={item} isNext={item === next} />
-            ))}
-          </ol>
-        </Section>
-      ))}
+      <Section title="Core path">
+        <label className="kit-row path-progress">
+          <progress value={done} max={CORE_ITEMS.length} />
+          {`${done} of ${CORE_ITEMS.length} done`}
+        </label>
+        {next === undefined ? (
+          <p>You have finished the path. Learn &gt; Practice always has new exam questions and exercises.</p>
+        ) : (
+          <CommandButton command="continuePath" className="path-next" variant="primary" icon={Play}>
+            {`${done === 0 && progress[next.id] === undefined ? 'Start' : 'Continue'}: ${inOwnWording(next, next.title)}`}
+          </CommandButton>
+        )}
+        <MissedQuestions />
+        <PathCards items={CORE_ITEMS} />
+      </Section>
+      <MoreItems />
       <UserLessons />
     </div>
+  );
+}
+
+function PathCards({ items }: Pick<PathUnit, 'items'>) {
+  const next = useUiState((c) => findUnfinishedItem(c.lessons));
+  return (
+    <ol>
+      {items.map((item) => (
+        <PathCard key={item.id} item={item} isNext={item === next} />
+      ))}
+    </ol>
+  );
+}
+
+/** Starts collapsed, unless the student has finished the core path or has worked on one of these items. */
+function MoreItems() {
+  const [order, setOrder] = useState<'path' | 'questions'>('path');
+  const progress = useUiState((c) => c.lessons);
+  const startsOpen = countDone(progress, CORE_ITEMS) === CORE_ITEMS.length || MORE_ITEMS.some(({ id }) => id in progress);
+  return (
+    <details className="path-more" open={startsOpen}>
+      <summary>
+        <b>More</b> <span>{`${MORE_ITEMS.length} lessons, exercises and assignments`}</span>
+      </summary>
+      <div className="path">
+        <Segmented label="Order" bare value={order} onChange={setOrder} options={{ path: 'In order', questions: 'By question' }} />
+        {(order === 'path' ? MORE_UNITS : UNITS_BY_QUESTION).map(({ title, items }) => (
+          <Section key={title} title={title} note={order === 'path' ? `${countDone(progress, items)} of ${items.length}` : undefined}>
+            <PathCards items={items} />
+          </Section>
+        ))}
+      </div>
+    </details>
   );
 }
 
@@ -111,16 +152,21 @@ interface PathCardProps {
 function PathCard({ item, isNext = false, children }: PathCardProps) {
   const progress = useUiState((c) => c.lessons[item.id]);
   const isOpen = useUiState((c) => c.lesson === item.id);
+  const passedLevels = useUiState((c) => (item.kind === 'Ladder' ? countPassedLevels(c.lessons) : 0));
   const isDone = progress?.done === true;
   const isBegun = item.kind === 'Lesson' && progress !== undefined && !isDone;
   let status: string = item.kind === 'Assignment' && item.assignment.isWarmUp ? 'Warm-up' : item.kind;
   if (item.kind === 'Lesson')
-    status = isBegun ? formatLessonProgress(item.lesson, progress) : `Lesson, ${estimateLessonMinutes(item.lesson)} min`;
+    status = isBegun
+      ? formatLessonProgress(item.lesson, progress)
+      : `Lesson, ${estimateLessonMinutes(withoutOptionalStops(item.lesson))} min`;
+  if (item.kind === 'Ladder') status = `${passedLevels === 0 ? 'Code,' : `${passedLevels} of`} ${LEVELS.length} levels`;
+  const resumes = item.kind === 'Lesson' ? isBegun || (isDone && hasOptionalStopsLeft(item.lesson, progress)) : passedLevels > 0;
   const title = inOwnWording(item, item.title);
   return (
     <ListCard
       title={title}
-      label={`${isDone ? 'Repeat' : isBegun ? 'Continue' : 'Start'} ${title}`}
+      label={`${resumes ? 'Continue' : isDone ? 'Repeat' : 'Start'} ${title}`}
       description={children === undefined ? inOwnWording(item, item.description) : ''}
       status={isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : status}
       isCompact={!isNext && !isBegun && children === undefined}

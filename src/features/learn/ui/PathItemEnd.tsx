@@ -10,7 +10,7 @@ import { useOpenCourseItem } from '../state/open-item.ts';
 import { assignmentProgressId } from '../state/course-origin.ts';
 import './path.css';
 
-const nameOf = (item: PathItem): string => (item.kind === 'Lesson' ? item.id : item.kind === 'Exercise' ? item.level.id : item.title);
+const nameOf = (item: PathItem): string => (item.kind === 'Assignment' ? item.title : item.kind === 'Exercise' ? item.level.id : item.id);
 
 export function PathItemEnd({ kind, name }: FinishedWork) {
   const item = PATH_ITEMS.find((each) => each.kind === kind && nameOf(each) === name);

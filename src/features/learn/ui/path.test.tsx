@@ -7,7 +7,7 @@ import { openTraceFile } from '../../../ui/state/open-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { restartLesson, resumeLesson } from '../../lessons/state/player.ts';
 import { learnManifest } from '../feature.ts';
-import { PATH_ITEMS } from '../model/learning-path.ts';
+import { CORE_ITEMS, PATH_ITEMS } from '../model/learning-path.ts';
 import { useCourse } from '../state/course.ts';
 import { continuePath, markPathItemDone } from '../state/path-progress.ts';
 import { CourseSection, PathDrawer } from './PathDrawer.tsx';
@@ -23,7 +23,7 @@ afterEach(cleanup);
 it('counts the finished items, and continues with the first unfinished one without clearing its answers', async () => {
   markPathItemDone(PATH_ITEMS[0]!);
   render(<PathDrawer />);
-  expect(screen.getByLabelText<HTMLProgressElement>(`1 of ${PATH_ITEMS.length} done`).value).toBe(1);
+  expect(screen.getByLabelText<HTMLProgressElement>(`1 of ${CORE_ITEMS.length} done`).value).toBe(1);
   fireEvent.click(screen.getByText('Continue: Why a majority is needed'));
   await waitFor(() => expect(resumeLesson).toHaveBeenCalledWith(expect.objectContaining({ id: 'majority' })));
   expect(restartLesson).not.toHaveBeenCalled();
@@ -33,11 +33,27 @@ it.each([
   [{ ok: true } as const, null],
   [{ ok: false, error: 'The engine stopped.' } as const, 'lessons'],
 ])('closes the drawer only if the assignment opens: %o', async (result, drawer) => {
-  PATH_ITEMS.slice(0, 4).forEach(markPathItemDone);
+  CORE_ITEMS.forEach(markPathItemDone);
   vi.mocked(openTraceFile).mockResolvedValue(result);
   await continuePath();
   expect(openTraceFile).toHaveBeenLastCalledWith(expect.objectContaining({ name: 'Elect a new leader' }));
   expect(useUiState.getState().drawer).toBe(drawer);
+});
+
+it('collapses the items outside the core path, unless the student has worked on one', () => {
+  expect(render(<PathDrawer />).container.querySelector('details')!.open).toBe(false);
+  cleanup();
+  markPathItemDone({ id: 'phantom' });
+  expect(render(<PathDrawer />).container.querySelector('details')!.open).toBe(true);
+});
+
+it('shows progress in the required and in the optional steps, and resumes a finished lesson that has optional steps left', async () => {
+  const at = (stop: number, done = false) => ({ stop, answers: {}, done });
+  useUiState.setState({ lessons: { ballots: at(2), 'leader-dies': at(7), retries: at(4, true) } });
+  render(<PathDrawer />);
+  expect(screen.getAllByText(/^step /).map((status) => status.textContent)).toEqual(['step 3 of 6', 'step 8 of 10']);
+  fireEvent.click(screen.getByLabelText('Continue Why clients retry'));
+  await waitFor(() => expect(resumeLesson).toHaveBeenCalledWith(expect.objectContaining({ id: 'retries' })));
 });
 
 it('shows the path when nothing is left', async () => {

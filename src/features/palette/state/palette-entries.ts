@@ -88,8 +88,9 @@ const listScenarioEntries = (): readonly PaletteEntry[] =>
     run: () => void openScenarioPaused(scenario.title, scenario.text).then(({ ok }) => ok && closeDrawerOnPhone()),
   }));
 
+/** Build Paxos is listed as a command. */
 const listPathEntries = (): readonly PaletteEntry[] =>
-  PATH_ITEMS.map((item) => ({
+  PATH_ITEMS.filter((item) => item.kind !== 'Ladder').map((item) => ({
     id: item.id,
     kind: item.kind,
     title: item.title,

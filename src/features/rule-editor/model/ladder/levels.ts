@@ -4,6 +4,9 @@ import type { Level } from './level.ts';
 import { LEVEL_SCENARIOS } from './level-scenarios.ts';
 import { writeLadderSource } from './ladder-source.ts';
 
+/** The key of the ladder's draft, and of the progress that is done when all levels are passed. */
+export const LADDER_ID = 'build-paxos';
+
 export const NAIVE_SOURCE: string = writeLadderSource(() => false);
 
 export const LEVELS: readonly Level[] = [
