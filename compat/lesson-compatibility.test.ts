@@ -1,5 +1,5 @@
 // Lessons written for release 5eccacf keep their meaning, also after Prettier or another editor has saved them.
-import { globSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { format } from 'prettier';
 import { describe, expect, it } from 'vitest';
 import { digestText, formatDigest } from '../src/base/digest.ts';
@@ -75,9 +75,13 @@ it.each(Object.entries(RELEASED))('%s keeps its meaning with LF and CRLF', (name
   expect(digestOf(read(name).replaceAll('\n', '\r\n'))).toBe(digest);
 });
 
+const RELEASED_LESSONS = readdirSync(new URL('released', import.meta.url), { recursive: true, encoding: 'utf8' }).filter((path) =>
+  /lessons.[\w-]+\.md$/.test(path),
+);
+
 // Stored progress and `#lesson=ID&step=N` refer to stops, options and review questions by position.
-it.each(globSync('released/*/lessons/*.md', { cwd: import.meta.dirname }))('the course keeps the ID and the positions of %s', (path) => {
-  const released = parseLesson(readFileSync(new URL(path, import.meta.url), 'utf8')).lesson!;
+it.each(RELEASED_LESSONS)('the course keeps the ID and the positions of %s', (path) => {
+  const released = parseLesson(readFileSync(new URL(`released/${path}`, import.meta.url), 'utf8')).lesson!;
   const verdictsOf = (question: LessonQuestion | null): unknown => question?.options.map(({ right }) => right);
   const positionsOf = ({ stops, reviewQuestions = [] }: Lesson): unknown => [
     stops.slice(0, released.stops.length).map(({ id, question }) => [id, verdictsOf(question)]),

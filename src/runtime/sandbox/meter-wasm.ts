@@ -75,7 +75,7 @@ class ByteReader {
   }
 
   skipIntegers(count: number): void {
-    for (let left = count; left > 0; ) if ((this.readByte() & 0x80) === 0) left--;
+    for (let left = count; left > 0;) if ((this.readByte() & 0x80) === 0) left--;
   }
 
   readBytes(count = this.bytes.length - this.offset): Uint8Array {

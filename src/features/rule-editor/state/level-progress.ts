@@ -1,9 +1,6 @@
 // The progress in Build Paxos. A level is stored like a lesson.
 import { useUiState, type UiState } from '../../../ui/state/ui-state.ts';
-import { LEVELS } from '../model/ladder/levels.ts';
-
-/** The key of the ladder's draft, and of the progress that is done when all levels are passed. */
-export const LADDER_ID = 'build-paxos';
+import { LADDER_ID, LEVELS } from '../model/ladder/levels.ts';
 
 const progressIdOf = (draftKey: string, levelId: string): string => `${draftKey}/${levelId}`;
 

@@ -11,13 +11,13 @@ import { pausePlayback } from '../../../ui/state/playback.ts';
 import { isOneValueRun, useRunState } from '../../../ui/state/run-state.ts';
 import { useShownRule } from '../../../ui/state/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
-import { findLevel, LEVELS, startingSource } from '../model/ladder/levels.ts';
+import { findLevel, LADDER_ID, LEVELS, startingSource } from '../model/ladder/levels.ts';
 import { readDraft, replaceDraft, writeDraft } from './drafts.ts';
 import { useEditorPlace } from './editor-place.ts';
 import { replaceOwnRun } from './editor-runs.ts';
 import { checkJob, closeEditor, currentDocument, focusCode, NO_CHECK, sourceOf, useEditor, type EditorDocument } from './editor-store.ts';
 import { findRuleFunction } from './find-functions.ts';
-import { isLevelPassed, LADDER_ID } from './level-progress.ts';
+import { isLevelPassed } from './level-progress.ts';
 import { runCheck } from './run-check.ts';
 
 const FREE_DRAFT_KEY = 'free';

@@ -6,9 +6,8 @@ import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { Level } from '../model/ladder/level.ts';
-import { findLevel } from '../model/ladder/levels.ts';
+import { findLevel, LADDER_ID } from '../model/ladder/levels.ts';
 import { useEditor, type EditorDocument } from '../state/editor-store.ts';
-import { LADDER_ID } from '../state/level-progress.ts';
 import { CodeText } from './CodeText.tsx';
 
 export function TaskDescription({ document: { kind, levelId, levelIds } }: { readonly document: EditorDocument }) {
@@ -24,7 +23,7 @@ export function TaskDescription({ document: { kind, levelId, levelIds } }: { rea
             ? 'Check now tests all functions, and has found a problem.'
             : 'Now run your code in a cluster, and try to break it with crashes and partitions.'}
         </p>
-        <FeatureSlot slot="PathItemEnd" kind="Lesson" name={LADDER_ID} />
+        <FeatureSlot slot="PathItemEnd" kind="Ladder" name={LADDER_ID} />
       </div>
     );
   return (

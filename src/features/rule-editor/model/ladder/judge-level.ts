@@ -1,5 +1,6 @@
 // Decides which levels of Build Paxos a source passes. The editor and grading share this verdict.
 import { assert } from '../../../../base/index.ts';
+import { RuleCodeError, type RuleFailure } from '../../../../consensus/rule-code.ts';
 import { checkRules, type RuleFinding, type RuleReport } from '../../../../core/rule-code/check-rules.ts';
 import { RULE_PROPERTIES } from '../../../../core/rule-code/properties.ts';
 import type { Level, LevelProblem, LevelResult, LevelRun } from './level.ts';
@@ -19,18 +20,33 @@ export function judgeLevels(source: string, ids: readonly string[], report: Rule
         problems: [{ kind: 'failure', failure }],
         run: null,
       };
-    const run = runLevel(source, level);
-    const problems = listProblems(level, report, run);
-    return { id, isPassed: problems.length === 0, problems, run };
+    return judgeLevel(source, level, report);
   });
 }
+
+function judgeLevel(source: string, level: Level, report: RuleReport): LevelResult {
+  try {
+    const run = runLevel(source, level);
+    const problems = listProblems(level, report, run);
+    return { id: level.id, isPassed: problems.length === 0, problems, run };
+  } catch (error) {
+    if (!(error instanceof RuleCodeError)) throw error;
+    return failedResult(level, error.failure);
+  }
+}
+
+const failedResult = ({ id }: Level, failure: RuleFailure): LevelResult => ({
+  id,
+  isPassed: false,
+  problems: [{ kind: 'failure', failure }],
+  run: null,
+});
 
 function listProblems(level: Level, { functions, failures, findings }: RuleReport, { outcome }: LevelRun): readonly LevelProblem[] {
   const { functionName } = level;
   if (!functions.includes(functionName)) return [{ kind: 'missing-function', functionName }];
   const failure = failures.find(({ input }) => input?.name === functionName);
   if (failure !== undefined) return [{ kind: 'failure', failure }];
-  if (outcome.kind === 'failure') return [outcome];
 
   const isOwn = ({ property }: RuleFinding): boolean => RULE_PROPERTIES[property].functionName === functionName;
   const own = findings.filter(isOwn).flatMap((finding) => toProblem(level, finding) ?? []);

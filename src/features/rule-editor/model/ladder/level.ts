@@ -28,11 +28,10 @@ export type LevelOutcome =
   | { readonly kind: 'success' }
   | { readonly kind: 'violation'; readonly violation: Violation }
   /** The run ended without a violation, but did not reach the level's goal. */
-  | { readonly kind: 'stall' }
-  | { readonly kind: 'failure'; readonly failure: RuleFailure };
+  | { readonly kind: 'stall' };
 
 export interface LevelRun {
-  /** The level's scenario with the code, up to the first line that the code prevents. It opens if the code compiles. */
+  /** The level's scenario with the code, up to the first line that the code prevents. */
   readonly scenario: string;
   readonly outcome: LevelOutcome;
   /** The number of events that set up the cluster. */
@@ -62,6 +61,6 @@ export interface LevelResult {
   readonly isPassed: boolean;
   /** Why the level is not passed, most useful first. Empty if it is passed. */
   readonly problems: readonly LevelProblem[];
-  /** Null if the code does not compile. */
+  /** Null if the code does not compile, or if a call fails during the scenario. */
   readonly run: LevelRun | null;
 }

@@ -16,7 +16,7 @@ interface Execution {
   readonly isComplete: boolean;
 }
 
-/** The sandbox must be loaded, and the source must compile. */
+/** The sandbox must be loaded. Throws a `RuleCodeError` if the code fails. */
 export function runLevel(source: string, level: Level): LevelRun {
   const [setup = '', hardship = ''] = level.scenario.trim().split('\n\n');
   const head = withRuleCode(`title ${level.title}\n${setup}`, source, listRequiredProperties(level));
