@@ -13,14 +13,7 @@ export function judgeLevels(source: string, ids: readonly string[], report: Rule
   return ids.map((id) => {
     const level = findLevel(id);
     assert(level !== undefined, 'the ladder has the level', { id });
-    if (failure !== undefined)
-      return {
-        id,
-        isPassed: false,
-        problems: [{ kind: 'failure', failure }],
-        run: null,
-      };
-    return judgeLevel(source, level, report);
+    return failure !== undefined ? failedResult(level, failure) : judgeLevel(source, level, report);
   });
 }
 

@@ -67,20 +67,6 @@ export const LEVELS: readonly Level[] = [
     ...LEVEL_SCENARIOS['late-prepare'],
   },
   {
-    id: 'conflicting-votes',
-    title: 'Conflicting votes',
-    hardship: 'One leader got two votes for `x=1`, and the next got `x=2` chosen. Now n4 and n5 are cut off, and n1 hears of both values.',
-    task: 'Change `valueToPropose` so that it picks the only reported value that may be chosen.',
-    functionName: 'valueToPropose',
-    properties: ['proposes-highest-vote'],
-    hints: [
-      'If `x=1` had been chosen, could the next leader have proposed `x=2`?',
-      'Each leader keeps what may have been chosen before it, so trust the latest leader. The order and the number of the votes prove nothing.',
-      'Loop over `votes`, keep the vote with the greatest `ballot`, and return its `value`.',
-    ],
-    ...LEVEL_SCENARIOS['conflicting-votes'],
-  },
-  {
     id: 'duplicate',
     title: 'A duplicated reply',
     hardship: 'n1 can reach only n2, and the network delivers n2’s Accepted twice. Then the other three nodes elect a leader.',
@@ -149,6 +135,21 @@ export const LEVELS: readonly Level[] = [
       'Call `fsync()` after you set `node.promised`, and before every `promise(…)`.',
     ],
     ...LEVEL_SCENARIOS['lost-promise'],
+  },
+  // This level's nodes start from their disks, so it must follow the repair of `restore`.
+  {
+    id: 'conflicting-votes',
+    title: 'Conflicting votes',
+    hardship: 'One leader got two votes for `x=1`, and the next got `x=2` chosen. Now n4 and n5 are cut off, and n1 hears of both values.',
+    task: 'Change `valueToPropose` so that it picks the only reported value that may be chosen.',
+    functionName: 'valueToPropose',
+    properties: ['proposes-highest-vote'],
+    hints: [
+      'If `x=1` had been chosen, could the next leader have proposed `x=2`?',
+      'Each leader keeps what may have been chosen before it, so trust the latest leader. The order and the number of the votes prove nothing.',
+      'Loop over `votes`, keep the vote with the greatest `ballot`, and return its `value`.',
+    ],
+    ...LEVEL_SCENARIOS['conflicting-votes'],
   },
   {
     id: 'gap',
