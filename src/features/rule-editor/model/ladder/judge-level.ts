@@ -42,7 +42,12 @@ function listProblems(level: Level, { functions, failures, findings }: RuleRepor
   if (failure !== undefined) return [{ kind: 'failure', failure }];
 
   const isOwn = ({ property }: RuleFinding): boolean => RULE_PROPERTIES[property].functionName === functionName;
-  const own = findings.filter(isOwn).flatMap((finding) => toProblem(level, finding) ?? []);
+  // The level's first property is the one that its scenario shows.
+  const isShown = ({ property }: RuleFinding): boolean => property === level.properties[0];
+  const own = findings
+    .filter(isOwn)
+    .sort((a, b) => Number(isShown(b)) - Number(isShown(a)))
+    .flatMap((finding) => toProblem(level, finding) ?? []);
   if (outcome.kind === 'success') return own;
   // A mistake in another function does not fail the level, but it can be the reason why the scenario fails.
   const others = findings.filter((finding) => !isOwn(finding)).flatMap((finding) => toProblem(level, finding) ?? []);

@@ -16,10 +16,9 @@ const THREE_WITH_LEADER = [cluster(3), elect('n1')];
 /** Each of n1 and n3 can form a majority with n2, and does not hear of the other. */
 const SEPARATE_RIVALS = 'cut n1 -> n3\ncut n3 -> n1';
 
-const READ_GOAL = {
-  condition: 'acknowledged x?',
-  description: 'Your read of x gets an answer that misses no acknowledged write.',
-};
+const readGoal = (description: string): Level['goal'] => ({ condition: 'acknowledged x?', description });
+const WRITE_SURVIVES = readGoal('The acknowledged write survives: your read of x returns 1.');
+const NO_FALSE_ACKNOWLEDGMENT = readGoal('Your read gets an answer. It may find x absent, because `x=1` is never acknowledged.');
 
 export const LEVEL_SCENARIOS = {
   'node-down': {
@@ -31,7 +30,7 @@ export const LEVEL_SCENARIOS = {
   },
   'second-proposer': {
     scenario: script(THREE_WITH_LEADER, send('x=1', 'n1'), 'partition n1 | n2 n3', elect('n2'), send('x?', 'n2')),
-    goal: READ_GOAL,
+    goal: WRITE_SURVIVES,
   },
   'late-accept': {
     scenario: script(
@@ -43,11 +42,12 @@ export const LEVEL_SCENARIOS = {
       'run 50ms',
       send('x?', 'n3'),
     ),
-    goal: READ_GOAL,
+    goal: NO_FALSE_ACKNOWLEDGMENT,
   },
   'late-prepare': {
     scenario: script(
-      [cluster(3), SEPARATE_RIVALS],
+      // A rejected heartbeat would tell n1 about its rival.
+      [cluster(3), SEPARATE_RIVALS, 'drop every Heartbeat n1 -> n2'],
       'timeout n1',
       intercept('hold', 'Prepare n1 -> n2'),
       elect('n3'),
@@ -56,7 +56,7 @@ export const LEVEL_SCENARIOS = {
       send('x=1', 'n1'),
       send('x?', 'n3'),
     ),
-    goal: READ_GOAL,
+    goal: NO_FALSE_ACKNOWLEDGMENT,
   },
   // The chosen value is neither the first report, nor the last, nor the most frequent.
   'conflicting-votes': {
@@ -71,10 +71,7 @@ export const LEVEL_SCENARIOS = {
       'run 50ms',
       send('x?', 'n1'),
     ),
-    goal: {
-      ...READ_GOAL,
-      description: 'Your read of x returns the chosen value, 2.',
-    },
+    goal: readGoal('Your read of x returns the chosen value, 2.'),
   },
   duplicate: {
     scenario: script(
@@ -86,7 +83,7 @@ export const LEVEL_SCENARIOS = {
       elect('n3'),
       send('x?', 'n3'),
     ),
-    goal: READ_GOAL,
+    goal: NO_FALSE_ACKNOWLEDGMENT,
   },
   'old-promise': {
     scenario: script(
@@ -101,7 +98,7 @@ export const LEVEL_SCENARIOS = {
       'run 50ms',
       send('x?', 'n1'),
     ),
-    goal: READ_GOAL,
+    goal: WRITE_SURVIVES,
   },
   restart: {
     scenario: script(
@@ -113,7 +110,7 @@ export const LEVEL_SCENARIOS = {
       elect('n3'),
       send('x?', 'n3'),
     ),
-    goal: READ_GOAL,
+    goal: WRITE_SURVIVES,
   },
   'power-failure': {
     scenario: script(
@@ -125,7 +122,7 @@ export const LEVEL_SCENARIOS = {
       'command x? to n2',
       'run 250ms',
     ),
-    goal: READ_GOAL,
+    goal: NO_FALSE_ACKNOWLEDGMENT,
   },
   'lost-promise': {
     scenario: script(
@@ -138,7 +135,7 @@ export const LEVEL_SCENARIOS = {
       'command x? to n3',
       'run until acknowledged x? within 500ms',
     ),
-    goal: READ_GOAL,
+    goal: WRITE_SURVIVES,
   },
   gap: {
     scenario: script(

@@ -41,7 +41,7 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'late-accept',
     title: 'A late Accept',
-    hardship: 'n1 proposes `x=1`, but its Accept reaches n2 only after n2 has helped to elect n3.',
+    hardship: 'n1 and n3 cannot reach each other. n1 proposes `x=1`, but its Accept reaches n2 only after n2 has helped to elect n3.',
     task: 'Change `onAccept` so that an old leader cannot collect votes that the new leader never hears of.',
     functionName: 'onAccept',
     properties: ['accept-respects-promise', 'accept-keeps-promise'],
@@ -55,7 +55,7 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'late-prepare',
     title: 'A late Prepare',
-    hardship: 'n1 and n3 both start an election. The Prepare with n1’s lower ballot reaches n2 last.',
+    hardship: 'n1 and n3 cannot reach each other, and both start an election. The Prepare with n1’s lower ballot reaches n2 last.',
     task: 'Change `onPrepare` so that a late message cannot undo a promise.',
     functionName: 'onPrepare',
     properties: ['prepare-keeps-promise'],
