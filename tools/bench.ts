@@ -25,6 +25,7 @@ import {
   type BenchParams,
 } from './bench-sections.ts';
 import { benchmarkTableSolvers } from './bench-tables.ts';
+import { benchmarkRuleCheck } from './bench-rule-code.ts';
 
 const USAGE = `npm run bench -- [--events N] [--rounds N] [--samples N] [--long N] [--quick] [--node | --page | --first-step] [--baseline FOLDER] [--json]
 
@@ -65,6 +66,7 @@ async function benchmarkEngine(options: Options, print: (text: string) => void):
     ...benchmarkSeeks(options),
     ...benchmarkModelChecker(options),
     ...benchmarkTableSolvers(options),
+    ...(await benchmarkRuleCheck(options)),
   ];
   print(formatTable(`Node ${process.version}, ${describeOptions(options)}`, figures));
   const browser = options.nodeOnly ? { why: 'The browser was left out, as asked.' } : await benchmarkInBrowser(options);

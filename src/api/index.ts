@@ -1,6 +1,7 @@
 // Public API of the `synod` package; see docs/reference/package.md. The published type declarations are generated from this file alone.
 // They use no engine types, so they stay stable when the engine changes.
 import { ScriptedSimulation } from './live-world.ts';
+import { loadAndCheckRules } from './test-rules.ts';
 
 /**
  * Creates a cluster and runs a scenario in it.
@@ -8,6 +9,12 @@ import { ScriptedSimulation } from './live-world.ts';
  * @throws Error if a line is invalid or cannot be executed. The message gives the line and the reason.
  */
 export const makeWorld = (scenario = ''): World => new ScriptedSimulation(scenario);
+
+/**
+ * Tries the functions of rule code on small inputs, in the sandbox, as `synod test` does.
+ * @returns A promise that is rejected if the source does not compile or defines no rule.
+ */
+export const testRules = (source: string): Promise<RuleReport> => loadAndCheckRules(source);
 
 /** A simulated cluster. The same scenario and calls always produce the same run. */
 export interface World {
@@ -121,4 +128,44 @@ export interface Violation {
   readonly facts: readonly [string, string];
   /** Set if an earlier engine violates the invariant with all rules on. Describes that engine's known fault. Also set if an earlier engine does not stop at the violation. */
   readonly cause?: string;
+}
+
+export interface RuleReport {
+  /** `nothing-found` does not prove that the code is correct. */
+  readonly verdict: 'nothing-found' | 'problem-found';
+  /** The functions that the source defines. The others keep the built-in rule. */
+  readonly functions: readonly string[];
+  readonly warnings: readonly { readonly line: number; readonly message: string }[];
+  /** For each function, the first call that threw, exceeded a limit or had an invalid result. */
+  readonly failures: readonly RuleFailure[];
+  /** One for each violated property, safety first. */
+  readonly findings: readonly RuleFinding[];
+  /** Number of calls that were tried. */
+  readonly calls: number;
+}
+
+export interface RuleFailure {
+  readonly kind: string;
+  readonly message: string;
+  readonly line: number | null;
+  readonly input: Pick<RuleCall, 'name' | 'args'> | null;
+}
+
+export interface RuleFinding {
+  /** Property ID, such as `accept-waits-for-fsync`. */
+  readonly property: string;
+  readonly kind: 'safety' | 'progress';
+  readonly description: string;
+  readonly call: RuleCall;
+  /** For an unsafe quorum: a call in which other nodes form a quorum of the other phase. */
+  readonly otherCall?: RuleCall;
+}
+
+export interface RuleCall {
+  readonly name: string;
+  readonly args: readonly unknown[];
+  /** The returned value, or the reply and the node's state after the call. */
+  readonly result: unknown;
+  /** The executed lines, counted from 1. */
+  readonly lines: readonly number[];
 }

@@ -70,7 +70,7 @@ const event = integer(
 const paper = withDefault('a4', choice('P', ['a4', 'letter'], 'the paper size of pdf and latex: a4 or letter'));
 const out = text('FILE', 'file', 'or -o FILE: write the output to FILE atomically (default, or -: standard output)');
 const events = flag('show: print every event, not only the notable events; explore: print the steps of each execution');
-const json = flag('print only JSON: the grades, the scenario, the steps, or the result of explore or table');
+const json = flag('print only JSON: the grades, the scenario, the steps, or the result of explore, table or test');
 const notation = option('LINE', parseNotationOption, 'the course’s notation, such as "names=S1 ballots=2.5" (docs/reference/notation.md)');
 const progress = flag('report progress on standard error even if it is not a terminal');
 const format = <const T extends string>(formats: readonly T[]): Option<T | null> =>
@@ -248,6 +248,12 @@ export const COMMANDS = {
       progress,
     },
     problem: 'a safety rule is violated, or the history is not linearizable',
+  },
+  test: {
+    usage: 'RULES [--json] [--run FILE]',
+    description: 'try the functions in a JavaScript file of Paxos rules on small inputs',
+    options: { json, run: text('FILE', 'file', 'write the trace of a run that shows the harm of a finding to FILE') },
+    problem: 'a function violates a property, or a call fails',
   },
   scenario: {
     usage: 'SCENARIO [--json] [--out FILE]',

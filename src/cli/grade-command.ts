@@ -175,7 +175,7 @@ const listOtherFiles = (files: readonly OtherFile[]): string =>
 
 /** Returns a grade's reason with its conditions in the current notation. The JSON keeps the default one. */
 function formatReason({ verdict, goals, forbiddenAction, why }: TraceGrade): string {
-  if (verdict !== 'failed') return why;
+  if (verdict !== 'failed' || goals.some(({ level }) => level !== undefined)) return why;
   const results = describeGoalResults(goals.map((result) => ({ ...result, goal: protectConditionText(result.goal) })));
   return notate([forbiddenAction ?? [], results].flat().join(' '));
 }
@@ -187,7 +187,7 @@ function formatGradeTable({ title, scenario, notation: line }: GradableAssignmen
   const authorCell = (author: string): string => (authorWidth === 0 ? '' : `  ${author.slice(0, 40).padEnd(Math.max(6, authorWidth))}`);
   const rows = grades.map((g) => {
     const last = Math.max(...g.goals.map((goal) => goal.at ?? -1));
-    const time = g.verdict === 'passed' ? printTimeInMillis(last) : '–';
+    const time = g.verdict === 'passed' && last >= 0 ? printTimeInMillis(last) : '–';
     const points = g.points === null ? '–' : `${g.points}/${g.maxPoints}`;
     const reason = withNotation(notation, () => formatReason(g));
     const notes = describeGradeNotes(g, g.solversUsed, g.emptyAnswer);

@@ -78,7 +78,7 @@ export function formatCliHelp(invocation: CliInvocation): string {
     ],
     ['  A value follows its option after a space or an equals sign: --seed 3, --seed=3. Arguments after -- are file names.'],
     formatExitCodes(
-      'a problem was found: digests differ, a goal is missed, a rule or an invariant is violated, a lesson has errors, or a table is impossible',
+      'a problem was found: digests differ, a goal is missed, a rule or an invariant is violated, a lesson or rule code has errors, or a table is impossible',
     ),
   ]);
 }

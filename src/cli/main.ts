@@ -29,6 +29,7 @@ const COMMAND_LOADERS: { readonly [Name in CommandName]: () => Promise<CommandHa
   lesson: async () => (await import('./lesson-command.ts')).lessonCommand,
   move: async () => (await import('./trace-commands.ts')).moveCommand,
   check: async () => (await import('./check-command.ts')).checkCommand,
+  test: async () => (await import('./test-command.ts')).testCommand,
   scenario: async () => (await import('./run-command.ts')).scenarioCommand,
   exam: async () => (await import('./exam-command.ts')).examCommand,
   handout: async () => (await import('./handout-command.ts')).handoutCommand,

@@ -25,17 +25,19 @@ export class AnnotationStore {
   author: string;
   notes: string;
   privateNotes: string;
+  submittedCode: string;
   notation: string;
   lecture: LectureContent | undefined;
   private readonly placed = new Map<string, BookmarkWithTime>();
   /** Bookmarks whose event has not been executed yet, by branch and event. */
   private readonly pending = new Map<string, readonly Bookmark[]>();
 
-  constructor({ title, author, notes, privateNotes = '', bookmarks, lecture, notation = '' }: RunAnnotations) {
+  constructor({ title, author, notes, privateNotes = '', submittedCode = '', bookmarks, lecture, notation = '' }: RunAnnotations) {
     this.title = title;
     this.author = author;
     this.notes = notes;
     this.privateNotes = privateNotes;
+    this.submittedCode = submittedCode;
     this.notation = notation;
     this.lecture = lecture;
     for (const b of bookmarks) {
@@ -47,9 +49,9 @@ export class AnnotationStore {
 
   /** Returns the annotations as plain data, with bookmarks sorted by branch and event. */
   about(): RunAnnotations {
-    const { title, author, notes, privateNotes, notation, lecture } = this;
+    const { title, author, notes, privateNotes, submittedCode, notation, lecture } = this;
     const bookmarks = [...this.placed.values(), ...this.unplaced()].sort(compareBookmarks).map(pickBookmarkFields);
-    return pickAnnotations({ title, author, notes, privateNotes, notation, bookmarks, ...(lecture && { lecture }) });
+    return pickAnnotations({ title, author, notes, privateNotes, submittedCode, notation, bookmarks, ...(lecture && { lecture }) });
   }
 
   /** Returns the bookmarks whose time is known, sorted by branch and event. */

@@ -64,6 +64,8 @@ export interface RunAnnotations {
   readonly notes: string;
   /** The text of bookmarks whose event no longer exists. It is private, because it has their notes and answers. */
   readonly privateNotes?: string;
+  /** A student's rule code for an assignment of levels. The run's nodes do not execute it. */
+  readonly submittedCode?: string;
   /** Sorted by branch, event and step. */
   readonly bookmarks: readonly Bookmark[];
   /** Set once the teacher has selected steps. The run then opens at its first bookmark. Without it, a lecture shows all steps. */
@@ -77,6 +79,7 @@ export const ANNOTATION_LIMITS = {
   title: 200,
   author: 200,
   notes: 20_000,
+  submittedCode: 20_000,
   bookmarks: 200,
   bookmarkTitle: 120,
   bookmarkText: 2_000,
@@ -96,6 +99,7 @@ export const pickAnnotations = ({
   author,
   notes,
   privateNotes,
+  submittedCode,
   bookmarks,
   lecture,
   notation = '',
@@ -107,6 +111,7 @@ export const pickAnnotations = ({
   ...(notation !== '' && { notation }),
   ...(lecture && { lecture }),
   ...(privateNotes && { privateNotes }),
+  ...(submittedCode && { submittedCode }),
 });
 
 /** Copies only the bookmark fields from a larger object. */

@@ -33,7 +33,7 @@ export interface RuleReport {
   readonly failures: readonly RuleFailure[];
   /** At most one for each property, safety first. */
   readonly findings: readonly RuleFinding[];
-  /** The number of distinct calls that returned. */
+  /** The number of distinct calls. */
   readonly calls: number;
 }
 
@@ -92,7 +92,7 @@ function checkProgram(program: RecordingProgram): RuleReport {
     warnings: program.warnings,
     failures: functions.flatMap((name) => program.errors.get(name)?.failure ?? []),
     findings: ['safety', 'progress'].flatMap((kind) => findings.filter(({ property }) => RULE_PROPERTIES[property].kind === kind)),
-    calls: program.calls.size,
+    calls: program.calls.size + program.errors.size,
   };
 }
 

@@ -21,7 +21,7 @@ export function judgePrepare({ args: [node, m], result }: RuleCall<'onPrepare'>)
     'prepare-records-promise': hasPromised && result.promised < m.ballot,
     'prepare-reports-votes': hasPromised && (hidesVote || inventsVote),
     'prepare-waits-for-fsync': hasPromised && !result.waitsForSync,
-    'prepare-is-answered': m.ballot > node.promised && (!hasPromised || result.promised > m.ballot),
+    'prepare-is-answered': m.ballot > node.promised && !hasPromised,
   });
 }
 
@@ -38,7 +38,7 @@ export function judgeAccept({ args: [node, m], result }: RuleCall<'onAccept'>, p
     'accept-keeps-vote': !hasAccepted && !isSameVote(result.vote, node.vote) && (!hasStored || isBelowVote),
     'accept-raises-promise': hasAccepted && hasStored && acceptsBelowVote(result, program),
     'accept-waits-for-fsync': hasAccepted && !result.waitsForSync,
-    'accept-is-answered': !isOutdated && !isBelowVote && (!hasAccepted || result.promised > m.ballot),
+    'accept-is-answered': !isOutdated && !isBelowVote && !hasAccepted,
   });
 }
 

@@ -23,10 +23,7 @@ export const RULE_PROPERTIES = {
   'accept-keeps-vote': safety('onAccept', 'An Accept that is not accepted must not erase a vote, replace a later vote, or invent one.'),
   'accept-raises-promise': safety('onAccept', 'After a vote, the acceptor must refuse lower ballots, which could replace that vote.'),
   'accept-waits-for-fsync': safety('onAccept', 'A vote must be on disk before Accepted is sent, even if it repeats an earlier one.'),
-  'accept-is-answered': progress(
-    'onAccept',
-    'An acceptor must accept the ballot that it has promised, and keep accepting it until a higher one arrives.',
-  ),
+  'accept-is-answered': progress('onAccept', 'An acceptor must accept a ballot that is equal to or above its promise.'),
   'elected-by-quorum': safety('isElected', 'The nodes that elect a leader must overlap every set of nodes that can choose a value.'),
   'elected-ignores-duplicates': safety('isElected', 'Two promises from one node must count as one.'),
   'elected-ignores-old-ballots': safety('isElected', 'A promise for an earlier ballot must not count.'),

@@ -5,6 +5,7 @@ import { printMicros, readMicros } from '../syntax/token-reader.ts';
 import type { TraceFile } from '../trace/version.ts';
 import { ALLOW_WORDS } from './allowed-actions.ts';
 import { parseCondition } from './condition.ts';
+import { levelIdOf } from './level-goal.ts';
 
 /** The tools that can find a solution for the student, with their names in a sentence. */
 export const SOLVER_NAMES = {
@@ -41,7 +42,7 @@ export interface AssignmentOptions {
 
 export interface HomeworkAssignment extends AssignmentOptions {
   readonly question: string;
-  /** Conditions that must each hold at some point after the assignment starts. */
+  /** Conditions that must each hold at some point after the assignment starts, or levels (`level-goal.ts`). */
   readonly goals: readonly string[];
   /** Deadline for the goals in virtual time, or null for none. */
   readonly by: Micros | null;
@@ -102,7 +103,7 @@ export function parseAssignment(text: string): HomeworkAssignment | null {
     const hasGoal = goals.length > 0;
     const time = hasGoal && word === 'by' ? readMicros(rest) : null;
     const withOption = hasGoal ? applyAssignmentOption(options, goals.length, word, rest) : null;
-    if (word === 'goal' && parseCondition(rest).ok) goals.push(rest);
+    if (word === 'goal' && (levelIdOf(rest) !== null || parseCondition(rest).ok)) goals.push(rest);
     else if (time !== null) by = time;
     else if (withOption !== null) options = withOption;
     else if (hasGoal && word === 'used' && Object.hasOwn(SOLVER_NAMES, rest)) solversUsed.add(rest as SolverId);

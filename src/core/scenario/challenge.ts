@@ -15,6 +15,7 @@ import { applyAssignmentOption, withDefaultNodeNames, type AssignmentOptions, ty
 import { toDefaultCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
 import { readMicros, toFileError } from '../syntax/token-reader.ts';
+import { hasLevelGoals, LEVEL_ASSIGNMENT_SCENARIO, levelIdOf, levelIdsOf, toLevelGoal } from './level-goal.ts';
 
 export interface ParsedChallenge extends HomeworkAssignment {
   readonly title: string;
@@ -38,7 +39,7 @@ export const withChallengeLineNumbers = (message: string, from: ChallengeStartin
 
 /** Distinguishes a challenge (homework) file from a scenario, since both may start with a `title` line. */
 export const isChallengeFileText = (text: string): boolean =>
-  /^[^\S\r\n]*from +\S/m.test(text) && /^[^\S\r\n]*goal +\S/m.test(text) && !/^\s*\{/.test(text);
+  /^[^\S\r\n]*(from|goal +level) +\S/m.test(text) && /^[^\S\r\n]*goal +\S/m.test(text) && !/^\s*\{/.test(text);
 
 const EXPECTED_LINES =
   'title, about, engine, notation, question, from, goal, by with a time, points with a number after a goal, answer-points with a number, hint, allow with actions and settings, solvers on or off, variants on or off, student-id with email, number or login, or warm-up';
@@ -82,6 +83,10 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
       fromLine = i + 1;
       from = parseStart(rest, lines, fromLine);
       if (from.kind === 'below') break;
+    } else if (word === 'goal' && /^level\b/.test(rest)) {
+      const id = levelIdOf(rest);
+      if (id === null) return errorResult(`${location}: found goal ${rest}; expected goal level and the ID of one level.`);
+      goals.push(toLevelGoal(id));
     } else if (word === 'goal') {
       const goal = toDefaultCondition(rest, notationOf(notation));
       if (!goal.ok) return errorResult(`${location}: ${toFileError(goal.error, notationOf(notation))}`);
@@ -95,9 +100,20 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
       options = withOption;
     }
   }
+  if (hasLevelGoals({ goals })) from ??= { kind: 'below', text: LEVEL_ASSIGNMENT_SCENARIO, firstLine: 1 };
   if (from === null || goals.length === 0) return errorResult(`${name} has no ${from === null ? 'from' : 'goal'} line; expected one.`);
   const assignment: HomeworkAssignment = { question: question.join('\n'), goals, by, ...options };
+  const conflict = findLevelConflict(assignment, fromLine > 0 || engine !== null);
+  if (conflict !== null) return errorResult(`${name} has level goals, so it cannot have ${conflict}.`);
   return ok({ ...assignment, title, engine, from, fromLine, ...(notation !== undefined && { notation }) });
+}
+
+function findLevelConflict({ goals, by, variants }: HomeworkAssignment, namesStart: boolean): string | null {
+  const ids = levelIdsOf(goals);
+  if (ids.length === 0) return null;
+  if (ids.length < goals.length) return 'a goal with a condition';
+  if (new Set(ids).size < ids.length) return 'two goals for the same level';
+  return namesStart || by !== null || variants !== undefined ? 'a from, engine, by or variants line' : null;
 }
 
 function parseStart(reference: string, lines: readonly string[], fromLine: number): ChallengeStartingPoint {

@@ -4,8 +4,7 @@ import type { MetadataFieldName } from './directive.ts';
 
 /** Normalizes the syntax characters of imported text. Clean text is returned unchanged. */
 export function normalizeImportedText(input: string): string {
-  const found = stripAnsiColors(input);
-  const text = FENCE.test(found) ? found.replace(FENCE, '$1').replace(FENCE_END, '$1') : found;
+  const text = stripCodeFence(stripAnsiColors(input));
   return STARTS_AS_JSON.test(text) ? normalizeJson(text) : normalizeLines(text);
 }
 
@@ -24,6 +23,8 @@ export const stripAnsiColors = (text: string): string => (LINE_STARTS_WITH_COLOR
 /** Text copied from a forum or chat may be wrapped in a code fence. Removing it preserves line numbers. */
 const FENCE = /^(\s*)```[\w-]*[ \t]*(?=[\r\n])/;
 const FENCE_END = /([\r\n])```\s*$/;
+
+export const stripCodeFence = (text: string): string => (FENCE.test(text) ? text.replace(FENCE, '$1').replace(FENCE_END, '$1') : text);
 
 /** Matches line terminators other than LF. */
 export const NON_LF_LINE_ENDINGS = /\r\n?|[\v\f\u0085\u2028\u2029]/g;

@@ -13,6 +13,8 @@ export interface GoalProgress {
   /** The event after which the goal first held, and its time. Null if the goal has not been reached. */
   readonly event: EventNumber | null;
   readonly at: Micros | null;
+  /** The result of a level goal, which has no event. `message` says why the level is not passed. */
+  readonly level?: { readonly passed: boolean; readonly message: string };
 }
 
 /** Tracks the goals of one run. Mutable; do not share. */

@@ -161,6 +161,7 @@ const multiLineText = (max: number): v.GenericSchema<string> =>
 export const authorSchema = singleLineText(ANNOTATION_LIMITS.author);
 export const studentIdSchema = v.pipe(authorSchema, v.minLength(1));
 export const runNotesSchema = multiLineText(ANNOTATION_LIMITS.notes);
+export const submittedCodeSchema = text(ANNOTATION_LIMITS.submittedCode);
 const bookmarkTitle = v.pipe(singleLineText(ANNOTATION_LIMITS.bookmarkTitle), v.minLength(1));
 const questionSchema = v.strictObject({
   ask: v.pipe(singleLineText(ANNOTATION_LIMITS.ask), v.minLength(1)),
@@ -196,6 +197,7 @@ export const annotationsSchema = v.strictObject({
   notation: v.exactOptional(notationSchema),
   lecture: v.exactOptional(lectureSchema),
   privateNotes: v.exactOptional(runNotesSchema),
+  submittedCode: v.exactOptional(submittedCodeSchema),
 });
 
 /** Validates a configuration with `parseWorldConfig` and passes its error message through. `toOutput` also gets the unparsed value. */

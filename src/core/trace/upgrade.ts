@@ -25,7 +25,7 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
     ...['adopt-any-vote', 'forget-vote-ballot', 'vote-keeps-promise', 'count-old-promise', 'trust-heartbeat-commit'].map(ruleSwitch),
   ],
   7: [
-    ...['hide', 'script', 'logFloor', 'lecture', 'privateNotes', 'generatedTitle', 'explanation', 'skipped'].map(field),
+    ...['hide', 'script', 'logFloor', 'lecture', 'privateNotes', 'submittedCode', 'generatedTitle', 'explanation', 'skipped'].map(field),
     ...['checkpoint', 'fail-sync', 'propose', 'send'].map(inputKind),
     ruleSwitch('retry-fsync'),
     setting('rules'),

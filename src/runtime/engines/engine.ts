@@ -14,6 +14,7 @@ import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardFrame } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';
+import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 
 export interface SimulatorEngine {
   /** Version of the engine's behavior. */
@@ -117,7 +118,7 @@ export interface TraceGrade {
   /** Number of user actions in the submitted trace, excluding those of the starting scenario. */
   readonly acts: number;
   /** The event and time at which each of the challenge's goals was first reached; null if it was not reached. */
-  readonly goals: readonly { readonly goal: string; readonly event: EventNumber | null; readonly at: Micros | null }[];
+  readonly goals: readonly GoalProgress[];
   readonly why: string;
   /** The scenario options of the settings that the student changed, and `rules` if the student turned off a rule. */
   readonly changedSettings?: readonly string[];

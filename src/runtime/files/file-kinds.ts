@@ -9,6 +9,7 @@ import { firstContentLine, looksLikeLesson, looksLikeScenario } from '../../core
 import { looksLikeSequence } from '../../core/syntax/detect-sequence.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
+import { RULE_FUNCTION_NAMES } from '../../consensus/rule-code.ts';
 
 const REPLAY_ADVICE = 'For a file that Synod replays, choose Share > Save the run as a file in the page.';
 const VIEW_PICTURE = 'Open it in a browser or an image viewer.';
@@ -22,6 +23,7 @@ const FILE_KINDS = {
   },
   challenge: { label: 'a challenge', advice: 'Open it in the page, or give it to “synod grade” as the first file.' },
   lesson: { label: 'a lesson', advice: 'Open it in the page, or use “synod lesson” or “synod handout”.' },
+  code: { label: 'rule code', advice: 'Paste it into the editor of Build Paxos, or use “synod test”.' },
   backup: { label: 'a backup', advice: 'To restore it, choose Restore under My runs in the page.' },
   answers: { label: 'a file of lesson answers', advice: 'To see it, add it under Teach > Grade submissions in the page.' },
   events: { label: 'a file of event lines', advice: 'Check it on the command line with “synod check”.' },
@@ -67,6 +69,7 @@ const GUESSED_KINDS: readonly FileKind[] = ['lesson', 'log', 'table', 'gradebook
 /** The size of the cluster is not known yet, so a first directive may name any node. */
 const ANY_NODE_COUNT = 99;
 const FORMAT_TAG = /["“”]format["“”]\s*:\s*["“”]synod-(trace|scenario|backup|answers|events)["“”]/;
+const RULE_DECLARATION = new RegExp(`^(export )?(function|const) (${RULE_FUNCTION_NAMES.join('|')}) ?[(=]`, 'm');
 const LEADING_COMMENTS = /^(?:\s*(?:# |;|\/\/).*\n)*\s*/;
 /** Fields of a trace or JSON scenario that has lost its format tag. Its own parser names the damage. */
 const SYNOD_FIELDS = /"synod-|"(steps|digest)"\s*:/;
@@ -131,6 +134,7 @@ export function classifyText(text: string): FileKind | null {
   if (looksLikeVectorClockLog(start)) return 'log';
   const cleaned = normalizeImportedText(start);
   const isScenario = looksLikeScenario(cleaned) || isDirective(firstContentLine(cleaned), ANY_NODE_COUNT);
+  if (!isScenario && !looksLikeLesson(start) && RULE_DECLARATION.test(start)) return 'code';
   if (!isChallengeFileText(cleaned) && looksLikeSequence(start)) return 'sequence';
   // The comments of a scenario or challenge can look like Markdown headings.
   if (looksLikeLesson(start) && (/^ *(```|~~~)/m.test(start) || !(isScenario || isChallengeFileText(cleaned)))) return 'lesson';

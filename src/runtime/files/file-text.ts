@@ -10,7 +10,13 @@ import {
   type Result,
 } from '../../base/index.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
-import { EMBEDDED_JSON, normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
+import {
+  EMBEDDED_JSON,
+  normalizeImportedText,
+  NON_LF_LINE_ENDINGS,
+  stripAnsiColors,
+  stripCodeFence,
+} from '../../core/scenario/clean-text.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { classifyText, describeBinaryFile, describeMarkupFile } from './file-kinds.ts';
 
@@ -35,6 +41,14 @@ export function decodeTextFile(bytes: Uint8Array, name: string, options: TextOpt
   return errorResult(
     `${name}, line ${line}: found bytes that are no text in ${encoding.toUpperCase()}; expected UTF-8. Save it again with that encoding.`,
   );
+}
+
+/** Decodes JavaScript, and keeps its line numbers. Bytes of a legacy encoding become U+FFFD, which is harmless in a comment. */
+export function decodeSourceFile(bytes: Uint8Array, name: string): Result<string> {
+  const why = describeBinaryFile(bytes, name);
+  if (why !== null) return errorResult(why);
+  const text = new TextDecoder(detectEncoding(bytes)).decode(bytes);
+  return ok(stripCodeFence(stripAnsiColors(text.replace(/\r\n?|[\u2028\u2029]/g, '\n'))));
 }
 
 /** Returns null if the bytes are invalid in this encoding. */

@@ -154,6 +154,8 @@ export const actionHandlers = {
 
   lecture: (context, { lecture }) => annotate(context, { lecture }),
 
+  'submit-code': (context, { submittedCode }) => annotate(context, { submittedCode }),
+
   about: (context, { title, author, notes, privateNotes }) =>
     annotate(context, { title, author, notes, ...(privateNotes !== undefined && { privateNotes }) }),
 

@@ -16,6 +16,7 @@ import {
   journalEntrySchema,
   notationSchema,
   runNotesSchema,
+  submittedCodeSchema,
   simConfigSchema,
   simInputSchema,
   titleSchema,
@@ -221,6 +222,7 @@ const requestSchema = v.variant('type', [
   }),
   withoutFields('undo'),
   withFields('about', { title: runTitle, author: authorSchema, notes: runNotesSchema, privateNotes: v.exactOptional(runNotesSchema) }),
+  withFields('submit-code', { submittedCode: submittedCodeSchema }),
   // Sets the notation for which the worker writes its sentences.
   withFields('display-notation', { notation: notationSchema }),
   // Replaces the run's notation. An empty line removes it.

@@ -244,6 +244,7 @@ export interface RunViewModel {
   /** The student ID, if the run is a variant of an assignment. */
   readonly student?: string;
   readonly privateNotes?: string;
+  readonly submittedCode?: string;
   readonly lecture?: LectureContent;
   /** Bookmarks of all branches, sorted by branch and event. */
   readonly bookmarks: readonly BookmarkViewModel[];

@@ -240,6 +240,7 @@ function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewMo
     ...(t.annotations.notation !== '' && { notation: t.annotations.notation }),
     ...(t.header.student !== undefined && { student: t.header.student }),
     ...(t.annotations.lecture && { lecture: t.annotations.lecture }),
+    ...(t.annotations.submittedCode !== '' && { submittedCode: t.annotations.submittedCode }),
     ...(t.annotations.privateNotes !== '' && { privateNotes: t.annotations.privateNotes }),
     bookmarks: t.annotations.bookmarks(),
     session: recorder.session,

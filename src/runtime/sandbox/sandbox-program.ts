@@ -16,6 +16,7 @@ import { instrumentSource } from './instrument.ts';
 import type { Interpreter } from './interpreter.ts';
 import { createSyntaxError, parseSource } from './parse-source.ts';
 import { validateResult } from './validate-result.ts';
+import { enforceTimeLimit } from './time-limit.ts';
 
 const MAX_CACHED_PROGRAMS = 8;
 /** The total length of the arguments whose answers one program caches. */
@@ -79,6 +80,7 @@ class SandboxProgram implements RuleProgram {
   }
 
   private run(name: RuleFunctionName | null, input: RuleInput | null): RawCompletion {
+    enforceTimeLimit();
     const hasNode = input !== null && RULES_WITH_NODE.includes(input.name);
     const outcome = this.interpreter.run(this.script, { name, args: input?.args ?? null, hasNode });
     if (outcome.kind === 'completed') return outcome;

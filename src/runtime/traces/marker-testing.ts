@@ -37,6 +37,7 @@ export function makeMarkedLecture(): string {
     author: '',
     notes: '',
     privateNotes: 'SECRETrun',
+    submittedCode: '',
     notation: '',
     lecture: 'bookmarks',
     bookmarks: [

@@ -10,6 +10,7 @@ import { describeGoal } from '../model/describe-goal.ts';
 import { checkStudentIds, matchStudents, ownerKeyOf, type IdCheck, type SubmissionIdentity } from './match-students.ts';
 import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { isGoalReached } from '../model/goal-results.ts';
 
 /** The teacher's decisions about one submission. */
 export interface Mark {
@@ -82,7 +83,7 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
     const isRefused = grade.verdict === 'refused';
     // By marking the answer of a refused run, the teacher decides that it counts. A rejected ID needs a decision of its own.
     const isGraded = !isRefused || (idCheck !== 'rejected' && maxAnswerPoints > 0 && mark.points !== null);
-    const goalPoints = sumGoalPoints(assignment, (index) => (grade.goals[index]?.event ?? null) !== null);
+    const goalPoints = sumGoalPoints(assignment, (index) => isGoalReached(grade.goals[index]));
     const answerPoints = mark.points === null ? null : Math.min(mark.points, maxAnswerPoints);
     const points = roundPoints(goalPoints + (answerPoints ?? 0));
     const answerRemark = answer.trim() === '' ? ' (empty)' : answerPoints === null ? ' (not marked)' : '';
@@ -115,10 +116,11 @@ export const inNotationOf = ({ notation }: GradingCriteria, write: () => string)
 
 /** The goals of a grade have the node names and values of the student's variant. */
 function describeGoalPoints(assignment: GradingCriteria, { grade, protocol = DEFAULT_PROTOCOL }: ScoreInput): readonly string[] {
-  const lines = grade.goals.map(({ goal, event }, i) => {
+  const lines = grade.goals.map(({ goal, level }, i) => {
     const max = pointsOfGoal(assignment, i);
-    const result = event === null ? `0 of ${max} (not reached)` : `${max} of ${max}`;
-    return `Goal ${i + 1}: ${result}. ${inNotationOf(assignment, () => describeGoal(goal, protocolUiTextsOf({ protocol })))}.`;
+    const result = isGoalReached(grade.goals[i]) ? `${max} of ${max}` : `0 of ${max} (not ${level ? 'passed' : 'reached'})`;
+    const description = inNotationOf(assignment, () => describeGoal(goal, protocolUiTextsOf({ protocol })));
+    return `Goal ${i + 1}: ${result}. ${description}. ${level?.message ?? ''}`.trimEnd();
   });
   return grade.forbiddenAction === undefined ? lines : [...lines, grade.forbiddenAction];
 }

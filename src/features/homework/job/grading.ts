@@ -22,6 +22,7 @@ import {
 import { SubmissionGrader } from './submission-grader.ts';
 import { findBaseAssignment, toBaseAssignment } from './variants.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { hasLevelGoals } from '../../../core/scenario/level-goal.ts';
 
 export interface GradingRequest {
   /** Text of the assignment file. If null, the assignment found in most submissions is used. */
@@ -108,8 +109,8 @@ export function summarizeSubmission(text: string, assignment: GradableAssignment
   const { run } = file.value;
   const own = findBaseAssignment(file.value);
   const { student } = run.header;
-  // Skip the inputs from the run's initial scenario, which are not the student's actions.
-  const actions = toFlattenedRun(run).journal.slice(run.header.scripted ?? 0);
+  // Skip the inputs from the run's initial scenario, which are not the student's actions. For levels, the run does not count.
+  const actions = hasLevelGoals(assignment) ? [] : toFlattenedRun(run).journal.slice(run.header.scripted ?? 0);
   return {
     protocol: run.header.config.protocol,
     answer: run.notes,

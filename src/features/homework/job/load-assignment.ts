@@ -12,6 +12,7 @@ import { readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace
 import { UserFacingError, unwrapOrReject, isUserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { verbatim } from '../../../base/index.ts';
 import { loadSandboxIfNeeded } from '../../../runtime/sandbox/load-sandbox.ts';
+import { findLevelGoalError } from '../model/level-goals.ts';
 
 export interface GradableAssignment extends GradingChallenge, HomeworkAssignment {
   readonly title: string;
@@ -26,6 +27,8 @@ export interface GradableAssignment extends GradingChallenge, HomeworkAssignment
 /** Like `readGradingAssignment`, but also checks that an engine can run the challenge's scenario. */
 export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradableAssignment> {
   const assignment = readGradingAssignment(name, text, readOtherFile);
+  const goalError = findLevelGoalError(assignment.goals);
+  if (goalError !== null) throw new UserFacingError(`${verbatim(name)}: ${goalError}`);
   const { scenario, world, engine } = assignment;
   await loadSandboxIfNeeded(scenario);
   if (isTraceText(text) || world !== null) return assignment;

@@ -16,6 +16,7 @@ import type { ExportChunk } from '../../../core/trace/exports/exports.ts';
 import { allowWordOf, describeAllowWord, isInputAllowed, LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, isFrozenEngine, type InputJournalEntry } from '../../../core/sim/index.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
+import { hasLevelGoals } from '../../../core/scenario/level-goal.ts';
 
 export function makeRejectedGrade({ goals }: GradingChallenge, why: string, author = ''): TraceGrade {
   return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };
@@ -35,6 +36,10 @@ export class SubmissionGrader {
   /** A submission that cannot be graded gets the verdict `refused` with a reason. `drive` lets the caller schedule the work. */
   async grade(submitted: TraceOperationInput, drive: TaskDriver): Promise<TraceGrade> {
     try {
+      if (hasLevelGoals(this.challenge)) {
+        const { gradeLevelSubmission } = await import('./level-grading.ts');
+        return await gradeLevelSubmission(submitted, this.challenge.goals);
+      }
       if (this.challenge.variants !== undefined) return await this.gradeVariant(submitted, drive);
       if (!isTraceText(submitted.text)) return await this.gradeScenario(submitted, drive);
       return await this.gradeOn(resolveEngineVersion(detectTraceEngine(submitted.text)), submitted, drive);

@@ -14,8 +14,10 @@ import { pausePlayback } from '../../../ui/state/playback.ts';
 import { setRunOrigin, findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-export const requestAssignment = (draft: AssignmentDraft): Promise<EngineReplies['assignment']> =>
-  engine.request('assignment', { title: draft.title.trim() || 'An assignment', text: printDraft(draft) });
+export function requestAssignment(draft: AssignmentDraft): Promise<EngineReplies['assignment']> {
+  const bookmark = { title: draft.title.trim() || 'An assignment', text: printDraft(draft) };
+  return draft.kind === 'levels' ? runJob('makeLevelAssignment', bookmark) : engine.request('assignment', bookmark);
+}
 
 const tryCreateAssignment = (draft: AssignmentDraft): Promise<EngineReplies['assignment'] | null> =>
   requestOrShowError('The assignment could not be created', () => requestAssignment(draft));
@@ -62,17 +64,20 @@ export async function openVariant(title: string, student: string): Promise<void>
   if (origin !== null) setRunOrigin(useRunState.getState().run!.id, origin);
 }
 
-/** Downloads the run as a submission file named after the student. */
-export async function downloadSubmission(assigned: BookmarkViewModel, author: string): Promise<void> {
+/** Downloads the run as a submission file named after the student. An assignment of levels needs `submittedCode`. */
+export async function downloadSubmission(assigned: BookmarkViewModel, author: string, submittedCode?: string): Promise<void> {
   await pausePlayback();
-  const saved = await requestOrShowError('The submission was not saved', () => engine.request('save'));
+  const saved = await requestOrShowError('The submission was not saved', async () => {
+    if (submittedCode !== undefined) await engine.request('submit-code', { submittedCode });
+    return engine.request('save');
+  });
   if (saved === null) return;
   const name = `${sanitizeFileName(author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
   downloadText(name, saved.text);
   showNotice({
     id: 'handed-in',
     title: `Saved as ${verbatim(name)}`,
-    text: 'This file contains your run, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.',
+    text: `This file contains your ${submittedCode === undefined ? 'run' : 'code'}, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.`,
   });
 }
 

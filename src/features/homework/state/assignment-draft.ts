@@ -9,10 +9,14 @@ import { bookmarkAt } from '../../../ui/state/bookmark-queries.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { pausePlayback } from '../../../ui/state/playback.ts';
+import { hasLevelGoals, levelIdsOf, toLevelGoal } from '../../../core/scenario/level-goal.ts';
 
 const WordsSchema = v.pipe(v.array(v.string()), v.readonly());
 /** The defaults are the values of a new draft. */
 const DraftStateSchema = v.object({
+  /** Students either reach `goals` in the run, or write code that passes `levels`. */
+  kind: v.optional(v.picklist(['run', 'levels']), 'run'),
+  levels: v.optional(v.array(v.object({ id: v.string(), points: v.number() })), []),
   title: v.optional(v.string(), ''),
   question: v.optional(v.string(), ''),
   goals: v.optional(v.array(v.object({ condition: v.string(), points: v.number() })), []),
@@ -48,20 +52,31 @@ export interface AssignmentDraft extends Omit<AssignmentDraftState, 'session' | 
 
 /** Returns the bookmark text of the assignment that starts at the displayed event. */
 export function printDraft({ question, goals, within, answerPoints, hints, original, ...draft }: AssignmentDraft): string {
+  const common = {
+    question: withDefaultNodeNames(question),
+    answerPoints,
+    hints: withDefaultNodeNames(hints)
+      .split('\n')
+      .flatMap((line) => line.replace(/\s+/g, ' ').trim() || []),
+  };
+  const { kind, levels } = draft;
+  if (kind === 'levels')
+    return printAssignment({
+      ...common,
+      goals: levels.map(({ id }) => toLevelGoal(id)),
+      points: levels.map(({ points }) => points),
+      by: null,
+    });
   const by = within === null ? null : (useRunState.getState().frame?.at ?? 0) + within;
   const conditions = goals.map(({ condition }) => condition);
   // An arrangement of the nodes is known to be solvable only for the goals and the actions with which it was checked.
   const keepsActions = (original?.allowed ?? []).every((word) => draft.allowed.includes(word));
   const isUnchanged = original !== null && keepsActions && sameJson([original.goals, original.by], [conditions, by]);
   return printAssignment({
-    question: withDefaultNodeNames(question),
+    ...common,
     goals: conditions,
     by,
     points: goals.map(({ points }) => points),
-    answerPoints,
-    hints: withDefaultNodeNames(hints)
-      .split('\n')
-      .flatMap((line) => line.replace(/\s+/g, ' ').trim() || []),
     ...(draft.hasVariants && { variants: draft.checkedVariants ?? (isUnchanged ? original.variants : undefined) ?? 'on' }),
     ...(draft.hasVariants && draft.studentIdKind !== 'any' && { studentIdKind: draft.studentIdKind }),
     allowed: ALLOW_WORDS.filter((word) => draft.allowed.includes(word)),
@@ -78,6 +93,13 @@ persistDraft('assignment', useAssignmentDraft, DraftStateSchema, (draft) => (dra
 
 export const editAssignmentDraft = (change: Partial<AssignmentDraft>): void =>
   useAssignmentDraft.setState({ ...change, edited: true, shared: false });
+
+/** A title that the teacher has not changed follows the kind. */
+export function setAssignmentKind(kind: AssignmentDraft['kind']): void {
+  const draft = useAssignmentDraft.getState();
+  const defaultTitles = { run: useRunState.getState().run?.title.slice(0, 120) ?? '', levels: 'Build Paxos' };
+  editAssignmentDraft({ kind, title: draft.title === defaultTitles[draft.kind] ? defaultTitles[kind] : draft.title });
+}
 
 /** Replaces the draft with a new one. Returns a function that restores the old draft. */
 export function restartAssignmentDraft(): () => void {
@@ -105,7 +127,9 @@ export async function startAssignmentDraft(): Promise<void> {
     ...blank,
     title: bookmark.title,
     question: toEditedText(existing.question),
-    goals: existing.goals.map((condition, i) => ({ condition, points: pointsOfGoal(existing, i) })),
+    ...(hasLevelGoals(existing)
+      ? { kind: 'levels', levels: levelIdsOf(existing.goals).map((id, i) => ({ id, points: pointsOfGoal(existing, i) })) }
+      : { goals: existing.goals.map((condition, i) => ({ condition, points: pointsOfGoal(existing, i) })) }),
     within: existing.by === null ? null : existing.by - frame.at,
     answerPoints: existing.answerPoints ?? 0,
     hints: toEditedText((existing.hints ?? []).join('\n')),

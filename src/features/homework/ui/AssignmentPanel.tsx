@@ -6,9 +6,8 @@ import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
 import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-queries.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { setSequenceGuide } from '../../../ui/state/sequence-guide.ts';
-import { watchRun } from '../../../ui/state/watch-run.ts';
 import { wordAssignmentText } from '../model/assignments.ts';
-import { errorMessageOf, formatTime, formatWordList, pluralize, verbatim } from '../../../base/index.ts';
+import { formatTime, formatWordList, pluralize, verbatim } from '../../../base/index.ts';
 import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
@@ -25,11 +24,14 @@ import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts'
 import { StudentIdForm } from './StudentIdForm.tsx';
 import { formatPoints, describeGoal } from '../model/describe-goal.ts';
 import { openDialog, selectPhoneTab } from '../../../ui/state/ui-state.ts';
-import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { buildGradeRows } from './grade-rows.ts';
-import { engine, EngineLostError } from '../../../ui/state/engine-client.ts';
 import { FRAME_STORAGE_WARNING, isInForeignFrame } from '../../../ui/state/storage-persistence.ts';
+import { hasLevelGoals } from '../../../core/scenario/level-goal.ts';
+import { findLevelGoalError } from '../model/level-goals.ts';
+import { useAssignmentCode } from '../state/assignment-code.ts';
+import { LevelChecklist } from './LevelChecklist.tsx';
+import { countReachedGoals, OFF_BRANCH, usePassedLevels, useReachedGoals, type ReachedGoals } from './reached-goals.ts';
 import './homework.css';
 
 function SubmissionNavBar() {
@@ -62,21 +64,43 @@ export function AssignmentPanel() {
   const run = useRunState((s) => s.run);
   const assignment = bookmark === null ? null : parseAssignment(bookmark.text);
   if (bookmark === null || run === null || assignment === null) return null;
+  const Assignment = hasLevelGoals(assignment) ? LevelAssignment : RunAssignment;
   // With the key, neither the typed text nor the reached goals of one run are applied to another.
-  return <OpenAssignment key={run.session} run={run} bookmark={bookmark} assignment={assignment} />;
+  return <Assignment key={run.session} run={run} bookmark={bookmark} assignment={assignment} />;
 }
 
-interface OpenAssignmentProps {
+interface AssignmentProps {
   readonly run: RunViewModel;
   readonly bookmark: BookmarkViewModel;
   readonly assignment: HomeworkAssignment;
 }
 
-function OpenAssignment({ run, bookmark, assignment }: OpenAssignmentProps) {
+function RunAssignment(props: AssignmentProps) {
+  const goals = useReachedGoals(props.assignment, props.bookmark.event);
+  return <OpenAssignment {...props} progress={isOnCurrentBranchPath(props.run, props.bookmark) ? goals : OFF_BRANCH} />;
+}
+
+function LevelAssignment(props: AssignmentProps) {
+  const { run, assignment } = props;
+  const draft = useAssignmentCode(run, assignment.goals);
+  const code = useIsReviewing(run) ? (run.submittedCode ?? '') : draft;
+  const progress = usePassedLevels(assignment, code);
+  return <OpenAssignment {...props} progress={progress} code={code} />;
+}
+
+const useIsReviewing = (run: RunViewModel): boolean => useGrading((g) => g.open?.run === run.id);
+
+interface OpenAssignmentProps extends AssignmentProps {
+  readonly progress: ReachedGoals;
+  /** The code that an assignment of levels judges and submits. */
+  readonly code?: string;
+}
+
+function OpenAssignment(props: OpenAssignmentProps) {
+  const { run, bookmark, assignment, progress, code } = props;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => focusLessonIfAllowed(heading.current), [run.session]);
-  const goals = useReachedGoals(assignment, bookmark.event);
-  const progress = isOnCurrentBranchPath(run, bookmark) ? goals : OFF_BRANCH;
+  const goalError = findLevelGoalError(assignment.goals);
   const { event } = bookmark;
   useLayoutEffect(() => {
     // The steps ahead would show the outcome of an action, which the student is asked to work out.
@@ -99,14 +123,16 @@ function OpenAssignment({ run, bookmark, assignment }: OpenAssignmentProps) {
         <span className="assignment-progress">
           {countReachedGoals(progress)} of {pluralize(assignment.goals.length, 'goal')} reached
         </span>
-        <IconButton
-          icon={RotateCcw}
-          label="Back to the start of the assignment"
-          tooltip="Go back to the start. Your work is kept as a branch."
-          variant="quiet"
-          size="sm"
-          onClick={() => void goToBookmark(bookmark)}
-        />
+        {code === undefined && (
+          <IconButton
+            icon={RotateCcw}
+            label="Back to the start of the assignment"
+            tooltip="Go back to the start. Your work is kept as a branch."
+            variant="quiet"
+            size="sm"
+            onClick={() => void goToBookmark(bookmark)}
+          />
+        )}
         <IconButton
           icon={X}
           label="Close the assignment"
@@ -117,15 +143,21 @@ function OpenAssignment({ run, bookmark, assignment }: OpenAssignmentProps) {
         />
       </header>
       <SubmissionNavBar />
-      <AssignmentForm run={run} bookmark={bookmark} assignment={assignment} progress={progress} />
+      {goalError === null ? (
+        <AssignmentForm {...props} />
+      ) : (
+        <p className="assignment-body" role="alert">
+          {goalError}
+        </p>
+      )}
     </section>
   );
 }
 
-function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentProps & { readonly progress: ReachedGoals }) {
+function AssignmentForm({ run, bookmark, assignment, progress, code }: OpenAssignmentProps) {
   const { values, change, commit } = useRunMetadataForm(run);
   const [nameError, setNameError] = useState('');
-  const isReviewing = useGrading((g) => g.open?.run === run.id);
+  const isReviewing = useIsReviewing(run);
   const { author, notes } = values;
   const { answerPoints = 0 } = assignment;
   const readOnly = run.readOnly || isReviewing;
@@ -140,7 +172,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
     event.preventDefault();
     if (author.trim() === '') return setNameError('Enter your name. It is saved in the submission.');
     await commit();
-    await downloadSubmission(bookmark, author);
+    await downloadSubmission(bookmark, author, code);
   };
   return (
     <form className="assignment-form" onSubmit={(e) => void submit(e)}>
@@ -170,11 +202,22 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
             </Button>
           </Status>
         )}
-        <GoalChecklist assignment={assignment} progress={progress} />
+        {code === undefined ? (
+          <GoalChecklist assignment={assignment} progress={progress} />
+        ) : (
+          <LevelChecklist
+            run={run}
+            title={bookmark.title}
+            assignment={assignment}
+            progress={progress}
+            code={code}
+            isReviewing={isReviewing}
+          />
+        )}
         {!isReviewing && !isOffBranch && countReachedGoals(progress) === assignment.goals.length && (
           <FeatureSlot slot="PathItemEnd" kind="Assignment" name={bookmark.title} />
         )}
-        <AssignmentRules assignment={assignment} isReviewing={isReviewing} />
+        {code === undefined && <AssignmentRules assignment={assignment} isReviewing={isReviewing} />}
         {!isReviewing && <Hints hints={(assignment.hints ?? []).map(wordAssignmentText)} />}
         <TextArea
           label={isReviewing ? 'Student’s answer' : answerPoints > 0 ? `Your answer (${formatPoints(answerPoints)})` : 'Your answer'}
@@ -206,7 +249,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
             variant="primary"
             icon={FileCheck}
             disabled={isOffBranch}
-            tooltip="Saves your run, your answer and your name as one file"
+            tooltip="Saves your work, your answer and your name as one file"
           >
             Save submission
           </Button>
@@ -317,38 +360,4 @@ function Hints({ hints }: { readonly hints: readonly string[] }) {
       </Status>
     </div>
   );
-}
-
-interface ReachedGoals {
-  readonly reached: readonly GoalProgress[];
-  readonly error: string;
-  /** Set on a branch that forks before the assignment's start, where no goal counts. */
-  readonly isOffBranch?: true;
-}
-
-const OFF_BRANCH: ReachedGoals = { reached: [], error: '', isOffBranch: true };
-
-const countReachedGoals = ({ reached }: ReachedGoals): number => reached.filter(({ event }) => event !== null).length;
-
-/** A goal stays reached while the branch contains the event that reached it. `from` is the number of events before the student's work. */
-function useReachedGoals({ goals, by }: HomeworkAssignment, from: number): ReachedGoals {
-  const [state, setState] = useState<ReachedGoals>({ reached: [], error: '' });
-  const queryKey = JSON.stringify([goals, by, from]);
-  useEffect(() => {
-    let ended = false;
-    const [goalList, until, first] = JSON.parse(queryKey) as [string[], number | null, number];
-    const refresh = (): void => {
-      engine.request('goals', { goals: goalList, by: until, from: first }).then(
-        (reply) => !ended && setState({ reached: reply.goals, error: '' }),
-        (cause: unknown) => !ended && !(cause instanceof EngineLostError) && setState({ reached: [], error: errorMessageOf(cause) }),
-      );
-    };
-    refresh();
-    const stop = watchRun(refresh);
-    return () => {
-      ended = true;
-      stop();
-    };
-  }, [queryKey]);
-  return state;
 }

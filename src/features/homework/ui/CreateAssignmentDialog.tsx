@@ -29,17 +29,24 @@ import {
   editAssignmentDraft as change,
   printDraft,
   restartAssignmentDraft,
+  setAssignmentKind,
   startAssignmentDraft,
   useAssignmentDraft,
   type AssignmentDraft,
 } from '../state/assignment-draft.ts';
 import { GoalPicker } from './GoalPicker.tsx';
 import { PointsField } from './PointsField.tsx';
+import { LevelPicker } from './LevelPicker.tsx';
 import './homework.css';
 
 const MAX_QUESTION_LENGTH = 1_500;
 /** An assignment is stored in a bookmark's text. The remainder is for a variant's longer values and the record of solver use. */
 const MAX_ASSIGNMENT_LENGTH = ANNOTATION_LIMITS.bookmarkText - 200;
+
+const KIND_OPTIONS = [
+  { value: 'run', label: 'Reach goals in this run' },
+  { value: 'levels', label: 'Write code for levels of Build Paxos' },
+] as const;
 
 export function CreateAssignmentDialog() {
   const edited = useAssignmentDraft();
@@ -51,14 +58,15 @@ export function CreateAssignmentDialog() {
   const variantCheck = useDraftCheck(edited.hasVariants ? taskKeyOf(edited, event) : '', runVariantCheck);
   const draft = variantCheck === null || typeof variantCheck === 'string' ? edited : { ...edited, checkedVariants: variantCheck.variants };
   const excess = printDraft(draft).length - MAX_ASSIGNMENT_LENGTH;
+  const hasLevels = draft.kind === 'levels';
   const problem =
-    draft.goals.length === 0
-      ? 'Add at least one goal.'
+    (hasLevels ? draft.levels : draft.goals).length === 0
+      ? `Add at least one ${hasLevels ? 'level' : 'goal'}.`
       : excess > 0
         ? `Shorten the question or the hints by ${pluralize(excess, 'character')}.`
         : '';
   // The result of the variant check is part of the assignment.
-  const ready = problem === '' && (!draft.hasVariants || variantCheck !== null);
+  const ready = problem === '' && (hasLevels || !draft.hasVariants || variantCheck !== null);
   if (frozenEngine !== null)
     return (
       <Dialog title="Make an assignment" text="First replay this run on the current engine.">
@@ -69,7 +77,11 @@ export function CreateAssignmentDialog() {
     <Dialog
       title="Make an assignment"
       width="wide"
-      text={`Students start at the current event: ${formatTime(at)} ms, after ${pluralize(event, 'event')}. Later events, your notes and your bookmarks are not included.`}
+      text={
+        hasLevels
+          ? 'Students repair the code for the levels that you select, and hand it in. The open run is not included.'
+          : `Students start at the current event: ${formatTime(at)} ms, after ${pluralize(event, 'event')}. Later events, your notes and your bookmarks are not included.`
+      }
       actions={
         <>
           {problem !== '' && <p className="kit-note assign-missing">{problem}</p>}
@@ -94,6 +106,7 @@ export function CreateAssignmentDialog() {
       }
     >
       <StartOver />
+      <Select label="Task" value={draft.kind} options={KIND_OPTIONS} onChange={setAssignmentKind} />
       <TextField label="Title" maxLength={120} value={draft.title} data-first onChange={(e) => change({ title: e.target.value })} />
       <TextArea
         label="Question"
@@ -104,29 +117,8 @@ export function CreateAssignmentDialog() {
         value={draft.question}
         onChange={(e) => change({ question: e.target.value })}
       />
-      <section className="kit-stack assign-goals" aria-label="Goals">
-        <h3 className="kit-choose-label">Goals</h3>
-        {draft.goals.length > 0 && (
-          <ul>
-            {draft.goals.map((goal, i) => (
-              <GoalRow
-                key={goal.condition}
-                goal={goal}
-                reachedBy={typeof check === 'string' || draft.isWarmUp ? null : (check?.reachedBy[i] ?? null)}
-                onChange={(changed) => change({ goals: draft.goals.flatMap((g) => (g === goal ? (changed ?? []) : g)) })}
-              />
-            ))}
-          </ul>
-        )}
-        {draft.goals.length > 0 && <BlindCheckStatus check={check} isWarmUp={draft.isWarmUp} />}
-        {draft.goals.length > 0 && draft.hasVariants && <VariantCheckStatus check={variantCheck} />}
-        <GoalPicker
-          onAdd={(condition) =>
-            !draft.goals.some((g) => g.condition === condition) && change({ goals: [...draft.goals, { condition, points: 1 }] })
-          }
-        />
-      </section>
-      <AllowedActions allowed={draft.allowed} />
+      {hasLevels ? <LevelPicker levels={draft.levels} /> : <GoalList draft={draft} check={check} variantCheck={variantCheck} />}
+      {!hasLevels && <AllowedActions allowed={draft.allowed} />}
       <TextArea
         label="Hints (one on each line; students reveal them one at a time)"
         rows={2}
@@ -134,8 +126,48 @@ export function CreateAssignmentDialog() {
         value={draft.hints}
         onChange={(e) => change({ hints: e.target.value })}
       />
-      <AssignmentSettings draft={draft} />
+      <div className="assign-settings">
+        <PointsField
+          label="Points for the written answer"
+          value={draft.answerPoints}
+          onChange={(points) => change({ answerPoints: points ?? 0 })}
+        />
+        {!hasLevels && <RunSettings draft={draft} />}
+      </div>
     </Dialog>
+  );
+}
+
+interface GoalListProps {
+  readonly draft: AssignmentDraft;
+  readonly check: CheckResult<BlindCheck>;
+  readonly variantCheck: CheckResult<VariantCheck>;
+}
+
+function GoalList({ draft, check, variantCheck }: GoalListProps) {
+  return (
+    <section className="kit-stack assign-goals" aria-label="Goals">
+      <h3 className="kit-choose-label">Goals</h3>
+      {draft.goals.length > 0 && (
+        <ul>
+          {draft.goals.map((goal, i) => (
+            <GoalRow
+              key={goal.condition}
+              goal={goal}
+              reachedBy={typeof check === 'string' || draft.isWarmUp ? null : (check?.reachedBy[i] ?? null)}
+              onChange={(changed) => change({ goals: draft.goals.flatMap((g) => (g === goal ? (changed ?? []) : g)) })}
+            />
+          ))}
+        </ul>
+      )}
+      {draft.goals.length > 0 && <BlindCheckStatus check={check} isWarmUp={draft.isWarmUp} />}
+      {draft.goals.length > 0 && draft.hasVariants && <VariantCheckStatus check={variantCheck} />}
+      <GoalPicker
+        onAdd={(condition) =>
+          !draft.goals.some((g) => g.condition === condition) && change({ goals: [...draft.goals, { condition, points: 1 }] })
+        }
+      />
+    </section>
   );
 }
 
@@ -202,14 +234,9 @@ const STUDENT_ID_OPTIONS = Object.entries({ ...STUDENT_ID_NAMES, any: 'any of th
   label: capitalize(name),
 }));
 
-function AssignmentSettings({ draft }: { readonly draft: AssignmentDraft }) {
+function RunSettings({ draft }: { readonly draft: AssignmentDraft }) {
   return (
-    <div className="assign-settings">
-      <PointsField
-        label="Points for the written answer"
-        value={draft.answerPoints}
-        onChange={(points) => change({ answerPoints: points ?? 0 })}
-      />
+    <>
       <TextField
         label="Time limit (simulated ms)"
         inputMode="numeric"
@@ -247,7 +274,7 @@ function AssignmentSettings({ draft }: { readonly draft: AssignmentDraft }) {
         checked={draft.isWarmUp}
         onChange={(isWarmUp) => change({ isWarmUp })}
       />
-    </div>
+    </>
   );
 }
 
@@ -311,8 +338,10 @@ function useDraftCheck<T>(key: string, check: (trace: string, signal: AbortSigna
   return finished?.key === key ? finished.result : null;
 }
 
-const taskKeyOf = ({ goals, within, allowed, original }: AssignmentDraft, event: number): string =>
-  goals.length === 0 ? '' : JSON.stringify([goals.map(({ condition }) => condition), within, allowed, event, original?.variants]);
+const taskKeyOf = ({ kind, goals, within, allowed, original }: AssignmentDraft, event: number): string =>
+  kind === 'levels' || goals.length === 0
+    ? ''
+    : JSON.stringify([goals.map(({ condition }) => condition), within, allowed, event, original?.variants]);
 
 const runBlindCheck = (trace: string, signal: AbortSignal): Promise<BlindCheck> => runJob('checkAssignment', trace, { signal });
 const runVariantCheck = async (assignment: string, signal: AbortSignal): Promise<VariantCheck> =>

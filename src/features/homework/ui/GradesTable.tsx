@@ -82,8 +82,23 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
 }
 
 function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal: string; readonly index: number }) {
-  const { event = null, at } = row.graded?.grade.goals[index] ?? {};
+  const { event = null, at, level } = row.graded?.grade.goals[index] ?? {};
   const label = `${verbatim(row.name)}: ${goal}`;
+  if (level !== undefined) {
+    const result = level.passed ? 'passed' : 'not passed';
+    return (
+      <button
+        type="button"
+        className="grades-cell"
+        data-reached={level.passed}
+        aria-label={`${label}: ${result}. Open the code`}
+        onClick={() => void openSubmission(row.id, null)}
+      >
+        {level.passed ? <Check className="kit-icon" aria-hidden /> : <X className="kit-icon" aria-hidden />}
+        {result}
+      </button>
+    );
+  }
   return (
     <button
       type="button"

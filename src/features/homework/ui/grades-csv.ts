@@ -7,6 +7,8 @@ import type { GradingCriteria } from '../job/grading.ts';
 import { describeGradingGoals, type GradeRow } from './grade-rows.ts';
 import { toReleasedWording } from './released-goal-headings.ts';
 import { removeGuards } from '../../../base/index.ts';
+import { hasLevelGoals } from '../../../core/scenario/level-goal.ts';
+import { isGoalReached } from '../model/goal-results.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
@@ -24,15 +26,17 @@ export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCr
   const reword = isReleasedAssignmentFormat(assignment) ? toReleasedWording : undefined;
   const goalHeadings = goals.map((_, i) => inNotationOf(assignment, () => describeGradingGoals(goals, rows, reword)[i]!));
   const millisOf = (at: number | null = null): number | null => (at === null ? null : at / 1000);
+  const timeColumn = (heading: string, i: number): Column => [`${heading} (ms)`, (r) => millisOf(r.graded?.grade.goals[i]?.at)];
+  const levelColumn = (heading: string, i: number): Column => [heading, (r) => (isGoalReached(r.graded?.grade.goals[i]) ? 'passed' : '')];
   const columns: readonly Column[] = [
     ['student', (r) => r.name],
     ['name in the file', (r) => r.graded?.grade.author],
     ['file', (r) => r.path],
     ['late', (r) => (r.late ? 'late' : '')],
     ['verdict', (r) => VERDICTS[r.graded?.grade.verdict ?? 'refused']],
-    ['goals reached', (r) => r.graded?.grade.goals.filter(({ event }) => event !== null).length ?? 0],
+    ['goals reached', (r) => r.graded?.grade.goals.filter(isGoalReached).length ?? 0],
     ['goals', () => goals.length],
-    ...goalHeadings.map((heading, i): Column => [`${heading} (ms)`, (r) => millisOf(r.graded?.grade.goals[i]?.at)]),
+    ...goalHeadings.map(hasLevelGoals(assignment) ? levelColumn : timeColumn),
     ['acts', (r) => r.graded?.grade.acts],
     ['same run as', (r) => r.sameRun.join(', ')],
     ['same first acts as', (r) => r.sameStart.join(', ')],
