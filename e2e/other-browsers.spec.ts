@@ -15,6 +15,7 @@ import { startSeleniumBrowser, type SeleniumBrowser } from './other-browsers.ts'
 import { APP_BASE_PATH, DEV_PORT } from './playwright-config.ts';
 import type {} from './storage-contract.ts';
 import { pollIgnoringErrors, SeleniumPage } from './selenium-page.ts';
+import { recordRunWithCode } from './run-with-code.ts';
 
 const test = base.extend<{ visit: SeleniumPage }, { other: SeleniumBrowser }>({
   other: [
@@ -145,6 +146,14 @@ test('the run is unchanged after a reload', async ({ visit }) => {
   await visit.expectState(lastState);
   await visit.reload();
   await visit.expectState(lastState);
+});
+
+test('a run with rule code opens from a link with the same digest as in Node, and survives a reload', async ({ visit }) => {
+  const { fragment, end } = await recordRunWithCode();
+  await visit.openPanels(fragment);
+  await pollIgnoringErrors(() => visit.digest()).toMatchObject(end);
+  await visit.reload();
+  await pollIgnoringErrors(() => visit.digest()).toMatchObject(end);
 });
 
 test('the run can continue after leaving and returning by the Back button or the URL', async ({ visit }) => {

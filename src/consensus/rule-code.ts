@@ -108,8 +108,7 @@ export interface RuleCallNote {
 }
 
 export interface RuleFailure {
-  /** `timeout` depends on the machine's speed, so it means that the code was not judged. */
-  readonly kind: 'syntax' | 'exception' | 'limit' | 'invalid-result' | 'timeout';
+  readonly kind: 'syntax' | 'exception' | 'limit' | 'invalid-result';
   readonly message: string;
   readonly line: number | null;
   /** Null if the source failed before any call. */

@@ -4,6 +4,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { OFFLINE_WORKER_FILE } from '../../src/ui/state/offline.ts';
+import { STANDALONE_CODE_HTML_FILENAME } from '../../src/core/trace/standalone-page.ts';
 
 export function offlinePlugin(): Plugin {
   let folder = '';
@@ -21,11 +22,13 @@ export function offlinePlugin(): Plugin {
   };
 }
 
-/** Reads every file of the build except the service worker itself. */
+/** The template for standalone pages with rule code is large, and few visitors need it. */
+const UNCACHED_FILES = [OFFLINE_WORKER_FILE, STANDALONE_CODE_HTML_FILENAME];
+
 async function readBuildFiles(folder: string): Promise<ReadonlyMap<string, Buffer>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries.filter((e) => e.isFile()).map((e) => join(e.parentPath, e.name));
-  const names = paths.map((path) => relative(folder, path).replaceAll(sep, '/')).filter((name) => name !== OFFLINE_WORKER_FILE);
+  const names = paths.map((path) => relative(folder, path).replaceAll(sep, '/')).filter((name) => !UNCACHED_FILES.includes(name));
   return new Map(await Promise.all(names.sort().map(async (name) => [name, await readFile(join(folder, name))] as const)));
 }
 

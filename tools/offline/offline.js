@@ -1,4 +1,4 @@
-// Service worker for offline use. It caches every file of one build, as listed by build.ts, and never touches stored runs. The page is
+// Service worker for offline use. It caches the files of one build, as listed by build.ts, and never touches stored runs. The page is
 // network-first, so that a reload picks up a new build and redirects are followed. Assets have content hashes in their names and are
 // cache-first.
 // `?from=copy` forces the cached page, which gives access to the runs of a URL that redirects elsewhere. `?from=server` bypasses this

@@ -10,7 +10,7 @@ import { appendEngineDirective } from '../../core/scenario/engine-line.ts';
 import { toStudentTrace } from '../../core/scenario/student-copy.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
-import { buildStandalonePage, STANDALONE_HTML_FILENAME, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
+import { buildStandalonePage, standaloneTemplateNameOf, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
 import { truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
 import { findAssignmentInTrace, loadAssignment, type GradableAssignment } from '../../features/homework/job/load-assignment.ts';
@@ -33,6 +33,7 @@ import { withOptionNotation } from '../run-notation.ts';
 import { lastLessonStopPerRun } from '../../features/lessons/model/stop-scenario.ts';
 import { titleOfFile } from './item-names.ts';
 import { toStudentLesson } from '../../features/lessons/model/student-lesson.ts';
+import { hasRuleCode } from '../../core/syntax/has-rule-code.ts';
 
 export interface Material {
   /** What students receive. */
@@ -142,7 +143,7 @@ async function prepareTrace(name: string, text: string, reporter: ProgressReport
 /** `synod export --format html`: a run, an assignment or a lesson as a standalone page. */
 export async function renderStandalonePage(options: CommandOptions<'export'>, reporter: ProgressReporter): Promise<string> {
   const content = await readContent(options, reporter);
-  const template = resolveDistFile(STANDALONE_HTML_FILENAME);
+  const template = resolveDistFile(standaloneTemplateNameOf(content));
   const filled = buildStandalonePage(readFileSync(template, 'utf8'), content);
   if (!filled.ok) throw new UserFacingError(`${template}: ${filled.error} Rebuild it with npm run build.`);
   return filled.value;
@@ -158,7 +159,7 @@ async function readContent({ files, event, studentCopy }: CommandOptions<'export
       notation: printNotation(currentNotation()) || null,
       'lesson-text': toBase64url(drainGenerator(deflateText(lesson.text))),
     });
-    return { title: lesson.title, trace: '', fragment };
+    return { title: lesson.title, trace: '', fragment, includesCode: hasRuleCode(lesson.text) };
   }
   const trace = withOptionNotation(
     kind === 'challenge'

@@ -6,3 +6,6 @@ const RULES_FIELD = /"(r|\\u0072)(u|\\u0075)(l|\\u006[cC])(e|\\u0065)(s|\\u0073)
 
 /** Whether a trace, scenario, challenge or lesson has a run with rule code. */
 export const hasRuleCode = (text: string): boolean => RULES_FIELD.test(text) || RULES_LINE.test(text);
+
+/** Whether the recipient of a text can read rule code in it. A submission carries its code beside the run. */
+export const revealsCode = (text: string): boolean => hasRuleCode(text) || text.includes('"submittedCode":');

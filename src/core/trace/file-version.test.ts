@@ -68,7 +68,14 @@ function currentSyntax(): string[] {
     return `config.${name}: ${values}`;
   });
   const paths = Object.entries(lines).flatMap(([name, form]) => schemaPaths(form as unknown as SchemaNode, name));
-  return [...new Set([...paths, ...fields, ...ALL_RULE_SWITCHES.map((name) => `config.switches = ${name}`)])].sort();
+  return [
+    ...new Set([
+      ...paths,
+      ...fields,
+      'config.rules: api 1, source, focus',
+      ...ALL_RULE_SWITCHES.map((name) => `config.switches = ${name}`),
+    ]),
+  ].sort();
 }
 
 it(`the trace schema matches file version ${TRACE_FILE_VERSION}`, () => {

@@ -1,9 +1,12 @@
 // Builds a standalone page by embedding a trace in the single-file HTML template from the build. In JSON, `<` occurs only inside strings,
 // so escaping it as \u003c preserves the trace and keeps it inert in HTML.
 import { ok, errorResult, type EventNumber, type Result } from '../../base/index.ts';
+import { hasRuleCode } from '../syntax/has-rule-code.ts';
 
 /** File name of the standalone template, served next to the app's own page. */
 export const STANDALONE_HTML_FILENAME = 'stand-alone.html';
+/** File name of the larger template, which has the sandbox and the editor for rule code. */
+export const STANDALONE_CODE_HTML_FILENAME = 'stand-alone-code.html';
 /** ID of the script element that holds the trace. */
 export const EMBEDDED_RUN_ELEMENT_ID = 'synod-run';
 export const MAX_STANDALONE_PAGE_BYTES = 2_600_000;
@@ -19,7 +22,15 @@ export interface EmbeddedRun {
   readonly embed?: boolean;
   /** A URL fragment that the page opens when it has started, such as that of a lesson's link. */
   readonly fragment?: string;
+  /** Set if `fragment` opens content with rule code. */
+  readonly includesCode?: boolean | undefined;
 }
+
+/** An assignment of levels has no code yet, but its students write some. */
+const LEVEL_GOAL = /goal +level /;
+
+export const standaloneTemplateNameOf = ({ trace, includesCode = false }: EmbeddedRun): string =>
+  includesCode || hasRuleCode(trace) || LEVEL_GOAL.test(trace) ? STANDALONE_CODE_HTML_FILENAME : STANDALONE_HTML_FILENAME;
 
 const RUN_BEGINS = `<script type="application/x-ndjson" id="${EMBEDDED_RUN_ELEMENT_ID}"`;
 const RUN_ENDS = '</script>';

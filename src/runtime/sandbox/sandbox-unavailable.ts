@@ -1,5 +1,10 @@
-// Replaces start-sandbox.ts in a standalone page that was saved without rule code.
+// Replaces the modules that run rule code, in a standalone page that was saved without such code.
 import { UserFacingError } from '../host/rejected-error.ts';
 
-export const startSandbox = (): Promise<void> =>
-  Promise.reject(new UserFacingError('This standalone page cannot run rule code. Use the Synod app instead.'));
+export const NO_SANDBOX_MESSAGE = 'This standalone page cannot run rule code. Use the Synod app instead.';
+
+function refuse(): never {
+  throw new UserFacingError(NO_SANDBOX_MESSAGE);
+}
+
+export { refuse as startSandbox, refuse as checkDraft, refuse as judgeLevels };

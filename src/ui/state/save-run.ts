@@ -5,6 +5,7 @@ import { downloadText } from './download.ts';
 import { engine } from './engine-client.ts';
 import { showNotice } from './notices.ts';
 import { markRunSaved } from './unsaved-changes.ts';
+import { revealsCode } from '../../core/syntax/has-rule-code.ts';
 
 interface SavedTrace {
   readonly name: string;
@@ -33,7 +34,7 @@ function saveCompleteTrace({ name, text }: SavedTrace, onSaved?: () => void): vo
   showNotice({
     id: 'saved',
     title: `Saved as ${verbatim(name)}`,
-    text: `The file contains the whole run${notes}. Opening it on any device reproduces exactly the same run.`,
+    text: `The file contains the whole run${revealsCode(text) ? ' and your code' : ''}${notes}. Opening it on any device reproduces exactly the same run.`,
   });
 }
 

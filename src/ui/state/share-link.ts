@@ -13,6 +13,7 @@ import type { LinkContent } from './share.ts';
 import { traceFor } from './shared-copy.ts';
 import { useUrlParams } from './url-params.ts';
 import { findLectureStart } from './bookmark-queries.ts';
+import { revealsCode } from '../../core/syntax/has-rule-code.ts';
 
 /** Maximum time to block the main thread: less than half of an animation frame. */
 const TIME_SLICE_MS = 7;
@@ -44,7 +45,12 @@ export async function buildRunLink(audience: Audience): Promise<LinkContent> {
 /** `fragment` has further parameters for the link. */
 export async function buildTraceLink(title: string, trace: string, event: number, fragment = ''): Promise<LinkContent> {
   const position = formatFragment({ trace: await compressLinkPayload(trace), event });
-  return { title, fragment: fragment === '' ? position : `${position}&${fragment}`, page: { trace, event, fragment } };
+  return {
+    title,
+    fragment: fragment === '' ? position : `${position}&${fragment}`,
+    page: { trace, event, fragment },
+    includesCode: revealsCode(trace),
+  };
 }
 
 export const compressLinkPayload = async (text: string): Promise<string> => toBase64url(await runInTimeSlices(deflateText(text)));

@@ -17,6 +17,7 @@ export interface LinkContent {
   readonly page?: { readonly trace: string; readonly event: EventNumber | null; readonly fragment: string };
   /** Whether the item can be shown without the header and the instruction panels. */
   readonly supportsEmbedMode?: boolean;
+  readonly includesCode?: boolean;
 }
 
 export interface SharedItem {
@@ -76,8 +77,7 @@ async function copyLink(link: Promise<BuiltLink | null>): Promise<void> {
   await (await actions).reportCopy(link, isCopied);
 }
 
-export const buildLink = async (item: SharedItem, copy: SharedCopy): Promise<BuiltLink> => ({
-  ...item,
-  ...(await item.build(copy.audience)),
-  copy,
-});
+export async function buildLink(item: SharedItem, copy: SharedCopy): Promise<BuiltLink> {
+  const content = await item.build(copy.audience);
+  return { ...item, ...content, copy: content.includesCode ? { ...copy, includesCode: true } : copy };
+}

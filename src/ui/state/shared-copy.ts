@@ -10,11 +10,14 @@ import {
 import { downloadText } from './download.ts';
 import { showNotice } from './notices.ts';
 import { useRunState } from './run-state.ts';
+import { revealsCode } from '../../core/syntax/has-rule-code.ts';
 
 export interface SharedCopy {
   readonly audience: Audience;
   /** What only the teacher copy contains. Empty if the copies are equal. */
   readonly privateContent: readonly PrivateContent[];
+  /** Both copies include any rule code, which may be the solution of an assignment. */
+  readonly includesCode?: boolean;
 }
 
 const CONTENT_NAMES: Readonly<Record<PrivateContent, string>> = {
@@ -37,8 +40,11 @@ export const traceFor = (audience: Audience, trace: string): string =>
 
 export const omitsContent = ({ audience, privateContent }: SharedCopy): boolean => audience === 'students' && privateContent.length > 0;
 
-/** Returns '' if the copies are equal. */
-export function describeCopy({ audience, privateContent }: SharedCopy): string {
+/** Returns '' if the copies are equal and have no code. */
+export const describeCopy = (copy: SharedCopy): string =>
+  `${describePrivateContent(copy)} ${copy.includesCode ? 'Your code is included, and recipients can read it.' : ''}`.trim();
+
+function describePrivateContent({ audience, privateContent }: SharedCopy): string {
   if (privateContent.length === 0) return '';
   const content = formatWordList(privateContent.map((kind) => CONTENT_NAMES[kind]));
   return audience === 'students' ? `The student copy leaves out ${content}.` : `The teacher copy includes ${content}.`;
@@ -57,6 +63,6 @@ export function downloadCopy(completeName: string, text: string, copy: SharedCop
   showNotice({
     id: 'saved',
     title: isStudentCopy ? 'Student copy saved' : 'Teacher copy saved',
-    text: `${describeCopy(copy)}${isStudentCopy ? ' To keep them in a file, also save a teacher copy.' : ''} ${verbatim(name)} is in your downloads.`,
+    text: `${describePrivateContent(copy)}${isStudentCopy ? ' To keep them in a file, also save a teacher copy.' : ''} ${verbatim(name)} is in your downloads${revealsCode(text) ? ', and includes your code' : ''}.`,
   });
 }

@@ -3,7 +3,7 @@
 import { parseEventNumber, parseFragment } from '../../base/index.ts';
 import { EMBEDDED_RUN_ELEMENT_ID, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
 
-export interface StandalonePageData extends Required<Omit<EmbeddedRun, 'title' | 'trace'>> {
+export interface StandalonePageData extends Required<Omit<EmbeddedRun, 'title' | 'trace' | 'includesCode'>> {
   /** The embedded trace text, or null if the page has none. */
   readonly trace: string | null;
   /** The page's original HTML. */

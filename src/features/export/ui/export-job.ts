@@ -92,9 +92,12 @@ const offersStudentCopy = (settings: ContentSettings): boolean =>
 export const effectiveSlidesAudience = (settings: ContentSettings): Audience =>
   offersStudentCopy(settings) && settings.options.audience === 'students' ? 'students' : 'teacher';
 
+const FORMATS_WITH_CODE: readonly ExportSettings['options']['format'][] = ['trace', 'page', 'lesson'];
+
 export const copyOf = (settings: ExportSettings): SharedCopy => ({
   audience: settings.options.audience,
   privateContent: listPrivateExportContent(settings),
+  ...(settings.frame.config.rules && FORMATS_WITH_CODE.includes(settings.options.format) && { includesCode: true }),
 });
 
 function listPrivateExportContent(settings: ExportSettings): readonly PrivateContent[] {

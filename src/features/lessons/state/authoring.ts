@@ -20,6 +20,7 @@ import { selectLessonEngine, parseUserLesson } from './parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { lastLessonStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
 import type { LessonDiagnostic } from '../model/diagnostics.ts';
+import { hasRuleCode } from '../../../core/syntax/has-rule-code.ts';
 
 /** The example lesson from the authoring guide. */
 const EXAMPLE_LESSON_TEXT = withEngineVersionField(extractExampleLesson(doc));
@@ -66,6 +67,7 @@ export const toSharedLesson = (id: string, text: string): SharedItem => ({
   listPrivateContent: () => listPrivateLessonContent(text),
   build: async (audience) => ({
     title: parseLesson(text).lesson?.title ?? 'Lesson',
+    includesCode: hasRuleCode(text),
     fragment: await formatLessonFragment(await toPortableText(id, lessonFor(audience, text))),
   }),
   saveFile: { label: 'Save the lesson as a file', run: () => downloadLesson(id) },
