@@ -1,5 +1,4 @@
 // Replays the demonstration of a finding, and checks its length, its outcome and its claims.
-import { AssertionFailure } from '../../src/base/assert.ts';
 import type { RuleFinding } from '../../src/core/rule-code/check-rules.ts';
 import {
   demonstrateFinding,
@@ -26,7 +25,6 @@ export function judgeDemonstration(source: string, finding: RuleFinding, oneValu
     if (rejected !== undefined) return reject(`rejected claim “${rejected.claim.kind}” in “${rejected.explanation.text}”`);
     return { problem: null, showsHarm: demonstration.showsHarm };
   } catch (error) {
-    if (error instanceof AssertionFailure) return reject(`assertion: ${error.message}`);
-    throw error;
+    return reject(`failed assertion or exception: ${String(error)}`);
   }
 }

@@ -1,7 +1,8 @@
 // Scenarios about learning, applying and repeating commands.
 import type { Ballot } from '../../../../consensus/index.ts';
-import { DELAY_MILLIS, READ, ScriptBuilder, WRITE } from './script-builder.ts';
-import type { RivalScript, Template } from './template.ts';
+import { ownerOf } from '../../../../core/rule-code/probe.ts';
+import { DELAY_MILLIS, ScriptBuilder, WRITE } from './script-builder.ts';
+import { toBallot, toCommand, type RivalScript, type Template } from './template.ts';
 
 const FIRST_BALLOT: Ballot = { round: 1, node: 1 };
 
@@ -22,11 +23,19 @@ function writeInSequence(count: number, copied = 0): ScriptBuilder {
 export const singleWrite: RivalScript = (script, { low }) => script.lead(low, script.nodes, WRITE);
 
 /** A node with a vote that was not chosen hears the new leader's commit index, which the second Accept carries. */
-export const staleVoteHearsCommit: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
-  script
-    .startWith({ ballot: low, electors: lowGroup, voters: [low.node], value: 'x=0' })
-    .lead(high, highGroup, WRITE)
-    .submit(high.node, script.nodes, ['y=2']);
+export const staleVoteHearsCommit: Template = ({ name, args }) => {
+  if (name !== 'isMyVoteChosen') return [];
+  const [vote, leaderBallot] = args;
+  const ballot = toBallot(leaderBallot);
+  const script = new ScriptBuilder(3, false);
+  script.startWith({
+    ballot: toBallot(vote.ballot),
+    electors: [ownerOf(vote.ballot), 3],
+    voters: [3],
+    value: toCommand(vote.value, [vote]),
+  });
+  return [script.lead(ballot, [1, 2], WRITE).submit(ballot.node, script.nodes, ['y=2'])];
+};
 
 /** The leader knows the slots of the failing call to be chosen. The Accepts for the slots between them are lost. */
 export const chosenSlots: Template = ({ name, args }) => {
@@ -46,5 +55,9 @@ export const chosenSlots: Template = ({ name, args }) => {
 export const lateRequestCopy: Template = ({ name, args }) =>
   name === 'isDuplicate' ? [writeInSequence(args[1], args[0]).add('deliver Request', 4 * DELAY_MILLIS)] : [];
 
-export const consecutiveCommands: Template = ({ name, args }) =>
-  name === 'isDuplicate' ? [writeInSequence(args[0]).submit(1, [1, 2, 3], READ)] : [];
+/** A new leader receives the command before it has applied the previous one, so the command gets a slot. */
+export const commandDuringTakeover: Template = ({ name, args }) => {
+  if (name !== 'isDuplicate') return [];
+  const [sequence] = args;
+  return [writeInSequence(sequence - 1).add('timeout n2', `command x=${sequence} to n2`, 6 * DELAY_MILLIS)];
+};

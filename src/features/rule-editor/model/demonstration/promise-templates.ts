@@ -15,8 +15,8 @@ export const latePrepare: RivalScript = (script, { low, high, lowGroup, highGrou
   script.elect(high, highGroup).lead(low, lowGroup, WRITE).submit(high.node, highGroup, READ);
 
 /** The higher promise is already on disk, for code with which no ordinary election succeeds. */
-export const prepareBelowInitialPromise: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
-  script.startWith({ ballot: high, electors: highGroup, voters: highGroup, value: 'x=0' }).lead(low, lowGroup, WRITE);
+export const prepareBelowInitialPromise: RivalScript = (script, { low, high, highGroup }) =>
+  script.startWith({ ballot: high, electors: highGroup, voters: highGroup, value: 'x=0' }).lead(low, script.nodes, WRITE);
 
 /** A copy of the old Prepare arrives after the higher promise. */
 export const latePrepareCopy: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) => {
@@ -63,6 +63,15 @@ export const restartFromCheckpoint: RivalScript = (script, { low, high, shared, 
     .lead(ballotAfter(low, low.node), lowGroup, WRITE)
     .add(3 * DELAY_MILLIS)
     .submit(high.node, highGroup, READ);
+
+/** A shorter run without a lost write: the promise that the checkpoint replaces is the shared node's own ballot. */
+export const leaderRestartsFromCheckpoint: RivalScript = (script, { low, shared, lowGroup, highGroup }) =>
+  script
+    .lead(ballotAfter(low, shared), highGroup, ['x=0'])
+    .add(`checkpoint n${shared}`, DELAY_MILLIS)
+    .restart(shared)
+    .lead(low, lowGroup, WRITE)
+    .add(3 * DELAY_MILLIS);
 
 /** n2 votes in a ballot whose Prepare it has missed. An older Accept then replaces that vote, before a third leader asks for it. */
 export const voteWithoutPrepare =

@@ -9,6 +9,7 @@ import type { Template } from './template.ts';
 interface Tally {
   readonly size: number;
   readonly owner: NodeId;
+  readonly hasOwnReply: boolean;
   /** The owner, and the nodes that have replied in its current ballot. */
   readonly group: readonly NodeId[];
   /** The other nodes whose reply has arrived twice. */
@@ -24,6 +25,7 @@ function toTally({ args: [ballot, replies, size] }: RuleCall<'isElected' | 'isCh
   return {
     size,
     owner,
+    hasOwnReply: remote.length < replies.length,
     group: [owner, ...new Set(current)],
     repeated: current.filter((node, index) => current.indexOf(node) < index),
     outdated: remote.filter((reply) => reply.ballot !== ballot).map(({ from }) => from),
@@ -67,18 +69,37 @@ export const minorityChooses: Template = withTally((script, { owner, group, repe
     .lead({ round: 2, node: others[0] }, others, READ);
 });
 
-/** Promises are delayed until their senders have chosen a value in a later ballot, and their receiver has started a third. */
-export const delayedPromises: Template = withTally((script, { owner, group, outdated }) => {
-  const others = script.nodesExcept(group);
-  if (others[0] === undefined) return null;
+/** The leader acknowledges a write before its own vote is synced, and loses that vote in a crash. */
+export const choiceWithoutOwnVote: Template = withTally((script, { owner, group, repeated, hasOwnReply }) => {
+  if (hasOwnReply) return null;
   return script
-    .prepare({ round: 1, node: owner }, [owner, ...outdated], { replies: forReplies('hold', 'Promise', outdated, owner) })
-    .lead({ round: 2, node: others.at(-1)! }, others, WRITE)
-    .elect({ round: 3, node: owner }, group)
-    .connect(script.nodes)
-    .add(...forReplies('deliver', 'Promise', outdated, owner), 1)
-    .submit(owner, script.nodes, READ);
+    .elect({ round: 1, node: owner }, script.nodes)
+    .add(`stall n${owner} 1s`)
+    .submit(owner, group, WRITE, { replies: forReplies('duplicate', 'Accepted', repeated, owner) })
+    .restart(owner)
+    .lead({ round: 2, node: owner }, [owner, ...script.nodesExcept(group)], READ);
 });
+
+/**
+ * Promises are delayed until their senders have chosen a value in a later ballot, and their receiver has started another. A rival that
+ * retries gets promises for an earlier ballot too, so it also wins with code that counts only those.
+ */
+export const delayedPromises = (hasRivalRetry: boolean): Template =>
+  withTally((script, { owner, group, outdated }) => {
+    const others = script.nodesExcept(group);
+    const rival = others.at(-1);
+    if (rival === undefined) return null;
+    script.prepare({ round: 1, node: owner }, script.nodes, { replies: forReplies('hold', 'Promise', outdated, owner) });
+    if (hasRivalRetry) script.prepare({ round: 2, node: rival }, script.nodes);
+    const round = hasRivalRetry ? 3 : 2;
+    if (hasRivalRetry) script.elect({ round, node: rival }, script.nodes).submit(rival, others, WRITE);
+    else script.lead({ round, node: rival }, others, WRITE);
+    return script
+      .elect({ round: round + 1, node: owner }, group)
+      .connect(script.nodes)
+      .add(...forReplies('deliver', 'Promise', outdated, owner), 1)
+      .submit(owner, script.nodes, READ);
+  });
 
 /** The leader loses its own vote in a crash and proposes another value. The Accepted messages for the first value then arrive. */
 export const delayedVotes: Template = withTally((script, { owner, group, outdated }) => {
@@ -94,6 +115,18 @@ export const delayedVotes: Template = withTally((script, { owner, group, outdate
     .submit(owner, script.nodes, WRITE, { requests: drops, replies: forReplies('deliver', 'Accepted', outdated, owner) })
     .lead({ round: 3, node: others[0] }, others, READ);
 });
+
+/** n2 and n3 vote in different ballots of n1, which loses its own votes. Their Accepted messages arrive in its third ballot. */
+export const delayedVotesOfTwoBallots: Template = (_call, oneValue) => {
+  const script = new ScriptBuilder(3, oneValue);
+  for (const voter of [2, 3])
+    script
+      .elect({ round: voter - 1, node: 1 }, [1, voter])
+      .add('stall n1 1s')
+      .submit(1, [1, voter], [`x=${voter}`], { replies: forReplies('hold', 'Accepted', [voter], 1) })
+      .restart(1);
+  return [script.prepare({ round: 3, node: 1 }, script.nodes).add(DELAY_MILLIS, ...forReplies('deliver', 'Accepted', [2, 3], 1), 1)];
+};
 
 /** Only the nodes of the failing call are running. */
 export const bareMajority: Template = withTally((script, { owner, group, repeated, outdated }) => {

@@ -46,6 +46,8 @@ export class ScriptBuilder {
   private readonly initialVotes: InitialVote[] = [];
   /** The directive that describes the current links. */
   private links = 'heal';
+  /** For each paused proposer, the nodes whose promises it has yet to handle. */
+  private readonly electors = new Map<NodeId, readonly NodeId[]>();
   /** The number of wanted values used so far. */
   private proposals = 0;
 
@@ -102,15 +104,19 @@ export class ScriptBuilder {
   /** Runs only Phase 1. A proposer of one value would start Phase 2 at once, so it pauses until `submit`. */
   elect(ballot: Ballot, group: readonly NodeId[], faults: PhaseFaults = {}): this {
     this.prepare(ballot, group, faults);
+    this.electors.set(ballot.node, group);
     if (this.oneValue) this.add(`pause n${ballot.node}`);
     return this.add(1.2 * DELAY_MILLIS);
   }
 
   /** Runs Phase 2 after `elect`. A proposer of one value ignores the commands. */
   submit(leader: NodeId, group: readonly NodeId[], commands: readonly string[], faults: PhaseFaults = {}): this {
-    this.connect(group);
-    if (this.oneValue) this.add(`resume n${leader}`);
-    else this.add(...commands.map((command) => `command ${command} to n${leader}`), DELAY_MILLIS);
+    // A partition would also cut off the promises that wait for a paused proposer.
+    if (this.oneValue)
+      this.connect([...this.electors.get(leader)!, ...group])
+        .add(`resume n${leader}`, 1)
+        .connect(group);
+    else this.connect(group).add(...commands.map((command) => `command ${command} to n${leader}`), DELAY_MILLIS);
     return this.exchange(faults).add(2.5 * DELAY_MILLIS);
   }
 

@@ -1,7 +1,7 @@
 // What the scenario templates share: their type, and the ballots that they take from a failing call.
 import type { NodeId } from '../../../../base/index.ts';
 import type { Ballot } from '../../../../consensus/index.ts';
-import type { CodeBallot, RuleCall } from '../../../../consensus/rule-code.ts';
+import { CODE_NOOP, type CodeBallot, type CodeValue, type CodeVote, type RuleCall } from '../../../../consensus/rule-code.ts';
 import { ownerOf } from '../../../../core/rule-code/probe.ts';
 import { ScriptBuilder } from './script-builder.ts';
 
@@ -24,6 +24,10 @@ const THREE_NODES: readonly NodeId[] = [1, 2, 3];
 export const toBallot = (code: CodeBallot): Ballot => ({ round: Math.floor(code / 100), node: ownerOf(code) });
 export const ballotAfter = ({ round }: Ballot, node: NodeId): Ballot => ({ round: round + 1, node });
 
+/** Gives each value of the votes a command of its own, which differs from `WRITE`. */
+export const toCommand = (value: CodeValue, votes: readonly CodeVote[]): string =>
+  value === CODE_NOOP ? 'no-op' : `x=${votes.findIndex((vote) => vote.value === value) + 2}`;
+
 function listBallots({ name, args }: RuleCall): readonly CodeBallot[] {
   switch (name) {
     case 'onPrepare':
@@ -33,8 +37,6 @@ function listBallots({ name, args }: RuleCall): readonly CodeBallot[] {
       return [args[0].promised, args[1].ballot, args[0].vote?.ballot ?? 0];
     case 'valueToPropose':
       return args[0].map((vote) => vote.ballot);
-    case 'isMyVoteChosen':
-      return [args[0].ballot, args[1]];
     default:
       return [];
   }

@@ -1,12 +1,21 @@
 // Scenarios whose safety depends on a vote being stored, reported and adopted.
 import type { NodeId } from '../../../../base/index.ts';
-import { CODE_NOOP, type CodeBallot, type CodeValue, type CodeVote } from '../../../../consensus/rule-code.ts';
-import { DELAY_MILLIS, READ, ScriptBuilder, WRITE } from './script-builder.ts';
-import { ballotAfter, toBallot, type RivalScript, type Template } from './template.ts';
+import type { CodeBallot } from '../../../../consensus/rule-code.ts';
+import { DELAY_MILLIS, READ, ScriptBuilder, WRITE, type PhaseFaults } from './script-builder.ts';
+import { ballotAfter, toBallot, toCommand, type Rivals, type RivalScript, type Template } from './template.ts';
 
 /** Only the shared node can tell the new leader about a finished write. */
 export const takeover: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
   script.lead(low, lowGroup, WRITE).lead(high, highGroup, READ);
+
+/** For code that needs every node's reply. */
+export const takeoverWithAllNodes =
+  (hasPowerFailure: boolean): RivalScript =>
+  (script, { low, high }) => {
+    script.lead(low, script.nodes, WRITE);
+    if (hasPowerFailure) script.add('power failure');
+    return script.lead(high, script.nodes, READ);
+  };
 
 /** The first promise is lost, so the new leader relies on the reply to a copy of its Prepare. */
 export const takeoverWithRepeatedPrepare: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) =>
@@ -45,13 +54,22 @@ export const competingVotes =
   };
 
 /** The shared node misses a Prepare, and must replace its old vote when the Accept arrives. */
+export const writeOverOldVote = (
+  script: ScriptBuilder,
+  { low, high, shared, lowGroup, highGroup }: Rivals,
+  faults?: PhaseFaults,
+): ScriptBuilder =>
+  script
+    .startWith({ ballot: low, electors: lowGroup, voters: [shared], value: 'x=0' })
+    .elect(high, [low.node, high.node])
+    .submit(high.node, highGroup, WRITE, faults);
+
+/** The next leader needs the vote that has replaced the old one. */
 export const replacedVote =
   (disturbance: 'none' | 'restart' | 'crash-before-sync'): RivalScript =>
-  (script, { low, high, shared, lowGroup, highGroup }) => {
-    script
-      .startWith({ ballot: low, electors: lowGroup, voters: [shared], value: 'x=0' })
-      .elect(high, [low.node, high.node])
-      .submit(high.node, highGroup, WRITE, { requests: disturbance === 'crash-before-sync' ? [`stall n${shared} 1s`] : [] });
+  (script, rivals) => {
+    const { low, high, shared, lowGroup } = rivals;
+    writeOverOldVote(script, rivals, { requests: disturbance === 'crash-before-sync' ? [`stall n${shared} 1s`] : [] });
     if (disturbance !== 'none') script.restart(shared);
     return script.lead(ballotAfter(high, low.node), lowGroup, READ);
   };
@@ -73,9 +91,6 @@ export const takeoverOfTwoSlots =
   (read: string): RivalScript =>
   (script, { low, high, lowGroup, highGroup }) =>
     script.lead(low, lowGroup, ['x=1', 'y=2']).lead(high, highGroup, [read]);
-
-const toCommand = (value: CodeValue, votes: readonly CodeVote[]): string =>
-  value === CODE_NOOP ? 'no-op' : `x=${votes.findIndex((vote) => vote.value === value) + 2}`;
 
 /** The votes of the failing Prepare are chosen by n1 and n2, and n3 takes over. */
 export const takeoverOfInitialLog: Template = ({ name, args }, oneValue) => {
