@@ -79,6 +79,13 @@ it('installed offline from a tarball, the package serves the lab and works as a 
   project.run(process.execPath, `${ROOT}node_modules/rolldown/bin/cli.mjs`, 'example.js', '--platform', 'browser', '--file', 'bundle.js');
   expect(project.run(process.execPath, 'bundle.js')).toBe(EXPECTED_OUTPUT);
 
+  const scenario = JSON.stringify('cluster 3\nrules api=1\ncode const isElected = (_, promises) => promises.length > 1\nrun until leader');
+  project.write(
+    'rules.js',
+    `import * as synod from 'synod'; await synod.loadRuleSandbox(); console.log(synod.makeWorld(${scenario}).is('leader'));`,
+  );
+  expect(project.run(process.execPath, 'rules.js')).toContain('true');
+
   project.synod('run', 'world:leader-dies', '--until', '1s', '--out', 'mine.synod');
   expect(project.synod('verify', 'mine.synod')).toContain('equal');
   expect(project.synod('export', 'mine.synod', '--format', 'html')).toContain('id="synod-run"');

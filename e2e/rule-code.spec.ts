@@ -16,7 +16,7 @@ test('a run with code has Node’s digest from a link, after a reload, and in a 
   expect((await lab.run()).id).toBe(id);
 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await lab.command('COPYLABEL');
+  await lab.command('Copy a link to this run');
   await expect(lab.notice(/Link copied/)).toContainText('Your code is included');
   const saved = await lab.download(() => lab.button('Save as a web page').click());
   const path = info.outputPath('page.html');

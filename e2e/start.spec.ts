@@ -1,6 +1,7 @@
 // The first-visit experience and the initial load size.
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../tools/first-step.ts';
 import { expect, test, findPageText } from './lab.ts';
 

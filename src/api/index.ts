@@ -2,6 +2,7 @@
 // They use no engine types, so they stay stable when the engine changes.
 import { ScriptedSimulation } from './live-world.ts';
 import { loadAndCheckRules } from './test-rules.ts';
+import { loadRuleSandbox as loadSandbox } from '../runtime/sandbox/load-sandbox.ts';
 
 /**
  * Creates a cluster and runs a scenario in it.
@@ -9,6 +10,9 @@ import { loadAndCheckRules } from './test-rules.ts';
  * @throws Error if a line is invalid or cannot be executed. The message gives the line and the reason.
  */
 export const makeWorld = (scenario = ''): World => new ScriptedSimulation(scenario);
+
+/** Await this once before calling `makeWorld` with a scenario that has rule code. */
+export const loadRuleSandbox = (): Promise<void> => loadSandbox();
 
 /**
  * Tries the functions of rule code on small inputs, in the sandbox, as `synod test` does.

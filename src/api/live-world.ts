@@ -22,6 +22,7 @@ import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { makeLinearRun } from '../core/history/run.ts';
 import { isOnlyWarning } from '../core/sim/invariant-checks.ts';
 import { findRunHeaderError } from '../core/sim/validate-input.ts';
+import { isRuleSandboxLoaded } from '../consensus/rule-sandbox.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {
@@ -82,6 +83,8 @@ export class ScriptedSimulation implements World {
       new ScenarioInterpreter(scenarioToRunHeader(scenarioOnEngine(read, engine)), 'asked', false, Infinity);
     const unsupported = findRunHeaderError({ config: read.config });
     if (unsupported !== null) throw new Error(unsupported);
+    if (read.config.rules !== undefined && !isRuleSandboxLoaded())
+      throw new Error('The scenario has rule code. Call “await loadRuleSandbox()” before makeWorld.');
     this.script = start(read.config.engine);
     this.fallbacks = (read.engine === null ? BUILT_IN_ENGINES.filter((engine) => engine < read.config.engine).reverse() : [])
       .filter((engine) => findRunHeaderError({ config: { ...read.config, engine } }) === null)

@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { main } from './main.ts';
 import { CLI_CODE_SPLITTING } from '../../tools/package/code-splitting.ts';
+import { SANDBOX_ALIASES } from '../../tools/package/embed-sandbox.ts';
 
 export interface CliResult {
   readonly code: number | null;
@@ -96,6 +97,7 @@ async function buildCli(): Promise<Bundle> {
     configFile: false,
     logLevel: 'silent',
     publicDir: false,
+    resolve: { alias: SANDBOX_ALIASES },
     ssr: { noExternal: true },
     build: { ssr: 'tools/synod.ts', minify: false, write: false, rolldownOptions: { output: { codeSplitting: CLI_CODE_SPLITTING } } },
   });

@@ -10,6 +10,8 @@ export function registerRuleCompiler(implementation: RuleCompiler): void {
   compiler = implementation;
 }
 
+export const isRuleSandboxLoaded = (): boolean => compiler !== null;
+
 /** Compiles rule code, or returns the cached program. Throws a `RuleCodeError`. */
 export function compileRules(source: string): RuleProgram {
   assert(compiler !== null, 'Rule code needs the sandbox. Await loadRuleSandbox() first.');

@@ -6,6 +6,7 @@ import ts from 'typescript';
 import { defineConfig, type Plugin } from 'vite';
 import { licenseNoticePlugins } from '../license-notices.ts';
 import { CLI_CODE_SPLITTING } from './code-splitting.ts';
+import { SANDBOX_ALIASES, singleBinaryPlugin } from './embed-sandbox.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const API_ENTRY = `${ROOT}src/api/index.ts`;
@@ -27,12 +28,12 @@ function declarationsPlugin(): Plugin {
 export default defineConfig({
   root: ROOT,
   publicDir: false,
-  plugins: [declarationsPlugin(), licenseNoticePlugins().main],
+  plugins: [declarationsPlugin(), singleBinaryPlugin, licenseNoticePlugins().main],
   // On Node, this dependency of PDFKit reads a data file from its own folder. Its browser variant embeds the data.
   resolve: {
     alias: {
       '#binary-trie': `${ROOT}node_modules/unicode-properties/binaryTrie.browser.js`,
-      '#quickjs-binary': `${ROOT}src/runtime/sandbox/binary-inline.ts`,
+      ...SANDBOX_ALIASES,
     },
   },
   ssr: { noExternal: true, target: 'node' },

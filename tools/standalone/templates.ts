@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Alias, Plugin } from 'vite';
 import { STANDALONE_CODE_HTML_FILENAME, STANDALONE_HTML_FILENAME } from '../../src/core/trace/standalone-page.ts';
+import { singleBinaryPlugin } from '../package/embed-sandbox.ts';
 
 export interface StandaloneTemplate {
   readonly fileName: string;
@@ -17,16 +18,6 @@ const replace = (find: RegExp, path: string): Alias => ({
 });
 
 const WITHOUT_PDF = replace(/^.*\/browser-pdf\.ts$/, 'runtime/pdf/browser-pdf-unavailable.ts');
-
-/** The sandbox passes the binary to QuickJS's loader. The loader's own reference would embed a second copy. */
-const singleBinaryPlugin: Plugin = {
-  name: 'synod:single-quickjs-binary',
-  enforce: 'pre',
-  transform: {
-    filter: { id: /emscripten-module\.browser\.mjs$/ },
-    handler: (code) => code.replace('new URL("emscripten-module.wasm",import.meta.url)', '{}'),
-  },
-};
 
 export const STANDALONE_TEMPLATES: readonly StandaloneTemplate[] = [
   {
