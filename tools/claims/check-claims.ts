@@ -23,6 +23,7 @@ import { LOSS_CHECKS } from './loss-checks.ts';
 import { CHECKPOINT_CHECKS } from './checkpoint-checks.ts';
 import { ONE_VALUE_EVENT_CHECKS } from './one-value-checks.ts';
 import { ONE_VALUE_STATE_CHECKS } from './one-value-state-checks.ts';
+import { RULE_CODE_CHECKS } from './rule-code-checks.ts';
 
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
@@ -39,6 +40,7 @@ const CHECKS: Checks<ClaimKind> = {
   ...CLIENT_CHECKS,
   ...MEMBERSHIP_CHECKS,
   ...RUN_CHECKS,
+  ...RULE_CODE_CHECKS,
   ...SKIPPED_RULE_CHECK,
   ...STATE_CHECKS,
   ...IDEA_CHECKS,

@@ -11,6 +11,7 @@ import type { Entry } from '../../src/consensus/entry.ts';
 import type { PaxosNode } from '../../src/protocols/paxos/algorithm/node.ts';
 import type { RaftServer } from '../../src/protocols/raft/algorithm/server.ts';
 import { ensure, range, sortedSet } from './ensure.ts';
+import { quorumSettings } from '../../src/core/sim/quorums.ts';
 
 export const termBallot = (term: number): Ballot => ({ round: term, node: 0 });
 export const isAbove = (a: Ballot, b: Ballot): boolean => a.round > b.round || (a.round === b.round && a.node > b.node);
@@ -24,7 +25,8 @@ export type Phase = 'election' | 'proposal' | 'both';
 /** The size of a real quorum (rules F1, F3), whatever the rule switches make a node believe. */
 export function quorumSizeOf(config: WorldConfig, members: number, phase: Phase): number {
   if (phase === 'both') return Math.max(quorumSizeOf(config, members, 'election'), quorumSizeOf(config, members, 'proposal'));
-  const size = phase === 'election' ? config.quorum1 : config.quorum2;
+  const { quorum1, quorum2 } = config.rules === undefined ? config : quorumSettings(config);
+  const size = phase === 'election' ? quorum1 : quorum2;
   const isConfigured = config.protocol !== 'raft' && size > 0 && members === config.nodes;
   return isConfigured ? Math.min(size, members) : Math.floor(members / 2) + 1;
 }

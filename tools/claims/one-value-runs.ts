@@ -7,7 +7,8 @@ import type { InputJournalEntry, SimulationInput } from '../../src/core/sim/inpu
 import type { AnyWorld } from '../../src/core/sim/world.ts';
 import { ONE_VALUE_SWITCHES } from '../../src/protocols/paxos/algorithm/switches.ts';
 import { range } from './ensure.ts';
-import { percent, randomMessageActions, randomRepair, type RunToCheck } from './random-runs.ts';
+import { percent, randomMessageActions, randomRepair, RULE_CODE_SETTINGS, type RunToCheck } from './random-runs.ts';
+import type { RuleCode } from '../../src/consensus/rule-code.ts';
 
 function randomConfig(s: RandomStream, seed: number): WorldConfig {
   const nodes = pickRandom(s, [1, 2, 3, 3, 3, 4, 5, 5]);
@@ -82,9 +83,9 @@ function randomInputs(s: RandomStream, world: AnyWorld): SimulationInput[] {
 }
 
 /** A third of the seeds break a rule from the start. A run continues past a violation, and one in 47 spans two blocks of steps. */
-export function makeRandomOneValueRun(seed: number): RunToCheck {
+export function makeRandomOneValueRun(seed: number, rules?: RuleCode): RunToCheck {
   const s = makeRandomStream(seed, 'claims one-value');
-  const header = { config: randomConfig(s, seed) };
+  const header = { config: { ...randomConfig(s, seed), ...(rules && { ...RULE_CODE_SETTINGS, rules }) } };
   const moment = Moment.first(header);
   const journal: InputJournalEntry[] = [];
   const apply = (input: SimulationInput): void => {

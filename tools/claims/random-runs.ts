@@ -14,6 +14,7 @@ import type { AnyWorld } from '../../src/core/sim/world.ts';
 import type { Operation } from '../../src/consensus/entry.ts';
 import { bugSearchAdapterOf } from '../../src/core/search/protocol-search.ts';
 import type { ProtocolName } from '../../src/core/sim/protocol-registry.ts';
+import type { RuleCode } from '../../src/consensus/rule-code.ts';
 
 export interface RunToCheck {
   readonly header: RunHeader;
@@ -194,6 +195,30 @@ export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck 
       journal.push({ event: moment.event, at: moment.at, input });
       moment.step(journal);
     }
+  }
+  return { header, journal, events };
+}
+
+/** The settings that rule code excludes. */
+export const RULE_CODE_SETTINGS = { quorum1: 0, quorum2: 0, witnesses: 0, switches: [] } as const;
+
+/** Imitates a user of a Multi-Paxos run with rule code, who continues past a violation. */
+export function makeRandomCodeRun(seed: number, rules: RuleCode): RunToCheck {
+  const s = makeRandomStream(seed, 'claims rule code');
+  const header = { config: { ...randomUserConfig(s, 'multi-paxos'), ...RULE_CODE_SETTINGS, seed, rules } };
+  const moment = Moment.first(header);
+  const journal: InputJournalEntry[] = [];
+  const apply = (input: SimulationInput): void => {
+    journal.push({ event: moment.event, at: moment.at, input });
+    moment.step(journal);
+    if (moment.stops(journal)) apply({ kind: 'go-on' });
+  };
+  const { inputsUntil, events } = seed % 17 === 0 ? LONG_RUN : SHORT_RUN;
+  const meanGap = pickRandom(s, [8, 25]);
+  while (moment.event < inputsUntil) {
+    const isIdle = moment.step(journal) === null;
+    if (moment.stops(journal)) apply({ kind: 'go-on' });
+    if (isIdle || randomBelow(s, meanGap) === 0) randomUserActions(s, moment.world).forEach(apply);
   }
   return { header, journal, events };
 }

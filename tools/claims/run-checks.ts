@@ -85,7 +85,7 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
         journal.every((entry) => entry.event < scene.count),
         'the run has a later input',
       );
-    const leaders = scene.nodes.filter((n) => !scene.config.oneValue && n.status === 'up' && hasRole(n, 'leader'));
+    const leaders = scene.nodes.filter((n) => !scene.config.oneValue && !scene.config.rules && n.status === 'up' && hasRole(n, 'leader'));
     const highest = leaders.find((n) => leaders.every((other) => !isAbove(other.ballot, n.ballot)));
     ensureEqual(
       claim.leader,

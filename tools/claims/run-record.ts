@@ -10,6 +10,7 @@ import { BEFORE_START, Choices, voteInRecord } from './choices.ts';
 import { range } from './ensure.ts';
 import { hasRole, knownEntryOf, summarize, viewNode, type NodeSummary } from './nodes.ts';
 import { Executions } from './executions.ts';
+import { RuleCodeError, type RuleFailure } from '../../src/consensus/rule-code.ts';
 
 export interface Message extends Pick<AnyInFlightMessage, 'id' | 'from' | 'to' | 'message' | 'fate' | 'copyOf'> {
   readonly sentIn: EventNumber;
@@ -54,6 +55,8 @@ export class RunRecord {
   readonly violation: Violation | null;
   /** A violation that does not stop the run, because its engine was released without the check. */
   readonly missedViolation: Violation | null;
+  /** The failure of rule code that has ended the run. */
+  failure: RuleFailure | null = null;
   private readonly links = new Map<string, Message[]>();
   private readonly states = new Map<EventNumber, AnyWorld>();
   /** The slots in which each Multi-Paxos node had an open proposal after its last event. */
@@ -71,7 +74,7 @@ export class RunRecord {
     for (const flight of world.flights())
       this.addMessage(flight, BEFORE_START).schedules.push({ arrivesAt: flight.arrivesAt, fate: flight.fate });
     while (moment.event < maxEvents && !moment.stops(journal)) {
-      const record = moment.step(journal);
+      const record = this.step(moment);
       if (record === null) break;
       nodes = this.observe(record, world, nodes).after;
       if (world.events % KEPT_STATE_INTERVAL === 0) this.states.set(world.events, world.clone());
@@ -100,6 +103,16 @@ export class RunRecord {
 
   command(id: CommandId): CommandRecord | undefined {
     return this.commands.get(commandKey(id));
+  }
+
+  private step(moment: Moment): AnyEventRecord | null {
+    try {
+      return moment.step(this.journal);
+    } catch (error) {
+      if (!(error instanceof RuleCodeError)) throw error;
+      this.failure = error.failure;
+      return null;
+    }
   }
 
   private observe(record: AnyEventRecord, world: AnyWorld, before: readonly NodeSummary[]): RunEvent {

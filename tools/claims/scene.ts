@@ -85,7 +85,7 @@ export class Scene {
       ({ input }) => input?.kind === 'set' && repliesBeforeSync({ ...config, [input.field]: input.value }),
     );
 
-    return this.config.switches.length === 0 && !repliesBeforeSync(config) && !isEverEarly && quorumsIntersect(config);
+    return !config.rules && this.config.switches.length === 0 && !repliesBeforeSync(config) && !isEverEarly && quorumsIntersect(config);
   }
 
   /** The latest event. */

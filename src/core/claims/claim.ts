@@ -16,6 +16,7 @@ import { DISK_WORDINGS, type DiskClaims } from './disk-claims.ts';
 import { LOSS_WORDINGS, type LossClaims } from './loss-claims.ts';
 import { CHECKPOINT_WORDINGS, type CheckpointClaims } from './checkpoint-claims.ts';
 import type { OneValueClaims } from './one-value-claims.ts';
+import type { RuleCodeClaims } from './rule-code-claims.ts';
 
 export interface ClaimFields
   extends
@@ -31,6 +32,7 @@ export interface ClaimFields
     MembershipClaims,
     RunClaims,
     OneValueClaims,
+    RuleCodeClaims,
     StateClaims {
   idea: { name: IdeaName };
 }
@@ -66,7 +68,7 @@ const WORDINGS: ModeWordings = {
   ...RUN_WORDINGS,
   ...STATE_WORDINGS,
   idea: ({ name }, t) => ({ text: IDEAS[name](t) }),
-} satisfies Wordings<Omit<ClaimFields, keyof OneValueClaims>>;
+} satisfies Wordings<Omit<ClaimFields, keyof OneValueClaims | keyof RuleCodeClaims>>;
 
 export function wordClaim<K extends ClaimKind>(claim: Claim<K>, t: RunVocabulary): Wording {
   const word = (t.wordings?.[claim.kind] ?? WORDINGS[claim.kind]) as Wordings<ClaimFields>[K];

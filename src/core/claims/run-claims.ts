@@ -42,7 +42,7 @@ export interface RunClaims {
   'time-passes': { micros: Micros };
   /**
    * The run has no later input, unless `endsChapter`. `leader` is the leader with the highest ballot among the nodes that are up. It is null
-   * if so many members are bound to a higher ballot that this node has no quorum left.
+   * if so many members are bound to a higher ballot that this node has no quorum left, and in a run with rule code.
    */
   summary: { leader: { readonly node: NodeId; readonly ballot: Ballot } | null; endsChapter?: true };
   /** These nodes are up, are no witnesses, and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */

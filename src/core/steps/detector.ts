@@ -18,6 +18,8 @@ export interface Detector {
   observe(record: AnyEventRecord): void;
   /** Call if the run has no further event. */
   finish(): void;
+  /** Call if the next event has thrown this error. The world is then unusable. */
+  observeError?(error: unknown): void;
 }
 
 /** The steps that follow all others of their event. */

@@ -13,6 +13,7 @@ import { actionStartOf } from '../history/branch.ts';
 import { foldRoutineWrites } from './routine-writes.ts';
 import { insertStep, type Detector } from './detector.ts';
 import { ONE_VALUE_STEPS } from './one-value-steps.ts';
+import { RULE_CODE_STEPS } from './rule-code-steps.ts';
 
 /** Detection starts this many events before a block, to learn which proposals and topics are in progress. */
 const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
@@ -128,17 +129,21 @@ export class StepIndex {
   }
 }
 
+function makeDetector(moment: Moment, journal: readonly InputJournalEntry[]): Detector {
+  const { rules, oneValue } = moment.world.config;
+  if (rules !== undefined) return RULE_CODE_STEPS.get().makeDetector(moment, journal);
+  return oneValue ? ONE_VALUE_STEPS.get().makeDetector(moment, journal) : new StepDetector(moment, journal);
+}
+
 function detectBlock(source: StepSource, n: number, narration: Narration | undefined): Block {
   const [first, last] = [n * BLOCK_EVENTS, (n + 1) * BLOCK_EVENTS];
   const start = Math.max(0, first - WARM_UP_EVENTS);
   const moment = source.momentAt(start);
   while (moment.event < start)
     if (!tryToAdvance(moment, source.journal)) return { steps: [], isLast: true, isSettled: false, isFinal: false };
-  const detector = moment.world.config.oneValue
-    ? ONE_VALUE_STEPS.get().makeDetector(moment, source.journal)
-    : new StepDetector(moment, source.journal);
+  const detector = makeDetector(moment, source.journal);
   const advanceWhile = (continues: () => boolean): void => {
-    while (continues() && tryToAdvance(moment, source.journal)) detector.observe(moment.record!);
+    while (continues() && tryToAdvance(moment, source.journal, detector)) detector.observe(moment.record!);
   };
   advanceWhile(() => moment.event < last);
   const isLast = moment.event < last;
@@ -151,7 +156,11 @@ function detectBlock(source: StepSource, n: number, narration: Narration | undef
   const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && narration === undefined;
   if (hasBrokenRule) addSkippedRule(source, detector, moment, n);
   const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
-  const steps = narration === undefined ? detected : narrateSteps(narration, detected, source, moment.world.config);
+  // A story's captions state the built-in rules.
+  const steps =
+    narration === undefined || moment.world.config.rules !== undefined
+      ? detected
+      : narrateSteps(narration, detected, source, moment.world.config);
   const isInBlock = ({ event }: Step): boolean => (event > first || n === 0) && event <= last;
   return { steps: foldRoutineWrites(steps, source.journal, detector.vocabulary, isInBlock).filter(isInBlock), isLast, isSettled, isFinal };
 }
@@ -166,10 +175,11 @@ function addSkippedRule(source: StepSource, detector: Detector, moment: Moment, 
   if (skipped !== null) insertStep(detector, skipped.claim, skipped);
 }
 
-function tryToAdvance(moment: Moment, journal: readonly InputJournalEntry[]): boolean {
+function tryToAdvance(moment: Moment, journal: readonly InputJournalEntry[], detector?: Detector): boolean {
   try {
     return !moment.stops(journal) && moment.step(journal) !== null;
-  } catch {
+  } catch (error) {
+    detector?.observeError?.(error);
     return false; // The engine threw. The run reports the error when it reaches this event.
   }
 }

@@ -5,6 +5,9 @@ import { findCodeQuorums } from '../../core/sim/code-quorums.ts';
 import { setCodeQuorumFinder } from '../../core/sim/quorums.ts';
 import { makeCodeDecisions } from '../paxos/algorithm/decisions/from-code.ts';
 import { setRuleCodeAdapter } from '../paxos/algorithm/decisions/select.ts';
+import { RULE_CODE_STEPS } from '../../core/steps/rule-code-steps.ts';
+import { PAXOS_RULE_CODE_STEPS } from '../paxos/steps/rule-code/index.ts';
 
 setRuleCodeAdapter(({ source }) => makeCodeDecisions(compileRules(source)));
+RULE_CODE_STEPS.register('multi-paxos', PAXOS_RULE_CODE_STEPS);
 setCodeQuorumFinder(findCodeQuorums);

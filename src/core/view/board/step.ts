@@ -5,6 +5,7 @@ import type { BallotViewModel, LogCellViewModel } from '../frame.ts';
 import type { DrawnMessage, MessageRef } from '../../claims/parts.ts';
 import type { MessageContent } from '../../sim/messages/content.ts';
 import type { Operation } from '../../../consensus/index.ts';
+import type { StepCall } from '../../claims/rule-code-claims.ts';
 
 /** A message that a step is about. */
 export interface StepMessage
@@ -47,6 +48,8 @@ export interface StepContent {
   readonly messages?: readonly StepMessage[];
   readonly captions?: NodeCaptions;
   readonly takeover?: Takeover;
+  /** The calls of rule code that the step is about, the most relevant first. */
+  readonly calls?: readonly StepCall[];
 }
 
 /** The step shows the state after `event` events. One event can have several steps, which `index` counts from 0. */
@@ -68,6 +71,7 @@ export const isRoutineStep = ({ kind }: Pick<StepContent, 'kind'>): boolean => k
 
 /** Returns the client operations that a claim is about. */
 export function operationsOf(claim: Claim): readonly Operation[] {
+  if ('call' in claim) return [];
   if ('operation' in claim) return [claim.operation];
   if (claim.kind === 'request' || claim.kind === 'retry') return claim.commands.map((c) => c.operation);
   const slots = 'entry' in claim ? [claim] : 'entries' in claim ? claim.entries : claim.kind === 'chosen-unknown' ? claim.votes : [];

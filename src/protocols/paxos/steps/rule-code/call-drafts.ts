@@ -1,0 +1,84 @@
+// Adds the calls of rule code to the drafts of an event. The first call that violates a property gets a step of its own.
+import type { RuleCode, RuleProgram } from '../../../../consensus/rule-code.ts';
+import { compileRules } from '../../../../consensus/rule-sandbox.ts';
+import type { Claim } from '../../../../core/claims/claim.ts';
+import type { NodeCall } from '../../../../core/claims/rule-code-claims.ts';
+import { judgeCall } from '../../../../core/rule-code/judge-call.ts';
+import type { RulePropertyId } from '../../../../core/rule-code/properties.ts';
+import { claim, deliveredMessages } from '../../../../core/steps/step-context.ts';
+import type { Draft, EventContext } from './draft.ts';
+
+/** A restart makes one call for each record, of which a step keeps only a few. */
+const MAX_CALLS_PER_DRAFT = 4;
+
+interface JudgedCall {
+  readonly nodeCall: NodeCall;
+  /** The index of its note. */
+  readonly position: number;
+  /** The violated properties that are in the run's focus. */
+  readonly violated: readonly RulePropertyId[];
+  /** The first of them that no earlier call has violated. */
+  readonly newlyViolated: RulePropertyId | undefined;
+}
+
+export class CallExplainer {
+  private readonly program: RuleProgram;
+  private readonly focus: RuleCode['focus'];
+  private readonly violatedSoFar = new Set<RulePropertyId>();
+
+  constructor({ source, focus }: RuleCode) {
+    this.program = compileRules(source);
+    this.focus = focus;
+  }
+
+  /** Call once for each event, in order. */
+  addCalls(c: EventContext, drafts: readonly Draft[]): Draft[] {
+    const calls = this.judgeCalls(c);
+    const result = drafts.map((draft) => this.attachCalls(c, draft, calls));
+    for (const judged of calls) {
+      if (judged.newlyViolated === undefined) continue;
+      const arrival = deliveredMessages(c).map((message) => claim(c, 'message-received', { message }));
+      const broken = claim(c, 'rule-broken', { ...judged.nodeCall, property: judged.newlyViolated });
+      const claims = [broken, ...[this.claimCall(c, judged), ...arrival].map(imply)];
+      const effect = result.findIndex(({ note }) => note !== undefined && c.record.notes.indexOf(note) > judged.position);
+      result.splice(effect < 0 ? result.length : effect, 0, { claims });
+    }
+    return result;
+  }
+
+  private judgeCalls({ record }: EventContext): JudgedCall[] {
+    return record.notes.flatMap((note, position) => {
+      if (note.kind !== 'rule-call') return [];
+      const { call, entries, slot = null } = note;
+      const violated = judgeCall(call, this.program).filter((id) => this.focus?.includes(id) ?? true);
+      const newlyViolated = violated.find((id) => !this.violatedSoFar.has(id));
+      for (const id of violated) this.violatedSoFar.add(id);
+      return { nodeCall: { node: record.noteActors?.[position] ?? record.actor, slot, call, entries }, position, violated, newlyViolated };
+    });
+  }
+
+  private attachCalls(c: EventContext, draft: Draft, all: readonly JudgedCall[]): Draft {
+    const calls = all
+      .filter(({ nodeCall }) => draft.functions?.includes(nodeCall.call.name))
+      .sort((a, b) => b.violated.length - a.violated.length)
+      .slice(0, MAX_CALLS_PER_DRAFT);
+    const [headline, ...rest] = draft.claims;
+    if (headline === undefined || calls.length === 0) return draft;
+    const hasOwnStep = calls.some(({ newlyViolated }) => newlyViolated !== undefined);
+    // The step of the wrong call already says how the node handles the message.
+    if (hasOwnStep && (headline.kind === 'request-answered' || headline.kind === 'message-received')) return { ...draft, claims: [] };
+    const quoted = calls.find(({ nodeCall }) => nodeCall.call.name === draft.quotedFunction);
+    const claims = calls.map((judged) =>
+      judged === quoted && judged.newlyViolated === undefined ? this.claimCall(c, judged) : imply(this.claimCall(c, judged)),
+    );
+    const [property] = hasOwnStep ? [] : calls[0]!.violated;
+    return { ...draft, claims: [headline, ...claims, ...rest, ...(property ? [claim(c, 'rule-broken-again', { property })] : [])] };
+  }
+
+  private claimCall(c: EventContext, { nodeCall, violated }: JudgedCall): Claim {
+    const { firstLine, lastLine } = this.program.functions[nodeCall.call.name]!;
+    return claim(c, 'rule-call', { ...nodeCall, isWrong: violated.length > 0, firstLine, lastLine });
+  }
+}
+
+const imply = (stated: Claim): Claim => ({ ...stated, isImplied: true });

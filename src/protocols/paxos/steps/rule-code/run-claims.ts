@@ -1,0 +1,61 @@
+// The first and the last step of a run with rule code.
+import { nodesWithRole } from '../../../../consensus/index.ts';
+import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
+import { compileRules } from '../../../../consensus/rule-sandbox.ts';
+import type { Claim } from '../../../../core/claims/claim.ts';
+import type { AnyWorld, Violation } from '../../../../core/sim/types.ts';
+import { findPendingCommand } from '../../../../core/steps/client-steps.ts';
+import { explainStart, summarizeRun } from '../../../../core/steps/run-steps.ts';
+import { claim, protocolStepsOf, type Claims } from '../../../../core/steps/step-context.ts';
+import { highestChosenSlot } from '../../algorithm/log.ts';
+import { claimDecisions, claimFinalOutcome, claimHeldMessages } from '../one-value/state-claims.ts';
+import type { EventContext } from './draft.ts';
+import { isNeutral } from './neutral-claims.ts';
+
+export function claimStart(world: AnyWorld): Claims {
+  const { config } = world;
+  const program = compileRules(config.rules!.source);
+  const functions = RULE_FUNCTION_NAMES.filter((name) => name in program.functions);
+  const roles: Claim = {
+    kind: 'roles',
+    acceptors: nodesWithRole(config, 'acceptor'),
+    proposers: nodesWithRole(config, 'proposer'),
+    learners: nodesWithRole(config, 'learner'),
+    events: [],
+  };
+  return explainStart(world, protocolStepsOf(config)).toSpliced(
+    1,
+    0,
+    { kind: 'uses-code', functions, events: [] },
+    ...(config.oneValue ? [roles] : []),
+  );
+}
+
+/** Says what the run has begun and not completed. */
+export function claimUnfinished(c: EventContext): Claims {
+  const { world } = c;
+  const running = world.nodes.filter(({ status }) => status === 'up').map(({ node }) => node);
+  if (world.config.oneValue) {
+    const nodes = running.flatMap(({ id, oneValue }) => (oneValue!.wanted !== null && oneValue!.decision === null ? id : []));
+    const isDecided = running.some(({ oneValue }) => oneValue!.decision !== null);
+    return nodes.length === 0 || isDecided ? [] : [claim(c, 'undecided', { nodes })];
+  }
+  const commands = world.sessions.flatMap((s) => findPendingCommand(world, { ...s, session: s.id }) ?? []);
+  const behind = running.find((node) => highestChosenSlot(node) > node.appliedIndex);
+  const lacksLeader =
+    world.config.election !== 'basic' && world.config.election !== 'lazy' && running.every(({ role }) => role !== 'leader');
+  return [
+    ...(commands.length === 0 ? [] : [claim(c, 'pending', { commands })]),
+    ...(behind === undefined ? [] : [claim(c, 'unapplied', { node: behind.id, slot: highestChosenSlot(behind) })]),
+    ...(lacksLeader ? [claim(c, 'leaderless', {})] : []),
+  ];
+}
+
+export function claimEnd(c: EventContext, violation: Violation | null): Claims {
+  const { oneValue } = c.world.config;
+  const unfinished = violation === null ? claimUnfinished(c) : [];
+  const outcome = oneValue ? [claimFinalOutcome(c), ...claimDecisions(c)] : [];
+  if (unfinished.length > 0) return [claim(c, 'stalled', {}), ...unfinished, ...outcome.slice(0, 1), ...claimHeldMessages(c)];
+  const state = oneValue ? outcome : summarizeRun(c, null).filter(isNeutral);
+  return [claim(c, 'summary', { leader: null }), claim(c, 'run-ended', { violation }), ...state];
+}

@@ -1,0 +1,188 @@
+// The sentences of a run with rule code.
+import { formatEventNumber, formatWordList, groupBy, phrase, pluralize, verbatim } from '../../../../base/index.ts';
+import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
+import type { ModeWordings } from '../../../../core/claims/claim.ts';
+import { DISK_WORDINGS } from '../../../../core/claims/disk-claims.ts';
+import {
+  agree,
+  draw,
+  inBallot,
+  inSlots,
+  nameBallot,
+  nameEntries,
+  nameEntry,
+  nameOperation,
+  nameOtherBallot,
+  nameReceivedMessage,
+  nameSlots,
+  nodesAndVerb,
+  sentenceCase,
+  slotsOf,
+  type SlotEntry,
+  type Vocabulary,
+  type Wordings,
+} from '../../../../core/claims/parts.ts';
+import type { RequestAnswer, RuleCodeClaims } from '../../../../core/claims/rule-code-claims.ts';
+import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
+import { RULE_PROPERTIES } from '../../../../core/rule-code/properties.ts';
+import { describeCall, inSlot, namePromise, nameProposal, nameVotes } from '../../presentation/describe-call.ts';
+import { EVENT_WORDINGS } from '../one-value/event-wordings.ts';
+import { SHARED_CLAIM_WORDINGS } from '../one-value/shared-wordings.ts';
+import { STATE_WORDINGS } from '../one-value/state-wordings.ts';
+
+const inSlotsOf = (entries: readonly SlotEntry[], t: Vocabulary): string => (t.oneValue ? '' : ` ${inSlots(slotsOf(entries), t)}`);
+
+const receiversOf = (answers: readonly RequestAnswer[]): number[] => [...new Set(answers.map(({ message }) => message.to))];
+
+/** Describes answers that differ only in their node. */
+function describeAnswers({ ballot, proposal, answers }: RuleCodeClaims['request-answered'], t: Vocabulary): string {
+  const { reply, promised, reported, writesVote } = answers[0]!;
+  const nodes = receiversOf(answers);
+  const content = proposal === null ? nameBallot(ballot, t) : nameProposal({ ...proposal, ballot }, t);
+  const request = `the ${proposal === null ? 'Prepare' : 'Accept'} for ${content}`;
+  switch (reply) {
+    case 'Promise':
+      return `${nodesAndVerb(nodes, 'promises', 'promise')} ${content}, and ${agree(nodes, 'reports', 'report')} ${nameVotes(reported, t)}.`;
+    case 'Accepted':
+      return writesVote
+        ? `${nodesAndVerb(nodes, phrase('votes for'), phrase('vote for'))} ${content}.`
+        : `${nodesAndVerb(nodes, 'answers', 'answer')} ${request} with Accepted, without writing it now.`;
+    case 'Reject':
+      return `${formatNodeNames(nodes)}, with ${namePromise(promised)}, ${agree(nodes, 'rejects', 'reject')} ${request}.`;
+    case null:
+      return `${nodesAndVerb(nodes, 'does', 'do')} not answer ${request}.`;
+  }
+}
+
+const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
+  'uses-code'({ functions }) {
+    if (functions.length === 0) return { text: 'Your code defines no rule, so the built-in rules apply.' };
+    if (functions.length === RULE_FUNCTION_NAMES.length) return { text: 'Every node runs your code.' };
+    return { text: `Every node runs your ${formatWordList(functions)}. The other rules are built in.` };
+  },
+  'rule-call'(claim, { oneValue = false }) {
+    const { input, action } = describeCall({ ...claim, oneValue });
+    return { text: `Your ${claim.call.name} receives ${input}, and ${action}.` };
+  },
+  'rule-broken'(claim, { oneValue = false }) {
+    const { node, slot, call, property } = claim;
+    const { input, action } = describeCall({ ...claim, oneValue });
+    return {
+      label: 'Mistake',
+      text: [`Your ${call.name} goes wrong at n${node}: it ${action}.`, `It was given ${input}.`, RULE_PROPERTIES[property].description],
+      nodes: [node],
+      slots: slot === null ? [] : [slot],
+      captions: { [node]: 'goes wrong' },
+    };
+  },
+  'rule-broken-again': ({ property }) => ({ text: `Your ${RULE_PROPERTIES[property].functionName} repeats its mistake here.` }),
+  'code-failed': ({ failure: { message, line, input } }) => ({
+    label: 'Error',
+    text: [`The run stops here, because your ${input?.name ?? 'code'} fails${line === null ? '' : ` in line ${line}`}.`, verbatim(message)],
+  }),
+  'ballot-started': ({ node, ballot, wanted }, t) => ({
+    label: 'Prepare',
+    text: `n${node} ${wanted === null ? 'starts an election' : `wants ${nameEntry(wanted)}, and starts an attempt`} with ${nameBallot(ballot, t)}.`,
+    nodes: [node],
+  }),
+  'ballot-abandoned': ({ node, ballot, seen }, t) => ({
+    label: 'Abandoned',
+    text: `n${node} abandons ${nameBallot(ballot, t)}${seen === null ? '' : `, because it has seen ${nameOtherBallot('higher', seen, t)}`}.`,
+    nodes: [node],
+  }),
+  'request-answered'(claim, t) {
+    const { answers, proposal } = claim;
+    const groups = groupBy(answers, (a) => JSON.stringify([a.reply, a.reported, a.writesVote, a.reply === 'Reject' && a.promised]));
+    return {
+      label: answers[0]!.reply ?? 'No reply',
+      text: [...groups.values()].map((equal) => describeAnswers({ ...claim, answers: equal }, t)),
+      nodes: receiversOf(answers),
+      slots: proposal === null ? [] : [proposal.slot],
+      messages: answers.flatMap(({ message }) => draw([message], 'arrived')),
+    };
+  },
+  'message-received': ({ message }, t) => ({
+    label: message.type,
+    text: `n${message.to} receives ${nameReceivedMessage(message)}${message.ballot === null ? '' : ` for ${nameBallot(message.ballot, t)}`}.`,
+    nodes: [message.to],
+    messages: draw([message], 'arrived'),
+  }),
+  'phase-1-ended': ({ node, ballot, senders }, t) => ({
+    label: t.oneValue ? 'Phase 2' : 'Elected',
+    text: [
+      `n${node} ${t.oneValue ? 'moves on to Phase 2' : 'becomes the leader'} ${inBallot(ballot, t)}.`,
+      `It uses the ${agree(senders, 'promise', 'promises')} of ${formatNodeNames(senders)}.`,
+    ],
+    nodes: [node],
+  }),
+  'entries-proposed': ({ node, entries, messages }, t) => ({
+    label: 'Accept',
+    text: `n${node} proposes ${nameEntries(entries)}${inSlotsOf(entries, t)}${messages.length === 0 ? '' : `, and sends Accept to ${formatNodeNames(messages.map(({ to }) => to))}`}.`,
+    nodes: [node],
+    slots: slotsOf(entries),
+    messages: draw(messages, 'sent'),
+  }),
+  'entry-chosen': ({ slot, entry, voters }, t) => ({
+    label: 'Chosen',
+    text: sentenceCase(`${nameEntry(entry)} is now chosen${inSlot(slot, t)}: ${nodesAndVerb(voters, 'has', 'have')} synced it to disk.`),
+    nodes: voters,
+    slots: [slot],
+  }),
+  'treated-as-chosen': ({ nodes, entries, source }, t) => ({
+    label: 'Learned',
+    text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntries(entries)} as chosen${inSlotsOf(entries, t)}${source === null || source === 'Accepted' ? '' : `, on receiving ${source}`}.`,
+    nodes,
+    slots: slotsOf(entries),
+  }),
+  'not-first-chosen': ({ slot, entry, first }, t) => ({
+    text:
+      first === null
+        ? `But ${nameEntry(entry, 'that')} is not chosen: too few nodes have synced it ${phrase('in:ballot')} one ${phrase('ballot')}.`
+        : `But ${nameEntry(first)} was already chosen${inSlot(slot, t)}.`,
+  }),
+  'entries-applied'({ node, entries, skipped, replies }, t) {
+    const actions = [
+      `applies ${nameSlots(slotsOf(entries), t)}`,
+      ...(skipped.length === 0
+        ? []
+        : [
+            `skips ${skipped.length === 1 ? `${nameOperation(skipped[0]!.operation)} as a duplicate` : `${skipped.length} commands as duplicates`}`,
+          ]),
+      ...(replies.length === 0 ? [] : [`replies to ${formatNodeNames(replies.map(({ to }) => to))}`]),
+    ];
+    return { text: `n${node} ${formatWordList(actions)}.`, slots: slotsOf(entries), messages: draw(replies, 'sent') };
+  },
+  unapplied: ({ node, slot }) => ({
+    text: `n${node} has not applied slot ${slot}, which it treats as chosen.`,
+    nodes: [node],
+    slots: [slot],
+  }),
+  'acceptor-memory': ({ promised, votes }, t) => ({ text: `It now has ${namePromise(promised)}, and ${nameVotes(votes, t)}.` }),
+  undecided: ({ nodes }) => ({ text: `${nodesAndVerb(nodes, 'has', 'have')} not reached a decision.`, nodes }),
+  stalled: () => ({ label: 'Stalled', text: 'The run has stalled.' }),
+  'run-ended': ({ violation }) => ({
+    text:
+      violation === null
+        ? 'The run has settled without violating an invariant.'
+        : ['The run has violated an invariant.', `At event ${formatEventNumber(violation.event)}: ${violation.says}`],
+  }),
+};
+
+/** Also rewords the shared claims whose usual sentences state a built-in rule. */
+export const RULE_CODE_WORDINGS: ModeWordings = {
+  ...OWN_WORDINGS,
+  broadcast: EVENT_WORDINGS.broadcast,
+  'messages-held': STATE_WORDINGS['messages-held'],
+  summary: () => ({ label: 'Summary', text: [] }),
+  start: ({ nodes }, t) => ({
+    label: 'Start',
+    text: t.oneValue
+      ? `${pluralize(nodes, 'node tries', 'nodes try')} to choose one value.`
+      : `${pluralize(nodes, 'node starts', 'nodes start')} without a leader.`,
+  }),
+  restart(claim, t) {
+    const wording = (t.oneValue ? SHARED_CLAIM_WORDINGS.restart! : DISK_WORDINGS.restart)(claim, t);
+    const checkpoint = claim.checkpoint === 0 ? '' : `, which has a checkpoint of slot ${claim.checkpoint}`;
+    return claim.isDamaged ? wording : { ...wording, text: `n${claim.node} restarts from its disk${checkpoint}.` };
+  },
+};
