@@ -79,6 +79,7 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
     const then = scene.eventOf(claim, node);
     const isActive = (when: Scene): boolean => when.node(node).role !== 'follower' && isSameBallot(when.node(node).ballot, ballot);
     ensure(isActive(then.previous) && !isActive(then), 'the node does not abandon that ballot');
+    ensureEqual(claim.isTimeout, then.event.happening.kind === 'timer', 'timeout');
     if (seen !== null) ensure(isAbove(seen, ballot) && seen.round <= then.node(node).paxos!.roundSeen, 'it has not seen that ballot');
   },
   'request-answered'({ ballot, proposal, answers, events }, scene) {

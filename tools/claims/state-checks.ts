@@ -67,7 +67,8 @@ export const STATE_CHECKS: Checks<keyof StateClaims> = {
     ensureList(claim.nodes, 'nodes');
     ensureSyncDoubts(claim, claim.isSynced ? claim.nodes : [], scene);
     for (const node of claim.nodes.map((id) => holdingsOf(id, scene))) {
-      ensureEqual({ ballot, entry }, voteOf(node, slot), `vote of n${node.id}`);
+      // Rule code may not have restored a vote that the disk has.
+      if (!scene.config.rules || !claim.isSynced) ensureEqual({ ballot, entry }, voteOf(node, slot), `vote of n${node.id}`);
       ensure(hasLostMemory(node) || knownEntryOf(node, slot) === undefined, `n${node.id} knows that the slot is chosen`);
       ensureEqual(claim.isSynced, hasSynced(node, claim, scene), `synced on n${node.id}`);
     }

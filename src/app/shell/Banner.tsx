@@ -7,7 +7,7 @@ import type { CommandId } from '../../ui/state/feature-registry.ts';
 import type { NoticeAction } from '../../ui/state/run-state.ts';
 
 interface BannerProps {
-  readonly tone: 'warn' | 'bad';
+  readonly tone: 'info' | 'warn' | 'bad';
   readonly icon: LucideIcon;
   readonly title: string;
   /** Replaces the title and the text on a phone's guided view, so that the action fits on the same line. */

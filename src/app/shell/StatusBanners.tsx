@@ -10,7 +10,7 @@ import { useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { formatEventNumber } from '../../base/index.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
-import { isUnsafeConfig } from '../../core/sim/unsafe-config.ts';
+import { isBrokenOnPurpose } from '../../core/sim/unsafe-config.ts';
 import { Banner } from './Banner.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/open-question.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
@@ -20,15 +20,18 @@ import { isElectionTimeoutTooShort } from '../../core/sim/election-time.ts';
 
 // These banners need the settings table and the help texts, which the first step does not.
 const BrokenWorldBanner = lazyComponent(async () => (await import('./BrokenWorldBanner.tsx')).BrokenWorldBanner);
+const RuleCodeBanner = lazyComponent(async () => (await import('./RuleCodeBanner.tsx')).RuleCodeBanner);
 const TimeoutBanner = lazyComponent(async () => (await import('./TimeoutBanner.tsx')).TimeoutBanner);
 
 export function StatusBanners({ guided = false }: { readonly guided?: boolean }) {
-  const isUnsafe = useRunState((s) => s.frame !== null && isUnsafeConfig(s.frame.config));
+  const isUnsafe = useRunState((s) => s.frame !== null && isBrokenOnPurpose(s.frame.config));
+  const hasCode = useRunState((s) => s.frame?.config.rules !== undefined);
   const isTimeoutTooShort = useRunState((s) => s.frame !== null && isElectionTimeoutTooShort(s.frame.config));
   return (
     <div role="region" aria-label="Run status" data-part="bands">
       <NoticeBoundary>{isUnsafe && <BrokenWorldBanner />}</NoticeBoundary>
       <NoticeBoundary>{isTimeoutTooShort && <TimeoutBanner />}</NoticeBoundary>
+      <NoticeBoundary>{hasCode && <RuleCodeBanner />}</NoticeBoundary>
       <HaltedBanner />
       <ViolationBanner guided={guided} />
       <EngineFaultBanner />
@@ -98,7 +101,7 @@ function EngineFaultBanner() {
 }
 
 function HaltedBanner() {
-  const halted = useRunState((s) => s.run?.halted ?? null);
+  const halted = useRunState((s) => (s.run?.ruleFailure ? null : (s.run?.halted ?? null)));
   if (halted === null) return null;
   return (
     <Banner

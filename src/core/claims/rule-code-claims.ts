@@ -5,7 +5,7 @@ import type { Ballot, Command, Entry } from '../../consensus/index.ts';
 import type { CodeValue, RuleCall, RuleFailure, RuleFunctionName } from '../../consensus/rule-code.ts';
 import type { RulePropertyId } from '../rule-code/properties.ts';
 import type { Violation } from '../sim/types.ts';
-import type { MessageRef, SlotEntry, SlotVote } from './parts.ts';
+import type { ClientCommand, MessageRef, SlotEntry, SlotVote } from './parts.ts';
 
 /** A call of rule code at a node. `entries` has the entry behind each value of the call. */
 export interface NodeCall {
@@ -34,6 +34,11 @@ export interface RequestAnswer {
   readonly writesVote: boolean;
 }
 
+export interface MissedWrite {
+  readonly command: ClientCommand;
+  readonly write: ClientCommand;
+}
+
 export interface RuleCodeClaims {
   /** The run's code defines exactly these functions. */
   'uses-code': { functions: readonly RuleFunctionName[] };
@@ -48,7 +53,7 @@ export interface RuleCodeClaims {
   /** The node starts Phase 1 with this ballot. It has a `wanted` value only in Paxos for one value. */
   'ballot-started': { node: NodeId; ballot: Ballot; wanted: Entry | null };
   /** The node was a candidate or the leader in this ballot, and no longer is. It has `seen` this higher ballot, if that is set. */
-  'ballot-abandoned': { node: NodeId; ballot: Ballot; seen: Ballot | null };
+  'ballot-abandoned': { node: NodeId; ballot: Ballot; seen: Ballot | null; isTimeout: boolean };
   /** The receivers handle copies of one request, each in one of the claim's events. A Prepare has no `proposal`. */
   'request-answered': { ballot: Ballot; proposal: SlotEntry | null; answers: readonly RequestAnswer[] };
   /** The receiver handles this message. */
@@ -73,6 +78,8 @@ export interface RuleCodeClaims {
   undecided: { nodes: readonly NodeId[] };
   /** The run has no later input. In the next 1,024 events, no node learns or applies an entry, and no command is answered. */
   stalled: object;
+  /** The claim `missed-write` was true when the command got its reply. */
+  'write-was-missed': MissedWrite;
   /** The run has no later input, and this is its first violation so far. */
   'run-ended': { violation: Violation | null };
 }

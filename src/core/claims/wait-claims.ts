@@ -27,6 +27,8 @@ const WAITS = {
   fsync: (w, t) => `waits for fsync before it sends ${w.text}${w.slot === 0 ? '' : ` for ${t.slot} ${w.slot}`}`,
   /** It is a candidate, and needs at least `count` more promises or votes. */
   election: (w, t) => `waits for ${w.count} more ${w.count === 1 ? t.promise : t.promises}`,
+  /** The function `text` of rule code has received replies for its open round, and has not returned true. */
+  'rule-code': (w) => `waits until ${w.text} returns true`,
   /** It runs a Raft pre-vote, and needs at least `count` more. */
   'pre-votes': (w) => `waits for ${pluralize(w.count, 'more pre-vote')}`,
   /** It leads, and has not counted a quorum for its proposal in `slot`. */

@@ -56,7 +56,9 @@ function describeStaleLeaders(frame: Frame): string {
 }
 
 const promiseCount = (n: NodeViewModel, t: ProtocolUiStrings): string =>
-  n.promises === null ? '' : `: ${n.promises.from.length} of ${pluralize(n.promises.needed, t.promise, t.promises)}`;
+  n.promises === null
+    ? ''
+    : `: ${n.promises.needed === null ? '' : `${n.promises.from.length} of `}${pluralize(n.promises.needed ?? n.promises.from.length, t.promise, t.promises)}`;
 
 export function describeClusterDiagram(frame: Frame): string[] {
   return [

@@ -116,7 +116,7 @@ export interface NodeViewModel {
   readonly values?: { readonly first: readonly string[]; readonly count: number };
   readonly disk: DiskViewModel;
   /** Promises received so far by a candidate. */
-  readonly promises: { readonly from: readonly NodeId[]; readonly needed: number } | null;
+  readonly promises: { readonly from: readonly NodeId[]; readonly needed: NeededReplies } | null;
   /** When the election or candidacy timer was set and when it will fire. */
   readonly timeout: { readonly setAt: Micros; readonly dueAt: Micros } | null;
   /** Number of client requests waiting for a leader, or because the leader has reached its limit of outstanding proposals. */
@@ -387,3 +387,6 @@ export interface Frame {
   /** Description of the last executed event. */
   readonly sentence: string;
 }
+
+/** Null in a run with rule code, which need not decide by a number of replies. */
+export type NeededReplies = number | null;

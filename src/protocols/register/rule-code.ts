@@ -7,7 +7,10 @@ import { makeCodeDecisions } from '../paxos/algorithm/decisions/from-code.ts';
 import { setRuleCodeAdapter } from '../paxos/algorithm/decisions/select.ts';
 import { RULE_CODE_STEPS } from '../../core/steps/rule-code-steps.ts';
 import { PAXOS_RULE_CODE_STEPS } from '../paxos/steps/rule-code/index.ts';
+import { setRuleCodeDescribers } from '../paxos/presentation/describe-paxos.ts';
+import { RULE_CODE_DESCRIBERS } from '../paxos/presentation/describe-rule-code.ts';
 
 setRuleCodeAdapter(({ source }) => makeCodeDecisions(compileRules(source)));
+setRuleCodeDescribers(RULE_CODE_DESCRIBERS);
 RULE_CODE_STEPS.register('multi-paxos', PAXOS_RULE_CODE_STEPS);
 setCodeQuorumFinder(findCodeQuorums);

@@ -18,6 +18,7 @@ import type { ClientOperation } from '../../core/checks/linearizability/client-h
 import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 import type { WriteTime } from '../../core/metrics/write-time.ts';
+import type { RuleFailure } from '../../consensus/rule-code.ts';
 
 export type { EngineRequest };
 type RequestFields<Type extends EngineRequest['type']> = Omit<Extract<EngineRequest, { type: Type }>, 'type'>;
@@ -264,8 +265,9 @@ export interface RunViewModel {
   readonly isStory?: boolean;
   /** Number of user actions on all branches, excluding scripted inputs. */
   readonly acts: number;
-  /** The error message, if the engine halted on an internal bug. */
+  /** The error message, if the engine halted on an internal bug or on `ruleFailure`. */
   readonly halted: string | null;
+  readonly ruleFailure?: RuleFailure;
 }
 
 export type StorageState =

@@ -254,5 +254,6 @@ function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewMo
     isStory,
     acts: t.userInputCount,
     halted: t.current.halt === null ? null : t.stopped(),
+    ...(t.current.halt?.ruleFailure && { ruleFailure: t.current.halt.ruleFailure }),
   };
 }

@@ -78,7 +78,8 @@ function claimCell(c: StepContext, node: NodeId, slot: Slot): Claim {
   const { state, ballot } = frameBuilderOf(c.world).row(n, [slot])[0]!;
   if (state === 'empty' || state === 'gap' || state === 'folded')
     return claim(c, 'no-entry', { node, slot, isTruncated: state === 'folded' });
-  const votes = hasOnlyDisk(n) ? syncedVotes(n.disk, slot, reader) : [];
+  // Rule code may not have restored a vote that the disk has.
+  const votes = hasOnlyDisk(n) || (c.world.config.rules && state === 'voted') ? syncedVotes(n.disk, slot, reader) : [];
   const vote = votes.findLast((v) => formatBallot(v.ballot) === ballot?.text) ?? reader.vote(n.node, slot);
   if (state === 'written' || state === 'voted') {
     const stored = { slot, ballot: vote!.ballot, entry: vote!.entry };

@@ -116,6 +116,7 @@ function explainFirstWrite({ frame, hidesBallots }: BoardScene, { disks, log, sl
   if (log.last > firstCommandSlot) return null;
   const newest = cells.filter((_, i) => slots[i % slots.length] === log.last);
   if (newest.some(isKnownChosen)) {
+    if (frame.config.rules !== undefined) return [`Filled: the node treats the value as ${chosen}.`];
     const filled = `Filled: the node knows that the value is ${chosen}.`;
     return [`${filled} It may know this only in memory.`, filled];
   }

@@ -42,7 +42,8 @@ function describeRole({ frame, colors: c, hidesBallots }: BoardScene, node: Node
   const note = {
     kind: 'role',
     color: ballotColor(c, ballot),
-    ...(role === 'candidate' && promises !== null && { dots: { filled: promises.from.length, count: promises.needed } }),
+    ...(role === 'candidate' &&
+      promises !== null && { dots: { filled: promises.from.length, count: promises.needed ?? promises.from.length } }),
   } as const;
   if (ballot === null || hidesBallots === true) return [{ ...note, wordings: [role] }];
   const named = `${role}, ${termsOf(frame.config).ballot.singular} ${isTermLabel(ballot.text) ? ballot.round : ballot.text}`;

@@ -21,9 +21,9 @@ export function describeOneValueMemory(
 ): string[] {
   return [
     wanted && `It wants ${wanted}.`,
-    promises && `Promises: ${promises.from.length}, needed: ${promises.needed}.`,
+    promises && `Promises: ${promises.from.length}${promises.needed === null ? '' : `, needed: ${promises.needed}`}.`,
     proposed && `It proposes ${proposed}.`,
-    votes && `${phrase('Votes:counted')}: ${votes.count}, needed: ${votes.needed}.`,
+    votes && `${phrase('Votes:counted')}: ${votes.count}${votes.needed === null ? '' : `, needed: ${votes.needed}`}.`,
     decision && `It knows that ${decision} is chosen.`,
   ].filter((sentence) => sentence !== null);
 }

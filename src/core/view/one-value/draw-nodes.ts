@@ -30,7 +30,12 @@ function describeAttempt({ colors: c, hidesBallots }: BoardScene, { id, role, pr
     return [{ kind: 'property', color: c.ink2, wordings: wordings.map((name) => (decision === null ? `${name} ended` : name)) }];
   const replies = promises === null ? votes : { count: promises.from.length, needed: promises.needed };
   return [
-    { kind: 'promise', color: nodeColor(c, id), wordings, ...(replies && { dots: { filled: replies.count, count: replies.needed } }) },
+    {
+      kind: 'promise',
+      color: nodeColor(c, id),
+      wordings,
+      ...(replies && { dots: { filled: replies.count, count: replies.needed ?? replies.count } }),
+    },
   ];
 }
 

@@ -16,7 +16,7 @@ export interface OneValueNodeViewModel {
   readonly ballot: BallotViewModel | null;
   /** In Phase 2, the value of the attempt and the votes that the node has counted for it. */
   readonly proposed: string | null;
-  readonly votes: { readonly count: number; readonly needed: number } | null;
+  readonly votes: { readonly count: number; readonly needed: number | null } | null;
   /** The value that the node knows to be chosen. */
   readonly decision: string | null;
 }

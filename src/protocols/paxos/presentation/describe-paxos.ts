@@ -38,6 +38,13 @@ const NOTE_DESCRIBERS: NoteDescribers = {
   'rule-call': () => null,
 };
 
+let ruleCodeDescribers: Partial<NoteDescribers> = {};
+
+/** These are registered with the sandbox, so that the first load does not include them. */
+export function setRuleCodeDescribers(describers: Partial<NoteDescribers>): void {
+  ruleCodeDescribers = describers;
+}
+
 export const DESCRIBED_DECISION_KINDS = Object.keys(NOTE_DESCRIBERS) as readonly PaxosDecisionKind[];
 
 export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
@@ -45,7 +52,8 @@ export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
   sentBeforeFailure: describeSentAccepts,
   notes(notes, c) {
     const { kind } = notes[0]!;
-    const describe = (c.world.config.oneValue ? ONE_VALUE_DESCRIBERS[kind] : undefined) ?? NOTE_DESCRIBERS[kind];
+    const { rules, oneValue } = c.world.config;
+    const describe = (rules && ruleCodeDescribers[kind]) ?? (oneValue ? ONE_VALUE_DESCRIBERS[kind] : undefined) ?? NOTE_DESCRIBERS[kind];
     return (describe as ProtocolNarrator<MultiPaxos>['notes'])(notes, c);
   },
   delivered: describeDelivery,

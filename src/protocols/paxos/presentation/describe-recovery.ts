@@ -10,6 +10,8 @@ import { formatEntryPhrase, formatSlotRanges } from '../../../core/narration/nar
 import { summarizeDamage, type RecoveredState, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts';
 import { logFloorOf } from '../algorithm/checkpoint.ts';
+import type { RuleCall } from '../../../consensus/rule-code.ts';
+import { fromCodeBallot } from '../algorithm/decisions/code-call.ts';
 
 /** `rows` are the disk rows before recovery, including torn ones. `after` is the node after the event. */
 export function describePaxosRecovery(
@@ -70,12 +72,44 @@ class RecoveryStepBuilder {
     const newest = newestCheckpoint(intact);
     const first = intact.filter((r) => r.record.type === 'identity');
     if (first.length === 0) this.describeMissingIdentity();
+    const { notes, noteActors, actor } = this.record;
+    const calls = notes.flatMap((n, i) =>
+      n.kind === 'rule-call' && n.call.name === 'restore' && (noteActors?.[i] ?? actor) === this.after.id ? n.call : [],
+    );
+    if (calls.length > 0) return this.replayRowsByCode(intact, calls);
     for (const row of [
       ...first,
       ...(newest === null ? [] : [newest]),
       ...intact.filter((r) => r !== newest && r.record.type !== 'identity'),
     ])
       this.replayRow(row);
+  }
+
+  /** Rule code gets one call for each record with a ballot, in the order of the disk. */
+  private replayRowsByCode(intact: readonly DiskRow<MultiPaxos>[], calls: readonly RuleCall<'restore'>[]): void {
+    const { replay, after } = this;
+    let next = 0;
+    for (const row of intact) {
+      const { record: r, lsn } = row;
+      if (!('ballot' in r)) {
+        this.replayRow(row);
+        continue;
+      }
+      const { promised, vote } = calls[next++]!.result;
+      paxosAlgorithmOf(after.node.settings).replayRecord(replay, r);
+      replay.promised = fromCodeBallot(promised);
+      if (r.type === 'vote' && vote !== null && r.slot > after.node.log.floor) this.voted.add(r.slot);
+      else if (r.type === 'vote') this.voted.delete(r.slot);
+      this.appliedUpTo = replay.checkpoint?.index ?? 0;
+      const promise = promised === 0 ? 'no promise' : `a promise for ${phrase('ballot')} ${formatBallot(replay.promised)}`;
+      const kept = vote === null ? `no ${phrase('vote')}` : `${phrase('a vote')} from ${formatBallot(fromCodeBallot(vote.ballot))}`;
+      this.addStep(
+        r.type,
+        `Record ${lsn}: restore receives ${formatDiskRecord(r)}. ${this.nodeName} then has ${promise}${r.type === 'vote' ? `, and ${kept} there` : ''}.`,
+        [],
+        lsn,
+      );
+    }
   }
 
   private describeDamage(row: DiskRow<MultiPaxos>, behind: number): void {
@@ -99,7 +133,11 @@ class RecoveryStepBuilder {
       this.appliedUpTo = n.slot;
       const results = n.results.map((r) => (r.repeated ? 'a duplicate' : `version ${r.result.version}`));
       const outcome = results.length === 0 ? '' : ` (${[...new Set(results)].join(', ')})`;
-      this.addStep('applied', `Slot ${n.slot} is known to be chosen, so ${formatEntryPhrase(n.entry)} is applied again${outcome}.`, ['R3']);
+      this.addStep(
+        'applied',
+        `Slot ${n.slot} is ${this.after.node.settings.rules ? 'treated as' : 'known to be'} chosen, so ${formatEntryPhrase(n.entry)} is applied again${outcome}.`,
+        ['R3'],
+      );
     });
   }
 
@@ -112,7 +150,9 @@ class RecoveryStepBuilder {
         ['D7', 'D8'],
       );
     const promised =
-      node.promised.round === 0 ? 'It has made no promise' : `It has promised ${phrase('ballot')} ${formatBallot(node.promised)}`;
+      node.promised.round === 0
+        ? `It has ${node.settings.rules ? 'restored' : 'made'} no promise`
+        : `It has promised ${phrase('ballot')} ${formatBallot(node.promised)}`;
     const open = [...this.voted].filter((s) => s > node.commitIndex).sort((a, b) => a - b);
     const unknown = open.length === 0 ? '' : ` It has ${phrase('voted')} in ${formatSlotRanges(open)}, but does not know the outcome yet.`;
     const bound = node.barredUntil > 0 ? ' It rejects all candidates for one lease period.' : '';

@@ -17,6 +17,7 @@ import type { OneValueNodeViewModel } from '../../../core/view/one-value/model.t
 import { requiredVotes } from '../algorithm/configuration.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { readStoredVotes } from './stored-votes.ts';
+import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 
 export function projectOneValueNode({ config }: World<MultiPaxos>, { id, node, status }: SimNode<MultiPaxos>): OneValueNodeViewModel {
   const role = oneValueRoleOf(config, id);
@@ -32,7 +33,7 @@ export function projectOneValueNode({ config }: World<MultiPaxos>, { id, node, s
     wantedValue: wanted && valueOfEntry(wanted),
     ballot: wanted && toBallotViewModel(role === 'proposer' ? node.promised : node.ballot),
     proposed: proposed && formatEntry(proposed),
-    votes: proposed && { count, needed: requiredVotes(node, node.settings, 'phase2') },
+    votes: proposed && { count, needed: node.settings.rules ? null : requiredVotes(node, node.settings, 'phase2') },
     decision: decision && formatEntry(decision.entry),
   };
 }
@@ -40,7 +41,7 @@ export function projectOneValueNode({ config }: World<MultiPaxos>, { id, node, s
 /** Assumes that the members have never changed. The lowest ballot comes first. */
 export function listVotesWithQuorum({ nodes, config }: World<MultiPaxos>, slot: Slot): Vote[] {
   const { node } = nodes[0]!;
-  const needed = requiredVotes(node, node.settings, 'phase2');
+  const needed = config.rules ? configuredQuorumSize(config, 'phase2') : requiredVotes(node, node.settings, 'phase2');
   const votes = nodes
     .slice(0, config.nodes)
     .flatMap((n) => (readStoredVotes(n, slot, slot).get(slot) ?? []).map((vote) => ({ ...vote, voter: n.id })))

@@ -184,7 +184,7 @@ function runningNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
         ? null
         : {
             from: [...node.candidacy.promises.keys()],
-            needed: requiredVotes(node, configurationForSlot(node, node.commitIndex + 1), 'phase1'),
+            needed: node.settings.rules ? null : requiredVotes(node, configurationForSlot(node, node.commitIndex + 1), 'phase1'),
           },
     timeout: showTimeout ? { setAt: timer.setAt, dueAt: timer.dueAt } : null,
   };

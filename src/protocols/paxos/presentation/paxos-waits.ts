@@ -28,6 +28,7 @@ export function findPaxosWait(world: World<MultiPaxos>, n: Node): Wait | null {
   const { candidacy, leadership } = n.node;
   if (leadership !== null) return findLeaderWait(world, n, leadership);
   if (candidacy === null) return findFollowerWait(world, n);
+  if (candidacy.replies && !candidacy.isElectedByCode) return { reason: 'rule-code', text: 'isElected' };
   const bits = nodeBitmask(candidacy.promises.keys());
   const missing = activeConfigurations(n.node).map((k) => requiredVotes(n.node, k, 'phase1') - countMembersInMask(k.members, bits));
   return { reason: 'election', count: Math.max(1, ...missing) };
@@ -42,7 +43,7 @@ function findLeaderWait(world: World<MultiPaxos>, n: Node, l: LeaderState): Wait
   if (change !== null) return change;
   const slot = Math.min(...l.proposals.keys());
   const open = l.proposals.get(slot);
-  if (open?.chosen === false) return { reason: 'quorum', slot };
+  if (open?.chosen === false) return open.replies ? { reason: 'rule-code', text: 'isChosen' } : { reason: 'quorum', slot };
   if (open !== undefined) {
     const nodes = [...holders.keys()].filter((id) => open.entry.type === 'configuration' || (open.votes & nodeBit(id)) === 0);
     return { reason: 'lease-holders', slot, nodes };

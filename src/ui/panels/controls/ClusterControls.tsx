@@ -5,7 +5,6 @@ import { useState } from 'react';
 import {
   describeRuleSwitch,
   describeUnsafeQuorums,
-  isUnsafeConfig,
   repliesBeforeSync,
   ruleSwitchesOf,
   type ConfigFieldName,
@@ -37,6 +36,7 @@ import type { CommandId } from '../../state/feature-registry.ts';
 import './node-faults.css';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { ErrorMessage } from '../../kit/Status.tsx';
+import { isBrokenOnPurpose } from '../../../core/sim/unsafe-config.ts';
 
 /** Switches that disable safety rules, to show their purpose. They apply only to a new simulation, which is labeled as broken. */
 function RuleSwitches() {
@@ -180,7 +180,7 @@ function NewWorldBar() {
   const changes = describeDraftChanges(running, draft);
   if (changes.length === 0) return null;
   const config = applyDraftToConfig(running, draft);
-  const broken = isUnsafeConfig(config);
+  const broken = isBrokenOnPurpose(config);
   const begin = async (): Promise<void> => {
     setConfirming(false);
     // A seed or a preferred leader that the user has chosen decides the first election.

@@ -1,5 +1,5 @@
 // The rule of a step as pseudocode, with the executed lines and their actual values. A line that safety depends on can be broken.
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import { relatedRuleOfStep, ruleOfStep, type StepRule } from '../../../core/rules/rule-of-step.ts';
 import { Button } from '../../kit/Button.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
@@ -12,6 +12,9 @@ import { pausePlayback } from '../../state/playback.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { captionKeyOf } from './explain-frame.ts';
 import { observeSize } from '../../kit/observe-size.ts';
+import { lazyComponent } from '../../state/lazy-component.ts';
+
+const CodeRule = lazyComponent(async () => (await import('./CodeRule.tsx')).CodeRule);
 
 /** Shows the rule of the step that the caption describes. */
 export function Pseudocode() {
@@ -19,6 +22,12 @@ export function Pseudocode() {
   const isReadOnly = useUiState((c) => c.embed || c.lecture === 'hall' || c.lecture === 'projector');
   if (frame === null) return null;
   const { config, board } = frame;
+  if (config.rules !== undefined)
+    return (
+      <Suspense>
+        <CodeRule source={config.rules.source} step={board?.recentStep ?? null} isReadOnly={isReadOnly} />
+      </Suspense>
+    );
   const claims = board?.recentStep?.claims ?? [];
   const related = isReadOnly ? null : relatedRuleOfStep(claims, config, ruleCatalogOf(config));
   return (

@@ -3,6 +3,7 @@ import { verbatim, type NodeId } from '../../../base/index.ts';
 import { compareBallots } from '../../../consensus/ballot.ts';
 import { nodesWithRole, type ProposerInput } from '../../../consensus/one-value.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 export interface ProposerAction {
   readonly label: string;
@@ -47,7 +48,7 @@ function findContinuation({ config, nodes }: Frame, { id, role, status, promises
       'Decided',
       nodes.filter((other) => other.status === 'up' && other.oneValue?.decision === null).map((other) => other.id),
     );
-  if (promises === null || promises.from.length >= promises.needed) return send('Accept', acceptors);
+  if (promises === null || promises.from.length >= (promises.needed ?? majorityOf(config.nodes))) return send('Accept', acceptors);
   return send(
     'Prepare',
     acceptors.filter((acceptor) => !promises.from.includes(acceptor)),

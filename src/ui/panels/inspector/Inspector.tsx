@@ -156,7 +156,10 @@ function protocolStateEntries(n: NodeViewModel, frame: Frame): PropertyEntry[] {
   if (n.witness === true) facts.push(['State machine', `none (a witness only ${phrase('votes:verb')})`]);
   else if (n.status !== 'crashed') facts.push(['Applied up to', describeSlotLag(n.appliedIndex, n.commitIndex, t)]);
   if (n.promises !== null)
-    facts.push([capitalize(t.promises), `${n.promises.from.map((x) => `n${x}`).join(', ') || 'none'} of ${n.promises.needed} needed`]);
+    facts.push([
+      capitalize(t.promises),
+      `${n.promises.from.map((x) => `n${x}`).join(', ') || 'none'}${n.promises.needed === null ? '' : ` of ${n.promises.needed} needed`}`,
+    ]);
   if (n.queued > 0) facts.push(['Queued requests', String(n.queued)]);
   facts.push(...optionalNodeProperties(n, frame));
   if (n.cutTo.length > 0) facts.push(['Links cut to', n.cutTo.map((x) => `n${x}`).join(', ')]);

@@ -24,7 +24,8 @@ export function oneValueNodeProperties(n: NodeViewModel, { at }: Frame): Entry[]
   const entries: Entry[] = [];
   if (role === 'acceptor') entries.push(['Has promised', n.promised?.text ?? 'nothing yet']);
   if (wanted !== null) entries.push(['Wants', wanted]);
-  if (n.promises !== null) entries.push(['Promises', `${n.promises.from.length} of ${n.promises.needed} needed`]);
+  if (n.promises !== null)
+    entries.push(['Promises', `${n.promises.from.length}${n.promises.needed === null ? '' : ` of ${n.promises.needed} needed`}`]);
   if (proposed !== null) entries.push(['Proposes', proposed]);
   entries.push(['Known decision', decision ?? 'none']);
   if (n.cutTo.length > 0) entries.push(['Links cut to', n.cutTo.map(formatAddress).join(', ')]);

@@ -31,7 +31,7 @@ function describeClusterState(frame: Frame): string {
   if (frame.config.oneValue) return describeLeadership(frame);
   const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
   const { members, quorum } = getActiveMembership(frame);
-  if (members.filter((n) => !down.includes(n)).length < quorum)
+  if (frame.config.rules === undefined && members.filter((n) => !down.includes(n)).length < quorum)
     return `${describeDownNodes(down)} A quorum needs ${quorum} of ${members.length} nodes, so nothing can be ${protocolUiTextsOf(frame.config).chosen}.`;
   const parts = [describeLeader(frame), describeStandingLosses(frame)].filter((part) => part !== '');
   if (frame.log.gaps.length > 0) parts.push(describeGaps(frame));
@@ -56,7 +56,7 @@ function describeLeader(frame: Frame): string {
       ? 'There is no leader. The first follower to time out will start an election.'
       : 'There is no leader. The next request will start an election.';
   const { promises, ballot } = candidate;
-  return `n${candidate.id} is collecting ${t.promises} for ${t.nameBallot(ballot?.text ?? '')}${promises === null ? '' : ` (${promises.from.length} of ${promises.needed})`}.`;
+  return `n${candidate.id} is collecting ${t.promises} for ${t.nameBallot(ballot?.text ?? '')}${promises === null || promises.needed === null ? '' : ` (${promises.from.length} of ${promises.needed})`}.`;
 }
 
 function describeGaps({ log, config }: Frame): string {
@@ -69,6 +69,7 @@ function describeWorkload({ log, clients, config }: Frame): string {
   const t = protocolUiTextsOf(config);
   const waiting = clients.filter((c) => c.state === 'waiting').length;
   if (waiting === 0 && log.last <= log.commitIndex) return 'The cluster is idle.';
+  if (config.rules !== undefined) return 'Commands are in progress.';
   return `A command commits once a ${hasFlexibleQuorums(config) ? `${t.phase2} quorum` : 'majority'} has it on disk.`;
 }
 

@@ -24,6 +24,7 @@ import { draftFault, isDiskFull } from './fault-drafts.ts';
 import { keepNeutral } from './neutral-claims.ts';
 import { draftProtocol } from './protocol-drafts.ts';
 import { claimEnd, claimStart, claimUnfinished } from './run-claims.ts';
+import type { MissedWrite } from '../../../../core/claims/rule-code-claims.ts';
 
 /** A run that has not ended has a step in each stretch of twice this many events. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -52,6 +53,8 @@ export class RuleCodeDetector implements Detector {
   /** The group of the last step. A step that `isManual` remains as the caption of a click when a later one covers it. */
   private lastGroup: { readonly name: string | undefined; readonly isManual: boolean } | null = null;
   private fruitlessBallots = 0;
+  /** Set if the run's last reply has missed an acknowledged write. Only the summary follows that step. */
+  private missedWrite: MissedWrite | null = null;
 
   constructor(moment: Moment, journal: readonly InputJournalEntry[]) {
     const world = asPaxosWorld(moment.world);
@@ -87,7 +90,10 @@ export class RuleCodeDetector implements Detector {
     this.context = c;
     this.position = { event, at };
     this.trackProgress(c);
-    for (const draft of this.draftEvent(c)) this.add(draft);
+    if (record.number <= this.lastInput) this.missedWrite = null;
+    const drafts = this.missedWrite === null ? this.draftEvent(c) : [];
+    for (const draft of drafts) this.add(draft);
+    if (violation !== null && !hasPendingCommand(c)) this.missedWrite ??= findMissedWrite(drafts);
     memory.finishEvent(record);
     this.observeRoutine(c);
   }
@@ -144,11 +150,11 @@ export class RuleCodeDetector implements Detector {
   private settle(c: EventContext): void {
     if (c.world.config.byHand && c.world.agenda.held().length > 0) return;
     this.hasEverSettled = true;
-    this.summary = this.makeStep(claimEnd(c, this.moment.violation));
+    this.summary = this.makeStep(claimEnd(c, this.moment.violation, this.missedWrite));
   }
 
-  private add({ claims, group, topic }: Draft): void {
-    if (topic !== undefined && this.topics.has(topic)) return;
+  private add({ claims, group, topic, repeatsTopic = false }: Draft): void {
+    if (topic !== undefined && this.topics.has(topic) && !repeatsTopic) return;
     if (topic !== undefined) this.topics.add(topic);
     if (claims.length === 0) return;
     const { event } = this.position;
@@ -177,4 +183,12 @@ export class RuleCodeDetector implements Detector {
     if (headline.kind === 'entries-proposed' && this.vocabulary.oneValue) return `n${headline.node} proposes`;
     return headline.kind === 'stalled' ? 'Summary' : episodeOf(headline, current, this.vocabulary);
   }
+}
+
+const hasPendingCommand = ({ world }: EventContext): boolean =>
+  world.config.clients > 0 || world.sessions.some(({ operation }) => operation !== null);
+
+function findMissedWrite(drafts: readonly Draft[]): MissedWrite | null {
+  const found = drafts.flatMap(({ claims }) => claims).find((x) => x.kind === 'missed-write' || x.kind === 'stale-read');
+  return found === undefined ? null : { command: found.kind === 'stale-read' ? found.read : found.command, write: found.write };
 }

@@ -18,8 +18,9 @@ export interface EventContext extends StepContext<MultiPaxos>, RunState {
 export interface Draft {
   readonly claims: Claims;
   readonly group?: string;
-  /** Of the drafts with one topic, only the first becomes a step. */
+  /** Of the drafts with one topic, only the first becomes a step, and those that set `repeatsTopic`. */
   readonly topic?: string;
+  readonly repeatsTopic?: boolean;
   /** The functions whose calls in the event belong to the step. */
   readonly functions?: readonly RuleFunctionName[];
   /** Whether the step's text includes the first of those calls, if it is to this function. */

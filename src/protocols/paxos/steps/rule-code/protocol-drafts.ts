@@ -105,7 +105,12 @@ function draftAnswer(c: EventContext): Draft[] {
 function draftStepDown(c: EventContext, group: string | undefined): Draft[] {
   return notesOf(c, 'step-down').map((note) => ({
     claims: [
-      claim(c, 'ballot-abandoned', { node: c.record.actor, ballot: note.ballot, seen: note.why === 'higher-ballot' ? note.seen : null }),
+      claim(c, 'ballot-abandoned', {
+        node: c.record.actor,
+        ballot: note.ballot,
+        seen: note.why === 'higher-ballot' ? note.seen : null,
+        isTimeout: c.record.happening.kind === 'timer',
+      }),
     ],
     ...(group !== undefined && { group }),
     note,
@@ -178,6 +183,7 @@ function draftLearning(c: EventContext): Draft[] {
     {
       claims: [learned, ...doubts, ...claimApplication(c, entries), ...arrival],
       ...(note.how === 'decided' && doubts.length === 0 && { group: `decided ${roundKey(note.ballot, note.slot)}` }),
+      ...(isConflict && { topic: JSON.stringify(entries), repeatsTopic: endsRound || world.config.oneValue }),
       functions: ['isChosen', 'isMyVoteChosen', 'applyThrough', 'isDuplicate'],
       quotedFunction: note.how === 'quorum' ? 'isChosen' : 'isMyVoteChosen',
       note: notesOf(c, 'apply').at(-1) ?? note,

@@ -11,6 +11,7 @@ import { highestChosenSlot } from '../../algorithm/log.ts';
 import { claimDecisions, claimFinalOutcome, claimHeldMessages } from '../one-value/state-claims.ts';
 import type { EventContext } from './draft.ts';
 import { isNeutral } from './neutral-claims.ts';
+import type { MissedWrite } from '../../../../core/claims/rule-code-claims.ts';
 
 export function claimStart(world: AnyWorld): Claims {
   const { config } = world;
@@ -51,11 +52,14 @@ export function claimUnfinished(c: EventContext): Claims {
   ];
 }
 
-export function claimEnd(c: EventContext, violation: Violation | null): Claims {
+export function claimEnd(c: EventContext, violation: Violation | null, missedWrite: MissedWrite | null): Claims {
   const { oneValue } = c.world.config;
   const unfinished = violation === null ? claimUnfinished(c) : [];
   const outcome = oneValue ? [claimFinalOutcome(c), ...claimDecisions(c)] : [];
   if (unfinished.length > 0) return [claim(c, 'stalled', {}), ...unfinished, ...outcome.slice(0, 1), ...claimHeldMessages(c)];
-  const state = oneValue ? outcome : summarizeRun(c, null).filter(isNeutral);
-  return [claim(c, 'summary', { leader: null }), claim(c, 'run-ended', { violation }), ...state];
+  const summary = claim(c, 'summary', { leader: null });
+  const ended = claim(c, 'run-ended', { violation });
+  if (violation === null) return [summary, ended, ...(oneValue ? outcome : summarizeRun(c, null).filter(isNeutral))];
+  const conflicts = outcome.filter((x) => x.kind === 'conflicting-choice' || (x.kind === 'decisions-known' && x.decisions.length > 1));
+  return [summary, ...(missedWrite === null ? conflicts.slice(-1) : [claim(c, 'write-was-missed', missedWrite)]), ended];
 }

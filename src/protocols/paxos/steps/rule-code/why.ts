@@ -41,7 +41,9 @@ export function reviseFindings(inquiry: Inquiry, asked: WhyQuestion, findings: F
   const steps = recentSteps(inquiry, 'all');
   const claims = findings.claims.flatMap((claim): Claim | [] => {
     if (claim.kind === 'vote-count') return { kind: 'value-outcome', chosen: null, events: [event - 1] };
-    return isNeutral(claim) || (claim.kind === 'waiting' && world.node(claim.node).status !== 'up') ? claim : [];
+    return isNeutral(claim) || (claim.kind === 'waiting' && (claim.wait.reason === 'rule-code' || world.node(claim.node).status !== 'up'))
+      ? claim
+      : [];
   });
   const causes = CAUSE_KINDS[question.kind].map((kind) =>
     lastCauseIn(steps, (claim) => claim.kind === kind && isAbout(claim, question, findings)),

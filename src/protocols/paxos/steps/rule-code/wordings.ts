@@ -18,6 +18,7 @@ import {
   nodesAndVerb,
   sentenceCase,
   slotsOf,
+  type MessageRef,
   type SlotEntry,
   type Vocabulary,
   type Wordings,
@@ -29,6 +30,14 @@ import { describeCall, inSlot, namePromise, nameProposal, nameVotes } from '../.
 import { EVENT_WORDINGS } from '../one-value/event-wordings.ts';
 import { SHARED_CLAIM_WORDINGS } from '../one-value/shared-wordings.ts';
 import { STATE_WORDINGS } from '../one-value/state-wordings.ts';
+import { nameCommand } from '../../../../core/claims/client-claims.ts';
+
+const LEARNING_SOURCES: Readonly<Partial<Record<MessageRef['type'], string>>> = {
+  Accept: ', on hearing the leader’s commit index',
+  Heartbeat: ', on hearing the leader’s commit index',
+  CatchUpReply: ', after asking another node',
+  Decided: ', on receiving Decided',
+};
 
 const inSlotsOf = (entries: readonly SlotEntry[], t: Vocabulary): string => (t.oneValue ? '' : ` ${inSlots(slotsOf(entries), t)}`);
 
@@ -85,9 +94,9 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
     text: `n${node} ${wanted === null ? 'starts an election' : `wants ${nameEntry(wanted)}, and starts an attempt`} with ${nameBallot(ballot, t)}.`,
     nodes: [node],
   }),
-  'ballot-abandoned': ({ node, ballot, seen }, t) => ({
+  'ballot-abandoned': ({ node, ballot, seen, isTimeout }, t) => ({
     label: 'Abandoned',
-    text: `n${node} abandons ${nameBallot(ballot, t)}${seen === null ? '' : `, because it has seen ${nameOtherBallot('higher', seen, t)}`}.`,
+    text: `n${node} ${isTimeout ? 'times out, and ' : ''}abandons ${nameBallot(ballot, t)}${seen === null ? '' : `, because it has seen ${nameOtherBallot('higher', seen, t)}`}.`,
     nodes: [node],
   }),
   'request-answered'(claim, t) {
@@ -130,7 +139,7 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
   }),
   'treated-as-chosen': ({ nodes, entries, source }, t) => ({
     label: 'Learned',
-    text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntries(entries)} as chosen${inSlotsOf(entries, t)}${source === null || source === 'Accepted' ? '' : `, on receiving ${source}`}.`,
+    text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntries(entries)} as chosen${inSlotsOf(entries, t)}${(source && LEARNING_SOURCES[source]) ?? ''}.`,
     nodes,
     slots: slotsOf(entries),
   }),
@@ -159,12 +168,15 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
   }),
   'acceptor-memory': ({ promised, votes }, t) => ({ text: `It now has ${namePromise(promised)}, and ${nameVotes(votes, t)}.` }),
   undecided: ({ nodes }) => ({ text: `${nodesAndVerb(nodes, 'has', 'have')} not reached a decision.`, nodes }),
+  'write-was-missed': ({ command, write }) => ({
+    text: sentenceCase(`${nameCommand(write)} was acknowledged, but ${nameCommand(command)} later missed it.`),
+  }),
   stalled: () => ({ label: 'Stalled', text: 'The run has stalled.' }),
   'run-ended': ({ violation }) => ({
     text:
       violation === null
         ? 'The run has settled without violating an invariant.'
-        : ['The run has violated an invariant.', `At event ${formatEventNumber(violation.event)}: ${violation.says}`],
+        : `The run violated an invariant at event ${formatEventNumber(violation.event)}: ${violation.says}`,
   }),
 };
 

@@ -1,0 +1,26 @@
+// The banner of a run with rule code. It also reports an error of the code that has stopped the run.
+import { Code, OctagonAlert } from 'lucide-react';
+import { verbatim } from '../../base/index.ts';
+import { useEditorPlace } from '../../features/rule-editor/state/editor-place.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
+import { Banner } from './Banner.tsx';
+
+export function RuleCodeBanner() {
+  const failure = useRunState((s) => s.run?.ruleFailure);
+  const isEditing = useEditorPlace((s) => s.isOpen);
+  const isReadOnly = useUiState((s) => s.embed || s.lecture === 'hall' || s.lecture === 'projector');
+  const action = !isEditing && !isReadOnly && 'editRules';
+  if (failure === undefined)
+    return isEditing ? null : <Banner tone="info" icon={Code} title="This run uses custom code." action={action} />;
+  return (
+    <Banner
+      tone="bad"
+      icon={OctagonAlert}
+      title={`Your code stops the run${failure.line === null ? '' : ` in line ${failure.line}`}.`}
+      action={action}
+    >
+      {verbatim(failure.message)}
+    </Banner>
+  );
+}
