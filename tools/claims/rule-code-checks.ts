@@ -9,6 +9,7 @@ import { hasRole, isAbove, isSameBallot, knownEntryOf, voteOf } from './nodes.ts
 import { decisionOf, wantedBy } from './one-value-facts.ts';
 import type { RunEvent } from './run-record.ts';
 import { ballotOf, entriesIn, includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
+import { LOSS_CHECKS } from './loss-checks.ts';
 
 const STALL_EVENTS = 1_024;
 
@@ -191,6 +192,12 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
         [...notes, ...worldNotes].every(({ kind }) => !['chosen', 'apply', 'answered'].includes(kind)),
         `event ${number} makes progress`,
       );
+  },
+  'write-was-missed'(claim, scene) {
+    const command = scene.command(claim.command);
+    ensure(scene.isAnswered(command), 'the command has no reply');
+    const { event } = command.answer!;
+    LOSS_CHECKS['missed-write']({ ...claim, kind: 'missed-write', isLost: false, events: [event] }, scene.after(event));
   },
   'run-ended'(claim, scene) {
     const { violation } = scene.run;

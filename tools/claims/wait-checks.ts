@@ -72,6 +72,10 @@ const WHILE_UP: Readonly<Record<Exclude<Wait['reason'], 'down' | 'paused' | 'dam
     const promisers = node.role === 'candidate' ? promisersOf(node, scene) : null;
     return promisers !== null && count > 0 && count === shortfallOf(electoratesOf(node, 'election'), (m) => promisers.includes(m));
   },
+  'rule-code': ({ text }, { paxos }) =>
+    text === 'isElected'
+      ? paxos?.candidacy?.replies !== undefined && paxos.candidacy.isElectedByCode !== true
+      : text === 'isChosen' && [...(paxos?.leadership?.proposals.values() ?? [])].some((p) => p.replies !== undefined && !p.chosen),
   'pre-votes': ({ count }, node) =>
     node.raft?.candidacy?.pre === true &&
     count === shortfallOf(electoratesOf(node, 'election'), (m) => (node.raft!.candidacy!.votes & (1 << m)) !== 0),

@@ -2,7 +2,7 @@
 import { byVocabulary, formatWordList, groupBy, phrase, pluralize, type Slot } from '../../../base/index.ts';
 import { formatBallot, type Ballot, type Vote } from '../../../consensus/index.ts';
 import type { CodeBallot, CodeReply, CodeVote, RuleCall } from '../../../consensus/rule-code.ts';
-import { nameEntry, type SlotVote } from '../../../core/claims/parts.ts';
+import { joinClauses, nameEntry, type SlotVote } from '../../../core/claims/parts.ts';
 import type { NodeCall } from '../../../core/claims/rule-code-claims.ts';
 import { formatSlotRanges } from '../../../core/narration/narration-helpers.ts';
 import type { RulePropertyId } from '../../../core/rule-code/properties.ts';
@@ -103,14 +103,15 @@ function describeAccept(call: RuleCall<'onAccept'>, c: CallContext): CallDescrip
   };
 }
 
-/** `n1, n2 (twice) and n3 (for ballot 1.n1)`. */
+/** `n1 and n2`, or `n1, and from n2 twice`. */
 function nameSenders(replies: readonly CodeReply[], current: CodeBallot): string {
   const senders = [...groupBy(replies, ({ from, ballot }) => `${from} ${ballot}`).values()].map((copies) => {
     const { from, ballot } = copies[0]!;
     const remarks = [...(copies.length > 1 ? ['twice'] : []), ...(ballot === current ? [] : [`for the earlier ${nameCodeBallot(ballot)}`])];
-    return remarks.length === 0 ? `n${from}` : `n${from} (${remarks.join(', ')})`;
+    return remarks.length === 0 ? `n${from}` : `n${from} ${remarks.join(' ')}`;
   });
-  return formatWordList(senders);
+  const isPlain = senders.length === replies.length && replies.every(({ ballot }) => ballot === current);
+  return isPlain ? formatWordList(senders) : joinClauses(senders.map((sender, i) => (i === 0 ? sender : `from ${sender}`)));
 }
 
 function describeQuorumCall(
@@ -132,7 +133,7 @@ function describeSelection({ args: [votes], result }: RuleCall<'valueToPropose'>
   const entry = c.entries[result]!;
   const value = c.oneValue === true && entry.type === 'noop' ? 'NOOP, which stands for the proposer’s own value' : nameEntry(entry);
   return {
-    input: votes.length === 0 ? `no ${phrase('vote')}` : reports.join(', and '),
+    input: votes.length === 0 ? `no ${phrase('vote')}` : joinClauses(reports),
     action: `returns ${value}${c.oneValue === true ? '' : ` for slot ${c.slot}`}`,
   };
 }
