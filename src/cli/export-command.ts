@@ -28,6 +28,7 @@ import {
   type LogRequest,
 } from '../features/import-log/model/read-log.ts';
 import type { VectorImage } from '../core/view/drawing/shapes.ts';
+import { loadSandboxIfNeeded } from '../runtime/sandbox/load-sandbox.ts';
 
 const FIGURE_FORMATS = ['svg', 'pdf', 'tikz'];
 
@@ -50,7 +51,7 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     }
     if (format === 'html')
       return writeOutput(out, [await (await import('./site/prepare-material.ts')).renderStandalonePage(options, reporter)], reporter);
-    if (format === 'lesson') return writeOutput(out, [renderLesson(options)], reporter);
+    if (format === 'lesson') return writeOutput(out, [await renderLesson(options)], reporter);
     const input = readTraceSource(files[0]!, branch, format === 'svg' ? ['trace', 'scenario', 'log'] : undefined);
     if (looksLikeVectorClockLog(input.text)) return writeLog(input.text);
     const source = await withEngineVersion(input);
@@ -62,8 +63,9 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
   return EXIT_CODES.success;
 }
 
-function renderLesson({ files, studentCopy }: CommandOptions<'export'>): string {
+async function renderLesson({ files, studentCopy }: CommandOptions<'export'>): Promise<string> {
   const source = readTraceSource(files[0]!, null, ['trace']);
+  await loadSandboxIfNeeded(source.text);
   const text = withOptionNotation(source.text);
   const complete = traceToLessonText({ ...source, text });
   const withoutNotes = traceToLessonText({ ...source, text: toStudentTrace(text) });

@@ -17,6 +17,7 @@ import { unwrapOrReject, catchRejection } from '../runtime/host/rejected-error.t
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { ENGINE_VERSION } from '../core/sim/engines.ts';
 import type { LessonDiagnostic } from '../features/lessons/model/diagnostics.ts';
+import { loadSandboxIfNeeded } from '../runtime/sandbox/load-sandbox.ts';
 
 export async function lessonCommand({ files }: CommandOptions<'lesson'>): Promise<ExitCode> {
   let mistakeCount = 0;
@@ -59,6 +60,7 @@ export interface CheckedLesson {
 
 export async function validateLessonOnAnyEngine(name: string, read: LessonParseResult): Promise<CheckedLesson> {
   const { lesson, scenarios } = read;
+  await loadSandboxIfNeeded(scenarios);
   const mistakes = checkLesson(read);
   const namesOtherEngine = scenarios.some((text) => (declaredEngineVersion(text) ?? ENGINE_VERSION) !== ENGINE_VERSION);
   if (lesson === null || read.errors.length > 0 || mistakes.length === 0) return { mistakes };
