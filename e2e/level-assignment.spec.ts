@@ -21,6 +21,7 @@ test('levels go from the assignment link to the grades', async ({ lab, page, ope
   await expect(panel.getByText('0 of 2 levels passed.')).toBeVisible();
   await panel.getByLabel('Your name').fill('Ada Lovelace');
   await panel.getByRole('button', { name: 'Edit your code' }).click();
+  await expect(student.page.getByText('Build Paxos: A gap in the log').first()).toBeVisible();
   await student.page.locator('.cm-content').click();
   await student.page.keyboard.press('ControlOrMeta+End');
   await student.page.keyboard.insertText(`\n${REFERENCE_FUNCTIONS.isDuplicate} // Repaired by Ada`);

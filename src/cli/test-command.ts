@@ -28,8 +28,7 @@ export async function testCommand({ files, json, run }: CommandOptions<'test'>):
   for (const { line, message } of report.warnings) printStderr(`${name}, line ${line}: warning: ${message}`);
   const result = toPublicReport(report);
   if (!result.ok) {
-    // Code with a syntax error can resemble another kind of file.
-    const wrongKind = /^[ \t]*(export )?(function|const) /m.test(source) ? null : describeWrongKind(source, name, ['code']);
+    const wrongKind = describeWrongKind(source, name, ['code']);
     throw new UserFacingError(wrongKind ?? `${name}: ${result.error}`);
   }
   if (json) printJson(result.value);

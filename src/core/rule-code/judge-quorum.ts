@@ -44,12 +44,15 @@ export function judgeQuorum(call: QuorumCall, program: RuleProgram): readonly Ru
   if (call.result === isMajority(call.args)) return [];
   const prefix = call.name === 'isElected' ? 'elected' : 'chosen';
   if (!call.result) return waitsNeedlessly(call, program) ? [`${prefix}-when-enough`] : [];
-  if (findDisjointQuorum(call, program) === null) return [];
 
   const [ballot, replies, size] = call.args;
+  const hasDisjointQuorum = (subset: readonly CodeReply[]): boolean =>
+    findDisjointQuorum({ ...call, args: [ballot, subset, size] }, program) !== null;
+  if (!hasDisjointQuorum(replies)) return [];
   const succeedsWith = (subset: readonly CodeReply[]): boolean => findFirstSuccess(program, call.name, [ballot, subset, size]) !== null;
   const distinct = votersOf(call.args).map((from) => ({ from, ballot }));
-  if (distinct.length === replies.length || succeedsWith(distinct)) return [`${prefix}-by-quorum`];
+  const cleanReplies = distinct.length > 0 ? distinct : [{ from: ownerOf(ballot), ballot }];
+  if (distinct.length === replies.length || (succeedsWith(cleanReplies) && hasDisjointQuorum(cleanReplies))) return [`${prefix}-by-quorum`];
   if (succeedsWith(replies.filter((reply) => reply.ballot === ballot))) return [`${prefix}-ignores-duplicates`];
   return [`${prefix}-ignores-old-ballots`];
 }

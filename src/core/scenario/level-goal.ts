@@ -1,6 +1,6 @@
 // The goal `level ID` asks for rule code that passes a level of Build Paxos. An assignment has either such goals or conditions.
 
-/** Only the code is graded, so the run that carries an assignment of levels is an idle cluster. */
+/** Only the code is graded, so the run that carries an assignment of levels is a new cluster. */
 export const LEVEL_ASSIGNMENT_SCENARIO = 'cluster 3';
 
 export const toLevelGoal = (id: string): string => `level ${id}`;

@@ -2,6 +2,7 @@
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { useEditorPlace } from './state/editor-place.ts';
+import { assignedBookmark } from '../../ui/state/bookmark-queries.ts';
 
 const loadEditor = () => import('./state/open-editor.ts');
 
@@ -13,7 +14,11 @@ export const ruleEditorManifest: Feature<{ commands: 'buildPaxos' | 'editRules';
       menu: { name: 'Learn', order: 13 },
       run: async () => (await loadEditor()).openLadder(),
     },
-    editRules: { label: 'Edit your code', run: async () => (await loadEditor()).editRules() },
+    editRules: {
+      label: 'Edit your code',
+      isEnabled: ({ run }) => assignedBookmark(run) === undefined,
+      run: async () => (await loadEditor()).editRules(),
+    },
   },
   routes: { build: async () => (await loadEditor()).openEditorLink },
   routesWithOwnRun: ['build'],

@@ -37,6 +37,7 @@ export const MORE_MISTAKES: Readonly<Record<string, readonly [source: string, ..
   'counts duplicate promises': [edit('isElected', 'new Set(current.map((p) => p.from)).size', 'current.length'), 'elected-ignores-duplicates'],
   'makes a set of reply objects': [edit('isChosen', '.map((r) => r.from)', ''), 'chosen-ignores-duplicates'],
   'counts old Accepted messages': [edit('isChosen', '===', '<='), 'chosen-ignores-old-ballots'],
+  'is elected by any reply': [withBody('isElected', 'return true;'), 'elected-by-quorum'],
   'counts itself twice': [edit('isElected', MAJORITY, `+ 1 ${MAJORITY}`), 'elected-by-quorum'],
   'counts its own vote before the sync': [edit('isChosen', '.size', '.add(ballot % 100).size'), 'chosen-by-quorum'],
   'is wrong only for nine nodes': [edit('isChosen', MAJORITY, '> Math.min(3, size / 2)'), 'chosen-by-quorum'],

@@ -19,6 +19,7 @@ import { checkJob, closeEditor, currentDocument, focusCode, NO_CHECK, sourceOf, 
 import { findRuleFunction } from './find-functions.ts';
 import { isLevelPassed } from './level-progress.ts';
 import { runCheck } from './run-check.ts';
+import { afterTransitions } from '../../../ui/state/transitions.ts';
 
 const FREE_DRAFT_KEY = 'free';
 /** The address of every document that is not a level of the ladder. It reopens the tab's last document. */
@@ -142,6 +143,7 @@ export async function leaveEditor(): Promise<void> {
   const { origin, kind } = currentDocument();
   const { positions } = useEditor.getState();
   closeEditor();
+  await afterTransitions(() => Promise.resolve()); // A check may still be opening its run.
   // A cluster that runs the user's code stays open.
   if (origin === null || origin.id === useRunState.getState().run?.id || (kind !== 'assignment' && positions === null)) return;
   const { id, title, trace } = origin;

@@ -3,6 +3,7 @@ import { protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
+import { assignedBookmark } from '../../../ui/state/bookmark-queries.ts';
 
 /** The function that makes the decision which each rule switch breaks. The other switches are outside rule code. */
 const FUNCTIONS_BY_SWITCH: Readonly<Partial<Record<AnyRuleSwitch, RuleFunctionName>>> = {
@@ -21,7 +22,9 @@ const FUNCTIONS_BY_SWITCH: Readonly<Partial<Record<AnyRuleSwitch, RuleFunctionNa
 };
 
 export function EditRuleButton({ ruleSwitch }: { readonly ruleSwitch: AnyRuleSwitch }) {
-  const isSupported = useRunState(({ frame }) => frame !== null && protocolUsesSetting(frame.config, 'oneValue'));
+  const isSupported = useRunState(
+    ({ frame, run }) => frame !== null && assignedBookmark(run) === undefined && protocolUsesSetting(frame.config, 'oneValue'),
+  );
   const name = FUNCTIONS_BY_SWITCH[ruleSwitch];
   if (name === undefined || !isSupported) return null;
   return (
