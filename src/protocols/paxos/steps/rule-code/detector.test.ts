@@ -25,12 +25,44 @@ const stepsOf = ({ index }: SteppedRun): Step[] => index.after({ event: 0, index
 const textOf = ({ headline, sentences }: Step): string => notate([headline, ...sentences].join(' '));
 
 it('tells a write by the calls of the code', () => {
-  expect(stepsOf(open(WRITE, REFERENCE_SOURCE)).map(textOf)).toMatchInlineSnapshot();
+  expect(stepsOf(open(WRITE, REFERENCE_SOURCE)).map(textOf)).toMatchInlineSnapshot(`
+    [
+      "3 nodes start without a leader. Every node runs your code.",
+      "n1 starts an election with ballot 1.n1. n1 sends Prepare for ballot 1.n1 to n2 and n3.",
+      "n2 and n3 promise ballot 1.n1, and report no vote.",
+      "n1 becomes the leader in ballot 1.n1. It uses the promises of n1 and n2.",
+      "You send x=1 to n1.",
+      "n1 proposes x=1 in slot 1, and sends Accept to n2 and n3.",
+      "n2 and n3 vote for x=1 in slot 1 (ballot 1.n1). x=1 is now chosen in slot 1: n1 and n2 have synced it to disk.",
+      "n1 treats x=1 as chosen in slot 1. Your isChosen receives Accepted from n1 and n2, and returns true. n1 applies slot 1 and replies to you.",
+      "You hear from n1 that x=1 is done, after 41 ms.",
+      "The run has settled without violating an invariant. n1, n2 and n3 have applied the log up to slot 1, and the state is x=1.",
+    ]
+  `);
 });
 
 it('tells how a second value is chosen', () => {
   const scenario = 'cluster 3 exact one-value=yes\nisolate n3\npropose n1 tea\nrun 200ms\nheal\npropose n3 milk';
-  expect(stepsOf(open(scenario, RULE_CASES['m01-no-votes-reported'])).map(textOf)).toMatchInlineSnapshot();
+  expect(stepsOf(open(scenario, RULE_CASES['m01-no-votes-reported'])).map(textOf)).toMatchInlineSnapshot(`
+    [
+      "3 nodes try to choose one value. Every node runs your onPrepare. The other rules are built in. n1, n2 and n3 are the acceptors, and an acceptor can also propose.",
+      "n3 is isolated.",
+      "n1 wants v=tea, and starts an attempt with ballot 1.n1. n1 sends Prepare for ballot 1.n1 to n2 and n3.",
+      "n2 promises ballot 1.n1, and reports no vote.",
+      "n1 moves on to Phase 2 in ballot 1.n1. It uses the promises of n1 and n2.",
+      "n1 proposes v=tea, and sends Accept to n2 and n3.",
+      "n2 votes for v=tea (ballot 1.n1). v=tea is now chosen: n1 and n2 have synced it to disk.",
+      "n1 treats v=tea as chosen.",
+      "n2 treats v=tea as chosen, on receiving Decided.",
+      "All links are healed.",
+      "n3 wants v=milk, and starts an attempt with ballot 1.n3. n3 sends Prepare for ballot 1.n3 to n1 and n2.",
+      "Your onPrepare goes wrong at n1: it replies Promise and reports no vote. It was given a Prepare for ballot 1.n3, while n1 has a vote for v=tea (ballot 1.n1). A promise must report the acceptor’s vote in every slot, unchanged.",
+      "n2 promises ballot 1.n3, and reports no vote. Your onPrepare repeats its mistake here.",
+      "n3 moves on to Phase 2 in ballot 1.n3. It uses the promises of n1 and n3.",
+      "n3 proposes v=milk, and sends Accept to n1 and n2.",
+      "Invariant violated: A higher ballot proposes a value other than the chosen one. At event 13, v=tea was chosen, with votes from n1 and n2 in ballot 1.n1. At event 25, n3 proposes v=milk with the higher ballot 1.n3.",
+    ]
+  `);
 });
 
 it('gives a step to the first violation of each property in the focus', () => {
@@ -59,17 +91,32 @@ it('describes a rejection without the built-in reason or rule', () => {
   const { record, world } = run.source.momentAt(stepsOf(run).find(({ label }) => label === 'Reject')!.event);
   const { text, rules } = describeEvent(record!, world);
   expect(rules).toEqual([]);
-  expect(notate(text)).toMatchInlineSnapshot();
+  expect(notate(text)).toMatchInlineSnapshot(`"At n3, onAccept receives an Accept for x=1 in slot 1 (ballot 1.n1), while n3 has a promise for ballot 1.n1, and replies Reject, and leaves n3 with a promise for ballot 1.n1 and no vote. n3 rejects the Accept for ballot 1.n1."`);
 });
 
 it('explains a vote that is on disk but was not restored', () => {
   const { source, index, start } = open(`${WRITE}\nrun until acknowledged 1\ncrash n2\nrestart n2`, 'function restore() {}');
   const { state, causes } = answerWhy({ moment: source.momentAt(start), source, steps: index }, { kind: 'slot', slot: 1, node: 2 });
-  expect([textOf(state), ...causes.map(({ text }) => notate(text))]).toMatchInlineSnapshot();
+  expect([textOf(state), ...causes.map(({ text }) => notate(text))]).toMatchInlineSnapshot(`
+    [
+      "n2 has x=1 from ballot 1.n1 in slot 1, on disk. x=1 is chosen in slot 1, and n1 knows it.",
+      "n1 proposes x=1 in slot 1, and sends Accept to n2 and n3.",
+      "n2 and n3 vote for x=1 in slot 1 (ballot 1.n1).",
+      "x=1 is now chosen in slot 1: n1 and n2 have synced it to disk.",
+      "Your restore goes wrong at n2: it leaves n2 with no vote in slot 1. It was given the record of a vote for x=1 in slot 1 (ballot 1.n1), while n2 has no vote in slot 1. A restart must restore the last vote of each slot, with its ballot and value.",
+    ]
+  `);
 
   const before = asPaxosWorld(source.momentAt(start - 1).world);
   const after = before.clone();
   const record = after.apply({ kind: 'restart', node: 2 }, after.now);
   const recovery = describePaxosRecovery(diskRowsAtRecovery(before, record, 2), after.node(2), record);
-  expect(recovery.map(({ text }) => notate(text))).toMatchInlineSnapshot();
+  expect(recovery.map(({ text }) => notate(text))).toMatchInlineSnapshot(`
+    [
+      "Record 1: this is n2’s own disk.",
+      "Record 2: restore receives a promise for ballot 1.n1. n2 then has no promise.",
+      "Record 3: restore receives a vote for x=1 in slot 1. n2 then has no promise, and no vote there.",
+      "n2 has recovered. It has restored no promise. Its commit index is 0 and its applied index is 0. It does not know the leader.",
+    ]
+  `);
 });
