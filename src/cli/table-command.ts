@@ -116,6 +116,7 @@ async function readRunTable(source: TraceOperationInput, event: number | null): 
   if (event !== null && event > course.events)
     throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the run ends.`);
   const table = unwrapOrReject(drainGenerator(runToTable({ ...course, events: event ?? course.events })), `${source.name}: `);
+  if (course.header.config.rules) printStderr('The run uses rule code, but the answers assume the built-in rules.');
   if (course.header.config.switches.length > 0) printStderr('The run has rules turned off, but the answers assume all rules.');
   return table;
 }

@@ -17,15 +17,17 @@ const programOf = ({ run }: Scene): RuleProgram => compileRules((run.header.conf
 
 const callsIn = ({ notes, noteActors, actor }: RunEvent): NodeCall[] =>
   notes.flatMap((note, i) =>
-    note.kind === 'rule-call' ? { node: noteActors?.[i] ?? actor, slot: note.slot ?? null, call: note.call, entries: note.entries } : [],
+    note.kind === 'rule-call'
+      ? { node: noteActors?.[i] ?? actor, slot: note.slot ?? null, call: note.call, entriesByValue: note.entries }
+      : [],
   );
 
 const violatedBy = (call: RuleCall, scene: Scene): readonly string[] =>
   judgeCall(call, programOf(scene)).filter((id) => scene.run.header.config.rules!.focus?.includes(id) ?? true);
 
-function ensureCall({ node, slot, call, entries }: NodeCall, then: Scene): void {
+function ensureCall({ node, slot, call, entriesByValue }: NodeCall, then: Scene): void {
   ensure(
-    callsIn(then.event).some((made) => isEqual(made, { node, slot, call, entries })),
+    callsIn(then.event).some((made) => isEqual(made, { node, slot, call, entriesByValue })),
     'the event makes no such call',
   );
   ensureEqual(call, programOf(then).call(call.name, call.args), 'result and lines');

@@ -93,6 +93,7 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
       'leader',
     );
     if (claim.endsChapter === true) return; // The next chapter may follow at once.
+    if (scene.siblings('run-ended').some(({ violation }) => violation !== null)) return; // Such a summary does not say that the run has settled.
     const change = scene.undisturbedFuture.find(
       ({ before, after, decided }) => decided.length > 0 || after.some((n, i) => hasRole(n, 'leader') !== hasRole(before[i], 'leader')),
     );

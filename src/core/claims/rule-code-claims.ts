@@ -7,12 +7,12 @@ import type { RulePropertyId } from '../rule-code/properties.ts';
 import type { Violation } from '../sim/types.ts';
 import type { ClientCommand, MessageRef, SlotEntry, SlotVote } from './parts.ts';
 
-/** A call of rule code at a node. `entries` has the entry behind each value of the call. */
+/** A call of rule code at a node. */
 export interface NodeCall {
   readonly node: NodeId;
   readonly slot: Slot | null;
   readonly call: RuleCall;
-  readonly entries: Readonly<Record<CodeValue, Entry>>;
+  readonly entriesByValue: Readonly<Record<CodeValue, Entry>>;
 }
 
 export interface StepCall extends NodeCall {

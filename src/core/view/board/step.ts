@@ -71,7 +71,6 @@ export const isRoutineStep = ({ kind }: Pick<StepContent, 'kind'>): boolean => k
 
 /** Returns the client operations that a claim is about. */
 export function operationsOf(claim: Claim): readonly Operation[] {
-  if ('call' in claim) return [];
   if ('operation' in claim) return [claim.operation];
   if (claim.kind === 'request' || claim.kind === 'retry') return claim.commands.map((c) => c.operation);
   const slots = 'entry' in claim ? [claim] : 'entries' in claim ? claim.entries : claim.kind === 'chosen-unknown' ? claim.votes : [];

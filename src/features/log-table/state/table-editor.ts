@@ -181,7 +181,11 @@ export async function importRunLogs(): Promise<void> {
     const { text: trace } = await engine.request('link');
     const { event, config } = useRunState.getState().frame!;
     const table = await runJob('readRunTable', { trace, event });
-    const rules = config.switches.length === 0 ? '' : ' The run has rules turned off, but the answers assume all rules.';
+    const rules = config.rules
+      ? ' The run uses custom code, but the answers assume the built-in rules.'
+      : config.switches.length === 0
+        ? ''
+        : ' The run has rules turned off, but the answers assume all rules.';
     showTable(table);
     showTableMessage(`The table shows the records that are synced to disk at the playhead.${rules}`);
   } catch (error) {

@@ -91,8 +91,8 @@ export class AcceptorPromiseChecker {
     const w = this.words[node]!;
     const last = w.votes.get(slot) ?? 0;
     if (encodeBallot(ballot) === last) return null;
-    if (compareBallots(ballot, w.ballot) < 0) return this.onVote(node, ballot, slot, event, tried);
     tried.I3!++;
+    if (compareBallots(ballot, w.ballot) < 0) return acceptedBelowPromiseFinding(node, slotWords(slot, this.isOneValue), w, ballot, event);
     if (encodeBallot(ballot) < last) return lowerVoteFinding(node, slotWords(slot, this.isOneValue), last, ballot, event);
     w.votes.set(slot, encodeBallot(ballot));
     return null;
@@ -219,6 +219,24 @@ const sentFact = (node: NodeId, w: NodeCommitments): string =>
   w.what === 'promise'
     ? `${formatEventPrefix(w.event)} n${node} sent its promise for ${phrase('ballot')} ${formatBallot(w.ballot)}.`
     : `${formatEventPrefix(w.event)} n${node} sent its ${phrase('vote:counted')} ${phrase('in ballot')} ${formatBallot(w.ballot)}, which also counts as a promise.`;
+
+/** Rule code may send Accepted without voting. */
+function acceptedBelowPromiseFinding(
+  node: NodeId,
+  words: SlotWords,
+  w: NodeCommitments,
+  ballot: Ballot,
+  event: EventNumber,
+): InvariantFinding {
+  return makeInvariantFinding(
+    'I3',
+    [node],
+    words.slot,
+    `n${node} sends Accepted for a lower ${phrase('ballot')} than it has promised.`,
+    sentFact(node, w),
+    `${formatEventPrefix(event)} it sends Accepted${words.forSlot} ${phrase('in ballot')} ${formatBallot(ballot)}.`,
+  );
+}
 
 function lowerVoteFinding(node: NodeId, words: SlotWords, last: number, ballot: Ballot, event: EventNumber): InvariantFinding {
   return makeInvariantFinding(

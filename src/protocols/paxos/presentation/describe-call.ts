@@ -46,7 +46,10 @@ export function nameVotes(votes: readonly (SlotVote | (Vote & { readonly slot: n
 
 const nameCodeBallot = (ballot: CodeBallot): string => nameBallotNumber(fromCodeBallot(ballot));
 const nameCodePromise = (ballot: CodeBallot): string => namePromise(fromCodeBallot(ballot));
-const decodeVote = ({ ballot, value }: CodeVote, c: CallContext): Vote => ({ ballot: fromCodeBallot(ballot), entry: c.entries[value]! });
+const decodeVote = ({ ballot, value }: CodeVote, c: CallContext): Vote => ({
+  ballot: fromCodeBallot(ballot),
+  entry: c.entriesByValue[value]!,
+});
 const nameCodeVote = (vote: CodeVote | null, c: CallContext): string =>
   nameVotes(vote === null ? [] : [{ ...decodeVote(vote, c), slot: null }], c);
 
@@ -130,7 +133,7 @@ function describeSelection({ args: [votes], result }: RuleCall<'valueToPropose'>
   const reports = [...groupBy(votes, (vote) => nameProposal({ ...decodeVote(vote, c), slot: null }, c))].map(
     ([proposal, equal]) => `${proposal} from ${formatWordList(equal.map(({ from }) => `n${from}`))}`,
   );
-  const entry = c.entries[result]!;
+  const entry = c.entriesByValue[result]!;
   const value = c.oneValue === true && entry.type === 'noop' ? 'NOOP, which stands for the proposer’s own value' : nameEntry(entry);
   return {
     input: votes.length === 0 ? `no ${phrase('vote')}` : joinClauses(reports),

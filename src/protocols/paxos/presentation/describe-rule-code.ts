@@ -58,8 +58,14 @@ export const RULE_CODE_DESCRIBERS: Partial<NoteDescribers> = {
       .filter((note) => note.call.name !== 'restore' && notes.find(({ call }) => call.name === note.call.name) === note)
       .map((note) => {
         const { call, entries, slot = null } = note;
-        const { input, action } = describeCall({ node: record.actor, call, entries, slot, oneValue: world.config.oneValue });
-        return fixedSentence(`At n${record.actor}, ${call.name} receives ${input}, and ${action}.`, {
+        const { input, action } = describeCall({
+          node: record.actor,
+          call,
+          entriesByValue: entries,
+          slot,
+          oneValue: world.config.oneValue,
+        });
+        return fixedSentence(`At n${record.actor}, ${call.name} receives ${input}. The function ${action}.`, {
           weight: 35,
           topics: [TOPICS[call.name]],
           note,

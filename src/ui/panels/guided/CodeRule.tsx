@@ -36,10 +36,10 @@ export function CodeRule({ source, step, isReadOnly }: CodeRuleProps) {
 }
 
 function CallView({ stepCall, lines }: { readonly stepCall: StepCall; readonly lines: readonly string[] }) {
-  const { node, call, entries, isWrong, firstLine, lastLine } = stepCall;
+  const { node, call, entriesByValue, isWrong, firstLine, lastLine } = stepCall;
   // The executed lines of helper functions lie outside the function.
   const shown = lines.map((_, i) => i + 1).filter((line) => (line >= firstLine && line <= lastLine) || call.lines.includes(line));
-  const values = Object.entries(entries).flatMap(([name, entry]) => (name === CODE_NOOP ? [] : `'${name}' is ${nameEntry(entry)}`));
+  const values = Object.entries(entriesByValue).flatMap(([name, entry]) => (name === CODE_NOOP ? [] : `'${name}' is ${nameEntry(entry)}`));
   return (
     <div data-wrong={isWrong || undefined}>
       <div className="pseudocode-title">

@@ -53,7 +53,12 @@ export class CallExplainer {
       const violated = judgeCall(call, this.program).filter((id) => this.focus?.includes(id) ?? true);
       const newlyViolated = violated.find((id) => !this.violatedSoFar.has(id));
       for (const id of violated) this.violatedSoFar.add(id);
-      return { nodeCall: { node: record.noteActors?.[position] ?? record.actor, slot, call, entries }, position, violated, newlyViolated };
+      return {
+        nodeCall: { node: record.noteActors?.[position] ?? record.actor, slot, call, entriesByValue: entries },
+        position,
+        violated,
+        newlyViolated,
+      };
     });
   }
 

@@ -91,7 +91,9 @@ it('describes a rejection without the built-in reason or rule', () => {
   const { record, world } = run.source.momentAt(stepsOf(run).find(({ label }) => label === 'Reject')!.event);
   const { text, rules } = describeEvent(record!, world);
   expect(rules).toEqual([]);
-  expect(notate(text)).toMatchInlineSnapshot(`"At n3, onAccept receives an Accept for x=1 in slot 1 (ballot 1.n1), while n3 has a promise for ballot 1.n1, and replies Reject, and leaves n3 with a promise for ballot 1.n1 and no vote. n3 rejects the Accept for ballot 1.n1."`);
+  expect(notate(text)).toMatchInlineSnapshot(
+    `"At n3, onAccept receives an Accept for x=1 in slot 1 (ballot 1.n1), while n3 has a promise for ballot 1.n1, and replies Reject, and leaves n3 with a promise for ballot 1.n1 and no vote. n3 rejects the Accept for ballot 1.n1."`,
+  );
 });
 
 it('explains a vote that is on disk but was not restored', () => {

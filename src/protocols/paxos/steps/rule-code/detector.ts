@@ -11,7 +11,6 @@ import { findClientSteps } from '../../../../core/steps/client-steps.ts';
 import { CommandHistory } from '../../../../core/steps/commands/command-history.ts';
 import type { Detector } from '../../../../core/steps/detector.ts';
 import { episodeOf, NORMAL_OPERATION } from '../../../../core/steps/episodes.ts';
-import { explainHarm } from '../../../../core/steps/run-steps.ts';
 import { renderStep, vocabularyOf } from '../../../../core/steps/render-step.ts';
 import { claim, type Claims } from '../../../../core/steps/step-context.ts';
 import { StepMemory } from '../../../../core/steps/step-memory.ts';
@@ -23,7 +22,7 @@ import { mergeClaims, notesOf, type Draft, type EventContext } from './draft.ts'
 import { draftFault, isDiskFull } from './fault-drafts.ts';
 import { keepNeutral } from './neutral-claims.ts';
 import { draftProtocol } from './protocol-drafts.ts';
-import { claimEnd, claimStart, claimUnfinished } from './run-claims.ts';
+import { claimEnd, claimNewHarm, claimStart, claimUnfinished } from './run-claims.ts';
 import type { MissedWrite } from '../../../../core/claims/rule-code-claims.ts';
 
 /** A run that has not ended has a step in each stretch of twice this many events. */
@@ -117,12 +116,7 @@ export class RuleCodeDetector implements Detector {
     const actions = isDiskFull(c) ? faults : this.calls.addCalls(c, [...faults, ...draftProtocol(c)]);
     const all = [...actions, ...findClientSteps(c, violation).map((claims) => ({ claims: keepNeutral(claims) }))];
     const shown = this.fruitlessBallots > MAX_FRUITLESS_BALLOTS ? all.filter(({ claims }) => claims[0]?.kind === 'rule-broken') : all;
-    const harm = c.world.config.oneValue
-      ? violation?.event === c.record.number
-        ? [claim(c, 'violation', { violation })]
-        : []
-      : explainHarm(c, violation);
-    return [...shown, { claims: keepNeutral(harm) }];
+    return [...shown, { claims: claimNewHarm(c, violation) }];
   }
 
   private trackProgress(c: EventContext): void {

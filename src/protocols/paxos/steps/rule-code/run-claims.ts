@@ -1,16 +1,16 @@
-// The first and the last step of a run with rule code.
+// The steps about a run with rule code as a whole: its start, its harm and its end.
 import { nodesWithRole } from '../../../../consensus/index.ts';
 import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
 import type { Claim } from '../../../../core/claims/claim.ts';
 import type { AnyWorld, Violation } from '../../../../core/sim/types.ts';
 import { findPendingCommand } from '../../../../core/steps/client-steps.ts';
-import { explainStart, summarizeRun } from '../../../../core/steps/run-steps.ts';
+import { explainHarm, explainStart, summarizeRun } from '../../../../core/steps/run-steps.ts';
 import { claim, protocolStepsOf, type Claims } from '../../../../core/steps/step-context.ts';
 import { highestChosenSlot } from '../../algorithm/log.ts';
 import { claimDecisions, claimFinalOutcome, claimHeldMessages } from '../one-value/state-claims.ts';
 import type { EventContext } from './draft.ts';
-import { isNeutral } from './neutral-claims.ts';
+import { isNeutral, keepNeutral } from './neutral-claims.ts';
 import type { MissedWrite } from '../../../../core/claims/rule-code-claims.ts';
 
 export function claimStart(world: AnyWorld): Claims {
@@ -30,6 +30,12 @@ export function claimStart(world: AnyWorld): Claims {
     { kind: 'uses-code', functions, events: [] },
     ...(config.oneValue ? [roles] : []),
   );
+}
+
+/** Says what the event violates or loses. Paxos for one value has no clients that could lose a write. */
+export function claimNewHarm(c: EventContext, violation: Violation | null): Claims {
+  if (!c.world.config.oneValue) return keepNeutral(explainHarm(c, violation));
+  return violation?.event === c.record.number ? [claim(c, 'violation', { violation })] : [];
 }
 
 /** Says what the run has begun and not completed. */

@@ -71,7 +71,9 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
   },
   'rule-call'(claim, { oneValue = false }) {
     const { input, action } = describeCall({ ...claim, oneValue });
-    return { text: `Your ${claim.call.name} receives ${input}, and ${action}.` };
+    const { name } = claim.call;
+    // The input of `isDuplicate` ends with a clause of its own.
+    return { text: `Your ${name} receives ${input}${name === 'isDuplicate' ? '. It' : ', and'} ${action}.` };
   },
   'rule-broken'(claim, { oneValue = false }) {
     const { node, slot, call, property } = claim;
