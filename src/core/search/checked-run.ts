@@ -77,7 +77,8 @@ export class CheckedRun {
     } catch {
       return check(this);
     }
-    if (copy.violation !== null || copy.validation.firstIllegalAction !== null) check(this);
+    const isIllegal = copy.validation.firstIllegalAction !== null && this.world.config.rules === undefined;
+    if (copy.violation !== null || isIllegal) check(this);
   }
 
   /** Executes the next event. Returns null if none is scheduled or an invariant has failed. */

@@ -11,7 +11,7 @@ import {
   type WorldConfig,
 } from '../sim/index.ts';
 import { CheckedRun } from './checked-run.ts';
-import { baseConfigOf, runToOutcome, type FuzzOptions, type FuzzSeedOutcome } from './run-seed.ts';
+import { baseConfigOf, ruleCodeSettingsOf, runToOutcome, type RandomRunOptions, type FuzzOptions, type FuzzSeedOutcome } from './run-seed.ts';
 import { addSeedOutcome, emptyFuzzTotals, type FuzzTotals } from './search-totals.ts';
 
 const RUNS_PER_SEED = 20;
@@ -25,9 +25,9 @@ export function searchOneValueSeed(seed: number, options: FuzzOptions): FuzzTota
   return { ...totals, seeds: 1, coverage: {}, optionPairs: {} };
 }
 
-export function runOneValueSeed(seed: number, options: FuzzOptions, nth = 0): FuzzSeedOutcome {
+export function runOneValueSeed(seed: number, options: RandomRunOptions, nth = 0): FuzzSeedOutcome {
   const stream = makeRandomStream(seed, `one value ${nth}`);
-  const run = CheckedRun.start({ ...randomConfig(stream), ...baseConfigOf(seed, options) }, options.only);
+  const run = CheckedRun.start({ ...randomConfig(stream), ...baseConfigOf(seed, options), ...ruleCodeSettingsOf(options) }, options.only);
   return runToOutcome(run, () => {
     injectFaults(run, stream, randomBetween(stream, 20, Math.min(options.maxEvents, MAX_FAULT_EVENTS)));
     return run.mustMakeProgress ? findStall(run, stream) : null;

@@ -23,6 +23,8 @@ import { StallError } from './liveness/leader-progress.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf, type IllegalAction } from './protocol-search.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type AnyRuleSwitch } from '../sim/protocol-registry.ts';
+import type { RuleCode } from '../../consensus/rule-code.ts';
+import { worksWithRuleCode } from '../sim/validate-input.ts';
 
 export interface FuzzOptions {
   /** Defaults to Multi-Paxos. */
@@ -75,12 +77,20 @@ export const baseConfigOf = (
   switches,
 });
 
+/** The options of a single random run. The other parts of the search need membership changes, so they cannot have rule code. */
+export interface RandomRunOptions extends FuzzOptions {
+  readonly rules?: RuleCode;
+}
+
+/** Returns the settings that add rule code to a random configuration, and remove what it excludes. */
+export const ruleCodeSettingsOf = ({ rules }: RandomRunOptions): Partial<WorldConfig> => rules === undefined ? {} : { rules, quorum1: 0, quorum2: 0, witnesses: 0 };
+
 /** Runs a seed's random run to completion or to its first failure. */
-export function runFuzzSeed(seed: number, options: FuzzOptions = DEFAULT_FUZZ_OPTIONS): FuzzSeedOutcome {
+export function runFuzzSeed(seed: number, options: RandomRunOptions = DEFAULT_FUZZ_OPTIONS): FuzzSeedOutcome {
   const config = { ...randomSearchConfig(seed, options.switches), ...baseConfigOf(seed, options) };
   const plan = bugSearchAdapterOf(config).planSeed(config);
-  const run = CheckedRun.start({ ...config, ...plan.config }, options.only);
-  return finishRun(run, options, () => injectFaults(run, plan.faults, options.maxEvents));
+  const run = CheckedRun.start({ ...config, ...plan.config, ...ruleCodeSettingsOf(options) }, options.only);
+  return finishRun(run, options, () => injectFaults(run, plan.faults, options.maxEvents, options.rules && worksWithRuleCode));
 }
 
 /** Runs the fault phase, the liveness check and the linearizability check of the client history. */
@@ -104,7 +114,8 @@ export function runToOutcome(run: CheckedRun, execute: () => string | null | voi
   }
   const { world, checks, violation, journal, coverage } = run;
   const illegalAction = run.validation.firstIllegalAction;
-  if (failure.kind === 'held' && illegalAction !== null && world.config.switches.length === 0)
+  // Safe rule code may take actions that the specification lacks, so only the invariants judge it.
+  if (failure.kind === 'held' && illegalAction !== null && world.config.switches.length === 0 && world.config.rules === undefined)
     failure = { kind: 'illegal', why: 'the specification does not allow this run' };
   return {
     seed: world.config.seed,

@@ -31,6 +31,8 @@ const INPUTS_WITHOUT_RULE_CODE: Partial<Record<SimulationInput['kind'], string>>
   'break-rule': 'rule switches',
 };
 
+export const worksWithRuleCode = ({ kind }: SimulationInput): boolean => INPUTS_WITHOUT_RULE_CODE[kind] === undefined;
+
 /** Returns the reason why the input is rejected, or null. */
 export function validateInput(world: AnyWorld, input: SimulationInput): string | null {
   const conflict = world.config.rules && INPUTS_WITHOUT_RULE_CODE[input.kind];

@@ -105,6 +105,7 @@ class LivenessCheck {
 
   private changeMembers(): string | null {
     const { world, stream } = this;
+    if (world.config.rules !== undefined) return null;
     const kept = randomChance(stream, 400_000) ? [] : this.core.filter(() => randomChance(stream, 700_000));
     const length = Math.min(randomBelow(stream, 4), MAX_SEARCH_NODES - world.nodes.length);
     const added = Array.from({ length }, (_, i) => world.nodes.length + 1 + i);

@@ -22,6 +22,7 @@ import { hasLeases } from './state-space.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 import { enforcesRecoverability, quorumSettings } from '../../../core/sim/index.ts';
+import { describeRuleCodeConflict } from '../../../core/sim/config.ts';
 
 export interface ExplorationSetup {
   readonly header: RunHeader;
@@ -65,6 +66,7 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
   const { header, journal, event, condition } = setup;
   const { candidacies, crashes, copies, states } = setup.bounds;
   const bounds = header.config.oneValue ? { ...ZERO_FAULT_COUNTS, candidacies, crashes, copies, states, slots: 1 } : setup.bounds;
+  if (bounds.changes > 0 && header.config.rules !== undefined) return errorResult(describeRuleCodeConflict('membership changes'));
   const parsed = condition === null ? ok(null) : parseCondition(condition);
   if (!parsed.ok) return parsed;
   const goal = parsed.value;

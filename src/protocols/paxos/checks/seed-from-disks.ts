@@ -106,6 +106,7 @@ function seedPromises(n: SimNode<MultiPaxos>, promises: AcceptorPromiseChecker):
   const tried = emptyInvariantCounts();
   return [...intactRecords(n.disk)].flatMap((record) => {
     if (record.type === 'identity' || record.type === 'learned') return [];
+    if (record.type === 'vote' && n.node.settings.rules !== undefined) return { ...record, by: n.id }; // It is no promise (rule U6).
     promises.seed(n.id, record.ballot, record.type === 'vote' ? 'vote' : 'promise');
     if (record.type !== 'vote') return [];
     promises.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);

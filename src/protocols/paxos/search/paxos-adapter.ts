@@ -13,6 +13,8 @@ import {
 import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts';
 import { isUnsafeConfig } from '../../../core/sim/unsafe-config.ts';
 import type { Slot } from '../../../base/index.ts';
+import { BUILT_IN_DECISIONS } from '../algorithm/decisions/built-in.ts';
+import { decisionsOf } from '../algorithm/decisions/select.ts';
 
 interface PaxosScope extends ExplorationScope {
   /** Whether a membership change or a leadership transfer can be requested or exists anywhere in the cluster. */
@@ -23,7 +25,7 @@ interface PaxosScope extends ExplorationScope {
   readonly elections: boolean;
   /** Whether a leader can act on heartbeat acknowledgments (rules Q2, Q3, M5, M6, H1). */
   readonly acks: boolean;
-  /** Whether the run can break the protocol's rules, through a rule switch, an unsafe setting or a disk that loses synced records. */
+  /** Whether the run can break the protocol's rules, through a rule switch, rule code, an unsafe setting or a disk that loses synced records. */
   readonly isUnsafe: boolean;
 }
 
@@ -100,6 +102,7 @@ function leadershipKey(l: LeaderState, scope: PaxosScope): object {
 function staysIneffective(n: SimNode<MultiPaxos>, m: Message, scope: PaxosScope): boolean {
   // A membership change or transfer can advance on any input once enough time has passed, and changes whose promises count.
   if (n.status !== 'up' || scope.handovers) return false;
+  if (n.node.settings.rules !== undefined && mayAffectRuleCode(n.node, m, scope)) return false;
   const usedRound = scope.restarts ? durableRound(n) : n.node.roundSeen;
   if (m.type === 'Reject') return usedRound >= Math.max(m.refused.round, scope.elections ? m.promised.round : 0);
   if (m.type !== 'Promise' && m.type !== 'Accepted' && m.type !== 'HeartbeatAck') return false;
@@ -109,6 +112,18 @@ function staysIneffective(n: SimNode<MultiPaxos>, m: Message, scope: PaxosScope)
   if (n.node.leadership === null || (m.type === 'Accepted' && !hasProposed(n.node, m.slot))) return false;
   // Rule L6: even a repeated reply affects the next resend.
   return !scope.timers && (m.type === 'Accepted' || !(scope.acks || n.node.settings.checkpointPolicy === 'coordinated'));
+}
+
+// Rule code receives old and repeated replies (rule U2), and no finite test shows that it ignores them.
+function mayAffectRuleCode(node: PaxosNode, m: Message, scope: PaxosScope): boolean {
+  // A checkpoint records only the promise that the code has kept, so a restarted node may use a ballot again.
+  if (scope.restarts && scope.checkpoints) return true;
+  const decisions = decisionsOf(node);
+  if (m.type === 'Promise') return scope.elections && decisions.recordPromise !== BUILT_IN_DECISIONS.recordPromise;
+  if (m.type !== 'Accepted' || decisions.recordAccepted === undefined) return false;
+  if (node.settings.oneValue) return true;
+  const mayLead = scope.elections || node.role !== 'follower';
+  return mayLead && (scope.restarts || node.log.chosen(m.slot) === undefined);
 }
 
 const hasProposed = ({ leadership, commitIndex, log }: PaxosNode, slot: Slot): boolean =>

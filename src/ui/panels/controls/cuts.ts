@@ -45,6 +45,7 @@ export function describeCutLinks(cuts: readonly CutLink[], nodes: readonly NodeI
 
 /** Describes whether a partition side has a quorum, such as `3 of 5: a quorum`. */
 export function describePartitionQuorum(side: number, all: number, config: WorldConfig): string {
+  if (config.rules !== undefined) return `${side} of ${all}`; // The code defines the quorums, and the page does not run it.
   const elects = side >= configuredQuorumSize(config, 'phase1', all);
   const chooses = side >= configuredQuorumSize(config, 'phase2', all);
   if (elects !== chooses) return `${side} of ${all}: a quorum in Phase ${elects ? 1 : 2} only`;
