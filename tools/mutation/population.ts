@@ -10,7 +10,7 @@ const RAFT_UNIT: TestSuite = { name: 'Raft unit tests', paths: ['raft/algorithm/
 const COMMON_UNIT: TestSuite = { name: 'shared unit tests', paths: ['consensus/', 'paxos/algorithm/', 'raft/algorithm/'] };
 const PAXOS_SIMULATED: TestSuite = {
   name: 'Multi-Paxos simulations',
-  paths: ['scenario/golden.test', 'protocols/known-faults.test', 'sim/variants.test', 'search/seeds.test'],
+  paths: ['scenario/golden.test', 'protocols/known-faults.test', 'sim/variants.test', 'search/seeds.test', 'paxos/rule-code'],
   titles: /^(?!.*(raft-|\[R[A-Z]\d|reproduce the run|regression seeds|a seed outcome))/,
 };
 const RAFT_SIMULATED: TestSuite = {

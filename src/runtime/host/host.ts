@@ -7,7 +7,7 @@ import { SerialQueue } from './serial-queue.ts';
 import { BranchReplay } from './branch-replay.ts';
 import { PlaybackLoop } from './playback-loop.ts';
 import type { EngineRequest } from './protocol.ts';
-import { UserFacingError } from './rejected-error.ts';
+import { isUserFacingError, UserFacingError } from './rejected-error.ts';
 import { PageUpdateSender } from './update-sender.ts';
 import type { RequestHandlerMap, EngineHostDeps, HandlerContext, RequestHandler } from './handler-context.ts';
 import { boardHandlers } from './board-handlers.ts';
@@ -115,7 +115,7 @@ async function respond(context: HandlerContext, id: number, message: unknown): P
 }
 
 function toErrorMessage(error: unknown): string {
-  if (error instanceof UserFacingError) return error.message;
+  if (isUserFacingError(error)) return error.message;
   const detail = errorMessageOf(error);
   return error instanceof AssertionFailure ? `The simulator reached an invalid state: ${detail}.` : `The simulator failed: ${detail}.`;
 }

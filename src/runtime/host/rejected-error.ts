@@ -1,12 +1,13 @@
 import { ok, errorResult, type Result } from '../../base/index.ts';
+import { RuleCodeError } from '../../consensus/rule-code.ts';
 
 /** An expected error that rejects a request. Its message is shown to the user. */
 export class UserFacingError extends Error {
   override readonly name = 'Refused';
 }
 
-/** Compares the error name instead of using `instanceof`, because each legacy engine bundles its own class. */
-export const isUserFacingError = (error: unknown): error is UserFacingError => error instanceof Error && error.name === 'Refused';
+/** Compares the error name instead of using `instanceof`, because each legacy engine bundles its own class. Rule code is user input too. */
+export const isUserFacingError = (error: unknown): error is UserFacingError | RuleCodeError => (error instanceof Error && error.name === 'Refused') || error instanceof RuleCodeError;
 
 /** Returns the result's value, or throws its error as a `UserFacingError`, after `prefix`. */
 export function unwrapOrReject<T>(result: Result<T>, prefix = ''): T {

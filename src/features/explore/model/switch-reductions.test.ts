@@ -1,13 +1,16 @@
 // @module-tag slow
 // A reduction must not assume a rule that is switched off. Each start is a few actions away from the violation that its switch causes.
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
 import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { exploreStates, REDUCTIONS, type Reduction } from './explore.ts';
 import { RAFT_DISABLED_RULE_CASES, raftScenario } from './raft-testing.ts';
-import { DISABLED_RULE_TEST_CASES, momentOf, type ExplorerTestCase } from './testing.ts';
+import { DISABLED_RULE_TEST_CASES, exploreScenario, momentOf, type ExplorerTestCase } from './testing.ts';
+import { RULE_CASES } from '../../../core/rule-code/testdata/cases.ts';
+import { withRuleCode } from '../../../core/scenario/rule-code.ts';
+import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
 
 type Start = Omit<ExplorerTestCase, 'name'>;
 
@@ -95,5 +98,37 @@ describe('with and without each reduction, a search finds a violation after equa
 
   it.each(Object.entries(RAFT_DISABLED_RULE_CASES))('Raft: %s', (name, [cluster, lines, bounds]) => {
     expectSameViolation({ scenario: raftScenario(`${cluster} break=${name}`, lines), bounds });
+  });
+});
+
+describe('with rule code', () => {
+  beforeAll(loadRuleSandbox);
+
+  // The old Accepted has no effect on n1 after its restart, but counts when n1 leads again.
+  const OLD_VOTE = start(
+    `cluster 5 exact timeout=10s resend=10s heartbeat=2s; ${LEADER}; partition n1 n2 | n3 n4 n5; command x=1 to n1;
+     hold next Accepted n2 -> n1; crash n1; restart n1; crash n2; crash n5; heal`,
+    { candidacies: 1 },
+  );
+  const DUPLICATE = start(`cluster 4 exact timeout=10s heartbeat=2s; ${LEADER}; crash n3; crash n4; command x=1 to n1`, { copies: 1 });
+  const COUNTS_ANY_REPLY = 'function isChosen(ballot, replies, size) { return replies.length > size / 2; }';
+
+  it.each([
+    ['an old promise', RULE_CASES['m11-old-promises-count'], PAXOS_STARTS['count-old-promise']!],
+    ['an old vote', COUNTS_ANY_REPLY, OLD_VOTE],
+    ['a duplicate', COUNTS_ANY_REPLY, DUPLICATE],
+    ['a gap', RULE_CASES['m19-applies-past-gap'], PAXOS_STARTS['apply-past-gap']!],
+    ['a late Accept', RULE_CASES['m13-vote-keeps-promise'], PAXOS_STARTS['vote-keeps-promise']!],
+  ])('no reduction hides the violation that %s causes', (_name, source, { scenario, bounds }) => {
+    expectSameViolation({ scenario: withRuleCode(scenario, source), bounds });
+  });
+
+  it.each(Object.entries(RULE_CASES).filter(([name]) => name.startsWith('v')))('%s has no violation', (_name, source) => {
+    const { scenario, bounds } = start(`${PAIR} window=1 alpha=1; timeout n1; timeout n2; command x=1 to n1; command x=2 to n2`, { copies: 1 });
+    expect(exploreScenario(withRuleCode(scenario, source), bounds).end).toBe(exploreScenario(scenario, bounds).end);
+  });
+
+  it('membership changes are refused', () => {
+    expect(() => exploreScenario(withRuleCode(PAIR, COUNTS_ANY_REPLY), { changes: 1 })).toThrow('cannot have membership changes');
   });
 });

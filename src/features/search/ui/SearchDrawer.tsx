@@ -32,6 +32,7 @@ import {
   summarizeFuzzCoverage,
 } from './describe-search.ts';
 import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import './search.css';
 import { type AnyRuleSwitch, DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
@@ -160,6 +161,7 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
     setFirst(String(request.first));
     setLast(String(request.last));
   }
+  const hasRuleCode = useRunState((s) => s.frame?.config.rules !== undefined);
   const errors = validateSeedRange(first, last);
   const busy = isRandomSearchRunning(search);
   const begin = (event: SyntheticEvent): void => {
@@ -174,6 +176,7 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
       <p className="kit-sentence">
         Each seed runs random clusters with random faults{request.oneValue !== true && ', and continues from rare states'}. The first run
         that violates an invariant is minimized so that you can play it. The same seeds always give the same result.
+        {hasRuleCode && <b> These clusters use the built-in rules. To test your code, use Check in the editor.</b>}
       </p>
       <Segmented
         label="Protocol"
