@@ -11,7 +11,14 @@ import {
   type WorldConfig,
 } from '../sim/index.ts';
 import { CheckedRun } from './checked-run.ts';
-import { baseConfigOf, ruleCodeSettingsOf, runToOutcome, type RandomRunOptions, type FuzzOptions, type FuzzSeedOutcome } from './run-seed.ts';
+import {
+  baseConfigOf,
+  ruleCodeSettingsOf,
+  runToOutcome,
+  type RandomRunOptions,
+  type FuzzOptions,
+  type FuzzSeedOutcome,
+} from './run-seed.ts';
 import { addSeedOutcome, emptyFuzzTotals, type FuzzTotals } from './search-totals.ts';
 
 const RUNS_PER_SEED = 20;

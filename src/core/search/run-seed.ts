@@ -83,7 +83,8 @@ export interface RandomRunOptions extends FuzzOptions {
 }
 
 /** Returns the settings that add rule code to a random configuration, and remove what it excludes. */
-export const ruleCodeSettingsOf = ({ rules }: RandomRunOptions): Partial<WorldConfig> => rules === undefined ? {} : { rules, quorum1: 0, quorum2: 0, witnesses: 0 };
+export const ruleCodeSettingsOf = ({ rules }: RandomRunOptions): Partial<WorldConfig> =>
+  rules === undefined ? {} : { rules, quorum1: 0, quorum2: 0, witnesses: 0 };
 
 /** Runs a seed's random run to completion or to its first failure. */
 export function runFuzzSeed(seed: number, options: RandomRunOptions = DEFAULT_FUZZ_OPTIONS): FuzzSeedOutcome {

@@ -1,13 +1,13 @@
 import { initialMembers } from './config.ts';
 import type { AnyWorld, NodeSettings } from './types.ts';
-import { codeQuorumsOf } from './quorums.ts';
+import { codeTraitsOf } from './quorums.ts';
 
 /** Derives the node settings from the configuration. Membership and lease settings keep their initial values. */
 export function nodeSettingsOf({ config, header }: Pick<AnyWorld, 'config' | 'header'>): NodeSettings {
   const { nodes, alpha, window, leaseMicros, followerLeaseMicros, driftPpm } = header.config;
   return {
     ...config,
-    ...codeQuorumsOf(config)?.sizes,
+    ...codeTraitsOf(config)?.sizes,
     members: initialMembers(nodes),
     alpha: Math.max(alpha, window),
     leaseMicros,

@@ -3,23 +3,24 @@ import { majorityOf, type NodeId } from '../../base/index.ts';
 import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../consensus/index.ts';
 import type { WorldConfig } from './config.ts';
 import { protocolInfoOf } from './protocol-catalog.ts';
-import type { CodeQuorums, findCodeQuorums } from './code-quorums.ts';
+import type { CodeTraits, findCodeTraits } from './code-traits.ts';
 
-let codeQuorumFinder: typeof findCodeQuorums | null = null;
+let codeTraitFinder: typeof findCodeTraits | null = null;
 
-export function setCodeQuorumFinder(finder: typeof findCodeQuorums): void {
-  codeQuorumFinder = finder;
+export function setCodeTraitFinder(finder: typeof findCodeTraits): void {
+  codeTraitFinder = finder;
 }
 
-/** The quorums of the run's rule code. Undefined without code, and on the page, which runs no code. */
-export const codeQuorumsOf = (c: WorldConfig): CodeQuorums | undefined => c.rules && codeQuorumFinder?.(c.rules, c.nodes);
+/** The traits of the run's rule code. Undefined without code, and on the page, which runs no code. */
+export const codeTraitsOf = (c: Pick<WorldConfig, 'rules' | 'nodes'>): CodeTraits | undefined =>
+  c.rules && codeTraitFinder?.(c.rules, c.nodes);
 
 /**
  * Extracts the quorum settings that define "chosen". A protocol without flexible quorums gets majorities and no witnesses. The quorums of
  * rule code apply only if they intersect (rule U5).
  */
 export function quorumSettings(c: WorldConfig): QuorumSettings {
-  const code = codeQuorumsOf(c);
+  const code = codeTraitsOf(c);
   if (code?.intersect === true) return { nodes: c.nodes, witnesses: 0, ...code.sizes, smallerQuorums: code.smallerQuorums };
   return protocolInfoOf(c).ownSettings.includes('quorum1')
     ? { nodes: c.nodes, quorum1: c.quorum1, quorum2: c.quorum2, witnesses: c.witnesses }

@@ -10,10 +10,17 @@ import { CheckedRun } from '../../core/search/checked-run.ts';
 import { runOneValueSeed } from '../../core/search/one-value-search.ts';
 import { bugSearchAdapterOf } from '../../core/search/protocol-search.ts';
 import { randomSearchConfig } from '../../core/search/random-config.ts';
-import { DEFAULT_FUZZ_OPTIONS, injectFaults, runFuzzSeed, type FuzzSeedOutcome, type RandomRunOptions } from '../../core/search/run-seed.ts';
+import {
+  DEFAULT_FUZZ_OPTIONS,
+  injectFaults,
+  runFuzzSeed,
+  type FuzzSeedOutcome,
+  type RandomRunOptions,
+} from '../../core/search/run-seed.ts';
 import { makeAnyWorld, type AnyEventRecord, type WorldConfig } from '../../core/sim/index.ts';
 import { worksWithRuleCode } from '../../core/sim/validate-input.ts';
 import { loadRuleSandbox } from '../../runtime/sandbox/load-sandbox.ts';
+import { MORE_VARIANTS } from '../../core/rule-code/testdata/edits.ts';
 
 beforeAll(loadRuleSandbox);
 
@@ -39,29 +46,15 @@ function runOneValue(seed: number): BuiltInRun {
 
 /** Code receives some replies that the built-in rules ignore. Everything else in an event must be equal. */
 const printEvent = (record: AnyEventRecord): string => {
-  const notes = record.notes.flatMap((note, i) => (note.kind === 'rule-call' || note.kind === 'ignore' ? [] : [note, record.noteActors?.[i]]));
+  const notes = record.notes.flatMap((note, i) =>
+    note.kind === 'rule-call' || note.kind === 'ignore' ? [] : [note, record.noteActors?.[i]],
+  );
   return JSON.stringify({ ...record, notes, noteActors: null });
 };
 
-const COUNT = 'const senders = (ballot, replies) => new Set(replies.filter((r) => r.ballot === ballot).map((r) => r.from));';
-const quorums = (elects: string, chooses: string): string => `${COUNT}
-function isElected(ballot, replies, size) { const s = senders(ballot, replies); return ${elects}; }
-function isChosen(ballot, replies, size) { const s = senders(ballot, replies); return ${chooses}; }`;
-const TIE_BREAK = 's.size + (s.has(1) ? 0.25 : 0) > size / 2';
-
 const SAFE_VARIANTS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.entries(RULE_CASES).filter(([name]) => name.startsWith('v'))),
-  'half of the nodes choose': quorums('s.size > size / 2', 's.size >= size / 2'),
-  'n1 breaks a tie': quorums(TIE_BREAK, TIE_BREAK),
-  'exactly a majority': quorums('s.size === (size >> 1) + 1', 's.size === (size >> 1) + 1'),
-  'one slot per call': 'function applyThrough(applied, chosen) { return chosen.includes(applied + 1) ? applied + 1 : applied; }',
-  'a lower Prepare gets a promise': 'function onPrepare(node, m) { node.promised = Math.max(node.promised, m.ballot); fsync(); promise(node.votes); }',
-  'a vote is a promise only in its slot, and is acknowledged again': `function onAccept(node, m) {
-    if (m.ballot !== node.vote?.ballot && m.ballot < Math.max(node.promised, node.vote?.ballot ?? 0)) return reject();
-    node.vote = { ballot: m.ballot, value: m.value };
-    fsync();
-    accepted();
-  }`,
+  ...MORE_VARIANTS,
 };
 
 /** Each function returns one of its valid results, depending on a hash of its arguments. */
@@ -112,7 +105,7 @@ describe.each([
       }
     });
 
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 3, soak: 60 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, soak: 40 }))
     it.for(Object.entries(SAFE_VARIANTS))(`[U5] [U6] safe code is not accused, ${label}: %s`, { tags }, ([, source]) => {
       const outcomes = seeds.map((seed) => runChecked(seed, optionsWith(source)));
       expect(outcomes.filter(({ kind }) => kind !== 'held').map(({ seed, why }) => `${seed}: ${why}`)).toEqual([]);

@@ -28,7 +28,11 @@ it.each([
   expect(() => unwrapOrReject(parseWorldConfig({ ...code(''), ...settings }))).toThrow(error);
 });
 
-it.each<SimulationInput>([{ kind: 'add-node' }, { kind: 'reconfigure', members: [1], policy: 'alpha-window' }, { kind: 'break-rule', name: 'no-dedup' }])('[U1] refuses the input $kind', (input) => {
+it.each<SimulationInput>([
+  { kind: 'add-node' },
+  { kind: 'reconfigure', members: [1], policy: 'alpha-window' },
+  { kind: 'break-rule', name: 'no-dedup' },
+])('[U1] refuses the input $kind', (input) => {
   expect(validateInput(makeWorld(''), input)).toContain('A run with rule code cannot have');
 });
 
@@ -70,7 +74,10 @@ it.each([
   ['m13-vote-keeps-promise', MISSED_PREPARE],
   ['m21-restore-ignores-vote-ballot', `${MISSED_PREPARE}; crash n3; restart n3`],
 ] as const)('[U6] a late Accept violates I3 with %s, but not with the reference', (name, lines) => {
-  const scenario = `cluster 3 exact timeout=10s resend=10s heartbeat=2s; ${lines}; deliver Accept n1 -> n3; run 100ms`.replaceAll('; ', '\n');
+  const scenario = `cluster 3 exact timeout=10s resend=10s heartbeat=2s; ${lines}; deliver Accept n1 -> n3; run 100ms`.replaceAll(
+    '; ',
+    '\n',
+  );
   const findViolation = (source: string) => unwrapOrReject(loadAndSetUpScenario(withRuleCode(scenario, source))).violation?.invariant;
   expect([RULE_CASES[name], REFERENCE_SOURCE].map(findViolation)).toEqual(['I3', undefined]);
 });

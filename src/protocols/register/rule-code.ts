@@ -1,8 +1,8 @@
 // Registers what a run with rule code needs, apart from the sandbox. `loadRuleSandbox` imports this module.
 import './current-engine.ts';
 import { compileRules } from '../../consensus/rule-sandbox.ts';
-import { findCodeQuorums } from '../../core/sim/code-quorums.ts';
-import { setCodeQuorumFinder } from '../../core/sim/quorums.ts';
+import { findCodeTraits } from '../../core/sim/code-traits.ts';
+import { setCodeTraitFinder } from '../../core/sim/quorums.ts';
 import { makeCodeDecisions } from '../paxos/algorithm/decisions/from-code.ts';
 import { setRuleCodeAdapter } from '../paxos/algorithm/decisions/select.ts';
 import { RULE_CODE_STEPS } from '../../core/steps/rule-code-steps.ts';
@@ -13,4 +13,4 @@ import { RULE_CODE_DESCRIBERS } from '../paxos/presentation/describe-rule-code.t
 setRuleCodeAdapter(({ source }) => makeCodeDecisions(compileRules(source)));
 setRuleCodeDescribers(RULE_CODE_DESCRIBERS);
 RULE_CODE_STEPS.register('multi-paxos', PAXOS_RULE_CODE_STEPS);
-setCodeQuorumFinder(findCodeQuorums);
+setCodeTraitFinder(findCodeTraits);

@@ -107,7 +107,7 @@ describe('with rule code', () => {
   // The old Accepted has no effect on n1 after its restart, but counts when n1 leads again.
   const OLD_VOTE = start(
     `cluster 5 exact timeout=10s resend=10s heartbeat=2s; ${LEADER}; partition n1 n2 | n3 n4 n5; command x=1 to n1;
-     hold next Accepted n2 -> n1; crash n1; restart n1; crash n2; crash n5; heal`,
+     hold next Accepted n2 -> n1; crash n1; restart n1; partition n1 n2 n3 | n4 n5`,
     { candidacies: 1 },
   );
   const DUPLICATE = start(`cluster 4 exact timeout=10s heartbeat=2s; ${LEADER}; crash n3; crash n4; command x=1 to n1`, { copies: 1 });
@@ -124,7 +124,9 @@ describe('with rule code', () => {
   });
 
   it.each(Object.entries(RULE_CASES).filter(([name]) => name.startsWith('v')))('%s has no violation', (_name, source) => {
-    const { scenario, bounds } = start(`${PAIR} window=1 alpha=1; timeout n1; timeout n2; command x=1 to n1; command x=2 to n2`, { copies: 1 });
+    const { scenario, bounds } = start(`${PAIR} window=1 alpha=1; timeout n1; timeout n2; command x=1 to n1; command x=2 to n2`, {
+      copies: 1,
+    });
     expect(exploreScenario(withRuleCode(scenario, source), bounds).end).toBe(exploreScenario(scenario, bounds).end);
   });
 

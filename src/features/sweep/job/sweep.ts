@@ -34,7 +34,8 @@ const sweepSchema = v.object({
 export async function measureSweep(request: ParameterSweep, context: JobContext<SweepUpdate>): Promise<void> {
   const parsed = unwrapOrReject(validateWithSchema(sweepSchema, 'The sweep', request));
   // The predicted values and the sweep's link assume the built-in rules.
-  if (parsed.base.rules !== undefined) throw new UserFacingError('A run with rule code cannot be measured. Open a run with the built-in rules.');
+  if (parsed.base.rules !== undefined)
+    throw new UserFacingError('A run with rule code cannot be measured. Open a run with the built-in rules.');
   const values = checkSweepValues(parsed.field, parsed.values);
   if (!values.ok) throw new UserFacingError(`The sweep: ${values.error}`);
   const sweep = { ...parsed, values: values.value };

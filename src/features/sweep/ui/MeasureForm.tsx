@@ -132,7 +132,7 @@ function ValuesField({ field, values, disabled, onValidityChange }: ValuesFieldP
   );
 }
 
-function formatSetting(config: WorldConfig, name: keyof WorldConfig): string {
+function formatSetting(config: WorldConfig, name: Exclude<keyof WorldConfig, 'rules'>): string {
   if (name === 'engine') return String(config.engine);
   if (name === 'switches') return config.switches.join(', ') || 'none';
   if (name === 'nodeSyncMicros') return String(config.nodeSyncMicros.filter((micros) => micros !== null).length);
@@ -149,7 +149,7 @@ function SettingOverrides({ run }: { readonly run: WorldConfig }) {
   const merged = { ...run, ...overrides };
   if (overridden.length === 0) return null;
   const t = protocolUiTextsOf(merged);
-  const labelOf = (name: keyof WorldConfig): string =>
+  const labelOf = (name: Exclude<keyof WorldConfig, 'rules'>): string =>
     name === 'engine' || name === 'switches' || name === 'nodeSyncMicros' ? OTHER_SETTING_LABELS[name] : configFieldLabel(name, t);
   return (
     <ul className="kit-actions" aria-label="Settings that differ from the run">

@@ -186,3 +186,8 @@ it('[R5] passes on an installed checkpoint before syncing it', () => {
   const out = deliverMessage(n2, 1, { type: 'CatchUpRequest', fromSlot: 1 });
   expect(sentMessages(out, 'InstallCheckpoint').map(({ message }) => message.checkpoint.index)).toEqual([1]);
 });
+
+it('[R3] skips the slots that a rule switch has removed from the disk, without failing an assertion', () => {
+  const record = { type: 'promise', ballot: makeBallot(1, 1), commitIndex: 2 } as const;
+  expect(startTestNode(2, withDisabledRules('truncate-early'), [record]).appliedIndex).toBe(2);
+});

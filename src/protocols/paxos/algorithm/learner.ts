@@ -7,8 +7,8 @@ import type { PaxosDecisionOfKind, PaxosNodeEffect } from './effects.ts';
 import { hasStateMachine } from './hooks.ts';
 import type { PaxosNode } from './node.ts';
 import { replyAfterApply } from './replies.ts';
-import { BUILT_IN_DECISIONS } from './decisions/built-in.ts';
 import { decisionsOf } from './decisions/select.ts';
+import { hasBuiltInRules } from './settings.ts';
 
 /** The maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
@@ -70,7 +70,7 @@ export function applyChosenEntries(node: PaxosNode, out: PaxosNodeEffect[]): boo
   while (node.appliedIndex < node.commitIndex) {
     const slot = ++node.appliedIndex;
     const entry = node.log.chosen(slot);
-    assert(entry !== undefined || decisionsOf(node) !== BUILT_IN_DECISIONS, 'R3: every slot up to the commit index holds a chosen entry', {
+    assert(entry !== undefined || !hasBuiltInRules(node.settings), 'R3: every slot up to the commit index holds a chosen entry', {
       slot,
     });
     if (entry !== undefined && hasStateMachine(node)) execute(node, slot, entry, out);

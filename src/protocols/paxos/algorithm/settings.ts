@@ -32,3 +32,5 @@ export interface PaxosSettings extends CommonSettings, QuorumSettings, OneValueC
 /** Coordinated checkpoints (rule C4) need a stable leader, so in Basic Paxos mode each node takes its own (rule C3). */
 export const usesCoordinatedCheckpoints = (s: Pick<PaxosSettings, 'checkpointPolicy' | 'election'>): boolean =>
   s.checkpointPolicy === 'coordinated' && s.election !== 'basic';
+
+export const hasBuiltInRules = ({ rules, broken }: PaxosSettings): boolean => rules === undefined && broken.size === 0;

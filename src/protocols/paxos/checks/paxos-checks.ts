@@ -4,7 +4,7 @@ import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { EventRecord, Flight, Violation, SimNode, World, InvariantChecks } from '../../../core/sim/types.ts';
-import { isConfiguredWitness, quorumSettings } from '../../../core/sim/quorums.ts';
+import { codeTraitsOf, isConfiguredWitness, quorumSettings } from '../../../core/sim/quorums.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
 import { ReplyChecker } from './reply-checker.ts';
 import { ApplyChecker } from './apply-checker.ts';
@@ -266,7 +266,8 @@ export class PaxosChecks implements InvariantChecks {
         this.report(this.promises.onOwnBallot(from, m.ballot, event, this.counts));
         return this.onProposal(from, m, event);
       case 'Accepted':
-        if (config.rules !== undefined) this.report(this.promises.onVoteOfCode(from, m.ballot, m.slot, event, this.counts));
+        if (config.rules !== undefined)
+          this.report(this.promises.onVoteOfCode(from, m, codeTraitsOf(config)!.guardsEachSlot, event, this.counts));
         else this.report(this.promises.onVote(from, m.ballot, m.slot, event, this.counts));
         if (!this.asReleased && this.syncedChoices === null) {
           if (!this.choices.needsVote(from, m.ballot, m.slot)) return null;

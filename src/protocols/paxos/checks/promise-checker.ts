@@ -16,6 +16,7 @@ import {
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { logFloorOf } from '../algorithm/checkpoint.ts';
 import { slotWords, type SlotWords } from './slot-words.ts';
+import type { Accepted } from '../algorithm/messages.ts';
 
 type Commitment = 'promise' | 'vote';
 
@@ -86,8 +87,14 @@ export class AcceptorPromiseChecker {
     return compareBallots(ballot, this.words[node]!.ballot) < 0 ? null : this.onPromise(node, ballot, event, tried);
   }
 
-  /** Rule code may acknowledge its last vote again, and its vote is a promise only in that slot (rule U6). */
-  onVoteOfCode(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
+  /** Rule code may acknowledge its last vote again. If it guards each slot, its vote is a promise only in that slot (rule U6). */
+  onVoteOfCode(
+    node: NodeId,
+    { ballot, slot }: Accepted,
+    guardsEachSlot: boolean,
+    event: EventNumber,
+    tried: InvariantCheckCounts,
+  ): InvariantFinding | null {
     const w = this.words[node]!;
     const last = w.votes.get(slot) ?? 0;
     if (encodeBallot(ballot) === last) return null;
@@ -95,6 +102,7 @@ export class AcceptorPromiseChecker {
     if (compareBallots(ballot, w.ballot) < 0) return acceptedBelowPromiseFinding(node, slotWords(slot, this.isOneValue), w, ballot, event);
     if (encodeBallot(ballot) < last) return lowerVoteFinding(node, slotWords(slot, this.isOneValue), last, ballot, event);
     w.votes.set(slot, encodeBallot(ballot));
+    if (!guardsEachSlot && compareBallots(ballot, w.ballot) > 0) Object.assign(w, { ballot, event, what: 'vote' });
     return null;
   }
 

@@ -15,6 +15,7 @@ import { emptyInvariantCounts } from './titles.ts';
 import type { InvariantFinding } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { intactRecords } from '../../../core/sim/disk.ts';
+import { codeTraitsOf } from '../../../core/sim/quorums.ts';
 
 /** Event number for anything that happened before the run. */
 const BEFORE_RUN = -1;
@@ -106,7 +107,7 @@ function seedPromises(n: SimNode<MultiPaxos>, promises: AcceptorPromiseChecker):
   const tried = emptyInvariantCounts();
   return [...intactRecords(n.disk)].flatMap((record) => {
     if (record.type === 'identity' || record.type === 'learned') return [];
-    if (record.type === 'vote' && n.node.settings.rules !== undefined) return { ...record, by: n.id }; // It is no promise (rule U6).
+    if (record.type === 'vote' && codeTraitsOf(n.node.settings)?.guardsEachSlot === true) return { ...record, by: n.id }; // It is no promise (rule U6).
     promises.seed(n.id, record.ballot, record.type === 'vote' ? 'vote' : 'promise');
     if (record.type !== 'vote') return [];
     promises.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);

@@ -6,7 +6,19 @@ import type { PaxosNodeEffect } from '../effects.ts';
 import type { Message, ReportedVote } from '../messages.ts';
 import { recoverNode } from '../recovery.ts';
 import { stepPaxosNode } from '../step.ts';
-import { decisionsOfKind, deliverMessage, fireTimer, makeBallot, makePutEntry, makePutRequest, makeTestLeader, makeTestSettings, messagesAwaitingSync, sentMessages, startTestNode } from '../testing.ts';
+import {
+  decisionsOfKind,
+  deliverMessage,
+  fireTimer,
+  makeBallot,
+  makePutEntry,
+  makePutRequest,
+  makeTestLeader,
+  makeTestSettings,
+  messagesAwaitingSync,
+  sentMessages,
+  startTestNode,
+} from '../testing.ts';
 
 beforeAll(loadRuleSandbox);
 
@@ -16,7 +28,14 @@ const kindsOf = (effects: readonly PaxosNodeEffect[]) => effects.map(({ kind }) 
 
 const X = makePutEntry('x', '1');
 const Y = makePutEntry('x', '2');
-const promise = (round: number, votes: ReportedVote[] = []): Message => ({ type: 'Promise', ballot: makeBallot(round, 1), firstSlot: 1, votes, chosenUpTo: 0, checkpointIndex: 0 });
+const promise = (round: number, votes: ReportedVote[] = []): Message => ({
+  type: 'Promise',
+  ballot: makeBallot(round, 1),
+  firstSlot: 1,
+  votes,
+  chosenUpTo: 0,
+  checkpointIndex: 0,
+});
 const accept = (round: number): Message => ({ type: 'Accept', ballot: makeBallot(round, 1), slot: 1, entry: X, commitIndex: 0 });
 
 function makeCandidate(source: string, round: number) {
@@ -30,7 +49,17 @@ it('[U2] passes old and repeated promises to the code, sorted, and does not call
   for (const from of [3, 3, 3]) deliverMessage(n1, from, promise(3));
   const effects = deliverMessage(n1, 2, promise(2));
   expect(kindsOf(effects)).toEqual(['rule-call']);
-  expect(argumentsOf(effects)).toEqual([[301, [{ from: 2, ballot: 201 }, { from: 3, ballot: 301 }, { from: 3, ballot: 301 }], 3]]);
+  expect(argumentsOf(effects)).toEqual([
+    [
+      301,
+      [
+        { from: 2, ballot: 201 },
+        { from: 3, ballot: 301 },
+        { from: 3, ballot: 301 },
+      ],
+      3,
+    ],
+  ]);
 });
 
 it('[U2] keeps the 16 highest ballots of a sender', () => {

@@ -1,7 +1,7 @@
 // Selects a node's decisions by its settings. A node cannot refer to them itself, because its state is serialized.
 import { assert } from '../../../../base/index.ts';
 import type { RuleCode } from '../../../../consensus/rule-code.ts';
-import type { PaxosSettings } from '../settings.ts';
+import { hasBuiltInRules, type PaxosSettings } from '../settings.ts';
 import { BUILT_IN_DECISIONS } from './built-in.ts';
 import type { Decisions } from './decisions.ts';
 import { makeSwitchedDecisions } from './switched.ts';
@@ -16,7 +16,7 @@ export function setRuleCodeAdapter(adapter: (code: RuleCode) => Decisions): void
 }
 
 export function decisionsOf({ settings }: { readonly settings: PaxosSettings }): Decisions {
-  if (settings.rules === undefined && settings.broken.size === 0) return BUILT_IN_DECISIONS;
+  if (hasBuiltInRules(settings)) return BUILT_IN_DECISIONS;
   const known = decisionsBySettings.get(settings);
   if (known !== undefined) return known;
   const decisions = settings.rules === undefined ? makeSwitchedDecisions(settings) : adaptRuleCode?.(settings.rules);
