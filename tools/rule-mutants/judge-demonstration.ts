@@ -19,9 +19,11 @@ export function judgeDemonstration(source: string, finding: RuleFinding, oneValu
   try {
     const demonstration = demonstrateFinding(source, finding, { oneValue });
     if (demonstration === null) return reject('no run');
+    const run = scenarioToRun(demonstration.scenario);
+    if (run.header.config.oneValue !== oneValue) return reject('a run only in the other mode');
     const steps = listDemonstrationSteps(demonstration);
     if (steps.length > MAX_DEMONSTRATION_STEPS) return reject(`${steps.length} steps`);
-    const [rejected] = checkRun({ ...scenarioToRun(demonstration.scenario), events: demonstration.endEvent }).rejected;
+    const [rejected] = checkRun({ ...run, events: demonstration.endEvent }).rejected;
     if (rejected !== undefined) return reject(`rejected claim “${rejected.claim.kind}” in “${rejected.explanation.text}”`);
     return { problem: null, showsHarm: demonstration.showsHarm };
   } catch (error) {

@@ -5,7 +5,7 @@ import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import type { RuleFinding } from '../../../../core/rule-code/check-rules.ts';
 import { RULE_PROPERTIES } from '../../../../core/rule-code/properties.ts';
-import { REFERENCE_FUNCTIONS, REFERENCE_SOURCE } from '../../../../core/rule-code/reference.ts';
+import { REFERENCE_SOURCE } from '../../../../core/rule-code/reference.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
 import { sequentialStepSource, StepIndex } from '../../../../core/steps/step-index.ts';
@@ -25,6 +25,16 @@ export interface Demonstration {
   readonly endEvent: EventNumber;
 }
 
+/** A script whose run has a call that violates the finding's property. */
+interface Candidate {
+  readonly source: string;
+  readonly finding: RuleFinding;
+  readonly script: Script;
+  readonly trial: Trial;
+  /** The run without the mistakes of other functions. It must go wrong in the same way, or the finding would not be the cause. */
+  readonly isolated: Trial;
+}
+
 export const MAX_DEMONSTRATION_STEPS = 30;
 const MAX_SCRIPTS = 60;
 /** Once this many runs are found, a better one is unlikely. */
@@ -33,14 +43,19 @@ const MAX_COMPARED_RUNS = 8;
 /** Two entries are chosen, a node applies a wrong entry, replicas differ, a command runs twice or never, or a reply is wrong. */
 const HARMFUL_INVARIANTS: ReadonlySet<string> = new Set(['I1', 'I6', 'I7', 'I8', 'I9', 'I10']);
 
-/** Returns the first short run that shows harm or a stall, or else the shortest run found. The sandbox must be loaded. */
+/** Some mistakes matter only with a log, or only for one value, so the other mode is the fallback. The sandbox must be loaded. */
 export function demonstrateFinding(
   source: string,
   finding: RuleFinding,
   { oneValue }: { readonly oneValue: boolean },
 ): Demonstration | null {
+  return pickBest(findDemonstrations(source, finding, oneValue)) ?? pickBest(findDemonstrations(source, finding, !oneValue));
+}
+
+/** Returns the first short run that shows harm or a stall, or else the shortest run. */
+function pickBest(demonstrations: Iterable<Demonstration>): Demonstration | null {
   const found: { readonly demonstration: Demonstration; readonly steps: number }[] = [];
-  for (const demonstration of findDemonstrations(source, finding, oneValue)) {
+  for (const demonstration of demonstrations) {
     const steps = listDemonstrationSteps(demonstration).length;
     if (steps <= MAX_DEMONSTRATION_STEPS && (demonstration.showsHarm || demonstration.outcome === 'stall')) return demonstration;
     found.push({ demonstration, steps });
@@ -56,51 +71,64 @@ export function listDemonstrationSteps({ scenario, endEvent }: Demonstration): r
   return [...new StepIndex(sequentialStepSource(Moment.first(header), journal)).between(0, endEvent)];
 }
 
-const isAboutSafety = ({ property }: RuleFinding): boolean => RULE_PROPERTIES[property].kind === 'safety';
-
 function* findDemonstrations(source: string, finding: RuleFinding, oneValue: boolean): Generator<Demonstration> {
-  for (const script of listScripts(finding, oneValue).slice(0, MAX_SCRIPTS))
-    for (const candidate of isAboutSafety(finding) ? cutAtViolations(script, source) : [script]) {
-      const demonstration = verifyScript(candidate, source, finding);
-      if (demonstration !== null) yield demonstration;
-    }
-}
-
-/** Returns the script up to the harm that a client sees, and the script up to the first violation. */
-function cutAtViolations(script: Script, source: string): readonly Script[] {
-  const { violation, harm } = Trial.run(script, source) ?? {};
-  if (!violation) return [];
-  return (harm ? [harm, violation] : [violation]).map((end) => cutScript(script, violation, end));
-}
-
-function verifyScript(script: Script, source: string, finding: RuleFinding): Demonstration | null {
-  const trial = Trial.run(script, source);
-  const wrongCall = trial?.wrongCalls.get(finding.property);
-  if (!trial?.isComplete || wrongCall === undefined) return null;
-  const reference = Trial.run(script, REFERENCE_SOURCE);
-  if (!reference?.isComplete || reference.violation !== null || reference.harm !== null) return null;
-
-  const goesWrong = ({ violation, progress }: Trial): boolean =>
-    isAboutSafety(finding) ? violation !== null : violation === null && progress < reference.progress;
-  const end = trial.harm ?? trial.violation;
-  if (!goesWrong(trial) || (end !== null && end.event < wrongCall)) return null;
-  // If other functions have made mistakes too, the run must also go wrong without them.
-  if ([...trial.wrongCalls.keys()].some((property) => RULE_PROPERTIES[property].functionName !== finding.call.name)) {
-    const isolated = Trial.run(script, repairOtherFunctions(source, finding));
-    if (isolated === null || !goesWrong(isolated)) return null;
+  const demonstrate = RULE_PROPERTIES[finding.property].kind === 'safety' ? demonstrateViolations : demonstrateStall;
+  for (const script of listScripts(finding, oneValue).slice(0, MAX_SCRIPTS)) {
+    const trial = Trial.run(script, source);
+    if (!trial?.wrongCalls.has(finding.property)) continue;
+    const hasOtherMistakes = [...trial.wrongCalls.keys()].some((property) => RULE_PROPERTIES[property].functionName !== finding.call.name);
+    const isolated = hasOtherMistakes ? Trial.run(script, withoutOtherFunctions(source, finding)) : trial;
+    if (isolated !== null) yield* demonstrate({ source, finding, script, trial, isolated });
   }
-  const heading = [`title A mistake in ${finding.call.name}`, `about ${RULE_PROPERTIES[finding.property].description}`];
-  return {
-    scenario: withRuleCode([...heading, printScript(script)].join('\n'), source, [finding.property]),
-    outcome: end === null ? 'stall' : 'violation',
-    showsHarm: end !== null && HARMFUL_INVARIANTS.has(end.invariant),
-    callEvent: wrongCall + 1,
-    endEvent: end === null ? trial.events : end.event + 1,
+}
+
+/** A renamed function is only a helper, so its built-in rule applies. The two functions of an unsafe pair of quorums both remain. */
+function withoutOtherFunctions(source: string, { call, otherCall }: RuleFinding): string {
+  const others = RULE_FUNCTION_NAMES.filter((name) => name !== call.name && name !== otherCall?.name);
+  return source.replace(new RegExp(`\\b(${others.join('|')})\\b`, 'g'), '$1_');
+}
+
+/** Yields the run up to the harm that a client sees, and then the shorter run up to the first violation. */
+function* demonstrateViolations({ source, finding, script, trial, isolated }: Candidate): Generator<Demonstration> {
+  if (trial.violation === null) return;
+  for (const ending of ['harm', 'violation'] as const) {
+    const planned = trial[ending];
+    if (planned === null || planned.invariant !== isolated[ending]?.invariant) continue;
+    const cut = cutScript(script, trial.violation, planned);
+    // The line `go on` is an event too, so only a new run gives the final event numbers.
+    const final = Trial.run(cut, source);
+    const end = final?.[ending];
+    const wrongCall = final?.wrongCalls.get(finding.property) ?? Infinity;
+    if (!final?.isComplete || !end || wrongCall > end.event || runReference(cut) === null) continue;
+    yield {
+      scenario: printScenario(cut, source, finding),
+      outcome: 'violation',
+      showsHarm: HARMFUL_INVARIANTS.has(end.invariant),
+      callEvent: wrongCall + 1,
+      endEvent: end.event + 1,
+    };
+  }
+}
+
+function* demonstrateStall({ source, finding, script, trial, isolated }: Candidate): Generator<Demonstration> {
+  const expected = runReference(script)?.progress ?? 0;
+  if (![trial, isolated].every((run) => run.isHarmless && run.progress < expected)) return;
+  yield {
+    scenario: printScenario(script, source, finding),
+    outcome: 'stall',
+    showsHarm: false,
+    callEvent: trial.wrongCalls.get(finding.property)! + 1,
+    endEvent: trial.events,
   };
 }
 
-/** A later declaration replaces an earlier one. */
-function repairOtherFunctions(source: string, { call, otherCall }: RuleFinding): string {
-  const others = RULE_FUNCTION_NAMES.filter((name) => name !== call.name && name !== otherCall?.name);
-  return [source, ...others.map((name) => REFERENCE_FUNCTIONS[name])].join('\n');
+/** Returns null unless the reference runs the whole script without harm. */
+function runReference(script: Script): Trial | null {
+  const trial = Trial.run(script, REFERENCE_SOURCE);
+  return trial?.isHarmless ? trial : null;
+}
+
+function printScenario(script: Script, source: string, { property }: RuleFinding): string {
+  const { functionName, description } = RULE_PROPERTIES[property];
+  return withRuleCode(`title A mistake in ${functionName}\nabout ${description}\n${printScript(script)}`, source, [property]);
 }

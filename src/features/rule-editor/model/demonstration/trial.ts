@@ -62,6 +62,10 @@ export class Trial {
     this.interpreter.runner.ignoreViolations();
   }
 
+  get isHarmless(): boolean {
+    return this.isComplete && this.violation === null && this.harm === null;
+  }
+
   private execute({ blocks }: Scenario, lineCount: number): void {
     for (const step of blocks.flatMap((block) => block.steps).slice(-lineCount)) {
       this.lineStartMicros = this.interpreter.runner.clock;

@@ -1,0 +1,96 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { assert } from '../../../../base/index.ts';
+import { checkRules } from '../../../../core/rule-code/check-rules.ts';
+import { RULE_PROPERTIES, type RulePropertyId } from '../../../../core/rule-code/properties.ts';
+import { REFERENCE_SOURCE } from '../../../../core/rule-code/reference.ts';
+import { RULE_CASES } from '../../../../core/rule-code/testdata/cases.ts';
+import { MORE_MISTAKES } from '../../../../core/rule-code/testdata/edits.ts';
+import { loadAndSetUpScenario, type LoadedScenario } from '../../../../core/scenario/open-scenario.ts';
+import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
+import { loadRuleSandbox } from '../../../../runtime/sandbox/load-sandbox.ts';
+import { demonstrateFinding, listDemonstrationSteps, MAX_DEMONSTRATION_STEPS, type Demonstration } from './demonstrate.ts';
+
+beforeAll(loadRuleSandbox);
+
+const MISTAKES = Object.entries(RULE_CASES).filter(([name]) => name.startsWith('m'));
+const NEEDS_LOG = ['m19-applies-past-gap', 'm23-duplicate-only-if-equal'];
+const NO_REPORTS = RULE_CASES['m01-no-votes-reported'];
+
+function open(scenario: string): LoadedScenario {
+  const loaded = loadAndSetUpScenario(scenario);
+  assert(loaded.ok, 'the scenario runs', loaded);
+  return loaded.value;
+}
+
+function demonstrate(source: string, property: RulePropertyId, oneValue = false): Demonstration | null {
+  const finding = checkRules(source).findings.find((found) => found.property === property);
+  assert(finding !== undefined, 'Check reports the property', { property });
+  return demonstrateFinding(source, finding, { oneValue });
+}
+
+function expectRun(source: string, property: RulePropertyId, oneValue = false): Demonstration {
+  const demonstration = demonstrate(source, property, oneValue);
+  assert(demonstration !== null, 'the finding has a run', { property });
+  const { scenario, outcome, callEvent, endEvent } = demonstration;
+  const { header, violation } = open(scenario);
+  const steps = listDemonstrationSteps(demonstration);
+  expect(header.config.rules?.source.trim()).toBe(source.trim());
+  expect(outcome).toBe(RULE_PROPERTIES[property].kind === 'safety' ? 'violation' : 'stall');
+  expect(violation !== null).toBe(outcome === 'violation');
+  expect(steps.length).toBeLessThanOrEqual(MAX_DEMONSTRATION_STEPS);
+  expect(steps.find((step) => step.kind === 'rule-broken')?.event).toBe(callEvent);
+  expect(steps.map((step) => step.kind)).toContain(outcome === 'stall' ? 'stalled' : 'violation');
+  expect(steps.at(-1)!.event).toBe(endEvent);
+  expect(open(withRuleCode(scenario, REFERENCE_SOURCE)).violation).toBeNull();
+  return demonstration;
+}
+
+describe('demonstrateFinding', () => {
+  it('ends with a read that misses an acknowledged write', () => {
+    const steps = listDemonstrationSteps(expectRun(NO_REPORTS, 'prepare-reports-votes'));
+    expect(steps.at(-1)!.claims.map((claim) => claim.kind)).toContain('missed-write');
+  });
+
+  it('takes the size of the cluster from the failing call', () => {
+    const { scenario } = expectRun(RULE_CASES['m05-half-is-majority'], 'chosen-by-quorum');
+    expect(open(scenario).header.config.nodes).toBe(4);
+  });
+
+  it('shows one mistake among several, also in arrow functions', () => {
+    const source = `const isDuplicate = () => false;
+const onAccept = (node, m) => { node.vote = m; accepted(); };`;
+    expect(open(expectRun(source, 'skips-last-command').scenario).violation?.invariant).toBe('I8');
+  });
+
+  it('falls back to one value for a mistake that needs a wanted value', () => {
+    const { scenario } = expectRun(MORE_MISTAKES['prefers its own value']![0], 'proposes-reported-value');
+    expect(open(scenario).header.config.oneValue).toBe(true);
+  });
+
+  it('does not blame a finding for the harm of another function', () => {
+    // In each script, isChosen violates an invariant before the late request arrives.
+    const source = `${RULE_CASES['m23-duplicate-only-if-equal']}\nconst isChosen = () => true;`;
+    expect(demonstrate(source, 'skips-earlier-command')).toBeNull();
+  });
+
+  it.each([
+    ['blocks every run', 'function isElected() { return false; }'],
+    ['throws in every run', 'function isElected() { throw new Error("unfinished"); }'],
+  ])('returns null if another function %s', (_, other) => {
+    expect(demonstrate(`${RULE_CASES['m03-last-report-wins']}\n${other}`, 'proposes-highest-vote')).toBeNull();
+  });
+});
+
+describe('planted mistakes', { tags: ['slow'] }, () => {
+  it.each(MISTAKES)('%s has a run in each mode that calls its function', (name, source) => {
+    for (const { property } of checkRules(source).findings)
+      for (const oneValue of [false, true]) {
+        const { scenario } = expectRun(source, property, oneValue);
+        expect(open(scenario).header.config.oneValue).toBe(oneValue && !NEEDS_LOG.includes(name));
+      }
+  });
+
+  it.each(Object.entries(MORE_MISTAKES))('code that %s has a run', (_, [source, property]) => {
+    expectRun(source, property!);
+  });
+});
