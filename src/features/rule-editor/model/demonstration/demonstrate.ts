@@ -88,10 +88,10 @@ function withoutOtherFunctions(source: string, { call, otherCall }: RuleFinding)
   return source.replace(new RegExp(`\\b(${others.join('|')})\\b`, 'g'), '$1_');
 }
 
-/** Yields the run up to the harm that a client sees, and then the shorter run up to the first violation. */
+/** Yields the run up to the harm that a client sees, and then the shorter runs up to a conflict and up to the first violation. */
 function* demonstrateViolations({ source, finding, script, trial, isolated }: Candidate): Generator<Demonstration> {
   if (trial.violation === null) return;
-  for (const ending of ['harm', 'violation'] as const) {
+  for (const ending of ['harm', 'conflict', 'violation'] as const) {
     const planned = trial[ending];
     if (planned === null || planned.invariant !== isolated[ending]?.invariant) continue;
     const cut = cutScript(script, trial.violation, planned);

@@ -78,10 +78,12 @@ export const voteWithoutPrepare =
   (hasRestart: boolean): Template =>
   (_call, oneValue) =>
     [2, 1].map((round) => {
-      const script = new ScriptBuilder(5, oneValue)
-        .elect({ round: 1, node: 1 }, [1, 2, 3])
+      const script = new ScriptBuilder(5, oneValue);
+      // A node that has seen a round cannot start an election in it.
+      script
+        .elect({ round: 1, node: 1 }, round === 1 || oneValue ? [1, 2, 3] : script.nodes)
         .elect({ round, node: 5 }, [3, 4, 5])
         .submit(5, [2, 4, 5], WRITE);
       if (hasRestart) script.restart(2);
-      return script.submit(1, [1, 2, 3], ['y=2']).lead({ round: 3, node: 3 }, [1, 2, 3], READ);
+      return script.submit(1, [1, 2, 3], ['y=2']).lead({ round: 3, node: 3 }, [1, 2, 3], []);
     });

@@ -1,5 +1,6 @@
 // Runs one script with rule code, and records its wrong calls, its harm and its progress.
 import type { EventNumber } from '../../../../base/index.ts';
+import { sameEntry } from '../../../../consensus/index.ts';
 import { RuleCodeError, type RuleProgram } from '../../../../consensus/rule-code.ts';
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
 import { judgeCall } from '../../../../core/rule-code/judge-call.ts';
@@ -29,6 +30,8 @@ export class Trial {
   violation: LocatedViolation | null = null;
   /** The first read that misses an acknowledged write. In Paxos for one value, the second value that is learned. */
   harm: LocatedViolation | null = null;
+  /** The first time that a node applies an entry in a slot in which another one is chosen. */
+  conflict: LocatedViolation | null = null;
   /** The number of answered commands. In Paxos for one value, the number of times that a node has learned the decision. */
   progress = 0;
   /** False if a line could not run, or the code failed. */
@@ -75,12 +78,19 @@ export class Trial {
     this.isComplete = true;
   }
 
+  private findConflict({ notes, number }: AnyEventRecord): Violation | null {
+    const { checks } = this.interpreter.runner;
+    const hasConflict = notes.some((note) => note.kind === 'apply' && !sameEntry(note.entry, checks.chosen(note.slot)?.entry ?? note.entry));
+    return hasConflict ? (checks.allFound(number).find(({ invariant }) => invariant === 'I6') ?? null) : null;
+  }
+
   private observe(record: AnyEventRecord, world: AnyWorld): void {
     const locate = (violation: Violation | null): LocatedViolation | null =>
       violation && { ...violation, line: this.line, afterMillis: (record.at - this.lineStartMicros) / 1_000 };
     this.events = world.events;
     this.violation ??= locate(this.interpreter.runner.violation);
     this.harm ??= locate(this.harmChecker.observe(record, world));
+    this.conflict ??= locate(this.findConflict(record));
     this.progress += record.worldNotes.filter((note) => note.kind === 'answered').length;
     for (const note of record.notes) {
       if (note.kind === 'chosen' && world.config.oneValue) this.progress++;
