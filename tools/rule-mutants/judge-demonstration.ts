@@ -1,10 +1,6 @@
 // Replays the demonstration of a finding, and checks its length, its outcome and its claims.
 import type { RuleFinding } from '../../src/core/rule-code/check-rules.ts';
-import {
-  demonstrateFinding,
-  listDemonstrationSteps,
-  MAX_DEMONSTRATION_STEPS,
-} from '../../src/features/rule-editor/model/demonstration/demonstrate.ts';
+import { demonstrateFinding, MAX_DEMONSTRATION_STEPS } from '../../src/features/rule-editor/model/demonstration/demonstrate.ts';
 import { checkRun, scenarioToRun } from '../claims/check-run.ts';
 
 export interface DemonstrationVerdict {
@@ -21,8 +17,7 @@ export function judgeDemonstration(source: string, finding: RuleFinding, oneValu
     if (demonstration === null) return reject('no run');
     const run = scenarioToRun(demonstration.scenario);
     if (run.header.config.oneValue !== oneValue) return reject('a run only in the other mode');
-    const steps = listDemonstrationSteps(demonstration);
-    if (steps.length > MAX_DEMONSTRATION_STEPS) return reject(`${steps.length} steps`);
+    if (demonstration.stepCount > MAX_DEMONSTRATION_STEPS) return reject(`${demonstration.stepCount} steps`);
     const [rejected] = checkRun({ ...run, events: demonstration.endEvent }).rejected;
     if (rejected !== undefined) return reject(`rejected claim “${rejected.claim.kind}” in “${rejected.explanation.text}”`);
     return { problem: null, showsHarm: demonstration.showsHarm };

@@ -85,7 +85,8 @@ describe('planted mistakes', { tags: ['slow'] }, () => {
   it.each(MISTAKES)('%s has a run in each mode that calls its function', (name, source) => {
     for (const { property } of checkRules(source).findings)
       for (const oneValue of [false, true]) {
-        const { scenario } = expectRun(source, property, oneValue);
+        const { scenario, outcome, showsHarm } = expectRun(source, property, oneValue);
+        if (!oneValue) expect(showsHarm).toBe(outcome === 'violation');
         expect(open(scenario).header.config.oneValue).toBe(oneValue && !NEEDS_LOG.includes(name));
       }
   });

@@ -8,6 +8,7 @@ import { RULE_PROPERTIES } from '../../../../core/rule-code/properties.ts';
 import { REFERENCE_SOURCE } from '../../../../core/rule-code/reference.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
+import { BLOCK_EVENTS } from '../../../../core/steps/step-detector.ts';
 import { sequentialStepSource, StepIndex } from '../../../../core/steps/step-index.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 import { listScripts } from './list-scripts.ts';
@@ -15,14 +16,17 @@ import { printScript, type Script } from './script-builder.ts';
 import { cutScript, Trial } from './trial.ts';
 
 export interface Demonstration {
-  /** Includes the code. The script ends with the harm or the stall. */
+  /** Includes the code. */
   readonly scenario: string;
   readonly outcome: 'violation' | 'stall';
   /** Whether the run ends with wrong data, and not only with a violation that could lead to it. */
   readonly showsHarm: boolean;
   /** The number of events up to and including the first wrong call, as in `Step.event`. */
   readonly callEvent: EventNumber;
+  /** The position of the step with the harm or the stall. */
   readonly endEvent: EventNumber;
+  /** The number of steps up to `endEvent`. */
+  readonly stepCount: number;
 }
 
 /** A script whose run has a call that violates the finding's property. */
@@ -36,7 +40,8 @@ interface Candidate {
 }
 
 export const MAX_DEMONSTRATION_STEPS = 30;
-const MAX_SCRIPTS = 60;
+/** A stall is confirmed by running far beyond its script, so fewer scripts are tried. */
+const MAX_SCRIPTS = { safety: 60, progress: 10 };
 /** Once this many runs are found, a better one is unlikely. */
 const MAX_COMPARED_RUNS = 8;
 
@@ -52,19 +57,19 @@ export function demonstrateFinding(
   return pickBest(findDemonstrations(source, finding, oneValue)) ?? pickBest(findDemonstrations(source, finding, !oneValue));
 }
 
-/** Returns the first short run that shows harm or a stall, or else the shortest run. */
+/** Returns the first stall or the first short run that shows harm, or else the shortest run. */
 function pickBest(demonstrations: Iterable<Demonstration>): Demonstration | null {
-  const found: { readonly demonstration: Demonstration; readonly steps: number }[] = [];
+  const found: Demonstration[] = [];
   for (const demonstration of demonstrations) {
-    const steps = listDemonstrationSteps(demonstration).length;
-    if (steps <= MAX_DEMONSTRATION_STEPS && (demonstration.showsHarm || demonstration.outcome === 'stall')) return demonstration;
-    found.push({ demonstration, steps });
+    const { stepCount, showsHarm, outcome } = demonstration;
+    if (outcome === 'stall' || (showsHarm && stepCount <= MAX_DEMONSTRATION_STEPS)) return demonstration;
+    found.push(demonstration);
     if (found.length === MAX_COMPARED_RUNS) break;
   }
-  return found.sort((a, b) => a.steps - b.steps)[0]?.demonstration ?? null;
+  return found.sort((a, b) => a.stepCount - b.stepCount)[0] ?? null;
 }
 
-export function listDemonstrationSteps({ scenario, endEvent }: Demonstration): readonly Step[] {
+export function listDemonstrationSteps({ scenario, endEvent }: Pick<Demonstration, 'scenario' | 'endEvent'>): readonly Step[] {
   const loaded = loadAndSetUpScenario(scenario);
   assert(loaded.ok, 'the scenario of a demonstration runs', loaded);
   const { header, journal } = loaded.value;
@@ -72,8 +77,9 @@ export function listDemonstrationSteps({ scenario, endEvent }: Demonstration): r
 }
 
 function* findDemonstrations(source: string, finding: RuleFinding, oneValue: boolean): Generator<Demonstration> {
-  const demonstrate = RULE_PROPERTIES[finding.property].kind === 'safety' ? demonstrateViolations : demonstrateStall;
-  for (const script of listScripts(finding, oneValue).slice(0, MAX_SCRIPTS)) {
+  const { kind } = RULE_PROPERTIES[finding.property];
+  const demonstrate = kind === 'safety' ? demonstrateViolations : demonstrateStall;
+  for (const script of listScripts(finding, oneValue).slice(0, MAX_SCRIPTS[kind])) {
     const trial = Trial.run(script, source);
     if (!trial?.wrongCalls.has(finding.property)) continue;
     const hasOtherMistakes = [...trial.wrongCalls.keys()].some((property) => RULE_PROPERTIES[property].functionName !== finding.call.name);
@@ -100,12 +106,13 @@ function* demonstrateViolations({ source, finding, script, trial, isolated }: Ca
     const end = final?.[ending];
     const wrongCall = final?.wrongCalls.get(finding.property) ?? Infinity;
     if (!final?.isComplete || !end || wrongCall > end.event || runReference(cut) === null) continue;
+    const run = { scenario: printScenario(cut, source, finding), endEvent: end.event + 1 };
     yield {
-      scenario: printScenario(cut, source, finding),
+      ...run,
       outcome: 'violation',
       showsHarm: HARMFUL_INVARIANTS.has(end.invariant),
       callEvent: wrongCall + 1,
-      endEvent: end.event + 1,
+      stepCount: listDemonstrationSteps(run).length,
     };
   }
 }
@@ -113,13 +120,12 @@ function* demonstrateViolations({ source, finding, script, trial, isolated }: Ca
 function* demonstrateStall({ source, finding, script, trial, isolated }: Candidate): Generator<Demonstration> {
   const expected = runReference(script)?.progress ?? 0;
   if (![trial, isolated].every((run) => run.isHarmless && run.progress < expected)) return;
-  yield {
-    scenario: printScenario(script, source, finding),
-    outcome: 'stall',
-    showsHarm: false,
-    callEvent: trial.wrongCalls.get(finding.property)! + 1,
-    endEvent: trial.events,
-  };
+  const scenario = printScenario(script, source, finding);
+  // The timers fire after the script. If a retry or another leader then succeeds, the run was only delayed.
+  const steps = listDemonstrationSteps({ scenario, endEvent: BLOCK_EVENTS });
+  const { kind, event: endEvent } = steps.at(-1)!;
+  const callEvent = trial.wrongCalls.get(finding.property)! + 1;
+  if (kind === 'stalled') yield { scenario, outcome: 'stall', showsHarm: false, callEvent, endEvent, stepCount: steps.length };
 }
 
 /** Returns null unless the reference runs the whole script without harm. */

@@ -43,8 +43,12 @@ export const chosenSlots: Template = ({ name, args }) => {
   const [applied, chosen] = args;
   const last = Math.max(applied, ...chosen);
   // If the first slot is chosen last, the leader gets all slots in one call.
-  const inOneCall = writeInSequence(applied)
-    .submit(1, [1, 2, 3], chosen.map((slot) => `x=${slot}`), { requests: [`delay all Accept ${applied + 1} by 1ms`] });
+  const inOneCall = writeInSequence(applied).submit(
+    1,
+    [1, 2, 3],
+    chosen.map((slot) => `x=${slot}`),
+    { requests: [`delay all Accept ${applied + 1} by 1ms`] },
+  );
   const withGaps = [last, last + 2].map((end) => {
     const slots = countUpTo(end).slice(applied);
     const requests = slots.filter((slot) => slot < end && !chosen.includes(slot)).map((slot) => `drop all Accept ${slot}`);

@@ -80,7 +80,9 @@ export class Trial {
 
   private findConflict({ notes, number }: AnyEventRecord): Violation | null {
     const { checks } = this.interpreter.runner;
-    const hasConflict = notes.some((note) => note.kind === 'apply' && !sameEntry(note.entry, checks.chosen(note.slot)?.entry ?? note.entry));
+    const hasConflict = notes.some(
+      (note) => note.kind === 'apply' && !sameEntry(note.entry, checks.chosen(note.slot)?.entry ?? note.entry),
+    );
     return hasConflict ? (checks.allFound(number).find(({ invariant }) => invariant === 'I6') ?? null) : null;
   }
 
