@@ -91,7 +91,13 @@ describe('planted mistakes', { tags: ['slow'] }, () => {
       }
   });
 
-  it.each(Object.entries(MORE_MISTAKES))('code that %s has a run', (_, [source, property]) => {
+  const { 'is blocked by an old promise': onlyDelays, ...others } = MORE_MISTAKES;
+
+  it('shows no stall for a mistake that the next election overcomes', () => {
+    expect(demonstrate(onlyDelays![0], 'elected-when-enough')).toBeNull();
+  });
+
+  it.each(Object.entries(others))('code that %s has a run', (_, [source, property]) => {
     expectRun(source, property!);
   });
 });

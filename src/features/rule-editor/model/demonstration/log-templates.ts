@@ -20,6 +20,15 @@ function writeInSequence(count: number, copied = 0): ScriptBuilder {
   return script;
 }
 
+/** n1 is elected, and applies this many slots. It adopts them together, which takes fewer steps than a command for each. */
+function startWithAppliedSlots(count: number): ScriptBuilder {
+  if (count <= 1) return writeInSequence(count);
+  const script = new ScriptBuilder(3, false);
+  for (const slot of countUpTo(count))
+    script.startWith({ slot, ballot: FIRST_BALLOT, electors: script.nodes, voters: script.nodes, value: `x=${slot}` });
+  return script.lead({ round: 2, node: 1 }, script.nodes, []);
+}
+
 export const singleWrite: RivalScript = (script, { low }) => script.lead(low, script.nodes, WRITE);
 
 /** A node with a vote that was not chosen hears the new leader's commit index, which the second Accept carries. */
@@ -43,7 +52,7 @@ export const chosenSlots: Template = ({ name, args }) => {
   const [applied, chosen] = args;
   const last = Math.max(applied, ...chosen);
   // If the first slot is chosen last, the leader gets all slots in one call.
-  const inOneCall = writeInSequence(applied).submit(
+  const inOneCall = startWithAppliedSlots(applied).submit(
     1,
     [1, 2, 3],
     chosen.map((slot) => `x=${slot}`),
@@ -52,7 +61,7 @@ export const chosenSlots: Template = ({ name, args }) => {
   const withGaps = [last, last + 2].map((end) => {
     const slots = countUpTo(end).slice(applied);
     const requests = slots.filter((slot) => slot < end && !chosen.includes(slot)).map((slot) => `drop all Accept ${slot}`);
-    const script = writeInSequence(applied);
+    const script = startWithAppliedSlots(applied);
     const writes = slots.map((slot) => `x=${slot}`);
     return script.submit(1, script.nodes, writes, { requests });
   });

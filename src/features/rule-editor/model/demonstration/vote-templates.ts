@@ -83,7 +83,7 @@ export const renewedVote =
       .startWith({ ballot: { round: 2, node: 1 }, electors: [1, 3], voters: [1], value: 'x=2' })
       .lead({ round: 3, node: 3 }, [2, 3], []);
     if (hasRestart) script.restart(2);
-    return [script.lead({ round: 4, node: 1 }, [1, 2], []).add(3 * DELAY_MILLIS)];
+    return [script.lead({ round: 4, node: 1 }, [1, 2], [])];
   };
 
 /** Two writes are in flight together, so that a promise must report two slots. */
