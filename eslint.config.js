@@ -6,7 +6,7 @@ import tseslint from 'typescript-eslint';
 const TESTS = ['**/*.{test,spec}.{ts,tsx}'];
 const TEST_SUPPORT = ['**/testing.{ts,tsx}', '**/*-testing.{ts,tsx}', '**/testing/**'];
 
-/** Code that must give the same result on every platform. tsconfig.pure.json also compiles it without DOM and Node types. */
+/** Code that must give the same result on every platform. tsconfig.pure.json also compiles it, except api, without DOM and Node types. */
 const DETERMINISTIC = ['src/{base,consensus,core,protocols,api}/**/*.ts', 'src/features/*/model/**/*.ts'];
 
 const forbid = (importers, imported, message) => ({ target: `src/${importers}/**`, from: `src/${imported}`, message });

@@ -1,11 +1,12 @@
 // Executes a run with rule code in Node, for comparison with the browsers.
 import { makeWorld } from '../src/api/index.ts';
-import { drainGenerator, formatDigest, formatFragment } from '../src/base/index.ts';
+import { formatDigest, formatFragment } from '../src/base/index.ts';
 import { deflateText, toBase64url } from '../src/core/trace/compression.ts';
 import { readTrace } from '../src/core/trace/trace-file.ts';
 import { unwrapOrReject } from '../src/runtime/host/rejected-error.ts';
 import { loadRuleSandbox } from '../src/runtime/sandbox/load-sandbox.ts';
 import { scenarioWithCode } from '../src/runtime/sandbox/testing.ts';
+import { drainGenerator } from '../src/core/history/searching.ts';
 
 interface RecordedRun {
   /** Opens the run at its end. */

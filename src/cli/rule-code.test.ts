@@ -33,7 +33,7 @@ describe('a run with rule code', { tags: ['slow'] }, () => {
   });
 
   it('is refused in a trace of an earlier version', () => {
-    expect(synod(['verify', '-'], editTrace('"version":7', '"version":6')).err).toContain('a setting “rules”');
+    expect(synod(['verify', '-'], editTrace('"version":7', '"version":6')).out).toContain('a setting “rules”');
   });
 
   it.each(['a <=', 'a <= c'])('names the line of the error in “%s”', (expression) => {

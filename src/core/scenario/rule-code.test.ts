@@ -27,7 +27,11 @@ it('keeps any source exactly, in the text form, the JSON form and an imported fi
     fc.property(sources, fc.constantFrom(undefined, [], ['a-b', 'c']), (source, focus) => {
       const text = withRuleCode(withRuleCode('title A\ncluster 3\nrun 1ms', 'earlier\ncode'), source, focus);
       const scenario = valueOf(parseScenario(text));
-      const written = [writeScenarioJson(scenario), valueOf(writeScenarioText(scenario)), printRunHeader(scenario).join('\n')];
+      const written = [
+        writeScenarioJson(scenario),
+        valueOf(writeScenarioText(scenario)),
+        printRunHeader({ config: scenario.config }).join('\n'),
+      ];
       for (const form of [text, text.replaceAll('\n', ' \r\n'), ...written]) {
         expect(hasRuleCode(form)).toBe(true);
         expect(valueOf(readScenario(normalizeImportedText(form))).config.rules).toEqual({ api: 1, source, focus });

@@ -9,6 +9,8 @@ import { exportRuns, importRuns } from '../storage/run-backup.ts';
 import { putRawRecord } from '../storage/testing/tampering.ts';
 import { makeEngineRouter } from './router.ts';
 import { testConfig, FakeBrowserStorage, HostTestPage } from './testing.ts';
+import { loadRuleSandbox, makeWorld } from '../../api/index.ts';
+import { scenarioWithCode } from '../sandbox/testing.ts';
 
 const CALM = BUILT_IN_SCENARIOS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };
@@ -103,6 +105,20 @@ describe('a backup of runs', () => {
       expect((await other.request('digest')).disksMatchStore).toBe(true);
     }
     expect(await importRuns(openBrowserRunLibrary('/'), records)).toEqual({ added: 0, problems: [] });
+  });
+
+  it('restores a run with rule code', async () => {
+    const page = await openTab();
+    await loadRuleSandbox();
+    await page.request('open-trace', { name: 'a', text: makeWorld(scenarioWithCode()).trace() });
+    const [trace, records] = [await page.request('save'), await backUp()];
+    expect(trace.text).toContain('function onPrepare');
+
+    globalThis.indexedDB = new IDBFactory();
+    await importRuns(openBrowserRunLibrary('/'), records);
+    const other = await openTab();
+    await other.request('open-run', { run: page.run.id });
+    expect(await other.request('save')).toEqual(trace);
   });
 
   it('skips a run that was continued, and adds one copy of a run that was rewritten', async () => {
