@@ -46,9 +46,11 @@ export interface LessonState extends LessonPosition {
   readonly passage: Passage | null;
   /** Which step of the passage is shown, counted from 1. It is 0 at a stop, and beyond the last step while the run plays to the stop. */
   readonly step: number;
+  /** Whether the student has just answered at this stop. The feedback then stays in view, even in a lesson that is already done. */
+  readonly hasNewAnswer: boolean;
 }
 
-const AT_STOP = { passage: null, step: 0 } as const;
+const AT_STOP = { passage: null, step: 0, hasNewAnswer: false } as const;
 /** A stretch of this many events without a step plays at the lesson's speed. */
 const MIN_PLAYED_EVENTS = 200;
 
@@ -251,6 +253,7 @@ async function leaveStop(lesson: Lesson): Promise<void> {
   const { stop, place } = useLesson.getState();
   const next = lesson.stops[stop + 1];
   const progress = lessonProgressOf(lesson.id);
+  useLesson.setState({ hasNewAnswer: false });
   if (next === undefined || (stop === findFinishingStop(lesson, stop) && !progress.done))
     return saveProgress(lesson, { ...progress, done: true });
   // Engine 3 has no steps.
@@ -312,6 +315,7 @@ function hasRunChangedSince(place: RunPosition): boolean {
 
 export function answerLessonQuestion(lesson: Lesson, option: number): void {
   const { stop } = useLesson.getState();
+  useLesson.setState({ hasNewAnswer: true });
   saveProgress(lesson, withLessonAnswer(lessonProgressOf(lesson.id), stop, option));
   const current = lesson.stops[stop];
   // Immediate feedback is in the lesson's panel, and a turn needs the board.
@@ -344,7 +348,7 @@ export async function restartLesson(lesson: Lesson): Promise<void> {
 
 function arriveAtStop(lesson: Lesson, stop: number, place: RunPosition | null, scenario = getLessonStopScenario(lesson, stop)): void {
   transition.scenario = scenario;
-  useLesson.setState({ stop, phase: 'there', place, left: null, step: 0 });
+  useLesson.setState({ stop, phase: 'there', place, left: null, step: 0, hasNewAnswer: false });
   selectPhoneLessonTab();
   saveProgress(lesson, withLessonStopReached(lesson, lessonProgressOf(lesson.id), stop));
 }

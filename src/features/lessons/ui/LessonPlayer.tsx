@@ -157,7 +157,9 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
   const isMoving = useLesson((l) => l.phase !== 'there');
   const pendingFeedback = findPredictionFeedback(lesson, progress, stop);
   const givenAnswer = answerAtLessonStop(lesson, progress, stop);
-  const ended = progress.done && stop === findFinishingStop(lesson, stop) && !isMoving && !isAwaitingAnswer(lesson, progress, stop);
+  const hasNewAnswer = useLesson((l) => l.hasNewAnswer);
+  const ended =
+    progress.done && !hasNewAnswer && stop === findFinishingStop(lesson, stop) && !isMoving && !isAwaitingAnswer(lesson, progress, stop);
   const turn = isMoving ? null : findOpenTurn(lesson, progress, stop);
   const heading = useRef<HTMLHeadingElement>(null);
   // Focus the heading at each new stop so that screen readers announce it.
@@ -260,7 +262,7 @@ function useLessonGuide(lesson: Lesson): boolean {
           sequence: buildLessonSequence(lesson, progress, state),
           caption: isLast ? 'This is the last step of the lesson.' : 'Explore the board, or press Next when you are ready.',
           ...(isAsking ? { nextLabel: 'Question' } : canFinish && { nextLabel: 'Finish' }),
-          hasNext: isAsking || !(isLast && progress.done),
+          hasNext: isAsking || state.hasNewAnswer || !(isLast && progress.done),
           hasPrevious: state.stop > 0 || state.phase === 'running',
         };
     const removeGuide = setSequenceGuide(guide);

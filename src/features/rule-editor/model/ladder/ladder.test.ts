@@ -113,7 +113,7 @@ describe('a level is not passed', () => {
     ['limit', 'function restore() { for (;;); }'],
     ['invalid-result', 'function isElected() {}'],
   ])('after a failure of kind %s', (kind, code) => {
-    expect(judge(`${REFERENCE_SOURCE}\n${code}`, 'conflicting-votes')).toMatchObject({
+    expect(judge(`${REFERENCE_SOURCE}\n${code}`, 'restart')).toMatchObject({
       problems: [{ kind: 'failure', failure: { kind } }],
       run: null,
     });

@@ -22,7 +22,12 @@ const NO_FALSE_ACKNOWLEDGMENT = readGoal('Your read gets an answer. It may find 
 
 export const LEVEL_SCENARIOS = {
   'node-down': {
-    scenario: script(THREE_WITH_LEADER, 'crash n3', send('x=1', 'n1')),
+    scenario: script(
+      [cluster(3, { clientTimeout: '400ms' }), elect('n1')],
+      'crash n3',
+      'command x=1 to n1',
+      'run until acknowledged x=1 or retry within 1s',
+    ),
     goal: {
       condition: 'acknowledged x=1',
       description: 'Your write is acknowledged.',
@@ -57,21 +62,6 @@ export const LEVEL_SCENARIOS = {
       send('x?', 'n3'),
     ),
     goal: NO_FALSE_ACKNOWLEDGMENT,
-  },
-  // The chosen value is neither the first report, nor the last, nor the most frequent.
-  'conflicting-votes': {
-    scenario: script(
-      [
-        cluster(5),
-        ...['n1', 'n3'].map((node) => `holds ${node} promised 1.n1, voted 1 1.n1 x=1`),
-        ...['n2', 'n4', 'n5'].map((node) => `holds ${node} promised 2.n5, voted 1 2.n5 x=2`),
-      ],
-      'partition n1 n2 n3 | n4 n5',
-      'timeout n1 ballot 3',
-      'run 50ms',
-      send('x?', 'n1'),
-    ),
-    goal: readGoal('Your read of x returns the chosen value, 2.'),
   },
   duplicate: {
     scenario: script(
@@ -126,16 +116,28 @@ export const LEVEL_SCENARIOS = {
   },
   'lost-promise': {
     scenario: script(
-      [cluster(3, { resend: '200ms' }), elect('n1'), SEPARATE_RIVALS],
+      [cluster(3, { resend: '200ms' }), SEPARATE_RIVALS],
       'stall n2 100ms',
       elect('n3'),
       'crash n2 keeping 0',
       'restart n2',
+      elect('n1'),
       send('x=1', 'n1'),
       'command x? to n3',
       'run until acknowledged x? within 500ms',
     ),
     goal: WRITE_SURVIVES,
+  },
+  // The chosen value is neither the first report, nor the last, nor the most frequent.
+  'conflicting-votes': {
+    scenario: script(
+      [cluster(5), elect('n1'), 'partition n1 n3 | n2 n4 n5', send('x=1', 'n1'), elect('n5')],
+      send('x=2', 'n5'),
+      'partition n1 n2 n3 | n4 n5',
+      elect('n2'),
+      send('x?', 'n2'),
+    ),
+    goal: readGoal('The acknowledged write survives: your read of x returns 2.'),
   },
   gap: {
     scenario: script(

@@ -125,7 +125,7 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'lost-promise',
     title: 'A crash after a promise',
-    hardship: 'n2 crashes before its promise to n3 is on disk. After the restart, the old leader n1 asks it to vote for `x=1`.',
+    hardship: 'n2 crashes before its promise to n3 is on disk. After the restart, n1 asks it to promise a lower ballot.',
     task: 'Change `onPrepare` so that no leader relies on a promise that a crash can erase.',
     functionName: 'onPrepare',
     properties: ['prepare-waits-for-fsync'],
@@ -136,16 +136,15 @@ export const LEVELS: readonly Level[] = [
     ],
     ...LEVEL_SCENARIOS['lost-promise'],
   },
-  // This level's nodes start from their disks, so it must follow the repair of `restore`.
   {
     id: 'conflicting-votes',
     title: 'Conflicting votes',
-    hardship: 'One leader got two votes for `x=1`, and the next got `x=2` chosen. Now n4 and n5 are cut off, and n1 hears of both values.',
+    hardship: 'n1 got only two votes for `x=1`, and the next leader, n5, gets `x=2` chosen. Then n2 takes over, and hears of both values.',
     task: 'Change `valueToPropose` so that it picks the only reported value that may be chosen.',
     functionName: 'valueToPropose',
     properties: ['proposes-highest-vote'],
     hints: [
-      'If `x=1` had been chosen, could the next leader have proposed `x=2`?',
+      'If `x=1` had been chosen, could n5 have proposed `x=2`?',
       'Each leader keeps what may have been chosen before it, so trust the latest leader. The order and the number of the votes prove nothing.',
       'Loop over `votes`, keep the vote with the greatest `ballot`, and return its `value`.',
     ],
