@@ -91,7 +91,11 @@ describe('planted mistakes', { tags: ['slow'] }, () => {
       }
   });
 
-  const { 'is blocked by an old promise': onlyDelays, ...others } = MORE_MISTAKES;
+  const { 'is blocked by an old promise': onlyDelays, 'sorts slots as text': needsTenSlots, ...others } = MORE_MISTAKES;
+
+  it('returns a longer run if there is no short one', () => {
+    expect(demonstrate(needsTenSlots![0], 'apply-advances')).toMatchObject({ outcome: 'stall' });
+  });
 
   it('shows no stall for a mistake that the next election overcomes', () => {
     expect(demonstrate(onlyDelays![0], 'elected-when-enough')).toBeNull();
