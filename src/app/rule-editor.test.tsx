@@ -43,6 +43,8 @@ async function check(source: string) {
 }
 
 beforeAll(async () => {
+  // Unlike a browser, happy-dom fires this event synchronously, in the middle of CodeMirror's update.
+  document.addEventListener('selectionchange', (event) => event.stopImmediatePropagation());
   serveJobsInProcess(WORKER_JOB_LOADERS);
   await renderPage(CLUSTER);
   startBoardRequests();
@@ -118,7 +120,7 @@ it('keeps names in code and in its errors under another notation', async () => {
 it('opens a file and the code of a run without changing the draft', async () => {
   await act(editRules);
   await type('// mine');
-  await act(() => openTraceFile({ name: 'rules.js', text: '// a file\r\n' }));
+  await act(() => openTraceFile(new File(['// a file\r\n'], 'rules.js')));
   expect(await shownCode()).toBe('// a file\n');
   await type('// an edited file');
   await act(() => openScenarioPaused('Shared', withRuleCode(CLUSTER, FORGETFUL)));
@@ -150,7 +152,7 @@ it('leads through a level with one primary action at a time, and on to the endin
   await click('Next hint');
   expect(screen.getAllByText(/^Hint \d/).map((hint) => hint.textContent)).toEqual(['Hint 2 of 3.']);
   expect(primaryActions()).toEqual(['Repair isChosen']);
-  await check(NAIVE_SOURCE.replace('>= size', '>= 1'));
+  await check(NAIVE_SOURCE.replace('>= size', '>= 2'));
   expect(resultText()).toContain('another case fails');
   await check(REFERENCE_SOURCE);
   expect(primaryActions()).toEqual(['Next level']);

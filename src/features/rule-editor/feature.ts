@@ -22,7 +22,7 @@ export const ruleEditorManifest: Feature<{ commands: 'buildPaxos' | 'editRules';
   },
   routes: { build: async () => (await loadEditor()).openEditorLink },
   routesWithOwnRun: ['build'],
-  importText: async (name, text) => (/\.js$/i.test(name) ? (await loadEditor()).openCodeFile(name, text) : null),
+  importFile: async (file) => (/\.js$/i.test(file.name) ? (await loadEditor()).openCodeFile(file) : null),
   guide: {
     tabLabel: 'Code',
     coversBoard: true,

@@ -55,10 +55,8 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
   },
   'guided-build-paxos': async (t) => {
     await t.open('#build=second-proposer', { view: 'guided' });
-    await t.lab.button('Harm').click();
-    await expect(t.lab.button('Repair valueToPropose')).toBeVisible();
     await t.lab.button('Wrong call').click();
-    await expect(t.page.locator('[data-mark=wrong]').first()).toBeVisible();
+    await expect(t.lab.headline()).toContainText('valueToPropose');
   },
   'guided-rule': async (t) => {
     await stepThrough(t, ...TO_THE_GAP);

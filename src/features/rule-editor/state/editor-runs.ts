@@ -57,6 +57,7 @@ export const goToPosition = ({ branch }: RunPositions, { event, index }: StepPos
 /** On a phone, the board takes the editor's place. */
 export function showOnBoard(positions: RunPositions, position: StepPosition): Promise<void> {
   selectPhoneTab('log');
+  if (position === positions.wrongCall) useEditor.setState({ isIntroducing: false });
   return goToPosition(positions, position);
 }
 

@@ -1,5 +1,5 @@
 // The ways into the editor, and the way out.
-import { formatInteger, jsonChecksum, verbatim } from '../../../base/index.ts';
+import { errorMessageOf, errorResult, formatInteger, jsonChecksum, verbatim, type Result } from '../../../base/index.ts';
 import type { RuleFunctionName } from '../../../consensus/rule-code.ts';
 import { REFERENCE_FUNCTIONS } from '../../../core/rule-code/reference.ts';
 import { MAX_SOURCE_LENGTH } from '../../../runtime/sandbox/limits.ts';
@@ -21,6 +21,7 @@ import { isLevelPassed } from './level-progress.ts';
 import { runCheck } from './run-check.ts';
 import { afterTransitions } from '../../../ui/state/transitions.ts';
 
+const MAX_BYTES_PER_CHARACTER = 4;
 const FREE_DRAFT_KEY = 'free';
 /** The address of every document that is not a level of the ladder. It reopens the tab's last document. */
 const DRAFT_ADDRESS = 'draft';
@@ -91,14 +92,20 @@ function openImportedCode(title: string, source: string): Promise<void> {
   return openWithoutLevels({ kind: 'imported', title, draftKey, initialSource });
 }
 
-export async function openCodeFile(name: string, source: string): Promise<OpenRunResult> {
-  if (source.length > MAX_SOURCE_LENGTH) {
-    const error = `${verbatim(name)} is longer than the limit of ${formatInteger(MAX_SOURCE_LENGTH)} characters for code.`;
-    showImportError(error);
-    return { ok: false, error };
-  }
-  await openImportedCode(name, source);
-  return { ok: true };
+export async function openCodeFile(file: File): Promise<OpenRunResult> {
+  const read = await readCodeFile(file).catch((error: unknown) => errorResult(errorMessageOf(error)));
+  if (read.ok) await openImportedCode(file.name, read.value);
+  else showImportError(read.error);
+  return read;
+}
+
+async function readCodeFile(file: File): Promise<Result<string>> {
+  const name = verbatim(file.name);
+  const tooLong = errorResult(`${name} is longer than the limit of ${formatInteger(MAX_SOURCE_LENGTH)} characters for code.`);
+  if (file.size > MAX_SOURCE_LENGTH * MAX_BYTES_PER_CHARACTER) return tooLong;
+  const { decodeSourceFile } = await import('../../../runtime/files/file-text.ts');
+  const decoded = decodeSourceFile(new Uint8Array(await file.arrayBuffer()), name);
+  return decoded.ok && decoded.value.length > MAX_SOURCE_LENGTH ? tooLong : decoded;
 }
 
 /** Opens the code of the open run, or else the free draft. A missing function `name` is added with the built-in rule. */

@@ -122,14 +122,14 @@ function Finding({ title, finding, check }: { readonly title: string; readonly f
   return (
     <>
       <Summary title={title} text={RULE_PROPERTIES[finding.property].description + remainder} />
-      <Call call={finding.call} />
+      <Call prefix="For example, " call={finding.call} />
       {finding.otherCall !== undefined && <Call prefix="Other nodes also form a quorum: " call={finding.otherCall} />}
       {(check.run === null || check.run.outcome === 'success') && <p>Synod found no run in which this call causes harm.</p>}
     </>
   );
 }
 
-const Call = ({ prefix = '', call }: { readonly prefix?: string; readonly call: RuleCall }) => (
+const Call = ({ prefix, call }: { readonly prefix: string; readonly call: RuleCall }) => (
   <p className="check-call">
     {prefix}
     <code>{verbatim(formatCall(call))}</code> <span translate="no">{verbatim(formatResult(call))}.</span>

@@ -11,6 +11,8 @@ import { CodeText } from './CodeText.tsx';
 import { EDITOR_EXTENSIONS, setLineMarks, type LineMark } from './editor-extensions.ts';
 import './code-editor.css';
 
+const SHORT_EDITOR_LINES = 22;
+
 interface CodeEditorProps {
   readonly source: string;
   readonly marks: readonly LineMark[];
@@ -84,7 +86,9 @@ function showMarks(view: EditorView, marks: readonly LineMark[]): void {
   if (mark === undefined || view.hasFocus) return;
   const position = endOfLine(view, mark.line);
   const { from = position, to = position } = findRuleFunctionAt(view.state.doc.toString(), position) ?? {};
-  view.dispatch({ selection: { anchor: position }, effects: EditorView.scrollIntoView(EditorSelection.range(to, from)) });
+  // At the top of a short editor, a function stays in view when a hint or a result takes more room.
+  const y = view.dom.clientHeight < SHORT_EDITOR_LINES * view.defaultLineHeight ? 'start' : 'nearest';
+  view.dispatch({ selection: { anchor: position }, effects: EditorView.scrollIntoView(EditorSelection.range(to, from), { y }) });
 }
 
 function moveCursor(view: EditorView, { target, takesFocus }: CursorRequest): void {

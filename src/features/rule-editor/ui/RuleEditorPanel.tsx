@@ -70,7 +70,12 @@ function useCheckShortcut(): void {
 /** Marks the lines of the current step and of the check's errors, each only while the draft equals the code that they refer to. */
 function useLineMarks(source: string): readonly LineMark[] {
   const check = useEditor((s) => (s.check?.source === source ? s.check : null));
-  const calls = useRunState(({ frame }) => (frame?.config.rules?.source === source ? frame.board?.recentStep?.calls : undefined));
+  // The step before the start of a check's run would draw attention to an unrelated function.
+  const startEvent = useEditor((s) => s.positions?.start.event);
+  const isChecking = useEditor((s) => s.isChecking);
+  const calls = useRunState(({ frame }) =>
+    frame?.config.rules?.source === source && frame.event !== startEvent && !isChecking ? frame.board?.recentStep?.calls : undefined,
+  );
   return useMemo(() => {
     const marks = new Map<number, LineMark>();
     const wrongCalls = calls?.filter(({ isWrong }) => isWrong) ?? [];

@@ -45,15 +45,21 @@ function FocusedHeading({ text }: { readonly text: string }) {
   );
 }
 
-function LevelTask({ level: { title, hardship, task, hints }, isFirst }: { readonly level: Level; readonly isFirst: boolean }) {
+function LevelTask({
+  level: { title, hardship, task, hints, functionName },
+  isFirst,
+}: {
+  readonly level: Level;
+  readonly isFirst: boolean;
+}) {
   const [hint, setHint] = useState<number | null>(null);
   const isIntroducing = useEditor((s) => s.isIntroducing);
   const isPassed = useEditor((s) => s.check?.problems.length === 0);
   const endEvent = useEditor((s) => s.positions?.end.event);
   const isAtEnd = useRunState(({ frame }) => frame !== null && endEvent !== undefined && frame.event >= endEvent);
   useEffect(() => {
-    if (isAtEnd) useEditor.setState({ isIntroducing: false });
-  }, [isAtEnd]);
+    if (isAtEnd && isIntroducing) useEditor.setState({ isIntroducing: false, cursorRequest: { target: functionName, takesFocus: false } });
+  }, [isAtEnd, isIntroducing, functionName]);
   const nextHint = hint === null ? 0 : hint + 1 < hints.length ? hint + 1 : null;
   return (
     <div className="rule-editor-task">
