@@ -60,9 +60,10 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
     ensure(violatedBy(claim.call, scene).includes(claim.property), 'the call does not violate that property');
   },
   'rule-broken-again'(claim, scene) {
-    const { event, past } = scene.eventOf(claim);
+    const then = scene.eventOf(claim);
+    ensureCall(claim, then);
     const violates = ({ call }: NodeCall): boolean => violatedBy(call, scene).includes(claim.property);
-    ensure(callsIn(event).some(violates) && past.flatMap(callsIn).filter(violates).length > 1, 'the violation is not repeated');
+    ensure(violates(claim) && then.past.flatMap(callsIn).filter(violates).length > 1, 'the violation is not repeated');
   },
   'code-failed'({ failure }, { run, count }) {
     ensure(count === run.events.length, 'the code does not fail in the next event');
@@ -205,5 +206,10 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
     const { violation } = scene.run;
     ensureNoLaterInput(scene);
     ensureEqual(claim.violation, violation !== null && violation.event < scene.count ? violation : null, 'violation');
+    if (claim.repeated === undefined) return;
+    ensure(violation?.invariant === 'I8', 'no command is executed twice');
+    const { session, sequence } = scene.command(claim.repeated);
+    const executions = scene.run.executions.onNode(scene.run.events[violation.event]!.actor, violation.event + 1);
+    ensure(executions.filter((x) => x.session === session && x.sequence === sequence).length > 1, 'that command is not repeated');
   },
 };

@@ -46,7 +46,7 @@ it.each(Object.entries(RULE_CASES))('the claims about the demonstrations of %s a
 it.each(LEVELS)('the claims about the level $id are true before and after its repair', { tags: ['slow'] }, (level) => {
   const remaining = LEVELS.slice(LEVELS.indexOf(level)).map(({ id }) => id);
   const [before, after] = [remaining, remaining.slice(1)].map((ids) =>
-    checkRun(scenarioToRun(runLevel(startingSource(ids), level).scenario)),
+    checkRun(scenarioToRun(runLevel(ids.length === 0 ? REFERENCE_SOURCE : startingSource(ids), level).scenario)),
   );
   expect([before!, after!].flatMap(faultsOf)).toEqual([]);
   expect(kindsOf(before!)).toContain('rule-broken');

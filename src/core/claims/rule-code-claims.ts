@@ -46,8 +46,8 @@ export interface RuleCodeClaims {
   'rule-call': StepCall;
   /** The event makes this call, which violates the property. */
   'rule-broken': NodeCall & { property: RulePropertyId };
-  /** A call in the event violates the property, and so did an earlier call. */
-  'rule-broken-again': { property: RulePropertyId };
+  /** As `rule-broken`, and an earlier call has violated the property too. */
+  'rule-broken-again': NodeCall & { property: RulePropertyId };
   /** The next event cannot be executed, because the code fails in this way. */
   'code-failed': { failure: RuleFailure };
   /** The node starts Phase 1 with this ballot. It has a `wanted` value only in Paxos for one value. */
@@ -80,6 +80,6 @@ export interface RuleCodeClaims {
   stalled: object;
   /** The claim `missed-write` was true when the command got its reply. */
   'write-was-missed': MissedWrite;
-  /** The run has no later input, and this is its first violation so far. */
-  'run-ended': { violation: Violation | null };
+  /** The run has no later input, and this is its first violation so far. `repeated` is as in the claim `violation`. */
+  'run-ended': { violation: Violation | null; repeated?: ClientCommand };
 }

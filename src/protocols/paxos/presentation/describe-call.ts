@@ -53,10 +53,11 @@ const decodeVote = ({ ballot, value }: CodeVote, c: CallContext): Vote => ({
 const nameCodeVote = (vote: CodeVote | null, c: CallContext): string =>
   nameVotes(vote === null ? [] : [{ ...decodeVote(vote, c), slot: null }], c);
 
-function describeReply({ result }: RuleCall<'onPrepare' | 'onAccept'>, { property }: CallContext): string {
-  if (result.reply === null) return 'sends no reply';
-  if (result.reply === 'reject') return 'replies Reject';
-  const reply = `replies ${result.reply === 'promise' ? 'Promise' : 'Accepted'}`;
+function describeReply({ name, args, result }: RuleCall<'onPrepare' | 'onAccept'>, { node, property }: CallContext): string {
+  const toOwn = fromCodeBallot(args[1].ballot).node === node ? ` to n${node}’s own ${name === 'onPrepare' ? 'Prepare' : 'Accept'}` : '';
+  if (result.reply === null) return `sends no reply${toOwn}`;
+  if (result.reply === 'reject') return `replies Reject${toOwn}`;
+  const reply = `replies ${result.reply === 'promise' ? 'Promise' : 'Accepted'}${toOwn}`;
   const namesSync = property === undefined || property === 'prepare-waits-for-fsync' || property === 'accept-waits-for-fsync';
   return namesSync ? `${reply} ${result.waitsForSync ? 'after' : 'without waiting for'} fsync` : reply;
 }

@@ -77,7 +77,10 @@ export class CallExplainer {
       judged === quoted && judged.newlyViolated === undefined ? this.claimCall(c, judged) : imply(this.claimCall(c, judged)),
     );
     const [property] = hasOwnStep ? [] : calls[0]!.violated;
-    return { ...draft, claims: [headline, ...claims, ...rest, ...(property ? [claim(c, 'rule-broken-again', { property })] : [])] };
+    return {
+      ...draft,
+      claims: [headline, ...claims, ...rest, ...(property ? [claim(c, 'rule-broken-again', { ...calls[0]!.nodeCall, property })] : [])],
+    };
   }
 
   private claimCall(c: EventContext, { nodeCall, violated }: JudgedCall): Claim {

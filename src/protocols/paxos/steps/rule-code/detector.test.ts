@@ -57,7 +57,7 @@ it('tells how a second value is chosen', () => {
       "All links are healed.",
       "n3 wants v=milk, and starts an attempt with ballot 1.n3. n3 sends Prepare for ballot 1.n3 to n1 and n2.",
       "Your onPrepare goes wrong at n1: it replies Promise and reports no vote. It was given a Prepare for ballot 1.n3, while n1 has a vote for v=tea (ballot 1.n1). A promise must report the acceptor’s vote in every slot, unchanged.",
-      "n2 promises ballot 1.n3, and reports no vote. Your onPrepare repeats its mistake here.",
+      "n2 promises ballot 1.n3, and reports no vote. Your onPrepare goes wrong again at n2: it replies Promise and reports no vote.",
       "n3 moves on to Phase 2 in ballot 1.n3. It uses the promises of n1 and n3.",
       "n3 proposes v=milk, and sends Accept to n1 and n2.",
       "Invariant violated: A higher ballot proposes a value other than the chosen one. At event 13, v=tea was chosen, with votes from n1 and n2 in ballot 1.n1. At event 25, n3 proposes v=milk with the higher ballot 1.n3.",
@@ -92,7 +92,7 @@ it('describes a rejection without the built-in reason or rule', () => {
   const { text, rules } = describeEvent(record!, world);
   expect(rules).toEqual([]);
   expect(notate(text)).toMatchInlineSnapshot(
-    `"At n3, onAccept receives an Accept for x=1 in slot 1 (ballot 1.n1), while n3 has a promise for ballot 1.n1, and replies Reject, and leaves n3 with a promise for ballot 1.n1 and no vote. n3 rejects the Accept for ballot 1.n1."`,
+    `"At n3, onAccept receives an Accept for x=1 in slot 1 (ballot 1.n1), while n3 has a promise for ballot 1.n1. The function replies Reject, and leaves n3 with a promise for ballot 1.n1 and no vote. n3 rejects the Accept for ballot 1.n1."`,
   );
 });
 

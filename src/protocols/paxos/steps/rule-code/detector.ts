@@ -144,7 +144,7 @@ export class RuleCodeDetector implements Detector {
   private settle(c: EventContext): void {
     if (c.world.config.byHand && c.world.agenda.held().length > 0) return;
     this.hasEverSettled = true;
-    this.summary = this.makeStep(claimEnd(c, this.moment.violation, this.missedWrite));
+    this.summary = this.makeStep(claimEnd(c, this.moment.violation, this.missedWrite, this.steps));
   }
 
   private add({ claims, group, topic, repeatsTopic = false }: Draft): void {

@@ -25,12 +25,12 @@ const hasUserCommand = ({ world }: EventContext, entries: readonly SlotEntry[]):
   commandsOf(entries).some(({ session }) => world.session(session)?.client === USER_CLIENT_ID);
 
 export function draftProtocol(c: EventContext): Draft[] {
-  if (c.record.noteActors !== null) return [];
+  const { notes, noteActors } = c.record;
+  if (noteActors !== null) return [];
   const answer = draftAnswer(c);
   const drafts = [
     ...answer,
-    ...draftLearning(c),
-    ...draftStepDown(c, answer[0]?.group),
+    ...[...draftStepDown(c, answer[0]?.group), ...draftLearning(c)].sort((a, b) => notes.indexOf(a.note!) - notes.indexOf(b.note!)),
     ...draftCandidacy(c),
     ...draftPrepares(c),
     ...draftElection(c),
@@ -96,7 +96,7 @@ function draftAnswer(c: EventContext): Draft[] {
     {
       claims: [claim(c, 'request-answered', { ballot, proposal, answers: [answer] })],
       group,
-      ...(!c.isWatched && { topic: `${group} ${to} ${answer.reply}` }),
+      ...(!c.isWatched && { topic: JSON.stringify([group, to, answer.reply, answer.reported]) }),
       functions: [proposal === null ? 'onPrepare' : 'onAccept'],
     },
   ];
@@ -185,8 +185,8 @@ function draftLearning(c: EventContext): Draft[] {
       ...(note.how === 'decided' && doubts.length === 0 && { group: `decided ${roundKey(note.ballot, note.slot)}` }),
       ...(isConflict && { topic: JSON.stringify(entries), repeatsTopic: endsRound || world.config.oneValue }),
       functions: ['isChosen', 'isMyVoteChosen', 'applyThrough', 'isDuplicate'],
-      quotedFunction: note.how === 'quorum' ? 'isChosen' : 'isMyVoteChosen',
-      note: notesOf(c, 'apply').at(-1) ?? note,
+      ...(!isConflict && { quotedFunction: note.how === 'quorum' ? 'isChosen' : 'isMyVoteChosen' }),
+      note,
     },
   ];
 }

@@ -12,6 +12,7 @@ import { claimDecisions, claimFinalOutcome, claimHeldMessages } from '../one-val
 import type { EventContext } from './draft.ts';
 import { isNeutral, keepNeutral } from './neutral-claims.ts';
 import type { MissedWrite } from '../../../../core/claims/rule-code-claims.ts';
+import type { Step } from '../../../../core/view/board/step.ts';
 
 export function claimStart(world: AnyWorld): Claims {
   const { config } = world;
@@ -58,13 +59,14 @@ export function claimUnfinished(c: EventContext): Claims {
   ];
 }
 
-export function claimEnd(c: EventContext, violation: Violation | null, missedWrite: MissedWrite | null): Claims {
+export function claimEnd(c: EventContext, violation: Violation | null, missedWrite: MissedWrite | null, steps: readonly Step[]): Claims {
   const { oneValue } = c.world.config;
   const unfinished = violation === null ? claimUnfinished(c) : [];
   const outcome = oneValue ? [claimFinalOutcome(c), ...claimDecisions(c)] : [];
   if (unfinished.length > 0) return [claim(c, 'stalled', {}), ...unfinished, ...outcome.slice(0, 1), ...claimHeldMessages(c)];
   const summary = claim(c, 'summary', { leader: null });
-  const ended = claim(c, 'run-ended', { violation });
+  const repeated = steps.flatMap(({ claims }) => claims).find((x) => x.kind === 'violation')?.repeated;
+  const ended = claim(c, 'run-ended', { violation, ...(repeated && { repeated }) });
   if (violation === null) return [summary, ended, ...(oneValue ? outcome : summarizeRun(c, null).filter(isNeutral))];
   const conflicts = outcome.filter((x) => x.kind === 'conflicting-choice' || (x.kind === 'decisions-known' && x.decisions.length > 1));
   return [summary, ...(missedWrite === null ? conflicts.slice(-1) : [claim(c, 'write-was-missed', missedWrite)]), ended];

@@ -7,8 +7,8 @@ import { lastCauseIn, recentSteps, type Findings, type Inquiry } from '../../../
 import { isNeutral } from './neutral-claims.ts';
 
 const CAUSE_KINDS: Readonly<Record<WhyQuestion['kind'], readonly ClaimKind[]>> = {
-  node: ['ballot-started', 'phase-1-ended', 'ballot-abandoned', 'request-answered', 'rule-broken'],
-  slot: ['entries-proposed', 'request-answered', 'entry-chosen', 'treated-as-chosen', 'rule-broken'],
+  node: ['ballot-started', 'phase-1-ended', 'ballot-abandoned', 'request-answered', 'rule-broken', 'rule-broken-again'],
+  slot: ['entries-proposed', 'request-answered', 'entry-chosen', 'treated-as-chosen', 'rule-broken', 'rule-broken-again'],
   client: ['entries-proposed', 'request-answered', 'entries-applied'],
 };
 

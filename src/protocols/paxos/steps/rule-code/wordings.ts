@@ -86,7 +86,9 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
       captions: { [node]: 'goes wrong' },
     };
   },
-  'rule-broken-again': ({ property }) => ({ text: `Your ${RULE_PROPERTIES[property].functionName} repeats its mistake here.` }),
+  'rule-broken-again': (claim, { oneValue = false }) => ({
+    text: `Your ${claim.call.name} goes wrong again at n${claim.node}: it ${describeCall({ ...claim, oneValue }).action}.`,
+  }),
   'code-failed': ({ failure: { message, line, input } }) => ({
     label: 'Error',
     text: [`The run stops here, because your ${input?.name ?? 'code'} fails${line === null ? '' : ` in line ${line}`}.`, verbatim(message)],
@@ -148,7 +150,7 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
   'not-first-chosen': ({ slot, entry, first }, t) => ({
     text:
       first === null
-        ? `But ${nameEntry(entry, 'that')} is not chosen: too few nodes have synced it ${phrase('in:ballot')} one ${phrase('ballot')}.`
+        ? `But too few nodes have synced ${nameEntry(entry, 'that')} ${phrase('in:ballot')} one ${phrase('ballot')}.`
         : `But ${nameEntry(first)} was already chosen${inSlot(slot, t)}.`,
   }),
   'entries-applied'({ node, entries, skipped, replies }, t) {
@@ -174,11 +176,11 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
     text: sentenceCase(`${nameCommand(write)} was acknowledged, but ${nameCommand(command)} later missed it.`),
   }),
   stalled: () => ({ label: 'Stalled', text: 'The run has stalled.' }),
-  'run-ended': ({ violation }) => ({
+  'run-ended': ({ violation, repeated }) => ({
     text:
       violation === null
         ? 'The run has settled without violating an invariant.'
-        : `The run violated an invariant at event ${formatEventNumber(violation.event)}: ${violation.says}`,
+        : `The run violated an invariant at event ${formatEventNumber(violation.event)}: ${repeated ? `${nameCommand(repeated)} took effect a second time.` : violation.says}`,
   }),
 };
 
