@@ -5,15 +5,17 @@ import { isUserFacingError, UserFacingError } from '../host/rejected-error.ts';
 let loading: Promise<void> | null = null;
 
 /** Await this before compiling rule code or creating a world that has it. Rejects with a message for the user. */
-export function loadRuleSandbox(): Promise<void> {
-  loading ??= import('./start-sandbox.ts')
-    .then((module) => module.startSandbox())
-    .catch((cause: unknown) => {
-      loading = null;
-      const message = 'The sandbox for rule code could not be loaded. Check the network connection, and that WebAssembly is allowed.';
-      throw isUserFacingError(cause) ? cause : new UserFacingError(message, { cause });
-    });
-  return loading;
+export const loadRuleSandbox = (): Promise<void> => (loading ??= importAndStart());
+
+async function importAndStart(): Promise<void> {
+  try {
+    const { startSandbox } = await import('./start-sandbox.ts');
+    await startSandbox();
+  } catch (cause) {
+    loading = null;
+    const message = 'The sandbox for rule code could not be loaded. Check the network connection, and that WebAssembly is allowed.';
+    throw isUserFacingError(cause) ? cause : new UserFacingError(message, { cause });
+  }
 }
 
 /** Loads the sandbox if `data` has a configuration or a text with rule code, at any depth. */
