@@ -62,6 +62,15 @@ const onAccept = (node, m) => { node.vote = m; accepted(); };`;
     expect(open(expectRun(source, 'skips-last-command').scenario).violation?.invariant).toBe('I8');
   });
 
+  it('shows a proposer of one value that elects itself', () => {
+    const { scenario } = expectRun('const isElected = () => true;', 'elected-by-quorum', true);
+    expect(open(scenario).header.config.oneValue).toBe(true);
+  });
+
+  it('shows a command that is skipped after a gap in the sequence numbers', () => {
+    expect(expectRun('const isDuplicate = (next, last) => next !== last + 1;', 'executes-new-command').showsHarm).toBe(true);
+  });
+
   it('falls back to one value for a mistake that needs a wanted value', () => {
     const { scenario } = expectRun(MORE_MISTAKES['prefers its own value']![0], 'proposes-reported-value');
     expect(open(scenario).header.config.oneValue).toBe(true);

@@ -24,6 +24,7 @@ import {
   choiceWithoutOwnVote,
   minorityChooses,
   minorityElects,
+  nodeElectsItself,
 } from './quorum-templates.ts';
 import { printScript, type Script } from './script-builder.ts';
 import { onlyWithLog, withRivals, type Template } from './template.ts';
@@ -61,7 +62,7 @@ const TEMPLATES: Readonly<Record<RulePropertyId, readonly Template[]>> = {
   'accept-raises-promise': [voteWithoutPrepare(false)],
   'accept-waits-for-fsync': [withRivals(crashBeforeVoteSync(false), crashBeforeVoteSync(true), replacedVote('crash-before-sync'))],
   'accept-is-answered': [withRivals(singleWrite, takeover, writeOverOldVote)],
-  'elected-by-quorum': [minorityElects],
+  'elected-by-quorum': [minorityElects, nodeElectsItself],
   'elected-ignores-duplicates': [minorityElects],
   'elected-ignores-old-ballots': [delayedPromises(false), delayedPromises(true)],
   'elected-when-enough': [bareMajority],

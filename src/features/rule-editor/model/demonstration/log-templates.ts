@@ -75,6 +75,9 @@ export const lateRequestCopy: Template = ({ name, args }) =>
 /** A new leader receives the command before it has applied the previous one, so the command gets a slot. */
 export const commandDuringTakeover: Template = ({ name, args }) => {
   if (name !== 'isDuplicate') return [];
-  const [sequence] = args;
-  return [writeInSequence(sequence - 1).add('timeout n2', `command x=${sequence} to n2`, 6 * DELAY_MILLIS)];
+  const [sequence, lastSequence] = args;
+  const script = writeInSequence(lastSequence);
+  // A read that bypasses the log uses up a sequence number.
+  for (let skipped = lastSequence + 1; skipped < sequence; skipped++) script.add('command x? stale to n1', 3 * DELAY_MILLIS);
+  return [script.add('timeout n2', `command x=${sequence} to n2`, 6 * DELAY_MILLIS)];
 };

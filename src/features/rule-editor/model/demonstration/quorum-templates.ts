@@ -59,6 +59,13 @@ export const minorityElects: Template = withTally((script, { owner, group, repea
     .submit(owner, script.nodes, READ);
 });
 
+/** For code that elects a node by its own promise. A proposer of one value then sends Accept at once, so its links must be up. */
+export const nodeElectsItself: Template = withTally((script, { owner }) => {
+  const others = script.nodesExcept([owner]);
+  if (others[0] === undefined) return null;
+  return script.lead({ round: 1, node: others[0] }, others, WRITE).lead({ round: 2, node: owner }, script.nodes, READ);
+});
+
 /** The group acknowledges a write. The other nodes then elect a leader that knows nothing of it. */
 export const minorityChooses: Template = withTally((script, { owner, group, repeated }) => {
   const others = script.nodesExcept(group);
