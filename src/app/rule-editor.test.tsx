@@ -70,7 +70,7 @@ it('edits a built-in rule, shows the finding on the board, and stores only the l
   expect(resultText()).toMatch(/^Unsafe.*onAccept\(/);
   expect(await engine.request('runs')).toHaveLength(storedRuns + 1);
   await click('Wrong call');
-  await waitFor(() => expect(markedLines('wrong')).toContain('accepted();'));
+  await waitFor(() => expect(markedLines('wrong')).toContain('if (m.ballot < node.promised) return reject();'));
 
   await type(REFERENCE_FUNCTIONS.onAccept);
   expect(markedLines('wrong')).toEqual([]);

@@ -30,17 +30,17 @@ useRunState.subscribe(({ run, frame }, before) => {
 /** Whether the row keeps its height even at steps without a banner. */
 export function useReservesBannerRow(): boolean {
   const hasBrokenLine = useRunState(({ run, original }) => run !== null && original?.of === run.id);
-  return useOpenedRun(({ hadBanner }) => hadBanner) || hasBrokenLine;
+  // The editor opens many runs, and needs the height.
+  const isEditing = useEditorPlace((s) => s.isOpen);
+  return (useOpenedRun(({ hadBanner }) => hadBanner) || hasBrokenLine) && !isEditing;
 }
 
 export function useBannerPlace(): BannerPlace {
   const reservesRow = useReservesBannerRow();
-  // The editor opens many runs, and needs the height.
-  const isEditing = useEditorPlace((s) => s.isOpen);
   return useUiState(({ embed, lesson }) => {
     // An embed has neither a header nor a lesson's panel.
     if (embed) return 'row';
     if (lesson !== '') return 'lesson';
-    return reservesRow && !isEditing ? 'row' : 'header';
+    return reservesRow ? 'row' : 'header';
   });
 }

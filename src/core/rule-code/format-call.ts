@@ -16,17 +16,18 @@ export const formatCall = ({ name, args }: RuleInput): string => `${name}(${args
 
 const formatAcceptor = ({ promised, vote }: CodeAcceptor): string => `node.promised = ${promised} and node.vote = ${formatValue(vote)}`;
 
-function formatReply({ result }: RuleCall<'onPrepare' | 'onAccept'>): string {
+function formatReply({ result }: RuleCall<'onPrepare' | 'onAccept'>, mentionsSync: boolean): string {
   if (result.reply === null) return 'sent no reply';
   if (result.reply === 'reject') return 'called reject()';
   const reply = result.reply === 'promise' ? `promise(${formatValue(result.reported)})` : 'accepted()';
+  if (!mentionsSync) return `called ${reply}`;
   return `called ${reply} ${result.waitsForSync ? 'after fsync()' : 'with no fsync() between the last change and the reply'}`;
 }
 
 /** Completes a sentence whose subject is the call, for example "returned false". */
-export function formatResult(call: RuleCall): string {
-  if (call.name === 'onPrepare') return `${formatReply(call)}, and left node.promised = ${call.result.promised}`;
-  if (call.name === 'onAccept') return `${formatReply(call)}, and left ${formatAcceptor(call.result)}`;
+export function formatResult(call: RuleCall, { mentionsSync = true } = {}): string {
+  if (call.name === 'onPrepare') return `${formatReply(call, mentionsSync)}, and left node.promised = ${call.result.promised}`;
+  if (call.name === 'onAccept') return `${formatReply(call, mentionsSync)}, and left ${formatAcceptor(call.result)}`;
   if (call.name === 'restore') return `left ${formatAcceptor(call.result)}`;
   return `returned ${formatValue(call.result)}`;
 }

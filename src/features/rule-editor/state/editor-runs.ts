@@ -14,8 +14,8 @@ import type { CheckedRun } from '../job/check-draft.ts';
 import { useEditorPlace } from './editor-place.ts';
 import { currentDocument, editorScope, sourceOf, useEditor, type RunPositions } from './editor-store.ts';
 
-const LOG_CLUSTER = 'cluster 3\ntimeout n1\ncommand x=1 to n1';
-const ONE_VALUE_CLUSTER = 'cluster 3 one-value=yes proposers=2\npropose P1 tea';
+const LOG_CLUSTER = 'cluster 3\ntimeout n1';
+const ONE_VALUE_CLUSTER = 'notation names=A1,A2,A3,P1,P2\ncluster 3 exact one-value=yes proposers=2\npropose P1 tea';
 
 /** Calls `open`, and then deletes the run that it replaced, if the editor had opened that run and the user has not changed it. */
 export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }>): Promise<boolean> {

@@ -4,7 +4,7 @@ import { formatInteger, formatWordList, verbatim } from '../../../base/index.ts'
 import type { RuleCall, RuleFailure } from '../../../consensus/rule-code.ts';
 import type { RuleFinding } from '../../../core/rule-code/check-rules.ts';
 import { formatCall, formatResult } from '../../../core/rule-code/format-call.ts';
-import { RULE_PROPERTIES } from '../../../core/rule-code/properties.ts';
+import { RULE_PROPERTIES, type RulePropertyId } from '../../../core/rule-code/properties.ts';
 import { reveal } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import type { DraftCheck } from '../job/check-draft.ts';
@@ -13,6 +13,9 @@ import { findLevel } from '../model/ladder/levels.ts';
 import { useEditor, type EditorDocument } from '../state/editor-store.ts';
 import { signatureOf } from './api-help.ts';
 import { CodeText } from './CodeText.tsx';
+
+/** In any other finding, a missing fsync() would look like the cause. */
+const SYNC_PROPERTIES: readonly RulePropertyId[] = ['prepare-waits-for-fsync', 'accept-waits-for-fsync'];
 
 interface VerdictProps {
   readonly check: DraftCheck;
@@ -122,16 +125,22 @@ function Finding({ title, finding, check }: { readonly title: string; readonly f
   return (
     <>
       <Summary title={title} text={RULE_PROPERTIES[finding.property].description + remainder} />
-      <Call prefix="For example, " call={finding.call} />
+      <Call prefix="For example, " call={finding.call} mentionsSync={SYNC_PROPERTIES.includes(finding.property)} />
       {finding.otherCall !== undefined && <Call prefix="Other nodes also form a quorum: " call={finding.otherCall} />}
       {(check.run === null || check.run.outcome === 'success') && <p>Synod found no run in which this call causes harm.</p>}
     </>
   );
 }
 
-const Call = ({ prefix, call }: { readonly prefix: string; readonly call: RuleCall }) => (
+interface CallProps {
+  readonly prefix: string;
+  readonly call: RuleCall;
+  readonly mentionsSync?: boolean;
+}
+
+const Call = ({ prefix, call, mentionsSync = false }: CallProps) => (
   <p className="check-call">
     {prefix}
-    <code>{verbatim(formatCall(call))}</code> <span translate="no">{verbatim(formatResult(call))}.</span>
+    <code>{verbatim(formatCall(call))}</code> <span translate="no">{verbatim(formatResult(call, { mentionsSync }))}.</span>
   </p>
 );
