@@ -52,9 +52,12 @@ const printEvent = (record: AnyEventRecord): string => {
   return JSON.stringify({ ...record, notes, noteActors: null });
 };
 
+// Code that waits for its own vote is safe, but really stalls if the leader's disk hangs or the proposer is not an acceptor.
+const { 'waits for its own vote': _stalling, ...LIVE_VARIANTS } = MORE_VARIANTS;
+
 const SAFE_VARIANTS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.entries(RULE_CASES).filter(([name]) => name.startsWith('v'))),
-  ...MORE_VARIANTS,
+  ...LIVE_VARIANTS,
 };
 
 /** Each function returns one of its valid results, depending on a hash of its arguments. */
