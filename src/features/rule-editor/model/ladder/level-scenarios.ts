@@ -131,7 +131,7 @@ export const LEVEL_SCENARIOS = {
   // The chosen value is neither the first report, nor the last, nor the most frequent.
   'conflicting-votes': {
     scenario: script(
-      [cluster(5), elect('n1'), 'partition n1 n3 | n2 n4 n5', send('x=1', 'n1'), elect('n5')],
+      [cluster(5), elect('n1'), 'partition n1 n3 | n2 n4 n5', send('y=1', 'n1'), elect('n5')],
       send('x=2', 'n5'),
       'partition n1 n2 n3 | n4 n5',
       elect('n2'),

@@ -139,12 +139,12 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'conflicting-votes',
     title: 'Conflicting votes',
-    hardship: 'n1 got only two votes for `x=1`, and the next leader, n5, gets `x=2` chosen. Then n2 takes over, and hears of both values.',
+    hardship: 'n1 got only two votes for `y=1`, and the next leader, n5, gets `x=2` chosen. Then n2 takes over, and hears of both values.',
     task: 'Change `valueToPropose` so that it picks the only reported value that may be chosen.',
     functionName: 'valueToPropose',
     properties: ['proposes-highest-vote'],
     hints: [
-      'If `x=1` had been chosen, could n5 have proposed `x=2`?',
+      'If `y=1` had been chosen, could n5 have proposed `x=2`?',
       'Each leader keeps what may have been chosen before it, so trust the latest leader. The order and the number of the votes prove nothing.',
       'Loop over `votes`, keep the vote with the greatest `ballot`, and return its `value`.',
     ],
