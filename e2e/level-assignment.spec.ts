@@ -1,7 +1,10 @@
 // A teacher assigns two levels of Build Paxos, a student repairs one, and the teacher grades the submitted code.
 import { REFERENCE_FUNCTIONS } from '../src/core/rule-code/reference.ts';
+import { startingSource } from '../src/features/rule-editor/model/ladder/levels.ts';
 import { dropFiles } from './drop-files.ts';
 import { expect, test } from './new-user.ts';
+
+const REPAIR = `\n${REFERENCE_FUNCTIONS.isDuplicate} // Repaired by Ada`;
 
 test('levels go from the assignment link to the grades', async ({ lab, page, openInNewProfile }) => {
   await lab.open('#world=failover');
@@ -21,15 +24,16 @@ test('levels go from the assignment link to the grades', async ({ lab, page, ope
   await expect(panel.getByText('0 of 2 levels passed.')).toBeVisible();
   await panel.getByLabel('Your name').fill('Ada Lovelace');
   await panel.getByRole('button', { name: 'Edit your code' }).click();
-  await expect(student.page.getByText('Build Paxos: A gap in the log').first()).toBeVisible();
+  await expect(student.page.getByRole('button', { name: 'Check', exact: true })).toBeEnabled();
   await student.page.locator('.cm-content').click();
   await student.page.keyboard.press('ControlOrMeta+End');
-  await student.page.keyboard.insertText(`\n${REFERENCE_FUNCTIONS.isDuplicate} // Repaired by Ada`);
+  await student.page.keyboard.insertText(REPAIR);
   await student.page.getByRole('button', { name: 'Back to the assignment' }).click();
   await expect(panel.getByText('1 of 2 levels passed.')).toBeVisible();
   await student.page.reload();
   await expect(panel.getByText('1 of 2 levels passed.')).toBeVisible();
   const { name, text } = await student.download(() => panel.getByRole('button', { name: 'Save submission' }).click());
+  expect(text).toContain(JSON.stringify(startingSource(['gap', 'retry']) + REPAIR));
 
   const endless = text.replace('Ada Lovelace', 'Ben Okri').replace('// Repaired by Ada', 'for (;;);');
   await dropFiles(page, [

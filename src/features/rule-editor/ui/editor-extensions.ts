@@ -16,6 +16,7 @@ import {
 } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { completeApi } from './complete-api.ts';
+import { multilineInput } from './multiline-input.ts';
 
 export interface LineMark {
   /** Counted from 1. */
@@ -46,6 +47,7 @@ const lineMarks = StateField.define<DecorationSet>({
 });
 
 export const EDITOR_EXTENSIONS: Extension = [
+  multilineInput,
   javascriptLanguage,
   syntaxHighlighting(classHighlighter),
   lineNumbers(),
