@@ -46,6 +46,7 @@ export default defineConfig({
           groups: [
             { name: 'engine', test: /[\\/]src[\\/](protocols|runtime)[\\/]/, tags: ['$initial'] },
             { name: 'deferred', test: /[\\/]host[\\/]deferred-code\.ts$/ },
+            { name: 'opening', test: /[\\/]host[\\/]opening-code\.ts$/ },
             { name: 'video-encoder', test: /[\\/]node_modules[\\/]mediabunny[\\/]/ },
             // Other exports also use fflate, and must not load the PDF library with it.
             { name: 'compression', test: /(?<!fontkit)[\\/]node_modules[\\/]fflate[\\/]/ },

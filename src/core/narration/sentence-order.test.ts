@@ -1,7 +1,7 @@
 // Checks that the sentences of an event follow the order of the node's notes. The test finds each step in the text by its wording.
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
-import { executeScenario } from '../scenario/open-scenario.ts';
+import { executeScenario } from '../scenario/execute-scenario.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../search/run-seed.ts';
 import { makeAnyWorld } from '../sim/world.ts';

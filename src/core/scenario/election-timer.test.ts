@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { executeScenario } from './open-scenario.ts';
+import { executeScenario } from './execute-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { writeScenarioText } from './scenario-json.ts';
 

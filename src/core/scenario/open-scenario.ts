@@ -1,25 +1,9 @@
-// Executes a scenario's directives and returns an ordinary run (header, journal and starting event) that the user can continue. The caller
-// replays the events up to the starting event.
-import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
-import { type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
-import type { Scenario } from './parse-scenario.ts';
+// Opens a scenario in either form. The first load uses `execute-scenario.ts` directly, which needs no JSON reader.
+import type { Result } from '../../base/index.ts';
+import { setUpScenario, type LinePrinter, type LoadedScenario } from './execute-scenario.ts';
 import { readScenario } from './scenario-json.ts';
-import { ScenarioInterpreter, hasShowEventsDirective, runScenarioBlock, scenarioToRunHeader } from './interpreter.ts';
-import { findRunHeaderError } from '../sim/validate-input.ts';
 
-export interface LoadedScenario extends Pick<Scenario, 'title' | 'description' | 'suggestions' | 'notation'> {
-  readonly header: RunHeader;
-  readonly journal: readonly InputJournalEntry[];
-  /** Number of setup events, including inputs, to execute before the run is shown. */
-  readonly startEvent: EventNumber;
-  /** Virtual time at which playback starts: at or after the scenario's last setup event, and never after the next event. */
-  readonly startAt: Micros;
-  /** The violation found while executing the scenario's setup, if any. The run then opens halted at the violation. */
-  readonly violation: Violation | null;
-}
-
-/** Receives each output line produced by the scenario's `show` and `trace` directives. */
-export type LinePrinter = (line: string) => void;
+export type { LinePrinter, LoadedScenario };
 
 /**
  * Runs a text or JSON scenario on the engine that it names, with no fallback. Fails with the line number if the text is invalid, names a
@@ -27,26 +11,5 @@ export type LinePrinter = (line: string) => void;
  */
 export function loadAndSetUpScenario(text: string, seed?: number, print?: LinePrinter): Result<LoadedScenario> {
   const read = readScenario(text);
-  if (!read.ok) return read;
-  const { opened, stuck } = executeScenario(read.value, seed, print);
-  return stuck === null ? ok(opened) : errorResult(stuck);
-}
-
-/** Runs a scenario as far as it goes. `stuck` is the reason why it ended early, or null. `refusals` describes the inputs that nodes refused. */
-export function executeScenario(
-  scenario: Scenario,
-  seed = scenario.config.seed,
-  print?: LinePrinter,
-): { readonly opened: LoadedScenario; readonly stuck: string | null; readonly refusals: readonly string[] } {
-  const header = scenarioToRunHeader({ ...scenario, config: { ...scenario.config, seed } });
-  const script = new ScenarioInterpreter(header, print === undefined ? 'nothing' : 'asked', hasShowEventsDirective(scenario));
-  let stuck = findRunHeaderError({ config: header.config });
-  for (const block of scenario.blocks) {
-    stuck ??= runScenarioBlock(script, block);
-    for (const line of script.take()) print?.(line);
-  }
-  const { journal, events, clock, violation } = script.runner;
-  const { title, description, suggestions, notation } = scenario;
-  const opened = { title, description, suggestions, notation, header, journal, startEvent: events, startAt: clock, violation };
-  return { opened, stuck, refusals: script.warnings };
+  return read.ok ? setUpScenario(read.value, seed, print) : read;
 }

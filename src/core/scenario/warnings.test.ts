@@ -10,7 +10,7 @@ import { findSettingLimitation } from '../sim/setting-limitations.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds } from './condition.ts';
 import { EVENT_CONDITIONS } from './occurrences.ts';
-import { executeScenario } from './open-scenario.ts';
+import { executeScenario } from './execute-scenario.ts';
 import { parseScenario, type Scenario } from './parse-scenario.ts';
 import { printClusterDirective } from './print-directive.ts';
 import { findScenarioWarnings } from './warnings.ts';

@@ -1,6 +1,6 @@
 // Test support for tables of logs.
 import { expect } from 'vitest';
-import { executeScenario } from '../scenario/open-scenario.ts';
+import { executeScenario } from '../scenario/execute-scenario.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import type { LogTable } from './log-table.ts';
 import { gridToTable } from './table-grid.ts';

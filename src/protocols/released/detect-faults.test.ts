@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { insertEngineDirective } from '../../core/scenario/engine-line.ts';
-import { executeScenario } from '../../core/scenario/open-scenario.ts';
+import { executeScenario } from '../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../core/scenario/parse-scenario.ts';
 import { findViolationCause } from '../../core/trace/describe-engine-faults.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';

@@ -2,7 +2,7 @@
 import type { Violation } from '../../core/sim/types.ts';
 import { formatEventNumber, errorMessageOf, errorResult, ok, type Result } from '../../base/index.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
-import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
+import { executeScenario, type LinePrinter } from '../../core/scenario/execute-scenario.ts';
 import { scenarioOnEngine, type Scenario } from '../../core/scenario/parse-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import { describeRetiredSwitch, ENGINE_VERSION, isFrozenEngine, newestEngineWith } from '../../core/sim/index.ts';
@@ -14,12 +14,13 @@ import {
   type CheckedEvent,
 } from '../../core/trace/describe-engine-faults.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';
-import { rewriteForLegacyEngine, findEngine3PatternError } from './legacy-scenario.ts';
+import { rewriteForLegacyEngine } from './legacy-scenario.ts';
 import type { RunCursor } from './engine.ts';
 import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
 import { findScenarioWarnings } from '../../core/scenario/warnings.ts';
 import { loadAlgorithmsOf } from './load-released.ts';
 import { loadSandboxIfNeeded } from '../sandbox/load-sandbox.ts';
+import { findEngine3PatternError } from './engine-3-patterns.ts';
 
 export interface EngineChoice {
   readonly engine: number;

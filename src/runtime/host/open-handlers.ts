@@ -22,8 +22,8 @@ import {
   type TimelineToOpen,
 } from './open-run.ts';
 import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
-import { prepareTraceExport } from './replay-trace.ts';
-import { loadDeferredCode } from './load-deferred-code.ts';
+import { prepareTraceExport } from './export-trace.ts';
+import { loadOpeningCode } from './load-deferred-code.ts';
 import { inheritNotation } from '../../core/scenario/role-notation.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
@@ -46,7 +46,7 @@ export const openHandlers = {
   'open-trace': async (context, { name, text }) => {
     let note: string | null = null;
     await replaceRun(context, async () => {
-      const { isChallengeFileText } = await loadDeferredCode();
+      const { isChallengeFileText } = await loadOpeningCode();
       if (isChallengeFileText(text)) return timelineFromChallenge(context, name, text);
       if (isScenarioFile(text)) return timelineFromScenario(context, '', text);
       const opened = unwrapOrReject(await timelineFromTrace(context, name, text));
@@ -132,7 +132,7 @@ function timelineToTraceFile(timeline: Timeline): { readonly name: string; reado
 
 /** Opens a homework challenge at its start, with its question and goals in a bookmark. Errors name the invalid line. */
 async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<TimelineToOpen> {
-  const { loadChallengeStart, parseChallenge } = await loadDeferredCode();
+  const { loadChallengeStart, parseChallenge } = await loadOpeningCode();
   const { title, from, notation, ...assignment } = unwrapOrReject(parseChallenge(text, name));
   if (from.kind === 'file')
     throw new UserFacingError(

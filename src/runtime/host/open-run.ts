@@ -6,8 +6,9 @@ import { restoreTimeline } from '../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { Run } from '../../core/history/run.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
-import { readScenario } from '../../core/scenario/scenario-json.ts';
+import { looksLikeJsonObject } from '../../core/scenario/engine-line.ts';
+import { setUpScenario } from '../../core/scenario/execute-scenario.ts';
+import { parseScenario } from '../../core/scenario/parse-scenario.ts';
 import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 import { isIntroTitle } from '../../core/steps/story/chapters.ts';
 import { loadCodeForRun, loadProtocols } from '../engines/load-protocols.ts';
@@ -19,10 +20,10 @@ import type { HandlerContext, RequestHandler } from './handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import type { FallbackRun, LastViewedPosition } from './protocol.ts';
 import { unwrapOrReject } from './rejected-error.ts';
-import { replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
+import type { ReplayedTrace } from './replay-trace.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
 import { setUpStory } from '../../core/scripts/plan-script.ts';
-import { loadDeferredCode } from './load-deferred-code.ts';
+import { loadOpeningCode } from './load-deferred-code.ts';
 import { findOneValueChapter } from '../../core/steps/story/one-value-chapters.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
@@ -33,8 +34,10 @@ export interface TimelineToOpen extends TimelineWithObserver {
 
 /** Executes a scenario, and shows its end, or its start if it is an opening story. Throws an error naming the invalid line. */
 export async function timelineFromScenario(context: HandlerContext, title: string, text: string): Promise<TimelineToOpen> {
-  await loadCodeForRun({ config: unwrapOrReject(readScenario(text)).config });
-  const s = unwrapOrReject(loadAndSetUpScenario(text));
+  const parse = looksLikeJsonObject(text) ? (await loadOpeningCode()).readScenarioJson : parseScenario;
+  const scenario = unwrapOrReject(parse(text));
+  await loadCodeForRun({ config: scenario.config });
+  const s = unwrapOrReject(setUpScenario(scenario));
   const runTitle = title || s.title || 'A scenario';
   const about = makeRunAnnotations(runTitle, printNotation(s.notation));
   const story = s.startEvent === 0 ? setUpStory(runTitle, s.header) : null;
@@ -52,7 +55,7 @@ export async function timelineFromTrace(
   name: string,
   text: string,
 ): Promise<Result<TimelineToOpen & ReplayedTrace>> {
-  const [{ readTrace }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
+  const [{ readTrace, replayTraceFile }] = await Promise.all([loadOpeningCode(), loadProtocols()]);
   const file = readTrace(text);
   if (!file.ok) return file;
   await loadCodeForRun(file.value.run.header);

@@ -18,7 +18,7 @@ import { describeClusterDiagram } from '../../core/view/describe-cluster.ts';
 import { deriveWhatIfScript } from '../../features/what-if/model/derive-script.ts';
 import { runWhatIf } from '../../features/what-if/model/what-if.ts';
 import { durableDiskRows } from './disk-mirror.ts';
-import { prepareTraceExport } from './replay-trace.ts';
+import { prepareTraceExport } from './export-trace.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { buildDisplayedFrame } from './update-sender.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';

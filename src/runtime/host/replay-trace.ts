@@ -1,7 +1,7 @@
 // Opens a trace by replaying it and verifying its digests. On a mismatch, the run is truncated at the last matching digest. The user is
 // notified of truncation and of long ranges without digests. Also collects a timeline's digests for writing a trace.
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import { toReplayableBranch, type Branch, type TraceDigest } from '../../core/history/branch.ts';
+import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { restoreTimeline } from '../../core/history/restore.ts';
 import type { Run, RunBranch } from '../../core/history/run.ts';
@@ -10,6 +10,7 @@ import { describeEngineMismatch, MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } fr
 import { makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import type { HandlerContext } from './handler-context.ts';
 import { verbatim } from '../../base/index.ts';
+import { withBranches } from './export-trace.ts';
 
 export interface ReplayedTrace extends TimelineWithObserver {
   /** Explains which part of the run could not be replayed or verified, or null. */
@@ -113,29 +114,4 @@ function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
   const branch = t.branches.get(short.id);
   if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // Ending early is expected if the trace records a violation or an engine halt.
   return `“${verbatim(short.name)}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.${describeEngineMismatch(file)}`;
-}
-
-/**
- * Returns the run and state digests for a trace file: periodic digests, thinned toward `maxDigests` per branch, and one per tip. A branch
- * halted by an engine bug gets one extra event, so replay halts too.
- */
-export function prepareTraceExport(t: Timeline, maxDigests = Infinity): TraceFile {
-  const branches = [...t.branches.all()];
-  const digests = new Map(branches.map((b) => [b.id, digestsOf(b, t.endOf(b), maxDigests)]));
-  return { run: withBranches(t.run(), branches.map(toReplayableBranch)), digests };
-}
-
-/** Replaces the run's branches, and truncates each branch's input journal at that branch's tip. */
-function withBranches(run: Run, branches: readonly RunBranch[]): Run {
-  const journal = new Map(branches.map((b) => [b.id, (run.journal.get(b.id) ?? []).filter((e) => e.event < b.tip)]));
-  return { ...run, branches, journal };
-}
-
-function digestsOf(branch: Branch, tip: Moment, maxDigests: number): readonly TraceDigest[] {
-  const before = branch.digests.filter((d) => d.event < tip.event);
-  // Stay within `MAX_EVENTS_BETWEEN_DIGESTS`, allowing for the tip being up to one more interval after the last digest.
-  const distance = before.length < 2 ? MAX_EVENTS_BETWEEN_DIGESTS : before[1]!.event - before[0]!.event;
-  const every = Math.max(1, Math.min(Math.ceil(before.length / maxDigests), Math.floor(MAX_EVENTS_BETWEEN_DIGESTS / distance) - 1));
-  const retained = before.filter((_, i) => (i + 1) % every === 0);
-  return tip.event === 0 || tip.event === branch.forkEvent ? retained : [...retained, { event: tip.event, digest: tip.world.digest() }];
 }

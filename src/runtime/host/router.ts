@@ -2,7 +2,7 @@
 // open a run of another engine, a second host starts alongside the first and takes over once the run has opened.
 import { errorMessageOf } from '../../base/index.ts';
 import type { SimulatorEngine, EngineHost, ChunkedTask, EngineDeps } from '../engines/engine.ts';
-import { rewriteConditionForEngine3 } from '../engines/legacy-scenario.ts';
+import { rewriteConditionForEngine3 } from '../engines/engine-3-patterns.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
@@ -18,7 +18,7 @@ import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
 import { SerialQueue } from './serial-queue.ts';
 import type { OpenRunPlan } from './plan-opening.ts';
-import { loadDeferredCode } from './load-deferred-code.ts';
+import { loadOpeningCode } from './load-deferred-code.ts';
 
 /** Delays each reply until the latest UI update has been sent. Engine 3 replies first, but the page needs the update first. */
 function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, deps: EngineDeps): EngineHost {
@@ -159,14 +159,14 @@ class EngineRouter {
 
   private async choose(message: Extract<Message, { type: 'choose-engine' }>): Promise<void> {
     unwrapOrReject(validateEngineRequest(message));
-    const [{ chooseEngineForPage }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
+    const [{ chooseEngineForPage }] = await Promise.all([loadOpeningCode(), loadProtocols()]);
     this.deps.post({ type: 'reply', id: message.id, ok: true, value: await chooseEngineForPage(message.scenarios) });
   }
 
   private async plan(request: Message): Promise<OpenRunPlan> {
     if (request.type === 'open-trace' || request.type === 'open-scenario') {
       unwrapOrReject(validateEngineRequest(request));
-      const [{ chooseEngineForOpenRequest }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
+      const [{ chooseEngineForOpenRequest }] = await Promise.all([loadOpeningCode(), loadProtocols()]);
       return chooseEngineForOpenRequest(request);
     }
     const runEngine = 'run' in request ? await this.storedRunEngine(request.run) : null;

@@ -5,7 +5,8 @@ import type { OpenedStore, OpenStoreOptions } from './open-store.ts';
 import type { StoredRunSummary } from '../host/protocol.ts';
 import { sameJson } from '../../base/index.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
+import { setUpScenario } from '../../core/scenario/execute-scenario.ts';
+import { parseScenario } from '../../core/scenario/parse-scenario.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { tryOrWarn } from './failure.ts';
@@ -214,7 +215,8 @@ const scenarioSetups = new Map<string, unknown>();
 
 function setupOfScenario(text: string): unknown {
   if (!scenarioSetups.has(text)) {
-    const opened = loadAndSetUpScenario(text);
+    const parsed = parseScenario(text);
+    const opened = parsed.ok ? setUpScenario(parsed.value) : parsed;
     scenarioSetups.set(text, opened.ok ? setupOf(startRun(opened.value)) : null);
   }
   return scenarioSetups.get(text);

@@ -1,7 +1,7 @@
 // Adapts the grader of legacy engine 3, whose code cannot be changed and has two bugs: it compares the start of a run as JSON text, so key
 // order matters, and it cannot start from a trace.
 import { sortKeys } from '../../base/index.ts';
-import { rewriteConditionForEngine3, rewriteForLegacyEngine } from '../engines/legacy-scenario.ts';
+import { rewriteForLegacyEngine } from '../engines/legacy-scenario.ts';
 import { detectTraceEngine, isTraceText } from '../engines/trace-engine.ts';
 import type { GradingChallenge, TraceGrade, TraceOperations, ChunkedTask } from '../engines/engine.ts';
 import { parseCondition, printCondition } from '../../core/scenario/condition.ts';
@@ -15,6 +15,7 @@ import {
   type TraceGrader,
 } from './grade.ts';
 import { openTraceOrScenario } from './open-source.ts';
+import { rewriteConditionForEngine3 } from '../engines/engine-3-patterns.ts';
 
 /** The largest count that engine version 3 accepts in a scenario's `step` command. */
 const MAX_STEP = 100_000;

@@ -17,7 +17,7 @@ import {
 } from '../model/what-if-script.ts';
 import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/derive-script.ts';
 import { runWhatIf, type WhatIfResult, type WhatIfProgress } from '../model/what-if.ts';
-import { prepareTraceExport } from '../../../runtime/host/replay-trace.ts';
+import { prepareTraceExport } from '../../../runtime/host/export-trace.ts';
 import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import { TimelineMarkerCollector } from '../../../runtime/host/time-track.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { executeScenario } from '../../../core/scenario/open-scenario.ts';
+import { executeScenario } from '../../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed.ts';

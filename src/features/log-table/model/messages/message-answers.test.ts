@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { propertySeeds } from '../../../../base/seed-testing.ts';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../../base/index.ts';
-import { executeScenario } from '../../../../core/scenario/open-scenario.ts';
+import { executeScenario } from '../../../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../../../core/scenario/parse-scenario.ts';
 import { ScenarioRunner } from '../../../../core/scenario/runner.ts';
 import { messageBallotOf, logEntryInMessage } from '../../../../core/sim/messages/table.ts';

@@ -1,0 +1,46 @@
+// Executes a scenario's directives and returns an ordinary run (header, journal and starting event) that the user can continue. The caller
+// replays the events up to the starting event.
+import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
+import { type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
+import type { Scenario } from './parse-scenario.ts';
+import { ScenarioInterpreter, hasShowEventsDirective, runScenarioBlock, scenarioToRunHeader } from './interpreter.ts';
+import { findRunHeaderError } from '../sim/validate-input.ts';
+
+export interface LoadedScenario extends Pick<Scenario, 'title' | 'description' | 'suggestions' | 'notation'> {
+  readonly header: RunHeader;
+  readonly journal: readonly InputJournalEntry[];
+  /** Number of setup events, including inputs, to execute before the run is shown. */
+  readonly startEvent: EventNumber;
+  /** Virtual time at which playback starts: at or after the scenario's last setup event, and never after the next event. */
+  readonly startAt: Micros;
+  /** The violation found while executing the scenario's setup, if any. The run then opens halted at the violation. */
+  readonly violation: Violation | null;
+}
+
+/** Receives each output line produced by the scenario's `show` and `trace` directives. */
+export type LinePrinter = (line: string) => void;
+
+/** Like `executeScenario`, but fails if the scenario ends early. */
+export function setUpScenario(scenario: Scenario, seed?: number, print?: LinePrinter): Result<LoadedScenario> {
+  const { opened, stuck } = executeScenario(scenario, seed, print);
+  return stuck === null ? ok(opened) : errorResult(stuck);
+}
+
+/** Runs a scenario as far as it goes. `stuck` is the reason why it ended early, or null. `refusals` describes the inputs that nodes refused. */
+export function executeScenario(
+  scenario: Scenario,
+  seed = scenario.config.seed,
+  print?: LinePrinter,
+): { readonly opened: LoadedScenario; readonly stuck: string | null; readonly refusals: readonly string[] } {
+  const header = scenarioToRunHeader({ ...scenario, config: { ...scenario.config, seed } });
+  const script = new ScenarioInterpreter(header, print === undefined ? 'nothing' : 'asked', hasShowEventsDirective(scenario));
+  let stuck = findRunHeaderError({ config: header.config });
+  for (const block of scenario.blocks) {
+    stuck ??= runScenarioBlock(script, block);
+    for (const line of script.take()) print?.(line);
+  }
+  const { journal, events, clock, violation } = script.runner;
+  const { title, description, suggestions, notation } = scenario;
+  const opened = { title, description, suggestions, notation, header, journal, startEvent: events, startAt: clock, violation };
+  return { opened, stuck, refusals: script.warnings };
+}
