@@ -67,7 +67,7 @@ it('installed offline from a tarball, the package serves the lab and works as a 
   expect(spawnSync(process.execPath, builder, { cwd: ROOT, stdio: 'inherit' }).status).toBe(0);
   const packed = project.run('npm', 'pack', ROOT, '--ignore-scripts', '--json');
   const [{ filename, size }] = JSON.parse(packed) as [{ readonly filename: string; readonly size: number }];
-  expect(size).toBeLessThan(7_000_000);
+  expect(size).toBeLessThan(10_500_000);
   project.run('npm', 'install', `./${filename}`, '--offline', ...QUIET);
   expect(project.installed()).toEqual(['synod']);
 

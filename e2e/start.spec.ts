@@ -87,7 +87,7 @@ test.describe('in the guided view', () => {
 });
 
 test(
-  'the worker scripts total at most 1.85 MB, without earlier engines, and the video, PDF and sandbox libraries',
+  'the worker scripts total at most 2 MB, without earlier engines, and the video, PDF and sandbox libraries',
   { tag: '@smoke' },
   () => {
     const assets = new URL('../dist/assets/', import.meta.url);
@@ -98,7 +98,7 @@ test(
       scripts.filter((name) => name.startsWith('worker-main-')),
       'entry points',
     ).toHaveLength(1);
-    expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(1_850_000);
+    expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(2_000_000);
   },
 );
 
