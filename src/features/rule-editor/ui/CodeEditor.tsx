@@ -91,7 +91,11 @@ function showMarks(view: EditorView, marks: readonly LineMark[]): void {
   view.dispatch({ selection: { anchor: position }, effects: EditorView.scrollIntoView(EditorSelection.range(to, from), { y }) });
 }
 
-function moveCursor(view: EditorView, { target, takesFocus }: CursorRequest): void {
+/** A change of layout creates the editor again, which must not take the focus a second time. */
+const handledRequests = new WeakSet<CursorRequest>();
+
+function moveCursor(view: EditorView, request: CursorRequest): void {
+  const { target, takesFocus } = request;
   const { doc } = view.state;
   const isLine = typeof target === 'number';
   const anchor = isLine ? endOfLine(view, target) : doc.lineAt(findRuleFunction(doc.toString(), target)?.from ?? doc.length).to;
@@ -100,5 +104,6 @@ function moveCursor(view: EditorView, { target, takesFocus }: CursorRequest): vo
   while (top.number > 1 && doc.line(top.number - 1).text.startsWith('//')) top = doc.line(top.number - 1);
   const effects = EditorView.scrollIntoView(top.from, { y: isLine ? 'center' : 'start' });
   view.dispatch({ selection: { anchor }, effects });
-  if (takesFocus) view.focus();
+  if (takesFocus && !handledRequests.has(request)) view.focus();
+  handledRequests.add(request);
 }
