@@ -389,4 +389,4 @@ export interface Frame {
 }
 
 /** Null in a run with rule code, which need not decide by a number of replies. */
-export type NeededReplies = number | null;
+type NeededReplies = number | null;

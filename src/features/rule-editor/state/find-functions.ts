@@ -10,7 +10,7 @@ export interface FunctionRange {
   readonly parameters: readonly string[];
 }
 
-export function findRuleFunctions(source: string): readonly FunctionRange[] {
+function findRuleFunctions(source: string): readonly FunctionRange[] {
   const textOf = (node: { readonly from: number; readonly to: number } | null): string => (node ? source.slice(node.from, node.to) : '');
   return javascriptLanguage.parser
     .parse(source)

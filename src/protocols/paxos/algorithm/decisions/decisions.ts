@@ -25,10 +25,10 @@ export interface AcceptAnswer extends AcceptorAnswer {
 }
 
 /** A `stale` or `repeated` promise is ignored. An `examined` one is of these kinds too, but rule code has received it. */
-export type PromiseStatus = 'counted' | 'stale' | 'repeated' | 'examined';
+type PromiseStatus = 'counted' | 'stale' | 'repeated' | 'examined';
 
 /** The number of different acceptors that have voted in a slot and ballot, and the size of a quorum. */
-export interface VoteCount {
+interface VoteCount {
   readonly slot: Slot;
   readonly ballot: Ballot;
   readonly count: number;
@@ -36,12 +36,12 @@ export interface VoteCount {
 }
 
 /** An entry to propose. Only an entry that a promise has reported has `adopted`. */
-export interface ProposedValue {
+interface ProposedValue {
   readonly entry: Entry;
   readonly adopted?: HighestReportedVote;
 }
 
-export type AcceptorState = Pick<PaxosNode, 'promised' | 'log'>;
+type AcceptorState = Pick<PaxosNode, 'promised' | 'log'>;
 
 type Effects = PaxosNodeEffect[];
 
