@@ -86,21 +86,17 @@ test.describe('in the guided view', () => {
   });
 });
 
-test(
-  'the worker scripts total at most 2 MB, without earlier engines, and the video, PDF and sandbox libraries',
-  { tag: '@smoke' },
-  () => {
-    const assets = new URL('../dist/assets/', import.meta.url);
-    const scripts = readdirSync(assets).filter(
-      (name) => /^worker-.*\.js$/.test(name) && !/\.frozen-|^worker-released-|video-encoder|pdf-library|sandbox-library/.test(name),
-    );
-    expect(
-      scripts.filter((name) => name.startsWith('worker-main-')),
-      'entry points',
-    ).toHaveLength(1);
-    expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(2_000_000);
-  },
-);
+test('the worker scripts total at most 2 MB, without earlier engines, and the video, PDF and sandbox libraries', { tag: '@smoke' }, () => {
+  const assets = new URL('../dist/assets/', import.meta.url);
+  const scripts = readdirSync(assets).filter(
+    (name) => /^worker-.*\.js$/.test(name) && !/\.frozen-|^worker-released-|video-encoder|pdf-library|sandbox-library/.test(name),
+  );
+  expect(
+    scripts.filter((name) => name.startsWith('worker-main-')),
+    'entry points',
+  ).toHaveLength(1);
+  expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(2_000_000);
+});
 
 test('QuickJS, acorn and CodeMirror total at most 430 kB gzipped', { tag: '@smoke' }, () => {
   const assets = new URL('../dist/assets/', import.meta.url);

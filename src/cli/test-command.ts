@@ -59,11 +59,10 @@ function formatReport({ functions, failures, findings, calls }: RuleReport, sour
   );
 }
 
-/** Writes the trace of the first finding that has a demonstration. Some mistakes do harm only in Paxos for one value. */
+/** Writes the trace of the first finding that has a demonstration. */
 async function writeDemonstration(source: string, findings: readonly RuleFinding[], file: string): Promise<void> {
   for (const finding of findings) {
-    const demonstration =
-      demonstrateFinding(source, finding, { oneValue: false }) ?? demonstrateFinding(source, finding, { oneValue: true });
+    const demonstration = demonstrateFinding(source, finding, { oneValue: false });
     if (demonstration === null) continue;
     const choice = await engineForScenario({ name: file, text: demonstration.scenario });
     await withProgress('test', false, async (reporter) => {
