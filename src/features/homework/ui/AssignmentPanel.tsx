@@ -154,7 +154,8 @@ function OpenAssignment(props: OpenAssignmentProps) {
   );
 }
 
-function AssignmentForm({ run, bookmark, assignment, progress, code }: OpenAssignmentProps) {
+function AssignmentForm(props: OpenAssignmentProps) {
+  const { run, bookmark, assignment, progress, code } = props;
   const { values, change, commit } = useRunMetadataForm(run);
   const [nameError, setNameError] = useState('');
   const isReviewing = useIsReviewing(run);
@@ -194,25 +195,11 @@ function AssignmentForm({ run, bookmark, assignment, progress, code }: OpenAssig
             {wordAssignmentText(assignment.question)}
           </p>
         )}
-        {isOffBranch && (
-          <Status className="assignment-warning">
-            This branch forks before the start of the assignment, so it cannot be submitted.{' '}
-            <Button size="sm" icon={RotateCcw} onClick={() => void goToBookmark(bookmark)}>
-              Back to the assignment
-            </Button>
-          </Status>
-        )}
+        {isOffBranch && <OffBranchWarning bookmark={bookmark} />}
         {code === undefined ? (
           <GoalChecklist assignment={assignment} progress={progress} />
         ) : (
-          <LevelChecklist
-            run={run}
-            title={bookmark.title}
-            assignment={assignment}
-            progress={progress}
-            code={code}
-            isReviewing={isReviewing}
-          />
+          <LevelChecklist {...props} title={bookmark.title} code={code} isReviewing={isReviewing} />
         )}
         {!isReviewing && !isOffBranch && countReachedGoals(progress) === assignment.goals.length && (
           <FeatureSlot slot="PathItemEnd" kind="Assignment" name={bookmark.title} />
@@ -260,6 +247,17 @@ function AssignmentForm({ run, bookmark, assignment, progress, code }: OpenAssig
         </footer>
       )}
     </form>
+  );
+}
+
+function OffBranchWarning({ bookmark }: Pick<AssignmentProps, 'bookmark'>) {
+  return (
+    <Status className="assignment-warning">
+      This branch forks before the start of the assignment, so it cannot be submitted.{' '}
+      <Button size="sm" icon={RotateCcw} onClick={() => void goToBookmark(bookmark)}>
+        Back to the assignment
+      </Button>
+    </Status>
   );
 }
 
