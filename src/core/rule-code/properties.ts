@@ -29,7 +29,7 @@ export const RULE_PROPERTIES = {
   'elected-ignores-old-ballots': safety('isElected', 'A promise for an earlier ballot must not count.'),
   'elected-when-enough': progress(
     'isElected',
-    'A majority that overlaps every choosing quorum must elect a leader, because the other nodes may be down.',
+    'An election must not wait for more nodes than safety needs, because the others may be down.',
   ),
   'proposes-reported-value': safety(
     'valueToPropose',
@@ -41,7 +41,7 @@ export const RULE_PROPERTIES = {
   'chosen-ignores-old-ballots': safety('isChosen', 'An Accepted message for an earlier ballot must not count.'),
   'chosen-when-enough': progress(
     'isChosen',
-    'A majority that overlaps every electing quorum must choose a value, because the other nodes may be down.',
+    'Choosing a value must not wait for more nodes than safety needs, because the others may be down.',
   ),
   'distrusts-old-vote': safety(
     'isMyVoteChosen',

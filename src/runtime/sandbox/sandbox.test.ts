@@ -230,7 +230,7 @@ describe('a result', () => {
     ['onAccept', 'reject(); accepted()', 'replied twice'],
     ['onAccept', 'a.vote = b.value', 'A vote is an object'],
     ['onAccept', 'a.vote = a', 'ballot of node.vote is undefined'],
-    ['restore', 'a.vote = { ballot: b.ballot }', 'value of node.vote is undefined'],
+    ['restore', 'a.vote = { ballot: b.ballot }', '“value” of node.vote is undefined'],
   ])('of %s is invalid after “%s”', (name, body, text) => {
     expect(failureOf(() => run(body, name))).toEqual({ ...failure('invalid-result', 2, text), input: { name, args: ARGUMENTS[name] } });
   });

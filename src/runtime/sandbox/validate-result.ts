@@ -122,7 +122,10 @@ class ResultValidator {
     }
     const ballot = this.readBallot(vote.ballot, `The ballot of ${subject}`, line);
     if (!this.isKnownValue(vote.value)) {
-      this.fail(`The value of ${subject} is ${describeValue(vote.value)}. It must be a value that ${this.input.name} received.`, line);
+      this.fail(
+        `The field “value” of ${subject} is ${describeValue(vote.value)}. It must be a value that ${this.input.name} received.`,
+        line,
+      );
     }
     return { ballot, value: vote.value };
   }

@@ -8,6 +8,8 @@ import { isTermLabel } from '../labels.ts';
 import { isNodeIsolated, nodeRoleLabel } from '../node-card.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hasTimedOut } from './draw-node.ts';
+import { compareBallots } from '../../../consensus/ballot.ts';
+import { diskContentsOf, boardLogOf } from './log-content.ts';
 
 export interface NodeNote {
   /** From the most complete to the shortest. The first that fits is drawn. */
@@ -25,7 +27,7 @@ export const NOTE_KINDS = ['role', 'promise', 'waiting', 'property', 'activity',
 export function listNodeNotes(scene: BoardScene, node: NodeViewModel, isAlone: boolean): NodeNote[] {
   return [
     ...describeRole(scene, node),
-    ...(isAlone ? describeRow(scene, node) : []),
+    ...(isAlone ? describeRow(scene, node) : describeForgottenPromise(scene, node)),
     ...describeActivity(scene, node),
     ...describeProperties(scene, node),
   ];
@@ -67,6 +69,17 @@ function describeRow({ frame, colors: c, hidesBallots, traffic }: BoardScene, no
     notes.push({ kind: 'state', color: c.ink, wordings: values.first.map((_, i) => list(values.first.length - i)) });
   }
   return notes;
+}
+
+/** Rule code can leave a node with a lower promise than the highest ballot on its disk, which its row shows. */
+export function describeForgottenPromise(scene: BoardScene, node: NodeViewModel): NodeNote[] {
+  if (scene.frame.config.rules === undefined || isNodeDown(node) || scene.hidesBallots === true) return [];
+  const { syncedPromise, unsyncedPromise } = diskContentsOf(boardLogOf(scene), node);
+  const stored = (unsyncedPromise ?? syncedPromise)?.ballot;
+  const { promised } = node;
+  if (stored === undefined || (promised !== null && compareBallots(promised, stored) >= 0)) return [];
+  const text = promised === null ? 'no promise' : `promised ${promised.text}`;
+  return noteIf('promise', scene.colors.bad, `in memory: ${text}`, text);
 }
 
 function describeActivity(scene: BoardScene, node: NodeViewModel): NodeNote[] {

@@ -9,7 +9,7 @@ import { drawMessages } from '../board/draw-messages.ts';
 import { drawHalos, drawNode } from '../board/draw-node.ts';
 import { drawNote, measureNote, placeNotes, uncoverNotes, type PlacedNote } from '../board/draw-notes.ts';
 import { placeTokens, placeTooltip, type MessageToken } from '../board/message-tokens.ts';
-import type { NodeNote } from '../board/node-notes.ts';
+import { type NodeNote, describeForgottenPromise } from '../board/node-notes.ts';
 import { nodeColor } from '../drawing/colors.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, truncateToWidth } from '../drawing/text-width.ts';
@@ -45,7 +45,7 @@ function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   if (isNodeDown(node)) return [{ kind: 'role', color: c.bad, wordings: [nodeRoleLabel(node), 'down'] }];
   const { role, wanted, proposed, decision } = node.oneValue!;
   const color = nodeColor(c, node.id);
-  const notes = describeAttempt(scene, node);
+  const notes = [...describeAttempt(scene, node), ...describeForgottenPromise(scene, node)];
   if (wanted !== null) notes.unshift({ kind: 'role', color, wordings: [`wants ${wanted}`] });
   if (role !== 'acceptor' && decision !== null) notes.push({ kind: 'role', color: c.ok, wordings: [`learned ${decision}`] });
   else if (role !== 'acceptor' && node.disk.heldCount > 0)

@@ -40,7 +40,7 @@ export function openCheckedRun(title: string, { scenario, startEvent, endEvent }
   const open = async (): Promise<RunPositions | null> => {
     if (!(await openOwnRun(title, scenario))) return null;
     const steps = await engine.request('steps-between', { from: 0, to: endEvent });
-    const start = { event: startEvent, index: LAST_STEP_INDEX };
+    const start = { event: steps.findLast(({ event }) => event <= startEvent)?.event ?? startEvent, index: LAST_STEP_INDEX };
     await engine.request('show-step', { to: start });
     const branch = useRunState.getState().run!.branches.find(({ current }) => current)!.id;
     const wrongCalls = steps.filter(({ kind }) => kind === 'rule-broken');

@@ -2,11 +2,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { Lightbulb } from 'lucide-react';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { Level } from '../model/ladder/level.ts';
-import { findLevel, LADDER_ID } from '../model/ladder/levels.ts';
+import { findLevel } from '../model/ladder/levels.ts';
 import { useEditor, type EditorDocument } from '../state/editor-store.ts';
 import { CodeText } from './CodeText.tsx';
 
@@ -23,7 +22,6 @@ export function TaskDescription({ document: { kind, levelId, levelIds } }: { rea
             ? 'Check now tests all functions, and has found a problem.'
             : 'Now run your code in a cluster, and try to break it with crashes and partitions.'}
         </p>
-        <FeatureSlot slot="PathItemEnd" kind="Ladder" name={LADDER_ID} />
       </div>
     );
   return (
@@ -46,7 +44,7 @@ function FocusedHeading({ text }: { readonly text: string }) {
 }
 
 function LevelTask({
-  level: { title, hardship, task, hints, functionName },
+  level: { title, hardship, task, explanation, hints, functionName },
   isFirst,
 }: {
   readonly level: Level;
@@ -73,7 +71,7 @@ function LevelTask({
       </div>
       {isIntroducing && isFirst && <p>Every node runs the code below. It works until something goes wrong.</p>}
       <Status as="div" skipInitial>
-        <CodeText text={isIntroducing || isPassed ? hardship : task} />
+        <CodeText text={isIntroducing ? hardship : isPassed ? explanation : task} />
       </Status>
       {hint !== null && !isPassed && (
         <Status className="rule-editor-hint">

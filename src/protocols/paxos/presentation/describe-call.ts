@@ -76,7 +76,8 @@ function describePrepare(call: RuleCall<'onPrepare'>, c: CallContext): CallDescr
   const isAboutVotes = property === 'prepare-reports-votes';
   const actions = [describeReply(call, c)];
   if (result.reply === 'promise' && (isAboutVotes || property === undefined)) actions.push(`reports ${nameAll(result.reported)}`);
-  if (!isAboutVotes && property !== 'prepare-waits-for-fsync') actions.push(`leaves n${c.node} with ${nameCodePromise(result.promised)}`);
+  if (!isAboutVotes && property !== 'prepare-waits-for-fsync')
+    actions.push(`leaves n${c.node}’s memory with ${nameCodePromise(result.promised)}`);
   return {
     input: `a Prepare for ${nameCodeBallot(m.ballot)}, while n${c.node} has ${isAboutVotes ? nameAll(node.votes) : nameCodePromise(node.promised)}`,
     action: formatWordList(actions),
@@ -103,7 +104,7 @@ function describeAccept(call: RuleCall<'onAccept'>, c: CallContext): CallDescrip
   ];
   return {
     input: `an Accept for ${nameProposal({ ...decodeVote(m, c), slot: c.slot }, c)}, while n${c.node} has ${formatWordList(before)}`,
-    action: describeReply(call, c) + (after.length === 0 ? '' : `, and leaves n${c.node} with ${formatWordList(after)}`),
+    action: describeReply(call, c) + (after.length === 0 ? '' : `, and leaves n${c.node}’s memory with ${formatWordList(after)}`),
   };
 }
 
@@ -148,7 +149,7 @@ function describeRestore({ args: [node, record], result }: RuleCall<'restore'>, 
     c.property === 'restores-vote' ? nameCodeVote(vote, c) + inSlot(c.slot, c) : nameCodePromise(promised);
   return {
     input: `${record.type === 'checkpoint' ? 'a checkpoint with' : 'the record of'} ${content}, while n${c.node} has ${nameState(node)}`,
-    action: `leaves n${c.node} with ${nameState(result)}`,
+    action: `leaves n${c.node}’s memory with ${nameState(result)}`,
   };
 }
 

@@ -59,7 +59,8 @@ function findLeaderWait(world: World<MultiPaxos>, n: Node, l: LeaderState): Wait
 export function findChangeWait(world: World<MultiPaxos>, { node, clock }: Node): Wait | null {
   const algorithm = paxosAlgorithmOf(node.settings);
   const l = node.leadership;
-  if (l === null) return null;
+  // Rule code has fixed members, but can elect a leader without a quorum.
+  if (l === null || node.settings.rules !== undefined) return null;
   if (l.change !== null) {
     const nodes = l.change.members;
     if (algorithm.holdsBackCommands(l)) return { reason: 'change-drain', nodes };

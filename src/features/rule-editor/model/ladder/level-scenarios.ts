@@ -18,7 +18,9 @@ const SEPARATE_RIVALS = 'cut n1 -> n3\ncut n3 -> n1';
 
 const readGoal = (description: string): Level['goal'] => ({ condition: 'acknowledged x?', description });
 const WRITE_SURVIVES = readGoal('The acknowledged write survives: your read of x returns 1.');
-const NO_FALSE_ACKNOWLEDGMENT = readGoal('Your read gets an answer. It may find x absent, because `x=1` is never acknowledged.');
+const NO_FALSE_ACKNOWLEDGMENT = readGoal(
+  'No acknowledged write is lost. Your read may find x absent, because `x=1` is still pending then.',
+);
 
 export const LEVEL_SCENARIOS = {
   'node-down': {

@@ -13,6 +13,8 @@ export interface Level {
   /** What happens in the scenario, whatever the code does. */
   readonly hardship: string;
   readonly task: string;
+  /** Why the repair works. It appears once the level is passed. */
+  readonly explanation: string;
   readonly functionName: RuleFunctionName;
   /** The properties that the code lacks until this level is repaired. */
   readonly properties: readonly RulePropertyId[];

@@ -15,6 +15,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A node is down',
     hardship: 'n3 crashes, and then you send `x=1`. Only n1 and n2 can vote.',
     task: 'Change `isChosen` so that the cluster keeps working while a minority of its nodes is down.',
+    explanation: 'Any two majorities share a node, so the next leader hears of every chosen value.',
     functionName: 'isChosen',
     properties: ['chosen-when-enough'],
     hints: [
@@ -29,6 +30,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A second proposer',
     hardship: 'After `x=1` is acknowledged, n1 is cut off and n2 takes over. n2 does not know that slot 1 is chosen.',
     task: 'Change `valueToPropose` so that a new leader keeps a value that may be chosen.',
+    explanation: 'A new leader cannot tell whether a reported value is chosen, so it must assume that it is.',
     functionName: 'valueToPropose',
     properties: ['proposes-reported-value'],
     hints: [
@@ -43,6 +45,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A late Accept',
     hardship: 'n1 and n3 cannot reach each other. n1 proposes `x=1`, but its Accept reaches n2 only after n2 has helped to elect n3.',
     task: 'Change `onAccept` so that an old leader cannot collect votes that the new leader never hears of.',
+    explanation: 'A promise now stops older leaders, so the new leader has heard of all that they can still choose.',
     functionName: 'onAccept',
     properties: ['accept-respects-promise', 'accept-keeps-promise'],
     hints: [
@@ -57,6 +60,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A late Prepare',
     hardship: 'n1 and n3 cannot reach each other, and both start an election. The Prepare with n1’s lower ballot reaches n2 last.',
     task: 'Change `onPrepare` so that a late message cannot undo a promise.',
+    explanation: 'A promise that never decreases keeps older leaders stopped, in any order of messages.',
     functionName: 'onPrepare',
     properties: ['prepare-keeps-promise'],
     hints: [
@@ -71,6 +75,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A duplicated reply',
     hardship: 'n1 can reach only n2, and the network delivers n2’s Accepted twice. Then the other three nodes elect a leader.',
     task: 'Change `isChosen` so that a duplicated message cannot complete a majority.',
+    explanation: 'Majorities overlap only if they consist of different nodes.',
     functionName: 'isChosen',
     properties: ['chosen-ignores-duplicates'],
     hints: [
@@ -85,6 +90,7 @@ export const LEVELS: readonly Level[] = [
     title: 'An old promise',
     hardship: 'n2’s promise to n1 is delayed while n3 gets `x=1` chosen. It arrives when n1 tries again with a new ballot.',
     task: 'Change `isElected` so that neither an old promise nor a duplicated one can complete a majority.',
+    explanation: 'An old promise omits the votes that came after it. A promise for this ballot is up to date.',
     functionName: 'isElected',
     properties: ['elected-ignores-old-ballots', 'elected-ignores-duplicates'],
     hints: [
@@ -99,6 +105,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A restart',
     hardship: 'n1 and n2 choose `x=1`. Then both crash, and only n2 restarts. n3 takes over.',
     task: 'Change `restore` so that a restarted acceptor remembers everything that it has told other nodes.',
+    explanation: 'Other nodes rely on a vote for good, so an acceptor must still report it after a restart.',
     functionName: 'restore',
     properties: ['restores-vote'],
     hints: [
@@ -113,6 +120,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A power failure',
     hardship: 'The disks are slow. Just after the nodes vote for `x=1`, the power fails on all of them.',
     task: 'Change `onAccept` so that a write is acknowledged only if it can survive a power failure.',
+    explanation: 'A write is now acknowledged only when a quorum has it on disk.',
     functionName: 'onAccept',
     properties: ['accept-waits-for-fsync'],
     hints: [
@@ -127,6 +135,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A crash after a promise',
     hardship: 'n2 crashes before its promise to n3 is on disk. After the restart, n1 asks it to promise a lower ballot.',
     task: 'Change `onPrepare` so that no leader relies on a promise that a crash can erase.',
+    explanation: 'A promise that is lost before it is sent misleads nobody.',
     functionName: 'onPrepare',
     properties: ['prepare-waits-for-fsync'],
     hints: [
@@ -141,6 +150,7 @@ export const LEVELS: readonly Level[] = [
     title: 'Conflicting votes',
     hardship: 'n1 got only two votes for `y=1`, and the next leader, n5, gets `x=2` chosen. Then n2 takes over, and hears of both values.',
     task: 'Change `valueToPropose` so that it picks the only reported value that may be chosen.',
+    explanation: 'Once a value is chosen, every higher ballot proposes it too. The highest vote therefore has that value.',
     functionName: 'valueToPropose',
     properties: ['proposes-highest-vote'],
     hints: [
@@ -154,7 +164,8 @@ export const LEVELS: readonly Level[] = [
     id: 'gap',
     title: 'A gap in the log',
     hardship: 'The Accepts for `x=1` in slot 1 are delayed, so `y=2` is chosen first, in slot 2.',
-    task: 'Change `applyThrough` so that a node executes every command, in the order of the log.',
+    task: 'Change `applyThrough` so that a node executes every command, in the order of the log. Your read in slot 3 must see `x=1` from slot 1.',
+    explanation: 'Nodes reach the same state only if they execute the same commands in the same order.',
     functionName: 'applyThrough',
     properties: ['apply-stops-at-gap'],
     hints: [
@@ -169,6 +180,8 @@ export const LEVELS: readonly Level[] = [
     title: 'An outdated vote',
     hardship: 'n1 is cut off and votes for `x=1` in slot 1, where the others choose `x=2`. Later, n1 hears only that slot 1 is chosen.',
     task: 'Change `isMyVoteChosen` so that a follower never applies a value that was not chosen.',
+    explanation:
+      'A ballot proposes one value in each slot. Distrusting even the leader’s ballot is safe too, but the follower must then fetch every entry.',
     functionName: 'isMyVoteChosen',
     properties: ['distrusts-old-vote'],
     hints: [
@@ -182,7 +195,8 @@ export const LEVELS: readonly Level[] = [
     id: 'retry',
     title: 'A retry',
     hardship: 'The reply to `x=1` is lost. A second session writes `x=2`, and then the first one sends its request again.',
-    task: 'Change `isDuplicate` so that each command takes effect once, however late a copy of it arrives.',
+    task: 'Change `isDuplicate` so that each command takes effect once, however late a copy of it arrives. The retry of `x=1` must not overwrite `x=2`.',
+    explanation: 'A client cannot tell a lost request from a lost reply, so the cluster must recognize its retries.',
     functionName: 'isDuplicate',
     properties: ['skips-last-command', 'skips-earlier-command'],
     hints: [

@@ -7,6 +7,7 @@ import { judgeCall } from '../../../../core/rule-code/judge-call.ts';
 import type { RulePropertyId } from '../../../../core/rule-code/properties.ts';
 import { claim, deliveredMessages } from '../../../../core/steps/step-context.ts';
 import type { Draft, EventContext } from './draft.ts';
+import { fromCodeBallot } from '../../algorithm/decisions/code-call.ts';
 
 /** A restart makes one call for each record, of which a step keeps only a few. */
 const MAX_CALLS_PER_DRAFT = 4;
@@ -17,6 +18,8 @@ interface JudgedCall {
   readonly position: number;
   /** The violated properties that are in the run's focus. */
   readonly violated: readonly RulePropertyId[];
+  /** Those that a step may mention. */
+  readonly explained: readonly RulePropertyId[];
   /** The first of them that no earlier call has violated. */
   readonly newlyViolated: RulePropertyId | undefined;
 }
@@ -46,17 +49,22 @@ export class CallExplainer {
     return result;
   }
 
-  private judgeCalls({ record }: EventContext): JudgedCall[] {
+  private judgeCalls({ record, world }: EventContext): JudgedCall[] {
     return record.notes.flatMap((note, position) => {
       if (note.kind !== 'rule-call') return [];
       const { call, entries, slot = null } = note;
+      const node = record.noteActors?.[position] ?? record.actor;
+      // A candidate syncs its ballot before it asks other nodes, so their promises show a missing fsync better than its own.
+      const isOwnPromise = call.name === 'onPrepare' && fromCodeBallot(call.args[1].ballot).node === node && world.config.nodes > 2;
       const violated = judgeCall(call, this.program).filter((id) => this.focus?.includes(id) ?? true);
-      const newlyViolated = violated.find((id) => !this.violatedSoFar.has(id));
-      for (const id of violated) this.violatedSoFar.add(id);
+      const explained = violated.filter((id) => !isOwnPromise || id !== 'prepare-waits-for-fsync');
+      const newlyViolated = explained.find((id) => !this.violatedSoFar.has(id));
+      for (const id of explained) this.violatedSoFar.add(id);
       return {
-        nodeCall: { node: record.noteActors?.[position] ?? record.actor, slot, call, entriesByValue: entries },
+        nodeCall: { node, slot, call, entriesByValue: entries },
         position,
         violated,
+        explained,
         newlyViolated,
       };
     });
@@ -76,7 +84,7 @@ export class CallExplainer {
     const claims = calls.map((judged) =>
       judged === quoted && judged.newlyViolated === undefined ? this.claimCall(c, judged) : imply(this.claimCall(c, judged)),
     );
-    const [property] = hasOwnStep ? [] : calls[0]!.violated;
+    const [property] = hasOwnStep ? [] : calls[0]!.explained;
     return {
       ...draft,
       claims: [headline, ...claims, ...rest, ...(property ? [claim(c, 'rule-broken-again', { ...calls[0]!.nodeCall, property })] : [])],

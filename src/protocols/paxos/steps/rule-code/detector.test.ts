@@ -11,6 +11,8 @@ import { loadRuleSandbox } from '../../../../runtime/sandbox/load-sandbox.ts';
 import { describePaxosRecovery } from '../../presentation/describe-recovery.ts';
 import { diskRowsAtRecovery } from '../../../../core/narration/recovery.ts';
 import { asPaxosWorld } from '../../simulation/paxos-world.ts';
+import { listNodeNotes } from '../../../../core/view/board/node-notes.ts';
+import { sceneAtEnd } from '../../../../core/view/board/cluster-testing.ts';
 
 beforeAll(loadRuleSandbox);
 
@@ -92,7 +94,7 @@ it('describes a rejection without the built-in reason or rule', () => {
   const { text, rules } = describeEvent(record!, world);
   expect(rules).toEqual([]);
   expect(notate(text)).toMatchInlineSnapshot(
-    `"At n3, onAccept receives an Accept for x=1 in slot 1 (ballot 1.n1), while n3 has a promise for ballot 1.n1. The function replies Reject, and leaves n3 with a promise for ballot 1.n1 and no vote. n3 rejects the Accept for ballot 1.n1."`,
+    `"At n3, onAccept receives an Accept for x=1 in slot 1 (ballot 1.n1), while n3 has a promise for ballot 1.n1. The function replies Reject, and leaves n3’s memory with a promise for ballot 1.n1 and no vote. n3 rejects the Accept for ballot 1.n1."`,
   );
 });
 
@@ -105,7 +107,7 @@ it('explains a vote that is on disk but was not restored', () => {
       "n1 proposes x=1 in slot 1, and sends Accept to n2 and n3.",
       "n2 and n3 vote for x=1 in slot 1 (ballot 1.n1).",
       "x=1 is now chosen in slot 1: n1 and n2 have synced it to disk.",
-      "Your restore goes wrong at n2: it leaves n2 with no vote in slot 1. It was given the record of a vote for x=1 in slot 1 (ballot 1.n1), while n2 has no vote in slot 1. A restart must restore the last vote of each slot, with its ballot and value.",
+      "Your restore goes wrong at n2: it leaves n2’s memory with no vote in slot 1. It was given the record of a vote for x=1 in slot 1 (ballot 1.n1), while n2 has no vote in slot 1. A restart must restore the last vote of each slot, with its ballot and value.",
     ]
   `);
 
@@ -121,4 +123,23 @@ it('explains a vote that is on disk but was not restored', () => {
       "n2 has recovered. It has restored no promise. Its commit index is 0 and its applied index is 0. It does not know the leader.",
     ]
   `);
+});
+
+it('shows a missing fsync on a promise to another node', () => {
+  const wrong = stepsOf(open(ELECTION, WITHOUT_FSYNC)).find(({ kind }) => kind === 'rule-broken')!;
+  expect(textOf(wrong)).toMatch(/^Your onPrepare goes wrong at n2/);
+});
+
+it.each([
+  [REFERENCE_SOURCE, []],
+  ['function restore() {}', ['in memory: no promise']],
+])('notes on the board when a promise is only on disk (%#)', (source, restarted) => {
+  const scene = sceneAtEnd(withRuleCode(`${WRITE}\nrun 100ms\ncrash n2\nrestart n2`, source));
+  const notes = scene.frame.nodes.map((node) => listNodeNotes(scene, node, false).map(({ wordings }) => wordings[0]));
+  expect(notes).toEqual([['leader, ballot 1.n1'], restarted, []]);
+});
+
+it('does not call a leader without a quorum reconfiguring', () => {
+  const { frame } = sceneAtEnd(withRuleCode(`${ELECTION}\nrun until leader n1`, 'const isElected = () => true;'));
+  expect(frame.nodes[0]).toMatchObject({ role: 'leader', change: '' });
 });
