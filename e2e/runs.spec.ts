@@ -61,6 +61,7 @@ test('returning to a lesson reopens its run', { tag: '@soak' }, async ({ lab, pa
   await lab.openWorld(HEALTHY_SCENARIO);
   const card = page.getByRole('button', { name: new RegExp(`^(Start|Continue) ${stability.title}$`) });
   await page.keyboard.press('l');
+  await page.locator('.path-more > summary').click();
   await card.click();
   await expect.poll(async () => (await lab.run()).title).toBe(stability.title);
   await expect(page.getByRole('heading', { name: stability.stops[0]!.title })).toBeVisible();
