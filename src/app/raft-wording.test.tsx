@@ -69,6 +69,8 @@ const ALLOWED_TEXTS: readonly RegExp[] = [
   // Links to the comparison of Multi-Paxos and Raft.
   /Paxos (or|and) Raft/,
   /in the way chosen below/,
+  // An assignment of levels does not use the open run.
+  /^Write code for levels of Build Paxos$/,
   // The notation is one setting for the runs of both protocols.
   /^(Ballots|Words for Paxos|Ballot, vote|Proposal number, accepted value|n2 votes for v=add in ballot 2\.n5\.)$/,
 ];

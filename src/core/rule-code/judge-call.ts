@@ -3,6 +3,7 @@ import type { RuleCall, RuleProgram } from '../../consensus/rule-code.ts';
 import { judgeAccept, judgePrepare, judgeRestore } from './judge-acceptor.ts';
 import { judgeQuorum } from './judge-quorum.ts';
 import { listViolated, type RulePropertyId } from './properties.ts';
+import type { NodeId } from '../../base/index.ts';
 
 /** The call may come from Check or from a run. Judging it can take further calls of the program. */
 export function judgeCall(call: RuleCall, program: RuleProgram): readonly RulePropertyId[] {
@@ -52,4 +53,10 @@ function judgeDuplicate({ args: [sequence, lastSequence], result }: RuleCall<'is
     'skips-earlier-command': !result && sequence < lastSequence,
     'executes-new-command': result && sequence > lastSequence,
   });
+}
+
+/** A candidate syncs its ballot before it asks other nodes, so a run shows a missing fsync on their promises, not on its own. */
+export function isWorthShowing(property: RulePropertyId, call: RuleCall, node: NodeId, clusterSize: number): boolean {
+  const isOwnPromise = call.name === 'onPrepare' && call.args[1].ballot % 100 === node;
+  return !(property === 'prepare-waits-for-fsync' && isOwnPromise && clusterSize > 2);
 }

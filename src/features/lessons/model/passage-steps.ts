@@ -40,7 +40,7 @@ const MAX_STEPS = 4;
 
 /** A fault or a repair is the cause of the steps after it, so it is never left out and does not count toward the limit. */
 const isFaultStep = ({ kind, label }: StepMarker): boolean =>
-  kind === 'crash' || kind === 'restart' || (kind === 'input' && label !== SETTING_LABEL);
+  kind === 'crash' || kind === 'restart' || kind === 'dropped' || (kind === 'input' && label !== SETTING_LABEL);
 
 /** Returns the first step of each kind of fault and of each of the most telling other kinds, in the order of the run. */
 export function choosePassageSteps(steps: readonly StepMarker[], isForBeginners: boolean): StepMarker[] {

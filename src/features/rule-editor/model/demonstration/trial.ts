@@ -3,7 +3,7 @@ import type { EventNumber } from '../../../../base/index.ts';
 import { sameEntry } from '../../../../consensus/index.ts';
 import { RuleCodeError, type RuleProgram } from '../../../../consensus/rule-code.ts';
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
-import { judgeCall } from '../../../../core/rule-code/judge-call.ts';
+import { judgeCall, isWorthShowing } from '../../../../core/rule-code/judge-call.ts';
 import type { RulePropertyId } from '../../../../core/rule-code/properties.ts';
 import { runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from '../../../../core/scenario/interpreter.ts';
 import { parseScenario, type Scenario } from '../../../../core/scenario/parse-scenario.ts';
@@ -98,7 +98,8 @@ export class Trial {
       if (note.kind === 'chosen' && world.config.oneValue) this.progress++;
       if (note.kind !== 'rule-call') continue;
       for (const property of judgeCall(note.call, this.program))
-        if (!this.wrongCalls.has(property)) this.wrongCalls.set(property, record.number);
+        if (!this.wrongCalls.has(property) && isWorthShowing(property, note.call, record.actor, world.config.nodes))
+          this.wrongCalls.set(property, record.number);
     }
   }
 }

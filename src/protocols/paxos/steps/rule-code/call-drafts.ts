@@ -3,11 +3,10 @@ import type { RuleCode, RuleProgram } from '../../../../consensus/rule-code.ts';
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
 import type { Claim } from '../../../../core/claims/claim.ts';
 import type { NodeCall } from '../../../../core/claims/rule-code-claims.ts';
-import { judgeCall } from '../../../../core/rule-code/judge-call.ts';
+import { judgeCall, isWorthShowing } from '../../../../core/rule-code/judge-call.ts';
 import type { RulePropertyId } from '../../../../core/rule-code/properties.ts';
 import { claim, deliveredMessages } from '../../../../core/steps/step-context.ts';
 import type { Draft, EventContext } from './draft.ts';
-import { fromCodeBallot } from '../../algorithm/decisions/code-call.ts';
 
 /** A restart makes one call for each record, of which a step keeps only a few. */
 const MAX_CALLS_PER_DRAFT = 4;
@@ -54,10 +53,8 @@ export class CallExplainer {
       if (note.kind !== 'rule-call') return [];
       const { call, entries, slot = null } = note;
       const node = record.noteActors?.[position] ?? record.actor;
-      // A candidate syncs its ballot before it asks other nodes, so their promises show a missing fsync better than its own.
-      const isOwnPromise = call.name === 'onPrepare' && fromCodeBallot(call.args[1].ballot).node === node && world.config.nodes > 2;
       const violated = judgeCall(call, this.program).filter((id) => this.focus?.includes(id) ?? true);
-      const explained = violated.filter((id) => !isOwnPromise || id !== 'prepare-waits-for-fsync');
+      const explained = violated.filter((id) => isWorthShowing(id, call, node, world.config.nodes));
       const newlyViolated = explained.find((id) => !this.violatedSoFar.has(id));
       for (const id of explained) this.violatedSoFar.add(id);
       return {
