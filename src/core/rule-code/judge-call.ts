@@ -4,6 +4,7 @@ import { judgeAccept, judgePrepare, judgeRestore } from './judge-acceptor.ts';
 import { judgeQuorum } from './judge-quorum.ts';
 import { listViolated, type RulePropertyId } from './properties.ts';
 import type { NodeId } from '../../base/index.ts';
+import { ownerOf } from './probe.ts';
 
 /** The call may come from Check or from a run. Judging it can take further calls of the program. */
 export function judgeCall(call: RuleCall, program: RuleProgram): readonly RulePropertyId[] {
@@ -57,6 +58,6 @@ function judgeDuplicate({ args: [sequence, lastSequence], result }: RuleCall<'is
 
 /** A candidate syncs its ballot before it asks other nodes, so a run shows a missing fsync on their promises, not on its own. */
 export function isWorthShowing(property: RulePropertyId, call: RuleCall, node: NodeId, clusterSize: number): boolean {
-  const isOwnPromise = call.name === 'onPrepare' && call.args[1].ballot % 100 === node;
+  const isOwnPromise = call.name === 'onPrepare' && ownerOf(call.args[1].ballot) === node;
   return !(property === 'prepare-waits-for-fsync' && isOwnPromise && clusterSize > 2);
 }
