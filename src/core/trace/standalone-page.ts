@@ -26,7 +26,7 @@ export interface EmbeddedRun {
   readonly includesCode?: boolean | undefined;
 }
 
-/** An assignment of levels has no code yet, but its students write some. */
+/** An assignment of Build Paxos levels contains no code, but needs the sandbox for the code that students write. */
 const LEVEL_GOAL = /goal +level /;
 
 export const standaloneTemplateNameOf = ({ trace, includesCode = false }: EmbeddedRun): string =>

@@ -23,7 +23,7 @@ interface CallContext extends NodeCall, Mode {
 export interface CallDescription {
   /** Completes "The function receives …". */
   readonly input: string;
-  /** A predicate, such as "returns true". */
+  /** What the function did, as a verb phrase such as "returns true". */
   readonly action: string;
 }
 

@@ -36,7 +36,7 @@ export const crashBeforeVoteSync =
       .restart(shared)
       .lead(high, highGroup, READ);
 
-/** An outdated Accept reaches the shared node, whose vote the next leader needs. */
+/** An outdated Accept reaches the node in both leaders’ quorums. The next leader depends on that node’s vote. */
 export const takeoverAfterStaleAccept: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
   script
     .elect(low, lowGroup)
