@@ -44,6 +44,19 @@ test('dragging the bar of episodes pauses the clock and moves through time', asy
   await lab.waitUntilPaused();
 });
 
+test('the bar of episodes follows an action in a busy cluster, and lists its consequences', async ({ lab, page }) => {
+  await lab.open('#world=story&event=0');
+  await page.evaluate(async () => {
+    await window.synod.openScenario('Busy', 'cluster 5 clients=8');
+    await window.synod.runUntil('event 2500');
+  });
+  await lab.button('Crash the leader').click();
+  const bar = page.getByRole('list', { name: 'Steps' });
+  await expect(bar.locator('[data-current]')).toHaveCount(1);
+  await expect.poll(async () => (await lab.frame()).board!.later.map(({ kind }) => kind)).toContain('elected');
+  await expect(bar).toContainText((await lab.frame()).board!.later.find(({ kind }) => kind === 'crash' || kind === 'elected')!.episode);
+});
+
 test('the notice about a new branch ends with the next step', async ({ lab, page }) => {
   await lab.open('#world=failover');
   await expect(page.getByRole('heading', { name: 'The leader n5 crashes.' })).toBeVisible();

@@ -5,7 +5,7 @@ import type { InputJournalEntry } from '../sim/index.ts';
 import type { Step } from '../view/board/step.ts';
 import { insertStep, type Detector } from './detector.ts';
 import { ONE_VALUE_STEPS } from './one-value-steps.ts';
-import { foldRoutineWrites } from './routine-writes.ts';
+import { foldRoutineWrites, withoutUnfinishedWrite } from './routine-writes.ts';
 import { RULE_CODE_STEPS } from './rule-code-steps.ts';
 import { findSkippedRule } from './skipped-rule.ts';
 import { staysIdle } from './stays-idle.ts';
@@ -16,6 +16,11 @@ import { narrateSteps, type Narration } from './story/narrate.ts';
 
 /** Detection starts this many events before a block, to learn which proposals and topics are in progress. */
 export const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
+/** `scanPast` looks at its steps after this many events. */
+const EVENTS_PER_CHECK = 16;
+
+/** Block `n` has the steps after more than `n × BLOCK_EVENTS` events. Block 0 also has the start. */
+export const blockOf = (event: EventNumber): number => Math.max(0, Math.ceil(event / BLOCK_EVENTS) - 1);
 
 export interface StepBlock {
   readonly steps: readonly Step[];
@@ -65,12 +70,28 @@ export class BlockScan {
     return true;
   }
 
+  /**
+   * Scans only until the first main step after `event` is certain, and returns a prefix of the block's unnarrated steps that includes it.
+   * Returns null if that takes the whole block.
+   */
+  scanPast(event: EventNumber): readonly Step[] | null {
+    const { detector, moment, n } = this;
+    // A violation can add an earlier step, for the rule that was skipped.
+    if (detector?.finalSteps === undefined || moment.world.config.switches.length > 0) return null;
+    const end = (n + 1) * BLOCK_EVENTS;
+    while (this.event < end) {
+      const steps = this.toBlockSteps(withoutUnfinishedWrite(detector.finalSteps()), detector);
+      if (steps.some((step) => step.event > event)) return steps;
+      if (!this.advanceTo(Math.min(end, this.event + EVENTS_PER_CHECK))) break;
+    }
+    return null;
+  }
+
   /** Scans the rest of the block. The scan is unusable afterwards. */
   finish(narration: Narration | undefined): StepBlock {
     const { source, n, moment, detector } = this;
     if (detector === null) return { steps: [], isLast: true, isSettled: false, isFinal: false };
-    const [first, last] = [n * BLOCK_EVENTS, (n + 1) * BLOCK_EVENTS];
-    this.advanceTo(last);
+    this.advanceTo((n + 1) * BLOCK_EVENTS);
     const isLast = this.hasRunEnded;
     if (isLast) detector.finish();
     // A summary stands only if no step follows it for a while.
@@ -86,13 +107,12 @@ export class BlockScan {
       narration === undefined || moment.world.config.rules !== undefined
         ? detected
         : narrateSteps(narration, detected, source, moment.world.config);
-    const isInBlock = ({ event }: Step): boolean => (event > first || n === 0) && event <= last;
-    return {
-      steps: foldRoutineWrites(steps, source.journal, detector.vocabulary, isInBlock).filter(isInBlock),
-      isLast,
-      isSettled,
-      isFinal,
-    };
+    return { steps: this.toBlockSteps(steps, detector), isLast, isSettled, isFinal };
+  }
+
+  private toBlockSteps(steps: readonly Step[], { vocabulary }: Detector): Step[] {
+    const isInBlock = ({ event }: Step): boolean => blockOf(event) === this.n;
+    return foldRoutineWrites(steps, this.source.journal, vocabulary, isInBlock).filter(isInBlock);
   }
 
   private advanceWhile(continues: () => boolean): void {

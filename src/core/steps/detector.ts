@@ -18,6 +18,8 @@ export interface Detector {
   observe(record: AnyEventRecord): void;
   /** Call if the run has no further event. */
   finish(): void;
+  /** Returns the leading `steps` that no later event can change. */
+  finalSteps?(): readonly Step[];
   /** Continues with a journal that has the same inputs so far, and a later one. Returns false if the steps so far could differ for it. */
   tryToSwitchJournal?(journal: readonly InputJournalEntry[]): boolean;
   /** Call if the next event has thrown this error. The world is then unusable. */

@@ -44,6 +44,8 @@ export interface BoardRequest {
   readonly columns?: ColumnChoice | undefined;
   /** The exact part of the log, for an export. */
   readonly log?: LogViewport | undefined;
+  /** Whether the board may list fewer later steps, if that saves time. */
+  readonly allowsPartial?: boolean;
 }
 
 /** True for a step in which only time passes. Consecutive idle steps ahead share one marker. */
@@ -54,7 +56,7 @@ export function buildBoardFrame(
   moment: Moment,
   source: StepSource,
   steps: StepIndex | null,
-  { view, stepIndex, slots = [], log, columns: keptColumns }: BoardRequest,
+  { view, stepIndex, slots = [], log, columns: keptColumns, allowsPartial }: BoardRequest,
 ): BoardFrame {
   const { world, checks, event } = moment;
   const position = { event, index: stepIndex };
@@ -63,7 +65,8 @@ export function buildBoardFrame(
   const recentStep = steps?.upTo(position, 1, searchEvents, 'all')[0] ?? null;
   const step = recentStep?.event === event ? recentStep : null;
   if (step !== null && step.foldedInto === undefined) earlier.pop();
-  const later = steps?.after(position, MAX_NEIGHBORS, searchEvents) ?? [];
+  const partial = allowsPartial === true ? steps?.partlyAfter(position)?.slice(0, MAX_NEIGHBORS) : undefined;
+  const later = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents) ?? [];
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
   const columns = keptColumns ?? {
     last,
@@ -80,6 +83,7 @@ export function buildBoardFrame(
     recentStep,
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
+    ...(partial && { isPartial: true }),
     ...(world.config.oneValue && { firstProposals: listFirstProposals(source.journal) }),
     log: shownLog,
     columns,
@@ -153,11 +157,16 @@ export function buildMotion(source: StepSource, from: EventNumber, to: EventNumb
   const affordable = Math.ceil(MAX_FLIGHTS / (1 + moment.world.flights().length));
   const past = destination.history && collectPast(source.momentAt(end), source, view);
   const frames: Frame[] = [];
+  let hasWaitingMessage = false;
   for (; moment.event < end; moment.step(source.journal)) {
     if (end - moment.event > affordable) continue;
     const { world, checks, violation } = moment;
+    const nextAt = moment.nextAt(source.journal);
+    // A state that lasts no time is never on screen, unless it is part of a delivery by hand.
+    hasWaitingMessage ||= world.flights().some(({ waits }) => waits === true);
+    if (nextAt === moment.at && !hasWaitingMessage) continue;
     const board = { ...buildBoardFrame(moment, source, null, { view: 'cluster', stepIndex: 0, columns }), ...past, view };
-    frames.push({ ...buildPictureFrame(world, board.log, checks, { violation }), board, nextAt: moment.nextAt(source.journal) });
+    frames.push({ ...buildPictureFrame(world, board.log, checks, { violation }), board, nextAt });
   }
   return { from, to, frames };
 }

@@ -1,4 +1,8 @@
 import { expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
+import { planScript } from '../scripts/plan-script.ts';
+import { SCRIPT_IDS } from '../sim/script-mark.ts';
+import { BlockScan } from './block-scan.ts';
 import { BLOCK_EVENTS } from './step-detector.ts';
 import { makeSteppedRun, openSteppedScenario } from './testing.ts';
 import { StepIndex } from './step-index.ts';
@@ -54,4 +58,50 @@ it('replays nothing for an input at a prepared event', () => {
   const reusing = new StepIndex({ journal, momentAt: () => expect.unreachable() });
   reusing.reuseBlocks(index, event);
   expect([...reusing.between(event, event + 100)].map(({ kind }) => kind)).toContain('crash');
+});
+
+it.each(['protocol=raft clients=3 loss=1%', 'clients=8 loss=1%'])(
+  'finds the same steps of a script in an unfinished block: %s',
+  (settings) => {
+    let partialResults = 0;
+    for (const [i, seed] of propertySeeds(2 * SCRIPT_IDS.length).entries()) {
+      const { source, index } = openSteppedScenario(`cluster 5 seed=${seed} ${settings}`);
+      const start = { event: i % 2 === 0 ? BLOCK_EVENTS - i : BLOCK_EVENTS / 2, index: 0 };
+      index.upTo(start, 1);
+      Array.from(index.prepare(start.event));
+      const { world, at } = source.momentAt(start.event);
+      const plan = planScript(SCRIPT_IDS[i % SCRIPT_IDS.length]!, { world, journal: [], at }, false);
+      if (!plan.ok) continue;
+      const [fresh, reusing] = [makeSteppedRun(world.header, plan.value).index, makeSteppedRun(world.header, plan.value).index];
+      reusing.reuseBlocks(index, start.event);
+      for (const position of [start, ...fresh.after(start, 8, 0, 'all')]) {
+        for (const detail of ['all', 'main'] as const) {
+          expect(reusing.after(position, 1, 0, detail)).toEqual(fresh.after(position, 1, 0, detail));
+          expect(reusing.upTo(position, 3, 0, detail)).toEqual(fresh.upTo(position, 3, 0, detail));
+        }
+        const partial = reusing.partlyAfter(position);
+        if (partial === null) continue;
+        partialResults++;
+        expect(partial).toEqual(fresh.after(position, partial.length));
+        expect(partial.at(-1)!.event).toBeGreaterThan(position.event);
+      }
+    }
+    expect(partialResults).toBeGreaterThan(SCRIPT_IDS.length);
+  },
+);
+
+it.each([
+  ['routine writes', 'cluster 3 exact\ntimeout n1\nrun 100ms\n' + [1, 2, 3, 4].map((n) => `command x=${n} to n1\nrun 200ms\n`).join('')],
+  ['a failover', 'failover'],
+])('never returns a step that a later event changes: %s', (_, scenario) => {
+  const { source } = openSteppedScenario(scenario);
+  const { steps } = new BlockScan(source, 0).finish(undefined);
+  const scan = new BlockScan(source, 0);
+  scan.advanceTo(steps[1]!.event);
+  while (scan.event < steps.at(-2)!.event) {
+    const prefix = scan.scanPast(0)!;
+    expect(prefix).toEqual(steps.slice(0, prefix.length));
+    scan.advanceTo(scan.event + 1);
+  }
+  expect(scan.scanPast(0)!.length).toBeGreaterThan(steps.length / 2);
 });

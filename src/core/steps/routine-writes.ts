@@ -39,6 +39,13 @@ const hasChangeBetween = (journal: readonly InputJournalEntry[], from: Step, to:
     .slice(countAppliedInputs(journal, from.event), countAppliedInputs(journal, to.event))
     .some(({ input }) => input.kind !== 'command');
 
+/** Ends the list before a write that later steps could complete, because that write may yet be folded. */
+export function withoutUnfinishedWrite(steps: readonly Step[]): readonly Step[] {
+  const latest = steps.filter((step) => !isRoutineStep(step)).slice(1 - STEPS_PER_WRITE);
+  const request = latest.findLast(({ kind }) => kind === 'request');
+  return request === undefined ? steps : steps.slice(0, steps.indexOf(request));
+}
+
 /**
  * A write is routine if an earlier one has been shown, and the user has changed nothing since. `isInBlock` must hold for all its steps,
  * because the neighboring block may not see the whole write.

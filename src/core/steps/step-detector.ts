@@ -59,6 +59,9 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'agreed',
 ]);
 
+/** The kinds of step that the next step can replace, by joining it. */
+const JOINABLE_KINDS = ['request', 'retry', 'dropped', 'chosen-unknown'] as const;
+
 type Position = Pick<Step, 'event' | 'at'>;
 
 /** An entry that was chosen without a step of its own. */
@@ -138,6 +141,10 @@ export class StepDetector implements Detector {
     this.add([this.joinRequests(c, found[0]!), ...found.slice(1)], this.position());
   }
 
+  finalSteps(): readonly Step[] {
+    return JOINABLE_KINDS.some((kind) => kind === this.steps.at(-1)?.kind) ? this.steps.slice(0, -1) : this.steps;
+  }
+
   tryToSwitchJournal(journal: readonly InputJournalEntry[]): boolean {
     // These steps depend on future inputs: the run's first step, its summary, and the end of a chapter.
     if (this.moment.event === 0 || this.hasEverSettled || this.chapterEnds.length > 0 || hasChapters(journal)) return false;
@@ -191,7 +198,7 @@ export class StepDetector implements Detector {
     if ((next?.kind !== 'request' && next?.kind !== 'retry') || first?.kind !== next.kind) return claims;
     const isSameBurst = this.last.event === record.number && this.last.at === record.at;
     if (!isSameBurst || first.commands[0]!.message.to !== next.commands[0]!.message.to) return claims;
-    this.steps.pop();
+    this.removeLastStep(next.kind);
     const joined = { ...next, commands: [...first.commands, ...next.commands], events: [...first.events, ...next.events] };
     return [joined, ...reasons, ...earlier.filter((c) => c.kind === 'idea')];
   }
@@ -205,7 +212,7 @@ export class StepDetector implements Detector {
     return explainUnknownChoices(c, this.unknownChoices);
   }
 
-  private removeLastStep(kind: Claim['kind']): boolean {
+  private removeLastStep(kind: (typeof JOINABLE_KINDS)[number]): boolean {
     return this.steps.at(-1)?.kind === kind && this.steps.pop() !== undefined;
   }
 

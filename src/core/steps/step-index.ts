@@ -8,7 +8,7 @@ import { BLOCK_EVENTS } from './step-detector.ts';
 import type { Narration } from './story/narrate.ts';
 import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
 import { actionStartOf } from '../history/branch.ts';
-import { BlockScan, tryToAdvance, WARM_UP_EVENTS, type StepBlock } from './block-scan.ts';
+import { blockOf, BlockScan, tryToAdvance, WARM_UP_EVENTS, type StepBlock } from './block-scan.ts';
 
 /** `prepare` yields after this many events. */
 const EVENTS_PER_YIELD = 64;
@@ -26,9 +26,6 @@ export type StepDetail = 'main' | 'all';
 /** A list that ends before a routine write does shows the write's parts. */
 const isListed = ({ foldedInto }: Step, detail: StepDetail, end: EventNumber = Infinity): boolean =>
   detail === 'all' || foldedInto === undefined || foldedInto > end;
-
-/** Block `n` has the steps after more than `n × BLOCK_EVENTS` events. Block 0 also has the start. */
-const blockOf = (event: EventNumber): number => Math.max(0, Math.ceil(event / BLOCK_EVENTS) - 1);
 
 /** The steps of one journal, including those of events that the run has not executed yet. Create a new index when the journal changes. */
 export class StepIndex {
@@ -76,6 +73,8 @@ export class StepIndex {
 
   /** Returns the first `count` steps after the position. Once a step is found, the search ends about `maxEvents` events away. */
   after(position: StepPosition, count: number, maxEvents = Infinity, detail: StepDetail = 'main'): Step[] {
+    const known = count === 1 ? this.partlyAfter(position, detail) : null;
+    if (known !== null) return known.slice(0, count);
     const steps: Step[] = [];
     for (let n = blockOf(position.event); steps.length < count; n = this.nextBlock(n)) {
       const block = this.block(n);
@@ -85,11 +84,25 @@ export class StepIndex {
     return steps.slice(0, count);
   }
 
+  /**
+   * Returns the steps after the position, through at least one of a later event, without finishing a paused scan. Returns null if the search
+   * meets no such scan.
+   */
+  partlyAfter(position: StepPosition, detail: StepDetail = 'main'): Step[] | null {
+    const isLater = (step: Step): boolean => compareStepPositions(step, position) > 0 && isListed(step, detail);
+    const n = blockOf(position.event);
+    const prefix = this.scanPast(n, position.event);
+    if (prefix !== null) return prefix.filter(isLater);
+    const { steps, isFinal } = this.block(n);
+    return isFinal && !steps.some(isLater) ? (this.scanPast(n + 1, position.event)?.filter(isLater) ?? null) : null;
+  }
+
   /** Returns the last `count` steps at or before the position, in order. `maxEvents` limits the search as in `after`. */
   upTo(position: StepPosition, count: number, maxEvents = Infinity, detail: StepDetail = 'main'): Step[] {
     const steps: Step[] = [];
     for (let n = blockOf(position.event); n >= 0 && steps.length < count; n = this.previousBlock(n)) {
-      steps.unshift(...this.block(n).steps.filter((step) => compareStepPositions(step, position) <= 0 && isListed(step, detail)));
+      const inBlock = this.scanPast(n, position.event) ?? this.block(n).steps;
+      steps.unshift(...inBlock.filter((step) => compareStepPositions(step, position) <= 0 && isListed(step, detail)));
       if (steps.some(({ event }) => event < position.event) && n <= blockOf(position.event - maxEvents)) break;
     }
     return steps.slice(-count);
@@ -130,6 +143,10 @@ export class StepIndex {
     let settled = blockOf(this.source.journal.at(-1)?.event ?? 0);
     while (settled < n - 1 && !this.block(settled).isSettled) settled++;
     return Math.min(settled, n - 1);
+  }
+
+  private scanPast(n: number, event: EventNumber): readonly Step[] | null {
+    return this.narration === undefined ? (this.scans.get(n)?.scanPast(event) ?? null) : null;
   }
 
   private block(n: number): StepBlock {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SCENARIO, findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
-import { HostTestPage } from './testing.ts';
+import { HostTestPage, PAINT_WAIT_MS } from './testing.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 
 async function openBoard({ title, text } = findBuiltInScenario('failover')!): Promise<HostTestPage> {
@@ -42,6 +42,24 @@ describe('moving by steps', () => {
     await page.request('input', { input: { kind: 'crash', node: 2 } });
     expect(page.frame.frame.board!.step!.claims.map((c) => c.kind)).toContain('no-quorum');
     expect(page.frame.frame.board!.later.map((s) => s.label)).not.toContain('Promise');
+  });
+
+  it('shows the first step of an action under load at once, and lists the later steps after the paint', async () => {
+    const page = await HostTestPage.open(undefined, { fallback: { title: 'Busy', scenario: 'cluster 5 clients=8' } });
+    await page.request('board', { view: 'both' });
+    await page.request('show-step', { to: { event: 2500, index: 0 } });
+    await page.advance(200);
+    await page.request('run-script', { script: 'crash-leader' });
+    const { isPartial, later, ...first } = page.frame.frame.board!;
+    expect(isPartial).toBe(true);
+    await page.advance(PAINT_WAIT_MS);
+    const { later: allLater, ...second } = page.frame.frame.board!;
+    expect(second).toEqual(first);
+    expect(allLater.length).toBeGreaterThan(later.length);
+    expect(allLater.slice(0, later.length)).toEqual(later);
+    const sent = page.messages.length;
+    await page.advance(200);
+    expect(page.messages).toHaveLength(sent);
   });
 
   it('opens the position of an older bookmark at its event, even if that event now has fewer steps or none', async () => {

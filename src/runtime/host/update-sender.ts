@@ -52,6 +52,7 @@ export class PageUpdateSender {
   private notationLine = printNotation(DEFAULT_NOTATION);
   private frameDue = false;
   private unpainted = false;
+  private wasBoardPartial = false;
   /** Set while outgoing messages wait for the state they describe to be stored. */
   private waiting: Promise<void> | null = null;
   /** The `playing` value sent with the latest view data. */
@@ -163,6 +164,8 @@ export class PageUpdateSender {
       ...(violationCause === null ? {} : { violationCause }),
       ...this.boardOf(run),
     };
+    this.wasBoardPartial = frame.board?.isPartial === true;
+    this.frameDue = this.wasBoardPartial;
     const motion = run.steps.takeMotion(frame.board);
     if (notices.length > 0) messages.push(() => ({ type: 'notice', notice: knownFaultNotice(notices) }));
     const live = run.timeline.atTip;
@@ -188,7 +191,9 @@ export class PageUpdateSender {
     const { playing, speed, tempo } = this.playhead;
     const followsSteps = playing ? tempo !== null : steps.isSelected;
     if (board === null || (board.onlyAtSteps && !followsSteps)) return {};
-    return { board: steps.board(board, playing && tempo === null && speed > MAX_SPEED_WITH_STEPS) };
+    return {
+      board: steps.board({ ...board, allowsPartial: !this.wasBoardPartial }, playing && tempo === null && speed > MAX_SPEED_WITH_STEPS),
+    };
   }
 
   /** Describes the faults up to the displayed event. `notices` is empty unless one of the faults is new to the page. */

@@ -32,6 +32,8 @@ export interface BoardFrame {
   /** The steps before and after the displayed position, in order. Neither list includes `step`. */
   readonly earlier: readonly StepMarker[];
   readonly later: readonly StepMarker[];
+  /** Set if `later` has only the first few steps. The next frame has the rest. */
+  readonly isPartial?: true;
   /** Set if the run tells the story. */
   readonly story?: StoryFrame;
   /** In Paxos for one value, the first value that each node is asked to propose in this branch, even later, in that order. */

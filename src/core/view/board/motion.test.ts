@@ -57,6 +57,12 @@ describe('the motion between two steps', () => {
     expect(back.map(textOf).filter((text) => cause.test(text) && !effect.test(text)).length).toBeGreaterThan(FPS / 8);
   });
 
+  it('leaves out the states that last no time, without a jump in time', () => {
+    const { frames } = buildMotion(intro.source, 0, 36, sceneAt(intro, at(36)).frame.board!)!;
+    expect(frames.length).toBeLessThan(36);
+    expect([0, ...frames.map(({ nextAt }) => nextAt)]).toEqual([...frames.map((frame) => frame.at), intro.source.momentAt(36).at]);
+  });
+
   it.each(['intro', 'raft-intro', 'failover'])('changes a node only after its message has arrived, in %s', (scenario) => {
     const run = openSteppedScenario(scenario);
     const steps = run.index.after(at(0), 20);

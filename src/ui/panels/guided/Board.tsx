@@ -1,6 +1,6 @@
 // The board: a large drawing of the cluster, the log, the space-time diagram or a chart. Nodes and named messages open their menus.
 import { Network } from 'lucide-react';
-import { memo, useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { BoardArea, BoardHighlight, BoardScene } from '../../../core/view/board/board-scene.ts';
@@ -9,6 +9,7 @@ import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motio
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
+import { KeepLast } from '../../kit/KeepLast.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { TextList } from '../../kit/Lists.tsx';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
@@ -124,12 +125,6 @@ function useIsStarting(motion: PlayingMotion | null): boolean {
   }, [motion]);
   return motion !== null && motion !== started;
 }
-
-/** Keeps its last content while `children` is false. */
-const KeepLast = memo(
-  ({ children }: { readonly children: ReactNode }) => children,
-  (_, { children }) => children === false,
-);
 
 interface MovingPictureProps {
   readonly published: Frame;

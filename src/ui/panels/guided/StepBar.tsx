@@ -3,6 +3,7 @@ import { useLayoutEffect, type ReactNode } from 'react';
 import { Maximize2, SkipBack } from 'lucide-react';
 import { type NearbySequence, mayHaveNextStep, sequenceUpToQuestion } from '../../../core/view/board/sequence.ts';
 import { IconButton } from '../../kit/Button.tsx';
+import { KeepLast } from '../../kit/KeepLast.tsx';
 import { findAdjacentBookmark, bookmarksOnBranchPath } from '../../state/bookmark-queries.ts';
 import { isUnanswered, useBookmarkResponses, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -52,11 +53,16 @@ export function StepBar(): ReactNode {
           onClick={() => void showStep({ event: start?.event ?? 0, index: start?.step ?? 0 })}
         />
       )}
-      <EpisodeBar
-        sequence={hidesStepsAhead ? { ...sequence, later: [] } : sequence}
-        chapters={isFollowing ? [] : (frame?.board?.story?.chapters ?? [])}
-        isTimed={guide?.sequence === undefined}
-      />
+      {/* The bar waits for the complete list of steps, so that its cells move only once. */}
+      <KeepLast>
+        {frame?.board?.isPartial !== true && (
+          <EpisodeBar
+            sequence={hidesStepsAhead ? { ...sequence, later: [] } : sequence}
+            chapters={isFollowing ? [] : (frame?.board?.story?.chapters ?? [])}
+            isTimed={guide?.sequence === undefined}
+          />
+        )}
+      </KeepLast>
       {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
     </div>
   );
