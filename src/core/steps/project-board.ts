@@ -151,10 +151,11 @@ const MAX_FLIGHTS = 1000;
 export function buildMotion(source: StepSource, from: EventNumber, to: EventNumber, destination: BoardFrame): Motion | undefined {
   const { view, columns, step } = destination;
   if (view === 'space-time' || view === 'chart') return undefined;
-  const end = Math.max(from, to);
   const maxFrames = step !== null && isRoutineStep(step) ? MAX_ROUTINE_FRAMES : MAX_FRAMES;
-  const moment = source.momentAt(Math.max(Math.min(from, to), end - maxFrames));
-  const affordable = Math.ceil(MAX_FLIGHTS / (1 + moment.world.flights().length));
+  const moment = source.momentAt(to < from ? to : Math.max(from, to - maxFrames));
+  const affordable = Math.min(maxFrames, Math.ceil(MAX_FLIGHTS / (1 + moment.world.flights().length)));
+  // In both directions, a long way plays only the part next to the destination, which the caption and the columns describe.
+  const end = to < from ? Math.min(from, to + affordable) : to;
   const past = destination.history && collectPast(source.momentAt(end), source, view);
   const frames: Frame[] = [];
   let hasWaitingMessage = false;

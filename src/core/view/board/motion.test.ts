@@ -106,11 +106,14 @@ describe('the motion between two steps', () => {
     expect(tokens.map(({ message }) => `${message.name} to ${message.to}`)).toContain('Heartbeat to 3');
   });
 
-  it('plays only the end of a long way', () => {
+  it('plays only the end of a long way, forward and back', () => {
     const run = openSteppedScenario('cluster 9 clients=4\nrun 2s');
     const scenes = play(run, at(0), at(run.start));
     expect(scenes.length).toBeLessThan(4 * FPS);
     expect(scenes[0]!.frame.event).toBeGreaterThan(run.start - 50);
+    const back = play(run, at(run.start), at(500)).map(({ frame }) => frame.event);
+    expect(back[0]).toBeGreaterThan(500);
+    expect(Math.max(...back)).toBeLessThan(550);
   });
 });
 

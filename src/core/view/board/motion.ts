@@ -10,7 +10,7 @@ export interface Motion {
   /** The displayed events before and after the move. `to` is the lower one for Back. */
   readonly from: EventNumber;
   readonly to: EventNumber;
-  /** The visible states that lead to the later of the two events, without that event. A long way starts with a cut. */
+  /** The visible states between the two events, in the order of time, without the later event. A long way starts with a cut. */
   readonly frames: readonly Frame[];
   /** The playhead's time before the move, which can lie between two events. */
   readonly fromTime?: Micros;
