@@ -51,10 +51,6 @@ export const makeVerb = (base: string, thirdPerson: string, past: string, partic
   participle,
 });
 
-/** Returns `no votes`, `1 vote` or `2 votes`. */
-export const countNoun = (count: number, { singular, plural }: Noun): string =>
-  `${count === 0 ? 'no' : count} ${count === 1 ? singular : plural}`;
-
 /** Returns `slot 3` or `slots 3–5`. */
 export const nameRange = ({ singular, plural }: Noun, first: number, last = first): string =>
   first === last ? `${singular} ${first}` : `${plural} ${first}–${last}`;

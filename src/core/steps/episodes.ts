@@ -36,6 +36,7 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
     case 'transfer':
       return capitalize(headline.kind);
     case 'input':
+      if (headline.input.kind === 'checkpoint') return capitalize(t.checkpoint);
       return INPUT_EPISODES[headline.input.kind] ?? (headline.input.kind === 'set' ? 'New setting' : current);
     case 'crash':
       return headline.wasLeader ? 'Failover' : 'Crash';

@@ -1,5 +1,5 @@
 // Draws the rows of the board's log: each node's disk, the global view, and a new leader's proposals. A row's top is at the origin.
-import { capitalize, countNoun, nameRange, type Slot } from '../../../base/index.ts';
+import { capitalize, nameRange, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskCell } from '../disk-contents.ts';
 import { ballotColor, nodeColor } from '../drawing/colors.ts';
@@ -154,7 +154,7 @@ export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[
     Math.min(startSlot, slots[0]!) - 1,
     ...slots.filter((_, i) => cells.slice(0, i + 1).every(({ state }) => state === 'folded')),
   );
-  const titles = [nameRange(terms.slot, 1, truncated), countNoun(truncated, terms.slot), `≤${truncated}`];
+  const titles = [nameRange(terms.slot, 1, truncated), truncated === 1 ? '1' : `1–${truncated}`, `≤${truncated}`];
   return [
     drawLastRowTitle(scene, layout, title, c.ink, 'global view'),
     ...slots.flatMap((slot, i) =>
