@@ -92,6 +92,32 @@ for (const engine of [3, 4, 5]) {
   });
 }
 
+test('an action says why it starts with another event, until it comes to its point', async ({ lab }) => {
+  await lab.open('#world=story&event=0');
+  await lab.nextUntil('waits for commands');
+  await lab.button('Checkpoint').click();
+  await expect(lab.notice('A follower crashes first')).toBeVisible();
+  await lab.nextUntil('asked to take a checkpoint');
+  expect((await lab.frame()).board!.step!.episode).toBe('Checkpoint');
+  await expect(lab.notice('A follower crashes first')).toBeHidden();
+  await lab.button('Partition').click();
+  await expect(lab.headline()).toContainText('restarts');
+  await expect(lab.notice('The cluster is set up first')).toBeVisible();
+  await lab.button('Back').click();
+  await expect(lab.notice('The cluster is set up first')).toBeHidden();
+});
+
+test('the clock waits while a disk is open', async ({ lab, page }) => {
+  await lab.open('#world=story&event=0');
+  await lab.nextUntil('waits for commands');
+  await lab.playButton().click();
+  await expect.poll(() => page.evaluate(() => window.synod.playing())).toBe(true);
+  await lab.button('Stored rows of n2').press('Enter');
+  await lab.waitUntilPaused();
+  await page.getByRole('dialog', { name: 'Disk of n2' }).press('Escape');
+  await expect.poll(() => page.evaluate(() => window.synod.playing())).toBe(true);
+});
+
 test('an early action says that it waits for a leader, and the key that a node’s menu shows acts on that node', async ({ lab, page }) => {
   await lab.open();
   await lab.button('Partition').click();

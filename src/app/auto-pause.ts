@@ -1,4 +1,4 @@
-// Pauses the clock while a menu is open, and when nobody watches, so that a forgotten tab fills no storage and drains no battery.
+// Pauses the clock while a menu or a disk is open, and when nobody watches, so that a forgotten tab uses no storage or battery.
 import { isRoutineStep } from '../core/view/board/step.ts';
 import type { EngineRequest } from '../runtime/host/protocol.ts';
 import { useMenu } from '../ui/kit/Menu.tsx';
@@ -15,6 +15,7 @@ const ACTION_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set(['input', 'r
 
 export function installAutoPause(): void {
   pauseForMenus();
+  pauseForDiskDialog();
   pauseWhileHidden();
   pauseWithoutInput();
 }
@@ -37,6 +38,17 @@ function pauseForMenus(): void {
     isInterrupted = false;
     // The engine handles requests in order, so the action comes first.
     queueMicrotask(() => void startPlayback());
+  });
+}
+
+/** The dialog covers the board, and lists the rows of the moment at which the user opened it. */
+function pauseForDiskDialog(): void {
+  let isInterrupted = false;
+  useUiState.subscribe(({ dialog }, before) => {
+    if (dialog === before.dialog) return;
+    if (dialog === null && isInterrupted) resume();
+    isInterrupted = dialog === 'disk' && useRunState.getState().playing;
+    if (isInterrupted) void pausePlayback();
   });
 }
 

@@ -98,6 +98,19 @@ export function planScript(name: ScriptName, origin: ScriptOrigin, isChapter = f
   return planFromBeginning({ script: script.value, name, isChapter, start: origin.world.events, origin, touches: [], commandCount });
 }
 
+/** Inputs that come before a script's point, and do not look like what its button promises. `end` is the event of that point. */
+export interface ScriptPreparation {
+  readonly kind: 'repair' | 'crash-follower';
+  readonly end: EventNumber;
+}
+
+export function findPreparation(plan: ScriptPlan): ScriptPreparation | undefined {
+  const { name, role, stageEnds } = plan[0]!.script!;
+  if (role === 'setup') return { kind: 'repair', end: stageEnds[0]! };
+  if (name !== 'checkpoint' || plan[0]!.input.kind !== 'crash') return undefined;
+  return { kind: 'crash-follower', end: (plan.find(({ input }) => input.kind === 'checkpoint') ?? plan.at(-1)!).event };
+}
+
 /** Returns the first chapter for a run that has not begun, or null if the run is no story. */
 export function planStoryOpening(title: string, world: AnyWorld): ScriptPlan | null {
   const plan = isStoryTitle(title) ? planScript('election', { world, journal: [], at: 0 }, true) : null;

@@ -2,6 +2,7 @@
 // imports only the types in this file from the worker. The requests are declared in check-request.ts.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Bookmark, LectureContent } from '../../core/history/run-annotations.ts';
+import type { ScriptPreparation } from '../../core/scripts/plan-script.ts';
 import type { TrendSeries } from '../../core/metrics/trend.ts';
 import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { DescribedEvent, TimelineMarker } from '../../core/narration/described-event.ts';
@@ -50,7 +51,7 @@ interface ReplyValues {
   'steps-between': readonly StepMarker[];
   /** `moved` is false if there is no such step. */
   'show-step': { readonly moved: boolean };
-  'run-script': ReplyValues['input'];
+  'run-script': ReplyValues['input'] & { readonly preparation?: ScriptPreparation | undefined };
   'continue-story': ReplyValues['input'];
   /** Null before the first write, unless a disk speed has changed. */
   'write-time': WriteTimeReport | null;

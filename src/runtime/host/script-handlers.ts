@@ -2,7 +2,7 @@
 import { errorResult, type EventNumber, type Micros, type Result } from '../../base/index.ts';
 import { countAppliedInputs, findRunningScript } from '../../core/history/running-script.ts';
 import { findElectableNodes } from '../../core/scripts/cluster-state.ts';
-import { planScript, type ScriptPlan } from '../../core/scripts/plan-script.ts';
+import { findPreparation, planScript, type ScriptPlan } from '../../core/scripts/plan-script.ts';
 import { findSingleAction } from '../../core/scripts/single-action.ts';
 import type { ScriptId } from '../../core/sim/script-mark.ts';
 import { protocolStepsOf } from '../../core/steps/step-context.ts';
@@ -36,7 +36,9 @@ async function runScript(context: HandlerContext, run: LiveRun, script: ScriptId
     return { forked: action.forked, keptBranch: action.keptBranch };
   }
   const { world } = timeline.momentAt(findScriptStart(run));
-  return startPlan(context, run, unwrapOrReject(planScript(script, { world, journal, at }, isChapter)));
+  const plan = unwrapOrReject(planScript(script, { world, journal, at }, isChapter));
+  // A chapter's captions explain its preparation.
+  return { ...(await startPlan(context, run, plan)), preparation: isChapter ? undefined : findPreparation(plan) };
 }
 
 function needsSingleAction(run: LiveRun, script: ScriptId): boolean {

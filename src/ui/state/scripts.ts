@@ -1,4 +1,6 @@
 // Starts the scripts behind the action buttons, and the chapters of the story.
+import type { ScriptPreparation } from '../../core/scripts/plan-script.ts';
+import type { Frame } from '../../core/view/frame.ts';
 import type { ScriptId } from '../../core/sim/script-mark.ts';
 import { notifyForked, refuseBeforeAssignment, requestOrShowError, sendCommand, sendSimInput } from './actions.ts';
 import { engine } from './engine-client.ts';
@@ -27,19 +29,34 @@ export function runScript(script: ScriptId, asChapter = false): Promise<void> {
     const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script, asChapter }), 'info');
     if (reply === null) return;
     notifyForked(reply.keptBranch);
-    if (hadNoLeader && useRunState.getState().run?.isStory === true) notifyUntilElected();
+    endPreparationNotice?.();
+    const { preparation } = reply;
+    if (preparation !== undefined) notifyPreparation(preparation.kind, ({ event }) => event > preparation.end);
+    else if (hadNoLeader && useRunState.getState().run?.isStory === true) notifyPreparation('election', ({ leader }) => leader !== null);
   });
 }
 
-/** The captions describe the election first, so a newcomer would think that the button did nothing. */
-function notifyUntilElected(): void {
-  if (latestSimFrame()?.leader !== null) return;
-  showNotice({ id: 'awaits-leader', title: 'This needs a leader', text: 'An election comes first.' });
-  const unsubscribe = useRunState.subscribe(({ frame }) => {
-    if (frame?.leader === null) return;
-    unsubscribe();
-    dismissNotice('awaits-leader');
+const PREPARATION_NOTICES = {
+  election: { title: 'This needs a leader', text: 'An election comes first.' },
+  repair: { title: 'The cluster is set up first', text: 'Your action follows.' },
+  'crash-follower': { title: 'A follower crashes first', text: 'Only a node that is behind needs a transfer.' },
+} as const;
+
+let endPreparationNotice: (() => void) | undefined;
+scopeToRun(() => endPreparationNotice?.());
+
+/** The captions describe the preparation first, so a newcomer would think that the button did something else. */
+function notifyPreparation(kind: ScriptPreparation['kind'] | 'election', isOver: (frame: Frame) => boolean): void {
+  const first = latestSimFrame();
+  if (first === null || isOver(first)) return;
+  showNotice({ id: 'preparation', ...PREPARATION_NOTICES[kind] });
+  const unsubscribe = useRunState.subscribe(({ frame }, before) => {
+    if (frame === null || isOver(frame) || frame.event < (before.frame?.event ?? 0)) endPreparationNotice?.();
   });
+  endPreparationNotice = () => {
+    unsubscribe();
+    dismissNotice('preparation');
+  };
 }
 
 /** The number of the last write that Send has made on engine 3. Fast presses all see the same frame. */

@@ -16,8 +16,8 @@ export function DiskDialog() {
       <HiddenByQuestion source="inspector">
         {frame !== null && node !== undefined && (
           <div className="kit-sections">
-            <StoredLog node={id} written={node.disk.written} synced={node.disk.synced} />
             <DiskDetails node={node} config={frame.config} />
+            <StoredLog node={id} written={node.disk.written} synced={node.disk.synced} />
           </div>
         )}
       </HiddenByQuestion>
