@@ -41,7 +41,7 @@ function pauseForMenus(): void {
   });
 }
 
-/** The dialog covers the board, and lists the rows of the moment at which the user opened it. */
+/** Pauses playback while the disk dialog covers the board, and resumes it when the dialog closes. */
 function pauseForDiskDialog(): void {
   let isInterrupted = false;
   useUiState.subscribe(({ dialog }, before) => {

@@ -98,7 +98,7 @@ export function planScript(name: ScriptName, origin: ScriptOrigin, isChapter = f
   return planFromBeginning({ script: script.value, name, isChapter, start: origin.world.events, origin, touches: [], commandCount });
 }
 
-/** Inputs that come before a script's point, and do not look like what its button promises. `end` is the event of that point. */
+/** What a script does before the action that its button names. `end` is the event at which the preparation ends. */
 export interface ScriptPreparation {
   readonly kind: 'repair' | 'crash-follower';
   readonly end: EventNumber;

@@ -16,7 +16,7 @@ import { narrateSteps, type Narration } from './story/narrate.ts';
 
 /** Detection starts this many events before a block, to learn which proposals and topics are in progress. */
 export const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
-/** `scanPast` looks at its steps after this many events. */
+/** The number of events that `scanPast` executes between checks for a final step. */
 const EVENTS_PER_CHECK = 16;
 
 /** Block `n` has the steps after more than `n × BLOCK_EVENTS` events. Block 0 also has the start. */

@@ -154,7 +154,7 @@ export function buildMotion(source: StepSource, from: EventNumber, to: EventNumb
   const maxFrames = step !== null && isRoutineStep(step) ? MAX_ROUTINE_FRAMES : MAX_FRAMES;
   const moment = source.momentAt(to < from ? to : Math.max(from, to - maxFrames));
   const affordable = Math.min(maxFrames, Math.ceil(MAX_FLIGHTS / (1 + moment.world.flights().length)));
-  // In both directions, a long way plays only the part next to the destination, which the caption and the columns describe.
+  // A long jump animates only the events nearest to the destination, so that the picture matches the caption and the columns.
   const end = to < from ? Math.min(from, to + affordable) : to;
   const past = destination.history && collectPast(source.momentAt(end), source, view);
   const frames: Frame[] = [];
