@@ -245,8 +245,8 @@ export default tseslint.config(
     },
   },
   {
-    files: ['tools/claims/*.ts'],
-    ignores: ['tools/claims/check-run.ts'],
+    files: ['tools/search/claims/*.ts'],
+    ignores: ['tools/search/claims/check-run.ts'],
     rules: {
       '@typescript-eslint/no-restricted-imports': [
         'error',

@@ -3,19 +3,19 @@
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { inlineEntryPlugin, preloadPagePlugin } from './tools/first-load-plugins.ts';
-import { licenseNoticePlugins } from './tools/license-notices.ts';
-import { offlinePlugin } from './tools/offline/build.ts';
-import { browserCheckPlugin, BROWSER_TARGETS } from './tools/browser-support.ts';
-import { findTestFiles } from './tools/test-files.mjs';
-import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/standalone/build.ts';
+import { inlineEntryPlugin, preloadPagePlugin } from './tools/build/first-load-plugins.ts';
+import { licenseNoticePlugins } from './tools/build/license-notices.ts';
+import { offlinePlugin } from './tools/build/offline/build.ts';
+import { browserCheckPlugin, BROWSER_TARGETS } from './tools/build/browser-support.ts';
+import { findTestFiles } from './tools/tests/test-files.mjs';
+import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/build/standalone/build.ts';
 
 const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissions,ui}/**/*.test.{ts,tsx}'];
 /** A DOM or a mocked module would outlive its test file in a shared worker. */
 const ISOLATED = findTestFiles(['src/ui', 'src/app', 'src/features', 'src/cli'], /@vitest-environment|vi\.(mock|doMock)\(/);
 const TESTS = {
   environment: 'node',
-  setupFiles: ['tools/property-test-seed.ts', 'src/protocols/register/all.ts'],
+  setupFiles: ['tools/tests/property-test-seed.ts', 'src/protocols/register/all.ts'],
   environmentOptions: { happyDOM: { settings: { device: { prefersReducedMotion: 'reduce' } } } },
   // The timeouts only catch hung tests. They are long because a busy machine may be slow.
   testTimeout: 600_000,
@@ -105,7 +105,7 @@ export default defineConfig({
           name: 'engine',
           include: ['src/**/*.test.ts', '{compat,tools}/**/*.test.ts'],
           exclude: [...PAGE, ...ISOLATED],
-          setupFiles: [...TESTS.setupFiles, 'tools/reset-notation.ts'],
+          setupFiles: [...TESTS.setupFiles, 'tools/tests/reset-notation.ts'],
           isolate: false,
         },
       },
@@ -118,12 +118,12 @@ export default defineConfig({
           include: PAGE,
           exclude: ISOLATED,
           isolate: false,
-          setupFiles: ['tools/reset-modules.ts', ...TESTS.setupFiles],
+          setupFiles: ['tools/tests/reset-modules.ts', ...TESTS.setupFiles],
         },
       },
       {
         extends: true,
-        test: { ...TESTS, name: 'isolated', include: ISOLATED, setupFiles: [...TESTS.setupFiles, 'tools/dom-test-timeout.ts'] },
+        test: { ...TESTS, name: 'isolated', include: ISOLATED, setupFiles: [...TESTS.setupFiles, 'tools/tests/dom-test-timeout.ts'] },
       },
     ],
   },

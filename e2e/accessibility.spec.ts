@@ -3,8 +3,8 @@ import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments
 import { writeAnswersFile } from '../src/features/lessons/state/answers.ts';
 import { makeTestSubmission } from '../src/features/homework/job/submission-testing.ts';
 import { readGradingAssignment } from '../src/features/homework/job/load-assignment.ts';
-import { findAxeViolations } from '../tools/axe.ts';
-import { waitForStablePage } from '../tools/screenshots/settle.ts';
+import { findAxeViolations } from '../tools/tests/axe.ts';
+import { waitForStablePage } from '../tools/tests/screenshots/settle.ts';
 import { dropFiles } from './drop-files.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 

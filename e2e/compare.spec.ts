@@ -1,6 +1,6 @@
 // Tests regions, leader placement and protocol comparisons, and links that repeat a measurement.
 import { readFile } from 'node:fs/promises';
-import { prepareComparisonReport } from '../tools/measure-protocols.ts';
+import { prepareComparisonReport } from '../tools/benchmark/measure-protocols.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });

@@ -1,4 +1,4 @@
-import { waitForStablePage } from '../tools/screenshots/settle.ts';
+import { waitForStablePage } from '../tools/tests/screenshots/settle.ts';
 import { expect, test } from './lab.ts';
 
 const BEFORE_GAP = `

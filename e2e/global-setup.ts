@@ -1,6 +1,6 @@
 // Builds the page if needed, and passes the path of Chromium to the test workers.
-import { BROWSER_ENV_VAR, findBrowser } from '../tools/browser.mjs';
-import { buildIfStale } from '../tools/build-if-stale.mjs';
+import { BROWSER_ENV_VAR, findBrowser } from '../tools/setup/browser.mjs';
+import { buildIfStale } from '../tools/build/build-if-stale.mjs';
 
 export default async function globalSetup(): Promise<void> {
   // A test that runs `synod site` would otherwise rebuild dist/ while other tests load it.

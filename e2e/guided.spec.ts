@@ -1,7 +1,7 @@
 // The guided view, from an empty profile.
 import type { Locator, Page } from '@playwright/test';
 import { translatePage } from '../src/ui/jsx/translator-testing.ts';
-import { findAxeViolations } from '../tools/axe.ts';
+import { findAxeViolations } from '../tools/tests/axe.ts';
 import { dropFiles } from './drop-files.ts';
 import { expect, test, type LabPage } from './lab.ts';
 

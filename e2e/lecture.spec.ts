@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { waitForStablePage } from '../tools/screenshots/settle.ts';
+import { waitForStablePage } from '../tools/tests/screenshots/settle.ts';
 import { SAMPLE_STOPS, prepareSampleLecture, LECTURE_SCENARIO } from './sample-lecture.ts';
 import { expect, test, watchErrors } from './lab.ts';
 

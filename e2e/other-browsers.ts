@@ -8,7 +8,7 @@ import Bidi from 'selenium-webdriver/bidi/index.js';
 import { Name, type Command } from 'selenium-webdriver/lib/command.js';
 import { waitForServer } from 'selenium-webdriver/http/util.js';
 import { findFreePort } from 'selenium-webdriver/net/portprober.js';
-import { findExternalProgram } from '../tools/other-programs.mjs';
+import { findExternalProgram } from '../tools/setup/other-programs.mjs';
 import { STEP_TIMEOUT_MS } from './playwright-config.ts';
 
 export interface SeleniumBrowser {

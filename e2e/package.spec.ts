@@ -63,7 +63,7 @@ const it = test.extend<{ project: Project }>({
 });
 
 it('installed offline from a tarball, the package serves the lab and works as a library', async ({ project, lab }) => {
-  const builder = [`${ROOT}node_modules/vite/bin/vite.js`, 'build', '--logLevel', 'warn', '--config', 'tools/package/vite-config.ts'];
+  const builder = [`${ROOT}node_modules/vite/bin/vite.js`, 'build', '--logLevel', 'warn', '--config', 'tools/build/package/vite-config.ts'];
   expect(spawnSync(process.execPath, builder, { cwd: ROOT, stdio: 'inherit' }).status).toBe(0);
   const packed = project.run('npm', 'pack', ROOT, '--ignore-scripts', '--json');
   const [{ filename, size }] = JSON.parse(packed) as [{ readonly filename: string; readonly size: number }];

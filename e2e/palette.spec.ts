@@ -1,7 +1,7 @@
 // The command palette and the user guide.
 import { getCourseLesson } from '../src/features/lessons/model/course-testing.ts';
-import { findAxeViolations } from '../tools/axe.ts';
-import { waitForStablePage } from '../tools/screenshots/settle.ts';
+import { findAxeViolations } from '../tools/tests/axe.ts';
+import { waitForStablePage } from '../tools/tests/screenshots/settle.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 const LESSON_TITLE = getCourseLesson('ballots').title;

@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { runSeedOnBothProtocols } from '../tools/fuzz-runs.ts';
+import { runSeedOnBothProtocols } from '../tools/search/fuzz-runs.ts';
 import { exportFlattenedRun } from '../src/core/trace/exports/exports.ts';
-import { findExternalProgram } from '../tools/other-programs.mjs';
+import { findExternalProgram } from '../tools/setup/other-programs.mjs';
 import { APP_URL } from './playwright-config.ts';
 
 interface Rows {

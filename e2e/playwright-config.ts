@@ -2,8 +2,8 @@
 import '../src/protocols/register/all.ts'; // Some tests run the engine in Node.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { BROWSER_ENV_VAR } from '../tools/browser.mjs';
-import { findExternalProgram, EXTERNAL_PROGRAMS } from '../tools/other-programs.mjs';
+import { BROWSER_ENV_VAR } from '../tools/setup/browser.mjs';
+import { findExternalProgram, EXTERNAL_PROGRAMS } from '../tools/setup/other-programs.mjs';
 
 export const APP_BASE_PATH = '/courses/paxos/';
 /** Each server listens on a free port and prints it. Playwright copies the port into the environment before the first test. */
@@ -63,7 +63,7 @@ export default defineConfig({
     ...Object.entries(EXTERNAL_PROGRAMS).flatMap(([name, { specs }]) => (findExternalProgram(name) ? [{ name, testMatch: specs }] : [])),
   ],
   webServer: [
-    { command: `node ../tools/serve.mjs ${APP_BASE_PATH}`, wait: { stdout: /on port (?<synod_app_port>\d+) / } },
+    { command: `node ../tools/tests/serve.mjs ${APP_BASE_PATH}`, wait: { stdout: /on port (?<synod_app_port>\d+) / } },
     {
       command: 'node ../node_modules/vite/bin/vite.js --config vite-config.ts',
       wait: { stdout: /http:\/\/127\.0\.0\.1:(?<synod_dev_port>\d+)\// },

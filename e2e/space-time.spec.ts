@@ -1,6 +1,6 @@
 // The space-time diagram: keyboard navigation, accessibility, and selection shared with the event list and cluster diagram.
-import { findAxeViolations } from '../tools/axe.ts';
-import { waitForStablePage } from '../tools/screenshots/settle.ts';
+import { findAxeViolations } from '../tools/tests/axe.ts';
+import { waitForStablePage } from '../tools/tests/screenshots/settle.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test(

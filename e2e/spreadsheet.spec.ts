@@ -10,7 +10,7 @@ import { drainGenerator } from '../src/core/history/searching.ts';
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
 import { formatCsv, type CsvCell } from '../src/ui/kit/csv.ts';
 import { sweepToCsv } from '../src/features/sweep/ui/csv.ts';
-import { findExternalProgram } from '../tools/other-programs.mjs';
+import { findExternalProgram } from '../tools/setup/other-programs.mjs';
 
 /** Calc's import options: separator, quote, UTF-8, first line, column formats, language, quoted cells as text, date detection. */
 const CALC_IMPORT_OPTIONS = { '1,5': '59,34,76,1,,1031,false,true', '1.5': '44,34,76,1,,1033,false,true' };

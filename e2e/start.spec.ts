@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../tools/first-step.ts';
+import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../tools/benchmark/first-step.ts';
 import { expect, test, findPageText } from './lab.ts';
 
 // With reduced motion, nothing plays by itself.

@@ -1,11 +1,12 @@
-// A static web server whose failures the test controls. Small pages with the real service worker (tools/offline) stand in for app builds.
+// A static web server whose failures the test controls. Small pages with the real service worker (tools/build/offline) stand in for app
+// builds.
 import { readFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { type AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { renderServiceWorker } from '../tools/offline/build.ts';
+import { renderServiceWorker } from '../tools/build/offline/build.ts';
 
 export type SiteFiles = ReadonlyMap<string, Buffer>;
 
@@ -63,7 +64,7 @@ export class TestServer {
   }
 }
 
-const SERVICE_WORKER_SOURCE = readFileSync(new URL('../tools/offline/offline.js', import.meta.url), 'utf8');
+const SERVICE_WORKER_SOURCE = readFileSync(new URL('../tools/build/offline/offline.js', import.meta.url), 'utf8');
 
 /** A minimal build whose page shows `name`, registers the service worker, and can lazily load one file. */
 export function makeMinimalSiteFiles(name: string): SiteFiles {

@@ -1,5 +1,7 @@
 // CLI commands whose exit codes and JSON output must stay compatible. `record.ts` records a baseline from a release, and `cli.test.ts`
 // compares the current code with it.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { TEST_DATA_DIR } from './releases.ts';
 
 /**
@@ -114,3 +116,9 @@ export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
 
 export const splitCommand = (command: string, tempFolder: string): string[] =>
   command.split(' ').map((word) => word.replace('@', TEST_DATA_DIR).replace('%', tempFolder));
+
+/** Returns the file that an npm script of a checkout runs. Releases keep these files in different folders. */
+export function findScriptFile(checkout: string, script: string): string {
+  const { scripts } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as { scripts: Record<string, string> };
+  return join(checkout, scripts[script]!.replace(/^tsx /, ''));
+}

@@ -1,7 +1,7 @@
 // The commands keep the exit codes and the JSON output of every release. New fields and reworded sentences are allowed.
 import { describe, expect, it } from 'vitest';
 import { runCli, runNode, useTempFolder } from '../../src/cli/testing.ts';
-import { BASELINE_COMMANDS, splitCommand, type CommandBaseline } from './cases.ts';
+import { BASELINE_COMMANDS, findScriptFile, splitCommand, type CommandBaseline } from './cases.ts';
 import { listJsonFields, parseJsonOutput } from './json-output.ts';
 import { readRecordLines } from './releases.ts';
 
@@ -21,7 +21,8 @@ describe('released commands', () => {
   for (const command of COMMANDS) {
     const [script, ...args] = splitCommand(command, folder);
     it(command, { tags: script === 'synod' ? [] : ['slow'] }, async () => {
-      const { code, out, err } = script === 'synod' ? await runCli(args) : runNode(['--import', 'tsx', `tools/${script}.ts`, ...args]);
+      const { code, out, err } =
+        script === 'synod' ? await runCli(args) : runNode(['--import', 'tsx', findScriptFile('.', script!), ...args]);
       for (const { release, ...pin } of PINS.filter((each) => each.command === command)) {
         expect(code, `${release}: ${err}`).toBe(pin.code);
         if (pin.fields !== undefined) expect(missingFields(pin.fields, out), release).toEqual([]);

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseArguments, UsageError } from '../../src/cli/arguments.ts';
 import { readArgumentsOrExit } from '../../tools/arguments.ts';
-import { BASELINE_COMMANDS, splitCommand, type CommandBaseline } from './cases.ts';
+import { BASELINE_COMMANDS, findScriptFile, splitCommand, type CommandBaseline } from './cases.ts';
 import { emitDeclarations } from './declarations.ts';
 import { listGuideAddresses } from './guide.ts';
 import { listJsonFields, parseJsonOutput } from './json-output.ts';
@@ -30,7 +30,7 @@ const release = isTrial ? 'trial' : execFileSync('git', ['-C', checkout, 'rev-pa
 const tempFolder = mkdtempSync(join(tmpdir(), 'synod-pins-'));
 const commands = selectCases(Object.entries(BASELINE_COMMANDS)).map(([command, level]): CommandBaseline => {
   const [script, ...args] = splitCommand(command, tempFolder);
-  const program = join(checkout, `tools/${script}.ts`);
+  const program = findScriptFile(checkout, script!);
   const { status: code, stdout } = spawnSync(process.execPath, ['--import', 'tsx', program, ...args], { encoding: 'utf8' });
   if (level === 'exit code') return { command, code };
   const values = parseJsonOutput(stdout);

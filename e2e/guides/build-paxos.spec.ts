@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { findAxeViolations } from '../../tools/axe.ts';
+import { findAxeViolations } from '../../tools/tests/axe.ts';
 import { KeyboardPageDriver } from '../keyboard-user.ts';
 import { LabPage } from '../lab.ts';
 import { expect, test } from '../new-user.ts';

@@ -28,7 +28,7 @@ const trace = standalonePageData?.trace ?? null;
 const event = standalonePageData?.event ?? null;
 const fragment = standalonePageData?.fragment ?? '';
 
-// tools/standalone/start.js has unpacked this program into a script element.
+// tools/build/standalone/start.js has unpacked this program into a script element.
 const programUrl = URL.createObjectURL(
   new Blob([document.querySelector('script[data-unpacked]')!.textContent], { type: 'text/javascript' }),
 );

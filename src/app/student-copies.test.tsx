@@ -77,7 +77,7 @@ beforeAll(async () => {
   // PDF and PNG are drawn from the same shapes as SVG and TikZ.
   updateExportOptions({ slidesAs: 'svg', figureAs: 'tikz', videoAs: 'gif', fps: { gif: 2, mp4: 2, webm: 2 } });
   await renderPage('cluster 3');
-  vi.stubGlobal('fetch', () => Promise.resolve(new Response(readFileSync('tools/standalone/template.html', 'utf8'))));
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response(readFileSync('tools/build/standalone/template.html', 'utf8'))));
   await act(() => engine.request('open-trace', { name: 'lecture', text: LECTURE }));
   await settle();
 });

@@ -12,7 +12,7 @@ function findPackageRoot(folder: string): string {
 
 export const PACKAGE_ROOT = findPackageRoot(dirname(fileURLToPath(import.meta.url)));
 
-const BUILD_SCRIPT = join(PACKAGE_ROOT, 'tools', 'build-if-stale.mjs');
+const BUILD_SCRIPT = join(PACKAGE_ROOT, 'tools', 'build', 'build-if-stale.mjs');
 
 /** Returns the path of a file in dist/. Throws if the file is missing and the build does not produce it. */
 export const resolveDistFile = (name: string): string =>

@@ -12,7 +12,7 @@ const { at } = useTempFolder();
 
 vi.mock('./built-page.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),
-  resolveDistFile: () => 'tools/standalone/template.html',
+  resolveDistFile: () => 'tools/build/standalone/template.html',
   resolveCurrentDist: () => at('dist'),
 }));
 

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { main } from './main.ts';
-import { CLI_CODE_SPLITTING } from '../../tools/package/code-splitting.ts';
-import { SANDBOX_ALIASES } from '../../tools/package/embed-sandbox.ts';
+import { CLI_CODE_SPLITTING } from '../../tools/build/package/code-splitting.ts';
+import { SANDBOX_ALIASES } from '../../tools/build/package/embed-sandbox.ts';
 
 export interface CliResult {
   readonly code: number | null;

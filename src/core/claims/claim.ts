@@ -1,5 +1,5 @@
-// A claim is one statement about a run, as data. Steps and the answers to "Why?" consist of claims, and all their text and highlights
-// come from `wordClaim`. The comment on each kind of claim defines when it is true. `tools/claims` checks that against a run's events.
+// A claim is one statement about a run, as data. Steps and the answers to "Why?" consist of claims, and all their text and highlights come
+// from `wordClaim`. The comment on each kind of claim defines when it is true. `tools/search/claims` checks that against a run's events.
 import type { EventNumber } from '../../base/index.ts';
 import { CLIENT_WORDINGS, type ClientClaims } from './client-claims.ts';
 import { ELECTION_WORDINGS, type ElectionClaims } from './election-claims.ts';

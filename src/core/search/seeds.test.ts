@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import { parseWorldConfig } from '../sim/config.ts';
 import { replayRun, runFuzzSeed, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from './run-seed.ts';
-import { shrinkFailingRun } from '../../../tools/fuzz-runs.ts';
+import { shrinkFailingRun } from '../../../tools/search/fuzz-runs.ts';
 
 const summary = (o: FuzzSeedOutcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
 

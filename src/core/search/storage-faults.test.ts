@@ -1,6 +1,6 @@
 // After a change to the storage faults, `npm run fuzz -- --engine 6 --all` finds new seeds.
 import { describe, expect, it } from 'vitest';
-import { shrinkFailingRun } from '../../../tools/fuzz-runs.ts';
+import { shrinkFailingRun } from '../../../tools/search/fuzz-runs.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import type { KnownFault } from '../../consensus/known-faults.ts';
 import { replayJournal } from '../history/replay-journal.ts';

@@ -13,7 +13,7 @@ import type { RaftPrecondition } from '../specification/raft-specification.ts';
 import { CheckedRun } from './checked-run.ts';
 import { EventLineValidator } from './event-line-validator.ts';
 import { runToOutcome } from './run-seed.ts';
-import { applyAtRecordedTimes } from '../../../tools/fuzz-runs.ts';
+import { applyAtRecordedTimes } from '../../../tools/search/fuzz-runs.ts';
 import type { IllegalAction } from './protocol-search.ts';
 import { TraceValidation } from './trace-validation.ts';
 import type { ProtocolName } from '../sim/protocol-registry.ts';

@@ -1,4 +1,5 @@
-// The actions of the Multi-Paxos specification and the names of their preconditions. tools/proof/multi-paxos.sexp explains each of them.
+// The actions of the Multi-Paxos specification and the names of their preconditions. tools/search/proof/multi-paxos.sexp explains each of
+// them.
 import type { Ballot } from './ballots.ts';
 import type { Entry, Proposal, Report } from './paxos-voting.ts';
 

@@ -1,6 +1,6 @@
-// The executable form of the proved model, tools/proof/multi-paxos.sexp (docs/reference/specifications.md). An action is legal at any time
-// if its preconditions hold. Only legal actions change the state, so its representation relies on the proved invariant: for example, it
-// keeps one known entry per node and slot.
+// The executable form of the proved model, tools/search/proof/multi-paxos.sexp (docs/reference/specifications.md). An action is legal at
+// any time if its preconditions hold. Only legal actions change the state, so its representation relies on the proved invariant: for
+// example, it keeps one known entry per node and slot.
 import { compareBallots, ownerOf, type Ballot } from './ballots.ts';
 import { PAXOS_PRECONDITIONS, type PaxosAction, type PaxosActionKind, type PaxosPrecondition } from './paxos-actions.ts';
 import { NodeMemory, NodeState, type NodeLog } from './paxos-node-state.ts';

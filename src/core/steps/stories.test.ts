@@ -1,4 +1,4 @@
-// What the steps say about runs in which an easy explanation would be wrong. `tools/claims` checks that every claim is true.
+// What the steps say about runs in which an easy explanation would be wrong. `tools/search/claims` checks that every claim is true.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../view/board/step.ts';

@@ -1,5 +1,5 @@
-// Registers the service worker (built by tools/offline) that caches all of the app's files for offline use. The page works normally if
-// registration fails.
+// Registers the service worker (built by tools/build/offline) that caches all of the app's files for offline use. The page works normally
+// if registration fails.
 import { create } from 'zustand';
 import { showNotice } from './notices.ts';
 

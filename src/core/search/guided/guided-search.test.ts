@@ -5,7 +5,7 @@ import { propertySeeds } from '../../../base/seed-testing.ts';
 import { DEFAULT_CONFIG, isUnsafeConfig, parseWorldConfig } from '../../sim/config.ts';
 import { OptionPairCollector, possibleOptionPairs, coverageRarestFirst, emptyFuzzTotals } from '../search-totals.ts';
 import { baseConfigOf, DEFAULT_FUZZ_OPTIONS, replayRun } from '../run-seed.ts';
-import { mergeFuzzTotals } from '../../../../tools/fuzz-runs.ts';
+import { mergeFuzzTotals } from '../../../../tools/search/fuzz-runs.ts';
 import { SHARED_COVERAGE } from '../shared-coverage.ts';
 import { runGuidedSearch } from './guided-search.ts';
 import { randomQuietConfig } from './quiet-config.ts';

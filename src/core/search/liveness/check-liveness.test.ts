@@ -6,7 +6,7 @@ import { replayJournal } from '../../history/replay-journal.ts';
 import { runScenario } from '../../scenario/testing.ts';
 import { makeAnyWorld } from '../../sim/world.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed, type FuzzSeedOutcome } from '../run-seed.ts';
-import { stalledRunToScenario } from '../../../../tools/fuzz-runs.ts';
+import { stalledRunToScenario } from '../../../../tools/search/fuzz-runs.ts';
 import type { ProtocolName } from '../../sim/protocol-registry.ts';
 
 const runThorough = (protocol: ProtocolName, seed: number, engine: number): FuzzSeedOutcome =>

@@ -1,4 +1,4 @@
-// What the steps and “Why?” take from the history of a command. `tools/claims` checks that every claim is true.
+// What the steps and “Why?” take from the history of a command. `tools/search/claims` checks that every claim is true.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { USER_CLIENT_ID } from '../../../base/index.ts';

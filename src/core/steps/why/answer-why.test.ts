@@ -1,4 +1,4 @@
-// What the answers to "Why?" say. `tools/claims` checks that their claims are true in random runs.
+// What the answers to "Why?" say. `tools/search/claims` checks that their claims are true in random runs.
 import { describe, expect, it } from 'vitest';
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { openSteppedScenario } from '../testing.ts';

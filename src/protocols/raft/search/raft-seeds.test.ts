@@ -5,7 +5,7 @@ import { propertySeeds } from '../../../base/seed-testing.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { failingRunOf, RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
 import { replayRun, runFuzzSeed, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
-import { runSeedOnBothProtocols, shrinkFailingRun } from '../../../../tools/fuzz-runs.ts';
+import { runSeedOnBothProtocols, shrinkFailingRun } from '../../../../tools/search/fuzz-runs.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 const runRaftSeed = (seed: number): FuzzSeedOutcome => runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' });

@@ -1,0 +1,80 @@
+// Whole-page benchmarks: the built app loads for the first time, and plays a busy cluster at 100× with its storage on a real disk.
+import type { Page } from '@playwright/test';
+import type {} from '../../src/app/console.ts';
+import type { BrowserBenchResult } from './bench-browser.ts';
+import { benchmarkFirstStep } from './bench-first-step.ts';
+import type { BenchMetric, BenchParams } from './bench-sections.ts';
+import { withProductionBuild, withServedPage } from './bench-site.ts';
+import { findBrowser } from '../setup/browser.mjs';
+import { serveFolder } from '../../src/cli/static-server.mjs';
+import { benchmarkBoard } from './bench-board.ts';
+
+/** The client think time is chosen so that playback at 100× speed processes about 85,000 events per second. */
+const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
+const SPEED = 100;
+const ROUND_MS = 3_000;
+
+interface AppBenchOptions extends BenchParams {
+  readonly baseline: string | null;
+  readonly firstStepOnly: boolean;
+}
+
+/** Benchmarks the page, or returns the reason that it cannot. */
+export async function benchmarkApp(options: AppBenchOptions): Promise<Partial<Record<'firstStep' | 'board' | 'page', BrowserBenchResult>>> {
+  const executablePath = await findBrowser();
+  if (executablePath === null) return { page: { why: 'No Chromium or Chrome was found: the page was not measured.' } };
+  const benchmarkPlayback = (folder: string): Promise<BenchMetric[]> =>
+    withServedPage(executablePath, serveFolder(folder), (page) => play(page, options.rounds));
+  return withProductionBuild(async (folder) => {
+    const name = `A first visit on a slow phone, best of ${options.rounds} rounds`;
+    const firstStep = { name, figures: await benchmarkFirstStep(executablePath, folder, options) };
+    if (options.firstStepOnly) return { firstStep };
+    const figures = await benchmarkPlayback(folder);
+    if (options.baseline !== null) {
+      const baseline = await benchmarkPlayback(options.baseline);
+      figures.push(...baseline.map(({ name, value, unit }) => ({ name: `baseline: ${name}`, value, unit })));
+    }
+    const board = await withServedPage(executablePath, serveFolder(folder), (page) => benchmarkBoard(page, options));
+    return {
+      firstStep,
+      board: { name: 'The guided view', figures: board },
+      page: { name: `The page at ${SPEED}×, nine nodes and 32 clients`, figures },
+    };
+  });
+}
+
+async function play(page: Page, rounds: number): Promise<BenchMetric[]> {
+  await page.waitForFunction(() => window.synod?.ready());
+  await page.getByRole('button', { name: 'All panels' }).click();
+  await page.evaluate((text) => window.synod.openScenario('A busy cluster', text), SCENARIO);
+  await page.evaluate((speed) => window.synod.play(speed), SPEED);
+  await page.evaluate(samplePlayback, ROUND_MS); // warm-up
+  const millis = rounds * ROUND_MS;
+  const { speed, events, frames, changed } = await page.evaluate(samplePlayback, millis);
+  return [
+    { name: 'virtual time : real time', value: speed, unit: '×', aim: `${SPEED}`, holds: Math.round(speed) >= SPEED },
+    { name: 'events', value: events, unit: 'a second' },
+    { name: 'animation frames', value: frames, unit: 'a second', aim: 'at least 55', holds: frames >= 55 },
+    { name: 'frames that show a new time', value: changed, unit: 'a second' },
+  ];
+}
+
+/** Runs in the browser through `page.evaluate`. All results are per second of wall-clock time. */
+async function samplePlayback(millis: number): Promise<Record<'speed' | 'events' | 'frames' | 'changed', number>> {
+  const clock = document.querySelector('[data-testid="time"]')!;
+  const [first, startedAt] = [window.synod.frame()!, performance.now()];
+  let [frames, changed, shown] = [0, 0, clock.textContent];
+  while (performance.now() - startedAt < millis) {
+    await new Promise(requestAnimationFrame);
+    frames++;
+    if (clock.textContent !== shown) changed++;
+    shown = clock.textContent;
+  }
+  const [last, seconds] = [window.synod.frame()!, (performance.now() - startedAt) / 1000];
+  return {
+    speed: (last.at - first.at) / 1e6 / seconds,
+    events: (last.event - first.event) / seconds,
+    frames: frames / seconds,
+    changed: changed / seconds,
+  };
+}

@@ -1,0 +1,144 @@
+// Browser benchmark: drives the production build's engine worker in Chromium, and measures throughput and seek latency with and without
+// IndexedDB. A second worker runs the engine alone for comparison.
+import { readdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Page } from '@playwright/test';
+import { least } from 'd3-array';
+import { build } from 'vite';
+import { serveFolder } from '../../src/cli/static-server.mjs';
+import { BROWSER_TARGETS } from '../build/browser-support.ts';
+import { findBrowser } from '../setup/browser.mjs';
+import type { BenchPage, EngineBenchResult, ReopenBenchResult } from './bench-page.ts';
+import {
+  metricWithUpperLimit,
+  BENCH_CONFIG,
+  limitSamples,
+  seekLatencyMetrics,
+  type BenchMetric,
+  type BenchParams,
+} from './bench-sections.ts';
+import { withProductionBuild, withServedPage } from './bench-site.ts';
+
+export type BrowserBenchResult = { readonly name: string; readonly figures: readonly BenchMetric[] } | { readonly why: string };
+
+/** Global defined in the page by bench-page.ts. */
+declare const bench: BenchPage;
+
+interface BrowserBenchParams extends BenchParams {
+  /** The number of events in the run that is closed and reopened. */
+  readonly long: number;
+}
+
+const SEEKS = 300;
+/** Starts the production worker as if the browser had no persistent storage, which isolates the cost of IndexedDB. */
+const MEMORY_WORKER = 'worker-in-memory.js';
+const HIDE_STORAGE = `Object.defineProperty(globalThis, 'indexedDB', { value: undefined });
+Object.defineProperty(navigator, 'storage', { value: undefined });`;
+
+/** Runs the benchmark in a browser worker, or returns the reason that it cannot. */
+export async function benchmarkInBrowser(params: BrowserBenchParams): Promise<BrowserBenchResult> {
+  const executablePath = await findBrowser();
+  if (executablePath === null) return { why: 'No Chromium or Chrome was found: the worker and IndexedDB were not measured.' };
+  return withProductionBuild(async (folder) => {
+    const worker = await findProductionWorker(folder);
+    await writeBenchPage(folder, worker);
+    // Cross-origin isolation gives the page a higher-resolution clock.
+    const server = serveFolder(folder).prependListener('request', (_request, response) => {
+      response.setHeader('cross-origin-opener-policy', 'same-origin').setHeader('cross-origin-embedder-policy', 'require-corp');
+    });
+    return withServedPage(executablePath, server, (page) => measureWorkers(page, worker, params));
+  });
+}
+
+/** Returns the relative URL of the worker's entry point, which vite.config.ts names. */
+async function findProductionWorker(folder: string): Promise<string> {
+  const names = (await readdir(join(folder, 'assets'))).filter((name) => name.startsWith('worker-main-'));
+  if (names.length !== 1) throw new Error(`Expected one assets/worker-main-*.js in the build; found ${names.length}.`);
+  return `./assets/${names[0]}`;
+}
+
+/** Replaces the app's page in `folder` with the benchmark's page. */
+async function writeBenchPage(folder: string, worker: string): Promise<void> {
+  const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+  await build({
+    configFile: false,
+    root: resolvePath('..'),
+    publicDir: false,
+    logLevel: 'error',
+    worker: { format: 'es' },
+    build: {
+      outDir: folder,
+      assetsDir: 'bench',
+      emptyOutDir: false,
+      target: BROWSER_TARGETS,
+      rolldownOptions: { input: resolvePath('./bench-page.ts'), output: { entryFileNames: 'bench-page.js' } },
+    },
+  });
+  await writeFile(join(folder, 'index.html'), '<title>bench</title><script type="module" src="bench-page.js"></script>');
+  await writeFile(join(folder, 'hide-storage.js'), HIDE_STORAGE);
+  await writeFile(join(folder, MEMORY_WORKER), `import './hide-storage.js'; import '${worker}';`);
+}
+
+async function measureWorkers(page: Page, worker: string, params: BrowserBenchParams): Promise<BrowserBenchResult> {
+  const engineParams = { rounds: Math.min(params.rounds + 1, 8), seeks: limitSamples(SEEKS, params), config: BENCH_CONFIG };
+  const measureEngine = (script: string): Promise<EngineBenchResult> =>
+    page.evaluate((a) => bench.engine(a.script, a.rounds, a.seeks, a.config), { ...engineParams, script });
+  const [standalone, inMemory, inStore]: [BenchMetric[][], EngineBenchResult[], EngineBenchResult[]] = [[], [], []];
+  // Interleave the variants, so that a temporary slowdown does not skew a ratio.
+  for (let turn = 0; turn < Math.ceil(params.rounds / 2); turn++) {
+    standalone.push(await page.evaluate((a) => bench.sections(a), params));
+    inMemory.push(await measureEngine(MEMORY_WORKER));
+    inStore.push(await measureEngine(worker));
+  }
+  if (inStore.some(({ kind }) => kind !== 'indexeddb')) throw new Error('The worker could not use IndexedDB.');
+  const [figures, unstored, stored] = [least(standalone, standaloneNanos)!, least(inMemory, nanosOf)!, least(inStore, nanosOf)!];
+  const bare = figures[0]!.value;
+  const long = await page.evaluate((a) => bench.reopen(a.worker, a.events, a.config), {
+    worker,
+    events: params.long,
+    config: BENCH_CONFIG,
+  });
+  return {
+    name: `Chromium ${page.context().browser()!.version()}`,
+    figures: [
+      ...figures,
+      ...engineMetrics(unstored, bare),
+      ...engineMetrics(stored, bare),
+      ...overheadMetrics(stored, unstored, figures),
+      ...reopenMetrics(long),
+    ],
+  };
+}
+
+const standaloneNanos = (figures: readonly BenchMetric[]): number => figures.find((f) => f.name === 'world, checks and history')!.value;
+const nanosOf = (run: EngineBenchResult): number => Math.min(...run.rounds.map((r) => (r.millis * 1e6) / r.events));
+
+/** The overhead of hosting the engine in its worker, and of storage. */
+function overheadMetrics(stored: EngineBenchResult, unstored: EngineBenchResult, figures: readonly BenchMetric[]): BenchMetric[] {
+  const baseline = standaloneNanos(figures);
+  const [hostingRatio, storageRatio] = [baseline / nanosOf(unstored), nanosOf(unstored) / nanosOf(stored)];
+  return [
+    { name: 'speed in memory : speed of the engine alone', value: hostingRatio, unit: '', aim: 'at least 0.6', holds: hostingRatio >= 0.6 },
+    { name: 'speed with IndexedDB : speed in memory', value: storageRatio, unit: '', aim: 'at least 0.8', holds: storageRatio >= 0.8 },
+  ];
+}
+
+function reopenMetrics({ events, millis, seekMillis }: ReopenBenchResult): BenchMetric[] {
+  const name = `a run of ${(events / 1e6).toFixed(1)} million events`;
+  return [
+    metricWithUpperLimit(1000, `${name} opened again`, millis, 'ms'),
+    { name: `${name}: the first seek, to its middle`, value: seekMillis, unit: 'ms' },
+  ];
+}
+
+function engineMetrics(run: EngineBenchResult, bare: number): BenchMetric[] {
+  const nanos = nanosOf(run);
+  const name = run.kind === 'indexeddb' ? 'engine’s worker with IndexedDB' : 'engine’s worker, in memory';
+  return [
+    { name, value: nanos, unit: 'ns an event' },
+    { name: `${name}, events a second`, value: 1e9 / nanos, unit: 'events/s' },
+    { name: `${name} : bare loop`, value: nanos / bare, unit: '×' },
+    ...seekLatencyMetrics(`${name}: seek in ${Math.round(run.tip / 1000)} thousand events, answered`, run.seeks),
+  ];
+}

@@ -1,0 +1,22 @@
+// Measures how long Check takes for a complete solution with one planted mistake or safe variant.
+import { assert } from '../../src/base/index.ts';
+import { checkRules } from '../../src/core/rule-code/check-rules.ts';
+import { REFERENCE_SOURCE } from '../../src/core/rule-code/reference.ts';
+import { RULE_CASES } from '../../src/core/rule-code/testdata/cases.ts';
+import { loadRuleSandbox } from '../../src/runtime/sandbox/load-sandbox.ts';
+import { limitSamples, metricWithUpperLimit, type BenchMetric, type BenchParams } from './bench-sections.ts';
+
+/** Each case runs once, because the sandbox caches its answers. The first case includes loading the sandbox. */
+export async function benchmarkRuleCheck(params: BenchParams): Promise<BenchMetric[]> {
+  const cases = Object.entries(RULE_CASES);
+  const times: number[] = [];
+  for (const [name, source] of cases.slice(0, limitSamples(cases.length, params))) {
+    const startedAt = performance.now();
+    await loadRuleSandbox();
+    const { findings, failures } = checkRules(REFERENCE_SOURCE + source);
+    times.push(performance.now() - startedAt);
+    const isReported = findings.length > 0;
+    assert(failures.length === 0 && isReported === name.startsWith('m'), `Check misjudges ${name}.`);
+  }
+  return [metricWithUpperLimit(2_000, `Check of rule code, slowest of ${times.length} cases`, Math.max(...times), 'ms')];
+}

@@ -1,0 +1,26 @@
+// Every scenario and lesson recommended in the documentation's index of failure scenarios must exist.
+import { existsSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { BUILT_IN_SCENARIOS } from '../../../src/core/scenario/built-in-scenarios.ts';
+import { LESSON_TEXTS } from '../../../src/features/lessons/model/texts.ts';
+
+/** Matches table rows, except for header rows and the separators below them. */
+const BODY_ROW = /^\| .*$(?!\n\|-)/gm;
+const PAGES = ['docs/guide/failure-stories.md', 'docs/reference/misconceptions.md'];
+const rows = PAGES.flatMap((page) => readFileSync(page, 'utf8').match(BODY_ROW) ?? []);
+
+describe('the index of failure scenarios', () => {
+  it('has all its rows', () => expect(rows).toHaveLength(38));
+
+  it.each(rows)('%s', (row) => {
+    const references = [...row.matchAll(/`([^`]+)`/g)].map((match) => match[1]!);
+    expect(references).not.toEqual([]);
+    for (const reference of references) {
+      if (reference.startsWith('world:')) {
+        const scenario = BUILT_IN_SCENARIOS.find(({ id }) => reference === `world:${id}`);
+        expect(row).toContain(`**${scenario?.title}** (\`${reference}\`)`);
+      } else if (reference.startsWith('#lesson=')) expect([...LESSON_TEXTS.keys()].map((id) => `#lesson=${id}`)).toContain(reference);
+      else expect(existsSync(`src/core/scenario/${reference}`), reference).toBe(true);
+    }
+  });
+});

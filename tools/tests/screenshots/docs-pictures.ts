@@ -1,0 +1,109 @@
+// Regenerates the pictures of the README and the guides from the built page.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, type Browser, type Page } from '@playwright/test';
+import { require } from 'tsx/cjs/api';
+import type * as Gif from '../../../src/features/export/job/gif.ts';
+import { PageDriver } from './page-driver.ts';
+import { waitForStablePage } from './settle.ts';
+import { SCREENSHOT_STATES } from './states.ts';
+import { browserContextOptions } from './variants.ts';
+
+export const ANIMATION = 'failover.gif';
+
+/** The screenshot state behind each picture. A picture shows the first of `SUBJECTS` that is on the page. */
+export const DOCS_PICTURES: Readonly<Record<string, string>> = {
+  'all-panels.png': 'cluster-filling',
+  'assignment-editor.png': 'dialog-assign-solved',
+  'bookmark.png': 'lecture-editor',
+  'branches.png': 'dialog-compare',
+  'build-paxos.png': 'guided-build-paxos',
+  'exam.png': 'practice-exam',
+  'figure.png': 'dialog-export-diagram',
+  'grading.png': 'dialog-grades',
+  'guided-view.png': 'guided-gap',
+  'lesson.png': 'guided-lesson',
+  'local-link.png': 'guided-link-copied',
+  'measure.png': 'dialog-measure-done',
+  'my-runs.png': 'dialog-my-runs',
+  'one-value.png': 'guided-one-value',
+  'practice.png': 'practice-acceptor',
+  'projector.png': 'lecture-hall-asked',
+  'random-testing.png': 'drawer-search-found',
+  'rule.png': 'guided-rule',
+  'scenarios.png': 'drawer-worlds',
+  'slides.png': 'dialog-export-lecture',
+  'table.png': 'dialog-table-answers',
+  'what-if.png': 'dialog-what-if-raft',
+  'why.png': 'guided-why',
+};
+
+const SUBJECTS = ['.export-figure-preview', '[role=dialog]', 'body'];
+const VIEWPORT = { width: 1280, height: 720 };
+
+export async function writeDocsPicture(browser: Browser, address: string, folder: string, file: string): Promise<void> {
+  const reducedMotion = file === ANIMATION ? 'no-preference' : 'reduce';
+  // The figure is only a small part of its dialog.
+  const deviceScaleFactor = file === 'figure.png' ? 2 : 1;
+  const options = { ...browserContextOptions('desk'), viewport: VIEWPORT, deviceScaleFactor, reducedMotion } as const;
+  const context = await browser.newContext({ ...options, baseURL: address });
+  try {
+    // Functions passed to the page call `__name`, a helper that the compiler inserts.
+    await context.addInitScript('globalThis.__name = (f) => f;');
+    const driver = new PageDriver(context, await context.newPage(), 'desk');
+    await writeFile(join(folder, file), await (file === ANIMATION ? recordFailover(driver) : takePicture(driver, DOCS_PICTURES[file]!)));
+  } finally {
+    await context.close();
+  }
+}
+
+async function takePicture(driver: PageDriver, state: string): Promise<Buffer> {
+  await SCREENSHOT_STATES[state]!(driver);
+  await waitForStablePage(driver.page);
+  const subject = await driver.page.evaluate((selectors) => selectors.find((s) => document.querySelector(s) !== null)!, SUBJECTS);
+  return driver.page.locator(subject).screenshot({ animations: 'disabled', caret: 'hide' });
+}
+
+const FAILOVER_STEPS = 7;
+const FRAME_MS = 80;
+const READING_SECONDS = 2.2;
+
+/** The page's clock advances by one frame per screenshot, so the speed of the machine does not matter. */
+async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
+  const { page, lab } = driver;
+  await page.clock.install();
+  await driver.open('#world=story', { view: 'guided' });
+  await lab.nextUntil('proposes y=2');
+  await waitForStablePage(page);
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
+  // Node.js can load the encoder's library only as CommonJS.
+  const { makeGifWriter } = require('../../../src/features/export/job/gif.ts', import.meta.url) as typeof Gif;
+  const gif = makeGifWriter(VIEWPORT.width, VIEWPORT.height, 'light');
+  const addFrame = async (seconds: number): Promise<void> => {
+    await page.clock.runFor(FRAME_MS);
+    gif.add(await readPixels(page), seconds);
+  };
+  const headline = (): Promise<string> => page.evaluate(() => window.synod.frame()!.board!.step!.headline);
+  await addFrame(READING_SECONDS);
+  for (let step = 0; step < FAILOVER_STEPS; step++) {
+    const previous = await headline();
+    await lab.button('Next').click();
+    await expect.poll(async () => (await page.clock.runFor(20), headline())).not.toBe(previous);
+    do await addFrame(FRAME_MS / 1000);
+    while (await page.locator('.board-picture[data-moving]').isVisible());
+    await addFrame(READING_SECONDS);
+  }
+  return gif.end();
+}
+
+/** The browser decodes its own screenshot. */
+async function readPixels(page: Page): Promise<Uint8Array> {
+  const screenshot = (await page.screenshot({ animations: 'disabled' })).toString('base64');
+  const pixels = await page.evaluate(async (file) => {
+    const image = await createImageBitmap(new Blob([Uint8Array.from(atob(file), (c) => c.charCodeAt(0))]));
+    const context = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
+    context.drawImage(image, 0, 0);
+    return context.getImageData(0, 0, image.width, image.height).data;
+  }, screenshot);
+  return Uint8Array.from(pixels);
+}

@@ -1,0 +1,70 @@
+// Screenshot states for preparing a lecture, presenting it in one or two windows, and exporting it.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { buildFailoverLecture, prepareSampleLecture } from '../../../../e2e/sample-lecture.ts';
+import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
+
+async function openPreparedLecture(t: PageDriver): Promise<void> {
+  await t.open();
+  await prepareSampleLecture(t.lab);
+}
+
+/** Starts the lecture and resolves with the audience window. */
+async function presentInTwoWindows(t: PageDriver): Promise<Page> {
+  await openPreparedLecture(t);
+  const opening = t.page.waitForEvent('popup');
+  await t.key('Shift+F');
+  const audienceWindow = await opening;
+  await expect(t.page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('window is open');
+  return audienceWindow;
+}
+
+async function presentInOneWindow(t: PageDriver): Promise<Locator> {
+  await openPreparedLecture(t);
+  await t.page.evaluate(() => {
+    window.open = () => null;
+  });
+  await t.key('Shift+F');
+  await t.page.getByRole('button', { name: 'Use this window' }).click();
+  const question = t.page.getByRole('region', { name: 'Question' });
+  await expect(question).toBeVisible();
+  return question;
+}
+
+async function openLectureExport(t: PageDriver, format: 'Slides' | 'Video'): Promise<void> {
+  await openPreparedLecture(t);
+  await t.exportDialog(format);
+  await expect(t.page.locator('.export-figure').getByRole('img')).toBeVisible();
+}
+
+export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
+  'lecture-editor': async (t) => {
+    await t.open('', { view: 'guided' });
+    await buildFailoverLecture(t.lab);
+  },
+  'lecture-desk': async (t) => void (await presentInTwoWindows(t)),
+  'lecture-no-bookmarks': async (t) => {
+    await t.world('leader-dies');
+    await t.page.evaluate(() => {
+      window.open = () => null;
+    });
+    await t.key('Shift+F');
+    await expect(t.page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('Next step');
+  },
+  'lecture-hall-asked': async (t) => void (await presentInOneWindow(t)),
+  'lecture-hall-revealed': async (t) => {
+    const question = await presentInOneWindow(t);
+    await t.key('PageDown');
+    await expect(question.locator('[data-verdict="right"]')).toBeVisible();
+  },
+  'lecture-hall-crash': async (t) => {
+    const question = await presentInOneWindow(t);
+    await t.key('PageDown', 'PageDown');
+    await expect(question).toHaveCount(0);
+  },
+  'dialog-export-lecture': (t) => openLectureExport(t, 'Slides'),
+  'dialog-export-teacher-copy': async (t) => {
+    await openLectureExport(t, 'Slides');
+    await t.page.getByRole('radio', { name: 'Teacher copy' }).click();
+  },
+  'dialog-export-lecture-video': (t) => openLectureExport(t, 'Video'),
+};
