@@ -8,7 +8,9 @@ export interface GuidePin {
 }
 
 interface GuideModule {
-  readonly GUIDE_PAGES: readonly GuidePage[];
+  readonly guidePages?: () => readonly GuidePage[];
+  /** Takes the place of `guidePages` up to release 9b758cc. */
+  readonly GUIDE_PAGES?: readonly GuidePage[];
   /** Absent up to release 4e22f16. */
   readonly parseReferencePages?: () => readonly GuidePage[];
 }
@@ -24,7 +26,7 @@ export async function listGuideAddresses(checkout: string): Promise<GuidePin[]> 
     load: (id) => (id === ENTRY_ID ? source : null),
   };
   const { module } = await runnerImport<GuideModule>(ENTRY_ID, { root: resolve(checkout), plugins: [entry] });
-  return [...module.GUIDE_PAGES, ...(module.parseReferencePages?.() ?? [])]
+  return [...(module.guidePages?.() ?? module.GUIDE_PAGES!), ...(module.parseReferencePages?.() ?? [])]
     .flatMap(({ id, sections }) => [id, ...sections.map(({ anchor }) => `${id}/${anchor}`)])
     .map((address) => ({ address }));
 }

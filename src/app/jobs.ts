@@ -1,31 +1,52 @@
 // The list of background jobs. Each job is imported in the worker when it first runs. The page gets only the types, through `JobRegistry`.
+import type { Job } from '../runtime/jobs/job.ts';
+import { loadSandboxIfNeeded, type RunSource } from '../runtime/sandbox/load-sandbox.ts';
+
+/** Wraps a job that executes runs from its input, so that it first loads the sandbox if one of them has rule code. */
+function withSandbox<Input, Result, Progress = never>(
+  job: Job<Input, Progress, Result>,
+  listRuns: (input: NoInfer<Input>) => readonly RunSource[],
+): Job<Input, Progress, Result> {
+  return async (input, context) => {
+    await loadSandboxIfNeeded(listRuns(input));
+    return job(input, context);
+  };
+}
 
 export const WORKER_JOB_LOADERS = {
   search: async () => (await import('../features/search/job/search.ts')).searchForViolation,
-  breakLine: async () => (await import('../features/search/job/break-line.ts')).breakLine,
+  breakLine: async () => withSandbox((await import('../features/search/job/break-line.ts')).breakLine, ({ trace }) => [trace]),
   runRuleExample: async () => (await import('../features/search/job/break-line.ts')).runRuleExample,
   checkDraft: async () => (await import('../features/rule-editor/job/check-draft.ts')).checkDraft,
-  explore: async () => (await import('../features/explore/job/explore.ts')).runModelCheckerJob,
+  explore: async () => withSandbox((await import('../features/explore/job/explore.ts')).runModelCheckerJob, ({ trace }) => [trace]),
   sweep: async () => (await import('../features/sweep/job/sweep.ts')).measureSweep,
-  compareProtocols: async () => (await import('../features/compare/job/compare-protocols.ts')).compareProtocols,
-  gradeClass: async () => (await import('../features/homework/job/grading.ts')).gradeClass,
-  makeVariant: async () => (await import('../features/homework/job/assignment-jobs.ts')).makeVariantFile,
-  checkAssignment: async () => (await import('../features/homework/job/assignment-jobs.ts')).checkAssignment,
+  compareProtocols: async () =>
+    withSandbox((await import('../features/compare/job/compare-protocols.ts')).compareProtocols, ({ cluster }) => [cluster]),
+  gradeClass: async () =>
+    withSandbox((await import('../features/homework/job/grading.ts')).gradeClass, ({ assignment, submissionFiles }) => [
+      assignment ?? '',
+      ...submissionFiles.map(({ text }) => text),
+    ]),
+  makeVariant: async () =>
+    withSandbox((await import('../features/homework/job/assignment-jobs.ts')).makeVariantFile, ({ trace }) => [trace]),
+  checkAssignment: async () =>
+    withSandbox((await import('../features/homework/job/assignment-jobs.ts')).checkAssignment, (trace) => [trace]),
   makeLevelAssignment: async () => (await import('../features/homework/job/level-grading.ts')).makeLevelAssignment,
   judgeLevelGoals: async () => (await import('../features/homework/job/level-grading.ts')).judgeLevelGoals,
-  checkVariants: async () => (await import('../features/homework/job/variant-check.ts')).checkVariants,
-  exportFile: async () => (await import('../features/export/job/export.ts')).exportFile,
+  checkVariants: async () =>
+    withSandbox((await import('../features/homework/job/variant-check.ts')).checkVariants, ({ assignment, run }) => [assignment, run]),
+  exportFile: async () => withSandbox((await import('../features/export/job/export.ts')).exportFile, ({ trace }) => [trace]),
   replayFrame: async () => (await import('../features/export/job/export.ts')).replayFrame,
   createDocumentPdf: async () => (await import('../runtime/pdf/browser-pdf.ts')).createDocumentPdf,
   solveTable: async () => (await import('../features/log-table/job/table-jobs.ts')).solveTable,
   demonstrateTableClaim: async () => (await import('../features/log-table/job/table-jobs.ts')).demonstrateTableClaim,
-  readRunTable: async () => (await import('../features/log-table/job/table-jobs.ts')).readRunTable,
+  readRunTable: async () => withSandbox((await import('../features/log-table/job/table-jobs.ts')).readRunTable, ({ trace }) => [trace]),
   exportTableFigure: async () => (await import('../features/log-table/job/table-jobs.ts')).exportTableFigure,
   createPracticeQuestion: async () => (await import('../features/exam/job/exam-jobs.ts')).createPracticeQuestion,
   previewExam: async () => (await import('../features/exam/job/exam-jobs.ts')).previewExam,
   createExamFile: async () => (await import('../features/exam/job/exam-jobs.ts')).createExamFile,
   readExternalLog: async () => (await import('../features/import-log/job/read-log.ts')).readExternalLogJob,
-  loadWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).loadWhatIfScript,
+  loadWhatIf: async () => withSandbox((await import('../features/what-if/job/what-if.ts')).loadWhatIfScript, ({ trace }) => [trace]),
   compareWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).compareWhatIfRuns,
   seekWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).seekWhatIfRuns,
   writeWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).buildWhatIfExport,
@@ -36,8 +57,10 @@ export const STORAGE_JOB_LOADERS = {
   rescueRun: async () => (await import('../features/runs/job/rescue.ts')).exportStoredRunTrace,
   exportRuns: async () => (await import('../features/runs/job/rescue.ts')).exportRunRecords,
   importRuns: async () => (await import('../features/runs/job/rescue.ts')).importRunRecords,
-  findCourseCopies: async () => (await import('../features/learn/job/find-copies.ts')).findCourseCopies,
-  correctRun: async () => (await import('../features/learn/job/correct-run.ts')).correctRun,
+  findCourseCopies: async () =>
+    withSandbox((await import('../features/learn/job/find-copies.ts')).findCourseCopies, ({ items }) => items.map(({ text }) => text)),
+  correctRun: async () =>
+    withSandbox((await import('../features/learn/job/correct-run.ts')).correctRun, ({ copy, base, published }) => [copy, base, published]),
 };
 
 type AllJobs = typeof WORKER_JOB_LOADERS & typeof STORAGE_JOB_LOADERS;

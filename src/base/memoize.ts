@@ -6,3 +6,9 @@ export function memoizeByObject<A extends object, R>(compute: (argument: A) => R
     return results.get(argument) as R;
   };
 }
+
+/** Returns a function that computes its result on the first call, and then reuses it. */
+export function once<R extends object>(compute: () => R): () => R {
+  let result: R | undefined;
+  return () => (result ??= compute());
+}

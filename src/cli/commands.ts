@@ -8,7 +8,7 @@ import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
 import { DEFAULT_EXAM, EXAM_FORMATS, MAX_EXAM_VARIANTS } from '../features/exam/model/exam-request.ts';
 import { QUESTION_EDITIONS } from '../features/exam/model/question.ts';
 import { LEGACY_ENCODING_NAMES } from '../features/homework/gradebook/legacy-encodings.ts';
-import { protocolNames, protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
 import { parseRangeOption, throwInvalidValue, UsageError, type ParsedOption } from './arguments.ts';
 import {
   choice,
@@ -24,6 +24,7 @@ import {
   type OptionTable,
   type OptionValues,
 } from './options.ts';
+import { PROTOCOL_NAMES } from '../core/sim/protocol-registry.ts';
 
 export const EXIT_CODES = {
   success: 0,
@@ -84,8 +85,12 @@ export const FIGURE_OPTIONS = {
   logSlots: option('R', parseSlotRange, 'the slots of a figure’s log, such as 5..12'),
 };
 
-const faultBound = (fault: ModelCheckerFault): Option<number | null> =>
-  integer(`up to N times: ${MODEL_CHECKER_FAULT_LABELS[fault].describe(protocolUiTextsOf())}`);
+const faultBound = (fault: ModelCheckerFault): Option<number | null> => ({
+  ...integer(''),
+  get description(): string {
+    return `up to N times: ${MODEL_CHECKER_FAULT_LABELS[fault].describe(protocolUiTextsOf())}`;
+  },
+});
 
 /** Each option sets the model checker's bound of the same name, except that `timeouts` sets `candidacies`. */
 export const BOUND_OPTIONS = {
@@ -201,7 +206,7 @@ export const COMMANDS = {
   table: {
     usage: 'TABLE [--protocol P] [--event N] [--branch B] [--notation LINE] [--json]',
     description: 'decide whether a table of logs or a sequence of messages is possible, what is chosen, and what can happen next',
-    options: { protocol: choice('P', protocolNames(), protocolNames().join(' or ')), event, branch, notation, json },
+    options: { protocol: choice('P', PROTOCOL_NAMES, PROTOCOL_NAMES.join(' or ')), event, branch, notation, json },
     problem: 'the table is impossible',
   },
   grade: {

@@ -16,8 +16,8 @@ import {
   type QuestionEdition,
 } from '../features/exam/model/question.ts';
 import { beliefOf, listRecipes } from '../features/exam/model/recipes.ts';
-import { protocolNames } from '../core/sim/protocol-catalog.ts';
 import { UsageError } from './arguments.ts';
+import { PROTOCOL_NAMES } from '../core/sim/protocol-registry.ts';
 
 /**
  * Parses arguments of the form `PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…]`. Without a topic, an argument stands for one question on each
@@ -36,10 +36,10 @@ function parseQuestions(arg: string, edition: QuestionEdition): QuestionSettings
     if (choice !== undefined) parts.shift();
     return choice;
   };
-  const [protocol, topic, givenDifficulty] = [take(protocolNames()), take(QUESTION_TOPICS), take(QUESTION_DIFFICULTIES)];
+  const [protocol, topic, givenDifficulty] = [take(PROTOCOL_NAMES), take(QUESTION_TOPICS), take(QUESTION_DIFFICULTIES)];
   if (protocol === undefined || (topic === undefined && parts.some((part) => !/^(open$|points=|draw=)/.test(part))))
     throw new UsageError(
-      `${arg} is not a question; expected a protocol (${protocolNames().join(', ')}), then optionally a topic (${QUESTION_TOPICS.join(', ')}) and a difficulty (${QUESTION_DIFFICULTIES.join(', ')}), as in raft:elected:hard.`,
+      `${arg} is not a question; expected a protocol (${PROTOCOL_NAMES.join(', ')}), then optionally a topic (${QUESTION_TOPICS.join(', ')}) and a difficulty (${QUESTION_DIFFICULTIES.join(', ')}), as in raft:elected:hard.`,
     );
   if (topic !== undefined && !listTopics(protocol).includes(topic))
     throw new UsageError(`${arg} has a topic that ${protocol} lacks; expected one of ${listTopics(protocol).join(', ')}.`);

@@ -1,19 +1,25 @@
-// The synchronous entry to the sandbox. `loadRuleSandbox` (runtime/sandbox) registers the implementation.
+// The synchronous entry to the sandbox, and to the other code that only runs with rule code need. The first load omits all of it, and
+// `loadRuleSandbox` (runtime/sandbox) registers it as one object.
 import { assert } from '../base/index.ts';
 import type { RuleProgram } from './rule-code.ts';
 
-type RuleCompiler = (source: string) => RuleProgram;
-
-let compiler: RuleCompiler | null = null;
-
-export function registerRuleCompiler(implementation: RuleCompiler): void {
-  compiler = implementation;
+/** A higher layer adds the member that it needs by module augmentation. */
+export interface RuleCodeSupport {
+  readonly compile: (source: string) => RuleProgram;
 }
 
-export const isRuleSandboxLoaded = (): boolean => compiler !== null;
+let registered: RuleCodeSupport | null = null;
+
+export function registerRuleCodeSupport(support: RuleCodeSupport): void {
+  registered = support;
+}
+
+export const isRuleSandboxLoaded = (): boolean => registered !== null;
+
+export function ruleCodeSupport(): RuleCodeSupport {
+  assert(registered !== null, 'Rule code needs the sandbox. Await loadRuleSandbox() first.');
+  return registered;
+}
 
 /** Compiles rule code, or returns the cached program. Throws a `RuleCodeError`. */
-export function compileRules(source: string): RuleProgram {
-  assert(compiler !== null, 'Rule code needs the sandbox. Await loadRuleSandbox() first.');
-  return compiler(source);
-}
+export const compileRules = (source: string): RuleProgram => ruleCodeSupport().compile(source);

@@ -3,7 +3,6 @@ import type { InputJournalEntry } from '../../src/core/sim/inputs.ts';
 import { CheckedRun } from '../../src/core/search/checked-run.ts';
 import { FaultInjector } from '../../src/core/search/fault-injector.ts';
 import { randomSearchConfig } from '../../src/core/search/random-config.ts';
-import { protocolNames } from '../../src/core/sim/protocol-catalog.ts';
 import { type FuzzSeedOutcome, DEFAULT_FUZZ_OPTIONS, baseConfigOf, finishRun, injectFaults } from '../../src/core/search/run-seed.ts';
 import { type FuzzTotals, emptyFuzzTotals, addTotals } from '../../src/core/search/search-totals.ts';
 import { drainGenerator } from '../../src/core/history/searching.ts';
@@ -13,6 +12,7 @@ import { insertEngineDirective } from '../../src/core/scenario/engine-line.ts';
 import { printRunHeader } from '../../src/core/scenario/print-directive.ts';
 import { ScenarioTranscriber } from '../../src/core/scenario/scenario-transcriber.ts';
 import { tryParse } from '../../src/core/syntax/token-reader.ts';
+import { PROTOCOL_NAMES } from '../../src/core/sim/protocol-registry.ts';
 
 /**
  * Runs Multi-Paxos and Raft with the same settings and timed inputs. Faults are generated against one protocol, alternating by seed, and
@@ -20,9 +20,7 @@ import { tryParse } from '../../src/core/syntax/token-reader.ts';
  */
 export function runSeedOnBothProtocols(seed: number, options = DEFAULT_FUZZ_OPTIONS): readonly [FuzzSeedOutcome, FuzzSeedOutcome] {
   const config = { ...randomSearchConfig(seed, []), ...baseConfigOf(seed, options) };
-  const runs = protocolNames()
-    .slice(0, 2)
-    .map((protocol) => CheckedRun.start({ ...config, protocol }));
+  const runs = PROTOCOL_NAMES.slice(0, 2).map((protocol) => CheckedRun.start({ ...config, protocol }));
   const [first, second] = [runs[1 - (seed % 2)]!, runs[seed % 2]!];
   let entries: readonly InputJournalEntry[] = [];
   const firstOutcome = finishRun(first, options, () => {

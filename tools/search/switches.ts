@@ -6,18 +6,17 @@ import { fileURLToPath } from 'node:url';
 import { DEFAULT_FUZZ_OPTIONS } from '../../src/core/search/run-seed.ts';
 import type { FailingRun } from '../../src/core/search/shrink.ts';
 import { shrinkFailingRun } from './fuzz-runs.ts';
-import { protocolNames } from '../../src/core/sim/protocol-catalog.ts';
-import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../../src/core/sim/switches.ts';
+import { allRuleSwitches, ruleSwitchesOf } from '../../src/core/sim/switches.ts';
 import { parseChoiceOption, parseCountOption, parseArguments } from '../../src/cli/arguments.ts';
 import { readArgumentsOrExit } from '../arguments.ts';
 import { searchSeedWithExplorer } from '../../src/features/search/model/search-with-explorer.ts';
-import type { ProtocolName, AnyRuleSwitch } from '../../src/core/sim/protocol-registry.ts';
+import { PROTOCOL_NAMES, type ProtocolName, type AnyRuleSwitch } from '../../src/core/sim/protocol-registry.ts';
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
 
   --protocol P   test only the switches of one protocol: multi-paxos or raft
   --searches N   the number of searches per switch (default: 20)
-  --switch NAME  test only this switch: ${ALL_RULE_SWITCHES.join(', ')}
+  --switch NAME  test only this switch: ${allRuleSwitches().join(', ')}
   --jobs N       the number of parallel processes (default: 2)
   --json         print the result as JSON`;
 
@@ -32,7 +31,7 @@ interface ProtocolSwitch {
   readonly name: AnyRuleSwitch;
 }
 
-const PROTOCOL_SWITCHES: readonly ProtocolSwitch[] = protocolNames().flatMap((protocol) =>
+const PROTOCOL_SWITCHES: readonly ProtocolSwitch[] = PROTOCOL_NAMES.flatMap((protocol) =>
   ruleSwitchesOf(protocol).map((name) => ({ protocol, name })),
 );
 

@@ -4,7 +4,7 @@ import { protocolInfoOf, protocolUiTextsOf } from '../../core/sim/protocol-catal
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
 import { useRunState, type RunState, isOneValueRun } from '../../ui/state/run-state.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName } from '../../core/sim/protocol-registry.ts';
+import { DEFAULT_PROTOCOL, PROTOCOL_TITLES, type ProtocolName } from '../../core/sim/protocol-registry.ts';
 import { runTransition } from '../../ui/state/transitions.ts';
 
 const SEED_RANGE = 100_000;
@@ -77,7 +77,7 @@ const usesProtocol = ({ frame }: RunState, protocol: ProtocolName): boolean =>
   frame?.config.oneValue !== true && protocolInfoOf(frame?.config) === protocolInfoOf({ protocol });
 
 function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
-  const { title } = protocolInfoOf({ protocol }).texts;
+  const title = PROTOCOL_TITLES[protocol];
   return {
     label: title,
     tooltip: (texts) => {

@@ -4,7 +4,7 @@ import { formatAddress, type Address, type Slot } from '../../base/index.ts';
 import { protectEntryText, formatBallot, sameBallot, spellEntry, spellOperation, type Ballot } from '../../consensus/index.ts';
 import {
   logEntryInMessage,
-  MESSAGE_TYPES,
+  allMessageTypes,
   messageBallotOf,
   messageHasType,
   messageSlotOf,
@@ -54,10 +54,12 @@ const FIELD_LABELS = {
 
 /** Reads a message type and then its fields, in any order. */
 export function parseMessagePattern(words: TokenReader): MessagePattern {
-  const expected = `a message type: ${MESSAGE_TYPES.join(', ')}, or any`;
+  const expected = `a message type: ${allMessageTypes().join(', ')}, or any`;
   const first = words.take(expected);
   const type =
-    first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpectedToken(first, expected));
+    first === 'any'
+      ? 'any'
+      : (allMessageTypes().find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpectedToken(first, expected));
   let pattern = makeMessagePattern(type);
   const settings = new DuplicateSettingGuard();
   for (let word = words.peek(); word !== undefined && !END_WORDS.includes(word); word = words.peek()) {

@@ -4,7 +4,7 @@ import { parseNodeName, type Micros, type NodeId, type Notation } from '../../ba
 import { DEFAULT_CONFIG, defaultConfigOf, validateConfigField, type WorldConfig, type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/regions.ts';
-import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
+import { allRuleSwitches } from '../sim/switches.ts';
 import {
   DuplicateSettingGuard,
   printMicros,
@@ -54,9 +54,9 @@ function rejectConflictingRoundTrips(list: string): void {
 }
 
 const readSwitch = (word: string): AnyRuleSwitch =>
-  (ALL_RULE_SWITCHES as readonly string[]).includes(word)
+  (allRuleSwitches() as readonly string[]).includes(word)
     ? (word as AnyRuleSwitch)
-    : throwUnexpectedToken(word, `a switch: ${ALL_RULE_SWITCHES.join(', ')}`);
+    : throwUnexpectedToken(word, `a switch: ${allRuleSwitches().join(', ')}`);
 
 function readNodeSync(node: NodeId, value: string, nodes: number): ConfigOption {
   if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.n${node}`, `a node from n1 to n${nodes}`);

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { propertySeeds } from '../../base/seed-testing.ts';
 import type { Result } from '../../base/result.ts';
-import { protocolNames } from '../sim/protocol-catalog.ts';
 import { tableSolverOf } from '../table/table-solver.ts';
 import { drainGenerator } from '../history/searching.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import type { LogTable } from '../table/log-table.ts';
 import { runToTable } from './run-table.ts';
 import { tableToGrid } from '../table/table-grid.ts';
+import { PROTOCOL_NAMES } from '../sim/protocol-registry.ts';
 
 function tableAfter(...lines: readonly string[]): Result<LogTable> {
   const opened = loadAndSetUpScenario(lines.join('\n'));
@@ -33,7 +33,7 @@ it('has the entries that a Raft server received in a snapshot', () => {
   expect(rows[2]!.split('|').slice(2)).toEqual(['1 no-op', ...Array<string>(30).fill('1 y=1')]);
 });
 
-it.each(protocolNames())('is possible at any point of a %s run with crashes and checkpoints', (protocol) => {
+it.each(PROTOCOL_NAMES)('is possible at any point of a %s run with crashes and checkpoints', (protocol) => {
   for (const [i, seed] of propertySeeds(12).entries()) {
     const faults = [1, 2, 3].flatMap((n) => [`run ${157 + i * 7}ms`, `crash n${n}`, 'run 300ms', `restart n${n}`]).slice(0, i + 1);
     const table = tableAfter(`cluster 3 protocol=${protocol} seed=${seed} checkpoint=8 loss=5% timeout=100ms clients=1`, ...faults);

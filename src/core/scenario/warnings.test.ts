@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { randomBetween, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
-import { protocolNames } from '../sim/protocol-catalog.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../sim/config.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
-import { MESSAGE_TYPES } from '../sim/messages/table.ts';
+import { allMessageTypes } from '../sim/messages/table.ts';
 import { findSettingLimitation } from '../sim/setting-limitations.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds } from './condition.ts';
@@ -15,6 +14,7 @@ import { parseScenario, type Scenario } from './parse-scenario.ts';
 import { printClusterDirective } from './print-directive.ts';
 import { findScenarioWarnings } from './warnings.ts';
 import { BUILT_IN_SCENARIOS } from './built-in-scenarios.ts';
+import { PROTOCOL_NAMES } from '../sim/protocol-registry.ts';
 
 function parse(text: string): Scenario {
   const parsed = parseScenario(text.replaceAll('; ', '\n'));
@@ -71,7 +71,7 @@ describe('a line without effect', () => {
   });
 });
 
-describe.each(protocolNames())('in %s', (protocol) => {
+describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
   const start = `cluster 3 exact protocol=${protocol}; timeout n1; run 100ms`;
 
   it.each(['timeout n1', 'transfer to n1', 'cancel reconfigure', 'add-node; timeout n4', 'reconfigure n1 n2; reconfigure n1'])(
@@ -115,7 +115,7 @@ function randomConfig(seed: number, s: RandomStream): WorldConfig {
   const changed = CONFIG_FIELD_NAMES.filter((name) => !KEPT_FIELDS.has(name) && pickRandom(s, [true, false, false]));
   const values = Object.fromEntries(changed.map((name) => [name, randomValue(name, s)]));
   const mode = seed % 4 === 0 && { oneValue: true, witnesses: 0 };
-  return { ...DEFAULT_CONFIG, checkpointEvery: 4, ...values, ...mode, seed, protocol: protocolNames()[seed % 2]! };
+  return { ...DEFAULT_CONFIG, checkpointEvery: 4, ...values, ...mode, seed, protocol: PROTOCOL_NAMES[seed % 2]! };
 }
 
 /** Runs through an election, client commands, a crash and a restart. Returns the digest. */
@@ -133,7 +133,9 @@ function runWithFailover(config: WorldConfig, observe?: (record: AnyEventRecord,
 }
 
 const ALL_CONDITIONS = [
-  ...Object.entries(EVENT_CONDITIONS).flatMap(([name, { args }]) => (args === 'pattern' ? MESSAGE_TYPES.map((t) => `${name} ${t}`) : name)),
+  ...Object.entries(EVENT_CONDITIONS).flatMap(([name, { args }]) =>
+    args === 'pattern' ? allMessageTypes().map((t) => `${name} ${t}`) : name,
+  ),
   ...Object.entries(EVENT_CONDITIONS).flatMap(([name, { args }]) => (args === 'who' ? [`${name} n1`, `${name} c1`] : [])),
   ...['Request', 'Reply', 'Redirect'].flatMap((type) => [`sent ${type} from n1`, `sent ${type} to n1`]),
   ...['gap', 'lease', 'checkpoint 1', 'truncated 1'],

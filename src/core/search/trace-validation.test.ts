@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { protocolNames } from '../sim/protocol-catalog.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../scenario/open-scenario.ts';
 import { findBuiltInScenario } from '../scenario/built-in-scenarios.ts';
@@ -16,7 +15,7 @@ import { runToOutcome } from './run-seed.ts';
 import { applyAtRecordedTimes } from '../../../tools/search/fuzz-runs.ts';
 import type { IllegalAction } from './protocol-search.ts';
 import { TraceValidation } from './trace-validation.ts';
-import type { ProtocolName } from '../sim/protocol-registry.ts';
+import { PROTOCOL_NAMES, type ProtocolName } from '../sim/protocol-registry.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../${path}.txt`, import.meta.url), 'utf8');
 const golden = (name: string): string => read(`scenario/testdata/broken-${name}`);
@@ -112,7 +111,7 @@ const OUT_OF_SCOPE: Readonly<Record<ProtocolName, readonly string[]>> = {
   raft: ['read-without-quorum', 'lease-after-transfer', 'retry-fsync'],
 };
 
-describe.each(protocolNames())('the specification of %s', (protocol) => {
+describe.each(PROTOCOL_NAMES)('the specification of %s', (protocol) => {
   const rejections = protocol === 'raft' ? RAFT_REJECTIONS : PAXOS_REJECTIONS;
 
   it.each(Object.entries(rejections))('rejects the first illegal action of %s', (name, [precondition, scenario]) => {
@@ -202,7 +201,7 @@ function sizeOf(root: object): number {
   return seen.size;
 }
 
-it.each(protocolNames())(
+it.each(PROTOCOL_NAMES)(
   'keeps a bounded state in a long run of %s, with elections and a node that lags',
   { tags: ['soak'] },
   (protocol) => {

@@ -2,7 +2,7 @@
 import { errorResult, ok, truncateText, type Micros, type NodeId, type Result } from '../../base/index.ts';
 import { MAX_TEXT_FIELD_LENGTH, type FieldValueOf } from './field-spec.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFieldTable } from './fields.ts';
-import { ALL_RULE_SWITCHES, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
+import { allRuleSwitches, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from './engines.ts';
 import type { AnyRuleSwitch } from './protocol-registry.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
@@ -156,8 +156,8 @@ function checkNodeSync(value: unknown): Result<unknown> {
 }
 
 function checkSwitches(value: unknown): Result<unknown> {
-  if (Array.isArray(value) && value.every((v) => (ALL_RULE_SWITCHES as readonly unknown[]).includes(v))) return ok([...new Set(value)]);
-  return errorResult(`switches is ${quoteValue(value)}; expected a list of ${ALL_RULE_SWITCHES.join(', ')}.`);
+  if (Array.isArray(value) && value.every((v) => (allRuleSwitches() as readonly unknown[]).includes(v))) return ok([...new Set(value)]);
+  return errorResult(`switches is ${quoteValue(value)}; expected a list of ${allRuleSwitches().join(', ')}.`);
 }
 
 // Limits values quoted in error messages, because the input may be megabytes long.

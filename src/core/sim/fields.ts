@@ -14,8 +14,7 @@ import {
 } from './field-spec.ts';
 import { MAX_INITIAL_NODES, MAX_TOTAL_NODES } from './node-limits.ts';
 import { REGION_FIELDS } from './regions.ts';
-import { protocolNames } from './protocol-catalog.ts';
-import { DEFAULT_PROTOCOL } from './protocol-registry.ts';
+import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from './protocol-registry.ts';
 
 const CLUSTER_FIELDS = fieldGroup('cluster', {
   seed: {
@@ -26,7 +25,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
     live: false,
   },
   protocol: {
-    ...enumFieldSpec(protocolNames(), DEFAULT_PROTOCOL),
+    ...enumFieldSpec(PROTOCOL_NAMES, DEFAULT_PROTOCOL),
     option: 'protocol',
     label: 'Protocol',
     description: 'The consensus protocol. The network, disks, clients and faults are the same for every protocol.',

@@ -1,10 +1,10 @@
-// The protocols' texts, capabilities and data formats. Every thread has them for all protocols from its start, so a module may read the
-// capabilities and formats while it loads. The texts depend on the current notation.
+// The protocols' texts, capabilities and data formats. Every thread has them for all protocols from its start. The texts depend on the
+// current notation.
 import { currentNotation, type Notation, type Terms } from '../../base/index.ts';
 import type { ConfigFieldName } from './fields.ts';
 import type { MessageSpec } from './messages/spec.ts';
 import type { AnyMessageType } from './messages/table.ts';
-import { ProtocolRegistry, type HasProtocolName, type ProtocolName } from './protocol-registry.ts';
+import { ProtocolRegistry, type HasProtocolName } from './protocol-registry.ts';
 import type { MessageRole, ProtocolHelp, ProtocolInfo, ProtocolUiStrings } from './protocol-texts.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { DiskRecordFormat } from './record-format.ts';
@@ -27,8 +27,6 @@ export interface ProtocolDefinition<P extends AnyProtocol> {
 }
 
 export const PROTOCOL_DEFINITIONS = new ProtocolRegistry<ProtocolDefinition<AnyProtocol>>('definition');
-
-export const protocolNames = (): readonly ProtocolName[] => PROTOCOL_DEFINITIONS.names();
 
 export const protocolInfoOf = (source?: HasProtocolName): ProtocolInfo => PROTOCOL_DEFINITIONS.get(source?.protocol).info;
 

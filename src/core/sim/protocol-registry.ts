@@ -1,11 +1,15 @@
 // How `core` finds a protocol's implementation of one of its interfaces. An entry point fills the registries by importing a module of
-// `protocols/register`.
+// `protocols/register`. Read a registry only inside a function, so that the order of imports does not matter.
 import { AssertionFailure } from '../../base/assert.ts';
 
 /** Maps each protocol's name to the names of its rule switches. A protocol adds its entry by module augmentation. @public */
 export interface RuleSwitchesByProtocol {}
 
 export type ProtocolName = keyof RuleSwitchesByProtocol;
+
+export const PROTOCOL_TITLES: Readonly<Record<ProtocolName, string>> = { 'multi-paxos': 'Multi-Paxos', raft: 'Raft' };
+
+export const PROTOCOL_NAMES = Object.keys(PROTOCOL_TITLES) as readonly ProtocolName[];
 
 export type AnyRuleSwitch = RuleSwitchesByProtocol[ProtocolName];
 
@@ -36,13 +40,14 @@ export class ProtocolRegistry<Part> {
     return this.parts.get(protocol) ?? this.throwNotLoaded(protocol);
   }
 
-  /** Lists the protocols that are loaded so far, in the order of registration. There must be at least one. */
+  /** Lists the protocols that are loaded so far, in the order of registration. */
   names(): readonly ProtocolName[] {
-    return this.parts.size > 0 ? [...this.parts.keys()] : this.throwNotLoaded(DEFAULT_PROTOCOL);
+    return [...this.parts.keys()];
   }
 
+  /** Returns the part of every protocol. All must be loaded, so the result can be cached. */
   values(): readonly Part[] {
-    return this.names().map((name) => this.get(name));
+    return PROTOCOL_NAMES.map((name) => this.get(name));
   }
 
   private throwNotLoaded(protocol: ProtocolName): never {

@@ -4,16 +4,17 @@ import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '..
 import type { WorldConfig } from './config.ts';
 import { protocolInfoOf } from './protocol-catalog.ts';
 import type { CodeTraits, findCodeTraits } from './code-traits.ts';
+import { isRuleSandboxLoaded, ruleCodeSupport } from '../../consensus/rule-sandbox.ts';
 
-let codeTraitFinder: typeof findCodeTraits | null = null;
-
-export function setCodeTraitFinder(finder: typeof findCodeTraits): void {
-  codeTraitFinder = finder;
+declare module '../../consensus/rule-sandbox.ts' {
+  interface RuleCodeSupport {
+    readonly findTraits: typeof findCodeTraits;
+  }
 }
 
 /** The traits of the run's rule code. Undefined without code, and on the page, which runs no code. */
 export const codeTraitsOf = (c: Pick<WorldConfig, 'rules' | 'nodes'>): CodeTraits | undefined =>
-  c.rules && codeTraitFinder?.(c.rules, c.nodes);
+  c.rules && isRuleSandboxLoaded() ? ruleCodeSupport().findTraits(c.rules, c.nodes) : undefined;
 
 /**
  * Extracts the quorum settings that define "chosen". A protocol without flexible quorums gets majorities and no witnesses. The quorums of

@@ -34,13 +34,16 @@ interface SchemaStructure {
   readonly literal?: unknown;
   readonly item?: SchemaStructure;
   readonly items?: readonly SchemaStructure[];
+  /** Returns the schema that a lazy schema stands for. */
+  readonly getter?: () => SchemaStructure;
   readonly wrapped?: SchemaStructure;
 }
 
 /** Copies a value with its fields in the order of its schema, so that equal values serialize equally. Does not validate the value. */
 export function inSchemaOrder(schema: object, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  const { entries, key, options, item, items, wrapped }: SchemaStructure = schema;
+  const { entries, key, options, item, items, wrapped, getter }: SchemaStructure = schema;
+  if (getter !== undefined) return inSchemaOrder(getter(), value);
   if (wrapped !== undefined) return inSchemaOrder(wrapped, value);
   if (Array.isArray(value)) return value.map((element, i) => inSchemaOrder(item ?? items![i]!, element));
   const fields = value as Readonly<Record<string, unknown>>;

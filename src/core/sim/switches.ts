@@ -1,7 +1,8 @@
 // Rule switches of all protocols. Each switch disables one protocol rule.
-import { protocolNames, protocolHelpOf } from './protocol-catalog.ts';
+import { protocolHelpOf } from './protocol-catalog.ts';
 import { ENGINE_VERSION, firstEngineOf, hasRuleSwitch, lastEngineOf, newestEngineWith } from './engines.ts';
-import type { ProtocolName, AnyRuleSwitch, HasProtocolName } from './protocol-registry.ts';
+import { PROTOCOL_NAMES, type ProtocolName, type AnyRuleSwitch, type HasProtocolName } from './protocol-registry.ts';
+import { once } from '../../base/index.ts';
 
 /** A protocol's name, or a configuration, which also selects the mode. */
 type SwitchSource = ProtocolName | HasProtocolName;
@@ -16,7 +17,9 @@ export const ruleSwitchesOf = (source: SwitchSource, engine?: number): readonly 
 /** Describes the bug that a rule switch introduces, in one sentence. Two protocols may use the same switch name. */
 export const describeRuleSwitch = (source: SwitchSource, name: AnyRuleSwitch): string => descriptionsOf(source)[name] ?? '';
 
-export const ALL_RULE_SWITCHES: readonly AnyRuleSwitch[] = [...new Set(protocolNames().flatMap((protocol) => ruleSwitchesOf(protocol)))];
+export const allRuleSwitches = once((): readonly AnyRuleSwitch[] => [
+  ...new Set(PROTOCOL_NAMES.flatMap((protocol) => ruleSwitchesOf(protocol))),
+]);
 
 /** Tells the user why a run with these switches does not use the current engine. Returns null if it does. */
 export function describeRetiredSwitch(switches: readonly AnyRuleSwitch[]): string | null {

@@ -6,13 +6,13 @@ import type { Step } from '../view/board/step.ts';
 import { insertStep, type Detector } from './detector.ts';
 import { ONE_VALUE_STEPS } from './one-value-steps.ts';
 import { foldRoutineWrites, withoutUnfinishedWrite } from './routine-writes.ts';
-import { RULE_CODE_STEPS } from './rule-code-steps.ts';
 import { findSkippedRule } from './skipped-rule.ts';
 import { staysIdle } from './stays-idle.ts';
 import { BLOCK_EVENTS, StepDetector } from './step-detector.ts';
 import type { StepSource } from './step-index.ts';
 import { TOPIC_INTERVAL_EVENTS } from './step-memory.ts';
 import { narrateSteps, type Narration } from './story/narrate.ts';
+import { ruleCodeSupport } from '../../consensus/rule-sandbox.ts';
 
 /** Detection starts this many events before a block, to learn which proposals and topics are in progress. */
 export const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
@@ -127,7 +127,7 @@ export class BlockScan {
 
 function makeDetector(moment: Moment, journal: readonly InputJournalEntry[]): Detector {
   const { rules, oneValue } = moment.world.config;
-  if (rules !== undefined) return RULE_CODE_STEPS.get().makeDetector(moment, journal);
+  if (rules !== undefined) return ruleCodeSupport().steps.makeDetector(moment, journal);
   return oneValue ? ONE_VALUE_STEPS.get().makeDetector(moment, journal) : new StepDetector(moment, journal);
 }
 

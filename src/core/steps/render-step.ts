@@ -9,14 +9,14 @@ import type { WorldConfig } from '../sim/config.ts';
 import { protocolUiTextsOf, termsOf } from '../sim/protocol-catalog.ts';
 import { protocolStepsOf } from './step-context.ts';
 import { ONE_VALUE_STEPS } from './one-value-steps.ts';
-import { RULE_CODE_STEPS } from './rule-code-steps.ts';
+import { ruleCodeSupport } from '../../consensus/rule-sandbox.ts';
 
 export const vocabularyOf = (config: WorldConfig): RunVocabulary => ({
   ...protocolUiTextsOf(config),
   ...protocolStepsOf(config).words,
   terms: termsOf(config),
   ...(config.oneValue && { oneValue: true }),
-  wordings: { ...(config.oneValue && ONE_VALUE_STEPS.get().wordings), ...(config.rules && RULE_CODE_STEPS.get().wordings) },
+  wordings: { ...(config.oneValue && ONE_VALUE_STEPS.get().wordings), ...(config.rules && ruleCodeSupport().steps.wordings) },
 });
 
 export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent {

@@ -1,7 +1,6 @@
 // The interface of the steps of a run with rule code. The first load omits their code, and `loadRuleSandbox` registers it.
 import type { ModeWordings } from '../claims/claim.ts';
 import type { Moment } from '../history/moment.ts';
-import { ProtocolRegistry } from '../sim/protocol-registry.ts';
 import type { InputJournalEntry } from '../sim/types.ts';
 import type { Detector } from './detector.ts';
 import type { WhyQuestion } from './why/answer-why.ts';
@@ -14,4 +13,8 @@ export interface RuleCodeSteps {
   reviseFindings(inquiry: Inquiry, question: WhyQuestion, findings: Findings): Findings;
 }
 
-export const RULE_CODE_STEPS = new ProtocolRegistry<RuleCodeSteps>('step detection for rule code');
+declare module '../../consensus/rule-sandbox.ts' {
+  interface RuleCodeSupport {
+    readonly steps: RuleCodeSteps;
+  }
+}

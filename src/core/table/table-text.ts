@@ -11,7 +11,7 @@ import {
   type Notation,
   type Result,
 } from '../../base/index.ts';
-import { protocolNames, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { assumeBallots, assumeValuesAndNodes, hasUnnumberedVotes } from './assumed-ballots.ts';
 import { splitTupleColumn } from './tuple-columns.ts';
 import { markValuesWithoutBallots } from './value-rows.ts';
@@ -44,7 +44,7 @@ import {
 } from './table-source.ts';
 import { findTableLayout, type TableLayout } from './table-layout.ts';
 import { renumberTable, type NodeCells } from './table-numbering.ts';
-import type { ProtocolName } from '../sim/protocol-registry.ts';
+import { PROTOCOL_NAMES, type ProtocolName } from '../sim/protocol-registry.ts';
 
 export const MAX_TABLE_CHARACTERS = 200_000;
 export const TEXT_TOO_LONG = `The text is too long for a table; expected at most ${formatInteger(MAX_TABLE_CHARACTERS)} characters.`;
@@ -200,7 +200,7 @@ function readLogs(layout: ReturnType<typeof expandPrintedLogs>, split: CellGrid,
   const joined = split.format === 'words' || slots.length === 0 ? joinSplitEntries(given) : given;
   const expanded = expandTermNotations(joined);
   const terms = detectTerms(columns, expanded.logs, layout.terms ?? null);
-  const protocol = protocolNames().find((name) => hasTerms({ protocol: name }) === terms) ?? defaultProtocol;
+  const protocol = PROTOCOL_NAMES.find((name) => hasTerms({ protocol: name }) === terms) ?? defaultProtocol;
   const ignored = [...split.ignoredColumns, ...columns.flatMap(({ kind, heading }) => (kind === 'ignored' ? heading! : []))];
   const columnsNote = ignored.length > 0 ? `Ignored columns: ${ignored.join(', ')}. The answers use only the state on disk.` : '';
   const zeroNote = isZeroBased ? 'The text counts from 0, so every position is 1 higher here.' : '';

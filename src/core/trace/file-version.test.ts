@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
-import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
+import { allRuleSwitches } from '../sim/switches.ts';
 import { branchSchema, traceJournalEntrySchema, diskRowSchema } from './schema.ts';
 import {
   traceBookmarkLineSchema,
@@ -20,6 +20,7 @@ interface SchemaNode {
   readonly entries?: Readonly<Record<string, SchemaNode>>;
   readonly options?: readonly (SchemaNode | string)[];
   readonly key?: string;
+  readonly getter?: () => SchemaNode;
   readonly wrapped?: SchemaNode;
   readonly item?: SchemaNode;
   readonly items?: readonly SchemaNode[];
@@ -29,6 +30,7 @@ interface SchemaNode {
 
 /** Lists every path in a schema with its allowed values. */
 function schemaPaths(form: SchemaNode, path: string): string[] {
+  if (form.getter !== undefined) return schemaPaths(form.getter(), path);
   const { type, entries, options, key, wrapped, item, items, literal, pipe = [] } = form;
   const bounds = pipe.flatMap(({ type: name, requirement }) =>
     requirement === undefined || typeof requirement === 'function' ? [] : [`${path}: ${name} ${String(requirement)}`],
@@ -73,7 +75,7 @@ function currentSyntax(): string[] {
       ...paths,
       ...fields,
       'config.rules: api 1, source, focus',
-      ...ALL_RULE_SWITCHES.map((name) => `config.switches = ${name}`),
+      ...allRuleSwitches().map((name) => `config.switches = ${name}`),
     ]),
   ].sort();
 }

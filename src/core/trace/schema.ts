@@ -1,14 +1,14 @@
 // Validation schemas for untrusted run data: inputs, disk records, journal entries, headers and branches. Shared by trace files and
 // storage. Every number, string and list is bounded. Invalid data is rejected, never repaired.
 import * as v from 'valibot';
-import { errorResult, ok, formatAddress, USER_CLIENT_ID, parseNotation, type Result } from '../../base/index.ts';
+import { errorResult, ok, formatAddress, USER_CLIENT_ID, parseNotation, once, type Result } from '../../base/index.ts';
 import { type ReadMode, DIRECTED_MESSAGE_TYPES } from '../../consensus/index.ts';
 import { LECTURE_CONTENTS, BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import {
-  ALL_RULE_SWITCHES,
+  allRuleSwitches,
   CONFIG_FIELD_NAMES,
-  MESSAGE_TYPES,
+  allMessageTypes,
   parseWorldConfig,
   toStoredConfig,
   type AnyProtocol,
@@ -44,10 +44,9 @@ export const titleSchema = text(ANNOTATION_LIMITS.title);
 const identitySchema = v.strictObject({ type: v.literal('identity'), node, incarnation: integer(0, RUN_DATA_LIMITS.round) });
 
 /** Accepts the disk records of every protocol, because a stored record does not name its protocol. */
-export const diskRecordSchema: v.GenericSchema<unknown, AnyProtocol['record']> = v.variant('type', [
-  identitySchema,
-  ...PROTOCOL_DEFINITIONS.values().flatMap((s) => s.records.schemas),
-]);
+export const diskRecordSchema: v.GenericSchema<unknown, AnyProtocol['record']> = v.lazy(
+  once(() => v.variant('type', [identitySchema, ...PROTOCOL_DEFINITIONS.values().flatMap((s) => s.records.schemas)])),
+);
 
 export const diskRowSchema: v.GenericSchema<unknown, DiskRow> = v.strictObject({
   lsn,
@@ -82,7 +81,7 @@ export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.varia
     to: v.exactOptional(nodes),
   }),
   v.strictObject({ kind: v.literal('send'), node, message: v.picklist(DIRECTED_MESSAGE_TYPES), to: nodes }),
-  v.strictObject({ kind: v.literal('break-rule'), name: v.picklist(ALL_RULE_SWITCHES) }),
+  v.strictObject({ kind: v.literal('break-rule'), name: v.lazy(() => v.picklist(allRuleSwitches())) }),
   v.strictObject({ kind: v.literal('set-node-sync'), node, micros: v.nullable(micros) }),
   v.strictObject({
     kind: v.picklist([
@@ -109,7 +108,7 @@ export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.varia
   v.strictObject({ kind: v.picklist(['cut', 'mend']), from: node, to: node }),
   v.strictObject({
     kind: v.picklist(['drop-every', 'stop-dropping']),
-    type: v.picklist(MESSAGE_TYPES, 'expected a message type'),
+    type: v.lazy(() => v.picklist(allMessageTypes(), 'expected a message type')),
     from: v.exactOptional(address),
     to: v.exactOptional(address),
   }),
@@ -284,11 +283,12 @@ export function parseJsonWithSchema<T>(schema: v.GenericSchema<unknown, T>, what
 
 type AnyRecord = AnyProtocol['record'];
 
-const FORMATS = new Map(
-  PROTOCOL_DEFINITIONS.values().flatMap(({ records }) => records.schemas.map((s) => [s.entries.type.literal, records])),
+const formatsByRecordType = once(
+  () => new Map(PROTOCOL_DEFINITIONS.values().flatMap(({ records }) => records.schemas.map((s) => [s.entries.type.literal, records]))),
 );
 
-export const diskRecordFormatOf = (record: ProtocolDiskRecord<AnyRecord>): DiskRecordFormat<AnyRecord> => FORMATS.get(record.type)!;
+export const diskRecordFormatOf = (record: ProtocolDiskRecord<AnyRecord>): DiskRecordFormat<AnyRecord> =>
+  formatsByRecordType().get(record.type)!;
 
 /** Formats a disk record for golden scenario output, such as `promise 1.n1` or `vote 3 1.n1 x=4`. */
 export const formatDiskRecord = (r: AnyRecord): string =>

@@ -11,9 +11,10 @@ import { oneValueHelp } from './presentation/one-value-help.ts';
 import { CLIENT_FIELDS } from '../../core/sim/client-fields.ts';
 import type { ConfigFieldName } from '../../core/sim/fields.ts';
 import { ONE_VALUE_SLOT } from '../../consensus/index.ts';
+import { PROTOCOL_TITLES } from '../../core/sim/protocol-registry.ts';
 
 export const paxosUiStrings = perVocabulary((): ProtocolUiStrings => ({
-  title: 'Multi-Paxos',
+  title: PROTOCOL_TITLES['multi-paxos'],
   family: 'Paxos',
   storyId: 'story',
   linkedTerms: `Accept:Accept(?:s|ed)?,${phrase('ballot')},checkpoint,chosen,gap,Prepare,promise:[Pp]romise[sd]?,slot,${phrase('vote')},witness`,

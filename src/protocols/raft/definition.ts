@@ -6,9 +6,10 @@ import { RAFT_MESSAGE_METADATA } from './simulation/messages.ts';
 import type { Raft } from './simulation/raft.ts';
 import { RAFT_RECORD_FORMAT } from './simulation/record-format.ts';
 import { RAFT_TERMS } from './terms.ts';
+import { PROTOCOL_TITLES } from '../../core/sim/protocol-registry.ts';
 
 export const RAFT_UI_STRINGS: ProtocolUiStrings = {
-  title: 'Raft',
+  title: PROTOCOL_TITLES.raft,
   family: 'Raft',
   storyId: 'raft-story',
   linkedTerms: 'committed:commits?(?! index)|committed,index,joint consensus:joint (?:consensus|configuration),snapshot,term,vote',

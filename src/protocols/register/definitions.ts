@@ -1,5 +1,4 @@
-// Registers the texts and data formats of all protocols. Modules build schemas and tables from them while they load, so an entry point's
-// first import must be a module of this folder. For the same reason, a definition cannot import `core/sim/index.ts`.
+// Registers the texts and data formats of all protocols.
 import { PROTOCOL_DEFINITIONS } from '../../core/sim/protocol-catalog.ts';
 import { PAXOS_DEFINITION } from '../paxos/definition.ts';
 import { RAFT_DEFINITION } from '../raft/definition.ts';

@@ -4,9 +4,9 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
 import { DEFAULT_CONFIG, defaultConfigOf } from '../../core/sim/config.ts';
-import { protocolNames } from '../../core/sim/protocol-catalog.ts';
 import { sleep } from '../host/sleep.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../host/testing.ts';
+import { PROTOCOL_NAMES } from '../../core/sim/protocol-registry.ts';
 
 const SCENARIOS = [
   ['Raft', 'cluster 3 protocol=raft\nrun until leader'],
@@ -84,7 +84,7 @@ it('loads every part of every protocol, and the earlier engines, before any job'
   const reply = await new Promise((resolve) =>
     makeJobServer({ probe: async () => probe }, resolve, { now: () => 0, sleep })({ type: 'run', id: 1, name: 'probe', input: null }),
   );
-  expect(reply).toEqual({ type: 'result', id: 1, result: { engine: 4, names: registries.map(protocolNames) } });
+  expect(reply).toEqual({ type: 'result', id: 1, result: { engine: 4, names: registries.map(() => PROTOCOL_NAMES) } });
 });
 
 it.each(SCENARIOS)('lets the page read the trace of %s, and run it only after loading', async (_, scenario) => {

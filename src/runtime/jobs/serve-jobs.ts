@@ -3,7 +3,6 @@ import { errorMessageOf, setCurrentNotation } from '../../base/index.ts';
 import { SerialQueue, type Clock } from '../host/serial-queue.ts';
 import { sleep } from '../host/sleep.ts';
 import { JOB_LOAD_ERROR, type JobContext, type JobLoaders, type JobReply, type JobRequest } from './job.ts';
-import { loadSandboxIfNeeded } from '../sandbox/load-sandbox.ts';
 
 const PROGRESS_INTERVAL_MS = 120;
 const HEARTBEAT_INTERVAL_MS = 5000;
@@ -42,7 +41,6 @@ export function makeJobServer(loaders: JobLoaders, post: (reply: JobReply) => vo
       const [job] = await Promise.all([load(), import('../../protocols/register/all.ts')]).catch((cause: unknown) =>
         Promise.reject(new Error(JOB_LOAD_ERROR, { cause })),
       );
-      await loadSandboxIfNeeded(input);
       const context = makeJobContext(clock, (progress) => post({ type: 'progress', id, progress }), stopSignal);
       setCurrentNotation(notation);
       // The signature of `JobWorker.run` ties the input to the job's name.

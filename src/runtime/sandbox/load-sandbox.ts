@@ -1,6 +1,7 @@
 // Loads the sandbox on demand, so that runs without rule code do not download it.
 import { hasRuleCode } from '../../core/syntax/has-rule-code.ts';
 import { isUserFacingError, UserFacingError } from '../host/rejected-error.ts';
+import type { WorldConfig } from '../../core/sim/types.ts';
 
 let loading: Promise<void> | null = null;
 
@@ -18,13 +19,11 @@ async function importAndStart(): Promise<void> {
   }
 }
 
-/** Loads the sandbox if `data` has a configuration or a text with rule code, at any depth. */
-export async function loadSandboxIfNeeded(data: unknown): Promise<void> {
-  if (containsRuleCode(data)) await loadRuleSandbox();
-}
+/** The text of a trace, scenario, challenge or lesson, or the configuration of a run. */
+export type RunSource = string | WorldConfig;
 
-function containsRuleCode(data: unknown): boolean {
-  if (typeof data === 'string') return hasRuleCode(data);
-  if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return false;
-  return ('api' in data && 'source' in data) || Object.values(data).some(containsRuleCode);
+/** Loads the sandbox if one of the sources has rule code. */
+export async function loadSandboxIfNeeded(sources: RunSource | readonly RunSource[]): Promise<void> {
+  const needsSandbox = (source: RunSource): boolean => (typeof source === 'string' ? hasRuleCode(source) : source.rules !== undefined);
+  if ([sources].flat().some(needsSandbox)) await loadRuleSandbox();
 }

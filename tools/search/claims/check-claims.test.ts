@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../src/base/tier-testing.ts';
-import { protocolNames } from '../../../src/core/sim/protocol-catalog.ts';
 import { checkPlantedErrors, checkRun, listScenarios, scenarioToRun, type RunResult } from './check-run.ts';
 import { ERROR_TYPES } from './plant-errors.ts';
 import { makeRandomRun } from './random-runs.ts';
+import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol-registry.ts';
 
 const QUICK_EVENTS = 300;
 
 const faultsOf = ({ rejected }: RunResult): string[] =>
   rejected.map(({ claim, reason, explanation }) => `${claim.kind} after ${explanation.event} events: ${reason}. ${explanation.text}`);
 
-describe.each(protocolNames())('the claims about %s', (protocol) => {
+describe.each(PROTOCOL_NAMES)('the claims about %s', (protocol) => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, soak: 60 }))
     it(`are true in the random runs of ${label}`, { tags }, () => {
       for (const seed of seeds) {

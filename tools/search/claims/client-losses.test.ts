@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../src/base/tier-testing.ts';
 import { USER_CLIENT_ID } from '../../../src/base/units.ts';
 import type { Claim, ClaimKind } from '../../../src/core/claims/claim.ts';
-import { protocolNames } from '../../../src/core/sim/protocol-catalog.ts';
 import type { Step } from '../../../src/core/view/board/step.ts';
 import { findFault } from './check-claims.ts';
 import { isInFirstBlock, listSteps } from './check-run.ts';
@@ -11,6 +10,7 @@ import { LOSS_CHECKS, lostWrites, precedes } from './loss-checks.ts';
 import { makeLossRun } from './loss-runs.ts';
 import { RunRecord, type CommandRecord } from './run-record.ts';
 import { Scene } from './scene.ts';
+import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol-registry.ts';
 
 const isAboutLoss = ({ kind }: Claim): boolean => kind in LOSS_CHECKS;
 
@@ -54,7 +54,7 @@ function findUnreportedLosses(run: RunRecord, steps: readonly Step[]): string[] 
   return omissions;
 }
 
-describe.each(protocolNames())('what the steps of %s say that a client lost', (protocol) => {
+describe.each(PROTOCOL_NAMES)('what the steps of %s say that a client lost', (protocol) => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 14, slow: 70, soak: 210 }))
     it(`agrees with the replies in the runs of ${label}`, { tags }, () => {
       const seen = { early: new Set<ClaimKind>(), late: new Set<ClaimKind>() };

@@ -3,7 +3,6 @@ import '../../../src/protocols/register/all.ts';
 import { readFileSync, statSync } from 'node:fs';
 import { parseArguments, parseChoiceOption, UsageError } from '../../../src/cli/arguments.ts';
 import { parseSeedRange, readArgumentsOrExit } from '../../arguments.ts';
-import { protocolNames } from '../../../src/core/sim/protocol-catalog.ts';
 import { CLAIM_KINDS } from './check-claims.ts';
 import { checkPlantedErrors, checkRun, listScenarios, nameOf, scenarioToRun, type RunResult } from './check-run.ts';
 import { range } from './ensure.ts';
@@ -11,7 +10,7 @@ import { IDEA_NAMES } from './idea-checks.ts';
 import { ERROR_TYPES } from './plant-errors.ts';
 import { makeRandomRun, type RunToCheck } from './random-runs.ts';
 import type { RunEvent } from './run-record.ts';
-import type { ProtocolName } from '../../../src/core/sim/protocol-registry.ts';
+import { PROTOCOL_NAMES, type ProtocolName } from '../../../src/core/sim/protocol-registry.ts';
 import { makeRandomOneValueRun } from './one-value-runs.ts';
 
 const USAGE = `npm run claims -- [SCENARIO...] [--scenarios] [--seeds A..B] [--protocol NAME] [--kind KIND] [--plant] [--events]
@@ -55,7 +54,7 @@ function readOptions(args: readonly string[]): Options {
   const [seeds, protocol, kind] = [find('--seeds'), find('--protocol'), find('--kind')];
   const checksAll = positionals.length === 0 && seeds === undefined && find('--scenarios') === undefined;
   const { first, last } = seeds === undefined ? { first: 1, last: checksAll ? 1000 : 0 } : parseSeedRange(seeds);
-  const choices = [...protocolNames(), 'one-value'] as const;
+  const choices = [...PROTOCOL_NAMES, 'one-value'] as const;
   const protocols = protocol === undefined ? choices : [parseChoiceOption(protocol, choices)];
   const isSelected = (text: string): boolean => protocol === undefined || variantOf(scenarioToRun(text)) === protocol.value;
   const includesKnown = checksAll || find('--scenarios') !== undefined;

@@ -4,7 +4,8 @@ import { expect, it } from 'vitest';
 import { printOptionValue } from '../../../src/core/scenario/options.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../../../src/core/sim/fields.ts';
 import { describeRuleSwitch, ruleSwitchesOf } from '../../../src/core/sim/switches.ts';
-import { protocolNames, protocolUsesSetting } from '../../../src/core/sim/protocol-catalog.ts';
+import { protocolUsesSetting } from '../../../src/core/sim/protocol-catalog.ts';
+import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol-registry.ts';
 
 const PAGE = 'docs/reference/options.md';
 const GENERATED_PART = /(?<=<!-- BEGIN GENERATED.*-->\n)[^]*(?=<!-- END GENERATED -->)/;
@@ -30,14 +31,14 @@ function formatRange(name: ConfigFieldName): string {
 
 function optionRow(name: ConfigFieldName): string[] {
   const { option, initial, live, description } = CONFIG_FIELDS[name];
-  const protocols = protocolNames().filter((protocol) => protocolUsesSetting({ protocol }, name));
+  const protocols = PROTOCOL_NAMES.filter((protocol) => protocolUsesSetting({ protocol }, name));
   return [
     option === undefined ? '' : code(option),
     code(name),
     code(printOptionValue(name, initial)),
     formatRange(name),
     live ? 'Yes' : 'No',
-    protocols.length === protocolNames().length ? description : `${description} Only for ${protocols.map(code).join(' and ')}.`,
+    protocols.length === PROTOCOL_NAMES.length ? description : `${description} Only for ${protocols.map(code).join(' and ')}.`,
   ];
 }
 
@@ -57,7 +58,7 @@ const formatSwitchSection = (): string[] => [
   'A switch disables one protocol rule, so that an [invariant](invariants.md) can fail. For example: `cluster 5 break=reply-early,own-value`. In the page, each switch is a [line of a rule](../guide/guided-view.md#rules-and-broken-lines). Some switches exist only on [certain engines](compatibility.md#rule-switches).',
   formatTable(
     ['Protocol', 'Switch', 'Effect'],
-    protocolNames().flatMap((protocol) =>
+    PROTOCOL_NAMES.flatMap((protocol) =>
       ruleSwitchesOf(protocol).map((name) => [code(protocol), code(name), describeRuleSwitch(protocol, name)]),
     ),
   ),

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { protocolNames } from '../../sim/protocol-catalog.ts';
 import { bugSearchAdapterOf } from '../protocol-search.ts';
 import { propertySeeds } from '../../../base/seed-testing.ts';
 import { DEFAULT_CONFIG, isUnsafeConfig, parseWorldConfig } from '../../sim/config.ts';
@@ -9,10 +8,11 @@ import { mergeFuzzTotals } from '../../../../tools/search/fuzz-runs.ts';
 import { SHARED_COVERAGE } from '../shared-coverage.ts';
 import { runGuidedSearch } from './guided-search.ts';
 import { randomQuietConfig } from './quiet-config.ts';
+import { PROTOCOL_NAMES } from '../../sim/protocol-registry.ts';
 
 const SHORT_SEARCH_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-describe.each(protocolNames())('the guided search of %s', (protocol) => {
+describe.each(PROTOCOL_NAMES)('the guided search of %s', (protocol) => {
   const options = { ...DEFAULT_FUZZ_OPTIONS, protocol };
 
   it('draws valid and safe configurations', () => {

@@ -1,8 +1,9 @@
 // Generates the cluster of a guided search: few nodes, little load and a reliable network, so that logs stay short and almost every event
 // belongs to a step of the search. Options are drawn independently, so that every pair of options occurs.
 import { makeRandomStream, pickRandom, randomBelow, randomChance, type RandomStream, type Micros } from '../../../base/index.ts';
-import { protocolInfoOf, protocolNames } from '../../sim/protocol-catalog.ts';
+import { protocolInfoOf } from '../../sim/protocol-catalog.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../sim/config.ts';
+import { PROTOCOL_NAMES } from '../../sim/protocol-registry.ts';
 
 /** An upper bound on the time for a request, a sync and the reply in a quiet cluster. */
 export const ROUND_TRIP_MICROS: Micros = 4_000;
@@ -69,6 +70,6 @@ function randomLeases(s: RandomStream, heartbeatMicros: Micros): Partial<WorldCo
 /** Resets the settings that only other protocols have. */
 export function resetForeignSettings(config: WorldConfig): WorldConfig {
   const own = protocolInfoOf(config).ownSettings;
-  const foreign = protocolNames().flatMap((protocol) => protocolInfoOf({ protocol }).ownSettings.filter((name) => !own.includes(name)));
+  const foreign = PROTOCOL_NAMES.flatMap((protocol) => protocolInfoOf({ protocol }).ownSettings.filter((name) => !own.includes(name)));
   return { ...config, ...Object.fromEntries(foreign.map((name) => [name, DEFAULT_CONFIG[name]])) };
 }

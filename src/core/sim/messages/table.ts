@@ -1,28 +1,32 @@
 // The message types of all protocols, for code that counts, names, matches or draws messages.
-import type { Slot } from '../../../base/index.ts';
+import { once, type Slot } from '../../../base/index.ts';
 import { raftTermToBallot, type Ballot, type Entry } from '../../../consensus/index.ts';
 import type { AnyMessage } from '../events.ts';
 import { CLIENT_MESSAGES } from './client.ts';
 import type { MessageKind, MessageSpec } from './spec.ts';
-import { protocolNames, PROTOCOL_DEFINITIONS } from '../protocol-catalog.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName } from '../protocol-registry.ts';
+import { PROTOCOL_DEFINITIONS } from '../protocol-catalog.ts';
+import { DEFAULT_PROTOCOL, PROTOCOL_NAMES, type ProtocolName } from '../protocol-registry.ts';
 import type { MessageContent } from './content.ts';
 
 export type AnyMessageType = AnyMessage['type'];
 
-const TABLE: Readonly<Record<string, MessageSpec<AnyMessage>>> = Object.fromEntries(
-  [...PROTOCOL_DEFINITIONS.values().map((s) => s.messages), CLIENT_MESSAGES].flatMap((messages) => Object.entries(messages)),
+type MessageSpecs = Readonly<Record<string, MessageSpec<AnyMessage>>>;
+
+const messageSpecs = once((): MessageSpecs =>
+  Object.fromEntries(
+    [...PROTOCOL_DEFINITIONS.values().map((s) => s.messages), CLIENT_MESSAGES].flatMap((messages) => Object.entries(messages)),
+  ),
 );
 
-export const MESSAGE_TYPES = Object.keys(TABLE) as readonly AnyMessageType[];
+export const allMessageTypes = once(() => Object.keys(messageSpecs()) as readonly AnyMessageType[]);
 
-const ONE_VALUE_TABLE: typeof TABLE = Object.fromEntries(
-  Object.entries(TABLE).map(([type, spec]) => [type, { ...spec, ...spec.forOneValue }]),
+const oneValueMessageSpecs = once((): MessageSpecs =>
+  Object.fromEntries(Object.entries(messageSpecs()).map(([type, spec]) => [type, { ...spec, ...spec.forOneValue }])),
 );
 const ONE_VALUE_TYPES: readonly AnyMessageType[] = ['Prepare', 'Promise', 'Accept', 'Accepted', 'Reject', 'Decided'];
 
 export const messageSpecOf = ({ type, oneValue }: { readonly type: AnyMessageType; readonly oneValue?: true }): MessageSpec<AnyMessage> =>
-  (oneValue ? ONE_VALUE_TABLE : TABLE)[type]!;
+  (oneValue ? oneValueMessageSpecs() : messageSpecs())[type]!;
 
 interface ProtocolMode {
   readonly protocol: ProtocolName;
@@ -31,7 +35,7 @@ interface ProtocolMode {
 
 /** Returns the protocol whose terminology describes this message type. Client messages use the default protocol. */
 export const protocolOfMessage = (type: string): ProtocolName =>
-  protocolNames().find((name) => type in PROTOCOL_DEFINITIONS.get(name).messages) ?? DEFAULT_PROTOCOL;
+  PROTOCOL_NAMES.find((name) => type in PROTOCOL_DEFINITIONS.get(name).messages) ?? DEFAULT_PROTOCOL;
 
 /** Whether a pattern with this message type can match in a run of the protocol. */
 export function protocolSendsMessage({ protocol, oneValue = false }: ProtocolMode, type: AnyMessageType): boolean {
@@ -42,7 +46,7 @@ export function protocolSendsMessage({ protocol, oneValue = false }: ProtocolMod
 
 /** Returns the message types that can cross the network in a run of the protocol. */
 export const networkMessageTypesOf = (config: ProtocolMode): readonly AnyMessageType[] =>
-  MESSAGE_TYPES.filter((type) => protocolSendsMessage(config, type) && messageSpecOf({ type }).toSelf !== true);
+  allMessageTypes().filter((type) => protocolSendsMessage(config, type) && messageSpecOf({ type }).toSelf !== true);
 
 /** Whether the message has this type, or has it as an alias. */
 export function messageHasType(m: AnyMessage, type: AnyMessageType): boolean {

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { USER_CLIENT_ID } from '../../../base/index.ts';
-import { protocolNames } from '../../sim/protocol-catalog.ts';
 import type { Step } from '../../view/board/step.ts';
 import { BLOCK_EVENTS } from '../step-detector.ts';
 import { openSteppedScenario } from '../testing.ts';
 import { answerWhy, type WhyQuestion } from '../why/answer-why.ts';
 import { describeEvent } from '../../narration/describe.ts';
+import { PROTOCOL_NAMES } from '../../sim/protocol-registry.ts';
 
 const read = (name: string): string => readFileSync(new URL(`../testdata/${name}.txt`, import.meta.url), 'utf8');
 const textOf = ({ headline, sentences }: Step): string => [headline, ...sentences].join(' ');
@@ -52,7 +52,7 @@ it('shows the requests to a crashed node in one step', () => {
   expect(kinds.filter((kind) => kind === 'catch-up-request' || kind === 'message-lost')).toEqual(['catch-up-request']);
 });
 
-it.each(protocolNames())('describes the event in which %s discards an outdated request', (protocol) => {
+it.each(PROTOCOL_NAMES)('describes the event in which %s discards an outdated request', (protocol) => {
   const scenario = read('outdated-request').replace('exact', `exact protocol=${protocol}`);
   const { event } = stepsOf(scenario).find(({ kind }) => kind === 'duplicate-request')!;
   const { record, world } = openSteppedScenario(scenario).source.momentAt(event);
@@ -83,7 +83,7 @@ it.each<[string, WhyQuestion, string]>([
   expect(textOf(state)).toContain(phrase);
 });
 
-describe.each(protocolNames())('a write of %s that is older than the history', (protocol) => {
+describe.each(PROTOCOL_NAMES)('a write of %s that is older than the history', (protocol) => {
   function lastStepAfterWipe(checkpoint: number, laterReads: number): Step {
     const lines = [
       `cluster 3 exact protocol=${protocol} checkpoint=${checkpoint}\ntimeout n1\nrun until leader n1\ncommand x=1\nrun 200ms`,

@@ -10,7 +10,7 @@ import { explainClient } from './why-client.ts';
 import { explainNode } from './why-node.ts';
 import { explainSlot } from './why-slot.ts';
 import { ONE_VALUE_STEPS } from '../one-value-steps.ts';
-import { RULE_CODE_STEPS } from '../rule-code-steps.ts';
+import { ruleCodeSupport } from '../../../consensus/rule-sandbox.ts';
 
 /** A `node` of null asks about the slot in the global view. A question about a client can name one of its `commands`. */
 export type WhyQuestion =
@@ -30,7 +30,7 @@ export function answerWhy(inquiry: Inquiry, question: WhyQuestion): WhyAnswer {
   const { world, event, at } = inquiry.moment;
   const t = vocabularyOf(world.config);
   const findings = investigate(inquiry, question);
-  const { claims, causes, commands } = world.config.rules ? RULE_CODE_STEPS.get().reviseFindings(inquiry, question, findings) : findings;
+  const { claims, causes, commands } = world.config.rules ? ruleCodeSupport().steps.reviseFindings(inquiry, question, findings) : findings;
   const all = [...causes, findObstacle(inquiry, claims)].filter((cause) => cause !== undefined);
   const distinct = all.filter((a, i) => all.findIndex((b) => b.event === a.event && b.claims[0]!.kind === a.claims[0]!.kind) === i);
   const supported = claims.map((claim) => ({ ...claim, events: claim.events.filter((e) => e >= 0) }));

@@ -1,8 +1,7 @@
 // An exam question about a table of logs.
-import { hasTerms, type LogTable } from '../../../core/table/log-table.ts';
+import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
-import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
-import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { PROTOCOL_NAMES, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 /** The topics that every protocol has in every edition. Released commands such as `synod exam raft` stand for exactly these. */
 export const STANDARD_TOPICS = ['possible', 'chosen', 'elected', 'proposed', 'lost'] as const;
@@ -123,10 +122,10 @@ export const topicTitleOf = ({ protocol, topic }: Omit<QuestionKind, 'difficulty
 export const formatQuestionKind = ({ protocol, topic, difficulty }: QuestionKind): string => `${protocol}:${topic}:${difficulty}`;
 
 export const listTopics = (protocol: ProtocolName, edition: QuestionEdition = LATEST_QUESTION_EDITION): readonly QuestionTopic[] =>
-  edition >= 3 && !hasTerms({ protocol }) ? QUESTION_TOPICS : STANDARD_TOPICS;
+  edition >= 3 ? QUESTION_TOPICS.filter((topic) => topic in TOPIC_TITLES[protocol]) : STANDARD_TOPICS;
 
 export const listQuestionKinds = (edition: QuestionEdition = LATEST_QUESTION_EDITION): QuestionKind[] =>
-  protocolNames().flatMap((protocol) =>
+  PROTOCOL_NAMES.flatMap((protocol) =>
     listTopics(protocol, edition).flatMap((topic) => QUESTION_DIFFICULTIES.map((difficulty) => ({ protocol, topic, difficulty }))),
   );
 

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import { sameJson } from '../../../base/index.ts';
 import { MAX_POINTS } from '../../../core/scenario/assignment.ts';
-import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
@@ -25,6 +24,7 @@ import { LATEST_QUESTION_EDITION, listTopics, QUESTION_DIFFICULTIES, QUESTION_ED
 import { listRecipes, sortByUse } from '../model/recipes.ts';
 import { randomSeed } from './random-seed.ts';
 import { onNotationChange } from '../../../ui/state/notation.ts';
+import { PROTOCOL_NAMES } from '../../../core/sim/protocol-registry.ts';
 
 interface ExamState {
   readonly request: ExamRequest;
@@ -82,14 +82,14 @@ const RowSchema = v.object({
   entries: v.array(v.nullable(v.object({ ballot: BallotSchema, value: v.nullable(v.string()) }))),
 });
 const QuestionSchema = v.object({
-  protocol: v.picklist(protocolNames()),
+  protocol: v.picklist(PROTOCOL_NAMES),
   topic: v.picklist(QUESTION_TOPICS),
   difficulty: v.picklist(QUESTION_DIFFICULTIES),
   target: v.exactOptional(v.string()),
   draw: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_QUESTION_DRAW))),
   points: v.exactOptional(v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_POINTS))),
   isOpen: v.exactOptional(v.boolean()),
-  table: v.exactOptional(v.object({ protocol: v.picklist(protocolNames()), rows: v.array(RowSchema) })),
+  table: v.exactOptional(v.object({ protocol: v.picklist(PROTOCOL_NAMES), rows: v.array(RowSchema) })),
 });
 const RequestSchema = v.object({
   title: v.string(),

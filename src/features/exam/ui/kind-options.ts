@@ -1,6 +1,5 @@
 // The options of the controls that select a kind of question.
 import { capitalize } from '../../../base/index.ts';
-import { protocolNames, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import {
   QUESTION_DIFFICULTIES,
@@ -10,11 +9,11 @@ import {
   type QuestionEdition,
   type QuestionTopic,
 } from '../model/question.ts';
-import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { PROTOCOL_NAMES, PROTOCOL_TITLES, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
-export const PROTOCOL_OPTIONS: readonly ChoiceOption<ProtocolName>[] = protocolNames().map((protocol) => ({
+export const PROTOCOL_OPTIONS: readonly ChoiceOption<ProtocolName>[] = PROTOCOL_NAMES.map((protocol) => ({
   value: protocol,
-  label: protocolUiTextsOf({ protocol }).title,
+  label: PROTOCOL_TITLES[protocol],
 }));
 
 export const DIFFICULTY_OPTIONS: readonly ChoiceOption<QuestionDifficulty>[] = QUESTION_DIFFICULTIES.map((difficulty) => ({

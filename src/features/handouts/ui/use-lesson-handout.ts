@@ -10,7 +10,7 @@ import { loadAlgorithmsOf } from '../../../runtime/engines/load-released.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { LESSONS, type Lesson } from '../../lessons/model/index.ts';
-import { lastLessonStopPerRun, scenarioUpToLessonStop } from '../../lessons/model/stop-scenario.ts';
+import { lastLessonStopPerRun, scenarioUpToLessonStop, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
 import { parseUserLesson, selectLessonEngine } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../lessons/state/user-lessons.ts';
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
@@ -150,7 +150,7 @@ async function prepareLesson(lesson: Lesson): Promise<Lesson> {
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.message}`);
   const { engine } = await selectLessonEngine(lesson.id);
   if (isFrozenEngine(engine)) throw new Error(`The lesson needs engine ${engine}. Save it as a file, and use the handout command.`);
-  await Promise.all([loadAlgorithmsOf(engine), loadSandboxIfNeeded(lesson)]);
+  await Promise.all([loadAlgorithmsOf(engine), loadSandboxIfNeeded(lessonRunScenarios(lesson))]);
   const prepared = { ...lesson, engine, id: findUserLesson(lesson.id)?.name ?? lesson.id };
   for (const stop of lastLessonStopPerRun(prepared))
     if (!loadAndSetUpScenario(scenarioUpToLessonStop(prepared, stop)).ok)

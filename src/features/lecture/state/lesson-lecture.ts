@@ -3,7 +3,7 @@ import { openStoredRun } from '../../../ui/state/open-run.ts';
 import { lessonToBookmarks, withQuestionInSpeakerNotes } from '../../lessons/model/lesson-to-bookmarks.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { lastLessonStopInRun } from '../../lessons/model/stop-scenario.ts';
+import { lastLessonStopInRun, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -44,7 +44,7 @@ export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ re
   const opened = await openLessonRun(lesson, last);
   if (!opened.ok) return null;
   await requestOrShowError('Could not present the lesson', async () => {
-    await loadSandboxIfNeeded(lesson);
+    await loadSandboxIfNeeded(lessonRunScenarios(lesson));
     const { bookmarks } = lessonToBookmarks(lesson, stop, await legacyLessonEventCounts(lesson));
     const supported = useRunState.getState().earlierEngine === 3 ? bookmarks.map(withQuestionInSpeakerNotes) : bookmarks;
     for (const bookmark of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });

@@ -51,3 +51,7 @@ function parseStopScenario(lesson: Lesson, stop: number): Scenario {
   assert(scenario.ok, 'a lesson is a scenario', { lesson: lesson.id, stop });
   return scenario.value;
 }
+
+/** Returns the complete scenario of each of the lesson's runs. */
+export const lessonRunScenarios = (lesson: Lesson): readonly string[] =>
+  lastLessonStopPerRun(lesson).map((stop) => scenarioUpToLessonStop(lesson, stop));

@@ -5,7 +5,6 @@ import { errorMessageOf, NOTATION_CHOICES } from '../../../base/index.ts';
 import { MAX_TABLE_NODES, type LogTable } from '../../../core/table/log-table.ts';
 import { notateCells, tableToGrid, toEditableNotation, type TableGrid } from '../../../core/table/table-grid.ts';
 import { describeAssumedProtocol, type TableReading } from '../../../core/table/table-text.ts';
-import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { describeUnsupportedNotation } from '../../../runtime/files/file-kinds.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -14,7 +13,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { isGridEmpty, makeEmptyGrid, setCells, slotCountOf } from '../model/edit-grid.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';
 import { useTableRequest } from './table-request.ts';
-import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
+import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from '../../../core/sim/protocol-registry.ts';
 import { notationOfRun } from '../../../ui/state/notation.ts';
 import { inheritedNotation, printInheritedNotation } from '../../../ui/state/other-run-notation.ts';
 
@@ -43,7 +42,8 @@ interface TableEditorState extends TableDraft {
 const MAX_UNDO_STEPS = 100;
 
 export const useTableEditor = create<TableEditorState>()(() => ({
-  grid: makeEmptyGrid(DEFAULT_PROTOCOL),
+  // Five nodes, each with a promise and four slots.
+  grid: { protocol: DEFAULT_PROTOCOL, cells: Array.from({ length: 5 }, () => ['', '', '', '', '']) },
   reading: null,
   messageText: null,
   pastedText: null,
@@ -53,7 +53,7 @@ export const useTableEditor = create<TableEditorState>()(() => ({
 }));
 
 const GridSchema = v.object({
-  protocol: v.picklist(protocolNames()),
+  protocol: v.picklist(PROTOCOL_NAMES),
   cells: v.pipe(v.array(v.array(v.string())), v.minLength(1), v.maxLength(MAX_TABLE_NODES)),
   quorums: v.exactOptional(v.object({ quorum1: v.number(), quorum2: v.number(), witnesses: v.number() })),
   notation: v.exactOptional(
@@ -64,8 +64,7 @@ const GridSchema = v.object({
     }),
   ),
 });
-const isRectangular = (grid: TableGrid): boolean =>
-  slotCountOf(grid) > 0 && grid.cells.every((row) => row.length === grid.cells[0]!.length);
+const isRectangular = (grid: TableGrid): boolean => grid.cells.every((row) => row.length > 1 && row.length === grid.cells[0]!.length);
 const DraftSchema: v.GenericSchema<unknown, TableDraft> = v.object({
   grid: v.pipe(
     GridSchema,

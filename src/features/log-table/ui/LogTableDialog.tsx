@@ -38,13 +38,14 @@ import { RequestActions } from './RequestActions.tsx';
 import { MessageEditor, MessageHint } from './MessageEditor.tsx';
 import { displaySentence, ReadingSummary, TableAnswers } from './TableAnswers.tsx';
 import './log-table.css';
-import { protocolNames, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { SEQUENCE_EXAMPLE, TABLE_EXAMPLES } from '../model/examples.ts';
 import { errorResult, phrase, type Result } from '../../../base/index.ts';
 import { printMarkdownTable } from '../../../core/table/markdown-table.ts';
 import { PlayButton } from './PlayButton.tsx';
 import { useOtherRunNotation } from '../../../ui/state/other-run-notation.ts';
+import { PROTOCOL_NAMES } from '../../../core/sim/protocol-registry.ts';
 
 export function LogTableDialog() {
   useOtherRunNotation();
@@ -329,7 +330,7 @@ function TableToolbar({ isSequence }: { readonly isSequence: boolean }) {
             bare
             label="Protocol"
             value={grid.protocol}
-            options={protocolNames().map((protocol) => ({ value: protocol, label: protocolUiTextsOf({ protocol }).title }))}
+            options={PROTOCOL_NAMES.map((protocol) => ({ value: protocol, label: protocolUiTextsOf({ protocol }).title }))}
             onChange={(protocol) => replaceGrid(changeGridProtocol(grid, protocol))}
           />
           <Stepper

@@ -20,7 +20,7 @@ import { PATH_ITEMS } from '../../learn/model/learning-path.ts';
 import { openPathItem } from '../../learn/state/path-progress.ts';
 import { LESSON_TEXTS } from '../../lessons/model/texts.ts';
 import { resumeLesson } from '../../lessons/state/player.ts';
-import { GLOSSARY_PAGE_ID, GUIDE_PAGES } from '../../user-guide/model/guide-pages.ts';
+import { GLOSSARY_PAGE_ID, guidePages } from '../../user-guide/model/guide-pages.ts';
 import { openUserGuide } from '../../user-guide/state/guide-location.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import {
@@ -102,7 +102,7 @@ const listPathEntries = (): readonly PaletteEntry[] =>
 
 /** Lists each glossary term and each section of the user guide. */
 const listGuideEntries = (): readonly PaletteEntry[] =>
-  GUIDE_PAGES.flatMap((page) =>
+  guidePages().flatMap((page) =>
     page.sections.map(({ heading, anchor, body, level }): PaletteEntry => {
       const id = `${page.id}/${anchor}`;
       const text = markupToPlainText(body);

@@ -6,13 +6,12 @@ import { makeSteppedRun, openSteppedScenario } from '../../../core/steps/testing
 import { replayFlattenedRun, toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { Step } from '../../../core/view/board/step.ts';
-import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { chooseOutcome, ruleExampleOf } from './break-line.ts';
 import { breakLine, runRuleExample, type BrokenRun } from '../job/break-line.ts';
 import { writeLinearTrace } from '../job/search-findings.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
-import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { ruleCatalogOf } from '../../../protocols/rules.ts';
 import { ClientHistory } from '../../../core/checks/linearizability/client-history.ts';
 import { checkLinearizability } from '../../../core/checks/linearizability/check.ts';
@@ -34,7 +33,7 @@ function expectHarmAtEnd({ trace }: BrokenRun): void {
   expect(values).toEqual([...new Set(values)]);
 }
 
-describe.each(protocolNames())('the stored example in %s', (protocol) => {
+describe.each(PROTOCOL_NAMES)('the stored example in %s', (protocol) => {
   it.each(ruleSwitchesOf(protocol))(
     'of %s points out the missing line, violates an invariant, and ends with a read that misses a write',
     (ruleSwitch) => {

@@ -14,8 +14,7 @@ import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
-import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
+import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from '../../../core/sim/protocol-registry.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { notationOfRun } from '../../../ui/state/notation.ts';
 import { notateForOtherRun } from '../../../ui/state/other-run-notation.ts';
@@ -70,7 +69,7 @@ export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest
   if (switchName !== null && !ruleSwitchesOf(request).includes(switchName)) {
     if (change.switchName === undefined) request.switchName = ruleSwitchesOf(request)[0]!;
     else {
-      request.protocol = protocolNames().find((protocol) => ruleSwitchesOf(protocol).includes(switchName))!;
+      request.protocol = PROTOCOL_NAMES.find((protocol) => ruleSwitchesOf(protocol).includes(switchName))!;
       delete request.oneValue;
     }
   }

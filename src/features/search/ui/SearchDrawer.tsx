@@ -3,7 +3,7 @@ import { Hammer, Search, Square } from 'lucide-react';
 import { useState, type SyntheticEvent } from 'react';
 import { capitalize, formatInteger } from '../../../base/index.ts';
 import { describeRuleSwitch, newestEngineWith, ruleSwitchesOf } from '../../../core/sim/index.ts';
-import { protocolNames, protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField, validateIntegerInput } from '../../../ui/kit/Field.tsx';
@@ -34,7 +34,7 @@ import {
 import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import './search.css';
-import { type AnyRuleSwitch, DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
+import { DEFAULT_PROTOCOL, PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { notateForOtherRun } from '../../../ui/state/other-run-notation.ts';
 
 export function SearchDrawer() {
@@ -184,7 +184,7 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
         value={request.oneValue === true ? ONE_VALUE : request.protocol}
         options={[
           { value: ONE_VALUE, label: 'One value' },
-          ...protocolNames().map((value) => ({ value, label: protocolUiTextsOf({ protocol: value }).title })),
+          ...PROTOCOL_NAMES.map((value) => ({ value, label: protocolUiTextsOf({ protocol: value }).title })),
         ]}
         disabled={busy}
         onChange={(value) =>

@@ -1,6 +1,7 @@
 // Finds the page and the section that an address such as `runs/branches` names.
-import { GUIDE_PAGES, parseReferencePages, type GuidePage, type GuideSection } from './guide-pages.ts';
+import { guidePages, parseReferencePages, type GuidePage, type GuideSection } from './guide-pages.ts';
 import { MOVED_SECTIONS } from './moved-sections.ts';
+import { once } from '../../../base/index.ts';
 
 interface GuideTarget {
   readonly page: GuidePage;
@@ -9,11 +10,11 @@ interface GuideTarget {
   readonly isKnown: boolean;
 }
 
-const PAGES: readonly GuidePage[] = [...GUIDE_PAGES, ...parseReferencePages()];
+const allPages = once((): readonly GuidePage[] => [...guidePages(), ...parseReferencePages()]);
 
 export function resolveGuideAddress(address: string): GuideTarget {
   const [id, anchor = ''] = (MOVED_SECTIONS.get(address) ?? address).split('/');
-  const page = PAGES.find((other) => other.id === id) ?? PAGES[0]!;
+  const page = allPages().find((other) => other.id === id) ?? allPages()[0]!;
   const section = page.sections.find((other) => anchor === '' || other.anchor === anchor);
   return { page, section: section ?? page.sections[0]!, isKnown: page.id === id && section !== undefined };
 }

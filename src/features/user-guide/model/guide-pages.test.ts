@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { markupToPlainText, type MarkupNode } from '../../../core/markdown/markup.ts';
-import { GLOSSARY_PAGE_ID, GUIDE_LINK_PREFIX, GUIDE_PAGES, parseGuidePage, parseReferencePages } from './guide-pages.ts';
+import { GLOSSARY_PAGE_ID, GUIDE_LINK_PREFIX, guidePages, parseGuidePage, parseReferencePages } from './guide-pages.ts';
 
 const listLinks = (nodes: readonly MarkupNode[]): string[] =>
   nodes.flatMap((node) => (typeof node === 'string' ? [] : [node.attributes.href ?? [], listLinks(node.children)].flat()));
@@ -9,11 +9,15 @@ const listLinks = (nodes: readonly MarkupNode[]): string[] =>
 describe('the user guide', () => {
   it('has every file of docs/guide and the glossary', () => {
     const files = readdirSync('docs/guide').map((name) => name.replace(/\.md$/, ''));
-    expect(GUIDE_PAGES.map(({ id }) => id).sort()).toEqual([...files, GLOSSARY_PAGE_ID].sort());
+    expect(
+      guidePages()
+        .map(({ id }) => id)
+        .sort(),
+    ).toEqual([...files, GLOSSARY_PAGE_ID].sort());
   });
 
   it('links only to pages and sections that exist', () => {
-    const pages = [...GUIDE_PAGES, ...parseReferencePages()];
+    const pages = [...guidePages(), ...parseReferencePages()];
     const targets = pages.flatMap(({ id, sections }) => [id, ...sections.map(({ anchor }) => `${id}/${anchor}`)]);
     const paths = listLinks(pages.flatMap(({ sections }) => sections.flatMap(({ body }) => body)))
       .filter((href) => href.startsWith(GUIDE_LINK_PREFIX))

@@ -4,7 +4,7 @@ import { parseBlockTokens, parseInlineTokens, type MarkdownTokenNode } from '../
 import { isSafeLink, markupToPlainText, tokensToMarkup, type MarkupNode } from '../../../core/markdown/markup.ts';
 import { glossaryEntries, type GlossaryEntry } from '../../../protocols/glossary.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
-import { withNotation } from '../../../base/index.ts';
+import { withNotation, once } from '../../../base/index.ts';
 
 export interface GuideSection {
   readonly heading: string;
@@ -85,19 +85,17 @@ function rewriteLinks(blocks: readonly MarkdownTokenNode[], pageId: string): voi
 const glossaryHeading = ({ term, protocol }: GlossaryEntry): string =>
   protocol === undefined ? term : `${term} (${protocolUiTextsOf({ protocol }).family})`;
 
-const GLOSSARY_MARKDOWN = [
-  '# Glossary',
-  ...withNotation({}, glossaryEntries).map((entry) => `## ${glossaryHeading(entry)}\n${entry.definition}`),
-].join('\n\n');
+const glossaryMarkdown = (): string =>
+  ['# Glossary', ...withNotation({}, glossaryEntries).map((entry) => `## ${glossaryHeading(entry)}\n${entry.definition}`)].join('\n\n');
 
 const orderOf = ({ id }: GuidePage): number => (FIRST_PAGES.includes(id) ? FIRST_PAGES.indexOf(id) : FIRST_PAGES.length);
 
-export const GUIDE_PAGES: readonly GuidePage[] = [
+export const guidePages = once((): readonly GuidePage[] => [
   ...Object.entries(FILES)
     .map(([path, markdown]) => parseGuidePage(toPageId(path), markdown))
     .toSorted((a, b) => orderOf(a) - orderOf(b)),
-  parseGuidePage(GLOSSARY_PAGE_ID, GLOSSARY_MARKDOWN),
-];
+  parseGuidePage(GLOSSARY_PAGE_ID, glossaryMarkdown()),
+]);
 
 /** Only links lead to these pages: the list of pages and the search leave them out. */
 export const parseReferencePages = (): GuidePage[] =>

@@ -3,7 +3,7 @@ import { createElement, Fragment, useEffect, useRef, type MouseEvent, type React
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Markup } from '../../../ui/kit/Markup.tsx';
 import { resolveGuideAddress } from '../model/guide-address.ts';
-import { GUIDE_LINK_PREFIX, GUIDE_PAGES, type GuidePage, type GuideSection } from '../model/guide-pages.ts';
+import { GUIDE_LINK_PREFIX, guidePages, type GuidePage, type GuideSection } from '../model/guide-pages.ts';
 import { openUserGuide, useGuideLocation } from '../state/guide-location.ts';
 import './user-guide.css';
 
@@ -12,7 +12,7 @@ const HEADING_LEVEL_OFFSET = 2;
 
 export function UserGuideDialog(): ReactNode {
   const { page, section } = resolveGuideAddress(useGuideLocation((location) => location.path));
-  const listed = GUIDE_PAGES.includes(page) ? GUIDE_PAGES : [...GUIDE_PAGES, { ...page, title: `Reference: ${page.title}` }];
+  const listed = guidePages().includes(page) ? guidePages() : [...guidePages(), { ...page, title: `Reference: ${page.title}` }];
   return (
     <Dialog title="User guide" width="full">
       <div className="user-guide" onClick={followGuideLink}>

@@ -168,9 +168,7 @@ const ACTIVITY_INDEPENDENT_INPUTS: readonly SimulationInput['kind'][] = [
 ];
 
 // Message types in order of preference: elections before replication. Among several slots, the highest is used.
-const DISTINCTIVE_MESSAGE_TYPES = (['electionReply', 'electionRequest', 'replicate', 'replicateReply'] as const).flatMap(
-  messageTypesWithRole,
-);
+const DISTINCTIVE_MESSAGE_ROLES = ['electionReply', 'electionRequest', 'replicate', 'replicateReply'] as const;
 
 /** `world` is the simulation state just before the action. */
 function activityConditions(action: ActionDirective, world: AnyWorld): ScenarioCondition[] {
@@ -179,7 +177,7 @@ function activityConditions(action: ActionDirective, world: AnyWorld): ScenarioC
   if (ACTIVITY_INDEPENDENT_INPUTS.includes(action.input.kind)) return [];
   const flights = world.flights();
   const conditions: ScenarioCondition[] = [];
-  for (const type of DISTINCTIVE_MESSAGE_TYPES) {
+  for (const type of DISTINCTIVE_MESSAGE_ROLES.flatMap(messageTypesWithRole)) {
     const slots: Slot[] = flights.filter((f) => f.message.type === type && !isHeartbeat(f.message)).map((f) => messageSlotOf(f.message));
     if (slots.length === 0) continue;
     const slot = maxOf(slots);

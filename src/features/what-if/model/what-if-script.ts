@@ -8,6 +8,7 @@ import {
   formatAddress,
   sameJson,
   errorResult,
+  once,
   type EventNumber,
   type Micros,
   type NodeId,
@@ -118,13 +119,16 @@ function describeTriggerCondition(c: ScenarioCondition): string {
 // Adapts a what-if script to the other protocol. Conditions such as "an Accept for slot 8 is in flight" have no meaning there, so each
 // action runs at the same virtual time instead. An action on a message waits for the equivalent message type.
 
-const EQUIVALENT_MESSAGE_TYPES = MESSAGE_ROLES.map(messageTypesWithRole);
+const equivalentMessageTypes = once(() => MESSAGE_ROLES.map(messageTypesWithRole));
 
 /** A message pattern that matches every slot. Heartbeats have no slot, so they do not match. */
 const ANY_SLOT = { slot: 1, lastSlot: Number.MAX_SAFE_INTEGER };
 
 function counterpart({ type, slot, from, to, content }: MessagePattern): MessagePattern {
-  const other = EQUIVALENT_MESSAGE_TYPES.find((pair) => pair.some((t) => t === type))?.find((t) => t !== type) ?? type;
+  const other =
+    equivalentMessageTypes()
+      .find((pair) => pair.some((t) => t === type))
+      ?.find((t) => t !== type) ?? type;
   return { type: other, ballot: null, content, from, to, ...(slot === null ? { slot } : ANY_SLOT) };
 }
 

@@ -25,6 +25,7 @@ import type { EventFilterCategory } from '../../../core/narration/described-even
 import { describeNoElection } from '../../../core/narration/describe-input.ts';
 import { ONE_VALUE_DESCRIBERS } from './describe-one-value.ts';
 import { messageSlotOf } from '../../../core/sim/messages/table.ts';
+import { ruleCodeSupport } from '../../../consensus/rule-sandbox.ts';
 
 const NOTE_DESCRIBERS: NoteDescribers = {
   ...ACCEPTOR_DESCRIBERS,
@@ -38,11 +39,10 @@ const NOTE_DESCRIBERS: NoteDescribers = {
   'rule-call': () => null,
 };
 
-let ruleCodeDescribers: Partial<NoteDescribers> = {};
-
-/** These are registered with the sandbox, so that the first load does not include them. */
-export function setRuleCodeDescribers(describers: Partial<NoteDescribers>): void {
-  ruleCodeDescribers = describers;
+declare module '../../../consensus/rule-sandbox.ts' {
+  interface RuleCodeSupport {
+    readonly describers: Partial<NoteDescribers>;
+  }
 }
 
 export const DESCRIBED_DECISION_KINDS = Object.keys(NOTE_DESCRIBERS) as readonly PaxosDecisionKind[];
@@ -53,7 +53,8 @@ export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
   notes(notes, c) {
     const { kind } = notes[0]!;
     const { rules, oneValue } = c.world.config;
-    const describe = (rules && ruleCodeDescribers[kind]) ?? (oneValue ? ONE_VALUE_DESCRIBERS[kind] : undefined) ?? NOTE_DESCRIBERS[kind];
+    const describe =
+      (rules && ruleCodeSupport().describers[kind]) ?? (oneValue ? ONE_VALUE_DESCRIBERS[kind] : undefined) ?? NOTE_DESCRIBERS[kind];
     return (describe as ProtocolNarrator<MultiPaxos>['notes'])(notes, c);
   },
   delivered: describeDelivery,

@@ -6,10 +6,13 @@ import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 vi.resetModules();
 afterAll(() => void vi.resetModules());
 
+const NAME = 'primary-backup' as ProtocolName;
+const { PROTOCOL_NAMES } = await import('../../../core/sim/protocol-registry.ts');
+(PROTOCOL_NAMES as ProtocolName[]).push(NAME);
+
 await import('../../register/definitions.ts');
 const { PROTOCOL_DEFINITIONS } = await import('../../../core/sim/protocol-catalog.ts');
 const { PRIMARY_BACKUP_FORMATS } = await import('./formats.ts');
-const NAME = 'primary-backup' as ProtocolName;
 const { info, help } = PROTOCOL_DEFINITIONS.get('raft');
 PROTOCOL_DEFINITIONS.register(NAME, {
   ...PRIMARY_BACKUP_FORMATS,

@@ -4,8 +4,8 @@ import { capitalize, formatDuration, formatInteger, groupBy } from '../../../bas
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import type { ConfigFieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { protocolHelpOf, protocolUiTextsOf, protocolNames, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
-import type { ProtocolName, AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { protocolHelpOf, protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { PROTOCOL_NAMES, PROTOCOL_TITLES, type ProtocolName, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 export type FieldValue = number | string | boolean;
 export type ConfigFieldGroup = ConfigFieldSpec['group'];
@@ -61,9 +61,7 @@ interface ChoiceText {
 /** Labels and help text for the options of config fields, where the option's name is not self-explanatory. */
 const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, ChoiceText>>>> = {
   election: { ble: { label: 'BLE', description: 'Ballot leader election, as in Omni-Paxos.' } },
-  protocol: Object.fromEntries(
-    protocolNames().map((protocol) => [protocol, { label: protocolUiTextsOf({ protocol }).title, description: '' }]),
-  ),
+  protocol: Object.fromEntries(PROTOCOL_NAMES.map((protocol) => [protocol, { label: PROTOCOL_TITLES[protocol], description: '' }])),
   readMode: {
     log: { label: 'Through the log', description: (protocol) => protocolHelpOf({ protocol }).logRead },
     quorum: {

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../../../core/sim/switches.ts';
+import { allRuleSwitches, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { formatRuleName, formatFieldValue, type FieldValue } from './field-values.ts';
 import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
@@ -27,7 +27,7 @@ export function setDraftField(name: ConfigFieldName, value: FieldValue): void {
 export function setDraftRuleSwitch(name: AnyRuleSwitch, on: boolean, running: readonly AnyRuleSwitch[]): void {
   useConfigDraft.setState(({ switches }) => {
     const now = (switches ?? running).filter((s) => s !== name);
-    return { switches: ALL_RULE_SWITCHES.filter((s) => now.includes(s) || (on && s === name)) };
+    return { switches: allRuleSwitches().filter((s) => now.includes(s) || (on && s === name)) };
   });
 }
 
