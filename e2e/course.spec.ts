@@ -161,8 +161,6 @@ test('the front page lists the material, opens it, and is where Back leads', asy
 });
 
 test.describe('on a slow network', () => {
-  test.use({ serviceWorkers: 'block' });
-
   test('the laboratory cannot be reached while the front page loads', async ({ lab, page, server, publish }) => {
     await publish(COURSE);
     const release = await holdScripts(page, 'CoursePage-');

@@ -4,8 +4,6 @@ import { dropFiles } from './drop-files.ts';
 import { holdScripts } from './hold-scripts.ts';
 import { expect, test } from './new-user.ts';
 
-test.use({ serviceWorkers: 'block' });
-
 const LESSON = [
   '# Three clusters',
   ...[3, 5, 7].map((size) => `## ${size} nodes\n\n\`\`\`scenario\ncluster ${size}\n\`\`\`\n\nCount the nodes.`),

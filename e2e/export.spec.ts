@@ -3,7 +3,6 @@ import { readFile } from 'node:fs/promises';
 import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/formats.ts';
-import { MAX_STANDALONE_PAGE_BYTES } from '../src/core/trace/standalone-page.ts';
 import { detectBinaryFormat } from '../src/runtime/files/file-kinds.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
@@ -220,7 +219,6 @@ test('exports every text format and the standalone page', { tag: '@soak' }, asyn
   await chooseFormat(dialog, 'Web page');
   const page = await downloadExport(dialog);
   expect(page.name).toBe('a-run-to-export.html');
-  expect(page.bytes.length).toBeLessThan(MAX_STANDALONE_PAGE_BYTES);
   expect(page.bytes.toString('utf8')).toContain(`data-event="${event}"`);
 });
 

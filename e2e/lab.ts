@@ -167,6 +167,14 @@ export class LabPage {
     await this.waitUntilPaused();
   }
 
+  /** Shortens a test that watches the story play. */
+  async selectFastestAutomaticSpeed(): Promise<void> {
+    for (const speed of ['auto ×2', 'auto ×4']) {
+      await this.page.keyboard.press(']');
+      await expect(this.page.locator('.speed-value')).toHaveText(speed);
+    }
+  }
+
   /** Runs an action that opens and plays a run, then waits for the play request. Until then, the page may show other events. */
   async waitForPlayAfter(action: () => Promise<void>): Promise<void> {
     const original = await this.page.evaluateHandle(() => Reflect.get(Worker.prototype, 'postMessage'));

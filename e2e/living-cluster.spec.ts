@@ -3,13 +3,9 @@ import type { Step } from '../src/core/view/board/step.ts';
 import type { LabPage } from './lab.ts';
 import { expect, test } from './new-user.ts';
 
-/** Selects the fastest automatic speed, only to shorten the test. */
 async function openAndHurry(lab: LabPage): Promise<void> {
   await lab.open();
-  for (const speed of ['auto ×2', 'auto ×4']) {
-    await lab.page.keyboard.press(']');
-    await expect(lab.page.locator('.speed-value')).toHaveText(speed);
-  }
+  await lab.selectFastestAutomaticSpeed();
 }
 
 /** Waits until the clock has reached a step of this kind that lies after the event `after`. */
@@ -41,13 +37,6 @@ test('reduced motion and a link to a position start paused', async ({ lab, page,
   const linked = await openInNewProfile('#world=story&event=5');
   for (const visit of [lab, linked]) expect(await visit.page.evaluate(() => window.synod.playing())).toBe(false);
   expect([(await lab.frame()).event, (await linked.frame()).event]).toEqual([0, 5]);
-});
-
-test('one click causes a failover', async ({ lab }) => {
-  await openAndHurry(lab);
-  await lab.button('Crash the leader').click();
-  await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
-  await expect(lab.page.locator('[data-card][data-status=up][data-role=leader]')).toBeVisible();
 });
 
 test('one click causes a checkpoint and its transfer', async ({ lab }) => {

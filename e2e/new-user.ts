@@ -1,4 +1,4 @@
-// Tests of what a new user gets: an empty profile, the guided view, the motion between steps and the offline cache.
+// Tests of what a new user gets: an empty profile, the guided view and the motion between steps.
 import type { BrowserContext } from '@playwright/test';
 import { expect, LabPage, test as base, watchErrors } from './lab.ts';
 
@@ -12,14 +12,13 @@ interface Fixtures {
 export const test = base.extend<Fixtures>({
   storageState: { cookies: [], origins: [] },
   contextOptions: {},
-  serviceWorkers: 'allow',
   viewport: { width: 1366, height: 650 },
   permissions: ({}, use) => use(['clipboard-read', 'clipboard-write']),
   openInNewProfile: async ({ browser }, use) => {
     const profiles: BrowserContext[] = [];
     const errors: string[][] = [];
     await use(async (url) => {
-      const profile = await browser.newContext();
+      const profile = await browser.newContext({ serviceWorkers: 'block' });
       profiles.push(profile);
       const lab = new LabPage(await profile.newPage());
       errors.push(watchErrors(lab.page));

@@ -48,7 +48,7 @@ export default defineConfig({
       cookies: [],
       origins: Number.isNaN(APP_PORT) ? [] : [{ origin: new URL(APP_URL).origin, localStorage: [ALL_PANELS_PREFERENCE] }],
     },
-    // Each test starts with an empty profile, so precaching would only waste time. offline.spec.ts and new-user.ts enable service workers.
+    // Filling the offline cache costs more than loading the page, so only the tests of that cache allow it.
     serviceWorkers: 'block',
   },
   projects: [

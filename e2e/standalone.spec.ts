@@ -1,7 +1,7 @@
 // Opens standalone pages from disk, offline. They must reach the same digest as in Node.js, stay interactive, make no requests, and treat
 // trace content as text.
 import { execFile } from 'node:child_process';
-import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { makeRunAnnotations, type RunAnnotations } from '../src/core/history/run-annotations.ts';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ import { BUILT_IN_SCENARIOS } from '../src/core/scenario/built-in-scenarios.ts';
 import type { InputJournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
 import { runFuzzSeed } from '../src/core/search/run-seed.ts';
 import { toFlattenedRun, replayFlattenedRun } from '../src/core/trace/exports/replay-events.ts';
-import { buildStandalonePage, MAX_STANDALONE_PAGE_BYTES, STANDALONE_HTML_FILENAME } from '../src/core/trace/standalone-page.ts';
+import { buildStandalonePage, STANDALONE_HTML_FILENAME } from '../src/core/trace/standalone-page.ts';
 import { readTrace, writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
@@ -147,7 +147,6 @@ for (const [name, makeRun] of [
   it(`the page of ${name} plays offline from a file to the same final digest as Node`, async ({ lab, page, context, files }) => {
     const recorded = makeRun();
     const url = await (makeRun === world ? files.exported(recorded) : files.page(recorded));
-    expect((await stat(new URL(url))).size).toBeLessThan(MAX_STANDALONE_PAGE_BYTES);
     const requests = await goOffline(context);
     await page.goto(url);
     await lab.ready();

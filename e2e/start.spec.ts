@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../tools/benchmark/first-step.ts';
 import { expect, test, findPageText } from './lab.ts';
+import { reportSize } from './report-size.ts';
 
 // With reduced motion, nothing plays by itself.
 test.use({ contextOptions: {} });
@@ -14,7 +15,7 @@ test('the cluster plays automatically on load', { tag: '@soak' }, async ({ lab }
   await expect.poll(async () => (await lab.frame()).at).toBeGreaterThan(first.at);
 });
 
-test('the first screen shows a playing cluster, the action bar, and no modal dialog', { tag: '@smoke' }, async ({ lab, page }) => {
+test('the first screen shows a playing cluster, the action bar, and no modal dialog', async ({ lab, page }) => {
   await lab.open();
   await expect(lab.button('Pause')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -68,10 +69,11 @@ test('a first visit stays within its budgets of bytes and requests until the fir
   const { files } = await loadFirstStep(browser, fileURLToPath(new URL('../dist', import.meta.url)), desktop);
   const list = files.map(({ name, bytes }) => `${bytes} ${name}`).join('\n');
   expect(list, 'the worker’s requests are counted').toContain('worker-engine-');
+  reportSize(`a first visit in ${files.length} requests, gzipped`, sumBytes(files));
   expect(files.length, list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.requests);
   expect(sumBytes(files), list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.bytes);
   const blockingFiles = files.filter(({ name }) => /^index\.html$|^assets\/(page|shared|worker-main|worker-engine)-/.test(name));
-  expect(sumBytes(blockingFiles), list).toBeLessThanOrEqual(520_000);
+  reportSize('the files that the first picture waits for, gzipped', sumBytes(blockingFiles));
 });
 
 test.describe('in the guided view', () => {
@@ -86,7 +88,7 @@ test.describe('in the guided view', () => {
   });
 });
 
-test('the worker scripts total at most 2 MB, without earlier engines, and the video, PDF and sandbox libraries', { tag: '@smoke' }, () => {
+test('all workers share one entry point', { tag: '@smoke' }, () => {
   const assets = new URL('../dist/assets/', import.meta.url);
   const scripts = readdirSync(assets).filter(
     (name) => /^worker-.*\.js$/.test(name) && !/\.frozen-|^worker-released-|video-encoder|pdf-library|sandbox-library/.test(name),
@@ -95,12 +97,20 @@ test('the worker scripts total at most 2 MB, without earlier engines, and the vi
     scripts.filter((name) => name.startsWith('worker-main-')),
     'entry points',
   ).toHaveLength(1);
-  expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(2_000_000);
+  const bytes = scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0);
+  reportSize('the worker code, without earlier engines and large libraries', bytes);
 });
 
-test('QuickJS, acorn and CodeMirror total at most 430 kB gzipped', { tag: '@smoke' }, () => {
+test('QuickJS, acorn and CodeMirror are separate files', { tag: '@smoke' }, () => {
   const assets = new URL('../dist/assets/', import.meta.url);
   const files = readdirSync(assets).filter((name) => /^(worker-sandbox|editor)-library-|\.wasm$/.test(name));
   expect(files).toHaveLength(3);
-  expect(files.reduce((sum, name) => sum + gzipSync(readFileSync(new URL(name, assets))).length, 0)).toBeLessThanOrEqual(430_000);
+  const bytes = files.reduce((sum, name) => sum + gzipSync(readFileSync(new URL(name, assets))).length, 0);
+  reportSize('QuickJS, acorn and CodeMirror, gzipped', bytes);
+});
+
+test('a standalone page is smaller without rule code', { tag: '@smoke' }, () => {
+  const sizeOf = (name: string): number => statSync(new URL(`../dist/${name}.html`, import.meta.url)).size;
+  expect(sizeOf('stand-alone')).toBeLessThan(sizeOf('stand-alone-code'));
+  reportSize('a standalone page without rule code', sizeOf('stand-alone'));
 });

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './new-user.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block', hasTouch: true });
+test.use({ contextOptions: { reducedMotion: 'reduce' }, hasTouch: true });
 
 const choose = (page: Page, name: RegExp): Promise<void> => page.getByRole('menuitem', { name }).click();
 

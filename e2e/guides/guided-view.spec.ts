@@ -1,4 +1,7 @@
-import { expect, test } from '../new-user.ts';
+import { expect, test as base } from '../new-user.ts';
+
+// This first visit runs while the offline cache is being filled.
+const test = base.extend({ serviceWorkers: 'allow' });
 
 test('a first visit follows the story, experiments, asks why, switches to Raft, and breaks a line', async ({ lab, page }) => {
   await lab.open();

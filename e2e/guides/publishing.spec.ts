@@ -3,7 +3,7 @@ import { expect, test as base } from '../new-user.ts';
 import { COURSE, COURSE_FIXTURES, expectCourseNotation, LESSON, solveAndSubmit, synod, type CourseFixtures } from '../sample-course.ts';
 import { addBookmark } from '../sample-lecture.ts';
 
-const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
+const test = base.extend<CourseFixtures>({ ...COURSE_FIXTURES, serviceWorkers: 'allow' });
 
 const PRIVATE_TEXT = 'This will be in the exam';
 

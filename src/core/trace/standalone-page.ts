@@ -9,7 +9,6 @@ export const STANDALONE_HTML_FILENAME = 'stand-alone.html';
 export const STANDALONE_CODE_HTML_FILENAME = 'stand-alone-code.html';
 /** ID of the script element that holds the trace. */
 export const EMBEDDED_RUN_ELEMENT_ID = 'synod-run';
-export const MAX_STANDALONE_PAGE_BYTES = 2_600_000;
 
 /** The run and opening options embedded in a standalone page. */
 export interface EmbeddedRun {

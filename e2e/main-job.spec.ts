@@ -1,0 +1,37 @@
+// The journey that `npm test` runs.
+import { dropFiles } from './drop-files.ts';
+import { expect, test } from './new-user.ts';
+
+test(
+  'a first visitor crashes the leader, reloads, and exports the failover',
+  { tag: '@smoke' },
+  async ({ lab, page, openInNewProfile }) => {
+    const leader = page.locator('[data-card][data-status=up][data-role=leader]');
+    await lab.open();
+
+    await test.step('another node replaces the leader', async () => {
+      await lab.selectFastestAutomaticSpeed();
+      await lab.button('Crash the leader').click();
+      await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
+      await expect(leader).toBeVisible();
+      await lab.pause();
+    });
+    const { event, digest } = await lab.digest();
+
+    await test.step('a reload shows the same state', async () => {
+      await expect(page).toHaveURL(new RegExp(`=${event}\\b`));
+      await page.reload();
+      await lab.ready();
+      await expect.poll(() => lab.digest()).toMatchObject({ event, digest, disksMatchStore: true });
+      await expect(leader).toBeVisible();
+    });
+
+    await test.step('the exported trace shows it to a student', async () => {
+      const file = await lab.download(() => lab.choose('Share', 'Save the run as a file'));
+      const student = await openInNewProfile();
+      await dropFiles(student.page, [[file.name, file.bytes]]);
+      await expect.poll(() => student.digest()).toMatchObject({ event, digest });
+      await expect(student.card(1)).toHaveAttribute('data-status', 'crashed');
+    });
+  },
+);
