@@ -63,7 +63,7 @@ async function writeBenchPage(folder: string, worker: string): Promise<void> {
   const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
   await build({
     configFile: false,
-    root: resolvePath('..'),
+    root: resolvePath('../..'),
     publicDir: false,
     logLevel: 'error',
     worker: { format: 'es' },

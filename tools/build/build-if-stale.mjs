@@ -19,15 +19,18 @@ const SOURCES = [
 /** Holds the hashes of the sources and the output of the last successful build. */
 const STAMP_FILE = `${ROOT}node_modules/.synod-build`;
 
-/** Returns false if the build failed. */
-export function buildIfStale({ force = false } = {}) {
+const TEST_FILE = /\.(test|spec)\.tsx?$/;
+
+const runVite = (env) => run(process.execPath, [VITE, 'build', '--logLevel', 'warn'], { env });
+
+/** Returns false if the build failed. `build` runs the build's process with the given environment. */
+export function buildIfStale({ force = false, build = runVite } = {}) {
   // Hashed before building, so that an edit made during the build causes another build.
   const sourcesHash = hashFiles(SOURCES);
   const stamp = () => `${sourcesHash} ${hashFiles(['dist'])}`;
   if (!force && existsSync(STAMP_FILE) && readFileSync(STAMP_FILE, 'utf8') === stamp()) return true;
   console.error('Building the page.'); // Standard output may be a tool's JSON.
-  const env = { ...process.env, NODE_ENV: 'production' };
-  if (run(process.execPath, [VITE, 'build', '--logLevel', 'warn'], { env }).status !== 0) return false;
+  if (build({ ...process.env, NODE_ENV: 'production' }).status !== 0) return false;
   writeFileSync(STAMP_FILE, stamp());
   return true;
 }
@@ -40,7 +43,7 @@ function hashFiles(paths) {
 
 function listFiles(path) {
   const stats = statSync(join(ROOT, path), { throwIfNoEntry: false });
-  if (stats === undefined) return [];
+  if (stats === undefined || TEST_FILE.test(path)) return [];
   if (!stats.isDirectory()) return [path];
   return readdirSync(join(ROOT, path))
     .sort()

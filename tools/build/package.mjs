@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative } from 'node:path';
 import { install, ROOT, run, VITE } from '../setup/setup.mjs';
+import { buildIfStale } from './build-if-stale.mjs';
 
 const { npm_lifecycle_event: event, INIT_CWD: initialCwd = ROOT } = process.env;
 const relativePath = relative(ROOT, initialCwd);
@@ -20,8 +21,7 @@ if (preparesGitClone && isGlobal && !existsSync(`${ROOT}node_modules/vite`)) {
 
 if (event !== 'prepare' || !startedInProject) {
   if (!existsSync(`${ROOT}node_modules/vite`)) install();
-  for (const config of [[], ['--config', 'tools/build/package/vite-config.ts']]) {
-    const { status } = run(process.execPath, [VITE, 'build', '--logLevel', 'warn', ...config]);
-    if (status !== 0) process.exit(status ?? 1);
-  }
+  if (!buildIfStale()) process.exit(1);
+  const { status } = run(process.execPath, [VITE, 'build', '--logLevel', 'warn', '--config', 'tools/build/package/vite-config.ts']);
+  process.exit(status ?? 1);
 }

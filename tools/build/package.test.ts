@@ -28,7 +28,8 @@ beforeEach(() => {
     mkdirSync(dirname(join(checkout, name)), { recursive: true });
     writeFileSync(join(checkout, name), text);
   }
-  for (const path of ['tools/build/package.mjs', 'tools/setup/setup.mjs']) cpSync(path, join(checkout, path));
+  for (const path of ['tools/build/package.mjs', 'tools/build/build-if-stale.mjs', 'tools/setup/setup.mjs'])
+    cpSync(path, join(checkout, path));
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 

@@ -132,6 +132,7 @@ describe('on simulated Windows', () => {
       status: 0,
       calls: [BUILD, expect.stringContaining('--config')],
     });
+    write('src/main.ts', 'second');
     expect(node('-r', './windows.cjs', 'tools/setup/start.mjs')).toEqual({ status: 0, calls: ['npm ci', BUILD, 'vite preview'] });
   });
 

@@ -1,5 +1,6 @@
 // Runs one tier of checks and tests (docs/development/testing.md). Continues after a failure, and ends with the line `N passed, N failed`.
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
@@ -7,12 +8,25 @@ import { requireBrowser, BROWSER_ENV_VAR } from '../setup/browser.mjs';
 import { buildIfStale } from '../build/build-if-stale.mjs';
 import { installExternalPrograms } from '../setup/other-programs.mjs';
 import { install, requireNode, ROOT, run } from '../setup/setup.mjs';
+import { formatSummary, readPlaywrightReport, readVitestReport } from './reports.mjs';
 import { findTestFiles } from './test-files.mjs';
 
+const STATIC_CHECKS = { types: 'npm run -s typecheck', format: 'npm run -s format -- --check', lint: 'npm run -s lint' };
+const TEST_STEPS = {
+  // Building through the npm script tests that script, so the step "scripts" needs no second build.
+  build: () => singleResult(buildIfStale({ build: (env) => run('npm run -s build -- --logLevel warn', [], { env, shell: true }) })),
+  'unit tests': runUnitTests,
+  journeys: () => runPlaywright('e2e', ['--config', 'e2e/playwright-config.ts', ...TIERS[tier].e2e]),
+  scripts: () =>
+    runPlaywright('scripts', ['--config', 'tools/tests/scripts/playwright-config.ts', ...(tier === 'all' ? [] : WITHOUT_SOAK)]),
+};
+const STEP_NAMES = [...Object.keys(STATIC_CHECKS), ...Object.keys(TEST_STEPS)];
+const WITHOUT_SOAK = ['--grep-invert', '@soak'];
+
 /**
- * The steps of each tier, and the arguments with which Vitest and Playwright select its tests. `quick` and `slow` do not overlap. A
- * runner must import a file to see its tags, so each tier lists only the files that can have tests in it. Vitest's `--exclude` cannot do
- * this, because projects ignore it.
+ * The steps of each tier, and the arguments with which Vitest and Playwright select its tests. `quick` and `slow` do not overlap, and `ci`
+ * is both. A runner must import a file to see its tags, so each tier lists only the files that can have tests in it. Vitest's `--exclude`
+ * cannot do this, because projects ignore it.
  */
 const TIERS = {
   quick: {
@@ -25,16 +39,13 @@ const TIERS = {
     unit: ['--tagsFilter', 'slow && !soak', ...findTestFiles(['src', 'compat', 'tools'], /'slow'|\bslow:|@module-tag slow/)],
     e2e: ['--project=chromium*', '--grep-invert', '@smoke|@soak'],
   },
-  all: { steps: ['types', 'format', 'lint', 'build', 'unit tests', 'journeys', 'scripts'], unit: [], e2e: [] },
+  ci: {
+    steps: STEP_NAMES,
+    unit: ['--tagsFilter', '!soak', ...findTestFiles(['src', 'compat', 'tools'], /^(?!.*@module-tag soak)/s)],
+    e2e: ['--project=chromium*', ...WITHOUT_SOAK],
+  },
+  all: { steps: STEP_NAMES, unit: [], e2e: [] },
 };
-const STATIC_CHECKS = { types: 'npm run -s typecheck', format: 'npm run -s format -- --check', lint: 'npm run -s lint' };
-const TEST_STEPS = {
-  build: () => singleResult(buildIfStale()),
-  'unit tests': runUnitTests,
-  journeys: () => runPlaywright('e2e', ['--config', 'e2e/playwright-config.ts', ...TIERS[tier].e2e]),
-  scripts: () => runPlaywright('scripts', ['--config', 'tools/tests/scripts/playwright-config.ts']),
-};
-const STEP_NAMES = [...Object.keys(STATIC_CHECKS), ...Object.keys(TEST_STEPS)];
 
 requireNode();
 const { tier, steps } = readArguments();
@@ -45,17 +56,22 @@ const missingPrograms = tier === 'all' && steps.includes('journeys') ? installEx
 
 const reportsDir = `${ROOT}test-results/${tier}/`;
 rmSync(reportsDir, { recursive: true, force: true });
-const total = { passed: 0, failed: 0 };
 const startedAt = Date.now();
 
 // The static checks are mostly single-threaded, so they run in the background.
-const staticResults = steps.filter((name) => name in STATIC_CHECKS).map((name) => [name, runStaticCheck(STATIC_CHECKS[name])]);
+const staticResults = steps
+  .filter((name) => name in STATIC_CHECKS)
+  .map((name) => timeStep(name, () => runStaticCheck(STATIC_CHECKS[name])));
+const results = [];
 for (const name of steps.filter((name) => name in TEST_STEPS)) {
   console.log(`\n— ${name}`);
-  record(name, TEST_STEPS[name]());
+  results.push(await timeStep(name, TEST_STEPS[name]));
 }
-for (const [name, result] of staticResults) record(name, await result);
+results.unshift(...(await Promise.all(staticResults)));
 
+const sum = (field) => results.reduce((count, result) => count + result[field], 0);
+const total = { passed: sum('passed'), failed: sum('failed') };
+console.log(`\n— summary\n${formatSummary(results)}`);
 for (const message of missingPrograms) console.log(`\n${message}`);
 console.log(`\nThe tier "${tier}" took ${Math.round((Date.now() - startedAt) / 1000)} s.\n${total.passed} passed, ${total.failed} failed`);
 process.exit(total.failed > 0 || total.passed === 0 ? 1 : 0);
@@ -76,10 +92,16 @@ function readArguments() {
   }
 }
 
-function record(name, { passed, failed }) {
-  console.log(`${name}: ${passed} passed, ${failed} failed`);
-  total.passed += passed;
-  total.failed += failed;
+async function timeStep(name, runStep) {
+  const stepStartedAt = Date.now();
+  const result = await runStep();
+  return { ...result, name, millis: Date.now() - stepStartedAt };
+}
+
+/** Returns the exit code. It does not block, so the static checks can report in the meantime. */
+async function runNode(args, env = process.env) {
+  const [status] = await once(spawn(process.execPath, args, { cwd: ROOT, env, stdio: 'inherit' }), 'close');
+  return status;
 }
 
 /** Buffers the output, so that concurrent checks do not interleave. */
@@ -87,12 +109,12 @@ async function runStaticCheck(command) {
   // The checks import configuration files and must work without a browser, so any attempt to find one fails.
   const env = { ...process.env, [BROWSER_ENV_VAR]: `${ROOT}no-browser` };
   const child = spawn(`${command} 2>&1`, { cwd: ROOT, env, shell: true, stdio: ['ignore', 'pipe', 'inherit'] });
-  const [output, status] = await Promise.all([text(child.stdout), new Promise((resolve) => child.once('close', resolve))]);
+  const [output, [status]] = await Promise.all([text(child.stdout), once(child, 'close')]);
   if (status !== 0) process.stdout.write(output);
   return singleResult(status === 0);
 }
 
-function runUnitTests() {
+async function runUnitTests() {
   const report = `${reportsDir}unit.json`;
   const reporters = [
     '--reporter=minimal',
@@ -100,28 +122,28 @@ function runUnitTests() {
     '--reporter=json',
     `--outputFile.json=${report}`,
   ];
-  const { status } = run(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...TIERS[tier].unit, ...reporters]);
-  return readCounts(status, report, (json) => ({ passed: json.numPassedTests, failed: json.numFailedTests }));
+  const status = await runNode(['node_modules/vitest/vitest.mjs', 'run', ...TIERS[tier].unit, ...reporters]);
+  return readResult(status, report, readVitestReport);
 }
 
-function runPlaywright(reportName, selection) {
+async function runPlaywright(reportName, selection) {
   if (!buildIfStale()) return singleResult(false);
   const report = `${reportsDir}${reportName}.json`;
   const env = { ...process.env, [BROWSER_ENV_VAR]: browser, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
   const options = ['--reporter', 'dot,json', '--output', reportsDir + reportName, ...selection];
-  const { status } = run(process.execPath, ['node_modules/@playwright/test/cli.js', 'test', ...options], { env });
-  return readCounts(status, report, ({ stats }) => ({ passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped }));
+  const status = await runNode(['node_modules/@playwright/test/cli.js', 'test', ...options], env);
+  return readResult(status, report, readPlaywrightReport);
 }
 
 function singleResult(passed) {
-  return passed ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
+  return { passed: passed ? 1 : 0, failed: passed ? 0 : 1, files: [], sizes: [] };
 }
 
 /** A runner can fail without a failed test, for example when a file does not load. That counts as one failure. */
-function readCounts(status, path, count) {
+function readResult(status, path, readReport) {
   try {
-    const counts = count(JSON.parse(readFileSync(path, 'utf8')));
-    return status !== 0 && counts.failed === 0 ? { ...counts, failed: 1 } : counts;
+    const result = readReport(JSON.parse(readFileSync(path, 'utf8')));
+    return status !== 0 && result.failed === 0 ? { ...result, failed: 1 } : result;
   } catch (error) {
     console.error(`Cannot read the report of this step: ${error.message}`);
     return singleResult(false);
