@@ -17,16 +17,17 @@ export function parseJsonOutput(output: string): unknown[] {
 }
 
 /** Every field with its type, such as `.shown[](kind=chosen).slot: number`. */
-export const listJsonFields = (documents: readonly unknown[]): string[] => [...new Set(documents.flatMap((d) => fieldsOf(d, '')))].sort();
+export const listJsonFields = (documents: readonly unknown[], tagFields: readonly string[] = TAG_FIELDS): string[] =>
+  [...new Set(documents.flatMap((document) => fieldsOf(document, '', tagFields)))].sort();
 
-function fieldsOf(value: unknown, path: string): string[] {
+function fieldsOf(value: unknown, path: string, tagFields: readonly string[]): string[] {
   if (value === null || typeof value !== 'object') return [`${path}: ${value === null ? 'null' : typeof value}`];
-  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((item) => fieldsOf(item, `${path}[]`))];
+  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((item) => fieldsOf(item, `${path}[]`, tagFields))];
   const object = value as Record<string, unknown>;
-  const tags = TAG_FIELDS.flatMap((tag) => (typeof object[tag] === 'string' ? `(${tag}=${object[tag]})` : [])).join('');
+  const tags = tagFields.flatMap((tag) => (typeof object[tag] === 'string' ? `(${tag}=${object[tag]})` : [])).join('');
   const isCounter = COUNTER_FIELDS.some((name) => path.endsWith(`.${name}`));
   return [
     `${path}: object`,
-    ...Object.entries(object).flatMap(([key, field]) => fieldsOf(field, `${path}${tags}.${isCounter ? '*' : key}`)),
+    ...Object.entries(object).flatMap(([key, field]) => fieldsOf(field, `${path}${tags}.${isCounter ? '*' : key}`, tagFields)),
   ];
 }
