@@ -3,6 +3,11 @@
 import type { Vocabulary } from './parts.ts';
 import { phrase, byVocabulary, articleAOr, explainSingleNumberBallots } from '../../base/index.ts';
 
+const describeBallotParts = (): string =>
+  explainSingleNumberBallots() ?? `${articleAOr('Each')} ${phrase('ballot')} is a round and a node.`;
+
+const nameProposer = (t: Vocabulary): string => (t.oneValue ? 'proposer' : 'leader');
+
 export const IDEAS = {
   /** The run is in Basic Paxos mode. */
   basic: () => `This run uses Basic Paxos: it has no stable leader, so a node needs a new ${phrase('ballot')} for each new command.`,
@@ -16,7 +21,7 @@ export const IDEAS = {
   'silent-leader': () => 'The other nodes notice only when its heartbeats stop.',
   /** Only heartbeats or their replies were dropped. */
   'lost-heartbeat': () => 'Heartbeats repeat, so a follower acts only if it hears none for a whole election timeout.',
-  /** A message was dropped. */
+  /** A message was dropped or lost. */
   'lost-message': () => `${articleAOr('The')} sender cannot tell a lost message from a slow one.`,
   /** A node restarts, and its commit index is below the end of its log. */
   'lost-commit-index': (t) =>
@@ -28,33 +33,35 @@ export const IDEAS = {
     `Pre-vote is off in this run. With it, a node that times out raises its ${t.ballot} only if a quorum would elect it.`,
   /** A follower's election timer fires, and it starts an election. No running leader reaches a quorum. */
   timeout: () => 'Each node waits a random time for a leader, so one usually starts before the others.',
-  /** A Multi-Paxos node starts an election. */
-  ballot: () =>
-    `${explainSingleNumberBallots() ?? `${articleAOr('Each')} ${phrase('ballot')} is a round and a node.`} The round is higher than any that the node has seen.`,
+  /** A Paxos node starts a ballot, whose round it picks itself. */
+  ballot: () => `${describeBallotParts()} The round is higher than any that the node has seen.`,
+  /** A Paxos node starts a ballot with any round. */
+  'ballot-parts': describeBallotParts,
   /** A Raft server starts an election. */
   term: () => `${articleAOr('The')} candidate moves to a new term and votes for itself.`,
-  /** A candidate sends Prepare. */
-  prepare: () =>
-    `This is Phase 1: each node is asked to promise to reject lower ${phrase('ballots')}, and to report its ${phrase('votes')}.`,
+  /** A candidate sends Prepare. For one value, the run is safe. */
+  prepare: (t) =>
+    `This is Phase 1: each ${t.oneValue ? 'of them' : 'node'} is asked to promise to reject lower ${phrase('ballots')}, and to report its ${phrase(t.oneValue ? 'vote' : 'votes')}.`,
   /** A candidate sends RequestVote or is refused for its log, in a run in which voters compare logs as rule RE4 says. */
   'log-check': () => `${articleAOr('Each')} server votes only for a log that is at least as up to date as its own.`,
   /** A Raft server is elected in a safe run. */
   'complete-log': () => 'No voter’s log was more up to date, so the leader has every committed entry and fetches none.',
-  /** Another candidate is up, in a safe run. */
-  rivals: (t) => `Competing candidates can delay progress, but cannot get two different entries ${t.chosen} ${t.inAnySlot}.`,
+  /** Another candidate or proposer is up, in a safe run. */
+  rivals: (t) =>
+    `Competing ${t.oneValue ? 'proposers' : 'candidates'} can delay progress, but cannot get two different ${t.oneValue ? 'values chosen' : `entries ${t.chosen} ${t.inAnySlot}`}.`,
   /** The node backs off after a higher ballot of another node displaced it, and one of its own ballots had displaced that node before. */
   livelock: () => 'The two have now displaced each other. Waiting a random time before the next try breaks such a livelock.',
   /** A Raft vote has split, and some node reaches a quorum. */
   'split-vote': () => 'The next term starts when a random timeout ends, which makes another split unlikely.',
   /** A leader adopts an entry that was reported in the promises that elected it, and every adopted entry has the highest reported ballot of its slot. */
   adopt: () => `${articleAOr('The')} leader cannot rule out that a reported value is chosen, so it must propose that value.`,
-  /** A leader prefers a reported vote to one for another entry with a lower ballot, in a safe run. */
-  'highest-ballot': () =>
-    `The highest ${phrase('ballot')} wins, because its leader had already taken all lower ${phrase('ballots')} into account.`,
+  /** A leader or proposer prefers a reported vote to one for another entry with a lower ballot, in a safe run. */
+  'highest-ballot': (t) =>
+    `The highest ${phrase('ballot')} wins, because its ${nameProposer(t)} had already taken all lower ${phrase('ballots')} into account.`,
   /** A leader fills a slot for which no promise reported a vote, in a safe run. */
   'empty-slot': () =>
     `Quorums overlap, so no earlier ${phrase('ballot:attempt')} has chosen a value there, and the no-op lets later slots be applied.`,
-  /** A Multi-Paxos leader proposes adopted entries or no-ops after Phase 1. */
+  /** A Multi-Paxos leader proposes adopted entries or no-ops after Phase 1, or an acceptor votes in a safe run for one value. */
   'phase-2': () =>
     `This is Phase 2: a node ${byVocabulary('votes', 'accepts the value')} unless it has promised a higher ${phrase('ballot')}.`,
   /** A Multi-Paxos leader that ran Phase 1 proposes a new entry, outside Basic Paxos mode. */
@@ -79,12 +86,16 @@ export const IDEAS = {
   'rebuild-from-checkpoint': (t) => `After a restart, a node rebuilds its state from its ${t.checkpoint} and the entries after it.`,
   /** A node stops because its fsync fails. */
   'failed-fsync': () => 'Trying again would be unsafe: a second fsync can report success for data that the first has discarded.',
-  /** A reply is held until a sync. */
+  /** A reply is held until a sync, without rule code. For one value, the run is safe. */
   fsync: () => 'Until fsync returns, a crash could erase the record, so the acknowledgment must wait.',
+  /** A reply is held until a sync. The run may break that rule elsewhere. */
+  unsynced: () => 'Until fsync returns, a crash could erase the record.',
   /** An acknowledgment is sent before its record is synced. */
-  'no-fsync': () => 'The record is only in the write cache, so a crash could erase an entry that the leader has counted.',
-  /** A leader learns of a chosen entry, in a safe run in which the members have not changed. */
-  overlap: (t) => `The quorum of any later leader includes one of them, so a ${t.chosen} entry never changes.`,
+  'no-fsync': (t) =>
+    `The record is only in the write cache, so a crash could erase ${t.oneValue ? phrase('a vote') : 'an entry'} that the ${nameProposer(t)} has counted.`,
+  /** A leader learns of a chosen entry, or the one value becomes chosen, in a safe run in which the members have not changed. */
+  overlap: (t) =>
+    `The quorum of any later ${nameProposer(t)} includes one of ${t.oneValue ? 'these acceptors' : 'them'}, so a ${t.chosen} ${t.oneValue ? 'value' : 'entry'} never changes.`,
   /** A node applies entries, in a safe run. */
   'apply-order': (t) => `Every node applies ${t.chosen} entries in log order, so all reach the same state.`,
   /** A leader applies entries, and another node that is up has not applied them. */

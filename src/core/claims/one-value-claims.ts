@@ -1,4 +1,4 @@
-// Claims about Paxos for one value. Their wordings load with the mode (`protocols/paxos/steps/one-value`). A claim with a list of actions
+// Claims about Paxos for one value. Their wordings load with the mode (`protocols/paxos/steps/actions`). A claim with a list of actions
 // cites one event for each of them, in the same order.
 import type { Micros, NodeId } from '../../base/index.ts';
 import type { Ballot, Entry, OneValueRole, Vote } from '../../consensus/index.ts';
@@ -31,6 +31,15 @@ export interface OneValueEventClaims {
   'value-selected': Vote & { node: NodeId; wanted: Entry; reports: readonly VoteReport[]; basis: 'free' | 'highest' | 'broken-rule' };
   /** Each node writes this vote. `messages` are the Accepts that they handle; a proposer needs none for its own vote. */
   'votes-cast': Vote & { nodes: readonly NodeId[]; messages: readonly MessageRef[] };
+  /**
+   * Each node writes the promise or vote that a request asks for. If it `waits`, it holds its reply until a sync, and otherwise sends it at
+   * once. `micros` is the time until the running sync ends, or null if that sync releases no such reply. Runs with rule code use it too.
+   */
+  'reply-sync': {
+    reply: 'Promise' | 'Accepted';
+    waits: boolean;
+    writers: readonly { readonly node: NodeId; readonly micros: Micros | null }[];
+  };
   /** The event makes this the first chosen value: these of the acceptors, a quorum, have synced the vote. */
   'value-chosen': Vote & { voters: readonly NodeId[]; acceptors: number };
   /** Each node takes this as the decision, from the Accepted or Decided messages of its `senders`. `isChosen` if the value is chosen. */

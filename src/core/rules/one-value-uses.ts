@@ -24,7 +24,7 @@ const RECEIVING_RULES: Readonly<Record<string, RuleName>> = {
 };
 
 export const ONE_VALUE_RULE_USES: {
-  readonly [K in Exclude<keyof OneValueEventClaims, 'messages-lost' | 'deliveries-changed'>]: (claim: Claim<K>) => RuleUse;
+  readonly [K in Exclude<keyof OneValueEventClaims, 'messages-lost' | 'deliveries-changed' | 'reply-sync'>]: (claim: Claim<K>) => RuleUse;
 } = {
   attempt: ({ node, ballot }) => useAt([node], 'campaign', { ballot: formatBallot(ballot) }),
   broadcast: ({ messages }) =>

@@ -12,7 +12,7 @@ import { TABLE_SOLVERS } from '../../core/table/table-solver.ts';
 import { PAXOS_TABLE_SOLVER } from '../paxos/table/paxos-table-solver.ts';
 import { RAFT_TABLE_SOLVER } from '../raft/table/raft-table-solver.ts';
 import { ONE_VALUE_STEPS } from '../../core/steps/one-value-steps.ts';
-import { PAXOS_ONE_VALUE_STEPS } from '../paxos/steps/one-value/index.ts';
+import { PAXOS_ONE_VALUE_STEPS } from '../paxos/steps/actions/index.ts';
 
 registerPresentation('multi-paxos', PAXOS_PRESENTATION);
 ONE_VALUE_STEPS.register('multi-paxos', PAXOS_ONE_VALUE_STEPS);

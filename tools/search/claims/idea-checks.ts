@@ -23,6 +23,13 @@ const inSafeRun =
   (scene) =>
     scene.isSafe && condition(scene);
 
+const either =
+  (...conditions: readonly Condition[]): Condition =>
+  (scene) =>
+    conditions.some((condition) => condition(scene));
+
+const startsBallot: Condition = ({ event, isRaft }) => !isRaft && startsCampaign(event, event.actor);
+
 const rebuildsState = (hasCheckpoint: boolean): Condition =>
   has(
     'learned',
@@ -67,7 +74,7 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
     scene.event.worldNotes.some((note) => note.kind === 'crashed' && !canLoseSyncedRecords(scene.node(note.node), scene.config)),
   'silent-leader': (scene) => silencesLeader(scene) && (scene.isRaft || scene.config.election !== 'basic'),
   'lost-heartbeat': losesOnlyHeartbeats,
-  'lost-message': (scene) => has('dropped')(scene) || has('message-lost')(scene),
+  'lost-message': either(has('dropped'), has('message-lost'), has('messages-lost')),
   'lost-commit-index': ({ event: { input, actor }, nodes }) =>
     nodes.some(
       (n) =>
@@ -92,16 +99,26 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
       !hasWorkingLeader
     );
   },
-  ballot: ({ event, isRaft }) => !isRaft && startsCampaign(event, event.actor),
+  ballot: (scene) =>
+    startsBallot(scene) && scene.node(scene.event.actor).ballot.round > scene.previous.node(scene.event.actor).paxos!.roundSeen,
+  'ballot-parts': startsBallot,
   term: ({ event, isRaft }) => isRaft && startsCampaign(event, event.actor),
-  prepare: has('election-request', (_, { isRaft }) => !isRaft),
+  prepare: either(
+    has('election-request', (_, { isRaft }) => !isRaft),
+    inSafeRun(has('broadcast', ({ entry }) => entry === null)),
+  ),
   'log-check': (scene) =>
     scene.isRaft &&
     !hasSwitch(scene.config, 'any-log') &&
     !hasSwitch(scene.config, 'longest-log-wins') &&
     (has('election-request')(scene) || has('vote-refused', ({ reason }) => reason === 'log')(scene)),
   'complete-log': inSafeRun(has('elected', (_, { isRaft }) => isRaft)),
-  rivals: inSafeRun(has('rival')),
+  rivals: inSafeRun(
+    either(
+      has('rival'),
+      has('attempt-ended', ({ node }, { nodes }) => nodes.some((n) => n.id !== node && n.status === 'up' && n.role !== 'follower')),
+    ),
+  ),
   livelock(scene) {
     const { event } = scene;
     const other = displacerIn(event);
@@ -121,10 +138,19 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
       }),
   ),
   'highest-ballot': inSafeRun(
-    has('adopted-vote', ({ adopted, rejected }) => rejected !== null && isAbove(adopted.ballot, rejected.ballot)),
+    either(
+      has('adopted-vote', ({ adopted, rejected }) => rejected !== null && isAbove(adopted.ballot, rejected.ballot)),
+      has(
+        'value-selected',
+        ({ basis, entry, reports }) => basis === 'highest' && reports.some(({ vote }) => vote !== null && !isEqual(vote.entry, entry)),
+      ),
+    ),
   ),
   'empty-slot': inSafeRun(has('fill', (claim) => claim.slots.every((slot) => reportedIn(claim, slot).length === 0))),
-  'phase-2': has('propose', ({ isRecovery }, { isRaft }) => isRecovery && !isRaft),
+  'phase-2': either(
+    has('propose', ({ isRecovery }, { isRaft }) => isRecovery && !isRaft),
+    inSafeRun(has('votes-cast')),
+  ),
   'one-phase': has(
     'propose',
     ({ isRecovery }, { isRaft, config }) => !isRecovery && !isRaft && config.election !== 'basic' && !hasSwitch(config, 'skip-phase-1'),
@@ -138,13 +164,20 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
     const chosen = run.choices.all().filter((p) => p.chosenIn === event.number || includesEntry(event.decided, p));
     return isRaft && new Set(chosen.map((p) => p.ballot.round)).size > 1;
   }),
-  fsync: ({ event }) => event.held > 0,
-  'no-fsync': has('vote', ({ waits }) => !waits),
+  fsync: ({ event, config, isSafe }) => event.held > 0 && !config.rules && (isSafe || !config.oneValue),
+  unsynced: ({ event }) => event.held > 0,
+  'no-fsync': either(
+    has('vote', ({ waits }) => !waits),
+    has('reply-sync', ({ reply, waits }) => reply === 'Accepted' && !waits),
+  ),
   overlap: inSafeRun(
-    has('learned', ({ isChosen }, { run, count }) => {
-      const isChanged = run.choices.all().some((p) => p.entry.type === 'configuration' && (p.chosenIn ?? Infinity) < count);
-      return isChosen && !isChanged;
-    }),
+    either(
+      has('value-chosen'),
+      has('learned', ({ isChosen }, { run, count }) => {
+        const isChanged = run.choices.all().some((p) => p.entry.type === 'configuration' && (p.chosenIn ?? Infinity) < count);
+        return isChosen && !isChanged;
+      }),
+    ),
   ),
   'apply-order': inSafeRun(({ event }) => event.after.some((n, i) => n.appliedIndex > (event.before[i]?.appliedIndex ?? 0))),
   'commit-index'({ event: { actor, before, after } }) {

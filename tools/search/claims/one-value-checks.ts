@@ -1,24 +1,14 @@
 // Checks of the claims about what happens in Paxos for one value. They read messages, disks and node states, and no node's notes.
 import type { NodeId } from '../../../src/base/units.ts';
-import type { Ballot, Entry, Vote } from '../../../src/consensus/index.ts';
+import { ONE_VALUE_SLOT, type Ballot, type Entry, type Vote } from '../../../src/consensus/index.ts';
 import type { OneValueEventClaims } from '../../../src/core/claims/one-value-claims.ts';
-import type { AnyMessage } from '../../../src/core/sim/events.ts';
-import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensure.ts';
-import { hasRole, isAbove, isSameBallot } from './nodes.ts';
-import { countedReplies, decisionOf, firstChoiceOf, neededBy, proposedEntryOf, pickVote, wantedBy } from './one-value-facts.ts';
-import { ballotOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import type { MessageRef } from '../../../src/core/claims/parts.ts';
-
-/** Checks each action of a claim in the scene after its own event. */
-function forEachAction<T>(
-  { events }: { readonly events: readonly number[] },
-  actions: readonly T[],
-  scene: Scene,
-  check: (action: T, then: Scene) => void,
-): void {
-  ensureEqual(actions.length, events.length, 'number of actions');
-  actions.forEach((action, i) => check(action, scene.after(events[i]!)));
-}
+import type { AnyMessage } from '../../../src/core/sim/events.ts';
+import { ensureBallotEnds, ensureBallotStarts, ensureFirstChoice, ensureLearns, ensureRequest, forEachAction } from './action-checks.ts';
+import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, reject } from './ensure.ts';
+import { hasRole, isAbove, isSameBallot } from './nodes.ts';
+import { countedReplies, decisionOf, firstChoiceOf, neededBy, pickVote, proposedEntryOf, wantedBy } from './one-value-facts.ts';
+import { ballotOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 
 function ensureContent(message: AnyMessage, ballot: Ballot, entry: Entry | null): void {
   ensureEqual([ballot, entry], [ballotOf(message), 'entry' in message ? message.entry : null], 'ballot and value');
@@ -75,14 +65,14 @@ function findUnusedReason(then: Scene, node: NodeId, message: AnyMessage, from: 
 
 export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
   attempt(claim, scene) {
-    const then = scene.eventOf(claim, claim.node);
+    const then = ensureBallotStarts(claim, scene);
     const { input, timer, written } = then.event;
     ensure(claim.isRetry ? timer !== null && decisionOf(then.node(claim.node)) === null : input?.kind === 'propose', 'the cause differs');
     ensure(
       written.some(({ record }) => record.type === 'promise' && isSameBallot(record.ballot, claim.ballot)),
       'the node does not write the ballot',
     );
-    ensureEqual([claim.wanted, claim.isAcceptor], [wantedBy(then, claim.node), claim.node <= scene.config.nodes], 'value and role');
+    ensureEqual(claim.isAcceptor, claim.node <= scene.config.nodes, 'role');
   },
   broadcast(claim, scene) {
     ensureList(
@@ -98,19 +88,17 @@ export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
   'promises-made'(claim, scene) {
     ensureArrivals(claim, 'Prepare', scene);
     forEachAction(claim, claim.reports, scene, ({ node, vote }, then) => {
-      const { from, to, message } = then.ensureHandled();
-      ensureEqual(node, to, 'acceptor');
-      ensureContent(message, claim.ballot, null);
+      const prepare = claim.messages.find(({ id }) => id === then.event.handled?.id) ?? reject('no Prepare arrives');
+      ensureEqual(node, prepare.to, 'acceptor');
       ensure(isAbove(claim.ballot, then.previous.node(node).promised), 'the promise is not new');
-      ensureEqual(vote, reportIn(then.responsesTo(from).find(({ type }) => type === 'Promise')), 'reported vote');
+      ensureEqual(vote, reportIn(ensureRequest(prepare, claim.ballot, null, then)), 'reported vote');
     });
   },
   'requests-rejected'(claim, scene) {
     forEachAction(claim, claim.rejections, scene, ({ message: ref, promised }, then) => {
-      const { from, to, message } = then.ensureHandled([ref]);
-      ensureContent(message, claim.ballot, claim.entry);
-      ensureEqual(promised, then.node(to).promised, 'promise');
-      ensure(isAbove(promised, claim.ballot) && then.responsesTo(from).some(({ type }) => type === 'Reject'), 'the node does not reject');
+      const reply = ensureRequest(ref, claim.ballot, claim.entry, then);
+      ensureEqual(promised, then.node(ref.to).promised, 'promise');
+      ensure(isAbove(promised, claim.ballot) && reply?.type === 'Reject', 'the node does not reject');
     });
   },
   'value-selected'(claim, scene) {
@@ -138,14 +126,32 @@ export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
       ensureEqual([node, pickVote(claim)], [event.actor, pickVote(votesWrittenIn(event)[0])], 'voter and vote'),
     );
   },
+  'reply-sync'(claim, scene) {
+    const { reply, waits } = claim;
+    forEachAction(claim, claim.writers, scene, ({ node, micros }, then) => {
+      const { from, to, message } = then.ensureHandled();
+      const { written, messages, at } = then.event;
+      const [request, record] = reply === 'Promise' ? ['Prepare', 'promise'] : ['Accept', 'vote'];
+      ensureEqual([node, request], [to, message.type], 'acceptor and request');
+      ensure(
+        written.some((row) => row.record.type === record),
+        'the node writes no such record',
+      );
+      ensure(
+        then.responsesTo(from).some(({ type }) => type === reply),
+        'the node has no such reply',
+      );
+      const isReply = (sent: { readonly to: number; readonly message: AnyMessage }): boolean =>
+        sent.to === from && sent.message.type === reply;
+      ensureEqual(waits, !messages.some(isReply), 'waits');
+      const { sync, held } = then.node(node).sim.disk;
+      const isReleased = waits && sync !== null && sync.covers >= held.findLast(({ sends }) => sends.some(isReply))!.afterRows;
+      ensureEqual(micros, isReleased ? sync.dueAt - at : null, 'end of the running sync');
+    });
+  },
   'value-chosen'(claim, scene) {
-    const choice = firstChoiceOf(scene);
-    ensureEqual([pickVote(claim), claim.events, claim.acceptors], [pickVote(choice), [choice?.chosenIn], scene.config.nodes], 'choice');
-    ensureSameSet(
-      claim.voters,
-      [...choice!.syncedIn].flatMap(([node, event]) => (event < scene.count ? node : [])),
-      'voters',
-    );
+    ensureFirstChoice(claim, ONE_VALUE_SLOT, scene);
+    ensureEqual(claim.acceptors, scene.config.nodes, 'acceptors');
   },
   'decision-learned'(claim, scene) {
     ensureArrivals(claim, claim.source, scene);
@@ -153,21 +159,19 @@ export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
     forEachAction(claim, claim.learners, scene, ({ node, senders }, then) => {
       const { from, to, message } = then.ensureHandled();
       ensureEqual([node, claim.source, claim.ballot], [to, message.type, ballotOf(message)], 'learner and source');
-      ensureEqual([null, claim.entry], [decisionOf(then.previous.node(node)), decisionOf(then.node(node))], 'decision before and after');
+      ensureLearns(node, { slot: ONE_VALUE_SLOT, entry: claim.entry }, then);
       ensureSameSet(senders, message.type === 'Decided' ? [from] : countedReplies(then, node, 'Accepted', claim.ballot).keys(), 'senders');
     });
   },
   'attempt-ended'(claim, scene) {
-    const { node, ballot, preemption } = claim;
-    const then = scene.eventOf(claim, node);
-    const [before, after] = [then.previous.node(node), then.node(node)];
-    ensure(before.role !== 'follower' && after.role === 'follower', 'no attempt ends');
-    ensureEqual([ballot, claim.phase], [before.ballot, before.role === 'candidate' ? 1 : 2], 'ballot and phase');
+    const { node, preemption } = claim;
+    const then = ensureBallotEnds(claim, preemption?.seen ?? null, scene);
+    const after = then.node(node);
+    ensureEqual([claim.phase, 'follower'], [then.previous.node(node).role === 'candidate' ? 1 : 2, after.role], 'phase and new role');
     if (preemption === null) ensure(then.event.timer !== null, 'no timer fires');
     else {
       const { message } = then.ensureHandled([preemption.message]);
       ensureEqual(preemption.seen, message.type === 'Reject' ? message.promised : ballotOf(message), 'higher ballot');
-      ensure(isAbove(preemption.seen, ballot), 'the ballot is not higher');
     }
     const [timer] = after.sim.timers.values();
     ensureEqual(claim.retry, timer ? { micros: timer.dueAt - then.event.at, isBackoff: then.config.backoff } : null, 'retry');

@@ -9,8 +9,8 @@ import { ballotOf, type Scene } from './scene.ts';
 
 export const pickVote = (vote: Vote | undefined): Vote | null => (vote === undefined ? null : { ballot: vote.ballot, entry: vote.entry });
 
-export const firstChoiceOf = ({ run, count }: Scene): Proposal | undefined =>
-  run.choices.chosen(ONE_VALUE_SLOT, count).sort((a, b) => a.chosenIn! - b.chosenIn!)[0];
+export const firstChoiceOf = ({ run, count }: Scene, slot: number = ONE_VALUE_SLOT): Proposal | undefined =>
+  run.choices.chosen(slot, count).sort((a, b) => a.chosenIn! - b.chosenIn!)[0];
 
 export const decisionOf = (node: NodeView): Entry | null => knownEntryOf(node, ONE_VALUE_SLOT) ?? null;
 

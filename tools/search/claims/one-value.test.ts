@@ -40,6 +40,7 @@ it('rejects every planted error in the actions of two proposers', () => {
     'requests-rejected',
     'value-selected',
     'votes-cast',
+    'reply-sync',
     'value-chosen',
     'decision-learned',
     'attempt-ended',

@@ -3,13 +3,13 @@ import { RULE_FUNCTION_NAMES, type RuleCall, type RuleProgram } from '../../../s
 import { compileRules } from '../../../src/consensus/rule-sandbox.ts';
 import type { NodeCall, RuleCodeClaims } from '../../../src/core/claims/rule-code-claims.ts';
 import { judgeCall } from '../../../src/core/rule-code/judge-call.ts';
-import type { Proposal } from './choices.ts';
-import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range, reject } from './ensure.ts';
-import { hasRole, isAbove, isSameBallot, knownEntryOf, voteOf } from './nodes.ts';
-import { decisionOf, wantedBy } from './one-value-facts.ts';
-import type { RunEvent } from './run-record.ts';
-import { ballotOf, entriesIn, includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
+import { ensureBallotEnds, ensureBallotStarts, ensureFirstChoice, ensureLearns, ensureRequest, forEachAction } from './action-checks.ts';
+import { ensure, ensureEqual, ensureList, isEqual, range, reject } from './ensure.ts';
 import { LOSS_CHECKS } from './loss-checks.ts';
+import { hasRole, knownEntryOf, voteOf } from './nodes.ts';
+import { decisionOf, firstChoiceOf, wantedBy } from './one-value-facts.ts';
+import type { RunEvent } from './run-record.ts';
+import { entriesIn, includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 
 const STALL_EVENTS = 1_024;
 
@@ -32,9 +32,6 @@ function ensureCall({ node, slot, call, entriesByValue }: NodeCall, then: Scene)
   );
   ensureEqual(call, programOf(then).call(call.name, call.args), 'result and lines');
 }
-
-const firstChoiceIn = (slot: number, { run, count }: Scene): Proposal | undefined =>
-  run.choices.chosen(slot, count).sort((a, b) => a.chosenIn! - b.chosenIn!)[0];
 
 const ensureNoLaterInput = ({ run, count }: Scene): void =>
   ensure(
@@ -69,30 +66,15 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
     ensure(count === run.events.length, 'the code does not fail in the next event');
     ensureEqual(failure, run.failure, 'failure');
   },
-  'ballot-started'(claim, scene) {
-    const { node, ballot } = claim;
-    const then = scene.eventOf(claim, node);
-    ensure(
-      hasRole(then.node(node), 'candidate', ballot) && !hasRole(then.previous.node(node), 'candidate', ballot),
-      'no such ballot starts',
-    );
-    ensureEqual(claim.wanted, scene.config.oneValue ? wantedBy(then, node) : null, 'wanted value');
-  },
-  'ballot-abandoned'(claim, scene) {
-    const { node, ballot, seen } = claim;
-    const then = scene.eventOf(claim, node);
-    const isActive = (when: Scene): boolean => when.node(node).role !== 'follower' && isSameBallot(when.node(node).ballot, ballot);
-    ensure(isActive(then.previous) && !isActive(then), 'the node does not abandon that ballot');
-    ensureEqual(claim.isTimeout, then.event.happening.kind === 'timer', 'timeout');
-    if (seen !== null) ensure(isAbove(seen, ballot) && seen.round <= then.node(node).paxos!.roundSeen, 'it has not seen that ballot');
-  },
-  'request-answered'({ ballot, proposal, answers, events }, scene) {
-    ensureEqual(answers.length, events.length, 'number of answers');
-    for (const [i, answer] of answers.entries()) {
-      const then = scene.after(events[i]!);
-      const { from, to, message } = then.ensureHandled([answer.message]);
-      ensureEqual([ballot, proposal], [ballotOf(message), entriesIn(message)[0] ?? null], 'request');
-      const reply = then.responsesTo(from).find(({ type }) => ['Promise', 'Accepted', 'Reject'].includes(type));
+  'ballot-started': (claim, scene) => void ensureBallotStarts(claim, scene),
+  'ballot-abandoned': (claim, scene) =>
+    ensureEqual(claim.isTimeout, ensureBallotEnds(claim, claim.seen, scene).event.happening.kind === 'timer', 'timeout'),
+  'request-answered'(claim, scene) {
+    const { ballot, proposal } = claim;
+    forEachAction(claim, claim.answers, scene, (answer, then) => {
+      const reply = ensureRequest(answer.message, ballot, proposal?.entry ?? null, then);
+      const { to, message } = then.ensureHandled();
+      ensureEqual(proposal?.slot, entriesIn(message)[0]?.slot, 'slot');
       ensureEqual([answer.reply, answer.reported], [reply?.type ?? null, reply?.type === 'Promise' ? reply.votes : []], 'reply');
       ensureEqual(answer.promised, then.node(to).promised, 'promise');
       ensureEqual(
@@ -100,7 +82,7 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
         votesWrittenIn(then.event).some((vote) => isEqual(vote, { ...proposal, ballot })),
         'writes the vote',
       );
-    }
+    });
   },
   'message-received': (claim, scene) => void scene.eventOf(claim).ensureHandled([claim.message]),
   'phase-1-ended'(claim, scene) {
@@ -127,31 +109,16 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
     }
     then.ensureAllSent(claim.messages, ({ message }) => message.type === 'Accept' && includesEntry(claim.entries, message));
   },
-  'entry-chosen'(claim, scene) {
-    const choice = firstChoiceIn(claim.slot, scene) ?? reject('nothing is chosen');
-    ensureEqual([claim.ballot, claim.entry, claim.events], [choice.ballot, choice.entry, [choice.chosenIn]], 'choice');
-    ensureSameSet(
-      claim.voters,
-      [...choice.syncedIn].flatMap(([node, event]) => (event <= choice.chosenIn! ? node : [])),
-      'voters',
-    );
-  },
-  'treated-as-chosen'({ nodes, entries, source, events }, scene) {
-    ensureEqual(nodes.length, events.length, 'number of nodes');
-    for (const [i, node] of nodes.entries()) {
-      const then = scene.after(events[i]!);
-      ensureEqual(source, then.event.handled?.message.type ?? null, 'source');
-      for (const { slot, entry } of entries)
-        ensureEqual(
-          [undefined, entry],
-          [then.previous, then].map((when) => knownEntryOf(when.node(node), slot)),
-          'entry before and after',
-        );
-    }
+  'entry-chosen': (claim, scene) => ensureFirstChoice(claim, claim.slot, scene),
+  'treated-as-chosen'(claim, scene) {
+    forEachAction(claim, claim.nodes, scene, (node, then) => {
+      ensureEqual(claim.source, then.event.handled?.message.type ?? null, 'source');
+      for (const entry of claim.entries) ensureLearns(node, entry, then);
+    });
   },
   'not-first-chosen'(claim, scene) {
     scene.ensureSupport(claim);
-    ensureEqual(claim.first, firstChoiceIn(claim.slot, scene)?.entry ?? null, 'first choice');
+    ensureEqual(claim.first, firstChoiceOf(scene, claim.slot)?.entry ?? null, 'first choice');
     ensure(!isEqual(claim.first, claim.entry), 'the entry was chosen first');
   },
   'entries-applied'(claim, scene) {

@@ -1,12 +1,12 @@
 // Adds the calls of rule code to the drafts of an event. The first call that violates a property gets a step of its own.
 import type { RuleCode, RuleProgram } from '../../../../consensus/rule-code.ts';
-import { compileRules } from '../../../../consensus/rule-sandbox.ts';
 import type { Claim } from '../../../../core/claims/claim.ts';
 import type { NodeCall } from '../../../../core/claims/rule-code-claims.ts';
-import { judgeCall, isWorthShowing } from '../../../../core/rule-code/judge-call.ts';
+import { isWorthShowing, judgeCall } from '../../../../core/rule-code/judge-call.ts';
 import type { RulePropertyId } from '../../../../core/rule-code/properties.ts';
 import { claim, deliveredMessages } from '../../../../core/steps/step-context.ts';
-import type { Draft, EventContext } from './draft.ts';
+import type { Draft } from '../actions/draft.ts';
+import type { EventContext } from '../actions/event-context.ts';
 
 /** A restart makes one call for each record, of which a step keeps only a few. */
 const MAX_CALLS_PER_DRAFT = 4;
@@ -28,8 +28,8 @@ export class CallExplainer {
   private readonly focus: RuleCode['focus'];
   private readonly violatedSoFar = new Set<RulePropertyId>();
 
-  constructor({ source, focus }: RuleCode) {
-    this.program = compileRules(source);
+  constructor(program: RuleProgram, focus: RuleCode['focus']) {
+    this.program = program;
     this.focus = focus;
   }
 

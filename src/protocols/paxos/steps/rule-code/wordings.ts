@@ -1,7 +1,8 @@
 // The sentences of a run with rule code.
-import { formatEventNumber, formatWordList, groupBy, phrase, pluralize, verbatim } from '../../../../base/index.ts';
+import { formatEventNumber, formatWordList, groupBy, phrase, pluralize, verbatim, type NodeId } from '../../../../base/index.ts';
 import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
 import type { ModeWordings } from '../../../../core/claims/claim.ts';
+import { nameCommand } from '../../../../core/claims/client-claims.ts';
 import { DISK_WORDINGS } from '../../../../core/claims/disk-claims.ts';
 import {
   agree,
@@ -12,7 +13,6 @@ import {
   nameEntries,
   nameEntry,
   nameOperation,
-  nameOtherBallot,
   nameReceivedMessage,
   nameSlots,
   nodesAndVerb,
@@ -27,10 +27,17 @@ import type { RequestAnswer, RuleCodeClaims } from '../../../../core/claims/rule
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 import { describeProperty } from '../../../../core/rule-code/properties.ts';
 import { describeCall, inSlot, namePromise, nameProposal, nameVotes } from '../../presentation/describe-call.ts';
-import { EVENT_WORDINGS } from '../one-value/event-wordings.ts';
-import { SHARED_CLAIM_WORDINGS } from '../one-value/shared-wordings.ts';
-import { STATE_WORDINGS } from '../one-value/state-wordings.ts';
-import { nameCommand } from '../../../../core/claims/client-claims.ts';
+import {
+  describeBallotEnd,
+  describeHigherBallot,
+  describeVotes,
+  receiversOf,
+  wordBallotStart,
+  wordReplySync,
+} from '../actions/action-wordings.ts';
+import { EVENT_WORDINGS } from '../actions/event-wordings.ts';
+import { SHARED_CLAIM_WORDINGS } from '../actions/shared-wordings.ts';
+import { STATE_WORDINGS } from '../actions/state-wordings.ts';
 
 const LEARNING_SOURCES: Readonly<Partial<Record<MessageRef['type'], string>>> = {
   Accept: ', on hearing the leader’s commit index',
@@ -41,12 +48,12 @@ const LEARNING_SOURCES: Readonly<Partial<Record<MessageRef['type'], string>>> = 
 
 const inSlotsOf = (entries: readonly SlotEntry[], t: Vocabulary): string => (t.oneValue ? '' : ` ${inSlots(slotsOf(entries), t)}`);
 
-const receiversOf = (answers: readonly RequestAnswer[]): number[] => [...new Set(answers.map(({ message }) => message.to))];
+const acceptorsIn = (answers: readonly RequestAnswer[]): NodeId[] => receiversOf(answers.map(({ message }) => message));
 
 /** Describes answers that differ only in their node. */
 function describeAnswers({ ballot, proposal, answers }: RuleCodeClaims['request-answered'], t: Vocabulary): string {
   const { reply, promised, reported, writesVote } = answers[0]!;
-  const nodes = receiversOf(answers);
+  const nodes = acceptorsIn(answers);
   const content = proposal === null ? nameBallot(ballot, t) : nameProposal({ ...proposal, ballot }, t);
   const request = `the ${proposal === null ? 'Prepare' : 'Accept'} for ${content}`;
   switch (reply) {
@@ -54,7 +61,7 @@ function describeAnswers({ ballot, proposal, answers }: RuleCodeClaims['request-
       return `${nodesAndVerb(nodes, 'promises', 'promise')} ${content}, and ${agree(nodes, 'reports', 'report')} ${nameVotes(reported, t)}.`;
     case 'Accepted':
       return writesVote
-        ? `${nodesAndVerb(nodes, phrase('votes for'), phrase('vote for'))} ${content}.`
+        ? describeVotes(nodes, content)
         : `${nodesAndVerb(nodes, 'answers', 'answer')} ${request} with Accepted, without writing it now.`;
     case 'Reject':
       return `${formatNodeNames(nodes)}, with ${namePromise(promised)}, ${agree(nodes, 'rejects', 'reject')} ${request}.`;
@@ -93,14 +100,10 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
     label: 'Error',
     text: [`The run stops here, because your ${input?.name ?? 'code'} fails${line === null ? '' : ` in line ${line}`}.`, verbatim(message)],
   }),
-  'ballot-started': ({ node, ballot, wanted }, t) => ({
-    label: 'Prepare',
-    text: `n${node} ${wanted === null ? 'starts an election' : `wants ${nameEntry(wanted)}, and starts an attempt`} with ${nameBallot(ballot, t)}.`,
-    nodes: [node],
-  }),
+  'ballot-started': wordBallotStart,
   'ballot-abandoned': ({ node, ballot, seen, isTimeout }, t) => ({
     label: 'Abandoned',
-    text: `n${node} ${isTimeout ? 'times out, and ' : ''}abandons ${nameBallot(ballot, t)}${seen === null ? '' : `, because it has seen ${nameOtherBallot('higher', seen, t)}`}.`,
+    text: describeBallotEnd(node, ballot, seen !== null ? describeHigherBallot(seen, null, t) : isTimeout ? 'it has timed out' : null, t),
     nodes: [node],
   }),
   'request-answered'(claim, t) {
@@ -109,7 +112,7 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
     return {
       label: answers[0]!.reply ?? 'No reply',
       text: [...groups.values()].map((equal) => describeAnswers({ ...claim, answers: equal }, t)),
-      nodes: receiversOf(answers),
+      nodes: acceptorsIn(answers),
       slots: proposal === null ? [] : [proposal.slot],
       messages: answers.flatMap(({ message }) => draw([message], 'arrived')),
     };
@@ -188,8 +191,9 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
 export const RULE_CODE_WORDINGS: ModeWordings = {
   ...OWN_WORDINGS,
   broadcast: EVENT_WORDINGS.broadcast,
+  'reply-sync': wordReplySync,
   'messages-held': STATE_WORDINGS['messages-held'],
-  summary: () => ({ label: 'Summary', text: [] }),
+  summary: SHARED_CLAIM_WORDINGS.summary!,
   start: ({ nodes }, t) => ({
     label: 'Start',
     text: t.oneValue

@@ -4,7 +4,7 @@ import { ONE_VALUE_SLOT } from '../../../../consensus/index.ts';
 import type { OneValueStateClaims } from '../../../../core/claims/one-value-claims.ts';
 import { agree, inBallot, joinClauses, nameBallot, nameEntry, nodesAndVerb, type Wordings } from '../../../../core/claims/parts.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
-import { nameVote } from './event-wordings.ts';
+import { nameVote } from './action-wordings.ts';
 
 const STATUS_CLAUSES = {
   up: '',

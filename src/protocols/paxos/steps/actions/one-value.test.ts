@@ -81,10 +81,10 @@ it('has a caption for each message that is delivered by hand, and no summary whi
   });
   expect(captions.map(textOf)).toMatchInlineSnapshot(`
     [
-      "n1 promises to reject anything below ballot 1.n4. It reports no vote.",
+      "n1 promises to reject anything below ballot 1.n4. It reports no vote. n1 waits 929 µs for fsync before sending Promise. Until fsync returns, a crash could erase the record, so the acknowledgment must wait.",
       "n4 counts the Promise from n1. It has counted 1 promise for ballot 1.n4, and it needs 2.",
-      "n1 and n2 promise to reject anything below ballot 1.n4. They report no vote.",
-      "n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote.",
+      "n1 and n2 promise to reject anything below ballot 1.n4. They report no vote. n1 and n2 wait 929 µs to 1.08 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record, so the acknowledgment must wait.",
+      "n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote. n1, n2 and n3 wait 929 µs to 1.08 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record, so the acknowledgment must wait.",
       "n4 is free to propose its own value, tea. It has promises from n1 and n2, and none of them reports a vote. n4 sends Accept for tea in ballot 1.n4 to n1, n2 and n3.",
       "n4 ignores the Promise from n3. It is no longer collecting promises for ballot 1.n4.",
     ]
@@ -106,18 +106,18 @@ it('explains a rejection, the backoff and the retry', () => {
   expect(stepsOf(DUEL).map((step) => `${step.episode}: ${textOf(step)}`)).toMatchInlineSnapshot(`
     [
       "Start: 5 nodes use Paxos to choose one value. That takes promises and then votes from a quorum: 2 of 3 acceptors. n4 and n5 are the proposers, and n1, n2 and n3 are the acceptors.",
-      "n4 prepares: n4 wants tea, and starts an attempt with ballot 1.n4. n4 sends Prepare for ballot 1.n4 to n1, n2 and n3.",
-      "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote.",
-      "n5 prepares: n5 wants milk, and starts an attempt with ballot 1.n5. n5 sends Prepare for ballot 1.n5 to n1, n2 and n3.",
+      "n4 prepares: n4 wants tea, and starts an attempt with ballot 1.n4. n4 sends Prepare for ballot 1.n4 to n1, n2 and n3. A ballot is a round and a node. The round is higher than any that the node has seen.",
+      "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote. n1, n2 and n3 wait 1 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record, so the acknowledgment must wait.",
+      "n5 prepares: n5 wants milk, and starts an attempt with ballot 1.n5. n5 sends Prepare for ballot 1.n5 to n1, n2 and n3. This is Phase 1: each of them is asked to promise to reject lower ballots, and to report its vote.",
       "n4 proposes: n4 is free to propose its own value, tea. It has promises from n1 and n2, and none of them reports a vote. n4 sends Accept for tea in ballot 1.n4 to n1, n2 and n3.",
       "n4 proposes: n1, n2 and n3 promise to reject anything below ballot 1.n5. They report no vote.",
       "n4 proposes: n1, n2 and n3 reject tea in ballot 1.n4, because they have promised the higher ballot 1.n5. Nothing is chosen yet: no acceptor has stored tea in ballot 1.n4, and a quorum is 2.",
       "n5 proposes: n5 is free to propose its own value, milk. It has promises from n1 and n2, and none of them reports a vote. n5 sends Accept for milk in ballot 1.n5 to n1, n2 and n3.",
-      "n5 proposes: n4 abandons ballot 1.n4, because the Reject from n1 reports the higher ballot 1.n5. It backs off for a random time, here 375 ms, so that any other proposer can finish.",
-      "n5 proposes: n1, n2 and n3 vote for milk in ballot 1.n5. milk will be chosen once 2 acceptors have it on disk in ballot 1.n5.",
-      "n5 proposes: milk is now chosen. n1 and n2, a majority of the 3 acceptors, have voted for it in ballot 1.n5 and completed fsync. No running node knows that a value is chosen.",
+      "n5 proposes: n4 abandons ballot 1.n4, because the Reject from n1 reports the higher ballot 1.n5. It backs off for a random time, here 375 ms, so that any other proposer can finish. Competing proposers can delay progress, but cannot get two different values chosen.",
+      "n5 proposes: n1, n2 and n3 vote for milk in ballot 1.n5. n1, n2 and n3 wait 1 ms for fsync before sending Accepted. milk will be chosen once 2 acceptors have it on disk in ballot 1.n5. This is Phase 2: a node votes unless it has promised a higher ballot.",
+      "n5 proposes: milk is now chosen. n1 and n2, a majority of the 3 acceptors, have voted for it in ballot 1.n5 and completed fsync. No running node knows that a value is chosen. The quorum of any later proposer includes one of these acceptors, so a chosen value never changes.",
       "Decision: n5 learns that milk is chosen. It has Accepted for ballot 1.n5 from n1 and n2. n5 sends Decided for milk to n1, n2, n3 and n4.",
-      "Decision: n1, n2 and n3 learn that milk is chosen. They have Decided from n5. The Decided from n5 to n4 is lost.",
+      "Decision: n1, n2 and n3 learn that milk is chosen. They have Decided from n5. The Decided from n5 to n4 is lost. A sender cannot tell a lost message from a slow one.",
       "n4 prepares: n4 knows of no decision, so it tries again with ballot 2.n4. n4 sends Prepare for ballot 2.n4 to n1, n2 and n3.",
       "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 2.n4. They report a vote for milk in ballot 1.n5.",
       "n4 proposes: n4 must give up tea and propose milk, in case milk is already chosen. It has promises from n1 and n2, which report a vote for milk in ballot 1.n5. n4 sends Accept for milk in ballot 2.n4 to n1, n2 and n3.",

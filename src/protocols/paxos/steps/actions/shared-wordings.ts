@@ -1,14 +1,22 @@
 // Rewords the claims that Paxos for one value shares with Multi-Paxos, whose sentences mention a leader or a log.
 import { formatWordList, phrase, pluralize } from '../../../../base/index.ts';
 import type { ModeWordings } from '../../../../core/claims/claim.ts';
-import { DISK_WORDINGS, type RecordSummary } from '../../../../core/claims/disk-claims.ts';
+import { DISK_WORDINGS, type LostRecords, type RecordSummary } from '../../../../core/claims/disk-claims.ts';
 import { FAULT_WORDINGS } from '../../../../core/claims/fault-claims.ts';
 import { nameBallot, nameEntry, nodesAndVerb, type Vocabulary } from '../../../../core/claims/parts.ts';
 import { RUN_WORDINGS } from '../../../../core/claims/run-claims.ts';
+import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 
 function nameRecords({ promised, entries }: RecordSummary, t: Vocabulary): string {
   const promise = promised === null ? [] : [`its record of ${nameBallot(promised, t)}`];
   return formatWordList([...promise, ...entries.map(({ entry }) => `its ${phrase('vote for:noun')} ${nameEntry(entry)}`)]);
+}
+
+const SYNCED_LOSS_CLAUSE = 'including data that fsync had reported as durable';
+
+function describeLoss(subject: string, lost: LostRecords, t: Vocabulary): string[] {
+  const records = nameRecords(lost, t);
+  return records === '' ? [] : [`${subject} loses ${records}, ${lost.includesSynced ? SYNCED_LOSS_CLAUSE : 'which it had not synced'}.`];
 }
 
 export const SHARED_CLAIM_WORDINGS: ModeWordings = {
@@ -32,10 +40,15 @@ export const SHARED_CLAIM_WORDINGS: ModeWordings = {
   },
   crash(claim, t) {
     const wording = DISK_WORDINGS.crash({ ...claim, lostRecords: 0 }, t);
-    const records = nameRecords(claim.lost, t);
-    const cause = claim.lost.includesSynced ? 'including data that fsync had reported as durable' : 'which it had not synced';
-    return { ...wording, text: [wording.text, records === '' ? [] : `It loses ${records}, ${cause}.`].flat() };
+    return { ...wording, text: [wording.text, describeLoss('It', claim.lost, t)].flat() };
   },
+  'records-lost': ({ nodes, lost }, t) => ({
+    text:
+      nodes.length === 1
+        ? describeLoss(`n${nodes[0]}`, lost, t)
+        : `${formatNodeNames(nodes)} lose records${lost.includesSynced ? `, ${SYNCED_LOSS_CLAUSE}` : ' that they had not synced'}.`,
+    nodes,
+  }),
   'sync-retried': (claim, t) => ({
     ...DISK_WORDINGS['sync-retried'](claim, t),
     text: [

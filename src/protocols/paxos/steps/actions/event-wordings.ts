@@ -31,14 +31,17 @@ import {
   type Wordings,
 } from '../../../../core/claims/parts.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
-
-/** `tea in ballot 3`. */
-export const nameVote = ({ entry, ballot }: Vote, t: Vocabulary): string =>
-  t.hidesBallots ? nameEntry(entry) : `${nameEntry(entry)} ${inBallot(ballot, t)}`;
+import {
+  describeBallotEnd,
+  describeHigherBallot,
+  describeVotes,
+  nameVote,
+  receiversOf,
+  wordBallotStart,
+  wordReplySync,
+} from './action-wordings.ts';
 
 const nodesOf = (items: readonly { readonly node: NodeId }[]): NodeId[] => [...new Set(items.map(({ node }) => node))];
-
-const receiversOf = (messages: readonly MessageRef[]): NodeId[] => [...new Set(messages.map(({ to }) => to))];
 
 const messagesOf = (items: readonly { readonly message: MessageRef }[]): MessageRef[] => items.map(({ message }) => message);
 
@@ -78,11 +81,8 @@ function describeSelection({ node, entry, wanted, reports, basis }: OneValueEven
 }
 
 function describeAttemptEnd({ node, ballot, phase, preemption }: OneValueEventClaims['attempt-ended'], t: Vocabulary): string {
-  const end = `n${node} abandons ${t.hidesBallots ? 'its attempt' : nameBallot(ballot, t)}`;
-  if (preemption === null) return `${end}, because too few ${phase === 1 ? 'promises' : phrase('votes:counted')} have arrived in time.`;
-  const { message, seen } = preemption;
-  const higher = nameOtherBallot('higher', seen, t);
-  return `${end}, because ${message.type === 'Reject' ? `${nameReceivedMessage(message)} reports` : 'it has seen'} ${higher}.`;
+  const timeout = `too few ${phase === 1 ? 'promises' : phrase('votes:counted')} have arrived in time`;
+  return describeBallotEnd(node, ballot, preemption === null ? timeout : describeHigherBallot(preemption.seen, preemption.message, t), t);
 }
 
 function describeRetry({ micros, isBackoff }: NonNullable<OneValueEventClaims['attempt-ended']['retry']>): string {
@@ -121,14 +121,8 @@ function describeUnusedMessage({ message, reason }: OneValueEventClaims['message
 }
 
 export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
-  attempt({ node, ballot, wanted, isRetry, isAcceptor }, t) {
-    const start = isRetry ? 'knows of no decision, so it tries again' : `wants ${nameEntry(wanted)}, and starts an attempt`;
-    return {
-      label: isRetry ? 'Retry' : 'Attempt',
-      text: `n${node} ${start} with ${nameBallot(ballot, t)}${isAcceptor ? ', which it promises as an acceptor' : ''}.`,
-      nodes: [node],
-    };
-  },
+  attempt: wordBallotStart,
+  'reply-sync': wordReplySync,
   broadcast({ ballot, entry, messages }, t) {
     const { type, from } = messages[0]!;
     const content = entry === null ? nameBallot(ballot, t) : type === 'Accept' ? nameVote({ ballot, entry }, t) : nameEntry(entry);
@@ -166,7 +160,7 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
   }),
   'votes-cast': ({ nodes, messages, ...vote }, t) => ({
     label: byVocabulary('Vote', 'Accepted'),
-    text: `${nodesAndVerb(nodes, phrase('votes for'), phrase('vote for'))} ${nameVote(vote, t)}.`,
+    text: describeVotes(nodes, nameVote(vote, t)),
     nodes,
     slots: [ONE_VALUE_SLOT],
     messages: draw(messages, 'arrived'),

@@ -1,5 +1,5 @@
 import type { OneValueSteps } from '../../../../core/steps/one-value-steps.ts';
-import { OneValueDetector } from './detector.ts';
+import { ActionDetector } from './detector.ts';
 import { EVENT_WORDINGS } from './event-wordings.ts';
 import { SHARED_CLAIM_WORDINGS } from './shared-wordings.ts';
 import { STATE_WORDINGS } from './state-wordings.ts';
@@ -7,7 +7,7 @@ import { explainNode, explainValue } from './why.ts';
 
 export const PAXOS_ONE_VALUE_STEPS: OneValueSteps = {
   wordings: { ...EVENT_WORDINGS, ...STATE_WORDINGS, ...SHARED_CLAIM_WORDINGS },
-  makeDetector: (moment, journal) => new OneValueDetector(moment, journal),
+  makeDetector: (moment, journal) => new ActionDetector(moment, journal, null),
   explainNode,
   explainValue,
 };

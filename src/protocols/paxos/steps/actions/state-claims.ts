@@ -2,9 +2,9 @@
 import { groupBy, type NodeId } from '../../../../base/index.ts';
 import {
   compareBallots,
+  formatBallot,
   NO_BALLOT,
   nodeBit,
-  formatBallot,
   ONE_VALUE_SLOT,
   sameBallot,
   sameEntry,
@@ -19,6 +19,7 @@ import { configuredQuorumSize } from '../../../../core/sim/quorums.ts';
 import type { InputJournalEntry, InvariantChecks, SimNode, World } from '../../../../core/sim/types.ts';
 import type { Claims } from '../../../../core/steps/step-context.ts';
 import { requiredVotes } from '../../algorithm/configuration.ts';
+import type { Message } from '../../algorithm/messages.ts';
 import type { PaxosNode } from '../../algorithm/node.ts';
 import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
 
@@ -97,6 +98,9 @@ export function claimProgress(run: RunState, vote: Vote): Claim {
   const nodes = acceptorsOf(run).flatMap((n) => (hasWrittenVote(n, vote) ? n.id : []));
   return claimNow(run, 'vote-count', { ...toVote(vote), nodes, needed: configuredQuorumSize(world.config, 'phase2') });
 }
+
+export const claimProgressOf = (run: RunState, message: Message): Claims =>
+  message.type === 'Accept' ? [claimProgress(run, message)] : [];
 
 export function listDecisions(run: RunState): ClaimFields['decisions-known']['decisions'] {
   const known = run.world.nodes.filter(hasMemory).flatMap(({ id, node }) => {

@@ -1,0 +1,54 @@
+// The sentence for each action, with or without rule code. The wording of a claim adds the built-in reason, if it has one.
+import { formatDuration, phrase, type NodeId } from '../../../../base/index.ts';
+import type { Ballot, Vote } from '../../../../consensus/index.ts';
+import type { ClaimFields } from '../../../../core/claims/claim.ts';
+import {
+  inBallot,
+  nameBallot,
+  nameEntry,
+  nameOtherBallot,
+  nameReceivedMessage,
+  nodesAndVerb,
+  type MessageRef,
+  type Vocabulary,
+  type Wording,
+} from '../../../../core/claims/parts.ts';
+
+export const receiversOf = (messages: readonly MessageRef[]): NodeId[] => [...new Set(messages.map(({ to }) => to))];
+
+/** `tea in ballot 3`. */
+export const nameVote = ({ entry, ballot }: Vote, t: Vocabulary): string =>
+  t.hidesBallots ? nameEntry(entry) : `${nameEntry(entry)} ${inBallot(ballot, t)}`;
+
+export function wordBallotStart(
+  claim: ClaimFields['ballot-started'] & { isRetry?: boolean; isAcceptor?: boolean },
+  t: Vocabulary,
+): Wording {
+  const { node, ballot, wanted, isRetry = false, isAcceptor = false } = claim;
+  const first = wanted === null ? 'starts an election' : `wants ${nameEntry(wanted)}, and starts an attempt`;
+  const start = isRetry ? 'knows of no decision, so it tries again' : first;
+  return {
+    label: wanted === null ? 'Prepare' : isRetry ? 'Retry' : 'Attempt',
+    text: `n${node} ${start} with ${nameBallot(ballot, t)}${isAcceptor ? ', which it promises as an acceptor' : ''}.`,
+    nodes: [node],
+  };
+}
+
+export const describeBallotEnd = (node: NodeId, ballot: Ballot, reason: string | null, t: Vocabulary): string =>
+  `n${node} abandons ${t.hidesBallots ? 'its attempt' : nameBallot(ballot, t)}${reason === null ? '' : `, because ${reason}`}.`;
+
+/** `message` is the one that has told the node of the ballot. */
+export const describeHigherBallot = (seen: Ballot, message: MessageRef | null, t: Vocabulary): string =>
+  `${message?.type === 'Reject' ? `${nameReceivedMessage(message)} reports` : 'it has seen'} ${nameOtherBallot('higher', seen, t)}`;
+
+export const describeVotes = (nodes: readonly NodeId[], proposal: string): string =>
+  `${nodesAndVerb(nodes, phrase('votes for'), phrase('vote for'))} ${proposal}.`;
+
+export function wordReplySync({ reply, waits, writers }: ClaimFields['reply-sync']): Wording {
+  const nodes = [...new Set(writers.map(({ node }) => node))];
+  if (!waits) return { text: `${nodesAndVerb(nodes, 'sends', 'send')} ${reply} before fsync.` };
+  const times = writers.flatMap(({ micros }) => micros ?? []);
+  const bounds =
+    times.length < writers.length ? [] : [Math.min(...times), Math.max(...times)].map((micros) => ` ${formatDuration(micros)}`);
+  return { text: `${nodesAndVerb(nodes, 'waits', 'wait')}${[...new Set(bounds)].join(' to')} for fsync before sending ${reply}.` };
+}

@@ -1,0 +1,150 @@
+// Turns drafts into steps: merges those of one group, folds what a later step covers, and names the episodes.
+import type { NodeId } from '../../../../base/index.ts';
+import { sameBallot } from '../../../../consensus/index.ts';
+import type { Vocabulary } from '../../../../core/claims/parts.ts';
+import { episodeOf, NORMAL_OPERATION } from '../../../../core/steps/episodes.ts';
+import { renderStep, vocabularyOf } from '../../../../core/steps/render-step.ts';
+import type { Claims } from '../../../../core/steps/step-context.ts';
+import type { Step } from '../../../../core/view/board/step.ts';
+import { actionsOf, isAnswer } from './action.ts';
+import { listClaims, mergeDrafts, type Draft } from './draft.ts';
+import type { EventContext } from './event-context.ts';
+
+/** An idea waits for a later step if this one already has an idea, or would have more sentences than this after its headline. */
+const MAX_SENTENCES_WITH_IDEA = 3;
+
+export type Position = Pick<Step, 'event' | 'at'>;
+
+interface AddedStep {
+  readonly draft: Draft;
+  readonly step: Step;
+  /** Whether an input has caused the event. The step then remains as its caption when a later step covers it. */
+  readonly isManual: boolean;
+}
+
+export class StepList {
+  readonly steps: Step[] = [];
+  readonly vocabulary: Vocabulary;
+  /** The last event that has been executed completely. New steps belong to it. */
+  position: Position;
+  private readonly run: Pick<EventContext, 'world' | 'memory' | 'hasCode'>;
+  /** For each proposer, the steps that its next Prepare covers: the start of the attempt, and the end of one that it retries at once. */
+  private readonly beforePrepare = new Map<NodeId, readonly AddedStep[]>();
+  private lastMain: AddedStep | null = null;
+  /** The last step, if it is a detail. */
+  private lastDetail: AddedStep | null = null;
+  private episode: string;
+  /** The episode of the latest attempt, which resumes after that of a fault. */
+  private attemptEpisode = 'Attempts';
+
+  constructor(run: Pick<EventContext, 'world' | 'memory' | 'hasCode'>, position: Position) {
+    this.run = run;
+    this.position = position;
+    this.vocabulary = vocabularyOf(run.world.config);
+    this.episode = run.world.config.oneValue ? this.attemptEpisode : NORMAL_OPERATION;
+  }
+
+  add(next: Draft, isManual: boolean): void {
+    const { lastMain, position } = this;
+    if (next.continuesAttempt === true) return this.addPrepare(next);
+    if (next.group === undefined || next.group !== lastMain?.draft.group) return this.push(next, isManual);
+    // A directive such as `drop all` is several inputs at one instant, which need only one caption. With rule code, each has a step that a
+    // stored lecture can name.
+    const isSameAction = isManual && !this.run.hasCode && lastMain.step.event === position.event - 1 && lastMain.step.at === position.at;
+    this.cover(isSameAction ? { ...lastMain, isManual: false } : lastMain);
+    this.push(mergeDrafts(lastMain.draft, next, isManual), isManual);
+  }
+
+  /** Returns a last step without adding it, because a later event can withdraw it. */
+  makeSummary(claims: Claims): Step {
+    this.foldLastDetail();
+    return this.makeStep(claims);
+  }
+
+  private addPrepare({ claims, remarks = [] }: Draft): void {
+    const { ballot } = claims.find((x) => x.kind === 'broadcast')!;
+    const earlier = this.beforePrepare.get(ballot.node) ?? [];
+    const attempt = earlier.at(-1)?.draft.claims[0];
+    if (attempt?.kind !== 'attempt' || !sameBallot(attempt.ballot, ballot)) return this.push({ claims, remarks, isDetail: true }, true);
+    for (const added of earlier) this.cover(added);
+    const drafts = [...earlier.map(({ draft }) => draft), { claims, remarks }];
+    this.push({ claims: drafts.flatMap((draft) => draft.claims), remarks: drafts.flatMap((draft) => draft.remarks ?? []) }, false);
+    this.beforePrepare.delete(ballot.node);
+  }
+
+  private push(whole: Draft, isManual: boolean): void {
+    this.foldLastDetail();
+    const draft = this.deferIdeas(whole);
+    const added = { draft, isManual, step: this.makeStep(listClaims(draft)) };
+    this.steps.push(added.step);
+    this.episode = added.step.episode;
+    if (draft.claims.flatMap(actionsOf).some(({ type }) => type === 'start' || type === 'propose')) this.attemptEpisode = this.episode;
+    if (draft.isDetail === true) this.lastDetail = added;
+    else this.lastMain = added;
+    this.recordAttempt(added);
+  }
+
+  private deferIdeas(draft: Draft): Draft {
+    const { remarks = [], isDetail = false } = draft;
+    const ideas = remarks.filter((x) => x.kind === 'idea');
+    const last = ideas.at(-1);
+    if (last === undefined) return draft;
+    if (ideas.length === 1 && !isDetail && renderStep(listClaims(draft), this.vocabulary).sentences.length <= MAX_SENTENCES_WITH_IDEA)
+      return draft;
+    this.run.memory.returnIdea(last.name === 'ballot-parts' ? 'ballot' : last.name);
+    return this.deferIdeas({ ...draft, remarks: remarks.filter((x) => x !== last) });
+  }
+
+  private recordAttempt(added: AddedStep): void {
+    const headline = added.draft.claims[0]!;
+    if (headline.kind === 'attempt-ended') {
+      const isRetriedAtOnce = headline.preemption !== null && headline.retry?.isBackoff === false;
+      this.beforePrepare.set(headline.node, isRetriedAtOnce ? [added] : []);
+    } else if (headline.kind === 'attempt') {
+      const last = this.beforePrepare.get(headline.node)?.at(-1);
+      this.beforePrepare.set(headline.node, headline.isRetry && last?.step.kind === 'attempt-ended' ? [last, added] : [added]);
+    }
+  }
+
+  private foldLastDetail(): void {
+    if (this.lastDetail !== null) this.fold(this.lastDetail.step);
+    this.lastDetail = null;
+  }
+
+  /** Removes or folds a step whose claims the current event's step repeats. Every event with steps keeps one at index 0. */
+  private cover({ step, isManual }: AddedStep): void {
+    const i = this.steps.lastIndexOf(step);
+    if ((isManual && step.event < this.position.event) || this.steps[i + 1]?.event === step.event) this.fold(step);
+    else this.steps.splice(i, 1);
+  }
+
+  private fold(step: Step): void {
+    this.steps[this.steps.lastIndexOf(step)] = { ...step, foldedInto: this.position.event };
+  }
+
+  private makeStep(claims: Claims): Step {
+    const { event, at } = this.position;
+    const previous = this.steps.at(-1);
+    const index = previous?.event === event ? previous.index + 1 : 0;
+    const calls = claims.filter((x) => x.kind === 'rule-call').sort((a, b) => Number(b.isWrong) - Number(a.isWrong));
+    return {
+      ...renderStep(claims, this.vocabulary),
+      episode: this.nameEpisode(claims),
+      event,
+      at,
+      index,
+      ...(this.run.hasCode && { calls }),
+    };
+  }
+
+  private nameEpisode(claims: Claims): string {
+    const headline = claims[0]!;
+    const { oneValue } = this.run.world.config;
+    const action = claims.flatMap(actionsOf).find(({ type }) => type === 'start') ?? actionsOf(headline)[0];
+    if (action === undefined) return headline.kind === 'stalled' ? 'Summary' : episodeOf(headline, this.episode, this.vocabulary);
+    if (!oneValue) return action.type === 'start' ? 'Election' : this.episode;
+    if (action.type === 'start') return `n${action.node} prepares`;
+    if (action.type === 'propose') return `n${action.node} proposes`;
+    return action.type === 'learn' ? 'Decision' : isAnswer(action) ? this.attemptEpisode : this.episode;
+  }
+}
