@@ -114,10 +114,15 @@ test('an assignment is made, solved and graded in its own words', async ({ lab, 
   expect(csv.text).not.toMatch(WORDS_OF_A_LOG);
 });
 
-test('an assignment does not take the title that makes a run a chapter of the story', async ({ lab, page }) => {
-  await lab.open('#world=late-proposer');
-  await lab.choose('Teach', 'Make an assignment');
-  await expect(page.getByLabel('Title')).toHaveValue('Paxos for one value');
+test('a chapter keeps its captions after renaming and a reload', async ({ lab, page }) => {
+  await lab.open('#world=one-phase&event=0');
+  await lab.choose('Teach', 'Lecture and notes');
+  await page.getByLabel('Title', { exact: true }).fill('Week 3');
+  await page.keyboard.press('Tab');
+  await expect(page).toHaveTitle(/Week 3/);
+  await page.reload();
+  await expect(page).toHaveTitle(/Week 3/);
+  await expect(lab.headline()).toContainText('Tea or milk?');
 });
 
 test('a link made at the summary opens there, and its notice is readable', async ({ lab, page }) => {

@@ -51,7 +51,7 @@ describe('a new setting that is on by default', () => {
     const { runs } = JSON.parse(readFileSync(recordPath('1549b79', 'backup.json'), 'utf8')) as { runs: { data: { head: unknown } }[] };
     const values = runs.map(({ data }) => {
       const header = unwrapOrReject(validateWithSchema(storedHeaderSchema, 'The header', data.head));
-      return `${header.engine} ${String(Reflect.get(toRunHeader(header).config, 'newSetting'))}`;
+      return `${header.engine} ${String(Reflect.get(toRunHeader({ head: header, branches: [], journal: new Map() }).config, 'newSetting'))}`;
     });
     expect(new Set(values)).toEqual(new Set(['3 undefined', '4 false', '5 false']));
   });

@@ -23,6 +23,8 @@ import { makeLinearRun } from '../core/history/run.ts';
 import { isOnlyWarning } from '../core/sim/invariant-checks.ts';
 import { findRunHeaderError } from '../core/sim/validate-input.ts';
 import { isRuleSandboxLoaded } from '../consensus/rule-sandbox.ts';
+import type { StoryId } from '../core/sim/story-id.ts';
+import { resolveScenarioStory } from '../core/scenario/execute-scenario.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {
@@ -70,6 +72,7 @@ function slotsOf(first: Slot, cells: readonly LogCellViewModel[]): LogSlot[] {
 
 export class ScriptedSimulation implements World {
   private readonly title: string;
+  private readonly storyId: StoryId | undefined;
   private script: ScenarioInterpreter;
   /** The earlier engines, newest first. Empty if the scenario names its engine. */
   private fallbacks: readonly EngineFallback[];
@@ -92,6 +95,7 @@ export class ScriptedSimulation implements World {
     const note = read.engine === null ? describeRetiredSwitch(read.config.switches) : null;
     if (note !== null) this.script.warnings.push(note);
     this.runBlocks(read.blocks);
+    this.storyId = resolveScenarioStory(read, this.script);
   }
 
   get engine(): number {
@@ -143,7 +147,7 @@ export class ScriptedSimulation implements World {
 
   trace(): string {
     const { header, journal, events: tip, world } = this.script.runner;
-    const run = makeLinearRun(makeRunAnnotations(this.title), header, journal, tip);
+    const run = makeLinearRun(makeRunAnnotations(this.title), { ...header, ...(this.storyId && { storyId: this.storyId }) }, journal, tip);
     return writeTrace(run, new Map([[0, tip === 0 ? [] : [{ event: tip, digest: world.digest() }]]]));
   }
 

@@ -45,6 +45,7 @@ import { findViolationCause } from '../core/trace/describe-engine-faults.ts';
 import { formatViolationCause } from '../runtime/traces/describe-run.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 import { rejectInputAsOutput } from './input-protection.ts';
+import { withoutStory } from '../core/sim/story-id.ts';
 
 type ResultWithCoverage = ExplorationResult & SearchCoverage;
 
@@ -180,7 +181,7 @@ const toJsonReport = ({ condition }: PreparedExploration, result: ResultWithCove
 // Builds a run with one branch, forking at `event`, for each event sequence that the model checker found.
 function toRunWithBranches(title: string, { header, journal }: FlattenedRun, event: number, { shown }: ExplorationResult): Run {
   const prefix = journal.filter((e) => e.event < event);
-  const start = makeLinearRun(makeRunAnnotations(title), { ...header, scripted: prefix.length }, prefix, event);
+  const start = makeLinearRun(makeRunAnnotations(title), { ...withoutStory(header), scripted: prefix.length }, prefix, event);
   const branches = shown.map(({ what, replayed }, i) => ({
     id: i + 1,
     name: branchNameOf(what, protocolUiTextsOf(header.config)),

@@ -1,5 +1,4 @@
 // Commands that start a new run.
-import type { BuiltInScenario } from '../../core/scenario/first-visit-scenarios.ts';
 import { protocolInfoOf, protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
@@ -70,7 +69,9 @@ async function rerun(nextSeed: (seed: number) => number): Promise<void> {
   if (run === null || frame === null) return;
   const config = { ...frame.config, seed: nextSeed(frame.config.seed) };
   // An empty cluster must not have the title of a chapter or an example.
-  await openNewCluster(config.oneValue ? 'Paxos for one value' : run.title, config);
+  await openNewCluster(config.oneValue ? 'Paxos for one value' : run.title, config, {
+    storyId: run.isStory === true ? run.storyId : undefined,
+  });
 }
 
 const usesProtocol = ({ frame }: RunState, protocol: ProtocolName): boolean =>
@@ -95,15 +96,8 @@ async function switchProtocol(protocol: ProtocolName): Promise<void> {
   const { applyDraftToConfig, formatRunTitleFromConfig } = await import('../../ui/panels/controls/world-draft.ts');
   const state = useRunState.getState();
   if (state.frame === null || usesProtocol(state, protocol)) return;
-  const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
   // Changing the protocol of an opening story tells the same story.
-  const storyOf = (name: ProtocolName): BuiltInScenario => findBuiltInScenario(protocolInfoOf({ protocol: name }).texts.storyId)!;
-  const stories = [
-    storyOf(state.frame.config.protocol ?? DEFAULT_PROTOCOL),
-    findBuiltInScenario('intro')!,
-    findBuiltInScenario('raft-intro')!,
-  ];
-  if (isOneValueRun(state) || stories.some(({ title }) => title === state.run?.title)) return openBuiltInScenario(storyOf(protocol).id);
+  if (isOneValueRun(state) || state.run?.storyId !== undefined) return openBuiltInScenario(protocolInfoOf({ protocol }).texts.storyId);
   // This also drops the broken rules that the other protocol does not have.
   const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
   await openNewCluster(formatRunTitleFromConfig(config), config);

@@ -37,8 +37,9 @@ import {
   TokenReader,
 } from '../syntax/token-reader.ts';
 import { takeCodeText, takeRulesOptions } from './code-lines.ts';
+import { STORY_IDS } from '../sim/story-id.ts';
 
-export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine' | 'notation' | 'rules' | 'code';
+export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'story' | 'engine' | 'notation' | 'rules' | 'code';
 export type TraceLevel = 'none' | 'protocol' | 'all';
 
 export type ScenarioDirective =
@@ -118,6 +119,7 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   about: metadataParser('about'),
   try: metadataParser('try'),
   group: metadataParser('group'),
+  story: (words) => ({ kind: 'head', name: 'story', text: words.oneOf(STORY_IDS, `a story: ${STORY_IDS.join(', ')}`) }),
   engine: takeEngine,
   notation: (words) => ({ kind: 'head', name: 'notation', text: printNotation(orThrow(parseNotation(words.rest()))) }),
   cluster: takeCluster,

@@ -5,6 +5,8 @@ import { type InputJournalEntry, type RunHeader, type Violation } from '../sim/i
 import type { Scenario } from './parse-scenario.ts';
 import { ScenarioInterpreter, hasShowEventsDirective, runScenarioBlock, scenarioToRunHeader } from './interpreter.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
+import type { StoryId } from '../sim/story-id.ts';
+import { findStoryByLegacyTitle, hasStoryCluster, hasStoryInputs } from '../trace/story-start.ts';
 
 export interface LoadedScenario extends Pick<Scenario, 'title' | 'description' | 'suggestions' | 'notation'> {
   readonly header: RunHeader;
@@ -26,7 +28,7 @@ export function setUpScenario(scenario: Scenario, seed?: number, print?: LinePri
   return stuck === null ? ok(opened) : errorResult(stuck);
 }
 
-/** Runs a scenario as far as it goes. `stuck` is the reason why it ended early, or null. `refusals` describes the inputs that nodes refused. */
+/** Runs a scenario as far as it goes. `stuck` is the reason why it ended early, or null. `refusals` describes the lines that had no effect. */
 export function executeScenario(
   scenario: Scenario,
   seed = scenario.config.seed,
@@ -41,6 +43,30 @@ export function executeScenario(
   }
   const { journal, events, clock, violation } = script.runner;
   const { title, description, suggestions, notation } = scenario;
-  const opened = { title, description, suggestions, notation, header, journal, startEvent: events, startAt: clock, violation };
+  const storyId = resolveScenarioStory(scenario, script);
+  const opened = {
+    title,
+    description,
+    suggestions,
+    notation,
+    header: { ...header, ...(storyId && { storyId }) },
+    journal,
+    startEvent: events,
+    startAt: clock,
+    violation,
+  };
   return { opened, stuck, refusals: script.warnings };
+}
+
+/**
+ * Returns the story of a scenario that `script` has executed. An edited copy whose captions could be false has none, and gets a warning if
+ * it names one. The texts of release 0.3.0 have no `story` line.
+ */
+export function resolveScenarioStory({ storyId, title }: Scenario, script: ScenarioInterpreter): StoryId | undefined {
+  const { header, journal } = script.runner;
+  const id = storyId ?? findStoryByLegacyTitle(title, header);
+  if (id === undefined || (hasStoryCluster(id, header) && hasStoryInputs(id, journal))) return id;
+  if (storyId !== null)
+    script.warnings.push(`“story ${id}” has no effect, because the cluster or the first actions differ from world:${id}.`);
+  return undefined;
 }

@@ -12,6 +12,7 @@ import { scenarioDefaultsOf } from './options.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
 import { assembleRuleCode } from './code-lines.ts';
 import { parseWorldConfig } from '../sim/config.ts';
+import { STORY_IDS, type StoryId } from '../sim/story-id.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -35,6 +36,8 @@ export interface Scenario {
   /** One or two sentences. */
   readonly description: string;
   readonly group: string;
+  /** The story that the text names, or null. */
+  readonly storyId: StoryId | null;
   /** Things for the user to try. */
   readonly suggestions: readonly string[];
   /** From the `notation` line, the names in the `cluster` line, and the plain values of `command` lines. */
@@ -161,7 +164,8 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
 
 /** Returns null if the directive may follow the earlier steps. */
 function describeMisplacement(d: ScenarioDirective, { steps, started, hasActions, rulesLocation }: ParserState): string | null {
-  if (isHeadLine(d, 'engine') && steps.some((s) => isHeadLine(s.directive, 'engine'))) return 'a second engine line; expected at most one';
+  for (const name of ['engine', 'story'] as const)
+    if (isHeadLine(d, name) && steps.some((s) => isHeadLine(s.directive, name))) return `a second ${name} line; expected at most one`;
   if (d.kind === 'cluster' && started) return 'a repeated or late cluster line; expected only one, before the first action';
   if (d.kind === 'head' && d.name === 'notation' && started)
     return 'a late notation line; expected it before the cluster line and the first action';
@@ -218,6 +222,7 @@ function assemble(blocks: readonly ScenarioBlock[], { steps, notation }: ParserS
     engine,
     description: metadata('about').join(' '),
     group: metadata('group').join(' '),
+    storyId: STORY_IDS.find((id) => metadata('story').includes(id)) ?? null,
     suggestions: metadata('try'),
     notation,
     config: configOf(steps, engine),

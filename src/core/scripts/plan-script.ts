@@ -7,9 +7,9 @@ import { Rehearsal, type RehearsalOptions, type ScriptOrigin } from './rehearsal
 import { selectScript } from './scripts.ts';
 import { waitForQuiet } from './setup.ts';
 import type { Script, Stage } from './stages.ts';
-import { isStoryTitle } from '../steps/story/chapters.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import type { RunHeader } from '../sim/inputs.ts';
+import { storyNamedBy } from '../steps/story/stories.ts';
 
 export type ScriptPlan = readonly InputJournalEntry[];
 
@@ -111,15 +111,15 @@ export function findPreparation(plan: ScriptPlan): ScriptPreparation | undefined
   return { kind: 'crash-follower', end: (plan.find(({ input }) => input.kind === 'checkpoint') ?? plan.at(-1)!).event };
 }
 
-/** Returns the first chapter for a run that has not begun, or null if the run is no story. */
-export function planStoryOpening(title: string, world: AnyWorld): ScriptPlan | null {
-  const plan = isStoryTitle(title) ? planScript('election', { world, journal: [], at: 0 }, true) : null;
+/** Returns the first chapter for a run that has not begun, or null if the run has no story of scripts. */
+export function planStoryOpening(header: RunHeader, world: AnyWorld): ScriptPlan | null {
+  const plan = storyNamedBy(header)?.usesScripts === true ? planScript('election', { world, journal: [], at: 0 }, true) : null;
   return plan?.ok === true ? plan.value : null;
 }
 
-/** Returns the header and the inputs with which a story starts, or null if the run is no story. */
-export function setUpStory(title: string, header: RunHeader): { readonly header: RunHeader; readonly journal: ScriptPlan } | null {
-  const journal = planStoryOpening(title, makeAnyWorld(header));
+/** Returns the header and the inputs with which a story starts, or null if the run has no story of scripts. */
+export function setUpStory(header: RunHeader): { readonly header: RunHeader; readonly journal: ScriptPlan } | null {
+  const journal = planStoryOpening(header, makeAnyWorld(header));
   return journal === null ? null : { header: { ...header, scripted: journal.length }, journal };
 }
 

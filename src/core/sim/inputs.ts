@@ -7,6 +7,7 @@ import type { ConfigFieldName } from './config.ts';
 import type { StandingLoss } from './standing-loss.ts';
 import type { AnyRuleSwitch } from './protocol-registry.ts';
 import type { ScriptMark } from './script-mark.ts';
+import type { StoryId } from './story-id.ts';
 
 export type SimulationInput =
   /** Changes a configuration field while the simulation runs. */
@@ -113,4 +114,6 @@ export interface RunHeader<P extends AnyProtocol = AnyProtocol> {
   readonly scripted?: number;
   /** The student ID of an assignment's variant. It is part of every digest, so a saved run fails verification under another ID. */
   readonly student?: string;
+  /** The story whose captions explain the run. It affects no event and no digest. */
+  readonly storyId?: StoryId;
 }

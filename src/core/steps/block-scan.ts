@@ -11,7 +11,7 @@ import { staysIdle } from './stays-idle.ts';
 import { BLOCK_EVENTS, StepDetector } from './step-detector.ts';
 import type { StepSource } from './step-index.ts';
 import { TOPIC_INTERVAL_EVENTS } from './step-memory.ts';
-import { narrateSteps, type Narration } from './story/narrate.ts';
+import type { Story } from './story/stories.ts';
 import { ruleCodeSupport } from '../../consensus/rule-sandbox.ts';
 
 /** Detection starts this many events before a block, to learn which proposals and topics are in progress. */
@@ -88,7 +88,7 @@ export class BlockScan {
   }
 
   /** Scans the rest of the block. The scan is unusable afterwards. */
-  finish(narration: Narration | undefined): StepBlock {
+  finish(story: Story | undefined): StepBlock {
     const { source, n, moment, detector } = this;
     if (detector === null) return { steps: [], isLast: true, isSettled: false, isFinal: false };
     this.advanceTo((n + 1) * BLOCK_EVENTS);
@@ -99,14 +99,12 @@ export class BlockScan {
     if (summary !== null) this.advanceWhile(() => detector.summary === summary && moment.event < summary.event + WARM_UP_EVENTS);
     const isSettled = summary !== null && detector.summary === summary;
     const hasBrokenRule = moment.world.config.switches.length > 0;
-    const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && narration === undefined;
+    const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && story === undefined;
     if (hasBrokenRule) addSkippedRule(source, detector, moment, n);
     const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
     // A story's captions state the built-in rules.
     const steps =
-      narration === undefined || moment.world.config.rules !== undefined
-        ? detected
-        : narrateSteps(narration, detected, source, moment.world.config);
+      story === undefined || moment.world.config.rules !== undefined ? detected : story.narrate(detected, source, moment.world.config);
     return { steps: this.toBlockSteps(steps, detector), isLast, isSettled, isFinal };
   }
 

@@ -5,7 +5,7 @@ import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
 import { compareStepPositions, type Step, type StepPosition } from '../view/board/step.ts';
 import { BLOCK_EVENTS } from './step-detector.ts';
-import type { Narration } from './story/narrate.ts';
+import type { Story } from './story/stories.ts';
 import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
 import { actionStartOf } from '../history/branch.ts';
 import { blockOf, BlockScan, tryToAdvance, WARM_UP_EVENTS, type StepBlock } from './block-scan.ts';
@@ -30,21 +30,21 @@ const isListed = ({ foldedInto }: Step, detail: StepDetail, end: EventNumber = I
 /** The steps of one journal, including those of events that the run has not executed yet. Create a new index when the journal changes. */
 export class StepIndex {
   private readonly source: StepSource;
-  private readonly narration: Narration | undefined;
+  private readonly story: Story | undefined;
   private readonly blocks = new Map<number, StepBlock>();
   /** The unfinished scans of blocks that are not cached yet. */
   private readonly scans = new Map<number, BlockScan>();
   /** Scans that are paused at the displayed event. If the user acts there, the new index continues them. */
   private forkScans = new Map<number, BlockScan>();
 
-  constructor(source: StepSource, narration?: Narration) {
+  constructor(source: StepSource, story?: Story) {
     this.source = source;
-    this.narration = narration;
+    this.story = story;
   }
 
   /** Reuses what `previous` has detected before `event`. The journals must agree up to there, and this one must have a later input. */
   reuseBlocks(previous: StepIndex, event: EventNumber): void {
-    if (this.narration !== previous.narration) return;
+    if (this.story !== previous.story) return;
     for (const [n, block] of previous.blocks) if (block.isFinal && (n + 1) * BLOCK_EVENTS <= event) this.blocks.set(n, block);
     for (const [n, scan] of previous.forkScans) if (scan.event <= event && scan.tryToSwitchSource(this.source)) this.scans.set(n, scan);
     previous.forkScans.clear();
@@ -119,7 +119,7 @@ export class StepIndex {
 
   /** Whether the story only waits during the block. It can wait for any number of blocks, until the next input. */
   private isBetweenChapters(n: number): boolean {
-    if (this.narration !== 'chapters' || this.block(n).steps.length > 0) return false;
+    if (this.story?.usesScripts !== true || this.block(n).steps.length > 0) return false;
     return findRunningScript(this.source.journal, (n + 1) * BLOCK_EVENTS) === undefined;
   }
 
@@ -146,11 +146,11 @@ export class StepIndex {
   }
 
   private scanPast(n: number, event: EventNumber): readonly Step[] | null {
-    return this.narration === undefined ? (this.scans.get(n)?.scanPast(event) ?? null) : null;
+    return this.story === undefined ? (this.scans.get(n)?.scanPast(event) ?? null) : null;
   }
 
   private block(n: number): StepBlock {
-    const block = this.blocks.get(n) ?? (this.scans.get(n) ?? new BlockScan(this.source, n)).finish(this.narration);
+    const block = this.blocks.get(n) ?? (this.scans.get(n) ?? new BlockScan(this.source, n)).finish(this.story);
     this.scans.delete(n);
     this.blocks.delete(n);
     this.blocks.set(n, block);

@@ -36,6 +36,7 @@ import {
 import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 import { SCRIPT_NAMES, SCRIPT_ROLES } from '../sim/script-mark.ts';
 import { CONCLUSIONS } from '../history/question-conclusions.ts';
+import { STORY_IDS } from '../sim/story-id.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
@@ -159,6 +160,7 @@ const multiLineText = (max: number): v.GenericSchema<string> =>
 
 export const authorSchema = singleLineText(ANNOTATION_LIMITS.author);
 export const studentIdSchema = v.pipe(authorSchema, v.minLength(1));
+export const storedStoryIdSchema = v.nullable(v.picklist(STORY_IDS));
 export const runNotesSchema = multiLineText(ANNOTATION_LIMITS.notes);
 export const submittedCodeSchema = text(ANNOTATION_LIMITS.submittedCode);
 const bookmarkTitle = v.pipe(singleLineText(ANNOTATION_LIMITS.bookmarkTitle), v.minLength(1));

@@ -40,7 +40,8 @@ const small = makeTwoBranchRun(
 );
 const TEXT = writeTrace(SAMPLE_TRACE.run, SAMPLE_TRACE.digests);
 /** A file gets the newest version only if it uses that version's syntax. */
-const NEWEST_TEXT = (() => {
+const NEWEST_TEXT = writeTrace({ ...SAMPLE_TRACE.run, header: { ...SAMPLE_TRACE.run.header, storyId: 'intro' } }, SAMPLE_TRACE.digests);
+const VERSION_7_TEXT = (() => {
   const { run, digests } = SAMPLE_TRACE;
   const checkpoint: InputJournalEntry = { ...run.journal.get(1)![0]!, input: { kind: 'checkpoint', node: 1 } };
   return writeTrace({ ...run, journal: new Map(run.journal).set(1, [checkpoint]) }, digests);
@@ -135,10 +136,11 @@ describe('a trace file', () => {
     },
   );
 
-  it('has version 7 only if it needs it, so that the previous release opens the others', () => {
-    const onEngine6 = [TEXT, NEWEST_TEXT].map(parseOrThrow).map(({ run, digests }) => writeTrace(run, digests, 6));
-    expect(onEngine6.map((text) => /"version":(\d+)/.exec(text)![1])).toEqual(['6', '7']);
-    expect(() => parseOrThrow(NEWEST_TEXT.replace('"version":7', '"version":6'))).toThrow('which version 6 does not have');
+  it('has the oldest version with its syntax, so that earlier releases open it', () => {
+    const onEngine6 = [TEXT, VERSION_7_TEXT, NEWEST_TEXT].map(parseOrThrow).map(({ run, digests }) => writeTrace(run, digests, 6));
+    expect(onEngine6.map((text) => /"version":(\d+)/.exec(text)![1])).toEqual(['6', '7', '8']);
+    expect(() => parseOrThrow(NEWEST_TEXT.replace('"version":8', '"version":7'))).toThrow('which version 7 does not have');
+    expect(() => parseOrThrow(VERSION_7_TEXT.replace('"version":7', '"version":6'))).toThrow('which version 6 does not have');
   });
 
   it('of version 1 is read as the same run, with a title as its only annotation', () => {

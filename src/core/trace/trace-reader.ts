@@ -31,10 +31,12 @@ import {
   titleSchema,
   traceJournalEntrySchema,
   validateWithSchema,
+  storedStoryIdSchema,
 } from './schema.ts';
 import { findLaterSyntax, upgradeTraceHeader } from './upgrade.ts';
 import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceFile } from './version.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
+import { hasStoryProtocol, withStoredStory } from './story-start.ts';
 
 // Schemas for the lines of the current trace file version. The header is validated in parts so that errors name the exact field.
 
@@ -51,6 +53,7 @@ export const traceHeaderLineSchema = v.strictObject({
   submittedCode: v.exactOptional(submittedCodeSchema),
   scripted: v.exactOptional(count),
   student: v.exactOptional(studentIdSchema),
+  storyId: v.exactOptional(storedStoryIdSchema),
   seed: count,
   config: v.unknown(),
 });
@@ -115,7 +118,7 @@ export class TraceReader {
   finish(): TraceFile {
     if (this.header === null) rejectTrace('The file is empty; expected a Synod trace.');
     if (this.current === null) rejectTrace(`The file is truncated after line ${this.lines}; expected a line of type end.`);
-    const { config, scripted, student } = this.header;
+    const { config, scripted, student, storyId } = this.header;
     const error = findRunHeaderError({ config, disks: this.disks });
     if (error !== null) rejectTrace(error);
     const used = maxSessionsPerClient({ config, disks: this.disks });
@@ -141,7 +144,10 @@ export class TraceReader {
       journal: new Map(open.map((b) => [b.branch.id, b.journal])),
       current: this.current,
     };
-    return { run, digests: new Map(open.filter((b) => b.digests.length > 0).map((b) => [b.branch.id, b.digests])) };
+    return {
+      run: { ...run, header: withStoredStory(run, storyId) },
+      digests: new Map(open.filter((b) => b.digests.length > 0).map((b) => [b.branch.id, b.digests])),
+    };
   }
 
   private reject(reason: string): never {
@@ -175,6 +181,8 @@ export class TraceReader {
     if (engine > ENGINE_VERSION)
       this.reject(`found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
     this.rejectIf(unsupportedSwitchError(config));
+    if (header.storyId && !hasStoryProtocol(header.storyId, config))
+      this.reject(`found the story “${header.storyId}”; expected a story of ${protocolUiTextsOf(config).title}.`);
     this.version = version;
     this.header = { ...header, config };
   }

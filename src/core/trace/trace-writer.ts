@@ -8,6 +8,7 @@ import { FILE_VERSION_BY_ENGINE, settingsAddedAfter, toStoredConfig } from '../s
 import type { JsonObject } from './read-lines.ts';
 import { findLaterSyntax } from './upgrade.ts';
 import { TRACE_FILE_VERSION, TRACE_FORMAT } from './version.ts';
+import { toStoredStoryField } from './story-start.ts';
 
 /**
  * Serializes a run. The end line holds the line count, so that readers detect missing lines. Pass `engine` for a run of a frozen engine,
@@ -18,7 +19,12 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
   const { seed, ...config } = toStoredConfig(run.header.config);
   const { bookmarks, ...about } = pickAnnotations(run);
   const scripted = scriptedInputCount(run);
-  const annotations = { ...about, ...(scripted === 0 ? {} : { scripted }), ...(student !== undefined && { student }) };
+  const annotations = {
+    ...about,
+    ...(scripted === 0 ? {} : { scripted }),
+    ...(student !== undefined && { student }),
+    ...toStoredStoryField(run),
+  };
   const lines: JsonObject[] = [{ format: TRACE_FORMAT, version: TRACE_FILE_VERSION, engine, ...annotations, seed, config }];
   disks?.forEach((rows, i) => {
     lines.push({ type: 'disk', node: i + 1 });

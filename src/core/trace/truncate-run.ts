@@ -6,18 +6,19 @@ import type { Run } from '../history/run.ts';
 import { makeAnyWorld, type InputJournalEntry, type RunHeader } from '../sim/index.ts';
 import { toFlattenedRun } from './exports/replay-events.ts';
 import type { TraceFile } from './version.ts';
+import { withoutStory } from '../sim/story-id.ts';
 
 const ROOT_BRANCH_ID = 1;
 
 /**
- * Returns the first `event` events of one branch, without other branches, notes or bookmarks. The retained inputs are marked as coming from
- * a scenario.
+ * Returns the first `event` events of one branch, without other branches, notes, bookmarks or a story. The retained inputs are marked as
+ * coming from a scenario.
  */
 export function truncateRun(run: Run, branch: number, event: EventNumber, bookmarkText?: Pick<Bookmark, 'title' | 'text'>): Run {
   const journal = toFlattenedRun(run, branch)
     .journal.filter((e) => e.event < event)
     .map(({ script: _script, ...entry }) => entry);
-  const { scripted: _, ...header } = run.header;
+  const { scripted: _, ...header } = withoutStory(run.header);
   return {
     ...makeRunAnnotations(bookmarkText?.title ?? run.title, run.notation),
     bookmarks: bookmarkText === undefined ? [] : [{ branch: ROOT_BRANCH_ID, event, title: bookmarkText.title, text: bookmarkText.text }],

@@ -30,6 +30,7 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
     ruleSwitch('retry-fsync'),
     setting('rules'),
   ],
+  8: [field('storyId')],
 };
 
 function listSyntax(line: JsonObject): readonly string[] {

@@ -4,7 +4,7 @@ import type { TraceDigest } from '../history/branch.ts';
 
 export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all earlier versions. */
-export const TRACE_FILE_VERSION = 7;
+export const TRACE_FILE_VERSION = 8;
 
 /** Maximum events between digests in a saved branch, so that a forged file is detected early. */
 export const MAX_EVENTS_BETWEEN_DIGESTS = 10_000;

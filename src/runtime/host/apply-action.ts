@@ -6,7 +6,6 @@ import type { InputJournalEntry, SimulationInput } from '../../core/sim/types.ts
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { pendingInputs } from '../../core/history/branch.ts';
-import { findOneValueChapter } from '../../core/steps/story/one-value-chapters.ts';
 
 interface ActionPlacement {
   /** The time of the inputs. It is clamped between the previous and the next event. */
@@ -58,8 +57,8 @@ export function applyInputs(run: LiveRun, inputs: readonly SimulationInput[], pl
 
 /** A proposal that the chapter would make next anyway is no detour. Moves past it, or returns false if the input is anything else. */
 export function advanceToChapterProposal(run: LiveRun, input: SimulationInput): boolean {
-  const { annotations, current, shown } = run.timeline;
-  if (input.kind !== 'propose' || findOneValueChapter(annotations.title) === undefined || current.parent !== null) return false;
+  const { header, current, shown } = run.timeline;
+  if (input.kind !== 'propose' || header.storyId === undefined || current.parent !== null) return false;
   const next = current.journal.find(({ event }) => event >= shown.event);
   if (next?.input.kind !== 'propose' || next.input.node !== input.node || next.input.value !== input.value) return false;
   run.advanceTo(next.event + 1);
@@ -72,7 +71,7 @@ export function resumeScript(run: LiveRun): void {
   const { journal } = timeline.current;
   if (run.isAssignment || pendingInputs(timeline.current).length > 0) return;
   const origin = { world: timeline.live.world, journal, at: timeline.live.at };
-  const plan = timeline.tipEvent === 0 ? planStoryOpening(timeline.annotations.title, origin.world) : planContinuation(origin, []);
+  const plan = timeline.tipEvent === 0 ? planStoryOpening(timeline.header, origin.world) : planContinuation(origin, []);
   if (plan === null || plan.length === 0) return;
   const shownEvent = timeline.shown.event;
   timeline.seek(timeline.tipEvent);

@@ -25,6 +25,7 @@ import {
 import type { EventFilterCategory } from '../../core/narration/described-event.ts';
 import { BOARD_VIEWS } from '../../core/history/run-annotations.ts';
 import { SCRIPT_IDS } from '../../core/sim/script-mark.ts';
+import { STORY_IDS } from '../../core/sim/story-id.ts';
 
 const REQUEST_LIMITS = { text: 2_000, scenario: 200_000, trace: 100_000_000, count: 2_000, slots: 512, journal: 10_000 } as const;
 
@@ -94,14 +95,15 @@ const requestSchema = v.variant('type', [
   withFields('remove-run', { run: shortText }),
   // Exports a stored run as trace text.
   withFields('save-run', { run: shortText }),
-  // Starts a new run. The previous run stays stored.
-  withFields('open-scenario', { title: shortText, scenario: text(REQUEST_LIMITS.scenario) }),
+  // Starts a new run. The previous run stays stored. Lessons and assignments set `ignoresStory`, because they start at the scenario's end.
+  withFields('open-scenario', { title: shortText, scenario: text(REQUEST_LIMITS.scenario), ignoresStory: v.optional(v.boolean()) }),
   // `at` is the virtual time to display first. Defaults to the start. With `electsLeader`, n1 starts an election before any timer fires.
   withFields('open-config', {
     title: shortText,
     config: simConfigSchema,
     at: v.optional(microsSchema),
     electsLeader: v.optional(v.boolean()),
+    storyId: v.optional(v.picklist(STORY_IDS)),
   }),
   withFields('open-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
   // Exports the run as trace text.

@@ -16,8 +16,8 @@ import { StepCursor } from './step-cursor.ts';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
 import { findRunningScript } from '../../core/history/running-script.ts';
 import { makeRoomForBranch } from './story-branches.ts';
-import { isStoryRun } from '../../core/steps/story/progress.ts';
 import { formatBranchName } from './branch-names.ts';
+import { findTimelineStory } from '../../core/steps/story/stories.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
@@ -135,7 +135,7 @@ export class LiveRun {
   }
 
   get isStory(): boolean {
-    return isStoryRun(this.timeline) && !this.isAssignment;
+    return findTimelineStory(this.timeline)?.usesScripts === true && !this.isAssignment;
   }
 
   get isAssignment(): boolean {

@@ -30,16 +30,17 @@ import { inheritNotation } from '../../core/scenario/role-notation.ts';
 const MAX_LINK_DIGESTS = 8;
 
 export const openHandlers = {
-  'open-scenario': (context, { title, scenario }) => replaceRun(context, () => timelineFromScenario(context, title, scenario)),
+  'open-scenario': (context, { title, scenario, ignoresStory = false }) =>
+    replaceRun(context, () => timelineFromScenario(context, title, scenario, { ignoresStory })),
 
-  'open-config': (context, { title, config, at = 0, electsLeader = false }) =>
+  'open-config': (context, { title, config, at = 0, electsLeader = false, storyId }) =>
     replaceRun(context, () => {
       const previous = context.run?.timeline;
       const about = makeRunAnnotations(title, inheritNotation(config, previous?.header.config, previous?.annotations.notation));
       const election = { event: 0, at: 0, input: { kind: 'campaign', node: 1 } } as const;
       // The other election modes choose their own first candidate.
       const script = electsLeader && !config.oneValue && config.election === 'eager' ? [election] : [];
-      return timelineFromHeader(context, about, { config }, script, (t) => (t.nextAt() ?? Infinity) > at, at);
+      return timelineFromHeader(context, about, { config, ...(storyId && { storyId }) }, script, (t) => (t.nextAt() ?? Infinity) > at, at);
     }),
 
   /** Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment. */
@@ -144,8 +145,8 @@ async function timelineFromChallenge(context: HandlerContext, name: string, text
       `${verbatim(name)}: found world:${from.kind === 'world' ? from.id : ''}; expected the ID of a built-in scenario.`,
     );
   const created = isScenarioFile(start)
-    ? await timelineFromScenario(context, title, start)
-    : unwrapOrReject(await timelineFromTrace(context, name, start));
+    ? await timelineFromScenario(context, title, start, { ignoresStory: true })
+    : unwrapOrReject(await timelineFromTrace(context, name, start, { ignoresStory: true }));
   const { timeline } = created;
   timeline.annotations.title = title || timeline.annotations.title;
   timeline.annotations.notation = printNotation({ ...notationOf(timeline.annotations.notation), ...notationOf(notation) });

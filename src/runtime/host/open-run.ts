@@ -10,7 +10,6 @@ import { looksLikeJsonObject } from '../../core/scenario/engine-line.ts';
 import { setUpScenario } from '../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../core/scenario/parse-scenario.ts';
 import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
-import { isIntroTitle } from '../../core/steps/story/chapters.ts';
 import { loadCodeForRun, loadProtocols } from '../engines/load-protocols.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../storage/open-store.ts';
@@ -24,7 +23,8 @@ import type { ReplayedTrace } from './replay-trace.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
 import { setUpStory } from '../../core/scripts/plan-script.ts';
 import { loadOpeningCode } from './load-deferred-code.ts';
-import { findOneValueChapter } from '../../core/steps/story/one-value-chapters.ts';
+import { withoutStory } from '../../core/sim/story-id.ts';
+import { findBranchStory } from '../../core/steps/story/stories.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
@@ -32,19 +32,23 @@ export interface TimelineToOpen extends TimelineWithObserver {
   readonly at: number;
 }
 
-/** Executes a scenario, and shows its end, or its start if it is an opening story. Throws an error naming the invalid line. */
-export async function timelineFromScenario(context: HandlerContext, title: string, text: string): Promise<TimelineToOpen> {
+/** Executes a scenario, and shows its end, or its start if it tells a story. Throws an error naming the invalid line. */
+export async function timelineFromScenario(
+  context: HandlerContext,
+  title: string,
+  text: string,
+  { ignoresStory = false } = {},
+): Promise<TimelineToOpen> {
   const parse = looksLikeJsonObject(text) ? (await loadOpeningCode()).readScenarioJson : parseScenario;
   const scenario = unwrapOrReject(parse(text));
   await loadCodeForRun({ config: scenario.config });
-  const s = unwrapOrReject(setUpScenario(scenario));
-  const runTitle = title || s.title || 'A scenario';
-  const about = makeRunAnnotations(runTitle, printNotation(s.notation));
-  const story = s.startEvent === 0 ? setUpStory(runTitle, s.header) : null;
+  const s = unwrapOrReject(setUpScenario({ ...scenario, title: title || scenario.title }));
+  const header = ignoresStory ? withoutStory(s.header) : s.header;
+  const about = makeRunAnnotations(s.title || 'A scenario', printNotation(s.notation));
+  const story = s.startEvent === 0 ? setUpStory(header) : null;
   if (story !== null) return timelineFromHeader(context, about, story.header, story.journal, () => true, 0);
-  const created = await timelineFromHeader(context, about, s.header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
-  const isChapter = s.header.config.oneValue && findOneValueChapter(runTitle) !== undefined;
-  if (!isIntroTitle(runTitle) && !isChapter) return created;
+  const created = await timelineFromHeader(context, about, header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
+  if (findBranchStory(header, s.journal) === undefined) return created;
   created.timeline.seek(0);
   return { ...created, at: 0 };
 }
@@ -54,12 +58,14 @@ export async function timelineFromTrace(
   context: HandlerContext,
   name: string,
   text: string,
+  { ignoresStory = false } = {},
 ): Promise<Result<TimelineToOpen & ReplayedTrace>> {
   const [{ readTrace, replayTraceFile }] = await Promise.all([loadOpeningCode(), loadProtocols()]);
   const file = readTrace(text);
   if (!file.ok) return file;
-  await loadCodeForRun(file.value.run.header);
-  const replayed = await replayTraceFile(context, file.value);
+  const { run, digests } = file.value;
+  await loadCodeForRun(run.header);
+  const replayed = await replayTraceFile(context, { run: ignoresStory ? { ...run, header: withoutStory(run.header) } : run, digests });
   context.sender.opened();
   return replayed.ok
     ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at })

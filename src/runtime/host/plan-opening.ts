@@ -78,7 +78,12 @@ async function planScenario(
   const notices = [pageNotice(notice && locate(notice)), ...warningNotices(warnings)].filter((n) => n !== null);
   if (engine === ENGINE_VERSION) return { engine, request, notices };
   const run = runs[0]!;
-  const plan: OpenRunPlan = { engine, notices, request: { type: 'open-scenario', title, scenario: run.text } };
+  const ignoresStory = assignment !== undefined || (request.type === 'open-scenario' && request.ignoresStory === true);
+  const plan: OpenRunPlan = {
+    engine,
+    notices,
+    request: { type: 'open-scenario', title, scenario: run.text, ...(ignoresStory && !isFrozenEngine(engine) && { ignoresStory }) },
+  };
   return assignment === undefined
     ? plan
     : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.course.events, title || run.title, printAssignment(assignment)) };

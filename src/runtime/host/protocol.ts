@@ -20,6 +20,7 @@ import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 import type { WriteTime } from '../../core/metrics/write-time.ts';
 import type { RuleFailure } from '../../consensus/rule-code.ts';
+import type { StoryId } from '../../core/sim/story-id.ts';
 
 export type { EngineRequest };
 type RequestFields<Type extends EngineRequest['type']> = Omit<Extract<EngineRequest, { type: Type }>, 'type'>;
@@ -262,7 +263,8 @@ export interface RunViewModel {
   /** True if another tab owns the run. */
   readonly readOnly: boolean;
   readonly canUndo: boolean;
-  /** Whether the run is an opening story. Engine 3 omits it. */
+  readonly storyId?: StoryId;
+  /** Whether scripts continue the run's story. Engine 3 omits it. */
   readonly isStory?: boolean;
   /** Number of user actions on all branches, excluding scripted inputs. */
   readonly acts: number;

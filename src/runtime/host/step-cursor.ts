@@ -3,7 +3,6 @@ import { currentNotation, printNotation, type EventNumber } from '../../base/ind
 import type { Branch } from '../../core/history/branch.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { StepIndex, type StepSource, type StepDetail } from '../../core/steps/step-index.ts';
-import { findNarration, type Narration } from '../../core/steps/story/narrate.ts';
 import type { Inquiry } from '../../core/steps/why/inquiry.ts';
 import { LAST_STEP_INDEX, type Step, type StepPosition } from '../../core/view/board/step.ts';
 import type { BoardFrame, StepMarker } from '../../core/view/board/board-frame.ts';
@@ -13,10 +12,8 @@ import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../core/steps/project-board.ts';
 import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
 import type { InputJournalEntry } from '../../core/sim/types.ts';
-import { buildStoryFrame } from '../../core/steps/story/project-story.ts';
-import { isStoryRun } from '../../core/steps/story/progress.ts';
 import { rewordViolations } from './reword-violations.ts';
-import { buildOneValueStoryFrame } from '../../core/steps/story/one-value-story.ts';
+import { findBranchStory, findTimelineStory, type Story } from '../../core/steps/story/stories.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly onlyAtSteps: boolean };
 
@@ -29,7 +26,7 @@ interface BranchSteps {
   readonly lastInput: InputJournalEntry | undefined;
   /** The notation for which the steps are worded. */
   readonly notation: string;
-  readonly narration: Narration | undefined;
+  readonly story: Story | undefined;
   readonly source: StepSource;
   readonly index: StepIndex;
 }
@@ -121,14 +118,13 @@ export class StepCursor {
 
   /** Fast playback has no steps, because they would change faster than anyone can read. */
   board(request: BoardOptions, isFast: boolean): BoardFrame {
-    const { source, index, narration } = this.steps();
+    const { source, index } = this.steps();
     const board = buildBoardFrame(this.timeline.shown, source, isFast ? null : index, {
       ...request,
       stepIndex: this.position.index,
     });
-    if (typeof narration === 'object' && this.timeline.header.config.oneValue)
-      return { ...board, story: buildOneValueStoryFrame(narration, this.timeline.shown, this.position, { source, index }) };
-    return isStoryRun(this.timeline) ? { ...board, story: buildStoryFrame(this.timeline.shown, source.journal, index) } : board;
+    const story = findTimelineStory(this.timeline)?.buildFrame?.(this.timeline.shown, this.position, source, index);
+    return story === undefined ? board : { ...board, story };
   }
 
   /** Returns the frame and its board at any event of the current branch, without moving the playhead. */
@@ -148,9 +144,9 @@ export class StepCursor {
   }
 
   inquiry(): Inquiry {
-    const { source, index, narration } = this.steps();
+    const { source, index, story } = this.steps();
     // An answer may need a step that the story leaves out.
-    return { moment: this.timeline.shown, source, steps: narration === undefined ? index : new StepIndex(source) };
+    return { moment: this.timeline.shown, source, steps: story === undefined ? index : new StepIndex(source) };
   }
 
   private steps(): BranchSteps {
@@ -160,14 +156,14 @@ export class StepCursor {
     if (this.cache?.branch === branch && this.cache.notation === notation && this.cache.lastInput === branch.journal.at(-1))
       return this.cache;
     const source = { journal: branch.journal, momentAt: (event: EventNumber) => timeline.momentAt(Math.min(event, timeline.tipEvent)) };
-    const narration = findNarration(timeline.annotations.title, branch.journal);
+    const story = findBranchStory(timeline.header, branch.journal);
     return (this.cache = {
       branch,
       lastInput: branch.journal.at(-1),
       notation,
-      narration,
+      story,
       source,
-      index: new StepIndex(source, narration),
+      index: new StepIndex(source, story),
     });
   }
 }

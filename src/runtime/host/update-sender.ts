@@ -262,6 +262,7 @@ function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewMo
     storage: recorder.state(),
     readOnly: recorder.readOnly,
     canUndo: t.lastAction().length > 0,
+    ...(t.header.storyId && { storyId: t.header.storyId }),
     isStory,
     acts: t.userInputCount,
     halted: t.current.halt === null ? null : t.stopped(),

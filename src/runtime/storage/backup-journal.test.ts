@@ -46,7 +46,7 @@ describe('backup journal', () => {
     const f = await found(files);
     expect(events(f)).toEqual([7, 20, 30]);
     expect([f.whole, f.cut, f.acknowledged, f.copy.head.title]).toEqual([true, cutAt(36), at(4, 2), sampleRun().title]);
-    expect(toRunHeader(f.copy.head)).toEqual(sampleRun().header);
+    expect(toRunHeader(f.copy)).toEqual(sampleRun().header);
   });
 
   it('stores branches, drops entries and retracts a change', async () => {

@@ -222,7 +222,7 @@ function setupOfScenario(text: string): unknown {
   return scenarioSetups.get(text);
 }
 
-function startRun({ title, header, journal }: { title: string; header: RunHeader; journal: readonly InputJournalEntry[] }): Run {
-  const setup = setUpStory(title, header) ?? { header, journal };
+function startRun({ header, journal }: { header: RunHeader; journal: readonly InputJournalEntry[] }): Run {
+  const setup = setUpStory(header) ?? { header, journal };
   return new Timeline(setup.header, setup.journal).run();
 }

@@ -237,7 +237,7 @@ const runOf = (r: StoredRun): Run => ({
 function runFromBackup({ copy }: LoadedBackupJournal, cut: StorageCommitPoint): Run {
   return {
     ...copy.about,
-    header: toRunHeader(copy.head),
+    header: toRunHeader(copy),
     branches: extendBranchToCommitPoint(copy.branches, cut),
     journal: copy.journal,
     current: cut.branch,

@@ -134,5 +134,5 @@ function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunWithoutDis
 
 function toContent({ head, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
   const journal = new Map(branches.map((b, i) => [b.id, journals[i]!]));
-  return { session: head.session, engine: head.engine, header: toRunHeader(head), ...about, branches, journal, cut };
+  return { session: head.session, engine: head.engine, header: toRunHeader({ head, branches, journal }), ...about, branches, journal, cut };
 }

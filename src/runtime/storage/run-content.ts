@@ -25,5 +25,5 @@ export async function readRunWithoutDisks(durable: RunDatabase | null, files: Fi
   const { copy, cut } = backup;
   const { session, engine } = copy.head;
   const branches = extendBranchToCommitPoint(copy.branches, cut);
-  return { session, engine, header: toRunHeader(copy.head), ...pickAnnotations(copy.about), branches, journal: copy.journal, cut };
+  return { session, engine, header: toRunHeader(copy), ...pickAnnotations(copy.about), branches, journal: copy.journal, cut };
 }

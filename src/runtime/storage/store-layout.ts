@@ -19,11 +19,14 @@ import {
   parseJsonWithSchema,
   runHeaderSchema,
   titleSchema,
+  storedStoryIdSchema,
 } from '../../core/trace/schema.ts';
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
 import type { RunBranch } from '../../core/history/run.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
+import { withoutStory } from '../../core/sim/story-id.ts';
+import { toStoredStoryField, withStoredStory } from '../../core/trace/story-start.ts';
 
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';
@@ -64,6 +67,7 @@ export const storedHeaderSchema = v.strictObject({
   /** The run's title when it was created. */
   title: titleSchema,
   header: runHeaderSchema,
+  storyId: v.exactOptional(storedStoryIdSchema),
   /** See `StoredRun.needsReplay`. */
   needsReplay: v.exactOptional(v.literal(true)),
 });
@@ -91,12 +95,21 @@ export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'heade
   engine: run.engine ?? run.header.config.engine,
   session: run.session,
   title: run.title,
-  header: { ...run.header, config: toStoredConfig(run.header.config) },
+  header: { ...withoutStory(run.header), config: toStoredConfig(run.header.config) },
+  ...toStoredStoryField(run),
 });
 
 /** Adds the engine version and the settings that the run predates. A frozen engine would write these unknown fields into its traces. */
-export const toRunHeader = ({ engine, header }: StoredHeader): RunHeader =>
+const completeHeader = ({ engine, header }: StoredHeader): RunHeader =>
   isFrozenEngine(engine) ? (header as RunHeader) : { ...header, config: { ...defaultConfigOf(engine), ...header.config } };
+
+/** The story of an older store follows from the title in its header, which renaming the run does not change. */
+export const toRunHeader = ({
+  head,
+  branches,
+  journal,
+}: { readonly head: StoredHeader } & Pick<StoredRun, 'branches' | 'journal'>): RunHeader =>
+  withStoredStory({ title: head.title, header: completeHeader(head), branches, journal }, head.storyId);
 
 export function encodeStoredEntry(branch: number, n: number, entry: InputJournalEntry): StoredJournalEntry {
   const text = JSON.stringify(entry);
@@ -145,8 +158,7 @@ export class StoredRunAssembler {
     if (!cut.ok) return { unreadable: cut.error };
     const branches = this.read('branches', branchesSchema, 'The stored list of branches');
     if (!branches.ok) return { unreadable: branches.error };
-    const runHeader = toRunHeader(header.value);
-    const disks = Math.max(initialNodeCount(runHeader.config), cut.value.nodes.length);
+    const disks = Math.max(initialNodeCount(completeHeader(header.value).config), cut.value.nodes.length);
     for (let node = 0; node < disks; node++) this.countRows(node, cut.value.nodes[node]);
     const { session, title } = header.value;
     const annotations = this.readAbout(cut.value.about ?? null) ?? makeRunAnnotations(title);
@@ -155,7 +167,7 @@ export class StoredRunAssembler {
       session,
       engine: header.value.engine,
       ...annotations,
-      header: runHeader,
+      header: toRunHeader({ head: header.value, branches: branches.value, journal }),
       branches: extendBranchToCommitPoint(branches.value, cut.value.cut),
       journal,
       cut: cut.value.cut,

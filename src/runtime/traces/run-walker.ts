@@ -9,8 +9,8 @@ import { UserFacingError } from '../host/rejected-error.ts';
 import { describeEventWithViolation, describeLatestEvent } from '../host/describe-checked-event.ts';
 import { openTraceOrScenario } from './open-source.ts';
 import { buildBoardFrame, buildMotion } from '../../core/steps/project-board.ts';
-import { findNarration } from '../../core/steps/story/narrate.ts';
 import { sequentialStepSource, StepIndex, type StepSource } from '../../core/steps/step-index.ts';
+import { findBranchStory } from '../../core/steps/story/stories.ts';
 
 const MAX_LOG_SLOTS = 16;
 const EVENTS_PER_REPORT = 500;
@@ -26,7 +26,7 @@ function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunC
   function loadSteps(): NonNullable<typeof stepData> {
     if (stepData !== undefined) return stepData;
     const source = sequentialStepSource(Moment.first(header), journal);
-    return (stepData = { source, index: new StepIndex(source, findNarration(title, journal)) });
+    return (stepData = { source, index: new StepIndex(source, findBranchStory(header, journal)) });
   }
 
   return {

@@ -13,6 +13,7 @@ import { runTransition } from './transitions.ts';
 import { selectedSpeed } from './speed.ts';
 import { assignedBookmark } from './bookmark-queries.ts';
 import { isMotionReduced } from '../kit/reduced-motion.ts';
+import type { StoryId } from '../../core/sim/story-id.ts';
 
 /** Result of opening a run. On failure, `error` is a message for the caller to display. */
 export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
@@ -80,7 +81,11 @@ const openScenario = (
   afterOpening: () => Promise<unknown>,
   options?: OpenRunOptions,
 ): Promise<OpenRunResult> =>
-  replaceRun(`“${verbatim(title)}”`, () => engine.request('open-scenario', { title, scenario }).then(afterOpening), options);
+  replaceRun(
+    `“${verbatim(title)}”`,
+    () => engine.request('open-scenario', { title, scenario, ...(options?.forLesson && { ignoresStory: true }) }).then(afterOpening),
+    options,
+  );
 
 /** Opens a scenario and plays it at the selected speed. By default, `startsPaused` decides whether it stays paused. */
 export const openAndPlayScenario = (title: string, text: string, options?: PlayOptions): Promise<OpenRunResult> =>
@@ -102,6 +107,8 @@ interface NewClusterOptions extends PlayOptions {
   readonly at?: Micros;
   /** Lets n1 start the first election, so that no other candidate competes with it. */
   readonly electsLeader?: boolean;
+  /** A story of scripts, which begins in the new cluster. */
+  readonly storyId?: StoryId | undefined;
   /** Replaces the engine of the run that the configuration was taken from. */
   readonly version?: WorldConfig['engine'];
 }
@@ -110,10 +117,10 @@ interface NewClusterOptions extends PlayOptions {
 export async function openNewCluster(
   title: string,
   config: WorldConfig,
-  { at = 0, electsLeader = false, version = newestEngineWith(config.switches), ...playOptions }: NewClusterOptions = {},
+  { at = 0, electsLeader = false, storyId, version = newestEngineWith(config.switches), ...playOptions }: NewClusterOptions = {},
 ): Promise<OpenRunResult> {
   return replaceRun('The new run', async () => {
-    await engine.request('open-config', { title, config: { ...config, engine: version }, at, electsLeader });
+    await engine.request('open-config', { title, config: { ...config, engine: version }, at, electsLeader, storyId });
     await playOrPause(playOptions);
   });
 }

@@ -1,4 +1,4 @@
-// The chapters of the story, and which runs tell it.
+// The chapters of the story of Multi-Paxos and Raft.
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { ScriptName } from '../../sim/script-mark.ts';
 import type { SimulationInput, WorldConfig } from '../../sim/types.ts';
@@ -20,11 +20,5 @@ export function nameChapters(config: WorldConfig): Pick<StoryChapter, 'title' | 
     { title: `A ${checkpoint.singular}`, action: `Take ${checkpoint.withArticle}` },
   ];
 }
-
-/** A new run with one of these titles and no inputs begins the story. */
-export const isStoryTitle = (title: string): boolean => ['Multi-Paxos in five chapters', 'Raft in five chapters'].includes(title);
-
-/** The scenarios `intro` and `raft-intro` have fixed inputs and no chapters, but use the story's captions. */
-export const isIntroTitle = (title: string): boolean => ['Multi-Paxos for beginners', 'Raft for beginners'].includes(title);
 
 export const isSettingInput = ({ kind }: SimulationInput): boolean => kind === 'set' || kind === 'set-node-sync';

@@ -1,26 +1,18 @@
 // Turns the steps of a run into those of the story: gives captions to the steps that make a script's point, and leaves out its details.
 import type { ClaimKind } from '../../claims/claim.ts';
-import { countAppliedInputs, findScriptAt, hasChapters } from '../../history/running-script.ts';
+import { countAppliedInputs, findScriptAt } from '../../history/running-script.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { ScriptMark } from '../../sim/script-mark.ts';
-import type { InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/types.ts';
+import type { InputJournalEntry, WorldConfig } from '../../sim/types.ts';
 import type { Step } from '../../view/board/step.ts';
 import { protocolStepsOf } from '../step-context.ts';
 import type { Caption, CaptionContext } from './caption.ts';
-import { CHAPTER_SCRIPTS, isIntroTitle, isSettingInput, nameChapters } from './chapters.ts';
+import { CHAPTER_SCRIPTS, isSettingInput, nameChapters } from './chapters.ts';
 import { SETUP_CAPTIONS } from './shared-captions.ts';
 import type { StepSource } from '../step-index.ts';
 import { compareWithSlowDisks, type WriteComparison } from './slow-write.ts';
 import { listUnfinishedChapters } from './progress.ts';
-import { findOneValueChapter, type OneValueChapter } from './one-value-chapters.ts';
-import { narrateOneValueChapter } from './one-value-story.ts';
-
-export type Narration = 'chapters' | 'intro' | OneValueChapter;
-
-export function findNarration(title: string, journal: readonly InputJournalEntry[]): Narration | undefined {
-  if (hasChapters(journal)) return 'chapters';
-  return isIntroTitle(title) ? 'intro' : findOneValueChapter(title);
-}
+import { INTRO_INPUT_KINDS } from '../../sim/story-id.ts';
 
 /** These steps change the cluster too much to be left out. */
 const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
@@ -42,8 +34,6 @@ const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
 /** These steps are left out even after the user has interfered. */
 const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['chosen-unknown', 'applied', 'stored-reply']);
 
-const INTRO_INPUTS: readonly SimulationInput['kind'][] = ['campaign', 'command', 'command', 'crash'];
-
 type ScriptContext = Pick<CaptionContext, 'command' | 'compareWrite' | 'endsStory'>;
 
 class Narrator {
@@ -62,7 +52,7 @@ class Narrator {
   /** The captions end at the user's first input. */
   narrateIntroStep(step: Step): Step | null {
     const inputs = this.journal.slice(0, countAppliedInputs(this.journal, step.event));
-    if (inputs.some(({ input }, i) => input.kind !== INTRO_INPUTS[i])) return step;
+    if (inputs.some(({ input }, i) => input.kind !== INTRO_INPUT_KINDS[i])) return step;
     const captioned = this.addCaption(step, protocolStepsOf(this.config).captions?.intro ?? [], { node: 0, slot: 0, stageEnds: [0] });
     return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || inputs.at(-1)?.event === step.event - 1 ? step : null);
   }
@@ -131,14 +121,22 @@ class Narrator {
   }
 }
 
-/** `steps` are consecutive steps of the source's run. */
-export function narrateSteps(narration: Narration, steps: readonly Step[], source: StepSource, config: WorldConfig): Step[] {
-  if (typeof narration === 'object') return config.oneValue ? narrateOneValueChapter(narration, steps, source) : [...steps];
+export function narrateIntro(steps: readonly Step[], source: StepSource, config: WorldConfig): Step[] {
   const narrator = new Narrator(source, config);
+  return narrateSteps(steps, (step) => narrator.narrateIntroStep(step));
+}
+
+export function narrateScripts(steps: readonly Step[], source: StepSource, config: WorldConfig): Step[] {
+  const narrator = new Narrator(source, config);
+  return narrateSteps(steps, (step, previous) => narrator.narrateStep(step, previous));
+}
+
+/** `narrate` returns null to leave a step out. */
+function narrateSteps(steps: readonly Step[], narrate: (step: Step, previous: Step | undefined) => Step | null): Step[] {
   const shown: Step[] = [];
   for (const step of steps) {
     const previous = shown.at(-1);
-    const narrated = narration === 'intro' ? narrator.narrateIntroStep(step) : narrator.narrateStep(step, previous);
+    const narrated = narrate(step, previous);
     // A seek selects index 0, so the first step that remains of an event gets that index.
     if (narrated !== null) shown.push(previous?.event === step.event ? narrated : { ...narrated, index: 0 });
   }

@@ -9,7 +9,6 @@ import type { StoryChapter } from '../../view/board/story-frame.ts';
 type ChapterText = Pick<Step, 'headline' | 'sentences'>;
 
 export interface OneValueChapter extends Required<Pick<StoryChapter, 'title' | 'action' | 'scenario'>> {
-  readonly runTitle: string;
   readonly introduce: () => ChapterText;
   /** Replaces the text of a step that makes the chapter's point. It may state only what these steps establish. */
   readonly caption: (step: Step, earlier: readonly Step[]) => Partial<ChapterText> | null;
@@ -42,7 +41,6 @@ const countSteps = (steps: readonly Step[], kind: Step['kind']): number => steps
 export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   {
     scenario: 'one-phase',
-    runTitle: 'Why one phase is not enough',
     title: 'One phase is not enough',
     action: 'Try one phase',
     introduce: () => ({
@@ -74,7 +72,6 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   },
   {
     scenario: 'late-proposer',
-    runTitle: 'A late proposer adopts the chosen value',
     title: 'A late proposer',
     action: 'Add Phase 1',
     introduce: () => ({
@@ -94,7 +91,6 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   },
   {
     scenario: 'livelock',
-    runTitle: 'A livelock that backoff ends',
     title: 'A livelock',
     action: 'Let both compete',
     introduce: () => ({
@@ -118,6 +114,3 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
     }),
   },
 ];
-
-export const findOneValueChapter = (title: string): OneValueChapter | undefined =>
-  ONE_VALUE_CHAPTERS.find(({ runTitle }) => runTitle === title);

@@ -1,16 +1,11 @@
 // Derives the story's progress from the marks on a branch's inputs.
 import type { EventNumber } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
-import { hasChapters, hasScriptBegun } from '../../history/running-script.ts';
+import { hasScriptBegun } from '../../history/running-script.ts';
 import { scriptEndOf, scriptGoalOf, type ScriptMark, type ScriptName } from '../../sim/script-mark.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { StoryFrame } from '../../view/board/story-frame.ts';
 import { CHAPTER_SCRIPTS } from './chapters.ts';
-import type { Timeline } from '../../history/timeline.ts';
-
-/** A branch can lack the first chapter, if the user prevented it. */
-export const isStoryRun = ({ current, branches }: Timeline): boolean =>
-  hasChapters(current.journal) || hasChapters(branches.first().journal);
 
 /** One execution of a script on a branch. */
 export interface ScriptSpan {

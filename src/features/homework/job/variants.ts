@@ -26,6 +26,7 @@ import {
   renameStartOperations,
   type NodeOrder,
 } from './rename-start.ts';
+import { withoutStory } from '../../../core/sim/story-id.ts';
 
 const VALUE_COUNT = 99;
 const COMMAND = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;
@@ -153,7 +154,7 @@ function withStart(
   const run = {
     ...makeRunAnnotations(title, assignment.notation),
     bookmarks: [{ branch: 1, event: startEvent, title: title.slice(0, bookmarkTitle), text: text.slice(0, bookmarkText) }],
-    header: { ...header, scripted: journal.length },
+    header: { ...withoutStory(header), scripted: journal.length },
     branches: [{ id: 1, name: 'First run', parent: null, forkEvent: 0, tip: startEvent }],
     journal: new Map([[1, journal]]),
     current: 1,

@@ -10,8 +10,6 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { pausePlayback } from '../../../ui/state/playback.ts';
 import { hasLevelGoals, levelIdsOf, toLevelGoal } from '../../../core/scenario/level-goal.ts';
-import { findOneValueChapter } from '../../../core/steps/story/one-value-chapters.ts';
-import { currentProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
 const WordsSchema = v.pipe(v.array(v.string()), v.readonly());
 /** The defaults are the values of a new draft. */
@@ -96,11 +94,7 @@ persistDraft('assignment', useAssignmentDraft, DraftStateSchema, (draft) => (dra
 export const editAssignmentDraft = (change: Partial<AssignmentDraft>): void =>
   useAssignmentDraft.setState({ ...change, edited: true, shared: false });
 
-/** With the title of a chapter of one value, the assignment would play as a part of the story. */
-function suggestTitle(): string {
-  const title = useRunState.getState().run?.title ?? '';
-  return findOneValueChapter(title) === undefined ? title.slice(0, 120) : currentProtocolTexts().title;
-}
+const suggestTitle = (): string => (useRunState.getState().run?.title ?? '').slice(0, 120);
 
 /** A title that the teacher has not changed follows the kind. */
 export function setAssignmentKind(kind: AssignmentDraft['kind']): void {

@@ -6,6 +6,7 @@ import { compareBookmarkPositions, bookmarkKeyOf, appendBookmarksToNotes, type B
 import { collectBranchInputs, type Run, type RunBranch } from '../../../core/history/run.ts';
 import { toStoredConfig } from '../../../core/sim/config.ts';
 import type { TraceFile } from '../../../core/trace/version.ts';
+import { withoutStory } from '../../../core/sim/story-id.ts';
 
 type History = Pick<Run, 'header' | 'branches' | 'journal'>;
 type Point = Pick<Bookmark, 'branch' | 'event'>;
@@ -112,7 +113,9 @@ export interface MergedRun extends TraceFile {
 export function mergeRun(copy: TraceFile, base: Run, published: TraceFile): MergedRun | null {
   const merged = mergeHistory(copy, base, published);
   if (merged === null) return null;
-  const { header, branches, journal, current } = merged.run;
+  const { branches, journal, current } = merged.run;
+  const { storyId } = published.run.header;
+  const header = { ...withoutStory(merged.run.header), ...(storyId && { storyId }) };
   const bookmarks = [...published.run.bookmarks];
   let { privateNotes = '' } = copy.run;
   const notes = mergeNotes(copy.run.notes, base.notes, published.run.notes);

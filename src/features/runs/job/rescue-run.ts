@@ -49,7 +49,7 @@ async function readBackupJournal({ files }: StoragePlatform): Promise<RunWithout
   if (backup.found === null) return null;
   const { copy, cut } = backup.found;
   const { head, branches, journal, about } = copy;
-  return { session: head.session, engine: head.engine, header: toRunHeader(head), ...about, branches, journal, cut };
+  return { session: head.session, engine: head.engine, header: toRunHeader(copy), ...about, branches, journal, cut };
 }
 
 /** Reads state digests from the stored snapshots. Without snapshots there are none, so the exported trace cannot be verified. */

@@ -12,6 +12,7 @@ import { writeTrace } from '../../../core/trace/trace-file.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { initialNodeCount } from '../../../consensus/index.ts';
 import { printRoleNotation } from '../../../core/scenario/role-notation.ts';
+import { withoutStory } from '../../../core/sim/story-id.ts';
 
 type JournaledRun = Pick<FailingRun, 'header' | 'journal'>;
 
@@ -120,7 +121,7 @@ export function writeLinearTrace(
 ): string {
   const run: Run = {
     ...makeRunAnnotations(title, notation),
-    header,
+    header: withoutStory(header),
     branches: [{ id: 0, name: 'Main', parent: null, forkEvent: 0, tip }],
     journal: new Map([[0, journal.filter((e) => e.event < tip)]]),
     current: 0,

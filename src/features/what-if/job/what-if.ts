@@ -25,6 +25,7 @@ import { buildSeedTable, describeSeedRepetitions } from '../model/seed-repetitio
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
+import { withoutStory } from '../../../core/sim/story-id.ts';
 
 export interface ScriptActionDescription {
   readonly description: string;
@@ -122,7 +123,7 @@ export function buildWhatIfExport(format: 'trace' | 'scenario'): { readonly name
     return { name: `${titleToFileName(title)}.txt`, text: unwrapOrReject(whatIfScriptToScenario(run, script, title)) };
   const name = `${title} – what if`;
   const other = prepareTraceExport(requireComparison().sides[1].timeline);
-  return { name, text: writeTrace({ ...other.run, title: name }, other.digests) };
+  return { name, text: writeTrace({ ...other.run, title: name, header: withoutStory(other.run.header) }, other.digests) };
 }
 
 const describeScriptAction = (step: WhatIfStep): ScriptActionDescription => ({
