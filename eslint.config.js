@@ -181,6 +181,26 @@ const LIVE_WORDING_RULE = {
   }),
 };
 
+/** `node.oneValue` and `n.oneValue` are exempt: they hold a node's role and values, not the setting. */
+const MODE_FLAG_RULE = {
+  create: (context) => ({
+    [[
+      'Identifier[name=/^(oneValue|is.*OneValue.*)$/]:not(MemberExpression[object.name=/^(n|node)$/] > *, TSPropertySignature > *)',
+      'Literal[value="oneValue"]:not(TSLiteralType > *)',
+      ':matches(BinaryExpression, SwitchCase) > Literal[value="one-value"]',
+    ].join(', ')]: (node) => context.report({ node, message: 'Ask the mode for a capability (src/core/sim/mode.ts).' }),
+  }),
+};
+
+/** These files write the setting `oneValue` to a scenario, a request or a stored result, or copy a node's view model. */
+const MODE_FLAG_USERS = [
+  'src/core/view/board/without-answers.ts',
+  'src/features/explore/model/explore.ts',
+  'src/features/homework/job/load-assignment.ts',
+  'src/features/rule-editor/{job/check-draft,model/demonstration/*,state/{editor-store,open-editor,run-check}}.ts',
+  'src/features/search/{job/search,state/search,ui/describe-search}.ts',
+];
+
 export default tseslint.config(
   { ignores: ['dist/', 'lib/', 'node_modules/', 'test-results/', 'playwright-report/', '**/*.mjs', '*.js', '**/*.frozen.js'] },
   ...tseslint.configs.recommended,
@@ -203,7 +223,7 @@ export default tseslint.config(
   {
     files: ['**/*.{ts,tsx}'],
     ignores: TESTS,
-    plugins: { synod: { rules: { 'return-type': RETURN_TYPE_RULE, 'live-wording': LIVE_WORDING_RULE } } },
+    plugins: { synod: { rules: { 'return-type': RETURN_TYPE_RULE, 'live-wording': LIVE_WORDING_RULE, 'mode-flag': MODE_FLAG_RULE } } },
     rules: {
       'max-lines': ['error', 400],
       'max-lines-per-function': ['error', 100],
@@ -243,6 +263,11 @@ export default tseslint.config(
         { name: 'ResizeObserver', message: 'Use src/ui/kit/observe-size.ts.' },
       ],
     },
+  },
+  {
+    files: ['src/{app,ui,features,core/view,core/print}/**/*.{ts,tsx}'],
+    ignores: [...TESTS, ...TEST_SUPPORT, ...MODE_FLAG_USERS],
+    rules: { 'synod/mode-flag': 'error' },
   },
   {
     files: ['tools/search/claims/*.ts'],

@@ -50,6 +50,7 @@ import { UNKNOWN_SUBMISSION_OWNER } from '../features/homework/submissions/submi
 import type { ByteSource } from '../features/homework/submissions/zip-reader.ts';
 import { unwrapOrReject, catchRejection } from '../runtime/host/rejected-error.ts';
 import { recordInput, rejectInputAsOutput } from './input-protection.ts';
+import { modeOf } from '../core/sim/protocol-catalog.ts';
 
 type ScoreFields = Pick<Score, 'idCheck' | 'goalPoints' | 'answerPoints' | 'points' | 'maxPoints' | 'comment'>;
 
@@ -180,8 +181,9 @@ function formatReason({ verdict, goals, forbiddenAction, why }: TraceGrade): str
   return notate([forbiddenAction ?? [], results].flat().join(' '));
 }
 
-function formatGradeTable({ title, oneValue, notation: line }: GradableAssignment, grades: readonly GradeRow[]): string {
-  const notation = notationOf(line);
+function formatGradeTable(assignment: GradableAssignment, grades: readonly GradeRow[]): string {
+  const { title } = assignment;
+  const notation = notationOf(assignment.notation);
   const width = Math.max(5, ...grades.map((g) => g.trace.length));
   const authorWidth = Math.min(40, Math.max(0, ...grades.map((g) => g.author.length)));
   const authorCell = (author: string): string => (authorWidth === 0 ? '' : `  ${author.slice(0, 40).padEnd(Math.max(6, authorWidth))}`);
@@ -190,7 +192,7 @@ function formatGradeTable({ title, oneValue, notation: line }: GradableAssignmen
     const time = g.verdict === 'passed' && last >= 0 ? printTimeInMillis(last) : '–';
     const points = g.points === null ? '–' : `${g.points}/${g.maxPoints}`;
     const reason = withNotation(notation, () => formatReason(g));
-    const notes = describeGradeNotes(g, g.solversUsed, g.emptyAnswer, oneValue);
+    const notes = describeGradeNotes(g, g.solversUsed, g.emptyAnswer, modeOf(assignment));
     return `${g.trace.padEnd(width)}${authorCell(g.author)}  ${g.verdict.padEnd(7)}  ${String(g.acts).padStart(4)}  ${time.padStart(10)}  ${points.padStart(8)}  ${[...notes, reason].join(' ')}`;
   });
   return `${[title, `${'trace'.padEnd(width)}${authorCell('author')}  verdict  acts          ms    points  why`, ...rows.map(oneLine)].join('\n')}\n`;

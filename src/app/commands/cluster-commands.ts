@@ -28,8 +28,8 @@ const isolateNode = (node: number): Promise<void> => sendSimInput({ kind: 'isola
 const hasLeader = ({ frame }: RunState): boolean => (frame?.leader ?? null) !== null;
 
 /** An assignment offers no script, because one could solve it. */
-const runsScript = (script: ScriptId): Pick<AppCommand, 'isEnabled' | 'needs' | 'onlyFor' | 'run'> => ({
-  onlyFor: 'log',
+const runsScript = (script: ScriptId): Pick<AppCommand, 'isEnabled' | 'needs' | 'requires' | 'run'> => ({
+  requires: 'hasLog',
   isEnabled: ({ run }) => assignedBookmark(run) === undefined,
   needs: 'editing',
   run: () => runScript(script),
@@ -38,7 +38,7 @@ const runsScript = (script: ScriptId): Pick<AppCommand, 'isEnabled' | 'needs' | 
 export const CLUSTER_COMMANDS = {
   crashLeader: {
     label: 'Crash the leader',
-    onlyFor: 'log',
+    requires: 'hasLeader',
     icon: PowerOff,
     tooltip: 'Another node will start an election.',
     shortcut: { key: 'X', group: 'Actions' },
@@ -72,7 +72,7 @@ export const CLUSTER_COMMANDS = {
   },
   isolateLeader: {
     label: 'Isolate the leader',
-    onlyFor: 'log',
+    requires: 'hasLeader',
     tooltip: 'The leader keeps running, but its links are cut.',
     isEnabled: hasLeader,
     needs: 'partitions',
@@ -81,14 +81,14 @@ export const CLUSTER_COMMANDS = {
   propose: {
     label: 'Propose a value…',
     tooltip: 'Choose the proposer and its value.',
-    onlyFor: 'one-value',
+    requires: 'hasProposers',
     needs: 'commands',
     run: openProposalDialog,
   },
   deliverByHand: {
     label: 'Deliver by hand',
     tooltip: 'Messages wait until you click them.',
-    onlyFor: 'one-value',
+    requires: 'hasProposers',
     isChecked: ({ frame }) => frame?.config.byHand === true,
     needs: 'byHand',
     run: toggleDeliveryByHand,
@@ -132,7 +132,7 @@ export const CLUSTER_COMMANDS = {
   },
   checkpoint: {
     label: 'Take a checkpoint on a node',
-    onlyFor: 'log',
+    requires: 'hasLog',
     icon: Save,
     tooltip: 'The node saves its state, and discards the entries that it has applied.',
     needs: 'checkpoints',
@@ -143,21 +143,21 @@ export const CLUSTER_COMMANDS = {
   },
   election: {
     label: 'Start an election on the selected node',
-    onlyFor: 'log',
+    requires: 'hasLeader',
     tooltip: 'The node tries to become the leader now.',
     needs: 'elections',
     run: onNode(requestElection),
   },
   electionTimer: {
     label: 'Fire the election timer of the selected node',
-    onlyFor: 'log',
+    requires: 'hasLeader',
     tooltip: 'The node acts as if its election timer had run out.',
     needs: 'elections',
     run: onNode((node) => sendSimInput({ kind: 'election-timer', node })),
   },
   transfer: {
     label: 'Make the selected node the leader',
-    onlyFor: 'log',
+    requires: 'hasLeader',
     tooltip: 'The current leader transfers leadership to the node.',
     needs: 'elections',
     run: onNode((to) => sendSimInput({ kind: 'transfer', to })),
@@ -229,7 +229,7 @@ export const CLUSTER_COMMANDS = {
   },
   command: {
     label: 'Send a client command',
-    onlyFor: 'log',
+    requires: 'hasClients',
     shortcut: { key: 'N', group: 'Actions', exitsEmbed: true },
     run: () => {
       openDrawer('clients');

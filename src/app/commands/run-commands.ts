@@ -1,17 +1,18 @@
 // Commands that start a new run.
-import { protocolInfoOf, protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, modeOf, oneValueMode } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
-import { useRunState, type RunState, isOneValueRun } from '../../ui/state/run-state.ts';
+import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_TITLES, type ProtocolName } from '../../core/sim/protocol-registry.ts';
 import { runTransition } from '../../ui/state/transitions.ts';
+import { currentMode } from '../../ui/state/run-mode.ts';
 
 const SEED_RANGE = 100_000;
 
 export const RUN_COMMANDS = {
   newRun: {
     label: 'New run',
-    tooltip: () => (isOneValueRun() ? 'Three acceptors and two proposers.' : 'Five nodes and a leader. You add the commands and faults.'),
+    tooltip: () => currentMode().newRun.description,
     menu: { name: 'Scenarios', order: 12 },
     isEnabled: isRunReady,
     run: openNewRun,
@@ -31,7 +32,7 @@ export const RUN_COMMANDS = {
   startOver: {
     label: 'New cluster',
     tooltip: 'Starts an empty cluster with the same nodes.',
-    onlyFor: 'one-value',
+    requires: 'hasProposers',
     run: startOver,
   },
   usePaxos: protocolCommand(DEFAULT_PROTOCOL, 10),
@@ -41,9 +42,9 @@ export const RUN_COMMANDS = {
     tooltip: 'Proposers and acceptors choose a single value, in three chapters.',
     keywords: 'single-decree basic synod',
     menu: { name: 'Protocol', order: 12 },
-    isChecked: isOneValueRun,
+    isChecked: (state) => currentMode(state) === oneValueMode(),
     isEnabled: isRunReady,
-    run: () => runTransition(() => openBuiltInScenario(protocolUiTextsOf({ oneValue: true }).storyId)),
+    run: () => runTransition(() => openBuiltInScenario(oneValueMode().texts.storyId)),
   },
 } satisfies Record<string, AppCommand>;
 
@@ -58,10 +59,10 @@ async function openBuiltInScenario(id: string): Promise<void> {
 
 /** Only the protocol is kept. The long client timeout keeps retries out of a failover. */
 async function openNewRun(): Promise<void> {
-  if (isOneValueRun()) return openBuiltInScenario('two-proposers');
-  const protocol = useRunState.getState().frame?.config.protocol ?? DEFAULT_PROTOCOL;
-  const cluster = `cluster 5 protocol=${protocol} clients=0 pre-vote=no client-timeout=600ms`;
-  await openScenarioPaused(`New ${protocolInfoOf({ protocol }).texts.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`);
+  const { newRun, config, texts } = currentMode();
+  if (newRun.scenarioId !== undefined) return openBuiltInScenario(newRun.scenarioId);
+  const cluster = `cluster 5 protocol=${config.protocol} clients=0 pre-vote=no client-timeout=600ms`;
+  await openScenarioPaused(`New ${texts.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`);
 }
 
 async function rerun(nextSeed: (seed: number) => number): Promise<void> {
@@ -69,20 +70,19 @@ async function rerun(nextSeed: (seed: number) => number): Promise<void> {
   if (run === null || frame === null) return;
   const config = { ...frame.config, seed: nextSeed(frame.config.seed) };
   // An empty cluster must not have the title of a chapter or an example.
-  await openNewCluster(config.oneValue ? 'Paxos for one value' : run.title, config, {
+  await openNewCluster(modeOf(config).hasScriptedStory ? run.title : protocolUiTextsOf(config).title, config, {
     storyId: run.isStory === true ? run.storyId : undefined,
   });
 }
 
-const usesProtocol = ({ frame }: RunState, protocol: ProtocolName): boolean =>
-  frame?.config.oneValue !== true && protocolInfoOf(frame?.config) === protocolInfoOf({ protocol });
+const usesProtocol = ({ frame }: RunState, protocol: ProtocolName): boolean => modeOf(frame?.config) === modeOf({ protocol });
 
 function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
   const title = PROTOCOL_TITLES[protocol];
   return {
     label: title,
     tooltip: (texts) => {
-      if (isOneValueRun()) return `Starts the story of ${title}.`;
+      if (!currentMode().hasProtocolChoice) return `Starts the story of ${title}.`;
       return texts.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`;
     },
     menu: { name: 'Protocol', order },
@@ -97,7 +97,8 @@ async function switchProtocol(protocol: ProtocolName): Promise<void> {
   const state = useRunState.getState();
   if (state.frame === null || usesProtocol(state, protocol)) return;
   // Changing the protocol of an opening story tells the same story.
-  if (isOneValueRun(state) || state.run?.storyId !== undefined) return openBuiltInScenario(protocolInfoOf({ protocol }).texts.storyId);
+  if (!currentMode(state).hasProtocolChoice || state.run?.storyId !== undefined)
+    return openBuiltInScenario(protocolUiTextsOf({ protocol }).storyId);
   // This also drops the broken rules that the other protocol does not have.
   const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
   await openNewCluster(formatRunTitleFromConfig(config), config);

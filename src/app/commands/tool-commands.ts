@@ -2,12 +2,12 @@
 import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';
 import { revealSetting } from '../../ui/kit/focus.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
-import { isOneValueRun } from '../../ui/state/run-state.ts';
+import { currentMode } from '../../ui/state/run-mode.ts';
 
 export const TOOL_COMMANDS = {
   cluster: {
     label: 'Cluster',
-    tooltip: () => (isOneValueRun() ? 'Size, node faults and backoff.' : 'Size, node faults, members, elections and checkpoints.'),
+    tooltip: () => (currentMode().hasLog ? 'Size, node faults, members, elections and checkpoints.' : 'Size, node faults and backoff.'),
     menu: { name: 'Experiment', order: 10 },
     ...opensDrawer('cluster'),
   },
@@ -25,7 +25,7 @@ export const TOOL_COMMANDS = {
   },
   clients: {
     label: 'Clients',
-    onlyFor: 'log',
+    requires: 'hasClients',
     tooltip: 'Set the load, or send your own commands.',
     menu: { name: 'Experiment', order: 13 },
     ...opensDrawer('clients'),
@@ -50,20 +50,20 @@ export const TOOL_COMMANDS = {
   appearance: { label: 'Theme, panels and notation…', run: () => openDialog('appearance') },
   invariants: {
     label: 'Invariants',
-    tooltip: () => `Check safety${isOneValueRun() ? '' : ' and linearizability'}, or search for a violation.`,
+    tooltip: () => `Check safety${currentMode().hasClients ? ' and linearizability' : ''}, or search for a violation.`,
     menu: { name: 'Analyze', order: 10 },
     ...opensDrawer('checks'),
   },
   metrics: {
     label: 'Metrics',
-    onlyFor: 'log',
+    requires: 'hasClients',
     tooltip: 'Latency, throughput and message counts.',
     menu: { name: 'Analyze', order: 11 },
     ...opensDrawer('numbers'),
   },
   comparisons: {
     label: 'Compare…',
-    tooltip: () => (isOneValueRun() ? 'Two branches of this run.' : 'Settings, branches, regions, or Multi-Paxos and Raft.'),
+    tooltip: () => (currentMode().hasLog ? 'Settings, branches, regions, or Multi-Paxos and Raft.' : 'Two branches of this run.'),
     menu: { name: 'Analyze', order: 12 },
     run: () => openDialog('comparisons'),
   },

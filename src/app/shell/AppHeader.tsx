@@ -14,7 +14,7 @@ import { verbatim } from '../../base/index.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { toggleDrawer, toggleGuidedView, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
-import { useRunState, type RunState, isOneValueRun } from '../../ui/state/run-state.ts';
+import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { runCommand } from '../../ui/state/commands.ts';
 import { Button, type ButtonProps } from '../../ui/kit/Button.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
@@ -119,8 +119,7 @@ function HeaderButton({ label, ...rest }: ButtonProps & { readonly label: string
 }
 
 function ProtocolMenu({ short }: { readonly short: boolean }) {
-  const texts = useProtocolTexts();
-  const { title, family } = useRunState(isOneValueRun) ? { ...texts, title: 'One value' } : texts;
+  const { shortTitle: title, family } = useProtocolTexts();
   return (
     <CommandMenu name="Protocol">
       <Button className="shell-protocol" aria-label={`Protocol: ${title}`}>

@@ -3,11 +3,11 @@ import type { ReactElement } from 'react';
 import { Menu, type MenuItem } from '../../ui/kit/Menu.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, TASK_MENUS, type MenuName } from '../../ui/state/commands.ts';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
-import { isOneValueRun, useRunState } from '../../ui/state/run-state.ts';
+import { useMode } from '../../ui/state/run-mode.ts';
 
 export function CommandMenu({ name, children }: { readonly name: MenuName; readonly children: ReactElement }) {
   const texts = useProtocolTexts();
-  useRunState(isOneValueRun); // The entries depend on the mode.
+  useMode(); // The entries depend on the mode.
   const items = listMenuSections(name).flatMap((section): MenuItem[] => [
     'line',
     ...section.map((command) => {
@@ -21,7 +21,7 @@ export function CommandMenu({ name, children }: { readonly name: MenuName; reado
 
 /** In the guided view, a phone has only Learn and one menu with everything, which leaves more room for the board. */
 export function PhoneMenu() {
-  useRunState(isOneValueRun); // The entries depend on the mode.
+  useMode(); // The entries depend on the mode.
   const sections = [...TASK_MENUS, 'Protocol' as const, 'Share' as const].flatMap((name): MenuItem[] => [
     'line',
     { heading: name },

@@ -10,8 +10,9 @@ import { captureFocusChain, restoreFocus } from '../../ui/kit/focus.ts';
 import { featureRegistry, type DrawerName } from '../../ui/state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';
-import { isOneValueRun, useRunState } from '../../ui/state/run-state.ts';
-import { NEEDS_LOG_MESSAGE } from '../../ui/state/commands.ts';
+import { describeRequirement } from '../../ui/state/commands.ts';
+import { supports } from '../../core/sim/mode.ts';
+import { useMode } from '../../ui/state/run-mode.ts';
 
 // Every first visit downloads this file, so the large choice controls are loaded only when a drawer shows tabs.
 const Tabs = lazyComponent(async () => (await import('../../ui/kit/ChoiceControls.tsx')).Segmented<DrawerName>);
@@ -34,9 +35,9 @@ interface DrawerFrameProps {
 
 function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
   const frame = useDrawerFocus(name, isInitialRender);
-  const { title, Content } = featureRegistry.drawers.get(name)!;
-  const isOneValue = useRunState(isOneValueRun);
-  const isAvailable = (drawer: DrawerName): boolean => !isOneValue || featureRegistry.drawers.get(drawer)!.needsLog !== true;
+  const { title, Content, requires } = featureRegistry.drawers.get(name)!;
+  const mode = useMode();
+  const isAvailable = (drawer: DrawerName): boolean => supports(mode, featureRegistry.drawers.get(drawer)!.requires);
   const tabs = listDrawerTabs(name)
     .filter(isAvailable)
     .map((value) => {
@@ -62,7 +63,7 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
       {/* Keyed by name, so that a newly opened drawer starts scrolled to the top. Focusable, so that it can be scrolled by keyboard even without focusable content. */}
       <div key={name} className="drawer-body" tabIndex={0} role="group" aria-label={`${title}, contents`}>
         <PanelBoundary loading={<p className="drawer-waiting">Loading</p>}>
-          {isAvailable(name) ? <Content /> : <p className="drawer-waiting">{NEEDS_LOG_MESSAGE}</p>}
+          {isAvailable(name) ? <Content /> : <p className="drawer-waiting">{describeRequirement(requires!)}</p>}
         </PanelBoundary>
       </div>
     </aside>

@@ -9,14 +9,15 @@ import { Fact } from '../../ui/kit/Lists.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import { Section } from '../../ui/kit/Panel.tsx';
 import { useOfflineReady } from '../../ui/state/offline.ts';
-import { useRunState, isOneValueRun } from '../../ui/state/run-state.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
 import { EssentialShortcuts } from './KeysDialog.tsx';
 import './help.css';
 import { DEFAULT_PROTOCOL } from '../../core/sim/protocol-registry.ts';
+import { useMode } from '../../ui/state/run-mode.ts';
 
 export function HelpDrawer(): ReactNode {
   const offline = useOfflineReady();
-  const isOneValue = useRunState(isOneValueRun);
+  const { guidePage, hasProtocolChoice, texts } = useMode();
   const phone = useLayoutMode() === 'phone';
   return (
     <>
@@ -46,17 +47,18 @@ export function HelpDrawer(): ReactNode {
         </p>
         <Button onClick={() => openUserGuide('teaching')}>Read the teaching guide</Button>
       </Section>
-      {isOneValue ? (
-        <Section title="Paxos for one value">
-          <Button onClick={() => openUserGuide('one-value')}>Read its guide</Button>
+      {guidePage !== undefined && (
+        <Section title={texts.title}>
+          <Button onClick={() => openUserGuide(guidePage)}>Read its guide</Button>
         </Section>
-      ) : (
+      )}
+      {hasProtocolChoice && (
         <Section title="Paxos or Raft">
           <p className="help-note">Compare the terms, rules, latency, elections and recovery of the two protocols.</p>
           <CommandButton command="raft" label="Open the comparison" />
         </Section>
       )}
-      {!isOneValue && <ProtocolGlossary />}
+      {guidePage === undefined && <ProtocolGlossary />}
       {offline && (
         <Section title="Offline use">
           <p>Synod and its user guide are stored on this device, so this address opens without a network. Runs stay on the device.</p>

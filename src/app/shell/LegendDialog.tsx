@@ -5,27 +5,26 @@ import { buildLegend, SAMPLE_AREA } from '../../core/view/board/legend.ts';
 import { ENTRY_NOTATIONS, explainEntryText } from '../../core/view/describe-log.ts';
 import { CSS_THEME_COLORS } from '../../core/view/drawing/colors.ts';
 import { TIMELINE_MARKER_ICONS, TIMELINE_MARKER_KINDS } from '../../core/view/symbols.ts';
-import { protocolHelpOf } from '../../core/sim/protocol-catalog.ts';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { SvgShapes } from '../../ui/kit/SvgShapes.tsx';
 import { TimelineMarkerIcon } from '../../ui/panels/timeline/marker-icons.tsx';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
+import { useMode } from '../../ui/state/run-mode.ts';
 import './help.css';
 
 export function LegendDialog() {
   const frame = useRunState((s) => s.frame);
   const t = useProtocolTexts();
-  const help = protocolHelpOf(frame?.config);
-  const isOneValue = frame?.config.oneValue === true;
+  const { help, hasLog } = useMode();
   return (
     <Dialog
       title="Legend"
       width="wide"
       text={
-        isOneValue
-          ? '“Chosen” shows the value that a quorum has accepted in one attempt, even if no node knows it yet.'
-          : `The log’s row “${capitalize(t.chosen)}” shows ${help.inFact}, even if no node knows them yet.`
+        hasLog
+          ? `The log’s row “${capitalize(t.chosen)}” shows ${help.inFact}, even if no node knows them yet.`
+          : '“Chosen” shows the value that a quorum has accepted in one attempt, even if no node knows it yet.'
       }
     >
       {Object.entries(frame === null ? {} : buildLegend(frame, CSS_THEME_COLORS)).map(([title, marks]) => (
@@ -39,7 +38,7 @@ export function LegendDialog() {
           ))}
         </LegendSection>
       ))}
-      {!isOneValue && (
+      {hasLog && (
         <details className="legend-more">
           <summary>Entries, and the marks of All panels</summary>
           <p>The line under the log’s headings is solid up to the commit index, and dotted in the leader’s window.</p>

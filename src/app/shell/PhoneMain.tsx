@@ -4,7 +4,7 @@ import { Tabs } from 'radix-ui';
 import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { selectPhoneTab, useUiState, type PhoneTab } from '../../ui/state/ui-state.ts';
-import { useRunState, isOneValueRun } from '../../ui/state/run-state.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
 import { ClusterPanel } from '../../ui/panels/cluster/ClusterPanel.tsx';
 import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
@@ -15,6 +15,7 @@ import { useInstructionPanel } from '../../ui/state/feature-registry.ts';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './phone.css';
 import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
+import { useMode } from '../../ui/state/run-mode.ts';
 
 const LogOrAcceptors = lazyComponent(async () => (await import('../../ui/panels/log/LogPanel.tsx')).LogOrAcceptors);
 const SpaceTime = lazyComponent(async () => (await import('../../ui/panels/space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
@@ -70,8 +71,8 @@ function PhonePanel({ name }: { readonly name: PanelName }) {
 function LowerPanel() {
   const guide = useInstructionPanel();
   const tab = useUiState((c) => (c.phoneTab === 'lesson' && guide === null ? 'log' : c.phoneTab));
-  const isOneValue = useRunState(isOneValueRun);
-  const labelOf = (name: PanelName): string => (name === 'log' && isOneValue ? 'Acceptors' : PANELS[name].label);
+  const { views } = useMode();
+  const labelOf = (name: PanelName): string => (name === 'log' ? views.log : PANELS[name].label);
   return (
     <div className="phone-below">
       {guide === null && <ActionBar extraItems={[{ command: 'legend', icon: undefined }]} />}

@@ -40,7 +40,7 @@ export const shellManifest: Feature<{
     },
     clients: {
       title: 'Clients',
-      needsLog: true,
+      requires: 'hasClients',
       Content: lazyComponent(async () => (await import('../../ui/panels/clients/ClientsDrawer.tsx')).ClientsDrawer),
       tabOf: 'cluster',
     },
@@ -56,7 +56,7 @@ export const shellManifest: Feature<{
     },
     numbers: {
       title: 'Metrics',
-      needsLog: true,
+      requires: 'hasClients',
       Content: lazyComponent(async () => (await import('../../ui/panels/numbers/NumbersPanel.tsx')).NumbersPanel),
     },
     help: {

@@ -1,6 +1,6 @@
 // Draws one moment of a run as a black-and-white figure for print.
 import { capitalize, formatAddress, notate, verbatim, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { protocolUiTextsOf, modeOf } from '../sim/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { focusOfStep } from '../view/board/board-frame.ts';
 import { isNodeDown, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
@@ -61,7 +61,8 @@ export function drawRunFigure(frame: Frame, options: RunFigureOptions): VectorIm
   return {
     width,
     height,
-    title: title || (frame.config.oneValue ? 'Figure of Paxos for one value' : FIGURE_NAMES[options.view]),
+    title:
+      title || (modeOf(frame.config).board === 'roles' ? `Figure of ${protocolUiTextsOf(frame.config).title}` : FIGURE_NAMES[options.view]),
     description: notate(parts.map((part) => part.description).join(' ')),
     shapes: [rectShape(0, 0, width, height, 0, { fill: PRINT_COLORS.surface }), ...shapes],
   };
@@ -78,7 +79,7 @@ const FIGURE_NAMES: Readonly<Record<BoardView, string>> = {
 function drawParts(frame: Frame, options: RunFigureOptions): FigurePart[] {
   const { view, answers, hidesBallots = false } = options;
   const complete: BoardScene = { frame, step: frame.board?.step ?? null, t: frame.at, progress: 1, colors: PRINT_COLORS, hidesBallots };
-  if (frame.config.oneValue) return drawOneValueParts(complete, options);
+  if (modeOf(frame.config).board === 'roles') return drawOneValueParts(complete, options);
   const scene = answers === 'all' ? complete : withoutAnswers(complete);
   const { spaceTime, trend } = scene.frame.board ?? {};
   if (view === 'space-time' && spaceTime !== undefined) return [drawSpaceTimeFigure(spaceTime)];

@@ -3,7 +3,7 @@
 import { formatWordList } from '../../base/index.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../sim/fields.ts';
 import type { SimulationInput } from '../sim/types.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { type Mode, type Capability, supports } from '../sim/mode.ts';
 
 export const ACTION_GROUPS = {
   commands: 'send commands',
@@ -18,15 +18,14 @@ export const ACTION_GROUPS = {
 } as const;
 type ActionGroup = keyof typeof ACTION_GROUPS;
 
-const { crashes, partitions, messages, disks, rules } = ACTION_GROUPS;
-export const ONE_VALUE_ACTION_GROUPS: Readonly<Record<string, string>> = {
-  commands: 'propose values',
-  crashes,
-  partitions,
-  messages,
-  disks,
-  rules,
-};
+const GROUP_REQUIREMENTS: Readonly<Partial<Record<string, Capability>>> = {
+  elections: 'hasLeader',
+  checkpoints: 'hasLog',
+  membership: 'hasMembershipChanges',
+} satisfies Partial<Record<ActionGroup, Capability>>;
+
+export const listActionGroups = (mode: Mode): readonly string[] =>
+  Object.keys(ACTION_GROUPS).filter((word) => supports(mode, GROUP_REQUIREMENTS[word]));
 
 /** The settings that can change during a run, by their word. */
 export const LIVE_SETTINGS: ReadonlyMap<string, ConfigFieldName> = new Map(
@@ -91,21 +90,19 @@ export function isInputAllowed(allowed: readonly string[] | undefined, input: Si
   return word === null || (allowed ?? IMPLICITLY_ALLOWED).includes(word);
 }
 
-export const quoteSetting = (field: ConfigFieldName, oneValue = false): string =>
-  `“${protocolUiTextsOf({ oneValue }).settingLabels?.[field] ?? CONFIG_FIELDS[field].label}”`;
+export const quoteSetting = (field: ConfigFieldName, mode: Mode): string =>
+  `“${mode.texts.settingLabels?.[field] ?? CONFIG_FIELDS[field].label}”`;
 
 /** Returns a verb phrase, such as "send commands" or "change the setting “Loss”". */
-export function describeAllowWord(word: string, isOneValue = false): string {
-  if (isOneValue && word in ONE_VALUE_ACTION_GROUPS) return ONE_VALUE_ACTION_GROUPS[word]!;
+export function describeAllowWord(word: string, mode: Mode): string {
+  if (word === 'commands' && mode.hasProposers) return 'propose values';
   const field = LIVE_SETTINGS.get(word);
-  return field === undefined ? ACTION_GROUPS[word as ActionGroup] : `change the setting ${quoteSetting(field, isOneValue)}`;
+  return field === undefined ? ACTION_GROUPS[word as ActionGroup] : `change the setting ${quoteSetting(field, mode)}`;
 }
 
-export function describeAllowed(allowed: readonly string[], isOneValue = false): string {
-  const actions = allowed
-    .filter((word) => !LIVE_SETTINGS.has(word))
-    .flatMap((word) => (isOneValue ? (ONE_VALUE_ACTION_GROUPS[word] ?? []) : describeAllowWord(word)));
-  const settings = allowed.flatMap((word) => LIVE_SETTINGS.get(word) ?? []).map((field) => quoteSetting(field, isOneValue));
+export function describeAllowed(allowed: readonly string[], mode: Mode): string {
+  const actions = allowed.filter((word) => listActionGroups(mode).includes(word)).map((word) => describeAllowWord(word, mode));
+  const settings = allowed.flatMap((word) => LIVE_SETTINGS.get(word) ?? []).map((field) => quoteSetting(field, mode));
   const actionText = actions.length === 0 ? 'No action on the cluster is allowed.' : `Allowed actions: ${actions.join('; ')}.`;
   return `${actionText} All settings are locked${settings.length === 0 ? '' : `, except ${formatWordList(settings)}`}.`;
 }

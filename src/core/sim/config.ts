@@ -7,7 +7,7 @@ import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineW
 import type { AnyRuleSwitch } from './protocol-registry.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
 import { MAX_TOTAL_NODES } from './node-limits.ts';
-import { protocolUsesSetting } from './protocol-catalog.ts';
+import { protocolUsesSetting, protocolInfoOf } from './protocol-catalog.ts';
 import type { RuleCode } from '../../consensus/rule-code.ts';
 
 export type { ConfigFieldName };
@@ -116,7 +116,7 @@ const FIRST_ENGINE_WITH_RULE_CODE = 7;
 /** Explains why this configuration cannot run its rule code. Returns null if it can, or has none. */
 export function findRuleCodeConfigError(config: WorldConfig): string | null {
   if (config.rules === undefined) return null;
-  if (!protocolUsesSetting(config, 'oneValue')) return `Rule code works only with Paxos, but the run uses ${config.protocol}.`;
+  if (!protocolInfoOf(config).supportsRuleCode) return `Rule code works only with Paxos, but the run uses ${config.protocol}.`;
   if (config.engine < FIRST_ENGINE_WITH_RULE_CODE)
     return `Rule code needs engine ${FIRST_ENGINE_WITH_RULE_CODE} or later, but the run uses engine ${config.engine}.`;
   if (config.witnesses > 0) return describeRuleCodeConflict('witnesses');

@@ -8,19 +8,12 @@ import { ProtocolRegistry, type HasProtocolName } from './protocol-registry.ts';
 import type { MessageRole, ProtocolHelp, ProtocolInfo, ProtocolUiStrings } from './protocol-texts.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { DiskRecordFormat } from './record-format.ts';
+import type { Mode } from './mode.ts';
 
 /** All that is needed to read a protocol's traces and to display its frames, without running it. */
 export interface ProtocolDefinition<P extends AnyProtocol> {
   readonly info: ProtocolInfo;
-  readonly help: ProtocolHelp;
-  /** Set if the protocol has a mode for one value. */
-  readonly oneValue?: {
-    readonly texts: ProtocolUiStrings;
-    readonly help: ProtocolHelp;
-    /** The settings that only this mode reads, and those that it does not read. */
-    readonly ownSettings: readonly ConfigFieldName[];
-    readonly unusedSettings: readonly ConfigFieldName[];
-  };
+  readonly modes: { readonly log: Mode; readonly oneValue?: Mode };
   /** The messages between nodes, by type. Types must be unique across protocols, because scenarios name them without a protocol. */
   readonly messages: Readonly<Record<string, MessageSpec<P['message']>>>;
   readonly records: DiskRecordFormat<P['record']>;
@@ -30,13 +23,17 @@ export const PROTOCOL_DEFINITIONS = new ProtocolRegistry<ProtocolDefinition<AnyP
 
 export const protocolInfoOf = (source?: HasProtocolName): ProtocolInfo => PROTOCOL_DEFINITIONS.get(source?.protocol).info;
 
-const modeOf = (source?: HasProtocolName): ProtocolDefinition<AnyProtocol>['oneValue'] =>
-  source?.oneValue ? PROTOCOL_DEFINITIONS.get(source.protocol).oneValue : undefined;
+/** Data from engine 3 names neither a protocol nor a mode, and gets the default protocol's log mode. */
+export function modeOf(source?: HasProtocolName): Mode {
+  const { log, oneValue = log } = PROTOCOL_DEFINITIONS.get(source?.protocol).modes;
+  return source?.oneValue ? oneValue : log;
+}
 
-export const protocolHelpOf = (source?: HasProtocolName): ProtocolHelp =>
-  (modeOf(source) ?? PROTOCOL_DEFINITIONS.get(source?.protocol)).help;
+export const oneValueMode = (): Mode => modeOf({ oneValue: true });
 
-export const protocolUiTextsOf = (source?: HasProtocolName): ProtocolUiStrings => (modeOf(source) ?? protocolInfoOf(source)).texts;
+export const protocolHelpOf = (source?: HasProtocolName): ProtocolHelp => modeOf(source).help;
+
+export const protocolUiTextsOf = (source?: HasProtocolName): ProtocolUiStrings => modeOf(source).texts;
 
 /** Returns the protocol's terms in a notation. */
 export function termsOf(source?: HasProtocolName, notation: Notation = currentNotation()): Terms {
@@ -49,7 +46,7 @@ export const messageTypesWithRole = (role: MessageRole): readonly AnyMessageType
 
 /** A source without `oneValue` stands for both modes of its protocol. */
 export function protocolUsesSetting(source: HasProtocolName, name: ConfigFieldName): boolean {
-  const { info, oneValue } = PROTOCOL_DEFINITIONS.get(source.protocol);
-  if (source.oneValue !== undefined && oneValue?.[source.oneValue ? 'unusedSettings' : 'ownSettings'].includes(name)) return false;
+  const info = protocolInfoOf(source);
+  if (source.oneValue !== undefined && modeOf(source).unusedSettings.includes(name)) return false;
   return info.ownSettings.includes(name) || !PROTOCOL_DEFINITIONS.values().some((other) => other.info.ownSettings.includes(name));
 }

@@ -1,6 +1,6 @@
 // The capabilities and UI strings that differ between protocols. Each protocol implements these interfaces. Properties are named after the
 // Multi-Paxos term, and the comments give the Raft text as an example.
-import type { Terms } from '../../base/index.ts';
+import type { Terms, Noun } from '../../base/index.ts';
 import type { ProtocolLimitations } from './limitation.ts';
 import type { AnyMessageType } from './messages/table.ts';
 import type { ConfigFieldName } from './types.ts';
@@ -8,6 +8,7 @@ import type { ConfigFieldName } from './types.ts';
 /** Short protocol-specific UI strings. Look them up with `protocolUiTextsOf`. */
 export interface ProtocolUiStrings {
   readonly title: string;
+  readonly shortTitle: string;
   /** The algorithm's name in the warning about disabled protocol rules, as in "this is not Paxos". */
   readonly family: string;
   /** The ID of the built-in scenario that tells the opening story in this protocol. */
@@ -22,6 +23,8 @@ export interface ProtocolUiStrings {
   /** Set if the protocol has only this slot, which texts then do not name. */
   readonly onlySlot?: number;
 
+  /** What the setting `nodes` counts: nodes, or acceptors. */
+  readonly member: Noun;
   /** The protocol's word for a ballot. Raft: "term". */
   readonly ballot: string;
   /** The preposition before a ballot. Raft: "in". */
@@ -147,7 +150,6 @@ export type MessageRole = (typeof MESSAGE_ROLES)[number];
 
 /** A protocol's labels and capabilities. Look them up with `protocolInfoOf`. */
 export interface ProtocolInfo {
-  readonly texts: ProtocolUiStrings;
   /** Maps generic message roles, such as `electionRequest`, to this protocol's message types. */
   readonly messageRoles: Readonly<Partial<Record<MessageRole, AnyMessageType>>>;
   /** The settings that are specific to this protocol. A setting that no protocol lists applies to all protocols. */
@@ -158,6 +160,8 @@ export interface ProtocolInfo {
   readonly supportsLogGaps: boolean;
   /** Whether a scenario can declare the initial disks with `holds` lines. */
   readonly supportsTables: boolean;
+  /** Whether a student's code can replace the protocol's rules. */
+  readonly supportsRuleCode: boolean;
   /** Look these up with `termsOf`, which applies the notation. */
   readonly terms: Terms;
   /** The terms for the notation `words=proposal`. Raft has none, because its vote is something else. */

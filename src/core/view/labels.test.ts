@@ -13,7 +13,7 @@ it.each([
 });
 
 it('has a name for every invariant', () => {
-  for (const { help } of PROTOCOL_DEFINITIONS.values())
+  for (const { help } of PROTOCOL_DEFINITIONS.values().map(({ modes }) => modes.log))
     for (const [id, title] of Object.entries(help.checkTitles))
       expect(formatInvariantName(id, title)).toMatch(/^[A-Z].{4,30} \([IR]\d+\)$/);
 });

@@ -34,7 +34,12 @@ export function formatInvariantName(id: string, title = ''): string {
 
 /** Names an invariant of any protocol. An ID has the same meaning in every protocol. */
 export const invariantNameOf = (id: string): string =>
-  formatInvariantName(id, PROTOCOL_DEFINITIONS.values().find(({ help }) => id in help.checkTitles)?.help.checkTitles[id]);
+  formatInvariantName(
+    id,
+    PROTOCOL_DEFINITIONS.values()
+      .map(({ modes }) => modes.log.help.checkTitles[id])
+      .find(Boolean),
+  );
 
 /** Names the invariant that the run has violated. Returns '' if all invariants hold. */
 export function violatedInvariantName(frame: Pick<Frame, 'violation' | 'missedViolation' | 'checks'> | null): string {

@@ -19,6 +19,7 @@ import { formatMessageLabel } from '../sim/messages/label.ts';
 import type { MessageViewModel, MessageShape, HeldMessageViewModel } from './frame.ts';
 import { toBallotViewModel, entryCommandName } from './labels.ts';
 import { frameBuilderOf } from './protocol-view.ts';
+import { modeOf } from '../sim/protocol-catalog.ts';
 
 /** Maximum number of in-flight messages listed in the view data. The rest are only counted. */
 export const MAX_MESSAGES_PER_FRAME = 240;
@@ -89,7 +90,7 @@ const SHAPE_BY_KIND: Readonly<Record<MessageKind, MessageShape>> = {
 function commandIn(world: AnyWorld, f: AnyInFlightMessage): string {
   const m = f.message;
   if ('session' in m) return formatCommandId(m.session, m.sequence);
-  if (messageKindOf(m) !== 'phase2' || world.config.oneValue) return '';
+  if (messageKindOf(m) !== 'phase2' || !modeOf(world.config).hasClients) return '';
   const entry = logEntryInMessage(m) ?? nodeStateReaderOf(world).vote(world.node(f.from).node, messageSlotOf(m))?.entry;
   return entry === undefined ? '' : entryCommandName(entry);
 }

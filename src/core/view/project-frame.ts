@@ -20,7 +20,7 @@ import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
 import { markConfigurations, projectSides } from './project-quorums.ts';
 import { describeOperationResult } from '../sim/messages/client.ts';
 import { frameBuilderOf } from './protocol-view.ts';
-import { protocolHelpOf } from '../sim/protocol-catalog.ts';
+import { protocolHelpOf, modeOf } from '../sim/protocol-catalog.ts';
 import { listChosenValues } from './one-value/project.ts';
 
 /** Describes an operation's result for the user, such as `x=4: done, version 3`. */
@@ -106,8 +106,8 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
     standingLosses: world.network.standingLosses,
     messageTypes: networkMessageTypesOf(world.config),
     log,
-    ...(world.config.oneValue && { chosenValues: listChosenValues(world, checks) }),
-    leader: world.config.oneValue ? null : buildLeaderFrame(world),
+    ...(!modeOf(world.config).hasLog && { chosenValues: listChosenValues(world, checks) }),
+    leader: modeOf(world.config).hasLeader ? buildLeaderFrame(world) : null,
     members,
     crashCost: estimatePowerFailureLoss(world),
     checks: [],
@@ -122,7 +122,7 @@ const ZERO_COUNTERS: CountersViewModel = { messages: 0, phase1: 0, phase2: 0, ac
 
 function projectChecks(world: AnyWorld, checks: InvariantCheckerState): InvariantCheckViewModel[] {
   const { checkTitles } = protocolHelpOf(world.config);
-  const applicable = Object.entries(checks.tried).filter(([id]) => !world.config.oneValue || id in checkTitles);
+  const applicable = Object.entries(checks.tried).filter(([id]) => modeOf(world.config).hasLog || id in checkTitles);
   return applicable.map(([id, tried]) => ({ id, title: checkTitles[id] ?? id, tried }));
 }
 

@@ -7,6 +7,7 @@ import { frameBuilderOf } from './protocol-view.ts';
 import { findChosenByQuorum } from '../sim/reader.ts';
 import { toBallotViewModel, CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell } from './labels.ts';
 import { projectDiskContents, toCheckpointContents } from './project-disk.ts';
+import { modeOf } from '../sim/protocol-catalog.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
 
@@ -32,7 +33,7 @@ export function buildLogFrame(world: AnyWorld, view: LogViewport, checks: Chosen
   const extent = frameBuilderOf(world).extent(world);
   const { last, commitIndex } = extent;
   const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));
-  const first = world.config.oneValue ? 1 : Math.max(1, Math.floor(view.firstSlot ?? firstSlotWhenFollowing(world, last, count)));
+  const first = modeOf(world.config).hasLog ? Math.max(1, Math.floor(view.firstSlot ?? firstSlotWhenFollowing(world, last, count))) : 1;
   const slots = slotsFrom(first, count);
   return {
     first,

@@ -14,7 +14,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
     commands: {
       compare: {
         label: 'Compare regions and protocols',
-        onlyFor: 'log',
+        requires: 'hasProtocolChoice',
         icon: Scale,
         tooltip: 'Benchmark Multi-Paxos and Raft, or find the best region for the leader.',
         menu: { name: 'Compare', order: 13 },
@@ -22,7 +22,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
       },
       compareLeaders: {
         label: 'Where should the leader be?',
-        onlyFor: 'log',
+        requires: 'hasLeader',
         icon: Scale,
         run: async () => {
           (await import('./state/protocol-comparison.ts')).showComparisonTab('leader');
@@ -31,7 +31,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
       },
       raft: {
         label: 'Compare Multi-Paxos and Raft',
-        onlyFor: 'log',
+        requires: 'hasProtocolChoice',
         icon: Columns2,
         shortcut: { key: 'Shift+R', group: 'Page' },
         before: 'drawer',

@@ -9,7 +9,7 @@ export const sweepManifest: Feature<{ dialogs: 'measure'; commands: 'measure'; r
   commands: {
     measure: {
       label: 'Measure',
-      onlyFor: 'log',
+      requires: 'hasClients',
       tooltip: 'Vary one setting, such as fsync latency, and chart the results.',
       menu: { name: 'Compare', order: 11 },
       shortcut: { key: 'Shift+Q', group: 'Page', description: 'Measure: vary one setting and chart the results' },

@@ -11,7 +11,7 @@ export const whatIfManifest: Feature<{ dialogs: 'what-if'; commands: 'whatIf'; r
   commands: {
     whatIf: {
       label: 'What if…',
-      onlyFor: 'log',
+      requires: 'hasLog',
       icon: GitCompareArrows,
       tooltip: 'Replay this run with other settings or the other protocol, side by side.',
       menu: { name: 'Compare', order: 10 },

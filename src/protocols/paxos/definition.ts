@@ -6,20 +6,23 @@ import { PAXOS_MESSAGE_METADATA } from './simulation/messages.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
 import { PAXOS_TERMS, PROPOSAL_TERMS } from './terms.ts';
-import { phrase, byVocabulary, perVocabulary } from '../../base/index.ts';
+import { phrase, byVocabulary, perVocabulary, makeNoun } from '../../base/index.ts';
 import { oneValueHelp } from './presentation/one-value-help.ts';
 import { CLIENT_FIELDS } from '../../core/sim/client-fields.ts';
 import type { ConfigFieldName } from '../../core/sim/fields.ts';
 import { ONE_VALUE_SLOT } from '../../consensus/index.ts';
 import { PROTOCOL_TITLES } from '../../core/sim/protocol-registry.ts';
+import { type Mode, LOG_MODE } from '../../core/sim/mode.ts';
 
 export const paxosUiStrings = perVocabulary((): ProtocolUiStrings => ({
   title: PROTOCOL_TITLES['multi-paxos'],
+  shortTitle: PROTOCOL_TITLES['multi-paxos'],
   family: 'Paxos',
   storyId: 'story',
   linkedTerms: `Accept:Accept(?:s|ed)?,${phrase('ballot')},checkpoint,chosen,gap,Prepare,promise:[Pp]romise[sd]?,slot,${phrase('vote')},witness`,
   namesMembershipPolicy: true,
 
+  member: makeNoun('a', 'node'),
   ballot: phrase('ballot'),
   ballotPreposition: phrase('in:ballot'),
   slot: 'slot',
@@ -79,6 +82,8 @@ function describeVote(entry: string | null): string {
 const oneValueUiStrings = perVocabulary((): ProtocolUiStrings => ({
   ...paxosUiStrings(),
   title: 'Paxos for one value',
+  shortTitle: 'One value',
+  member: makeNoun('an', 'acceptor'),
   storyId: 'one-phase',
   onlySlot: ONE_VALUE_SLOT,
   goals: { ...paxosUiStrings().goals, hasVoted: describeVote },
@@ -117,9 +122,6 @@ const SETTINGS_FOR_A_LOG: readonly ConfigFieldName[] = [
 ];
 
 const PAXOS_INFO: ProtocolInfo = {
-  get texts(): ProtocolUiStrings {
-    return paxosUiStrings();
-  },
   messageRoles: {
     electionRequest: 'Prepare',
     electionReply: 'Promise',
@@ -146,25 +148,49 @@ const PAXOS_INFO: ProtocolInfo = {
   supportsPerformanceModel: true,
   supportsLogGaps: true,
   supportsTables: true,
+  supportsRuleCode: true,
   terms: PAXOS_TERMS,
   proposalTerms: PROPOSAL_TERMS,
 };
 
-export const PAXOS_DEFINITION: ProtocolDefinition<MultiPaxos> = {
-  info: PAXOS_INFO,
+const MULTI_PAXOS_MODE: Mode = {
+  ...LOG_MODE,
+  config: { protocol: 'multi-paxos', oneValue: false },
+  unusedSettings: ONE_VALUE_SETTINGS,
+  get texts(): ProtocolUiStrings {
+    return paxosUiStrings();
+  },
   get help(): ProtocolHelp {
     return paxosHelp();
   },
-  oneValue: {
-    get texts(): ProtocolUiStrings {
-      return oneValueUiStrings();
-    },
-    get help(): ProtocolHelp {
-      return oneValueHelp();
-    },
-    ownSettings: ONE_VALUE_SETTINGS,
-    unusedSettings: SETTINGS_FOR_A_LOG,
+};
+
+const ONE_VALUE_MODE: Mode = {
+  id: 'one-value',
+  config: { protocol: 'multi-paxos', oneValue: true },
+  unusedSettings: SETTINGS_FOR_A_LOG,
+  hasLog: false,
+  hasClients: false,
+  hasLeader: false,
+  hasProposers: true,
+  hasMembershipChanges: false,
+  hasProtocolChoice: false,
+  hasScriptedStory: false,
+  board: 'roles',
+  views: { both: 'Nodes and diagram', cluster: 'Nodes', log: 'Acceptors', 'space-time': 'Space–time diagram' },
+  newRun: { description: 'Three acceptors and two proposers.', scenarioId: 'two-proposers' },
+  guidePage: 'one-value',
+  get texts(): ProtocolUiStrings {
+    return oneValueUiStrings();
   },
+  get help(): ProtocolHelp {
+    return oneValueHelp();
+  },
+};
+
+export const PAXOS_DEFINITION: ProtocolDefinition<MultiPaxos> = {
+  info: PAXOS_INFO,
+  modes: { log: MULTI_PAXOS_MODE, oneValue: ONE_VALUE_MODE },
   messages: PAXOS_MESSAGE_METADATA,
   records: PAXOS_RECORD_FORMAT,
 };

@@ -7,14 +7,18 @@ import type { Raft } from './simulation/raft.ts';
 import { RAFT_RECORD_FORMAT } from './simulation/record-format.ts';
 import { RAFT_TERMS } from './terms.ts';
 import { PROTOCOL_TITLES } from '../../core/sim/protocol-registry.ts';
+import { LOG_MODE } from '../../core/sim/mode.ts';
+import { makeNoun } from '../../base/index.ts';
 
 export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   title: PROTOCOL_TITLES.raft,
+  shortTitle: PROTOCOL_TITLES.raft,
   family: 'Raft',
   storyId: 'raft-story',
   linkedTerms: 'committed:commits?(?! index)|committed,index,joint consensus:joint (?:consensus|configuration),snapshot,term,vote',
   namesMembershipPolicy: false,
 
+  member: makeNoun('a', 'node'),
   ballot: 'term',
   ballotPreposition: 'in',
   slot: 'index',
@@ -69,7 +73,6 @@ export const RAFT_UI_STRINGS: ProtocolUiStrings = {
 };
 
 const RAFT_INFO: ProtocolInfo = {
-  texts: RAFT_UI_STRINGS,
   messageRoles: {
     electionRequest: 'RequestVote',
     electionReply: 'Vote',
@@ -83,12 +86,15 @@ const RAFT_INFO: ProtocolInfo = {
   supportsPerformanceModel: false,
   supportsLogGaps: false,
   supportsTables: true,
+  supportsRuleCode: false,
   terms: RAFT_TERMS,
 };
 
 export const RAFT_DEFINITION: ProtocolDefinition<Raft> = {
   info: RAFT_INFO,
-  help: RAFT_HELP,
+  modes: {
+    log: { ...LOG_MODE, config: { protocol: 'raft', oneValue: false }, unusedSettings: [], texts: RAFT_UI_STRINGS, help: RAFT_HELP },
+  },
   messages: RAFT_MESSAGE_METADATA,
   records: RAFT_RECORD_FORMAT,
 };

@@ -18,6 +18,7 @@ import { findRunningScript } from '../../core/history/running-script.ts';
 import { makeRoomForBranch } from './story-branches.ts';
 import { formatBranchName } from './branch-names.ts';
 import { findTimelineStory } from '../../core/steps/story/stories.ts';
+import { modeOf } from '../../core/sim/protocol-catalog.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
@@ -169,7 +170,7 @@ export class LiveRun {
       const { allowed } = assignment;
       const forbidden = inputs.find((input) => !isInputAllowed(allowed, input));
       if (forbidden !== undefined)
-        return `This assignment does not allow you to ${describeAllowWord(allowWordOf(forbidden)!, this.timeline.header.config.oneValue)}.${allowed === undefined ? '' : ` ${describeAllowed(allowed, this.timeline.header.config.oneValue)}`}`;
+        return `This assignment does not allow you to ${describeAllowWord(allowWordOf(forbidden)!, modeOf(this.timeline.header.config))}.${allowed === undefined ? '' : ` ${describeAllowed(allowed, modeOf(this.timeline.header.config))}`}`;
     }
     return null;
   }

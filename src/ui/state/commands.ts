@@ -2,10 +2,12 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
 import { featureRegistry, type CommandId, type DrawerName } from './feature-registry.ts';
-import { type Permissions, type RunState, isOneValueRun } from './run-state.ts';
+import type { Permissions, RunState } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';
 import { openDrawer } from './ui-state.ts';
 import { showNotice } from './notices.ts';
+import { type Capability, LOG_MODE, supports } from '../../core/sim/mode.ts';
+import { currentMode } from './run-mode.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
 export type AppCommandText = string | ((texts: ProtocolUiStrings) => string);
@@ -42,8 +44,8 @@ export interface AppCommand {
   readonly before?: CommandId;
   /** Returns false to disable the command's buttons and menu items. Its shortcut still works, so that `run` can explain why. */
   readonly isEnabled?: (state: RunState) => boolean;
-  /** Limits the command to runs with a log, or to Paxos for one value. In other runs it is hidden, and its shortcut says why. */
-  readonly onlyFor?: 'log' | 'one-value';
+  /** In a mode without this capability, the command is hidden, and its shortcut says why. */
+  readonly requires?: Capability;
   /** Like `isEnabled`, for a read-only run or an assignment. */
   readonly needs?: Permissions;
   /** `target` is the ID of the node, message or branch to act on, or the digit of a `1-9` key. */
@@ -59,11 +61,12 @@ export function getCommand(id: CommandId): AppCommand {
 export const findShortcut = (id: CommandId): Shortcut | undefined => featureRegistry.commands.get(id)?.shortcut;
 
 export function isCommandOffered(id: CommandId, state?: RunState): boolean {
-  const { onlyFor } = getCommand(id);
-  return onlyFor === undefined || (onlyFor === 'one-value') === isOneValueRun(state);
+  return supports(currentMode(state), getCommand(id).requires);
 }
 
-export const NEEDS_LOG_MESSAGE = 'This needs a log of many values. Choose Multi-Paxos or Raft in the header.';
+/** Tells the user which mode has a capability that the open run lacks. */
+export const describeRequirement = (required: Capability): string =>
+  LOG_MODE[required] ? 'This needs a log of many values. Choose Multi-Paxos or Raft in the header.' : 'This needs Paxos for one value.';
 
 /** Resolves when the command has finished. */
 export function executeCommand(id: CommandId, target?: number): void | Promise<unknown> {
@@ -71,7 +74,7 @@ export function executeCommand(id: CommandId, target?: number): void | Promise<u
   showNotice({
     id: 'key',
     title: 'Not available in this run',
-    text: isOneValueRun() ? NEEDS_LOG_MESSAGE : 'This needs Paxos for one value.',
+    text: describeRequirement(getCommand(id).requires!),
   });
 }
 

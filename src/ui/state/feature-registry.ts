@@ -5,13 +5,14 @@ import type { AppCommand } from './commands.ts';
 import type { EngineListener } from './engine-client.ts';
 import type { OpenRunResult } from './open-run.ts';
 import type { AnyRuleSwitch } from '../../core/sim/protocol-registry.ts';
+import type { Capability } from '../../core/sim/mode.ts';
 
 /** A drawer appears in a menu and in the palette through a command; see `opensDrawer`. */
 interface DrawerSpec {
   readonly title: string;
   readonly Content: ComponentType;
-  /** In Paxos for one value, the drawer has no tab, and only says why it is empty. */
-  readonly needsLog?: true;
+  /** In a mode without this capability, the drawer has no tab, and only says why it is empty. */
+  readonly requires?: Capability;
   /** Shows this drawer as a tab of another drawer. */
   readonly tabOf?: DrawerName;
   /** Label used when the drawer is shown as a tab. Defaults to the drawer's title. */

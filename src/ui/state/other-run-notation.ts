@@ -4,6 +4,7 @@ import { notate, verbatim, notationOf, printNotation, type Notation } from '../.
 import { notationOfRun, useNotation } from './notation.ts';
 import { useRunState } from './run-state.ts';
 import { namesToNotation } from '../../core/table/table-notation.ts';
+import { modeOf } from '../../core/sim/protocol-catalog.ts';
 
 /** For a text that appears beside the open run. `line` is the other run's own notation. Call it while rendering. */
 export const notateForOtherRun = (text: string, line?: string): string => verbatim(notate(text, notationOfRun(line)));
@@ -12,7 +13,7 @@ export const notateForOtherRun = (text: string, line?: string): string => verbat
 export function printInheritedNotation({ run, frame } = useRunState.getState()): string {
   const { labels: _labels, ...notation } = notationOf(run?.notation);
   const { names = '', values: _values, ...wording } = notation;
-  if (frame === null || frame.config.oneValue) return printNotation(wording);
+  if (frame === null || modeOf(frame.config).hasProposers) return printNotation(wording);
   // A run made from a table of logs can have extra proposer nodes. Their names follow the members' names, and are not inherited.
   const [list, members] = [names.split(','), frame.config.nodes];
   const hasProposers = /^[PQ]\d/.test(list[members] ?? '');

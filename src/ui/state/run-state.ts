@@ -90,5 +90,3 @@ export const currentBranchKey = (run: Pick<RunViewModel, 'session' | 'branches'>
 
 /** Returns the way back, if “Break this line” derived the open run from another one. */
 export const selectOriginalRun = ({ original, run }: RunState): RunState['original'] => (original?.of === run?.id ? original : undefined);
-
-export const isOneValueRun = ({ frame }: RunState = useRunState.getState()): boolean => frame?.config.oneValue === true;

@@ -6,7 +6,8 @@ import { parseAssignment, printAssignment, SOLVER_NAMES, type SolverId } from '.
 import { requestOrShowError } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { showNotice } from './notices.ts';
-import { useRunState, type RunState, isOneValueRun } from './run-state.ts';
+import { useRunState, type RunState } from './run-state.ts';
+import { currentMode } from './run-mode.ts';
 
 export const isAssignmentOpen = (): boolean =>
   useRunState.getState().run?.bookmarks.some(({ text }) => parseAssignment(text) !== null) ?? false;
@@ -41,7 +42,7 @@ export function listLocks(texts: readonly string[]): NonNullable<RunState['locks
   return Object.fromEntries(
     locked.map((word) => [
       LIVE_SETTINGS.get(word) ?? word,
-      `This assignment does not allow you to ${describeAllowWord(word, isOneValueRun())}.`,
+      `This assignment does not allow you to ${describeAllowWord(word, currentMode())}.`,
     ]),
   );
 }

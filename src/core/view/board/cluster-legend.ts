@@ -1,5 +1,5 @@
 // The legend's entries for the cluster. Their samples come from the functions that draw the board.
-import { termsOf } from '../../sim/protocol-catalog.ts';
+import { termsOf, modeOf } from '../../sim/protocol-catalog.ts';
 import { ballotColor, mixColors } from '../drawing/colors.ts';
 import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';
@@ -93,7 +93,7 @@ export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
       token({ ...request, answer: true }, { opacity: 0.5 }),
       'Faded: a message that the step did not wait for, or that has arrived while others wait',
     ],
-    ...(scene.frame.config.oneValue ? [] : [heartbeat]),
+    ...(modeOf(scene.frame.config).hasLeader ? [heartbeat] : []),
     [token(request, { message: { ...toStepMessage(request), fate: 'lost' } }), 'A lost message'],
     [token({ ...request, waits: 0 }), 'A waiting message. Click to deliver it; right-click or hold to drop or duplicate it.'],
     [

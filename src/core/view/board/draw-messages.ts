@@ -19,6 +19,7 @@ import { LABEL_LINE_HEIGHT } from './message-label.ts';
 import { isDot, type MessageToken } from './message-tokens.ts';
 import { indexOnTrack } from './message-track.ts';
 import type { StepMessage } from './step.ts';
+import { modeOf } from '../../sim/protocol-catalog.ts';
 
 export interface MessageDrawing {
   /** Drawn under the nodes. */
@@ -50,7 +51,7 @@ const isEmphasized = ({ traffic }: BoardScene, { isSubject, message, flight }: M
 
 /** In Paxos for one value, a Reject is red. Only a Reject names a higher promise. */
 export const messageColor = ({ colors, frame }: BoardScene, { detail, ballot }: StepMessage): string =>
-  frame.config.oneValue && detail?.kind === 'promised' ? colors.bad : ballotColor(colors, ballot);
+  modeOf(frame.config).board === 'roles' && detail?.kind === 'promised' ? colors.bad : ballotColor(colors, ballot);
 
 const colorOf = (scene: BoardScene, { message }: MessageToken): string =>
   message.fate === 'lost' ? scene.colors.bad : messageColor(scene, message);

@@ -1,6 +1,6 @@
 // Draws the board in any view. It adds the diagram, the chart and Paxos for one value to `draw-board.ts`, and is loaded on demand.
 import type { BoardView } from '../../history/run-annotations.ts';
-import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import { protocolUiTextsOf, modeOf } from '../../sim/protocol-catalog.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import { NO_HIGHLIGHT, NO_SELECTION } from '../space-time/causes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
@@ -17,7 +17,7 @@ import { describeOneValueBoard, drawOneValueBoard } from '../one-value/draw-boar
 
 /** A run of a frozen engine has no data for a diagram or chart, and shows the cluster and the log instead. */
 export function drawBoardView(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
-  if (scene.frame.config.oneValue) return drawOneValueBoard(scene, view, area);
+  if (modeOf(scene.frame.config).board === 'roles') return drawOneValueBoard(scene, view, area);
   const { spaceTime, trend } = scene.frame.board ?? {};
   if (view === 'chart' && trend !== undefined) return { shapes: drawBoardChart(scene, trend, area), cluster: null };
   if (view === 'space-time' && spaceTime !== undefined) return { shapes: [drawDiagram(spaceTime, area, scene.colors)], cluster: null };
@@ -26,7 +26,7 @@ export function drawBoardView(scene: BoardScene, view: BoardView, area: BoardAre
 
 export function describeBoardView(scene: BoardScene, view: BoardView): string[] {
   const { frame } = scene;
-  if (frame.config.oneValue) return describeOneValueBoard(scene, view);
+  if (modeOf(frame.config).board === 'roles') return describeOneValueBoard(scene, view);
   const t = protocolUiTextsOf(frame.config);
   const { spaceTime, trend } = frame.board ?? {};
   if (view === 'chart' && trend !== undefined) return describeBoardChart(trend);

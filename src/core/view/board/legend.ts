@@ -4,6 +4,7 @@ import type { Frame, NodeViewModel } from '../frame.ts';
 import { listMessageMarks, listNodeMarks, type Mark } from './cluster-legend.ts';
 import { listLogMarks } from './log-legend.ts';
 import { buildOneValueLegend } from '../one-value/legend.ts';
+import { modeOf } from '../../sim/protocol-catalog.ts';
 
 /** Every sample fits this area. */
 export const SAMPLE_AREA = { width: 72, height: 30, text: 13 } as const;
@@ -13,7 +14,7 @@ export function buildLegend(frame: Frame, colors: ThemeColors): Readonly<Record<
   const nodes = [1, 2].map((id): NodeViewModel => ({ ...first, id, status: 'up', role: 'follower', cutTo: [] }));
   const { sides: _, ...unpartitioned } = frame;
   const scene = { frame: { ...unpartitioned, nodes, clients: [], flights: [], cuts: [] }, step: null, t: 1, progress: 1, colors };
-  if (frame.config.oneValue) return buildOneValueLegend(scene, SAMPLE_AREA);
+  if (modeOf(frame.config).board === 'roles') return buildOneValueLegend(scene, SAMPLE_AREA);
   return {
     Disks: listLogMarks(scene, SAMPLE_AREA),
     Nodes: listNodeMarks(scene, SAMPLE_AREA),

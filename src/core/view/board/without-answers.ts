@@ -27,12 +27,11 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
 
 function nodeWithoutAnswers(node: NodeViewModel, hidden: readonly Conclusion[]): NodeViewModel {
   const { values: _, ...withoutState } = node;
-  const { oneValue } = node;
   return {
     ...(hidden.includes('state') ? withoutState : node),
-    ...(oneValue && {
+    ...(node.oneValue && {
       oneValue: {
-        ...oneValue,
+        ...node.oneValue,
         ...(hidden.includes('state') && { decision: null }),
         ...(hidden.includes('decisions') && { proposed: null }),
         ...(hidden.includes('quorums') && { votes: null }),

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../../base/index.ts';
 import type { BallotViewModel } from '../frame.ts';
 import type { OneValueCluster } from '../../../consensus/index.ts';
+import { modeOf } from '../../sim/protocol-catalog.ts';
 
 /** A tenth node would reuse the first color. */
 export const NODE_COLOR_COUNT = 9;
@@ -52,8 +53,10 @@ export const themeColorsFromTokens = (read: (variable: string) => string): Theme
 export const CSS_THEME_COLORS = themeColorsFromTokens((variable) => `var(${variable})`);
 
 /** The first colors are the easiest to tell apart, so the separate proposers of Paxos for one value get them. */
-export function assignNodeColors<T>(palette: readonly T[], { oneValue, nodes, proposers }: OneValueCluster): readonly T[] {
-  return oneValue && proposers > 0 ? palette.map((_, i) => palette.at((i - nodes) % palette.length)!) : palette;
+export function assignNodeColors<T>(palette: readonly T[], cluster: OneValueCluster): readonly T[] {
+  return modeOf(cluster).hasProposers && cluster.proposers > 0
+    ? palette.map((_, i) => palette.at((i - cluster.nodes) % palette.length)!)
+    : palette;
 }
 
 export const nodeColor = (c: ThemeColors, node: NodeId): string => c.nodes[(node - 1) % c.nodes.length]!;

@@ -22,8 +22,9 @@ import { layOutOneValue, NOTE_PITCH, type OneValueLayout } from './layout.ts';
 const MAX_RING_NOTE_WIDTH = 11;
 
 /** Returns the ballot of the node's latest attempt, with a dot for each reply that the current phase needs. */
-function describeAttempt({ colors: c, hidesBallots }: BoardScene, { id, role, promises, oneValue }: NodeViewModel): NodeNote[] {
-  const { ballot, votes, decision } = oneValue!;
+function describeAttempt({ colors: c, hidesBallots }: BoardScene, node: NodeViewModel): NodeNote[] {
+  const { id, role, promises } = node;
+  const { ballot, votes, decision } = node.oneValue!;
   if (ballot === null || hidesBallots === true) return [];
   const wordings = [`${phrase('ballot:attempt')} ${ballot.text}`, ballot.text];
   if (role === 'follower')

@@ -211,8 +211,8 @@ const MAX_RECENT_LAYOUTS = 8;
 
 export function layOutOneValue(area: BoardArea, frame: Frame): OneValueLayout {
   const { config, nodes } = frame;
-  const needsStatus = nodes.some(({ oneValue }) => oneValue?.role === 'acceptor' && oneValue.wanted !== null);
-  const key = JSON.stringify([area, needsStatus, nodes.map(({ id, oneValue }) => [oneValue?.role, widestName([id], 1)])]);
+  const needsStatus = nodes.some((node) => node.oneValue?.role === 'acceptor' && node.oneValue.wanted !== null);
+  const key = JSON.stringify([area, needsStatus, nodes.map((node) => [node.oneValue?.role, widestName([node.id], 1)])]);
   if (!recentLayouts.has(key)) {
     if (recentLayouts.size >= MAX_RECENT_LAYOUTS) recentLayouts.clear();
     const columns = config.proposers > 0 ? layOutColumns(area, config, needsStatus) : null;

@@ -31,6 +31,8 @@ import {
   type NodeStateSpan,
   type SpaceTimeData,
 } from './model.ts';
+import { modeOf } from '../../sim/protocol-catalog.ts';
+import type { Mode } from '../../sim/mode.ts';
 
 /** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
 const MAX_TRACKED_QUORUMS = 2000;
@@ -46,7 +48,7 @@ class DiagramEventCollector {
     const { number: event, at, actor, happening: h, notes } = nodeStateReaderOf(moment.world).common(record);
     const actorNotes = record.noteActors === null ? notes : [];
     this.count(actorNotes, record);
-    const learned = learnedOf(actorNotes, moment.world.config.oneValue);
+    const learned = learnedOf(actorNotes, modeOf(moment.world.config));
     const marks = collectMarkers(record, moment);
     const roleNote = actorNotes.findLast((n) => n.kind === 'campaigned' || n.kind === 'elected');
     const ballot = roleNote && toBallotViewModel(roleNote.ballot);
@@ -89,7 +91,7 @@ class DiagramEventCollector {
 
 const quorumKey = (actor: number, ballot: Ballot, slot: number): string => `${actor} ${ballot.round}.${ballot.node} ${slot}`;
 
-function learnedOf(notes: readonly NodeEvent[], isOneValue: boolean): LearnedSlot[] {
+function learnedOf(notes: readonly NodeEvent[], { hasLog }: Mode): LearnedSlot[] {
   const found = new Map<number, LearnedSlot>();
   for (const n of notes) {
     if (n.kind === 'chosen')
@@ -98,7 +100,7 @@ function learnedOf(notes: readonly NodeEvent[], isOneValue: boolean): LearnedSlo
         ballot: n.ballot && toBallotViewModel(n.ballot),
         applied: false,
         noop: n.entry.type === 'noop',
-        ...(isOneValue && { value: formatEntry(n.entry) }),
+        ...(!hasLog && { value: formatEntry(n.entry) }),
       });
     if (n.kind === 'apply')
       found.set(n.slot, { slot: n.slot, ballot: found.get(n.slot)?.ballot ?? null, applied: true, noop: n.entry.type === 'noop' });
@@ -187,7 +189,7 @@ export class SpaceTimeCollector {
     const clients = new Set([...operations.map((o) => o.client), ...flights.flatMap((f) => [f.from, f.to].filter(isClient))]);
     const data: SpaceTimeData = {
       ...this.start,
-      ...(world.config.oneValue && { isOneValue: true }),
+      ...(!modeOf(world.config).hasLeader && { isLeaderless: true }),
       to,
       end: event,
       nodes: world.nodes.map((n) => n.id),

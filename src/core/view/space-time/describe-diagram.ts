@@ -104,7 +104,7 @@ export function describeDiagramRange(
   return {
     summary:
       `${span}: ${pluralize(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${pluralize(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
-    nodes: s.nodes.map((n) => describeNodeHistory(spans, n, s.isOneValue === true)),
+    nodes: s.nodes.map((n) => describeNodeHistory(spans, n, s.isLeaderless === true)),
     happenings: limitList(events.map((e) => summarizeDiagramEvent(e, t))),
     messages: limitList(flights.map(describeDiagramMessage)),
     syncs: limitList(syncs.map(describePastSync)),
@@ -117,20 +117,20 @@ function limitList(sentences: readonly string[]): readonly string[] {
 }
 
 /** Describes a node's history, such as `n2: follows n1; crashed from 402.000 ms`. */
-function describeNodeHistory(spans: readonly NodeStateSpan[], node: number, isOneValue: boolean): string {
+function describeNodeHistory(spans: readonly NodeStateSpan[], node: number, isLeaderless: boolean): string {
   const phrases: string[] = [];
   for (const s of spans.filter((x) => x.node === node)) {
-    const stateText = describeNodeSpan(s, isOneValue);
+    const stateText = describeNodeSpan(s, isLeaderless);
     if (phrases.at(-1)?.startsWith(stateText) !== true)
       phrases.push(phrases.length === 0 ? stateText : `${stateText} from ${formatTime(s.from)} ms`);
   }
   return `n${node}: ${phrases.length === 0 ? 'no data' : phrases.join('; ')}.`;
 }
 
-function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan, isOneValue: boolean): string {
+function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan, isLeaderless: boolean): string {
   if (status === 'crashed') return 'crashed';
   const paused = status === 'paused' ? 'paused, ' : status === 'damaged' ? 'damaged, ' : '';
-  if (isOneValue) return paused + (role === 'follower' ? 'no attempt' : `Phase ${role === 'candidate' ? 1 : 2} of ${ballot?.text ?? ''}`);
+  if (isLeaderless) return paused + (role === 'follower' ? 'no attempt' : `Phase ${role === 'candidate' ? 1 : 2} of ${ballot?.text ?? ''}`);
   if (role === 'leader') return `${paused}leads ${ballot?.text ?? ''}`;
   if (role === 'candidate') return `${paused}candidate in ${ballot?.text ?? ''}`;
   return leader === 0 ? `${paused}knows no leader` : leader === node ? `${paused}follows itself` : `${paused}follows n${leader}`;

@@ -59,7 +59,7 @@ export function placeDiagramLabels(
 ): readonly DiagramLabel[] {
   const placer = new LabelPlacer(layout, scale, limits);
   for (const event of data.events) placer.reserveIcons(event);
-  if (data.isOneValue !== true) for (const event of data.events) placer.placeElection(event);
+  if (data.isLeaderless !== true) for (const event of data.events) placer.placeElection(event);
   for (const flight of data.flights) if (priorityIds.has(flight.id)) placer.placeMessage(flight, true);
   placer.placeBallots(data);
   for (const event of data.events) placer.placeSlots(event);

@@ -23,7 +23,8 @@ export interface SpaceTimeData {
   readonly leftOut: { readonly earlier: boolean; readonly later: boolean };
   /** If false, heartbeats that changed nothing are omitted from the diagram's messages. */
   readonly heartbeats: boolean;
-  readonly isOneValue?: true;
+  /** Set if the run's mode has no leader. Engine 3 never sets it. */
+  readonly isLeaderless?: true;
 }
 
 export type MessageOutcome = 'arrived' | 'lost' | 'cut' | 'standing-loss' | 'down' | 'dropped' | 'under way';

@@ -18,6 +18,7 @@ import { toStartingState } from './action-executor.ts';
 import { ExplorerStateSpace, type ActionEffect } from './state-space.ts';
 import { VisitedStates, type ExplorerState } from './visited-states.ts';
 import { enforcesRecoverability, quorumSettings } from '../../../core/sim/index.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 /** A gap in the search that no bound can close. `verdict.ts` describes each. */
 export type ExplorationLimitation =
@@ -228,12 +229,12 @@ class Explorer {
     const { world, space, bounds } = this;
     const applies: Readonly<Record<ExplorationLimitation, boolean>> = {
       'lease-steps': space.scope.leases,
-      workload: !world.config.oneValue && world.config.clients > 0,
+      workload: modeOf(world.config).hasClients && world.config.clients > 0,
       timings: space.hasSkippedTimings,
       battery: bounds.crashes > 0 && world.nodes.some((n) => n.disk.batteryFailed),
       condition: this.query?.isUnmodeled === true,
       'new-commands': bounds.commands + bounds.reads > 0 && this.query?.needsOtherCommand(world) === true,
-      'new-values': world.config.oneValue && bounds.candidacies > 0 && this.query?.needsOtherCommand(world) === true,
+      'new-values': modeOf(world.config).hasProposers && bounds.candidacies > 0 && this.query?.needsOtherCommand(world) === true,
       coincidence: this.query?.needsUnmodeledMoment(world, bounds) === true,
     };
     return (Object.keys(applies) as ExplorationLimitation[]).filter((name) => applies[name]);
@@ -267,7 +268,7 @@ class Explorer {
       if (mayDuplicate) enabled.push(space.duplicateDelivery(id));
       if (mayDuplicate && this.query?.aboutMessages === true) enabled.push(space.copy(id));
     }
-    if (!this.world.config.oneValue && this.isWithinBound('commands'))
+    if (modeOf(this.world.config).hasClients && this.isWithinBound('commands'))
       enabled.push(...space.commandActions(1 + unpackFaultCount(faults, 'commands')));
     // A bound of 0 on reads or changes does not count as a cut. The verdict names it instead.
     if (this.bounds.reads > 0 && this.isWithinBound('reads')) enabled.push(...space.readActions);

@@ -21,6 +21,7 @@ import { isStructurallyEqual } from './structural.ts';
 import type { ExplorerOutcome } from './findings.ts';
 import type { ReachabilityQuery } from './reachability-query.ts';
 import { halfLeaseMicros, hasPendingSelfMessage } from './action-executor.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 /** The state at which the exploration started, and its query. A replay does not modify them. */
 export interface ReplayStart {
@@ -301,7 +302,7 @@ class PathReplayer {
       if (++this.eventCount > MAX_REPLAY_EVENTS) return false;
       const { what } = next;
       // A proposer for one value ignores its timers while messages are delivered by hand.
-      if (what.kind === 'timer' && !this.world.config.oneValue && (what.timer === 'election' || what.timer === 'candidacy')) {
+      if (what.kind === 'timer' && modeOf(this.world.config).hasLeader && (what.timer === 'election' || what.timer === 'candidacy')) {
         if (!this.pace.sleep || !this.apply({ kind: 'pause', node: what.node })) return false;
         if (!this.step()) return false;
       } else if (what.kind === 'sync') this.stallDisk(what.node, until);

@@ -23,6 +23,7 @@ import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 import { enforcesRecoverability, quorumSettings } from '../../../core/sim/index.ts';
 import { describeRuleCodeConflict } from '../../../core/sim/config.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export interface ExplorationSetup {
   readonly header: RunHeader;
@@ -65,7 +66,7 @@ const MAX_SCENARIO_EVENTS = 100_000;
 export function* prepareExploration(setup: ExplorationSetup): Generator<EventNumber, Result<PreparedExploration>> {
   const { header, journal, event, condition } = setup;
   const { candidacies, crashes, copies, states } = setup.bounds;
-  const bounds = header.config.oneValue ? { ...ZERO_FAULT_COUNTS, candidacies, crashes, copies, states, slots: 1 } : setup.bounds;
+  const bounds = modeOf(header.config).hasLog ? setup.bounds : { ...ZERO_FAULT_COUNTS, candidacies, crashes, copies, states, slots: 1 };
   if (bounds.changes > 0 && header.config.rules !== undefined) return errorResult(describeRuleCodeConflict('membership changes'));
   const parsed = condition === null ? ok(null) : parseCondition(condition);
   if (!parsed.ok) return parsed;

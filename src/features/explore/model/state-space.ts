@@ -20,6 +20,7 @@ import { listMembershipChanges, listReads, makeExplorerCommand, listProposerActi
 import { StateKeys } from './state-keys.ts';
 import { IntTupleHashSet } from './state-table.ts';
 import { withOrderedMaps } from './structural.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export interface ExplorerActionInfo {
   readonly act: ExplorerAction;
@@ -168,12 +169,13 @@ export class ExplorerStateSpace {
     const labels = n.disk.sync === null ? [] : [this.label({ kind: 'sync', node }, part)];
     if (n.disk.groupDueAt !== null) labels.push(this.label({ kind: 'group', node }, part));
     const { world } = this.executor;
-    if (world.config.oneValue)
+    const { hasProposers } = modeOf(world.config);
+    if (hasProposers)
       labels.push(...listProposerActions(world, n).map((act) => this.label(act, part, act.kind === 'propose' ? ['candidacies'] : [])));
     else if (n.status === 'up' && n.node.role !== 'leader') labels.push(this.label({ kind: 'campaign', node }, part, ['candidacies']));
     for (let keeps = 0; keeps <= n.disk.rows.length - n.disk.durable; keeps++)
       labels.push(this.label({ kind: 'crash', node, keeps }, part, ['crashes']));
-    for (const timer of world.config.oneValue ? [] : n.timers.keys())
+    for (const timer of hasProposers ? [] : n.timers.keys())
       labels.push(this.label({ kind: 'timer', node, timer }, part, timer === 'election' ? ['candidacies', 'timers'] : ['timers']));
     return labels;
   }

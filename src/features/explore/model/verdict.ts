@@ -14,6 +14,7 @@ import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
 import type { ExplorerOutcome } from './findings.ts';
 import { protectEntryText } from '../../../consensus/index.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export interface SearchCoverage extends Pick<
   ExplorationResult,
@@ -38,21 +39,21 @@ export function describeSearchEnd(coverage: SearchCoverage): string {
 }
 
 /** Names a slot as the subject of a result: `Slot 3`. */
-export const nameSlot = ({ oneValue }: SearchCoverage, t: ProtocolUiStrings, slot: number): string =>
-  oneValue ? 'The decision' : `${capitalize(t.slot)} ${slot}`;
+export const nameSlot = (coverage: SearchCoverage, t: ProtocolUiStrings, slot: number): string =>
+  modeOf(coverage).hasLog ? `${capitalize(t.slot)} ${slot}` : 'The decision';
 
-export const describeSlotWithEntries = ({ oneValue }: SearchCoverage, position: string): string =>
-  `${position} can still ${oneValue ? 'be' : 'hold'}`;
+export const describeSlotWithEntries = (coverage: SearchCoverage, position: string): string =>
+  `${position} can still ${modeOf(coverage).hasLog ? 'hold' : 'be'}`;
 
 /** Describes a slot for which the search found no new entry. `position` names the slot, such as `Slot 3`. */
 export function describeSlotWithoutEntry(coverage: SearchCoverage, position: string, slot: number): string {
   const chosen = coverage.alreadyChosen.find((c) => c.slot === slot);
-  if (chosen !== undefined) return `${position} ${coverage.oneValue ? 'is already' : 'already holds'} ${chosen.entry}`;
+  if (chosen !== undefined) return `${position} ${modeOf(coverage).hasLog ? 'already holds' : 'is already'} ${chosen.entry}`;
   if (coverage.unconfirmed.some((o) => o.kind === 'chosen' && o.slot === slot))
-    return `${position} may still ${coverage.oneValue ? 'be made' : 'get an entry'}`;
+    return `${position} may still ${modeOf(coverage).hasLog ? 'get an entry' : 'be made'}`;
   return isExhaustive(coverage)
     ? `${position} stays open`
-    : `${position}: no ${coverage.oneValue ? 'value' : 'entry'} found${suffix(coverage)}`;
+    : `${position}: no ${modeOf(coverage).hasLog ? 'entry' : 'value'} found${suffix(coverage)}`;
 }
 
 export function describeUnreachedCondition(coverage: SearchCoverage, condition: string): string {
@@ -70,17 +71,19 @@ export function describeNoViolation(coverage: SearchCoverage): string {
 const nameOf = (fault: ModelCheckerFault): string => MODEL_CHECKER_FAULT_LABELS[fault].label.toLowerCase();
 
 // A search without reads or membership changes counts as exhaustive, so its verdicts must name them.
-function describeScope({ bounds, oneValue }: SearchCoverage): string {
-  if (oneValue) return '';
+function describeScope(coverage: SearchCoverage): string {
+  const { bounds } = coverage;
+  if (!modeOf(coverage).hasClients) return '';
   const omitted = (['reads', 'changes'] as const).filter((fault) => bounds[fault] === 0);
   return omitted.length === 0 ? '' : ` in executions without ${omitted.map(nameOf).join(' or ')}`;
 }
 
 /** Names the actions that no execution contains, except for those that `listBoundsToRaise` names. */
-export function describeUnexplored({ bounds, cutBy, chosenBounds, oneValue }: SearchCoverage): string {
-  if (oneValue) {
+export function describeUnexplored(coverage: SearchCoverage): string {
+  const { bounds, cutBy, chosenBounds } = coverage;
+  if (modeOf(coverage).hasProposers) {
     const unused = MODEL_CHECKER_FAULTS.filter((f) => bounds[f] === 0 && cutBy.includes(f) && chosenBounds.includes(f));
-    const names = unused.map((f) => faultLabelOf(f, { oneValue }).label.toLowerCase());
+    const names = unused.map((f) => faultLabelOf(f, coverage).label.toLowerCase());
     return `Not explored: ${formatWordList([...names, 'timeouts', 'skipped rounds', 'further recipients of a directed attempt', 'link changes', 'disk faults', 'setting changes'])}.`;
   }
   const omitted = MODEL_CHECKER_FAULTS.filter(
@@ -116,10 +119,11 @@ export function listBoundsToRaise(coverage: SearchCoverage, t: ProtocolUiStrings
   return names.map((name) => ({ name, text: describeCut(name, coverage, t), raised: raiseBound(name, bounds[name]) }));
 }
 
-function describeCut(name: ExplorationBoundName, { bounds, oneValue }: SearchCoverage, t: ProtocolUiStrings): string {
+function describeCut(name: ExplorationBoundName, coverage: SearchCoverage, t: ProtocolUiStrings): string {
+  const { bounds } = coverage;
   if (name === 'slots') return `Executions were not followed beyond ${t.slot} ${bounds.slots}.`;
   if (name === 'states') return `The search stopped at ${formatInteger(bounds.states)} states.`;
-  return `${faultLabelOf(name, { oneValue }).label} were ${bounds[name] === 0 ? 'not explored' : `limited to ${bounds[name]}`}.`;
+  return `${faultLabelOf(name, coverage).label} were ${bounds[name] === 0 ? 'not explored' : `limited to ${bounds[name]}`}.`;
 }
 
 function raiseBound(name: ExplorationBoundName, value: number): number | null {

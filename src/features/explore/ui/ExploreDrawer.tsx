@@ -8,7 +8,7 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
-import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine } from '../../../ui/state/run-state.ts';
 import {
   BASIC_FAULTS,
   copyExplorationLink,
@@ -21,6 +21,7 @@ import {
   type ExplorationState,
 } from '../state/exploration.ts';
 import { describeExplorationStatus, ExplorationResults } from './ExplorationResults.tsx';
+import { useMode } from '../../../ui/state/run-mode.ts';
 import './explore.css';
 
 const ADVANCED_FAULTS: readonly ModelCheckerFault[] = ['reads', 'changes', 'copies', 'retries', 'timers', 'waits'];
@@ -29,14 +30,14 @@ const BUDGET_OPTIONS = [0, 1, 2, 3];
 function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
   const t = useProtocolTexts();
   const { options, stopping, showsAllBounds } = exploring;
-  const mode = { oneValue: useRunState((s) => s.frame?.config.oneValue) };
-  const isAvailable = (fault: ModelCheckerFault): boolean => modelCheckerFaultsOf(mode).includes(fault);
+  const { config, hasLeader } = useMode();
+  const isAvailable = (fault: ModelCheckerFault): boolean => modelCheckerFaultsOf(config).includes(fault);
   const busy = isExploring(exploring);
   const renderBudget = (fault: ModelCheckerFault) => (
     <Segmented
       key={fault}
-      label={faultLabelOf(fault, mode).label}
-      sentence={faultLabelOf(fault, mode).describe(t)}
+      label={faultLabelOf(fault, config).label}
+      sentence={faultLabelOf(fault, config).describe(t)}
       value={String(options.faults[fault])}
       options={[...new Set([...BUDGET_OPTIONS, options.faults[fault]])].map((n) => ({ value: String(n), label: n }))}
       disabled={busy}
@@ -67,7 +68,7 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
       <TextField
         label="Condition to reach (optional)"
         className="explore-question"
-        placeholder={mode.oneValue === true ? 'chosen 1 on n3' : 'leader n3'}
+        placeholder={hasLeader ? 'leader n3' : 'chosen 1 on n3'}
         spellCheck={false}
         value={options.condition}
         disabled={busy}

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { findLectureStart, bookmarksOnBranchPath } from '../../../ui/state/bookmark-queries.ts';
-import { useFrozenEngine, useRunState, isOneValueRun } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import {
   cancelExport,
   updateExportOptions,
@@ -40,6 +40,7 @@ import { eventRangeEndingAt, EventRangeFields } from './RangeFields.tsx';
 import { useExportImage, type ExportImage } from './use-export-image.ts';
 import type { EventRange } from '../job/export-types.ts';
 import { OtherBranchWarning } from '../../../ui/panels/OtherBranchWarning.tsx';
+import { useMode } from '../../../ui/state/run-mode.ts';
 import './export.css';
 
 /** Formats that must start at the first event, because the tools that read them need all earlier events. */
@@ -263,14 +264,14 @@ function ExportFormatField({ isPhone }: { readonly isPhone: boolean }) {
 }
 
 function FormatSummary({ format }: { readonly format: ExportFormatId }) {
-  const isOneValue = useRunState(isOneValueRun);
+  const { hasClients } = useMode();
   const main = MAIN_FORMATS.find(({ id }) => id === format);
   if (main !== undefined) return <p className="export-sentence">{main.sentence}</p>;
   return (
     <Select
       label="Format"
       value={format}
-      options={toOptions(OTHER_FORMATS.filter(({ id }) => id === format || !isOneValue || !CLIENT_FORMATS.includes(id)))}
+      options={toOptions(OTHER_FORMATS.filter(({ id }) => id === format || hasClients || !CLIENT_FORMATS.includes(id)))}
       sentence={OTHER_FORMATS.find(({ id }) => id === format)!.sentence}
       onChange={(id) => updateExportOptions({ format: id })}
     />

@@ -12,7 +12,7 @@ import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
 import type { ExportImage } from './use-export-image.ts';
-import { isOneValueRun, useRunState } from '../../../ui/state/run-state.ts';
+import { useMode } from '../../../ui/state/run-mode.ts';
 
 export function PictureFields({ still, theme }: { readonly still: ExportImage; readonly theme: ImageTheme }) {
   const view = useExportState((s) => s.options.pictureView);
@@ -32,7 +32,7 @@ export function FigureFields({ still }: { readonly still: ExportImage }) {
   const { figureView: view, figureAs, figure } = useExportState((s) => s.options);
   const { chosen } = useProtocolTexts();
   const { slots, setSlots } = still;
-  const hasLog = !useRunState(isOneValueRun);
+  const { hasLog } = useMode();
   const update = (change: Partial<typeof figure>): void => updateExportOptions({ figure: { ...figure, ...change } });
   return (
     <div className="export-figure">
@@ -56,9 +56,7 @@ export function FigureFields({ still }: { readonly still: ExportImage }) {
           disabled={figure.question}
           onChange={(caption) => update({ caption })}
         />
-        {hasLog && !isOneValueRun() && (view === 'log' || view === 'both') && (
-          <SlotRangeFields range={slots} limit={MAX_FIGURE_SLOTS} onChange={setSlots} />
-        )}
+        {hasLog && (view === 'log' || view === 'both') && <SlotRangeFields range={slots} limit={MAX_FIGURE_SLOTS} onChange={setSlots} />}
       </div>
       <StillPreview still={still} className="export-figure-preview" />
     </div>

@@ -22,6 +22,7 @@ import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
 import type { EventRange } from '../job/export-types.ts';
 import { closeDialog, openDrawer } from '../../../ui/state/ui-state.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 const DEFAULT_SLOTS = 6;
 
@@ -53,7 +54,7 @@ function BoardFields({ settings: { options, slots, frame } }: { readonly setting
           onChange={(boardOnly) => updateExportOptions({ boardOnly })}
         />
       )}
-      {!frame.config.oneValue && (
+      {modeOf(frame.config).hasLog && (
         <ToggleSwitch
           label={`Fixed ${slot} range`}
           checked={range !== null}

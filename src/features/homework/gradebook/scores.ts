@@ -10,6 +10,7 @@ import { checkStudentIds, matchStudents, ownerKeyOf, type IdCheck, type Submissi
 import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 import { isGoalReached } from '../model/goal-results.ts';
+import type { Mode } from '../../../core/sim/mode.ts';
 
 /** The teacher's decisions about one submission. */
 export interface Mark {
@@ -118,7 +119,7 @@ function describeGoalPoints(assignment: GradingCriteria, { grade, protocol = DEF
   const lines = grade.goals.map(({ goal, level }, i) => {
     const max = pointsOfGoal(assignment, i);
     const result = isGoalReached(grade.goals[i]) ? `${max} of ${max}` : `0 of ${max} (not ${level ? 'passed' : 'reached'})`;
-    const description = inNotationOf(assignment, () => describeGoal(goal, protocolUiTextsOf({ protocol, oneValue: assignment.oneValue })));
+    const description = inNotationOf(assignment, () => describeGoal(goal, protocolUiTextsOf({ ...assignment, protocol })));
     return `Goal ${i + 1}: ${result}. ${description}. ${level?.message ?? ''}`.trimEnd();
   });
   return grade.forbiddenAction === undefined ? lines : [...lines, grade.forbiddenAction];
@@ -132,10 +133,9 @@ export function describeGradeNotes(
   grade: TraceGrade,
   solversUsed: readonly SolverId[] | undefined,
   isAnswerEmpty: boolean,
-  isOneValue = false,
+  mode: Mode,
 ): readonly string[] {
-  const labelOf = (word: string): string =>
-    LIVE_SETTINGS.has(word) ? quoteSetting(LIVE_SETTINGS.get(word)!, isOneValue) : 'the protocol rules';
+  const labelOf = (word: string): string => (LIVE_SETTINGS.has(word) ? quoteSetting(LIVE_SETTINGS.get(word)!, mode) : 'the protocol rules');
   return [
     ...(grade.changedSettings === undefined ? [] : [`Changed ${formatWordList(grade.changedSettings.map(labelOf))}.`]),
     ...(solversUsed ?? []).map((id) => `Used ${SOLVER_NAMES[id]}.`),

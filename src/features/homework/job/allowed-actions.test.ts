@@ -9,6 +9,7 @@ import { describeGradeNotes, feedbackOf, NO_MARK, scoreClass } from '../gradeboo
 import { readGradingAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import { makeTestSubmission } from './submission-testing.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 const START = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\nset sync=2ms\nrun 50ms\n';
 const challenge = (options: string): string => `title Task\ngoal crashed n1\ngoal leader n3\npoints 2\n${options}\nfrom below\n${START}`;
@@ -101,7 +102,7 @@ describe('grading', () => {
   it('keeps the verdict of an assignment without limits, and notes the settings that the student changed', async () => {
     const graded = await grade('', `set loss=1%\nset loss=0%\n${SOLUTION}`);
     expect(graded).toMatchObject({ verdict: 'passed', why: 'Every goal is reached.', changedSettings: ['loss'] });
-    expect(describeGradeNotes(graded, [], false)).toEqual(['Changed “Loss”.']);
+    expect(describeGradeNotes(graded, [], false, modeOf())).toEqual(['Changed “Loss”.']);
     expect((await grade('', SOLUTION)).changedSettings).toBeUndefined();
   });
 

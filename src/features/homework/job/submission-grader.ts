@@ -18,6 +18,7 @@ import { BUILT_IN_ENGINES, ENGINE_VERSION, isFrozenEngine, type InputJournalEntr
 import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { hasLevelGoals } from '../../../core/scenario/level-goal.ts';
 import { validateConfigConsistency } from '../../../core/sim/config.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export function makeRejectedGrade({ goals }: GradingChallenge, why: string, author = ''): TraceGrade {
   return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };
@@ -104,14 +105,14 @@ export class SubmissionGrader {
 }
 
 /** Notes the settings that the student changed, and withdraws the goals that were reached only after a forbidden action. */
-function checkActions(grade: TraceGrade, actions: readonly InputJournalEntry[], { allowed, oneValue }: GradableAssignment): TraceGrade {
+function checkActions(grade: TraceGrade, actions: readonly InputJournalEntry[], assignment: GradableAssignment): TraceGrade {
   const words = new Set(actions.flatMap(({ input }) => allowWordOf(input) ?? []));
   const changedSettings = [...words].filter((word) => word === 'rules' || LIVE_SETTINGS.has(word));
   const noted = changedSettings.length === 0 ? grade : { ...grade, changedSettings };
-  const forbidden = actions.find(({ input }) => !isInputAllowed(allowed, input));
+  const forbidden = actions.find(({ input }) => !isInputAllowed(assignment.allowed, input));
   if (forbidden === undefined) return noted;
   const goals = grade.goals.map((goal) => ((goal.event ?? -1) < forbidden.event ? goal : { ...goal, event: null, at: null }));
-  const forbiddenAction = `Students may not ${describeAllowWord(allowWordOf(forbidden.input)!, oneValue)}, so only the run before ${formatTime(forbidden.at)} ms counts.`;
+  const forbiddenAction = `Students may not ${describeAllowWord(allowWordOf(forbidden.input)!, modeOf(assignment))}, so only the run before ${formatTime(forbidden.at)} ms counts.`;
   const verdict = goals.every(({ event }) => event !== null) ? 'passed' : 'failed';
   return { ...noted, verdict, goals, forbiddenAction, why: `${forbiddenAction} ${describeGoalResults(goals)}` };
 }

@@ -27,6 +27,7 @@ import {
   type NodeOrder,
 } from './rename-start.ts';
 import { withoutStory } from '../../../core/sim/story-id.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 const VALUE_COUNT = 99;
 const COMMAND = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;
@@ -79,7 +80,7 @@ const keyOf = (command: string): string => command.split('=')[0]!;
 
 function listRenamedKeys(assignment: GradableAssignment, start: ChallengeStart): ReadonlySet<string> {
   // The texts of Paxos for one value name a value `v=5` as just `5`.
-  if (!hasRenamableDisks(start) || start.header.config.oneValue) return new Set();
+  if (!hasRenamableDisks(start) || !modeOf(start.header.config).hasClients) return new Set();
   const keys = new Set([...listStartOperations(start).map(({ key }) => key), ...listGoalCommands(assignment).map(keyOf)]);
   for (const key of listSimulatedKeys(start)) keys.delete(key);
   // A text can name a table's value `v=5` as just `5`, which cannot be recognized as a value.

@@ -6,7 +6,7 @@ import { isInputAllowed, LIVE_SETTINGS } from '../../../core/scenario/allowed-ac
 import type { HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { CONFIG_FIELDS, type ConfigFieldName } from '../../../core/sim/fields.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import type { AnyEventRecord, Violation, SimulationInput, AnyWorld, InvariantChecks } from '../../../core/sim/types.ts';
 import { GoalTracker } from '../../../core/scenario/goal-tracker.ts';
 import { nodesWithRole } from '../../../consensus/index.ts';
@@ -151,11 +151,12 @@ function listStrategies(
   goals: readonly ScenarioCondition[],
   allowed: readonly string[] | undefined,
 ): readonly BlindStrategy[] {
-  const { electionTimeoutMicros, oneValue } = world.config;
-  const elections = oneValue ? listProposals(world, goals) : listElections(world);
+  const { electionTimeoutMicros } = world.config;
+  const { hasProposers, hasClients } = modeOf(world.config);
+  const elections = hasProposers ? listProposals(world, goals) : listElections(world);
   const recoveries = listRecoveries(world, Math.ceil(electionTimeoutMicros / 4));
   const play: BlindStrategy = { phrases: ['press Play'], steps: [5 * electionTimeoutMicros] };
-  const sends = oneValue ? [NO_ACTION] : listSends(goals);
+  const sends = hasClients ? listSends(goals) : [NO_ACTION];
   const fullRecovery = recoveries.at(-2)!;
   return [
     ...recoveries.flatMap((recovery) => elections.map((election) => chain(recovery, election))),

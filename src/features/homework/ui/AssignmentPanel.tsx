@@ -12,7 +12,7 @@ import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
-import { useRunState, isOneValueRun } from '../../../ui/state/run-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { goToBookmark, moveInSequence } from '../../../ui/state/step-playback.ts';
 import { useGrading, openSubmission } from '../state/grading.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
@@ -32,6 +32,7 @@ import { findLevelGoalError } from '../model/level-goals.ts';
 import { useAssignmentCode } from '../state/assignment-code.ts';
 import { LevelChecklist } from './LevelChecklist.tsx';
 import { countReachedGoals, OFF_BRANCH, usePassedLevels, useReachedGoals, type ReachedGoals } from './reached-goals.ts';
+import { currentMode } from '../../../ui/state/run-mode.ts';
 import './homework.css';
 
 function SubmissionNavBar() {
@@ -266,7 +267,7 @@ function AssignmentRules({ assignment, isReviewing }: { readonly assignment: Hom
   const { solversOff, solversUsed } = assignment;
   return (
     <>
-      {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed, isOneValueRun())}</p>}
+      {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed, currentMode())}</p>}
       {!isReviewing && (
         <p className="kit-sentence">
           Click a node or a message to act on it. The Experiment menu has the other actions. Then press Next or Play.

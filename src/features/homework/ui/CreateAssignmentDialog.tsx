@@ -4,10 +4,10 @@ import { useEffect, useState } from 'react';
 import { capitalize, errorMessageOf, formatTime, formatWordList, notate, pluralize, verbatim } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import { ACTION_GROUPS, LIVE_SETTINGS, ONE_VALUE_ACTION_GROUPS } from '../../../core/scenario/allowed-actions.ts';
+import { LIVE_SETTINGS, listActionGroups, describeAllowWord } from '../../../core/scenario/allowed-actions.ts';
 import { STUDENT_ID_NAMES, withDefaultNodeNames } from '../../../core/scenario/assignment.ts';
 import { findGoalWarnings } from '../../../core/scenario/warnings.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
@@ -17,7 +17,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
-import { useFrozenEngine, useRunState, isOneValueRun } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import { saveAsWebPage } from '../../../ui/state/share-actions.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
@@ -37,6 +37,7 @@ import {
 import { GoalPicker } from './GoalPicker.tsx';
 import { PointsField } from './PointsField.tsx';
 import { LevelPicker } from './LevelPicker.tsx';
+import { useMode, currentMode } from '../../../ui/state/run-mode.ts';
 import './homework.css';
 
 const MAX_QUESTION_LENGTH = 1_500;
@@ -190,20 +191,19 @@ function StartOver() {
 function AllowedActions({ allowed }: Pick<AssignmentDraft, 'allowed'>) {
   const toggle = (word: string): void =>
     change({ allowed: allowed.includes(word) ? allowed.filter((w) => w !== word) : [...allowed, word] });
-  const protocol = useRunState((s) => s.frame?.config.protocol);
-  const oneValue = useRunState(isOneValueRun);
+  const mode = useMode();
   const settings = [...LIVE_SETTINGS]
-    .filter(([value, field]) => allowed.includes(value) || protocolUsesSetting({ protocol, oneValue }, field))
-    .map(([value, field]) => ({ value, label: configFieldLabel(field, protocolUiTextsOf({ protocol, oneValue })) }))
+    .filter(([value, field]) => allowed.includes(value) || protocolUsesSetting(mode.config, field))
+    .map(([value, field]) => ({ value, label: configFieldLabel(field, mode.texts) }))
     .sort((a, b) => a.label.localeCompare(b.label));
   return (
     <section className="kit-stack assign-allowed" aria-label="Students may">
       <h3 className="kit-choose-label">Students may</h3>
       <div className="assign-settings">
-        {Object.entries(oneValue ? ONE_VALUE_ACTION_GROUPS : ACTION_GROUPS).map(([word, phrase]) => (
+        {listActionGroups(mode).map((word) => (
           <label key={word} className="kit-row">
             <input type="checkbox" checked={allowed.includes(word)} onChange={() => toggle(word)} />
-            {capitalize(phrase)}
+            {capitalize(describeAllowWord(word, mode))}
           </label>
         ))}
       </div>
@@ -356,7 +356,7 @@ function describeBlindCheck(check: CheckResult<BlindCheck>, isWarmUp: boolean): 
   if (check === null) return 'Trying blind strategies…';
   if (typeof check === 'string') return `The blind strategies could not be tried: ${check}`;
   if (check.passedBy === null)
-    return `No blind strategy (only playing, restarting nodes, ${isOneValueRun() ? 'proposing values' : 'starting elections'} or changing an allowed setting) passes. Use Preview to try the assignment.`;
+    return `No blind strategy (only playing, restarting nodes, ${currentMode().hasProposers ? 'proposing values' : 'starting elections'} or changing an allowed setting) passes. Use Preview to try the assignment.`;
   return `Students can pass without understanding: ${check.passedBy}.${isWarmUp ? '' : ' Make a goal stricter, allow less, or mark the assignment as a warm-up.'}`;
 }
 
@@ -379,7 +379,7 @@ function describeVariantCheck(check: CheckResult<VariantCheck>): string {
       : `${values} All other actions are the same in every variant.`;
   if (needsSolution)
     return `${difference} To vary the nodes, solve the assignment in this run with the allowed actions, go back to this event, and open this dialog again. Your draft is kept.`;
-  if (values !== '' || isOneValueRun()) return difference;
+  if (values !== '' || !currentMode().hasClients) return difference;
   const command =
     simulatedKeys.length === 0
       ? 'a new command, such as k=4'

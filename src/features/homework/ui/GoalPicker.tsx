@@ -8,9 +8,11 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
-import { useRunState, isOneValueRun } from '../../../ui/state/run-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { capitalize, currentNotation, notate } from '../../../base/index.ts';
+import { type Capability, supports } from '../../../core/sim/mode.ts';
+import { useMode, currentMode } from '../../../ui/state/run-mode.ts';
 
 type GoalFieldName = 'slot' | 'node' | 'command' | 'value' | 'ballot' | 'text';
 
@@ -19,6 +21,7 @@ type GoalFieldValues = Readonly<Record<GoalFieldName, string>>;
 
 interface GoalTemplate {
   readonly label: (t: ProtocolUiStrings) => string;
+  readonly requires?: Capability;
   readonly fields: readonly GoalFieldName[];
   readonly condition: (values: GoalFieldValues, nodes: readonly string[]) => string;
 }
@@ -26,45 +29,67 @@ interface GoalTemplate {
 const GOAL_TEMPLATES = {
   chosen: {
     label: (t) => `A command is ${t.chosen} ${t.inAnySlot}`,
+    requires: 'hasLog',
     fields: ['slot', 'command'],
     condition: (f) => `chosen ${f.slot} ${f.command} in fact`,
   },
-  'value-chosen': { label: () => 'A value is chosen', fields: ['value'], condition: (f) => `chosen 1 v=${f.value.trim()} in fact` },
-  'value-learned': { label: () => 'A node learns the decision', fields: ['node'], condition: (f) => `chosen 1 on ${f.node}` },
+  'value-chosen': {
+    label: () => 'A value is chosen',
+    requires: 'hasProposers',
+    fields: ['value'],
+    condition: (f) => `chosen 1 v=${f.value.trim()} in fact`,
+  },
+  'value-learned': {
+    label: () => 'A node learns the decision',
+    requires: 'hasProposers',
+    fields: ['node'],
+    condition: (f) => `chosen 1 on ${f.node}`,
+  },
   'value-voted': {
     label: (t) => `An acceptor ${t.goals.votes}`,
+    requires: 'hasProposers',
     fields: ['node', 'ballot', 'value'],
     condition: (f) => `voted 1 ${f.ballot} v=${f.value.trim()} on ${f.node}`,
   },
-  'no-op': { label: (t) => `${capitalize(t.anEntry)} is filled with a no-op`, fields: ['slot'], condition: (f) => `no-op ${f.slot}` },
+  'no-op': {
+    label: (t) => `${capitalize(t.anEntry)} is filled with a no-op`,
+    requires: 'hasLog',
+    fields: ['slot'],
+    condition: (f) => `no-op ${f.slot}`,
+  },
   applied: {
     label: (t) => `Every running node has applied ${t.anEntry}`,
+    requires: 'hasLog',
     fields: ['slot'],
     condition: (f) => `applied ${f.slot} everywhere`,
   },
   'applied-by-all': {
     label: (t) => `All nodes are up and have applied ${t.anEntry}`,
+    requires: 'hasLog',
     fields: ['slot'],
     condition: (f, nodes) => [...nodes.map((node) => `up ${node}`), `applied ${f.slot} everywhere`].join(' and '),
   },
-  leader: { label: () => 'A node is the leader', fields: ['node'], condition: (f) => `leader ${f.node}` },
+  leader: { label: () => 'A node is the leader', requires: 'hasLeader', fields: ['node'], condition: (f) => `leader ${f.node}` },
   up: { label: () => 'A node is up', fields: ['node'], condition: (f) => `up ${f.node}` },
   vote: {
     label: (t) => `A node ${t.goals.votesInBallot}`,
+    requires: 'hasLog',
     fields: ['node', 'slot', 'ballot', 'command'],
     condition: (f) => `voted ${f.slot} ${f.ballot} ${f.command} on ${f.node}`,
   },
-  gap: { label: (t) => `A log has a gap at ${t.anEntry}`, fields: ['slot'], condition: (f) => `gap ${f.slot}` },
-  answer: { label: () => 'A client receives the reply to a command', fields: ['command'], condition: (f) => `acknowledged ${f.command}` },
-  unknown: { label: () => 'A client does not know the outcome', fields: [], condition: () => 'unknown' },
+  gap: { label: (t) => `A log has a gap at ${t.anEntry}`, requires: 'hasLog', fields: ['slot'], condition: (f) => `gap ${f.slot}` },
+  answer: {
+    label: () => 'A client receives the reply to a command',
+    requires: 'hasClients',
+    fields: ['command'],
+    condition: (f) => `acknowledged ${f.command}`,
+  },
+  unknown: { label: () => 'A client does not know the outcome', requires: 'hasClients', fields: [], condition: () => 'unknown' },
   violation: { label: () => 'An invariant is violated (with a rule turned off)', fields: [], condition: () => 'violation' },
   own: { label: () => 'Custom condition', fields: ['text'], condition: (f) => f.text },
 } satisfies Record<string, GoalTemplate>;
 
 type GoalTemplateId = keyof typeof GOAL_TEMPLATES;
-
-const ONE_VALUE_GOALS: readonly GoalTemplateId[] = ['value-chosen', 'value-learned', 'value-voted'];
-const COMMON_GOALS: readonly GoalTemplateId[] = ['up', 'violation', 'own'];
 
 const describeFields = (t: ProtocolUiStrings): Record<GoalFieldName, { readonly label: string; readonly placeholder: string }> => ({
   slot: { label: capitalize(t.slot), placeholder: '8' },
@@ -72,7 +97,7 @@ const describeFields = (t: ProtocolUiStrings): Record<GoalFieldName, { readonly 
   command: { label: 'Command', placeholder: 'x=4' },
   value: { label: 'Value', placeholder: 'tea' },
   ballot: { label: `${capitalize(t.ballot)} (optional)`, placeholder: t.exampleBallot },
-  text: { label: 'Condition', placeholder: isOneValueRun() ? 'chosen 1 everywhere' : 'leader n3 and applied 9 everywhere' },
+  text: { label: 'Condition', placeholder: currentMode().hasLog ? 'leader n3 and applied 9 everywhere' : 'chosen 1 everywhere' },
 });
 
 export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
@@ -80,8 +105,8 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const supportsLogGaps = useRunState((s) => protocolInfoOf(s.frame?.config).supportsLogGaps);
   const nodeCount = useRunState((s) => s.frame?.nodes.length ?? 0);
   const t = useProtocolTexts();
-  const isOneValue = useRunState(isOneValueRun);
-  const [kind, setKind] = useState<GoalTemplateId>(isOneValue ? 'value-chosen' : 'chosen');
+  const mode = useMode();
+  const [kind, setKind] = useState<GoalTemplateId>(mode.hasLog ? 'chosen' : 'value-chosen');
   const [fields, setFields] = useState<GoalFieldValues>({
     slot: String(next),
     node: notate('n1'),
@@ -98,7 +123,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const parsed = parseCondition(condition, undefined, currentNotation());
   const kinds = (Object.keys(GOAL_TEMPLATES) as GoalTemplateId[])
     .filter((id) => supportsLogGaps || id !== 'gap')
-    .filter((id) => COMMON_GOALS.includes(id) || ONE_VALUE_GOALS.includes(id) === isOneValue);
+    .filter((id) => supports(mode, (GOAL_TEMPLATES[id] as GoalTemplate).requires));
   const invalid = showError && !parsed.ok;
   const add = (): void => {
     setShowError(!parsed.ok);

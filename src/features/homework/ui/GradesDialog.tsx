@@ -24,6 +24,7 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';
 import { useOtherRunNotation } from '../../../ui/state/other-run-notation.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 import './homework.css';
 import './grades.css';
 
@@ -178,7 +179,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
             : `Graded against ${verbatim(file)}.`}
         </span>
       </p>
-      {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed, assignment.oneValue)}</p>}
+      {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed, modeOf(assignment))}</p>}
       {assignment.variants !== undefined && (
         <p className="kit-sentence">
           Each student got a variant, in which values and node names may differ from these goals.

@@ -11,6 +11,7 @@ import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { describeGradeNotes } from '../gradebook/scores.ts';
 import { describeGradingGoals, gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export function GradesTable({ rows }: { readonly rows: readonly GradeRow[] }) {
   const { assignment, open } = useGrading();
@@ -137,7 +138,12 @@ function Notes({ row }: { readonly row: GradeRow }) {
     graded?.grade.forbiddenAction ?? [],
     graded === null
       ? []
-      : describeGradeNotes(graded.grade, graded.solversUsed, graded.answer.trim() === '', useGrading.getState().assignment?.oneValue),
+      : describeGradeNotes(
+          graded.grade,
+          graded.solversUsed,
+          graded.answer.trim() === '',
+          modeOf(useGrading.getState().assignment ?? undefined),
+        ),
     score?.idCheck === 'accepted' ? 'Graded although the student ID failed the check.' : [],
   ].flat();
   return (

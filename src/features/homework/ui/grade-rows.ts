@@ -142,10 +142,12 @@ const isDifferentName = (name: string, author: string): boolean => author !== ''
 
 /** Describes the assignment's goals in the terms of the submissions' protocol (Multi-Paxos or Raft). */
 export function describeGradingGoals(
-  { goals, oneValue }: Pick<GradingCriteria, 'goals' | 'oneValue'>,
+  assignment: Pick<GradingCriteria, 'goals' | 'oneValue'>,
   rows: readonly GradeRow[],
   reword?: (text: string) => string,
 ): readonly string[] {
   const gradedRow = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
-  return goals.map((goal) => describeGoal(goal, protocolUiTextsOf({ protocol: gradedRow?.graded?.protocol, oneValue }), reword));
+  return assignment.goals.map((goal) =>
+    describeGoal(goal, protocolUiTextsOf({ ...assignment, protocol: gradedRow?.graded?.protocol }), reword),
+  );
 }

@@ -9,6 +9,7 @@ import { toReleasedWording } from './released-goal-headings.ts';
 import { removeGuards } from '../../../base/index.ts';
 import { hasLevelGoals } from '../../../core/scenario/level-goal.ts';
 import { isGoalReached } from '../model/goal-results.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
@@ -23,7 +24,7 @@ type Column = readonly [heading: string, cellOf: (row: GradeRow) => CsvCell | un
 
 export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCriteria, decimals: CsvDecimalStyle): string {
   const { goals, answerPoints = 0 } = assignment;
-  const reword = isReleasedAssignmentFormat(assignment) && assignment.oneValue !== true ? toReleasedWording : undefined;
+  const reword = isReleasedAssignmentFormat(assignment) && modeOf(assignment).hasLog ? toReleasedWording : undefined;
   const goalHeadings = goals.map((_, i) => inNotationOf(assignment, () => describeGradingGoals(assignment, rows, reword)[i]!));
   const millisOf = (at: number | null = null): number | null => (at === null ? null : at / 1000);
   const timeColumn = (heading: string, i: number): Column => [`${heading} (ms)`, (r) => millisOf(r.graded?.grade.goals[i]?.at)];

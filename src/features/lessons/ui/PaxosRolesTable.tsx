@@ -3,6 +3,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import type { LogCellViewModel, NodeViewModel } from '../../../core/view/frame.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';
 import { phrase } from '../../../base/index.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   const frame = useRunState((s) => s.frame);
@@ -11,7 +12,7 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
     <table
       className="kit-table-compact kit-table-ruled lesson-roles"
       data-part="roles"
-      aria-label={frame.config.oneValue ? 'Node roles' : `Node roles in slot ${slot}`}
+      aria-label={modeOf(frame.config).hasLog ? `Node roles in slot ${slot}` : 'Node roles'}
     >
       <TableHead columns={['Node', 'Proposer', 'Acceptor', 'Learner']} />
       <tbody>

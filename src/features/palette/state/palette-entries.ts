@@ -31,11 +31,11 @@ import {
   ruleSwitchesOf,
   type ConfigFieldName,
 } from '../../../core/sim/index.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import { describeSetting, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { revealSetting } from '../../../ui/kit/focus.ts';
 import type { Searchable } from '../../../core/text-search/rank-matches.ts';
-import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
+import { currentMode } from '../../../ui/state/run-mode.ts';
 
 export interface PaletteEntry extends Searchable {
   /** Unique among the entries of one kind. */
@@ -118,28 +118,27 @@ const listGuideEntries = (): readonly PaletteEntry[] =>
 /** Lists the settings and safety rules that the open run's protocol and engine support. */
 function listSettingEntries(): readonly PaletteEntry[] {
   const { frame } = useRunState.getState();
-  const protocol = frame?.config.protocol ?? DEFAULT_PROTOCOL;
-  const mode = { protocol, oneValue: frame?.config.oneValue === true };
+  const { config, texts, hasProtocolChoice } = currentMode();
   const fields = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[])
-    .filter((name) => protocolUsesSetting(mode, name) && frame?.unknownSettings?.includes(name) !== true)
-    .filter((name) => !mode.oneValue || name !== 'protocol')
+    .filter((name) => protocolUsesSetting(config, name) && frame?.unknownSettings?.includes(name) !== true)
+    .filter((name) => hasProtocolChoice || name !== 'protocol')
     .map((name): PaletteEntry => {
       const { group, part = '', option = '' } = CONFIG_FIELDS[name];
       return {
         id: name,
         kind: 'Setting',
-        title: configFieldLabel(name, protocolUiTextsOf(mode)),
+        title: configFieldLabel(name, texts),
         keywords: option,
-        description: describeSetting(name, protocol, mode.oneValue),
+        description: describeSetting(name, config),
         details: `${group} ${part}`,
         run: () => revealSetting(group, controlOf(name)),
       };
     });
-  const rules = ruleSwitchesOf(mode, frame?.config.engine ?? ENGINE_VERSION).map((name): PaletteEntry => ({
+  const rules = ruleSwitchesOf(config, frame?.config.engine ?? ENGINE_VERSION).map((name): PaletteEntry => ({
     id: `rule-${name}`,
     kind: 'Setting',
     title: `Break a rule: ${formatRuleName(name)}`,
-    description: describeRuleSwitch(mode, name),
+    description: describeRuleSwitch(config, name),
     run: () => revealSetting('break-rule', name),
   }));
   return [...fields, ...rules];

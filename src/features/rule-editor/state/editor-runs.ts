@@ -13,9 +13,13 @@ import { describeUnsavedChanges } from '../../../ui/state/unsaved-changes.ts';
 import type { CheckedRun } from '../job/check-draft.ts';
 import { useEditorPlace } from './editor-place.ts';
 import { currentDocument, editorScope, sourceOf, useEditor, type RunPositions } from './editor-store.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
+import type { ModeId } from '../../../core/sim/mode.ts';
 
-const LOG_CLUSTER = 'cluster 3\ntimeout n1';
-const ONE_VALUE_CLUSTER = 'notation names=A1,A2,A3,P1,P2\ncluster 3 exact one-value=yes proposers=2\npropose P1 tea';
+const CLUSTERS: Readonly<Record<ModeId, string>> = {
+  log: 'cluster 3\ntimeout n1',
+  'one-value': 'notation names=A1,A2,A3,P1,P2\ncluster 3 exact one-value=yes proposers=2\npropose P1 tea',
+};
 
 /** Calls `open`, and then deletes the run that it replaced, if the editor had opened that run and the user has not changed it. */
 export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }>): Promise<boolean> {
@@ -68,7 +72,7 @@ export async function watchRun(positions: RunPositions): Promise<void> {
 
 export function runInCluster(): Promise<void> {
   const document = currentDocument();
-  const scenario = withRuleCode(document.oneValue ? ONE_VALUE_CLUSTER : LOG_CLUSTER, sourceOf(document));
+  const scenario = withRuleCode(CLUSTERS[modeOf(document).id], sourceOf(document));
   return afterTransitions(async () => {
     if (!(await runTransition(() => openOwnRun('A cluster with your code', scenario)))) return;
     selectPhoneTab('log');

@@ -8,7 +8,7 @@ import { showNotice } from '../../../ui/state/notices.ts';
 import { openTraceFile, showImportError } from '../../../ui/state/open-file.ts';
 import { openStoredRun, type OpenRunResult } from '../../../ui/state/open-run.ts';
 import { pausePlayback } from '../../../ui/state/playback.ts';
-import { isOneValueRun, useRunState } from '../../../ui/state/run-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { useShownRule } from '../../../ui/state/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import { findLevel, LADDER_ID, LEVELS, startingSource } from '../model/ladder/levels.ts';
@@ -20,6 +20,7 @@ import { findRuleFunction } from './find-functions.ts';
 import { isLevelPassed } from './level-progress.ts';
 import { runCheck } from './run-check.ts';
 import { afterTransitions } from '../../../ui/state/transitions.ts';
+import { currentMode } from '../../../ui/state/run-mode.ts';
 
 const MAX_BYTES_PER_CHARACTER = 4;
 const FREE_DRAFT_KEY = 'free';
@@ -81,7 +82,7 @@ async function captureOrigin(): Promise<EditorDocument['origin']> {
 }
 
 async function openWithoutLevels(fields: Pick<EditorDocument, 'kind' | 'title' | 'draftKey' | 'initialSource'>): Promise<void> {
-  await openDocument({ ...fields, levelIds: [], levelId: null, oneValue: isOneValueRun(), origin: await captureOrigin() });
+  await openDocument({ ...fields, levelIds: [], levelId: null, oneValue: currentMode().config.oneValue, origin: await captureOrigin() });
 }
 
 /** The source identifies the draft, so opening the same code again offers the user's edits as another version. */

@@ -13,6 +13,7 @@ import { findLevel } from '../model/ladder/levels.ts';
 import { useEditor, type EditorDocument } from '../state/editor-store.ts';
 import { signatureOf } from './api-help.ts';
 import { CodeText } from './CodeText.tsx';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 /** In any other finding, a missing fsync() would look like the cause. */
 const SYNC_PROPERTIES: readonly RulePropertyId[] = ['prepare-waits-for-fsync', 'accept-waits-for-fsync'];
@@ -124,7 +125,7 @@ function Finding({ title, finding, check }: { readonly title: string; readonly f
   const remainder = others === 0 ? '' : ` (Finding 1 of ${others + 1}.)`;
   return (
     <>
-      <Summary title={title} text={describeProperty(finding.property, check.oneValue === true) + remainder} />
+      <Summary title={title} text={describeProperty(finding.property, !modeOf(check).hasLog) + remainder} />
       <Call prefix="For example, " call={finding.call} mentionsSync={SYNC_PROPERTIES.includes(finding.property)} />
       {finding.otherCall !== undefined && <Call prefix="Other nodes also form a quorum: " call={finding.otherCall} />}
       {(check.run === null || check.run.outcome === 'success') && <p>Synod found no run in which this call causes harm.</p>}

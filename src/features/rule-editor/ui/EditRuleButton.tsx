@@ -1,5 +1,5 @@
 import type { RuleFunctionName } from '../../../consensus/rule-code.ts';
-import { protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolInfoOf } from '../../../core/sim/protocol-catalog.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -23,7 +23,7 @@ const FUNCTIONS_BY_SWITCH: Readonly<Partial<Record<AnyRuleSwitch, RuleFunctionNa
 
 export function EditRuleButton({ ruleSwitch }: { readonly ruleSwitch: AnyRuleSwitch }) {
   const isSupported = useRunState(
-    ({ frame, run }) => frame !== null && assignedBookmark(run) === undefined && protocolUsesSetting(frame.config, 'oneValue'),
+    ({ frame, run }) => frame !== null && assignedBookmark(run) === undefined && protocolInfoOf(frame.config).supportsRuleCode,
   );
   const name = FUNCTIONS_BY_SWITCH[ruleSwitch];
   if (name === undefined || !isSupported) return null;

@@ -1,7 +1,7 @@
 // Runs the search of "Break this line" on the open run, and opens its result.
-import { isFrozenEngine, unsupportedSwitchError, type WorldConfig } from '../../../core/sim/index.ts';
+import { isFrozenEngine, unsupportedSwitchError } from '../../../core/sim/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolHelpOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -13,8 +13,9 @@ import { useUiState } from '../../../ui/state/ui-state.ts';
 import type { BrokenRun } from '../job/break-line.ts';
 import ONE_VALUE_EXAMPLES from './one-value-examples.txt?raw';
 import EXAMPLES from './rule-examples.txt?raw';
-import { DEFAULT_PROTOCOL, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { DEFAULT_PROTOCOL, type AnyRuleSwitch, type HasProtocolName } from '../../../core/sim/protocol-registry.ts';
 import { notationOfRun } from '../../../ui/state/notation.ts';
+import type { ModeId } from '../../../core/sim/mode.ts';
 
 /** A continuation of the user's run is shown if it has at most this many steps, or this multiple of the stored example's steps. */
 const SHORT_RUN_STEPS = 20;
@@ -82,10 +83,13 @@ export async function openBrokenRun({ trace, start }: BrokenRun): Promise<void> 
   useRunState.setState((s) => ({ original: { of: s.run!.id, open: () => void reopen() } }));
 }
 
+const EXAMPLES_BY_MODE: Readonly<Record<ModeId, string>> = { log: EXAMPLES, 'one-value': ONE_VALUE_EXAMPLES };
+
 /** Returns the stored example of a rule switch: a short scenario that ends in harm. */
-export function ruleExampleOf({ protocol, oneValue }: Pick<WorldConfig, 'protocol' | 'oneValue'>, ruleSwitch: AnyRuleSwitch): string {
+export function ruleExampleOf(source: HasProtocolName, ruleSwitch: AnyRuleSwitch): string {
+  const { id, config, texts } = modeOf(source);
   const matches = (text: string): boolean =>
-    text.split(/\s/).includes(`break=${ruleSwitch}`) && (/protocol=(\S+)/.exec(text)?.[1] ?? DEFAULT_PROTOCOL) === protocol;
-  const title = `title ${oneValue ? 'Paxos for one value' : protocolUiTextsOf({ protocol }).title} with the switch “${ruleSwitch}”`;
-  return `${title}\n${(oneValue ? ONE_VALUE_EXAMPLES : EXAMPLES).split('\n\n').find(matches)!}`;
+    text.split(/\s/).includes(`break=${ruleSwitch}`) && (/protocol=(\S+)/.exec(text)?.[1] ?? DEFAULT_PROTOCOL) === config.protocol;
+  const title = `title ${texts.title} with the switch “${ruleSwitch}”`;
+  return `${title}\n${EXAMPLES_BY_MODE[id].split('\n\n').find(matches)!}`;
 }

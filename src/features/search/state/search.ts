@@ -18,6 +18,7 @@ import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from '../../../core/sim/protocol-reg
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { notationOfRun } from '../../../ui/state/notation.ts';
 import { notateForOtherRun } from '../../../ui/state/other-run-notation.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export interface RandomSearchState {
   readonly request: ViolationSearchRequest;
@@ -79,9 +80,7 @@ export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest
 // The search defaults to the protocol and the mode of the open run.
 function followRun(config: WorldConfig | undefined, before?: WorldConfig): void {
   if (config === undefined || isRandomSearchRunning(useRandomSearch.getState())) return;
-  const { protocol, oneValue } = config;
-  const [protocolBefore, oneValueBefore] = [before?.protocol, before?.oneValue];
-  if (protocol !== protocolBefore || oneValue !== oneValueBefore) updateRandomSearchRequest({ protocol, oneValue });
+  if (before === undefined || modeOf(config) !== modeOf(before)) updateRandomSearchRequest(modeOf(config).config);
 }
 followRun(useRunState.getState().frame?.config);
 useRunState.subscribe((now, before) => followRun(now.frame?.config, before.frame?.config));

@@ -3,7 +3,7 @@ import { Hammer, Search, Square } from 'lucide-react';
 import { useState, type SyntheticEvent } from 'react';
 import { capitalize, formatInteger } from '../../../base/index.ts';
 import { describeRuleSwitch, newestEngineWith, ruleSwitchesOf } from '../../../core/sim/index.ts';
-import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, protocolHelpOf, modeOf, oneValueMode } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField, validateIntegerInput } from '../../../ui/kit/Field.tsx';
@@ -34,7 +34,7 @@ import {
 import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import './search.css';
-import { DEFAULT_PROTOCOL, PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { notateForOtherRun } from '../../../ui/state/other-run-notation.ts';
 
 export function SearchDrawer() {
@@ -134,7 +134,6 @@ function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress
 
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 const NONE = 'none';
-const ONE_VALUE = 'one-value';
 
 interface RuleOption {
   readonly value: string;
@@ -171,25 +170,21 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
     updateRandomSearchRequest({ first: Number(first), last: Number(last) });
     startRandomSearch();
   };
+  const modes = [oneValueMode(), ...PROTOCOL_NAMES.map((protocol) => modeOf({ protocol }))];
   const seedField = { className: 'search-seed', inputMode: 'numeric', disabled: busy } as const;
   return (
     <form className="kit-form" onSubmit={begin}>
       <p className="kit-sentence">
-        Each seed runs random clusters with random faults{request.oneValue !== true && ', and continues from rare states'}. The first run
-        that violates an invariant is minimized so that you can play it. The same seeds always give the same result.
+        Each seed runs random clusters with random faults{modeOf(request).hasLog && ', and continues from rare states'}. The first run that
+        violates an invariant is minimized so that you can play it. The same seeds always give the same result.
         {hasRuleCode && <b> These clusters use the built-in rules. To test your code, use Check in the editor.</b>}
       </p>
       <Segmented
         label="Protocol"
-        value={request.oneValue === true ? ONE_VALUE : request.protocol}
-        options={[
-          { value: ONE_VALUE, label: 'One value' },
-          ...PROTOCOL_NAMES.map((value) => ({ value, label: protocolUiTextsOf({ protocol: value }).title })),
-        ]}
+        value={String(modes.indexOf(modeOf(request)))}
+        options={modes.map(({ texts }, i) => ({ value: String(i), label: texts.shortTitle }))}
         disabled={busy}
-        onChange={(value) =>
-          updateRandomSearchRequest(value === ONE_VALUE ? { protocol: DEFAULT_PROTOCOL, oneValue: true } : { protocol: value })
-        }
+        onChange={(value) => updateRandomSearchRequest(modes[Number(value)]!.config)}
       />
       <Select
         label="Rule turned off"

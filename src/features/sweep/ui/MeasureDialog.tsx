@@ -102,7 +102,7 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
   const { field, base, spanMicros, seeds = 1 } = now.sweep;
   const t = protocolUiTextsOf(base);
   const preset = SWEEP_PRESETS.find((p) => p.field === field);
-  const description = preset?.description(t, protocolHelpOf(base)) ?? describeSetting(field, base.protocol);
+  const description = preset?.description(t, protocolHelpOf(base)) ?? describeSetting(field, base);
   const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
   return (
     <div className="measure-lead">

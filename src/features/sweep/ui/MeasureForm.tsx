@@ -63,7 +63,11 @@ export function MeasureForm({ run, onPreset, onValidityChange }: MeasureFormProp
       <Select
         label="Setting to vary"
         value={request.field}
-        options={fields.map((field) => ({ value: field, label: configFieldLabel(field, t), sentence: describeSetting(field, protocol) }))}
+        options={fields.map((field) => ({
+          value: field,
+          label: configFieldLabel(field, t),
+          sentence: describeSetting(field, { protocol }),
+        }))}
         disabled={busy}
         onChange={(field) => updateSweepRequest({ field, values: null, overrides: {} })}
       />

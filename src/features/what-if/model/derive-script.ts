@@ -17,7 +17,7 @@ import {
   type SimulationInput,
 } from '../../../core/sim/index.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
-import { messageTypesWithRole } from '../../../core/sim/protocol-catalog.ts';
+import { messageTypesWithRole, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
 
 /** Longer runs would take too long to process (over about ten seconds). */
@@ -44,7 +44,7 @@ export function* deriveWhatIfScript({ header, journal, events }: FlattenedRun): 
     const { world } = moment;
     if (entry.at > from) slot = reached;
     // A proposer of one value keeps its identity, so no other node takes its role in a replay.
-    const leader = world.config.oneValue ? 0 : (findCurrentLeader(world)?.id ?? 0);
+    const leader = modeOf(world.config).hasLeader ? (findCurrentLeader(world)?.id ?? 0) : 0;
     const context = { slot, leader, nodes: world.nodes.length, scripted: i < (header.scripted ?? 0) };
     const merged = mergeMessageFaultInputs(entries, i, world);
     const action = merged?.act ?? inputToDirective(entry.input, world);

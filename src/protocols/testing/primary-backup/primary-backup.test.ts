@@ -13,14 +13,21 @@ const { PROTOCOL_NAMES } = await import('../../../core/sim/protocol-registry.ts'
 await import('../../register/definitions.ts');
 const { PROTOCOL_DEFINITIONS } = await import('../../../core/sim/protocol-catalog.ts');
 const { PRIMARY_BACKUP_FORMATS } = await import('./formats.ts');
-const { info, help } = PROTOCOL_DEFINITIONS.get('raft');
+const { info, modes } = PROTOCOL_DEFINITIONS.get('raft');
 PROTOCOL_DEFINITIONS.register(NAME, {
   ...PRIMARY_BACKUP_FORMATS,
-  info: { ...info, supportsTables: false, texts: { ...info.texts, title: 'Primary-backup' } },
-  help: {
-    ...help,
-    switches: { 'skip-backups': 'The primary commits an entry without waiting for the backups.' },
-    checkTitles: { P1: 'An applied entry is on every disk.' },
+  info: { ...info, supportsTables: false },
+  modes: {
+    log: {
+      ...modes.log,
+      config: { protocol: NAME, oneValue: false },
+      texts: { ...modes.log.texts, title: 'Primary-backup' },
+      help: {
+        ...modes.log.help,
+        switches: { 'skip-backups': 'The primary commits an entry without waiting for the backups.' },
+        checkTitles: { P1: 'An applied entry is on every disk.' },
+      },
+    },
   },
 });
 const { PROTOCOL_SIMULATIONS } = await import('../../../core/sim/protocol.ts');

@@ -12,9 +12,11 @@ import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { selectItem } from '../../state/actions.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { goToViolation } from '../../state/step-playback.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
+import { useMode } from '../../state/run-mode.ts';
 import '../timeline/timeline.css';
 import './checks.css';
 
@@ -34,7 +36,7 @@ export function ChecksPanel() {
   return (
     <HiddenByQuestion source="checks">
       {violation !== null && <ViolationDetails violation={violation} name={violatedInvariantName(frame)} at={frame.event} />}
-      {!frame.config.oneValue && <HistoryCheck at={frame.event} />}
+      {modeOf(frame.config).hasClients && <HistoryCheck at={frame.event} />}
       <Section title={violation === null ? `All ${checks.length} invariants hold` : 'All invariants'} note={pluralize(tried, 'check')}>
         <p className="kit-sentence">
           The checks read messages, disks and replies, not a node’s memory.{' '}
@@ -74,7 +76,7 @@ function CheckRow({ check, broken }: { readonly check: InvariantCheckViewModel; 
 function ViolationDetails({ violation, name, at }: { readonly violation: Violation; readonly name: string; readonly at: number }) {
   const t = useProtocolTexts();
   const { invariant, event, nodes, says, facts } = violation;
-  const slot = useRunState(isOneValueRun) ? null : violation.slot;
+  const slot = useMode().hasLog ? violation.slot : null;
   const where = [
     `event ${formatEventNumber(event)}`,
     ...(nodes.length === 0 ? [] : [nodes.map(formatAddress).join(', ')]),

@@ -20,6 +20,7 @@ import { buildClusterContextMenu, findClusterClickTarget } from './cluster-menu.
 import { TrafficBoard } from './TrafficBoard.tsx';
 import './cluster-panel.css';
 import type { Conclusion } from '../../../core/history/question-conclusions.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export function ClusterPanel() {
   const frame = useRunState((s) => s.frame);
@@ -37,7 +38,7 @@ export function ClusterPanel() {
     <Panel
       title="Cluster"
       note={
-        frame === null || hidden?.includes(frame.config.oneValue ? 'chosen' : 'quorums') ? undefined : (
+        frame === null || hidden?.includes(modeOf(frame.config).hasLeader ? 'quorums' : 'chosen') ? undefined : (
           <TranslatableText text={describeLeadership(frame)} />
         )
       }

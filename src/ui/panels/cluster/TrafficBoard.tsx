@@ -15,6 +15,7 @@ import { TextList } from '../../kit/Lists.tsx';
 import '../guided/board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import type { Conclusion } from '../../../core/history/question-conclusions.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'command'> {
   readonly frame: Frame;
@@ -32,7 +33,7 @@ interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'comman
 export function TrafficBoard(props: TrafficBoardProps) {
   const { frame: published, source, playing, speed, view = 'cluster', highlight = null } = props;
   const { pointedFlight = null, command = '', hidden = null } = props;
-  const renderer = useBoardRenderer(view, published.config.oneValue);
+  const renderer = useBoardRenderer(view, modeOf(published.config));
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
   const showsCounts = explainMessageCounts(published, playing, speed) !== '';

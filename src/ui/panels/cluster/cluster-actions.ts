@@ -7,7 +7,7 @@ import { canStartElection } from '../../../core/view/node-card.ts';
 import { type MessageViewModel, type Frame, type NodeViewModel } from '../../../core/view/frame.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { getCommand, resolveAppCommandText } from '../../state/commands.ts';
-import { protocolUiTextsOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, termsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
@@ -57,13 +57,15 @@ export const listAllActions = ({ common, other }: ActionGroups): readonly MenuAc
 export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups {
   const { id, status } = node;
   const sleep = clusterActionForCommand('sleep', id);
+  const { hasProposers, hasLeader, hasLog } = modeOf(frame.config);
   return {
     common: [
-      ...(node.oneValue === undefined || node.oneValue.role === 'learner' ? [] : [propose(node)]),
+      ...(hasProposers && node.oneValue?.role !== 'learner' ? [propose(node)] : []),
       status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
       ...(status === 'damaged' && node.disk.full === true ? [fillOrFreeDisk(node)] : []),
       ...(status === 'paused' ? [{ ...sleep, ...RESUME_TEXTS }] : []),
-      ...(node.oneValue === undefined ? [election(node), checkpoint(node, frame)] : []),
+      ...(hasLeader ? [election(node)] : []),
+      ...(hasLog ? [checkpoint(node, frame)] : []),
       diskSpeed(node, frame),
       ...(hasNetworkFault(frame) ? [clusterActionForCommand('heal')] : []),
     ],
@@ -107,7 +109,7 @@ function changeSide({ id }: NodeViewModel, { cuts, nodes, config }: Frame): Menu
   const sides = findPartitionSides(cuts, ids);
   const opposite = sides?.length === 2 ? sides.find((side) => !side.includes(id))! : [];
   const joined = ids.filter((node) => node === id || opposite.includes(node));
-  const whenAlone = config.oneValue ? 'Its messages are dropped.' : 'Clients can still reach it.';
+  const whenAlone = modeOf(config).hasClients ? 'Clients can still reach it.' : 'Its messages are dropped.';
   const left = ids.filter((node) => !joined.includes(node));
   return {
     label: opposite.length === 0 ? 'Partition it from the others' : 'Move it to the other side',
@@ -224,7 +226,7 @@ export function loseDisk(node: NodeViewModel): MenuAction {
     label: 'Lose disk',
     icon: DatabaseZap,
     look: 'danger',
-    sentence: `Erases every record. The node must not participate again (rule ${protocolUiTextsOf(node).rules.lostDisk})${node.oneValue === undefined ? ', but can rejoin under a new identity' : ''}.`,
+    sentence: `Erases every record. The node must not participate again (rule ${protocolUiTextsOf(node).rules.lostDisk})${modeOf(node).hasMembershipChanges ? ', but can rejoin under a new identity' : ''}.`,
     needs: 'disks',
     run: () => sendSimInput({ kind: 'lose-disk', node: node.id }),
   };

@@ -14,6 +14,7 @@ import {
   getNodeActions,
 } from './cluster-actions.ts';
 import { isOnFrozenEngine } from '../../state/run-state.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export type ClusterClickTarget =
   | { readonly kind: 'node'; readonly node: number }
@@ -43,15 +44,23 @@ export function buildClusterContextMenu(target: ClusterClickTarget, frame: Frame
   if (node !== undefined) return nodeItems(node, frame);
   if (target?.kind === 'flight') return flightItems(target.flight, frame);
   if (target?.kind === 'link') return linkItems(target.a, target.b, frame);
-  return frame.config.oneValue ? [{ heading: 'Cluster' }, healItem(frame)] : clusterItems(frame);
+  return clusterItems(frame);
 }
 
 /** Cluster-wide actions, shown when no specific item was clicked. */
+const ADD_NODE_ITEM: MenuItem = {
+  label: 'Add a node',
+  sentence: 'The node starts with an empty disk, as a learner.',
+  icon: Plus,
+  needs: 'membership',
+  run: addNode,
+};
+
 const clusterItems = (frame: Frame): readonly MenuItem[] => [
   { heading: 'Cluster' },
-  crashLeaderItem(frame),
+  ...(modeOf(frame.config).hasLeader ? [crashLeaderItem(frame)] : []),
   healItem(frame),
-  { label: 'Add a node', sentence: 'The node starts with an empty disk, as a learner.', icon: Plus, needs: 'membership', run: addNode },
+  ...(modeOf(frame.config).hasMembershipChanges ? [ADD_NODE_ITEM] : []),
 ];
 
 // Menu items for a network link, with cutting both directions first. Cutting one direction can make a live leader seem down.

@@ -14,10 +14,10 @@ import { CommandButton } from '../../kit/CommandButton.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { openNewCluster } from '../../state/open-run.ts';
-import { useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
-import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, protocolHelpOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import {
   applyDraftToConfig,
   clearConfigDraft,
@@ -37,6 +37,7 @@ import './node-faults.css';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { ErrorMessage } from '../../kit/Status.tsx';
 import { isBrokenOnPurpose } from '../../../core/sim/unsafe-config.ts';
+import { useMode } from '../../state/run-mode.ts';
 
 /** Switches that disable safety rules, to show their purpose. They apply only to a new simulation, which is labeled as broken. */
 function RuleSwitches() {
@@ -94,7 +95,7 @@ function RuleSwitches() {
 const SIZE_AND_ELECTION: readonly ConfigFieldName[] = [...unsectionedFields('cluster', false).filter((name) => name !== 'seed'), 'seed'];
 
 export function ClusterControls() {
-  const isOneValue = useRunState(isOneValueRun);
+  const { hasLog, hasMembershipChanges } = useMode();
   return (
     <>
       <Section title="Protocol and cluster size" note={REQUIRES_NEW_RUN_HINT}>
@@ -103,8 +104,8 @@ export function ClusterControls() {
         ))}
       </Section>
       <NodeFaults />
-      {!isOneValue && <MembershipControls />}
-      <LiveFields title={isOneValue ? 'Timeouts' : 'Timeouts and window'} fields={unsectionedFields('cluster', true)} />
+      {hasMembershipChanges && <MembershipControls />}
+      <LiveFields title={hasLog ? 'Timeouts and window' : 'Timeouts'} fields={unsectionedFields('cluster', true)} />
       <FieldSections group="cluster" live={true} />
       <FieldSections group="cluster" live={false} />
       <NewWorldBar />
@@ -129,7 +130,7 @@ function NodeFaults() {
     <Section title="Node faults" setting="node-faults" note={APPLIES_IMMEDIATELY_HINT}>
       <ul className="kit-stack">
         {frame.nodes.map((node) => (
-          <NodeRow key={node.id} node={node} isLeader={!frame.config.oneValue && frame.leader?.node === node.id} />
+          <NodeRow key={node.id} node={node} isLeader={modeOf(frame.config).hasLeader && frame.leader?.node === node.id} />
         ))}
       </ul>
       <div className="kit-actions">

@@ -4,7 +4,7 @@ import { Dices, RotateCcw } from 'lucide-react';
 import { CONFIG_FIELDS, DEFAULT_CONFIG, validateConfigField, type ConfigFieldName } from '../../../core/sim/index.ts';
 import { setConfigField } from '../../state/actions.ts';
 import { useLockReason } from '../../state/locks.ts';
-import { useRunState, type Permissions, isOneValueRun } from '../../state/run-state.ts';
+import { useRunState, type Permissions } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { NumberField, TextField, type NumberFieldProps } from '../../kit/Field.tsx';
@@ -20,11 +20,12 @@ import {
   type FieldValue,
 } from './field-values.ts';
 import './controls.css';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { describeLimitation, findSettingLimitation } from '../../../core/sim/setting-limitations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { DEFAULT_PROTOCOL, type HasProtocolName, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 import { useConfigDraft } from './world-draft.ts';
+import { useMode } from '../../state/run-mode.ts';
 
 interface FieldControlProps {
   readonly name: ConfigFieldName;
@@ -54,14 +55,17 @@ export function FieldControl(props: FieldControlProps) {
 
 function FieldInput({ name, value, note, warning, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
   const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
-  const isRunningOneValue = useRunState(isOneValueRun);
-  const oneValue = useConfigDraft(({ fields }) => (CONFIG_FIELDS[name].live ? undefined : fields.oneValue) ?? isRunningOneValue) === true;
+  const runningMode = useMode();
+  const mode = useConfigDraft(({ fields }) =>
+    modeOf({ ...runningMode.config, ...(CONFIG_FIELDS[name].live ? {} : (fields as HasProtocolName)), protocol }),
+  );
+  const hasProtocolChoice = runningMode.hasProtocolChoice || mode.hasProtocolChoice;
   const spec = CONFIG_FIELDS[name];
-  if (!protocolUsesSetting({ protocol, oneValue }, name) || (isRunningOneValue && oneValue && name === 'protocol')) return null;
+  if (!protocolUsesSetting(mode.config, name) || (!hasProtocolChoice && name === 'protocol')) return null;
   const withWarning = (sentence: string): string => (warning === undefined ? sentence : `${warning} ${sentence}`);
   const shared = {
-    label: configFieldLabel(name, protocolUiTextsOf({ protocol, oneValue })),
-    sentence: withWarning(describeSetting(name, protocol, oneValue)),
+    label: configFieldLabel(name, mode.texts),
+    sentence: withWarning(describeSetting(name, mode.config)),
     note: note ?? (warning === undefined ? undefined : 'see warning'),
     disabled,
   };
@@ -74,7 +78,7 @@ function FieldInput({ name, value, note, warning, disabled = false, protocol: pr
       return (
         <Select
           {...shared}
-          sentence={withWarning(describeFieldChoice(name, String(value), protocol) || describeSetting(name, protocol, oneValue))}
+          sentence={withWarning(describeFieldChoice(name, String(value), protocol) || describeSetting(name, mode.config))}
           value={String(value)}
           options={options}
           onChange={onCommit}

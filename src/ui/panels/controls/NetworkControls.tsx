@@ -27,6 +27,7 @@ import { APPLIES_IMMEDIATELY_HINT, FieldSections, LiveFields } from './FieldSect
 import { describeCutLinks, describePartitionQuorum, findPartitionSides, groupCutLinks } from './cuts.ts';
 import { unsectionedFields } from './field-values.ts';
 import { currentMembers } from './MembershipControls.tsx';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 import './controls.css';
 
 const ANY = 'any';
@@ -177,13 +178,13 @@ function PartitionControls() {
     <Section title="Partition" setting="partition">
       <p className="kit-sentence">
         Select a node to move it to the other side, then press Partition the network. A partition drops all messages between the sides.
-        {!frame.config.oneValue && ' Clients can still reach every node.'}
+        {modeOf(frame.config).hasClients && ' Clients can still reach every node.'}
       </p>
       <div className="kit-stack controls-sides">
         <Side title="Side A" nodes={firstSide} frame={frame} onMove={move} />
         <Side title="Side B" nodes={secondSide} frame={frame} onMove={move} />
       </div>
-      {!frame.config.oneValue && (
+      {modeOf(frame.config).hasLeader && (
         <div className="kit-actions controls-quick">
           <Button size="sm" needs="partitions" disabled={leader === null} onClick={() => leader !== null && setSelected([leader])}>
             Leader alone

@@ -5,7 +5,13 @@ import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import type { ConfigFieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { protocolHelpOf, protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
-import { PROTOCOL_NAMES, PROTOCOL_TITLES, type ProtocolName, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import {
+  PROTOCOL_NAMES,
+  PROTOCOL_TITLES,
+  type ProtocolName,
+  type AnyRuleSwitch,
+  type HasProtocolName,
+} from '../../../core/sim/protocol-registry.ts';
 
 export type FieldValue = number | string | boolean;
 export type ConfigFieldGroup = ConfigFieldSpec['group'];
@@ -103,8 +109,8 @@ export function describeFieldChoice(name: ConfigFieldName, choice: string, proto
 export const isConfigOptionAvailable = (choice: string, current: string, protocol: ProtocolName): boolean =>
   choice === current || choice !== 'follower-lease' || protocolUsesSetting({ protocol }, 'followerLeaseMicros');
 
-export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName, oneValue = false): string =>
-  protocolHelpOf({ protocol, oneValue }).settings[name] ?? CONFIG_FIELDS[name].description;
+export const describeSetting = (name: ConfigFieldName, config: HasProtocolName): string =>
+  protocolHelpOf(config).settings[name] ?? CONFIG_FIELDS[name].description;
 
 interface FieldSliderRange {
   readonly min: number;

@@ -4,7 +4,7 @@ import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { allRuleSwitches, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { formatRuleName, formatFieldValue, type FieldValue } from './field-values.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { pluralize } from '../../../base/index.ts';
 
@@ -33,7 +33,7 @@ export function setDraftRuleSwitch(name: AnyRuleSwitch, on: boolean, running: re
 
 export function applyDraftToConfig(running: WorldConfig, { fields, switches }: ConfigDraft): WorldConfig {
   const drafted: WorldConfig = { ...running, ...(fields as Partial<WorldConfig>) };
-  const config = protocolUsesSetting(drafted, 'oneValue') ? drafted : { ...drafted, oneValue: false };
+  const config = { ...drafted, ...modeOf(drafted).config };
   return {
     ...config,
     switches: (switches ?? running.switches).filter((name) => ruleSwitchesOf(config, running.engine).includes(name)),
@@ -58,9 +58,10 @@ const formatRules = (names: readonly AnyRuleSwitch[]): string =>
   `the rule${names.length === 1 ? '' : 's'} ${names.map((name) => `“${formatRuleName(name)}”`).join(', ')}`;
 
 export function formatRunTitleFromConfig(config: WorldConfig): string {
-  const size = pluralize(config.nodes, config.oneValue ? 'acceptor' : 'node');
+  const { texts, hasLeader } = modeOf(config);
+  const size = pluralize(config.nodes, texts.member.singular);
   if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;
-  if (config.oneValue) return `One value: ${size}`;
-  if (!protocolUsesSetting(config, 'election')) return `${protocolUiTextsOf(config).title}: ${size}, seed ${config.seed}`;
+  if (!hasLeader) return `${texts.shortTitle}: ${size}`;
+  if (!protocolUsesSetting(config, 'election')) return `${texts.title}: ${size}, seed ${config.seed}`;
   return `${size}, seed ${config.seed}${config.election === 'eager' ? '' : `, ${config.election}`}`;
 }

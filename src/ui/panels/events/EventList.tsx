@@ -15,7 +15,7 @@ import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
-import { useRunState, type RunState, isOneValueRun } from '../../state/run-state.ts';
+import { useRunState, type RunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import type { EventFeedProps } from './EventListItem.tsx';
 import { isHiddenByFilter, useEventScrollTarget, useSelectedEvent, VirtualEventRows, type EventScrollTarget } from './VirtualEventRows.tsx';
@@ -27,12 +27,15 @@ import {
   eventTopicLabels,
   isFilterActive,
   eventFilterKey,
-  LOG_TOPICS,
+  TOPIC_REQUIREMENTS,
 } from './filter.ts';
 import { useFollowPlayhead } from './use-list-scroll.ts';
 import { makeThrottle } from '../../state/throttle.ts';
 import { engine } from '../../state/engine-client.ts';
 import { ANIMATION_CUTOFF_SPEED } from '../../state/frame-source.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
+import { supports } from '../../../core/sim/mode.ts';
+import { useMode } from '../../state/run-mode.ts';
 import './events.css';
 
 export function EventList() {
@@ -65,7 +68,7 @@ function useActors(): readonly number[] {
 
 const actorsOf = ({ nodes, clients, config }: Frame): readonly number[] => [
   ...nodes.map((n) => n.id),
-  ...new Set(config.oneValue ? [] : [USER_CLIENT_ID, ...clients.map((c) => c.id)]),
+  ...new Set(modeOf(config).hasClients ? [USER_CLIENT_ID, ...clients.map((c) => c.id)] : []),
 ];
 
 /** Shows the match count while a filter is active. */
@@ -186,8 +189,8 @@ function EventSearchField() {
 const EventFilterBar = memo(function EventFilterBar({ actors }: { readonly actors: readonly Address[] }) {
   const filter = useUiState((c) => c.eventFilter);
   const [open, setOpen] = useState(false);
-  const isOneValue = useRunState(isOneValueRun);
-  const labels = eventTopicLabels(useProtocolTexts()).filter(([topic]) => !isOneValue || !LOG_TOPICS.includes(topic));
+  const mode = useMode();
+  const labels = eventTopicLabels(useProtocolTexts()).filter(([topic]) => supports(mode, TOPIC_REQUIREMENTS[topic]));
   const shown = open ? labels : labels.filter(([t]) => filter.topics.includes(t));
   const toggle = (topic: (typeof labels)[number][0]): void =>
     setEventFilter({ topics: filter.topics.includes(topic) ? filter.topics.filter((t) => t !== topic) : [...filter.topics, topic] });
@@ -203,7 +206,7 @@ const EventFilterBar = memo(function EventFilterBar({ actors }: { readonly actor
         />
         <Select
           bare
-          label={isOneValue ? 'Node' : 'Node or client'}
+          label={mode.hasClients ? 'Node or client' : 'Node'}
           value={String(filter.actor)}
           options={[{ value: '0', label: 'Anyone' }, ...actors.map((a) => ({ value: String(a), label: formatAddress(a) }))]}
           onChange={(value) => setEventFilter({ actor: Number(value) })}

@@ -3,18 +3,19 @@ import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { formatEventNumber, formatInteger, formatAddress, capitalize, verbatim } from '../../../base/index.ts';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { LoadedEventRange } from './feed.ts';
+import type { Capability } from '../../../core/sim/mode.ts';
 
-/** Paxos for one value does not offer these topics. */
-export const LOG_TOPICS: readonly EventFilterCategory[] = [
-  'election',
-  'applied',
-  'client',
-  'heartbeat',
-  'catch-up',
-  'checkpoint',
-  'membership',
-  'read',
-];
+/** The filter offers a topic only in a mode that has such events. */
+export const TOPIC_REQUIREMENTS: Readonly<Partial<Record<EventFilterCategory, Capability>>> = {
+  election: 'hasLeader',
+  heartbeat: 'hasLeader',
+  applied: 'hasLog',
+  'catch-up': 'hasLog',
+  checkpoint: 'hasLog',
+  client: 'hasClients',
+  read: 'hasClients',
+  membership: 'hasMembershipChanges',
+};
 
 export const eventTopicLabels = (t: ProtocolUiStrings): readonly (readonly [EventFilterCategory, string])[] => [
   ['election', 'Elections'],

@@ -9,13 +9,14 @@ import type { MenuItem } from '../../kit/Menu.tsx';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { FsyncControl } from './FsyncControl.tsx';
 import { NodeCountControl } from './NodeCountControl.tsx';
 import './action-bar.css';
 import { assignedBookmark } from '../../state/bookmark-queries.ts';
 import { MoreMenu } from './MoreMenu.tsx';
 import { lazyComponent } from '../../state/lazy-component.ts';
+import { useMode } from '../../state/run-mode.ts';
 
 const OneValueActions = lazyComponent(async () => (await import('./OneValueActions.tsx')).OneValueActions);
 
@@ -51,7 +52,7 @@ function ClusterActions({ width, extraItems }: { readonly width: BarWidth; reado
   const actions = useActions();
   const repairs = useRepairs();
   const settings = width === 'wide' ? <Settings /> : <CollapsedSettings />;
-  if (useRunState(isOneValueRun)) {
+  if (useMode().hasProposers) {
     const menuItems = [...repairs.map((repair) => ({ ...repair, icon: undefined })), ...extraItems];
     return (
       <Suspense>
@@ -86,7 +87,7 @@ function useActions(): readonly BarAction[] {
 /** A script, or even a crash of the leader, would solve some assignments. The student acts on the nodes and messages instead. */
 function AssignmentActions({ width, extraItems }: { readonly width: BarWidth; readonly extraItems: readonly MenuItem[] }) {
   const canSend = useRunState((s) => s.locks?.commands === undefined);
-  if (useRunState(isOneValueRun))
+  if (useMode().hasProposers)
     return (
       <Suspense>
         <OneValueActions width={width} menuItems={extraItems} settings={null} />

@@ -26,6 +26,7 @@ import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
 import './board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 const LogTargets = lazyComponent(async () => (await import('./LogTargets.tsx')).LogTargets);
 
@@ -49,7 +50,7 @@ export function Board(props: BoardProps) {
       ref={ref}
       className="board"
       {...(frame && { role: 'group', 'aria-label': 'Board', 'data-view': view })}
-      data-one-value={frame?.config.oneValue === true || undefined}
+      data-board={modeOf(frame?.config).board}
       onPointerDown={finishMotion}
     >
       {frame === null ? <BoardPlaceholder /> : <BoardPicture {...props} frame={frame} view={view} size={size} />}
@@ -81,7 +82,7 @@ function BoardPicture(props: BoardPictureProps) {
   const selection = useUiState((c) => c.selection);
   const logFirst = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
-  const renderer = useBoardRenderer(view, published.config.oneValue);
+  const renderer = useBoardRenderer(view, modeOf(published.config));
   // After a delivery by hand, the focus moves to the next waiting message, which must be there by then.
   const isHeld = useIsStarting(motion) && motion!.origin.flights.every(({ waits }) => waits === undefined);
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));

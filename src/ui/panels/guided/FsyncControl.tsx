@@ -11,10 +11,11 @@ import { sendRewindingInput, sendSimInputs } from '../../state/actions.ts';
 import { latestSimFrame } from '../../state/frame-source.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { showNotice } from '../../state/notices.ts';
-import { useFrozenEngine, useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
 import './cluster-settings.css';
 import { findChapterScenario } from '../../state/chapter-scenarios.ts';
 import { runTransition } from '../../state/transitions.ts';
+import { useMode } from '../../state/run-mode.ts';
 
 const WriteTimeBar = lazyComponent(async () => (await import('./WriteTimeBar.tsx')).WriteTimeBar);
 
@@ -54,7 +55,7 @@ function formatRange(latencies: readonly Micros[]): string {
 export function FsyncControl() {
   const syncMicros = useRunState((s) => s.frame?.config.syncMicros);
   const ownLatencies = useRunState(useShallow(({ frame }) => (frame === null ? [] : ownLatenciesOf(frame))));
-  const isOneValue = useRunState(isOneValueRun);
+  const { hasClients } = useMode();
   const isFrozen = useFrozenEngine() !== null;
   const { draft: committed, commitSoon, flush } = useDraftValue(applyDraft);
   const [dragged, setDragged] = useState<FsyncDraft | null>(null);
@@ -85,7 +86,7 @@ export function FsyncControl() {
         onChange={(micros) => isPointerDown.current && setDragged(toDraft(micros))}
         onCommit={(micros) => commitSoon(toDraft(micros))}
       />
-      {!isOneValue && (
+      {hasClients && (
         <div className="fsync-effect">
           <Suspense>{!isFrozen && <WriteTimeBar draft={draft} />}</Suspense>
         </div>

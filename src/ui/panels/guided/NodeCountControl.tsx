@@ -4,16 +4,17 @@ import { MAX_INITIAL_NODES } from '../../../core/sim/node-limits.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import { useDraftValue } from '../../kit/use-draft-value.ts';
 import { assignedBookmark } from '../../state/bookmark-queries.ts';
-import { useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { useRunState } from '../../state/run-state.ts';
 import './cluster-settings.css';
 import { capitalize } from '../../../base/index.ts';
+import { useMode } from '../../state/run-mode.ts';
 
 const resize = async (nodes: number): Promise<void> => (await import('./resize-cluster.ts')).openResizedCluster(nodes);
 
 export function NodeCountControl() {
-  const isOneValue = useRunState(isOneValueRun);
-  const current = useRunState(({ frame }) => (isOneValue ? frame?.config.nodes : frame?.nodes.length));
-  const noun = isOneValue ? 'acceptors' : 'nodes';
+  const { hasMembershipChanges, texts } = useMode();
+  const current = useRunState(({ frame }) => (hasMembershipChanges ? frame?.nodes.length : frame?.config.nodes));
+  const noun = texts.member.plural;
   const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
   const { draft, commitSoon } = useDraftValue(resize);
   if (current === undefined || isAssignment) return null;

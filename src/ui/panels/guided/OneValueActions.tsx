@@ -12,6 +12,7 @@ import { MoreMenu } from './MoreMenu.tsx';
 import { listProposerActions, listProposers } from './proposer-actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { assignedBookmark } from '../../state/bookmark-queries.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 const PROPOSERS_IN_BAR = 2;
 const BY_HAND: BarAction = { command: 'deliverByHand', label: 'Deliver by hand' };
@@ -38,7 +39,7 @@ export function OneValueActions({ width, menuItems, settings }: OneValueActionsP
   const isInLesson = useUiState(({ lesson }) => lesson !== '');
   const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
   const commands = isAssignment ? ASSIGNMENT_COMMANDS : COMMANDS;
-  if (frame?.config.oneValue !== true) return null;
+  if (frame === null || !modeOf(frame.config).hasProposers) return null;
   const byProposer = listProposers(frame).map((node) => listNodeActions(frame, node));
   const inBar = byProposer.slice(0, PROPOSERS_IN_BAR).map((actions) => actions[0]!);
   const commandCount = width === 'narrow' || isInLesson ? 0 : commands.length;

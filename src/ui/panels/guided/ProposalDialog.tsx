@@ -18,7 +18,7 @@ export function ProposalDialog() {
   const [typed, setTyped] = useState<string | null>(null);
   const formId = useId();
   const running = frame?.nodes.filter(({ status }) => status === 'up') ?? [];
-  const nodes = ['proposer', 'acceptor'].flatMap((role) => running.filter(({ oneValue }) => oneValue?.role === role));
+  const nodes = ['proposer', 'acceptor'].flatMap((role) => running.filter((node) => node.oneValue?.role === role));
   const node = nodes.find(({ id }) => id === selected) ?? nodes[0];
   if (frame === null || node === undefined) return <Dialog title={TITLE} text="No proposer or acceptor is running." />;
   const text = typed ?? suggestValue(frame, node);

@@ -9,6 +9,7 @@ import { continueStory, restartStory } from '../../state/scripts.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
 import { isRoutineStep } from '../../../core/view/board/step.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 const ThingsToTry = lazyComponent(async () => (await import('./ThingsToTry.tsx')).ThingsToTry);
 
@@ -19,7 +20,8 @@ export function StoryControls() {
   const canReturnToOriginal = useRunState((state) => selectOriginalRun(state) !== undefined);
   if (frame?.board === undefined || isAssignment || hasGuide) return null;
   const { story, step, recentStep, later } = frame.board;
-  if (story !== undefined && !frame.config.oneValue && frame.config.nodes < MIN_STORY_NODES)
+  const { hasScriptedStory } = modeOf(frame.config);
+  if (story !== undefined && hasScriptedStory && frame.config.nodes < MIN_STORY_NODES)
     return <StoryButton label="Back to the story" onClick={() => restartStory(MIN_STORY_NODES)} />;
   if (story?.status === 'playing') return null;
   // After “Break this line”, the story continues in the original run, to which the banner leads.
@@ -29,7 +31,7 @@ export function StoryControls() {
     const isBusy = story.status === 'detour' && later.some((ahead) => ahead.kind !== 'summary' && !isRoutineStep(ahead));
     return <StoryButton label={label} isProminent={!isBusy} onClick={continueStory} />;
   }
-  if (frame.config.oneValue)
+  if (!hasScriptedStory)
     return (
       story?.status === 'finished' && (
         <div className="story-controls" role="group" aria-label="Story">

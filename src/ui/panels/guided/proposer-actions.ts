@@ -13,12 +13,12 @@ export interface ProposerAction {
 const DEFAULT_VALUES = ['tea', 'milk', 'coffee', 'juice', 'water', 'cocoa', 'soda', 'cider', 'broth'];
 
 /** The value that the node wants now, or at another time in this branch. */
-const findOwnValue = ({ firstProposals }: Frame, { id, oneValue }: NodeViewModel): string | undefined =>
-  oneValue?.wantedValue ?? firstProposals?.find(({ node }) => node === id)?.value;
+const findOwnValue = ({ firstProposals }: Frame, node: NodeViewModel): string | undefined =>
+  node.oneValue?.wantedValue ?? firstProposals?.find((proposal) => proposal.node === node.id)?.value;
 
 /** Without separate proposers, all acceptors are listed. If several of them have a value, those come first. */
 export function listProposers(frame: Frame): readonly NodeViewModel[] {
-  const separate = frame.nodes.filter(({ oneValue }) => oneValue?.role === 'proposer');
+  const separate = frame.nodes.filter((node) => node.oneValue?.role === 'proposer');
   const acceptors = frame.nodes.slice(0, frame.config.nodes);
   const proposing = acceptors.filter((node) => findOwnValue(frame, node) !== undefined);
   if (separate.length > 0) return [...separate, ...proposing];
@@ -38,15 +38,16 @@ function proposeAction(frame: Frame, node: NodeViewModel): ProposerAction {
 }
 
 /** A directed attempt sends nothing by itself. Returns the message that continues it, or null if the node has no such attempt. */
-function findContinuation({ config, nodes }: Frame, { id, role, status, promises, oneValue }: NodeViewModel): ProposerAction | null {
-  if (oneValue?.isDirected !== true || role === 'follower' || status !== 'up') return null;
+function findContinuation({ config, nodes }: Frame, node: NodeViewModel): ProposerAction | null {
+  const { id, role, status, promises } = node;
+  if (node.oneValue?.isDirected !== true || role === 'follower' || status !== 'up') return null;
   const send = (message: 'Prepare' | 'Accept' | 'Decided', to: readonly NodeId[]): ProposerAction | null =>
     to.length === 0 ? null : { label: `n${id} sends ${message}`, input: { kind: 'send', node: id, message, to } };
   const acceptors = nodesWithRole(config, 'acceptor');
-  if (oneValue.decision !== null)
+  if (node.oneValue.decision !== null)
     return send(
       'Decided',
-      nodes.filter((other) => other.status === 'up' && other.oneValue?.decision === null).map((other) => other.id),
+      nodes.filter((n) => n.status === 'up' && n.oneValue?.decision === null).map((n) => n.id),
     );
   if (promises === null || promises.from.length >= (promises.needed ?? majorityOf(config.nodes))) return send('Accept', acceptors);
   return send(

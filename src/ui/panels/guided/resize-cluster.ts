@@ -10,6 +10,7 @@ import { openStoredRun, replaceRun } from '../../state/open-run.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { formatRunTitleFromConfig } from '../controls/world-draft.ts';
 import { restartStory } from '../../state/scripts.ts';
+import { modeOf, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 
 /** Settings that are chosen for one cluster size. Quorums that intersect among three nodes may not among five. */
 const SIZE_DEPENDENT_FIELDS = ['quorum1', 'quorum2', 'witnesses', 'preferredLeader'] as const;
@@ -18,7 +19,7 @@ const resizeConfig = (config: WorldConfig, nodes: number): WorldConfig => ({
   ...config,
   ...Object.fromEntries(SIZE_DEPENDENT_FIELDS.map((name) => [name, CONFIG_FIELDS[name].initial])),
   nodes,
-  nodeSyncMicros: config.nodeSyncMicros.slice(0, config.oneValue ? Math.min(nodes, config.nodes) : nodes),
+  nodeSyncMicros: config.nodeSyncMicros.slice(0, modeOf(config).hasProposers ? Math.min(nodes, config.nodes) : nodes),
   engine: newestEngineWith(config.switches),
 });
 
@@ -31,17 +32,20 @@ async function openCluster(config: WorldConfig, shouldPlay: boolean): Promise<bo
 
 export async function openResizedCluster(nodes: number): Promise<void> {
   const { frame, run, playing } = useRunState.getState();
-  if (frame === null || run === null || nodes === (frame.config.oneValue ? frame.config.nodes : frame.nodes.length)) return;
+  if (frame === null || run === null || nodes === (modeOf(frame.config).hasMembershipChanges ? frame.nodes.length : frame.config.nodes))
+    return;
   const config = resizeConfig(frame.config, nodes);
   const isStory = run.isStory === true || frame.board?.story !== undefined;
   if (!(await (isStory ? restartStory(nodes) : openCluster(config, playing)))) return;
   const reset = SIZE_DEPENDENT_FIELDS.filter((name) => config[name] !== frame.config[name]).map((name) => `“${CONFIG_FIELDS[name].label}”`);
   const isKept = run.storage.kind === 'indexeddb';
   const settings =
-    reset.length === 0 ? `It starts with empty ${config.oneValue ? 'disks' : 'logs'}.` : `Reset to the default: ${formatWordList(reset)}.`;
+    reset.length === 0
+      ? `It starts with empty ${modeOf(config).hasLog ? 'logs' : 'disks'}.`
+      : `Reset to the default: ${formatWordList(reset)}.`;
   showNotice({
     id: 'resized',
-    title: `New cluster of ${pluralize(nodes, config.oneValue ? 'acceptor' : 'node')}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
+    title: `New cluster of ${pluralize(nodes, protocolUiTextsOf(config).member.singular)}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
     text: isKept ? `${settings} The previous run stays in My runs.` : settings,
     action: isKept ? { label: 'Undo', run: () => void openStoredRun(run.id, run.title) } : undefined,
   });

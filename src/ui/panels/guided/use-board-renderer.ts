@@ -3,6 +3,8 @@ import { create } from 'zustand';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { BoardArea, BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/board/draw-board.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
+import type { Mode } from '../../../core/sim/mode.ts';
 
 interface BoardRenderer {
   readonly draw: (scene: BoardScene, view: BoardView, area: BoardArea) => BoardDrawing;
@@ -10,8 +12,8 @@ interface BoardRenderer {
 }
 
 const useLoadedRenderer = create<BoardRenderer>()(() => ({
-  draw: (scene, view, area) => (scene.frame.config.oneValue ? { shapes: [], cluster: null } : drawBoard(scene, view, area)),
-  describe: (scene, view) => (scene.frame.config.oneValue ? [] : describeBoard(scene, view)),
+  draw: (scene, view, area) => (modeOf(scene.frame.config).board === 'ring' ? drawBoard(scene, view, area) : { shapes: [], cluster: null }),
+  describe: (scene, view) => (modeOf(scene.frame.config).board === 'ring' ? describeBoard(scene, view) : []),
 }));
 
 async function loadAllViews(): Promise<void> {
@@ -20,9 +22,9 @@ async function loadAllViews(): Promise<void> {
 }
 
 /** The diagram, the chart and Paxos for one value load on first use. Until then, the board shows the cluster and the log, or nothing. */
-export function useBoardRenderer(view: BoardView, isOneValue: boolean): BoardRenderer {
+export function useBoardRenderer(view: BoardView, { board }: Mode): BoardRenderer {
   useEffect(() => {
-    if (isOneValue || view === 'space-time' || view === 'chart') void loadAllViews();
-  }, [view, isOneValue]);
+    if (board !== 'ring' || view === 'space-time' || view === 'chart') void loadAllViews();
+  }, [view, board]);
   return useLoadedRenderer();
 }

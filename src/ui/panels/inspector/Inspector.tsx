@@ -7,10 +7,10 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
-import { currentBranchKey, isOnFrozenEngine, useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { currentBranchKey, isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
 import type { Frame, ClientViewModel, NodeViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
 import { Panel, Section } from '../../kit/Panel.tsx';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { describeClientFrame, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
 import {
@@ -38,6 +38,7 @@ import { useState, type ReactNode } from 'react';
 import type { WhyQuestion } from '../../../core/steps/why/answer-why.ts';
 import type { StepPosition } from '../../../core/view/board/step.ts';
 import { CauseList } from '../guided/WhyAnswer.tsx';
+import { useMode, currentMode } from '../../state/run-mode.ts';
 
 function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly node: number | null; readonly frame: Frame }) {
   const i = slot - frame.log.first;
@@ -129,7 +130,9 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
         <InspectorActions label={`Actions on n${id}`} actions={listAllActions(getNodeActions(node, frame))} />
       </div>
       <Section title="Node state" note={node.status === 'crashed' ? 'read from disk; memory was lost' : undefined}>
-        <PropertyList entries={node.oneValue === undefined ? protocolStateEntries(node, frame) : oneValueNodeProperties(node, frame)} />
+        <PropertyList
+          entries={modeOf(frame.config).hasProposers ? oneValueNodeProperties(node, frame) : protocolStateEntries(node, frame)}
+        />
       </Section>
       {node.followers !== undefined && node.followers.length > 0 && <FollowerTable followers={node.followers} />}
       <LastRecovery node={id} event={frame.event} />
@@ -257,7 +260,7 @@ function titleOf(s: SelectedItem, t: ProtocolUiStrings): string {
     case 'flight':
       return 'Message';
     case 'slot':
-      return isOneValueRun() ? 'The value' : `${capitalize(t.slot)} ${s.slot}`;
+      return currentMode().hasLog ? `${capitalize(t.slot)} ${s.slot}` : 'The value';
     case 'client':
       return `Client ${formatAddress(s.client)}`;
     case 'event':
@@ -269,9 +272,7 @@ function titleOf(s: SelectedItem, t: ProtocolUiStrings): string {
 
 function NoSelection() {
   const t = useProtocolTexts();
-  const items = useRunState(isOneValueRun)
-    ? 'a node or a message'
-    : `a node, message or client in the cluster, or ${t.anEntry} in the log,`;
+  const items = useMode().hasLog ? `a node, message or client in the cluster, or ${t.anEntry} in the log,` : 'a node or a message';
   return <EmptyState icon={MousePointerClick} title="Nothing is selected" text={`Select ${items} to see its state and actions.`} />;
 }
 

@@ -7,8 +7,8 @@ import { lazyComponent } from '../../state/lazy-component.ts';
 import { showLogOrSpaceTimeView, useUiState, type UiState } from '../../state/ui-state.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { LogGrid } from './LogGrid.tsx';
-import { isOneValueRun, useRunState } from '../../state/run-state.ts';
 import { AcceptorPanel } from './AcceptorPanel.tsx';
+import { useMode } from '../../state/run-mode.ts';
 
 const SpaceTime = lazyComponent(async () => (await import('../space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
 
@@ -25,7 +25,7 @@ export function LogPanel() {
 }
 
 export function LogOrAcceptors({ heading }: { readonly heading?: ReactNode }) {
-  return useRunState(isOneValueRun) ? <AcceptorPanel heading={heading} /> : <LogGrid heading={heading} />;
+  return useMode().hasLog ? <LogGrid heading={heading} /> : <AcceptorPanel heading={heading} />;
 }
 
 interface ViewSwitchProps {
@@ -37,7 +37,7 @@ interface ViewSwitchProps {
 
 /** Switching views remounts this control along with the panel header, so it restores its own focus. */
 function ViewSwitch({ value, chosen, onChosen }: ViewSwitchProps) {
-  const isOneValue = useRunState(isOneValueRun);
+  const { views } = useMode();
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!chosen) return;
@@ -51,7 +51,7 @@ function ViewSwitch({ value, chosen, onChosen }: ViewSwitchProps) {
         label="Panel view"
         value={value}
         options={[
-          { value: 'log', label: isOneValue ? 'Acceptors' : 'Log' },
+          { value: 'log', label: views.log },
           {
             value: 'space-time',
             label: (

@@ -19,6 +19,7 @@ import {
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { listNodeAndClientAddresses, moveToRegion, unorderedPairs, setRegionRoundTrip } from './edits.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 import './regions.css';
 
 /** Region coordinates in degrees east and south, the coordinate system of the whole map. */
@@ -180,7 +181,7 @@ function PlacementEditor(props: RegionSettingsProps) {
   return (
     <>
       <Segmented
-        label={`Select a node${config.oneValue ? '' : ' or client'}, then a region on the map`}
+        label={`Select a node${modeOf(config).hasClients ? ' or client' : ''}, then a region on the map`}
         value={String(selectedAddress)}
         options={addresses.map((a) => ({ value: String(a), label: formatAddress(a) }))}
         disabled={disabled}

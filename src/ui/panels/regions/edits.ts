@@ -4,10 +4,11 @@ import { DEFAULT_CONFIG, initialMembers, type WorldConfig } from '../../../core/
 import { settingsForRegions, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { isRoundTripBetween, regionOfAddress, regionPlacementOf, type RoundTrip } from '../../../core/sim/regions.ts';
 import { initialNodeCount } from '../../../consensus/one-value.ts';
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 /** Addresses of all nodes, then all clients. With no simulated clients, the user's own client is listed. */
 export const listNodeAndClientAddresses = (config: WorldConfig): readonly Address[] =>
-  config.oneValue
+  !modeOf(config).hasClients
     ? initialMembers(initialNodeCount(config))
     : [
         ...initialMembers(config.nodes),
@@ -27,7 +28,7 @@ export function moveToRegion(config: WorldConfig, moved: Address, region: string
       .filter((a) => isClient(a) === ofClients)
       .map((a) => (a === moved ? region : regionOfAddress(config, a)))
       .join(',');
-  return { clientRegions: config.oneValue ? config.clientRegions : list(true), regions: list(false) };
+  return { clientRegions: modeOf(config).hasClients ? list(true) : config.clientRegions, regions: list(false) };
 }
 
 /** Overrides the round-trip time between two regions. A null `trip` restores the built-in, measured round-trip time. */

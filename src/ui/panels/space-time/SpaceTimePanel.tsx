@@ -6,7 +6,7 @@ import { computeHighlight, NO_SELECTION } from '../../../core/view/space-time/ca
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
-import { currentBranchKey, useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { currentBranchKey, useRunState } from '../../state/run-state.ts';
 import { Panel } from '../../kit/Panel.tsx';
 import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './diagram-actions.ts';
 import { diagramItemEventNumber, describeDiagramItem, useEventDescription, DiagramCanvas } from './DiagramCanvas.tsx';
@@ -24,31 +24,33 @@ import {
 } from '../../../core/view/space-time/describe-diagram.ts';
 import { useDiagram, type UseDiagramResult } from './use-diagram.ts';
 import { TextList } from '../../kit/Lists.tsx';
+import { type Capability, supports } from '../../../core/sim/mode.ts';
+import { useMode } from '../../state/run-mode.ts';
 import './space-time.css';
 
 function DiagramToolbar({ diagram }: { readonly diagram: DiagramController }) {
   const { heartbeats, clients } = useUiState((c) => c.diagram);
-  const isOneValue = useRunState(isOneValueRun);
+  const { hasLeader, hasClients } = useMode();
   const set = (change: Partial<UiState['diagram']>): void => useUiState.setState({ diagram: { heartbeats, clients, ...change } });
   return (
     <>
-      {!isOneValue && (
-        <>
-          <ToolButton
-            icon={HeartPulse}
-            label="Heartbeats"
-            tooltip={heartbeats ? 'Hide heartbeats' : 'Show heartbeats'}
-            pressed={heartbeats}
-            onClick={() => set({ heartbeats: !heartbeats })}
-          />
-          <ToolButton
-            icon={Users}
-            label="A lane for each client"
-            tooltip={clients ? 'Show all clients in one lane' : 'Show a lane for each client'}
-            pressed={clients}
-            onClick={() => set({ clients: !clients })}
-          />
-        </>
+      {hasLeader && (
+        <ToolButton
+          icon={HeartPulse}
+          label="Heartbeats"
+          tooltip={heartbeats ? 'Hide heartbeats' : 'Show heartbeats'}
+          pressed={heartbeats}
+          onClick={() => set({ heartbeats: !heartbeats })}
+        />
+      )}
+      {hasClients && (
+        <ToolButton
+          icon={Users}
+          label="A lane for each client"
+          tooltip={clients ? 'Show all clients in one lane' : 'Show a lane for each client'}
+          pressed={clients}
+          onClick={() => set({ clients: !clients })}
+        />
       )}
       <ToolButton
         icon={ZoomOut}
@@ -117,15 +119,15 @@ const legendItems = (t: ProtocolUiStrings): readonly (readonly [sign: string, me
   ['applied', `${t.slot} applied`],
 ];
 
-const LOG_SIGNS: readonly string[] = ['leads', 'follows', 'applied'];
+const SIGN_REQUIREMENTS: Readonly<Partial<Record<string, Capability>>> = { leads: 'hasLeader', follows: 'hasLeader', applied: 'hasLog' };
 
 function Legend() {
-  const isOneValue = useRunState(isOneValueRun);
+  const mode = useMode();
   const t = useProtocolTexts();
   return (
     <ul className="space-time-legend" aria-label="Legend">
       {legendItems(t)
-        .filter(([sign]) => !isOneValue || !LOG_SIGNS.includes(sign))
+        .filter(([sign]) => supports(mode, SIGN_REQUIREMENTS[sign]))
         .map(([sign, means]) => (
           <li key={sign}>
             <span className="space-time-sign" data-sign={sign} aria-hidden />

@@ -5,7 +5,7 @@ import { formatNodeList, formatInteger } from '../../../base/index.ts';
 import { hasFlexibleQuorums, configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/run-state.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, protocolUsesSetting, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { describeStandingLosses, describeLeadership } from '../../../core/view/describe-cluster.ts';
 
 export function formatSimulationStatus(frame: Frame, playing: boolean): string {
@@ -28,7 +28,7 @@ function describeTimeLeft(millis: number | null): string {
 
 /** Names the leader or explains why there is none, then lists any gaps, cut links and down nodes. */
 function describeClusterState(frame: Frame): string {
-  if (frame.config.oneValue) return describeLeadership(frame);
+  if (!modeOf(frame.config).hasLeader) return describeLeadership(frame);
   const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
   const { members, quorum } = getActiveMembership(frame);
   if (frame.config.rules === undefined && members.filter((n) => !down.includes(n)).length < quorum)

@@ -3,7 +3,7 @@
 import { formatAddress, type NodeId } from '../../../base/index.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { getActiveMembership } from './describe-status.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
@@ -27,7 +27,7 @@ export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean):
   if (run.readOnly) return null;
   if (frame.violation !== null) return INSPECT_VIOLATION;
   const isHealthy = !hasNetworkFault(frame) && frame.nodes.every(({ status }) => status === 'up');
-  return suggestRepair(frame) ?? (live && isHealthy && !frame.config.oneValue ? suggestUntried(frame, run) : null);
+  return suggestRepair(frame) ?? (live && isHealthy && modeOf(frame.config).hasLeader ? suggestUntried(frame, run) : null);
 }
 
 const INSPECT_VIOLATION: NextActionSuggestion = {
@@ -44,10 +44,12 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   if (waiting !== undefined)
     return {
       act: { kind: 'deliver', flight: waiting.id },
-      label: frame.config.oneValue ? `Deliver ${waiting.type} from n${waiting.from} to n${waiting.to}` : `Deliver ${waiting.label}`,
+      label: modeOf(frame.config).hasProposers
+        ? `Deliver ${waiting.type} from n${waiting.from} to n${waiting.to}`
+        : `Deliver ${waiting.label}`,
       reason: `This message is waiting at ${formatAddress(waiting.to)}. You can deliver messages in any order.`,
     };
-  if (frame.config.oneValue) return null;
+  if (!modeOf(frame.config).hasLeader) return null;
   // Rules E3, E4: lazy and basic election modes never start on a timeout. Suggest a node that can exceed all promised ballots.
   const electable = members
     .filter((n) => n.status === 'up' && n.witness !== true)

@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { scaleLinear } from 'd3-scale';
 import { bookmarksOnBranchPath } from '../../state/bookmark-queries.ts';
 import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
-import { useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { formatTime, formatInteger, pluralize, verbatim, notate } from '../../../base/index.ts';
@@ -38,6 +38,7 @@ import './timeline.css';
 import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { RenameField } from './RenameField.tsx';
 import { runCommand } from '../../state/commands.ts';
+import { currentMode } from '../../state/run-mode.ts';
 
 /** An icon above the timeline that marks notable events. Hovering describes them, and clicking seeks to the most important one. */
 function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
@@ -198,7 +199,7 @@ function TimelineTextAlternative({ run }: { readonly run: RunViewModel }) {
   return (
     <div className="unseen">
       <h2>Timeline description</h2>
-      {!isOneValueRun() && <p>{describeLeaderSpans(run, currentProtocolTexts())}</p>}
+      {currentMode().hasLeader && <p>{describeLeaderSpans(run, currentProtocolTexts())}</p>}
       <p>{describeBookmarks(run)}</p>
       <ol>
         {run.marks.slice(-MAX_LISTED).map((m) => (

@@ -6,7 +6,7 @@ import { toDefaultCondition } from '../../../core/scenario/condition.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { checkConditionAtPlayhead, runUntilCondition } from '../../state/run-until.ts';
 import { closeDialog } from '../../state/ui-state.ts';
-import { useRunState, isOneValueRun } from '../../state/run-state.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
@@ -15,6 +15,7 @@ import { protocolInfoOf } from '../../../core/sim/protocol-catalog.ts';
 import './until.css';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { ErrorMessage } from '../../kit/Status.tsx';
+import { useMode } from '../../state/run-mode.ts';
 
 type RunUntilTarget = 'value-chosen' | 'refusal' | 'leader' | 'next' | 'slot' | 'gap' | 'unknown' | 'violation' | 'own';
 
@@ -94,8 +95,8 @@ export function RunUntilDialog() {
   const supportsLogGaps = useRunState((s) => protocolInfoOf(s.frame?.config).supportsLogGaps);
   const t = useProtocolTexts();
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
-  const isOneValue = useRunState(isOneValueRun);
-  const targets = isOneValue ? ONE_VALUE_TARGETS : runUntilTargets(t);
+  const { hasLog } = useMode();
+  const targets = hasLog ? runUntilTargets(t) : ONE_VALUE_TARGETS;
   const [target, setTarget] = useState(targets[0]!.name);
   const [slot, setSlot] = useState(String(next));
   const [text, setText] = useState('');
@@ -168,7 +169,7 @@ export function RunUntilDialog() {
         {target === 'own' && (
           <TextField
             label="Condition"
-            placeholder={isOneValue ? 'sent Accept' : 'applied 14 everywhere and leader n3'}
+            placeholder={hasLog ? 'applied 14 everywhere and leader n3' : 'sent Accept'}
             {...fieldProps(text, setText)}
           />
         )}

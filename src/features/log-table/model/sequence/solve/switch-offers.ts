@@ -1,5 +1,5 @@
 // Finds the rule switches with which an impossible example is possible. A switch is offered only after the engine has played the example.
-import { protocolHelpOf } from '../../../../../core/sim/protocol-catalog.ts';
+import { oneValueMode } from '../../../../../core/sim/protocol-catalog.ts';
 import { findCompletion } from './completion.ts';
 import { MODELED_SWITCHES, RESTART_SWITCHES, type ModeledSwitch } from './example.ts';
 import type { SwitchOffer } from './message-answer.ts';
@@ -10,7 +10,7 @@ import { BudgetExceededError, type Budget } from './sat-solver.ts';
 
 const MAX_WORK = 25_000_000;
 
-const describeSwitch = (ruleSwitch: ModeledSwitch): string => protocolHelpOf({ oneValue: true }).switches[ruleSwitch]!;
+const describeSwitch = (ruleSwitch: ModeledSwitch): string => oneValueMode().help.switches[ruleSwitch]!;
 
 /** Returns null if the switch can have no effect, because a completion adds no crash. */
 function adaptProblem(problem: Problem, ruleSwitch: ModeledSwitch): Problem | null {

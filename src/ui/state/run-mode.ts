@@ -1,0 +1,8 @@
+// The mode of the open run. Until a run is open, it is the default protocol's log mode.
+import { useRunState, type RunState } from './run-state.ts';
+import { modeOf } from '../../core/sim/protocol-catalog.ts';
+import type { Mode } from '../../core/sim/mode.ts';
+
+export const currentMode = ({ frame }: RunState = useRunState.getState()): Mode => modeOf(frame?.config);
+
+export const useMode = (): Mode => useRunState(currentMode);
