@@ -173,7 +173,7 @@ const RETURN_TYPE_RULE = {
 
 const LIVE_WORDING_RULE = {
   create: (context) => ({
-    'CallExpression[callee.name=/^(phrase|byVocabulary|articleAOr)$/]:not(:function *)': (node) =>
+    'CallExpression[callee.name=/^(phrase|fillPhrases|byVocabulary|articleAOr)$/]:not(:function *)': (node) =>
       context.report({
         node,
         message: 'A module constant would keep its words when the notation changes. Use a function or perVocabulary.',

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { makeWordingLookup, toDefaultWording } from './marked-text.ts';
 import { withNotation } from './notate.ts';
-import { articleAOr, perVocabulary, phrase } from './phrases.ts';
+import { articleAOr, fillPhrases, perVocabulary, phrase } from './phrases.ts';
 
 const withProposals = <T>(run: () => T): T => withNotation({ words: 'proposal' }, run);
 
@@ -16,10 +15,9 @@ it('avoids the article “A” only if a node has that name', () => {
   expect(articles).toEqual(['A', 'The', 'The', 'A']);
 });
 
-it('finds the marked wording of a line in any variant, and leaves other lines alone', () => {
-  const file = 'hint n1 has {voted for|accepted} x=4.\nrun until chosen 1 {n1 n2}';
-  expect(toDefaultWording(file)).toBe('hint n1 has voted for x=4.\nrun until chosen 1 {n1 n2}');
-  const [lookUp, text] = [makeWordingLookup([file]), 'n3 has voted for x=17.\nn3 has voted.'];
-  expect(withProposals(() => lookUp(text))).toBe('n3 has accepted x=17.\nn3 has voted.');
-  expect(lookUp(text)).toBe(text);
+it('fills the placeholders of a text file, and rejects an unknown phrase', () => {
+  const file = '${A vote:counted} of {n1 n2} is a vote.';
+  expect(fillPhrases(file)).toBe('A vote of {n1 n2} is a vote.');
+  expect(withProposals(() => fillPhrases(file))).toBe('An acceptance of {n1 n2} is a vote.');
+  expect(() => fillPhrases('${a vote:conted}')).toThrow('a placeholder names a phrase');
 });

@@ -1,6 +1,7 @@
 // The phrases of Multi-Paxos in both vocabularies: Synod's, and that of “Paxos Made Simple” (`words=proposal`). A sentence asks for each
 // phrase explicitly, so its other words stay as written. The results depend on the current notation, so a module must not keep them in a
 // constant.
+import { assert } from '../assert.ts';
 import { capitalize } from '../format.ts';
 import { currentNotation } from './notate.ts';
 import { parseNodeName } from './notation.ts';
@@ -30,6 +31,7 @@ const PROPOSAL_PHRASES = {
   'a vote:counted': 'an acceptance',
   /** The noun when a value follows it, as in “its vote for x”. */
   'vote for:noun': 'acceptance of',
+  'votes for:noun': 'acceptances of',
   /** A value together with its ballot. */
   'vote:numbered': 'accepted proposal',
   'votes:numbered': 'accepted proposals',
@@ -47,6 +49,21 @@ const PROPOSAL_PHRASES = {
   'votes:verb': 'accepts values',
   voted: 'accepted a value',
   voting: 'accepting values',
+
+  // The prose of built-in scenarios and assignments also needs these.
+  voters: 'acceptors',
+  'voters:of a value': 'nodes that accepted it',
+  'voted:the entry': 'accepted the entry',
+  'voted:it': 'accepted it',
+  'voted:replied': 'replied',
+  'votes:it': 'accepts it',
+  'voting:round': 'another round of Accepts',
+  'for:has voted': 'has accepted',
+  cast: 'sent',
+  'vote is for': 'value is',
+  'the vote for': 'the accepted value',
+  'a vote for it': 'it',
+  'it has no vote': 'its acceptance does not count',
 } as const;
 
 type PhraseKey = keyof typeof PROPOSAL_PHRASES;
@@ -61,6 +78,13 @@ export function phrase(key: PhraseKey | Capitalize<PhraseKey>): string {
   const lowerCaseKey = key.toLowerCase() as PhraseKey;
   return key === lowerCaseKey ? PROPOSAL_PHRASES[lowerCaseKey] : capitalize(PROPOSAL_PHRASES[lowerCaseKey]);
 }
+
+/** Calls `phrase` for each placeholder in one of the project's text files, such as `${a vote}`. */
+export const fillPhrases = (template: string): string =>
+  template.replace(/\$\{(.*?)\}/g, (_, key: PhraseKey) => {
+    assert(Object.hasOwn(PROPOSAL_PHRASES, key.toLowerCase()), 'a placeholder names a phrase', { key });
+    return phrase(key);
+  });
 
 /** Takes the place of a constant that contains phrases. The value is created once for each vocabulary. */
 export function perVocabulary<T extends object>(create: () => T): () => T {

@@ -1,8 +1,7 @@
 // The list of built-in scenarios. Each is a file in built-in/.
-import { ok, errorResult, type Result } from '../../base/index.ts';
+import { ok, errorResult, type Result, currentNotation } from '../../base/index.ts';
 import { loadTextFiles, orderTextFiles } from '../../base/text-files.ts';
 import { FIRST_VISIT_FILES, toBuiltInScenario, type BuiltInScenario } from './first-visit-scenarios.ts';
-import { makeWordingLookup } from '../../base/notation/marked-text.ts';
 
 export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.ts';
 
@@ -60,12 +59,15 @@ const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>
   import.meta.glob<string>('./built-in/*.txt', { query: '?raw', import: 'default', eager: true }),
 );
 
-export const BUILT_IN_SCENARIOS: readonly BuiltInScenario[] = orderTextFiles(new Map([...FIRST_VISIT_FILES, ...OTHER_FILES]), ORDER).map(
-  ([id, text]) => toBuiltInScenario(id, text),
-);
+const FILES = new Map([...FIRST_VISIT_FILES, ...OTHER_FILES]);
 
-/** Returns the title, the description or a suggestion of a built-in scenario in the current vocabulary. */
-export const wordScenarioText = makeWordingLookup([...FIRST_VISIT_FILES.values(), ...OTHER_FILES.values()]);
+export const BUILT_IN_SCENARIOS: readonly BuiltInScenario[] = orderTextFiles(FILES, ORDER).map(([id, text]) => toBuiltInScenario(id, text));
+
+/** Returns a scenario's prose in the current vocabulary, for display. Runs and files keep the default one. */
+export function wordScenario(scenario: BuiltInScenario): Pick<BuiltInScenario, 'title' | 'description' | 'suggestions'> {
+  const file = FILES.get(scenario.id);
+  return file === undefined ? scenario : toBuiltInScenario(scenario.id, file, currentNotation());
+}
 
 export const findBuiltInScenario = (id: string): BuiltInScenario | undefined => BUILT_IN_SCENARIOS.find((scenario) => scenario.id === id);
 

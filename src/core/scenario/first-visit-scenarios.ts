@@ -1,6 +1,6 @@
 // The built-in scenarios that a first visit needs. The page and the engine worker load the others on demand.
 import { loadTextFiles, withoutLeadingComment } from '../../base/text-files.ts';
-import { toDefaultWording } from '../../base/notation/marked-text.ts';
+import { withNotation, fillPhrases, type Notation } from '../../base/index.ts';
 
 export interface BuiltInScenario {
   /** The ID used in URLs, such as `leader-dies`. */
@@ -29,8 +29,8 @@ export const GUIDED_SCENARIO = firstVisitScenario('story');
 export const DEFAULT_SCENARIO = firstVisitScenario('leader-dies');
 
 /** Reads the `title`, `group`, `about` and `try` lines without the parser, so that listing the scenarios does not load the engine. */
-export function toBuiltInScenario(id: string, fileText: string): BuiltInScenario {
-  const text = toDefaultWording(withoutLeadingComment(fileText));
+export function toBuiltInScenario(id: string, fileText: string, notation: Notation = {}): BuiltInScenario {
+  const text = withNotation(notation, () => fillPhrases(withoutLeadingComment(fileText)));
   const lines = text.split('\n');
   const valuesOf = (word: string): string[] => lines.filter((l) => l.startsWith(`${word} `)).map((l) => l.slice(word.length + 1).trim());
   return {

@@ -1,6 +1,6 @@
 // Renames the nodes and values in the start of an assignment, and repeats a run's actions in a run whose nodes are renamed. Grading repeats
 // these computations, so their results must never change.
-import type { Address, EventNumber, Micros, NodeId } from '../../../base/index.ts';
+import type { Address, EventNumber, Micros } from '../../../base/index.ts';
 import { replayJournal } from '../../../core/history/replay-journal.ts';
 import type { AnyEventRecord, DiskRow, InputJournalEntry, SimulationInput } from '../../../core/sim/types.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
@@ -8,20 +8,12 @@ import type { Operation } from '../../../consensus/index.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { ChallengeStart } from '../../../runtime/traces/grade.ts';
 import { wrapAssertionFailures } from '../../../runtime/traces/open-source.ts';
+import { type NodeOrder, invertOrder, renameNode } from '../model/renaming.ts';
 
 type DiskRecord = DiskRow['record'];
 
-/** The new ID of each node: `[2, 3, 1]` renames n1 to n2, n2 to n3, and n3 to n1. Other nodes and the clients keep their IDs. */
-export type NodeOrder = readonly NodeId[];
-
 /** The longest start, and the longest solution, whose nodes can be renamed. */
 export const MAX_RENAMED_EVENTS = 10_000;
-
-export const invertOrder = (order: NodeOrder): NodeOrder => order.map((_, i) => order.indexOf(i + 1) + 1);
-const renameNode = (order: NodeOrder, id: Address): Address => order[id - 1] ?? id;
-
-export const renameNodesInText = (order: NodeOrder, text: string): string =>
-  text.replace(/\bn([1-9])\b/g, (_, digit: string) => `n${renameNode(order, Number(digit))}`);
 
 /** The record types that a table of logs produces. The functions below do not look into other records, such as checkpoints. */
 const TABLE_RECORD_TYPES: readonly string[] = ['identity', 'promise', 'vote', 'term', 'append'];

@@ -3,9 +3,10 @@ import { loadAndSetUpScenario, type LoadedScenario } from '../../../core/scenari
 import { replayFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import type { GradableAssignment } from './load-assignment.ts';
-import { createVariant, makeRenaming, renameProse } from './variants.ts';
+import { createVariant, makeRenaming } from './variants.ts';
 import { printAssignment } from '../../../core/scenario/assignment.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
+import { renameProse } from '../model/renaming.ts';
 
 export interface TestSubmissionOptions {
   readonly author?: string;

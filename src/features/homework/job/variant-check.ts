@@ -8,7 +8,7 @@ import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 import { tryBlindStrategies, beginAttempt, type StartState } from '../model/blind-strategies.ts';
 import { readAssignmentTrace, replayToStart, parseGoals } from './assignment-jobs.ts';
 import type { GradableAssignment } from './load-assignment.ts';
-import { classifyGoalCommands, listNodeOrders, listRotationsAndMirrors, type GoalCommands } from './variants.ts';
+import { classifyGoalCommands, listNodeOrders, type GoalCommands } from './variants.ts';
 import { makeRandomStream, randomBelow, sameJson } from '../../../base/index.ts';
 import { replayJournal } from '../../../core/history/replay-journal.ts';
 import type { Run } from '../../../core/history/run.ts';
@@ -21,15 +21,13 @@ import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { formatBallot, formatEntry } from '../../../consensus/index.ts';
 import {
   hasRenamableDisks,
-  invertOrder,
   MAX_RENAMED_EVENTS,
   recordActions,
-  renameNodesInText,
   renameStartNodes,
   repeatActions,
-  type NodeOrder,
   type RecordedAction,
 } from './rename-start.ts';
+import { invertOrder, renameNodesInText, type NodeOrder, listRotationsAndMirrors } from '../model/renaming.ts';
 
 export interface VariantCheck extends GoalCommands {
   /** The value of the assignment's `variants` option. */

@@ -5,7 +5,7 @@
 //   solution of the base assignment carries over.
 // - The nodes may be renamed. Node IDs break ties, so each arrangement must have been solved: by a test for a built-in assignment, and by
 //   `checkVariants` for a teacher's assignment.
-import { digestText, sameJson } from '../../../base/index.ts';
+import { sameJson } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { printAssignment } from '../../../core/scenario/assignment.ts';
 import { listClientKeys } from '../../../core/sim/clients.ts';
@@ -17,27 +17,19 @@ import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readChallengeStartState, type ChallengeStart } from '../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { findAssignmentInTrace, readGradingAssignment, nullIfRejected, type GradableAssignment } from './load-assignment.ts';
+import { hasRenamableDisks, listStartOperations, renameStartNodes, renameStartOperations } from './rename-start.ts';
 import {
-  hasRenamableDisks,
-  invertOrder,
-  listStartOperations,
   renameNodesInText,
-  renameStartNodes,
-  renameStartOperations,
   type NodeOrder,
-} from './rename-start.ts';
-import { withoutStory } from '../../../core/sim/story-id.ts';
+  renameProse,
+  COMMAND,
+  type Renaming,
+  parseNodeOrders,
+  selectRenaming,
+  renameGoal,
+} from '../model/renaming.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
-
-const VALUE_COUNT = 99;
-const COMMAND = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;
-const COMMAND_IN_PROSE = /(?<![\w=-])[A-Za-z]\w{0,9}=[1-9]\d?(?![\w%]|\.\d)/g;
-
-interface Renaming {
-  readonly order: NodeOrder;
-  /** Renames the value of a command such as `x=4`. Returns any other word unchanged. */
-  readonly command: (word: string) => string;
-}
+import { withoutStory } from '../../../core/sim/story-id.ts';
 
 /** Returns the built-in assignment that the `variants` option names, or null if the option names none. */
 function findBuiltInSource({ variants = '' }: GradableAssignment): GradableAssignment | null {
@@ -47,21 +39,14 @@ function findBuiltInSource({ variants = '' }: GradableAssignment): GradableAssig
   return readGradingAssignment(source.id, source.text, () => '');
 }
 
-export const listRotationsAndMirrors = (count: number): readonly NodeOrder[] =>
-  Array.from({ length: 2 * count }, (_, shift) =>
-    Array.from({ length: count }, (_, i) => (((shift < count ? i : count - i) + shift) % count) + 1),
-  );
-
 /** Returns the arrangements of the nodes from which the student ID selects. */
 export function listNodeOrders(assignment: GradableAssignment, { header: { config } }: ChallengeStart): readonly NodeOrder[] {
-  const { variants = '' } = assignment;
-  const members = initialMembers(config.nodes);
-  if (findBuiltInSource(assignment) !== null) return listRotationsAndMirrors(config.nodes);
-  if (!variants.startsWith('nodes:')) return [members];
-  return Array.from(variants.match(/\d+/g)!, (digits) => {
-    if ([...digits].sort().join('') === members.join('')) return Array.from(digits, Number);
-    throw new UserFacingError(`Found the node order ${digits} in “variants”; expected each of the digits ${members.join('')} once.`);
-  });
+  const orders = parseNodeOrders(assignment.variants ?? '', config.nodes);
+  if (findBuiltInSource(assignment) !== null) return orders;
+  const members = initialMembers(config.nodes).join('');
+  const invalid = orders.find((order) => order.toSorted((a, b) => a - b).join('') !== members);
+  if (invalid === undefined) return orders;
+  throw new UserFacingError(`Found the node order ${invalid.join('')} in “variants”; expected each of the digits ${members} once.`);
 }
 
 /** Returns the keys that simulated clients write. Their values are the same in every variant, and a goal may refer to them. */
@@ -106,22 +91,10 @@ export function classifyGoalCommands(assignment: GradableAssignment, start: Chal
 
 /** `start` and `assignment` may belong to the base assignment or to a variant, because a renaming keeps the keys and the settings. */
 export function makeRenaming(assignment: GradableAssignment, start: ChallengeStart, student: string, direction: 1 | -1): Renaming {
-  const hash = digestText(`${assignment.variants} ${student}`);
-  const offset = direction * (1 + (hash % (VALUE_COUNT - 1)));
   const orders = listNodeOrders(assignment, start);
-  const order = orders[Math.floor(hash / VALUE_COUNT) % orders.length]!;
   const keys = listRenamedKeys(assignment, start);
-  return {
-    order: direction === 1 ? order : invertOrder(order),
-    command: (word) => {
-      const [, key = '', value] = COMMAND.exec(word) ?? [];
-      return keys.has(key) ? `${key}=${((Number(value) - 1 + offset + VALUE_COUNT) % VALUE_COUNT) + 1}` : word;
-    },
-  };
+  return selectRenaming({ variants: assignment.variants, orders, isRenamedKey: (key) => keys.has(key) }, student, direction);
 }
-
-export const renameProse = ({ order, command }: Renaming, text: string): string =>
-  renameNodesInText(order, text).replace(COMMAND_IN_PROSE, command);
 
 function renameTexts(assignment: GradableAssignment, renaming: Renaming): GradableAssignment {
   const { title, question, goals, hints } = assignment;
@@ -129,7 +102,7 @@ function renameTexts(assignment: GradableAssignment, renaming: Renaming): Gradab
     ...assignment,
     title: renameProse(renaming, title),
     question: renameProse(renaming, question),
-    goals: goals.map((goal) => renameNodesInText(renaming.order, goal).replace(/\S+/g, renaming.command)),
+    goals: goals.map((goal) => renameGoal(renaming, goal)),
     ...(hints !== undefined && { hints: hints.map((hint) => renameProse(renaming, hint)) }),
   };
 }

@@ -1,6 +1,6 @@
 // The list of built-in assignments. Each is a challenge file (docs/reference/scenarios.md) in assignments/.
 import { loadTextFiles, orderTextFiles, withoutLeadingComment } from '../../../base/text-files.ts';
-import { toDefaultWording, makeWordingLookup } from '../../../base/notation/marked-text.ts';
+import { withNotation, fillPhrases, type Notation, currentNotation } from '../../../base/index.ts';
 
 export interface BuiltInAssignment {
   readonly id: string;
@@ -28,11 +28,11 @@ export const BUILT_IN_ASSIGNMENTS: readonly BuiltInAssignment[] = orderTextFiles
   .map(([id, text]) => toBuiltInAssignment(id, text))
   .map((assignment) => (assignment.isWarmUp ? assignment : withCreditOptions(assignment)));
 
-/** Returns the description, the question or a hint of a built-in assignment in the current vocabulary. A teacher's text stays as it is. */
-export const wordAssignmentText = makeWordingLookup(FILES.values());
+/** Returns a built-in assignment in the current vocabulary, for display. Runs and files keep the default one. */
+export const wordBuiltInAssignment = (id: string): BuiltInAssignment => toBuiltInAssignment(id, FILES.get(id)!, currentNotation());
 
-export function toBuiltInAssignment(id: string, fileText: string): BuiltInAssignment {
-  const text = toDefaultWording(withoutLeadingComment(fileText));
+export function toBuiltInAssignment(id: string, fileText: string, notation: Notation = {}): BuiltInAssignment {
+  const text = withNotation(notation, () => fillPhrases(withoutLeadingComment(fileText)));
   const headerValue = (word: string): string => new RegExp(`^${word} (.*)$`, 'm').exec(text)?.[1]?.trim() ?? '';
   return { id, title: headerValue('title'), description: headerValue('about'), isWarmUp: /^warm-up$/m.test(text), text };
 }

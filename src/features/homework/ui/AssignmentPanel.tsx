@@ -6,7 +6,6 @@ import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
 import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-queries.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { setSequenceGuide } from '../../../ui/state/sequence-guide.ts';
-import { wordAssignmentText } from '../model/assignments.ts';
 import { formatTime, formatWordList, pluralize, verbatim } from '../../../base/index.ts';
 import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
@@ -33,6 +32,7 @@ import { useAssignmentCode } from '../state/assignment-code.ts';
 import { LevelChecklist } from './LevelChecklist.tsx';
 import { countReachedGoals, OFF_BRANCH, usePassedLevels, useReachedGoals, type ReachedGoals } from './reached-goals.ts';
 import { currentMode } from '../../../ui/state/run-mode.ts';
+import { wordAssignment } from '../model/word-assignment.ts';
 import './homework.css';
 
 function SubmissionNavBar() {
@@ -160,6 +160,8 @@ function AssignmentForm(props: OpenAssignmentProps) {
   const { values, change, commit } = useRunMetadataForm(run);
   const [nameError, setNameError] = useState('');
   const isReviewing = useIsReviewing(run);
+  const nodes = useRunState((s) => s.frame?.config.nodes ?? 1);
+  const { question, hints } = wordAssignment(assignment, run.student, nodes);
   const { author, notes } = values;
   const { answerPoints = 0 } = assignment;
   const readOnly = run.readOnly || isReviewing;
@@ -193,7 +195,7 @@ function AssignmentForm(props: OpenAssignmentProps) {
         )}
         {assignment.question !== '' && (
           <p className="assignment-question" dir="auto">
-            {wordAssignmentText(assignment.question)}
+            {question}
           </p>
         )}
         {isOffBranch && <OffBranchWarning bookmark={bookmark} />}
@@ -206,7 +208,7 @@ function AssignmentForm(props: OpenAssignmentProps) {
           <FeatureSlot slot="PathItemEnd" kind="Assignment" name={bookmark.title} />
         )}
         {code === undefined && <AssignmentRules assignment={assignment} isReviewing={isReviewing} />}
-        {!isReviewing && <Hints hints={(assignment.hints ?? []).map(wordAssignmentText)} />}
+        {!isReviewing && <Hints hints={hints} />}
         <TextArea
           label={isReviewing ? 'Student’s answer' : answerPoints > 0 ? `Your answer (${formatPoints(answerPoints)})` : 'Your answer'}
           rows={4}

@@ -1,6 +1,6 @@
 // The learning path: a core of short lessons and Build Paxos, and then the other lessons, exercises and assignments by topic.
 import { assert } from '../../../base/index.ts';
-import { BUILT_IN_ASSIGNMENTS, wordAssignmentText, type BuiltInAssignment } from '../../homework/model/assignments.ts';
+import { BUILT_IN_ASSIGNMENTS, wordBuiltInAssignment, type BuiltInAssignment } from '../../homework/model/assignments.ts';
 import { COURSE_UNITS, type Lesson } from '../../lessons/model/index.ts';
 import { PRACTICE_LEVELS, type PracticeLevel } from '../../practice/model/exercise.ts';
 import { LADDER_ID } from '../../rule-editor/model/ladder/levels.ts';
@@ -68,13 +68,13 @@ const PRACTICE_ITEMS: readonly PathItem[] = [
     };
   }),
   ...BUILT_IN_ASSIGNMENTS.map((assignment): PathItem => {
-    const { id, title, description } = assignment;
+    const { id, title } = assignment;
     return {
       kind: 'Assignment',
       id: `assignment:${id}`,
       title,
       get description(): string {
-        return wordAssignmentText(description);
+        return wordBuiltInAssignment(id).description;
       },
       assignment,
     };

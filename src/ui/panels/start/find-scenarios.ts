@@ -1,13 +1,11 @@
 import { groupBy } from '../../../base/index.ts';
-import { wordScenarioText, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { wordScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { rankMatches, type Searchable } from '../../../core/text-search/rank-matches.ts';
 
-export const toSearchableScenario = ({ id, title, group, description, suggestions }: BuiltInScenario): Searchable => ({
-  title: wordScenarioText(title),
-  keywords: id,
-  description: wordScenarioText(description),
-  details: [group, ...suggestions].join(' '),
-});
+export function toSearchableScenario(scenario: BuiltInScenario): Searchable {
+  const { title, description } = wordScenario(scenario);
+  return { title, keywords: scenario.id, description, details: [scenario.group, ...scenario.suggestions].join(' ') };
+}
 
 /** Returns the scenarios that match the query, best first. An empty query matches all. */
 export const filterBuiltInScenarios = (scenarios: readonly BuiltInScenario[], query: string): readonly BuiltInScenario[] =>
