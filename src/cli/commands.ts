@@ -25,6 +25,7 @@ import {
   type OptionValues,
 } from './options.ts';
 import { PROTOCOL_NAMES } from '../core/sim/protocol-registry.ts';
+import { TEXT_READERS } from '../features/log-table/model/text-reader.ts';
 
 export const EXIT_CODES = {
   success: 0,
@@ -204,9 +205,20 @@ export const COMMANDS = {
     problem: 'an invariant can be violated',
   },
   table: {
-    usage: 'TABLE [--protocol P] [--event N] [--branch B] [--notation LINE] [--json]',
+    usage: 'TABLE [--read-as R] [--protocol P] [--event N] [--branch B] [--notation LINE] [--json]',
     description: 'decide whether a table of logs or a sequence of messages is possible, what is chosen, and what can happen next',
-    options: { protocol: choice('P', PROTOCOL_NAMES, PROTOCOL_NAMES.join(' or ')), event, branch, notation, json },
+    options: {
+      readAs: choice(
+        'R',
+        TEXT_READERS,
+        'read the text as a table (of logs), rows (of messages) or a sequence, instead of choosing from its content',
+      ),
+      protocol: choice('P', PROTOCOL_NAMES, PROTOCOL_NAMES.join(' or ')),
+      event,
+      branch,
+      notation,
+      json,
+    },
     problem: 'the table is impossible',
   },
   grade: {

@@ -8,7 +8,7 @@ import { gridToTable } from '../core/table/table-grid.ts';
 import { withNotationLine } from '../core/table/table-notation.ts';
 import { describeAssumedProtocol, describeReading, type PastedTable, type TableReading } from '../core/table/table-text.ts';
 import { answerSubject, type TableSubject } from '../features/log-table/model/answer-subject.ts';
-import { printMessages, readMessageText, type ReadMessages } from '../features/log-table/model/message-text.ts';
+import { printMessages, readMessageText, chooseMessageReader, type ReadMessages } from '../features/log-table/model/message-text.ts';
 import type { MessageAnswer } from '../features/log-table/model/sequence/solve/message-answer.ts';
 import { readTableFile } from '../features/log-table/state/read-table-file.ts';
 import { protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
@@ -25,16 +25,18 @@ import { printRunNotation } from './run-notation.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 import { DEFAULT_PROTOCOL } from '../core/sim/protocol-registry.ts';
 import { printDisplayedTable } from '../core/table/markdown-table.ts';
+import { TEXT_READER_TITLES, TEXT_READERS, type TextReader } from '../features/log-table/model/text-reader.ts';
 
-/** A run has no reading. */
+/** A run has no reader and no reading. */
 interface ReadSubject {
   readonly subject: TableSubject;
+  readonly reader: TextReader | null;
   readonly reading: TableReading | null;
   readonly notation: Notation;
 }
 
 export async function tableCommand(options: CommandOptions<'table'>): Promise<ExitCode> {
-  const { subject, reading, notation: typed } = await readSubject(options);
+  const { subject, reader, reading, notation: typed } = await readSubject(options);
   const [table, messages] = 'ballots' in subject ? [null, subject] : [subject, null];
   const protocol = table?.protocol ?? DEFAULT_PROTOCOL;
   const { title } = protocolUiTextsOf({ protocol, oneValue: 'actors' in subject });
@@ -49,7 +51,14 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
   };
   if (options.json) {
     const withRuns = answers.map((answer) => ({ ...answer, findings: answer.findings.map((f) => ({ ...f, scenario: scenarioOf(f) })) }));
-    printJson({ protocol, table: print({}), reading, ...('actors' in subject && { actors: subject.actors }), answers: withRuns });
+    printJson({
+      protocol,
+      table: print({}),
+      readAs: reader,
+      reading,
+      ...('actors' in subject && { actors: subject.actors }),
+      answers: withRuns,
+    });
   } else {
     const hasOwners = table?.rows.some((row) =>
       [row.promised, ...row.entries.map((e) => e?.ballot)].some((ballot) => (ballot?.node ?? 0) > 0),
@@ -57,30 +66,45 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
     const ballotExplanation = hasOwners === true ? explainSingleNumberBallots() : null;
     const sentences = [...(ballotExplanation === null ? [] : ['', ballotExplanation]), ...answerLines(answers)];
     const lines = [title, '', ...print(currentNotation()).trimEnd().split('\n'), ...sentences.map((line) => notate(line))];
+    if (reader !== null) lines.splice(1, 0, describeReader(reader, options.readAs));
     printStdout(lines.join('\n'));
   }
   return answers[0]!.findings[0]!.verdict === 'no' ? EXIT_CODES.problemFound : EXIT_CODES.success;
 }
 
-/** Prints how a text was read on standard error. */
+function describeReader(reader: TextReader, readAs: TextReader | null): string {
+  const others = TEXT_READERS.filter((other) => other !== reader).map((other) => `--read-as ${other}`);
+  const advice = readAs === null ? ` If that is wrong, use ${others.join(' or ')}.` : '';
+  return `Read as: ${TEXT_READER_TITLES[reader].toLowerCase()}.${advice}`;
+}
+
+/** Prints how a text was read on standard error. A command without the option `--read-as` omits `readAs`. */
 export async function readSubject(
-  options: Pick<CommandOptions<'table'>, 'files' | 'branch' | 'event' | 'protocol' | 'json' | 'notation'>,
+  options: Pick<CommandOptions<'table'>, 'files' | 'branch' | 'event' | 'protocol' | 'json' | 'notation'> & {
+    readonly readAs?: TextReader | null;
+  },
 ): Promise<ReadSubject> {
-  const { files, branch, event, protocol } = options;
+  const { files, branch, event, protocol, readAs = null } = options;
   const name = files[0]!;
   const fromRun = async (source: TraceOperationInput): Promise<ReadSubject> => ({
     subject: await readRunTable(source, event),
+    reader: null,
     reading: null,
     notation: notationOf(printRunNotation(source.text)),
   });
+  if (name.startsWith('world:') && readAs !== null) throw new UserFacingError(`${name} is a scenario; expected a file for --read-as.`);
   if (name.startsWith('world:')) return fromRun(readTraceSource(name, branch));
   const bytes = readInputBytes(name);
-  const read = await readTableFile(bytes, displayNameOf(name), protocol ?? DEFAULT_PROTOCOL);
+  const read = await readTableFile(bytes, displayNameOf(name), protocol ?? DEFAULT_PROTOCOL, readAs);
   if (read === null) {
     const text = unwrapOrReject(decodeTextFile(bytes, displayNameOf(name)));
     rejectWrongKind(name, text, ['table', 'trace', 'scenario']);
     return fromRun({ name, text, branch });
   }
+  const printFailedReader = (reader: TextReader): void => {
+    if ('readAs' in options) printStderr(describeReader(reader, readAs));
+  };
+  if (read.refusedText !== undefined) printFailedReader('table');
   const input = unwrapOrReject(read);
   if (event !== null || branch !== null)
     throw new UserFacingError(`${name} is a table; expected a scenario or a trace for --event and --branch.`);
@@ -91,15 +115,19 @@ export async function readSubject(
       printStderr(sentence);
   };
   if ('messageText' in input) {
-    const messages = unwrapOrReject(readMessageText(input.messageText), `${displayNameOf(name)}: `);
+    const reader = chooseMessageReader(input.messageText, readAs);
+    const result = readMessageText(input.messageText, reader);
+    if (!result.ok) printFailedReader(reader);
+    const messages = unwrapOrReject(result, `${displayNameOf(name)}: `);
     printReading(messages);
-    return messages;
+    return { ...messages, reader };
   }
   printReading(input);
+  if (input.cellError !== null) printFailedReader('table');
   const parsed = gridToTable(input.grid);
   if (!parsed.ok) throw new UserFacingError(`${displayNameOf(name)}: ${notate(input.cellError!, input.notation)}`);
   if (input.fitsBothProtocols && protocol === null) printStderr(`${describeAssumedProtocol(input.grid)} Use --protocol to choose.`);
-  return { ...input, subject: parsed.table };
+  return { ...input, reader: 'table', subject: parsed.table };
 }
 
 async function readRunTable(source: TraceOperationInput, event: number | null): Promise<LogTable> {

@@ -149,3 +149,25 @@ it.each([
 ])('shows a form that works in place of %j', async (text, error) => {
   expect(await table(text)).toMatchObject({ code: 3, err: expect.stringMatching(error) as string });
 });
+
+const WITH_QUESTION = '| Node | 1 |\n|---|---|\n| S1 | 1.1 x |\n| S2 | 1.1 z |\n| S3 | |\n\nS3 -> S2: Prepare(2)';
+
+it.each([
+  ['table', 0, 'Node,1,2,Remark\nS1,1.1 x,1.1 y,S1 -> S2: Accept was lost\nS2,1.1 x,,waiting for the leader\nS3,,,has been down all day'],
+  ['table', 1, WITH_QUESTION],
+  ['rows', 0, 'S1: p1 a1A\nS2: p1\nS3 sends Prepare(2) to S2. What must it propose?'],
+  ['sequence', 0, '# Notes\nThis page is\nabout consensus.\n```mermaid\nsequenceDiagram\nP1->>A1: Prepare(1)\n```'],
+  [null, 0, 'cluster 3\nholds n1 voted 1 2 x'],
+])('names the reader %s in the JSON, and exits with %i', async (readAs, exitCode, text) => {
+  const { code, out } = await table(text, '--json');
+  expect([code, JSON.parse(out)]).toMatchObject([exitCode, { readAs }]);
+});
+
+it('names the reader, also if it fails, and obeys --read-as', async () => {
+  const advice = 'Read as: table of logs. If that is wrong, use --read-as rows or --read-as sequence.\n';
+  expect((await table(WITH_QUESTION)).out).toContain(advice);
+  expect((await table('S1 1\nS1 2')).err).toContain(advice);
+  expect((await table(WITH_QUESTION, '--read-as', 'sequence')).out).toContain('Read as: sequence of messages.\n');
+  expect((await table(WITH_QUESTION, '--read-as', 'rows')).code).toBe(3);
+  expect((await table(`${WITH_QUESTION}\nsequenceDiagram`, '--read-as', 'table')).code).toBe(1);
+});

@@ -1,4 +1,5 @@
 // Tells prose from a row of one-word values, such as `Carol put inc get`.
+import { startsWithMessage } from '../syntax/detect-sequence.ts';
 
 /** Words that are common in titles and remarks, and unlikely as values. The article "a" is missing because it is a common value. */
 const PROSE_WORDS = new Set(
@@ -36,8 +37,15 @@ export const mentionsStatus = (text: string): boolean =>
     text,
   );
 
-/** True for a line that its author has marked as no part of the table. */
-export const isComment = (text: string): boolean => /^\s*(#+ |\/\/|%|\\(caption|footnote)\b)/.test(text);
+/** The marker of a list item or a quotation, and the words that introduce a remark. Neither can be a node's name and its entries. */
+const LEAD_IN =
+  /^[\s"*_`>•-]{0,12}(?:\(?(?:\d{1,2}|[a-z])[.)] )?(?:(?:note|remark|hint|question|q\d|exercise|step|lost|imagine|next|then|now|later|first|finally|suppose|assume|that|if|when|after)(?: \d{1,2})?[,:.*]{0,3} ){0,3}[*`]{0,2}/i;
+
+/** True for a line such as `Next, S3 -> S2: Prepare(2)`, which is a remark although it may begin with a node's name. */
+export const isMessageRemark = (text: string): boolean => startsWithMessage(text.replace(LEAD_IN, ''));
+
+/** True for a line that is no part of the table, because its author has marked it or because it only quotes a message. */
+export const isComment = (text: string): boolean => /^\s*(#+ |\/\/|%|\\(caption|footnote)\b)/.test(text) || isMessageRemark(text);
 
 /** Replaces LaTeX commands, HTML tags and the marks of Markdown with spaces, whatever they mean. The result is only for classifying a line. */
 export const stripAnyMarkup = (text: string): string =>

@@ -7,7 +7,7 @@ import { MAX_TABLE_NODES } from './log-table.ts';
 import { checkIsRemark, familyOf, isRole, PAGE_NUMBER } from './node-rows.ts';
 import { splitPrintedState } from './printed-state.ts';
 import { removeProseColumns } from './prose-columns.ts';
-import { isComment, isNumberedTitle, isProse } from './prose.ts';
+import { isComment, isNumberedTitle, isProse, isMessageRemark } from './prose.ts';
 import { removeCellRemarks, removeLineRemarks } from './row-remarks.ts';
 import {
   catchRefusal,
@@ -107,7 +107,8 @@ const cleanCell = (cell: string): string =>
     .replaceAll('\n', ' ')
     .replace(/^\d(\.\d+)?E\+0\d$/i, (number) => String(Number(number)));
 
-const isRemarkLine = ({ text }: SourceLine): boolean => isNumberedTitle(text) || REMARK_LINES.some((pattern) => pattern.test(text));
+const isRemarkLine = ({ text }: SourceLine): boolean =>
+  isNumberedTitle(text) || isMessageRemark(text) || REMARK_LINES.some((pattern) => pattern.test(text));
 const isContent = (line: SourceLine): boolean => line.text.trim() !== '' && !isRemarkLine(line);
 
 /** Prose and page numbers do not show the format. */

@@ -71,6 +71,8 @@ export interface PastedTable {
   /** True if the text omits ballots of the grid. The first notes of the reading state the assumption. */
   readonly assumesBallots: boolean;
   readonly reading: TableReading;
+  /** The line of each node's row in the text. Nodes that are columns share a line. */
+  readonly rowLines: readonly number[];
   /** The names, the style of ballots and the values as the text has them. The cells of `grid` use the default notation. */
   readonly notation: Notation;
 }
@@ -140,6 +142,7 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
     fitsBothProtocols,
     assumesBallots,
     reading,
+    rowLines: layout.rows.map((row) => row.line),
     notation,
     cellError: invalid === undefined ? null : `Line ${line!}, ${invalid.message}`,
   };

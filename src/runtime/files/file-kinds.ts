@@ -6,10 +6,12 @@ import { isChallengeFileText } from '../../core/scenario/challenge.ts';
 import { normalizeImportedText, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { isDirective } from '../../core/scenario/directive.ts';
 import { firstContentLine, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
-import { looksLikeSequence } from '../../core/syntax/detect-sequence.ts';
+import { surveyLines } from '../../core/syntax/detect-sequence.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { RULE_FUNCTION_NAMES } from '../../consensus/rule-code.ts';
+import { messagesOutweighRows } from '../../core/table/weigh-messages.ts';
+import { hasRuleCode } from '../../core/syntax/has-rule-code.ts';
 
 const REPLAY_ADVICE = 'For a file that Synod replays, choose Share > Save the run as a file in the page.';
 const VIEW_PICTURE = 'Open it in a browser or an image viewer.';
@@ -70,6 +72,10 @@ const GUESSED_KINDS: readonly FileKind[] = ['lesson', 'log', 'table', 'gradebook
 const ANY_NODE_COUNT = 99;
 const FORMAT_TAG = /["“”]format["“”]\s*:\s*["“”]synod-(trace|scenario|backup|answers|events)["“”]/;
 const RULE_DECLARATION = new RegExp(`^(export )?(function|const) (${RULE_FUNCTION_NAMES.join('|')}) ?[(=]`, 'm');
+const SCENARIO_FENCE = /^[ \t]*(`{3,9}|~{3,9}) ?scenario/im;
+/** The heading of a lesson's question, and an option below it. */
+const LESSON_QUESTION = /^[ \t]*### +(Predict|Question|Recall)\b[^#]{0,1000}\n[ \t]*[-*] \[[ x]\] /im;
+const RUN_DIRECTIVES = /^[ \t]*(cluster ([A-Za-z]*\d|A)\b(?! \w+ )|run (until \w|[\d.]+ ?[mµu]?s\b)|holds [A-Za-z]+\d |engine \d+\s*$)/gm;
 const LEADING_COMMENTS = /^(?:\s*(?:# |;|\/\/).*\n)*\s*/;
 /** Fields of a trace or JSON scenario that has lost its format tag. Its own parser names the damage. */
 const SYNOD_FIELDS = /"synod-|"(steps|digest)"\s*:/;
@@ -97,7 +103,7 @@ function classifyUnsupportedNotation(text: string): FileKind | null {
 
 /** Returns an error message that shows a supported form, or null if the text is in no unsupported notation. */
 export function describeUnsupportedNotation(text: string): string | null {
-  const kind = classifyUnsupportedNotation(text);
+  const kind = surveyLines(text).hasDiagram ? null : classifyUnsupportedNotation(text);
   return kind && `The text ${describeFileKind(kind)}, which Synod does not read. ${FILE_KINDS[kind].advice}`;
 }
 
@@ -135,7 +141,8 @@ export function classifyText(text: string): FileKind | null {
   const cleaned = normalizeImportedText(start);
   const isScenario = looksLikeScenario(cleaned) || isDirective(firstContentLine(cleaned), ANY_NODE_COUNT);
   if (!isScenario && !looksLikeLesson(start) && RULE_DECLARATION.test(start)) return 'code';
-  if (!isChallengeFileText(cleaned) && looksLikeSequence(start)) return 'sequence';
+  const withMessages = classifyTextWithMessages(start, cleaned, isScenario);
+  if (withMessages !== null) return withMessages;
   // The comments of a scenario or challenge can look like Markdown headings.
   if (looksLikeLesson(start) && (/^ *(```|~~~)/m.test(start) || !(isScenario || isChallengeFileText(cleaned)))) return 'lesson';
   const head = cleaned.replace(LEADING_COMMENTS, '');
@@ -151,9 +158,22 @@ export function classifyText(text: string): FileKind | null {
   return CSV_ROWS.test(head) ? 'csv' : null;
 }
 
-export const isSequenceKind = (kind: FileKind | null): boolean => kind === 'sequence' || kind === 'mermaid';
+/**
+ * Returns null if the text has no message, or if a lesson, scenario or challenge only quotes one. Both kinds open in the table editor,
+ * where `chooseReader` makes the final choice.
+ */
+function classifyTextWithMessages(text: string, cleaned: string, isScenario: boolean): 'sequence' | 'table' | null {
+  const { hasDiagram, messageLines, rowLines } = surveyLines(text);
+  if (!hasDiagram && (messageLines.length === 0 || isChallengeFileText(cleaned))) return null;
+  if (/^\s*[{[]\s*["{]/.test(text) || SCENARIO_FENCE.test(text) || hasRuleCode(text)) return null;
+  const directives = text.match(RUN_DIRECTIVES)?.length ?? 0;
+  if (looksLikeLesson(text) && (directives > 0 || LESSON_QUESTION.test(text))) return null;
+  if (hasDiagram) return 'sequence';
+  if (isScenario && directives >= messageLines.length) return null;
+  return rowLines.length < 2 || messagesOutweighRows(text, messageLines, rowLines) ? 'sequence' : 'table';
+}
 
-export const opensInTableEditor = (kind: FileKind | null): boolean => kind === 'table' || isSequenceKind(kind);
+export const opensInTableEditor = (kind: FileKind | null): boolean => kind === 'table' || kind === 'sequence' || kind === 'mermaid';
 
 function classifyUntaggedData(head: string): FileKind | null {
   if (HISTORY_INVOCATION.test(head)) return 'history';

@@ -1,6 +1,6 @@
 // Reads a text of Paxos messages, which lists them in time order or in one row for each acceptor.
 import { ok, type Notation, type Result } from '../../../base/index.ts';
-import { looksLikeSequence } from '../../../core/syntax/detect-sequence.ts';
+import { surveyLines } from '../../../core/syntax/detect-sequence.ts';
 import { printMarkdownRows } from '../../../core/table/markdown-table.ts';
 import type { TableReading } from '../../../core/table/table-text.ts';
 import { looksLikeMessageRows, readMessageRows, type MessageRows } from './messages/message-rows.ts';
@@ -8,6 +8,9 @@ import { printMessageRows } from './messages/print-messages.ts';
 import { describeActors, listLineReadings } from './sequence/describe-sequence.ts';
 import { readSequence } from './sequence/parse/read-sequence.ts';
 import type { Sequence } from './sequence/sequence.ts';
+import { chooseReader } from './table-input.ts';
+import type { MessageReader, TextReader } from './text-reader.ts';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 export type Messages = MessageRows | Sequence;
 
@@ -18,11 +21,15 @@ export interface ReadMessages {
 }
 
 /** A text in neither form, such as a half-typed one, counts as a sequence unless a line begins like a row. */
-export const isSequenceText = (text: string): boolean =>
-  looksLikeSequence(text) || !(/^\w+:/m.test(text) || looksLikeMessageRows(text, null) || readMessageRows(text).ok);
+export function chooseMessageReader(text: string, readAs: TextReader | null): MessageReader {
+  const reader = readAs ?? chooseReader(text, DEFAULT_PROTOCOL);
+  if (reader !== 'table') return reader;
+  if (surveyLines(text).messageLines.length > 0) return 'sequence';
+  return /^\w+:/m.test(text) || looksLikeMessageRows(text, null) || readMessageRows(text).ok ? 'rows' : 'sequence';
+}
 
-export function readMessageText(text: string): Result<ReadMessages> {
-  const read = isSequenceText(text) ? readSequence(text) : readMessageRows(text);
+export function readMessageText(text: string, reader: MessageReader): Result<ReadMessages> {
+  const read = reader === 'sequence' ? readSequence(text) : readMessageRows(text);
   if (!read.ok) return read;
   const subject = read.value;
   if ('rows' in subject) return ok({ subject, reading: subject.reading, notation: subject.notation });

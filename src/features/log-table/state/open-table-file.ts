@@ -4,7 +4,7 @@ import type { OpenRunResult } from '../../../ui/state/open-run.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { MAX_WORKBOOK_BYTES } from '../../../runtime/files/workbook.ts';
 import { readTableFile } from './read-table-file.ts';
-import { setPastedText, showTableInput, showTableMessage, undoTableEdit, useTableEditor } from './table-editor.ts';
+import { setPastedText, showTableInput, showTableMessage, undoTableEdit, useTableEditor, reviewRefusedText } from './table-editor.ts';
 import { verbatim } from '../../../base/index.ts';
 
 export function openMessageEditor(): void {
@@ -39,7 +39,13 @@ export async function openTableFile(file: File): Promise<OpenRunResult | null> {
     /\.(csv|xlsx)$/i.test(file.name) && !read.error.includes('gradebook')
       ? ' If the file is a gradebook, open it in Teach > Grade submissions.'
       : '';
-  if (useUiState.getState().dialog === 'votes') showTableMessage(read.error, true);
-  else showImportError(`No table of logs was read. ${read.error}${advice}`);
+  const { refusedText } = read;
+  const review = (): void => {
+    reviewRefusedText(refusedText!);
+    openDialog('votes');
+  };
+  const action = refusedText === undefined ? undefined : { label: 'Read it another way…', run: review };
+  if (useUiState.getState().dialog === 'votes') showTableMessage(read.error, true, refusedText);
+  else showImportError(`No table of logs was read. ${read.error}${advice}`, action);
   return read;
 }

@@ -16,6 +16,7 @@ import { useTableRequest } from './table-request.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from '../../../core/sim/protocol-registry.ts';
 import { notationOfRun } from '../../../ui/state/notation.ts';
 import { inheritedNotation, printInheritedNotation } from '../../../ui/state/other-run-notation.ts';
+import { TEXT_READERS, type TextReader } from '../model/text-reader.ts';
 
 interface EditedTable {
   readonly grid: TableGrid;
@@ -23,11 +24,17 @@ interface EditedTable {
   readonly reading: TableReading | null;
   /** A text of messages, which the editor shows in place of the grid. */
   readonly messageText: string | null;
+  /** The text from which the grid was read, so that another reader can be chosen. Null for a table from another source. */
+  readonly tableText: string | null;
+  /** The reader that the user has chosen for the text, or null if it follows from the text. */
+  readonly readAs: TextReader | null;
 }
 
 interface TableDraft extends EditedTable {
   /** The text in the paste form, or null while the form is closed. */
   readonly pastedText: string | null;
+  /** The reader that the user has chosen in the paste form. */
+  readonly pastedReadAs: TextReader | null;
 }
 
 interface TableEditorState extends TableDraft {
@@ -35,18 +42,19 @@ interface TableEditorState extends TableDraft {
   readonly undoStack: readonly EditedTable[];
   /** The cell that the last change typed in, or '' after any other change. */
   readonly typedCell: string;
-  /** The outcome of the last paste, import or export. */
-  readonly message: { readonly text: string; readonly isError: boolean } | null;
+  /** The outcome of the last paste, import or export. `refusedText` is a text that the user may give to another reader. */
+  readonly message: { readonly text: string; readonly isError: boolean; readonly refusedText?: string | undefined } | null;
 }
 
 const MAX_UNDO_STEPS = 100;
+const NO_TEXT = { reading: null, messageText: null, tableText: null, readAs: null } as const;
 
 export const useTableEditor = create<TableEditorState>()(() => ({
   // Five nodes, each with a promise and four slots.
   grid: { protocol: DEFAULT_PROTOCOL, cells: Array.from({ length: 5 }, () => ['', '', '', '', '']) },
-  reading: null,
-  messageText: null,
+  ...NO_TEXT,
   pastedText: null,
+  pastedReadAs: null,
   undoStack: [],
   typedCell: '',
   message: null,
@@ -78,27 +86,37 @@ const DraftSchema: v.GenericSchema<unknown, TableDraft> = v.object({
     }),
   ),
   messageText: v.nullish(v.string(), null),
+  tableText: v.nullish(v.string(), null),
+  readAs: v.nullish(v.picklist(TEXT_READERS), null),
   pastedText: v.nullable(v.string()),
+  pastedReadAs: v.nullish(v.picklist(TEXT_READERS), null),
 });
-persistDraft('table', useTableEditor, DraftSchema, ({ grid, reading, messageText, pastedText }) =>
-  isGridEmpty(grid) && !messageText && !pastedText ? null : { grid, reading, messageText, pastedText },
+persistDraft('table', useTableEditor, DraftSchema, ({ grid, reading, messageText, tableText, readAs, pastedText, pastedReadAs }) =>
+  isGridEmpty(grid) && !messageText && !pastedText ? null : { grid, reading, messageText, tableText, readAs, pastedText, pastedReadAs },
 );
 
-export const setPastedText = (pastedText: string | null): void => useTableEditor.setState({ pastedText });
+export const setPastedText = (pastedText: string | null): void =>
+  useTableEditor.setState({ pastedText, ...(pastedText === null && { pastedReadAs: null }) });
 
-export const showTableMessage = (text: string, isError = false): void => useTableEditor.setState({ message: { text, isError } });
+export const setPastedReadAs = (pastedReadAs: TextReader | null): void => useTableEditor.setState({ pastedReadAs });
 
-/** An edit keeps the reading of the pasted text. A table from another source replaces it. */
-export function replaceGrid(grid: TableGrid, reading = useTableEditor.getState().reading, messageText: string | null = null): void {
-  useTableEditor.setState((state) => ({
-    grid,
-    reading,
-    messageText,
-    undoStack: [...state.undoStack, { grid: state.grid, reading: state.reading, messageText: state.messageText }].slice(-MAX_UNDO_STEPS),
+/** Puts a text into the paste form, where the user can correct it or choose its reader. */
+export const reviewRefusedText = (pastedText: string): void => useTableEditor.setState({ pastedText, pastedReadAs: null, message: null });
+
+export const showTableMessage = (text: string, isError = false, refusedText?: string): void =>
+  useTableEditor.setState({ message: { text, isError, refusedText } });
+
+function applyEdit(edit: Partial<EditedTable>): void {
+  useTableEditor.setState(({ undoStack, grid, reading, messageText, tableText, readAs }) => ({
+    ...edit,
+    undoStack: [...undoStack, { grid, reading, messageText, tableText, readAs }].slice(-MAX_UNDO_STEPS),
     typedCell: '',
     message: null,
   }));
 }
+
+/** An edit of the grid keeps the pasted text and its reading. */
+export const replaceGrid = (grid: TableGrid): void => applyEdit({ grid, messageText: null });
 
 export function typeInCell(row: number, column: number, text: string): void {
   const { grid, typedCell } = useTableEditor.getState();
@@ -108,9 +126,8 @@ export function typeInCell(row: number, column: number, text: string): void {
 }
 
 export function typeMessageText(messageText: string): void {
-  const { grid, typedCell } = useTableEditor.getState();
-  if (typedCell !== 'messages') replaceGrid(grid, null, messageText);
-  useTableEditor.setState({ messageText, typedCell: 'messages' });
+  if (useTableEditor.getState().typedCell !== 'messages') applyEdit({ messageText });
+  useTableEditor.setState({ messageText, typedCell: 'messages', ...(messageText === '' && { readAs: null }) });
 }
 
 export function undoTableEdit(): void {
@@ -124,7 +141,7 @@ export function undoTableEdit(): void {
 
 export function clearTable(): void {
   const { grid } = useTableEditor.getState();
-  replaceGrid(makeEmptyGrid(grid.protocol, grid.cells.length, slotCountOf(grid)), null);
+  applyEdit({ ...NO_TEXT, grid: makeEmptyGrid(grid.protocol, grid.cells.length, slotCountOf(grid)) });
 }
 
 /** Gives an empty table the protocol of the open run. */
@@ -135,26 +152,36 @@ export function adoptRunProtocol(): void {
     useTableEditor.setState({
       grid: makeEmptyGrid(protocol, grid.cells.length, slotCountOf(grid)),
       reading: null,
+      tableText: null,
       // The logs that a request asked for may have failed to load before the editor appears.
       ...(useTableRequest.getState().request === null && { message: null }),
     });
 }
 
 /** Replaces the table with the one in the text. Returns an error message, or '' on success. */
-export function importTableText(text: string): string {
-  const unsupported = describeUnsupportedNotation(text);
+export function importTableText(text: string, readAs: TextReader | null = null): string {
+  const unsupported = readAs === null ? describeUnsupportedNotation(text) : null;
   if (unsupported !== null) return unsupported;
-  const read = readTableInput(text, useTableEditor.getState().grid.protocol);
+  const read = readTableInput(text, useTableEditor.getState().grid.protocol, readAs);
   if (!read.ok) return read.error;
-  showTableInput(read.value);
+  showTableInput(read.value, readAs);
   return '';
 }
 
-export function showTableInput(input: TableInput): void {
-  if ('messageText' in input) return replaceGrid(makeEmptyGrid(DEFAULT_PROTOCOL), null, input.messageText);
-  const { reading, notation, cellError, fitsBothProtocols } = input;
+/** Like `importTableText`, but shows the error below the table. */
+export function importOrShowError(text: string, readAs: TextReader | null = null): void {
+  const error = importTableText(text, readAs);
+  if (error === '') return;
+  if (readAs === null) showTableMessage(error, true, text);
+  else showTableMessage(`The text cannot be read as a table of logs. ${error}`, true);
+}
+
+export function showTableInput(input: TableInput, readAs: TextReader | null = null): void {
+  if ('messageText' in input) return applyEdit({ ...NO_TEXT, ...input, readAs, grid: makeEmptyGrid(DEFAULT_PROTOCOL) });
+  const { reading, tableText, notation, cellError, fitsBothProtocols } = input;
   const grid = { ...input.grid, notation };
-  replaceGrid(notateCells(grid, toEditableNotation({ ...inheritedNotation(), ...notation })), reading);
+  const editable = toEditableNotation({ ...inheritedNotation(), ...notation });
+  applyEdit({ grid: notateCells(grid, editable), reading, tableText, readAs, messageText: null });
   if (cellError !== null) showTableMessage(cellError, true);
   else if (fitsBothProtocols) showTableMessage(describeAssumedProtocol(grid));
 }
@@ -163,7 +190,7 @@ export function showTableInput(input: TableInput): void {
 export function showTable(table: LogTable, runNotation = printInheritedNotation()): void {
   const { names = 'n1', ballots = '2.n5', values = 'commands' } = notationOfRun(runNotation);
   const notation = { names, ballots, values };
-  replaceGrid(notateCells({ ...tableToGrid(table), notation }, toEditableNotation(notation)), null);
+  applyEdit({ ...NO_TEXT, grid: notateCells({ ...tableToGrid(table), notation }, toEditableNotation(notation)) });
 }
 
 /** Replaces the table with the logs at the playhead. */

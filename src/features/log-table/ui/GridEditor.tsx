@@ -14,7 +14,7 @@ import { displayNotationOf } from '../../../core/table/table-notation.ts';
 import { hasTerms } from '../../../core/table/log-table.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';
 import { setCells } from '../model/edit-grid.ts';
-import { importTableText, replaceGrid, showTableMessage, typeInCell } from '../state/table-editor.ts';
+import { replaceGrid, typeInCell, importOrShowError } from '../state/table-editor.ts';
 import { displaySentence } from './TableAnswers.tsx';
 
 interface GridEditorProps {
@@ -64,8 +64,7 @@ export function GridEditor({ grid, errors, hintId }: GridEditorProps) {
     if (!/[\t\r\n]/.test(text) && !isRowOfTerms) return;
     event.preventDefault();
     if (!/[\r\n]/.test(text)) return replaceGrid(setCells(grid, row, column, isRowOfTerms ? text.trim().split(/[ ,]+/) : text.split('\t')));
-    const error = importTableText(text);
-    if (error !== '') showTableMessage(error, true);
+    importOrShowError(text);
   };
   return (
     <div className="log-table-scroll">

@@ -9,12 +9,12 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import type { MenuAction } from '../../../ui/kit/Menu.tsx';
-import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { isGridEmpty, changeGridProtocol, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
 import { describeUnsupportedNotation } from '../../../runtime/files/file-kinds.ts';
-import { isSequenceText, printMessages, readMessageText, type Messages, type ReadMessages } from '../model/message-text.ts';
+import { printMessages, readMessageText, chooseMessageReader, type Messages, type ReadMessages } from '../model/message-text.ts';
 import { playFinding, saveMarkdown, saveScenario, saveTableFigure, tableScenarioText } from '../state/table-actions.ts';
 import { useTableRequest } from '../state/table-request.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
@@ -28,9 +28,9 @@ import {
   showTableMessage,
   undoTableEdit,
   useTableEditor,
+  importOrShowError,
 } from '../state/table-editor.ts';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
-import { TextArea } from '../../../ui/kit/Field.tsx';
 import type { TableFinding } from '../../../core/table/table-answers.ts';
 import { DialogMenu } from '../../../ui/kit/DialogMenu.tsx';
 import { GridEditor } from './GridEditor.tsx';
@@ -46,10 +46,12 @@ import { printMarkdownTable } from '../../../core/table/markdown-table.ts';
 import { PlayButton } from './PlayButton.tsx';
 import { useOtherRunNotation } from '../../../ui/state/other-run-notation.ts';
 import { PROTOCOL_NAMES } from '../../../core/sim/protocol-registry.ts';
+import { PasteForm, ReaderSelect, RefusedTextButton } from './TextImport.tsx';
+import { TEXT_READER_TITLES, type TextReader } from '../model/text-reader.ts';
 
 export function LogTableDialog() {
   useOtherRunNotation();
-  const { grid, reading: gridReading, messageText, pastedText, message } = useTableEditor();
+  const { grid, reading: gridReading, messageText, tableText, readAs, pastedText, message } = useTableEditor();
   const { request } = useTableRequest();
   const hintId = useId();
   // An assignment records or forbids the use of a solver, so the student must ask for the answers.
@@ -57,8 +59,8 @@ export function LogTableDialog() {
   const parsed = useMemo(() => gridToTable(grid), [grid]);
   const table = parsed.ok && !isGridEmpty(grid) ? parsed.table : null;
   const errors = parsed.ok ? [] : parsed.errors;
-  const read = useMemo(() => (messageText?.trim() ? readTypedMessages(messageText) : null), [messageText]);
-  const isSequence = useMemo(() => messageText !== null && isSequenceText(messageText), [messageText]);
+  const { reader, read } = useMemo(() => readTypedMessages(messageText, readAs), [messageText, readAs]);
+  const isSequence = reader === 'sequence';
   const messages = read?.ok === true ? read.value : null;
   const subject = messages?.subject ?? table;
   const [ownNotation, reading] = [messages?.notation ?? grid.notation ?? {}, messages?.reading ?? gridReading];
@@ -78,7 +80,7 @@ export function LogTableDialog() {
   return (
     <Dialog
       width="full"
-      title={messageText === null ? 'Table of logs' : isSequence ? 'Sequence of messages' : 'Rows of messages'}
+      title={TEXT_READER_TITLES[reader]}
       onClose={request === null ? closeDialog : () => request.onFinish(null)}
       actions={
         request !== null ? (
@@ -101,7 +103,7 @@ export function LogTableDialog() {
       <div className="log-table">
         <section aria-label="Table">
           <TableToolbar isSequence={isSequence} />
-          {pastedText !== null && <PasteForm text={pastedText} />}
+          {pastedText !== null ? <PasteForm text={pastedText} /> : (messageText ?? tableText) !== null && <ReaderSelect reader={reader} />}
           {messageText === null ? (
             <GridEditor grid={grid} errors={errors} hintId={hintId} />
           ) : (
@@ -110,6 +112,7 @@ export function LogTableDialog() {
           <Status className="kit-sentence" data-tone={problem === undefined ? undefined : 'bad'}>
             {displaySentence(problem ?? message?.text ?? '', notation)}
           </Status>
+          <RefusedTextButton />
           <p id={hintId} className="kit-sentence">
             {messageText === null ? <CellHint grid={grid} /> : <MessageHint isSequence={isSequence} />}
           </p>
@@ -139,9 +142,18 @@ export function LogTableDialog() {
   );
 }
 
-function readTypedMessages(text: string): Result<ReadMessages> {
-  const unsupported = describeUnsupportedNotation(text);
-  return unsupported === null ? readMessageText(text) : errorResult(unsupported);
+interface TypedMessages {
+  readonly reader: TextReader;
+  /** Null if there is no text. */
+  readonly read: Result<ReadMessages> | null;
+}
+
+function readTypedMessages(text: string | null, readAs: TextReader | null): TypedMessages {
+  if (text === null) return { reader: 'table', read: null };
+  const reader = chooseMessageReader(text, readAs);
+  if (text.trim() === '') return { reader, read: null };
+  const unsupported = readAs === null ? describeUnsupportedNotation(text) : null;
+  return { reader, read: unsupported === null ? readMessageText(text, reader) : errorResult(unsupported) };
 }
 
 const UnreadTextNote = () => (
@@ -244,38 +256,10 @@ function listenForPastedTables(): () => void {
     if (event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement || text === '') return;
     // A spreadsheet also copies an image of its cells, which the page would try to open as a file.
     event.stopPropagation();
-    const error = importTableText(text);
-    if (error !== '') showTableMessage(error, true);
+    importOrShowError(text);
   };
   document.addEventListener('paste', paste);
   return () => document.removeEventListener('paste', paste);
-}
-
-/** A text box for a whole table, which the user can correct before the text replaces the grid. */
-function PasteForm({ text }: { readonly text: string }) {
-  const [error, setError] = useState('');
-  const submit = (): void => {
-    const problem = importTableText(text);
-    setError(problem);
-    if (problem === '') setPastedText(null);
-  };
-  return (
-    <div className="log-table-paste">
-      <TextArea
-        label="Spreadsheet cells, a Markdown or LaTeX table, or one line for each node with its log or its messages"
-        rows={6}
-        wrap="off"
-        spellCheck={false}
-        autoFocus
-        value={text}
-        onChange={(event) => setPastedText(event.target.value)}
-      />
-      <ErrorMessage text={error} />
-      <Button size="sm" variant="primary" disabled={text.trim() === ''} onClick={submit}>
-        Replace the table
-      </Button>
-    </div>
-  );
 }
 
 const EXAMPLE_ITEMS = TABLE_EXAMPLES.map(({ title, description, text }) => ({

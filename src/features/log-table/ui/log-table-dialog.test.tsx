@@ -13,6 +13,7 @@ import { TABLE_EXAMPLES } from '../model/examples.ts';
 import { useTableEditor } from '../state/table-editor.ts';
 import { LogTableDialog } from './LogTableDialog.tsx';
 import { setCourseNotation } from '../../../ui/state/notation.ts';
+import { readLocalJson } from '../../../ui/state/local-storage.ts';
 
 vi.mock('../../../ui/state/solver-access.ts', () => ({ isAssignmentOpen: vi.fn(), requestSolver: vi.fn() }));
 vi.mock('../../../ui/state/open-run.ts', () => ({ openAndPlayScenario: vi.fn(() => ({ ok: true })) }));
@@ -183,4 +184,36 @@ it.each(TABLE_EXAMPLES.filter(({ title }) => !title.includes('messages')))('has 
   expect(table.rows.length).toBe(text.startsWith('leader') ? 7 : 5);
   expect(solveTable({ subject: table, notation: {} })[0]!.summary).toBe('Yes.');
   expect(await (await exportTableFigure({ table, format: 'tex', notation: {} })).text()).toContain('\\begin{tikzpicture}');
+});
+
+const readerSelect = (): HTMLElement => screen.getByRole('combobox', { name: 'Read as' });
+
+function selectReader(name: string): void {
+  fireEvent.keyDown(readerSelect(), { key: 'Enter' });
+  fireEvent.keyDown(screen.getByRole('option', { name }), { key: 'Enter' });
+}
+
+it('names the reader, and keeps the user’s choice while the text is edited and in the draft', () => {
+  const text = 'S1 1 2\nS2 1\nS1 -> S2: Prepare(3)';
+  render(<LogTableDialog />);
+  paste(screen.getByRole('dialog'), text);
+  expect(readerSelect().textContent).toBe('Table of logs');
+  selectReader('Rows of messages');
+  fireEvent.change(screen.getByLabelText(/each acceptor receives/), { target: { value: text.replace('2', '4') } });
+  expect(readerSelect().textContent).toBe('Rows of messages');
+  expect(readLocalJson('synod form table')).toMatchObject({ readAs: 'rows' });
+  selectReader('Table of logs');
+  expect(cell('S1, index 2').value).toBe('4');
+  fireEvent.click(screen.getByLabelText('Undo'));
+  expect(readerSelect().textContent).toBe('Rows of messages');
+});
+
+it('offers another reader for a refused text', () => {
+  render(<LogTableDialog />);
+  paste(screen.getByRole('dialog'), 'A1: 1\nA1: 2\nP1 -> A1: Prepare(3)');
+  fireEvent.click(screen.getByText('Read it another way…'));
+  selectReader('Sequence of messages');
+  fireEvent.click(screen.getByText('Replace the table'));
+  selectReader('Table of logs');
+  expect(screen.getByRole('dialog', { name: 'Sequence of messages' }).textContent).toContain('cannot be read as a table of logs. Line 1');
 });

@@ -64,6 +64,10 @@ export function looksLikeMessageRows(text: string, tableReading: TableReading | 
   return rows.some((row) => isCompact(row) || (PREPARE.test(row.plain) && (row.hasColon || rows.length > 1 || lines.length === 1)));
 }
 
+/** Lists the lines that begin with a name and a message, even if the text has errors. */
+export const findMessageRowLines = (text: string): number[] =>
+  previewNamedLines(text).flatMap((row) => (hasMessages(row) && row.firstEvent !== null ? row.line : []));
+
 export const readMessageRows = (text: string): Result<MessageRows> => catchRefusal(() => readRows(text));
 
 function readRows(text: string): MessageRows {

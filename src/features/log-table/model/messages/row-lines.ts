@@ -4,6 +4,7 @@ import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { splitTableText } from '../../../../core/table/split-table-text.ts';
 import { catchRefusal, NODE_NAME, refuse, type CellGrid, type SourceLine, type TextRow } from '../../../../core/table/table-source.ts';
 import { holdsEvents, matchEvent, skipFiller, type WrittenEvent } from './row-events.ts';
+import { isMessageRemark } from '../../../../core/table/prose.ts';
 
 const MAX_TRANSPOSED_CHARACTERS = 5_000;
 const MAX_ALIGNED_COLUMNS = 40;
@@ -80,7 +81,7 @@ export function readNamedLines(text: string): { readonly grid: CellGrid; readonl
     if (row.text.length > MAX_LINE_CHARACTERS) refuse(row.line, `a row of ${row.text.length} characters`, `at most ${MAX_LINE_CHARACTERS}`);
     return toNamedLine(row, content);
   });
-  const lines = [...rows, ...grid.ignored.map((line) => toNamedLine(line, line.text))];
+  const lines = [...rows, ...grid.ignored.map((line) => toNamedLine(line, isMessageRemark(line.text) ? '' : line.text))];
   return { grid, lines: lines.filter(({ text }) => /[\p{L}\d]/u.test(text)).sort((a, b) => a.line - b.line) };
 }
 
