@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { format } from 'prettier';
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../src/base/tier-testing.ts';
 import { digestText, formatDigest } from '../src/base/digest.ts';
 import { renderInlineHtml, renderBlocksHtml } from '../src/features/handouts/model/markup.ts';
 import { getCourseLesson } from '../src/features/lessons/model/course-testing.ts';
@@ -70,7 +71,11 @@ const digestOf = (text: string): string => formatDigest(digestText(JSON.stringif
 const read = (name: string): string =>
   readFileSync(new URL(`released/engine-4/lessons/${name}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
 
-it.each(Object.entries(RELEASED))('%s keeps its meaning with LF and CRLF', (name, digest) => {
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  Object.entries(RELEASED),
+)('%s keeps its meaning with LF and CRLF', (name, digest) => {
   expect(digestOf(read(name))).toBe(digest);
   expect(digestOf(read(name).replaceAll('\n', '\r\n'))).toBe(digest);
 });
@@ -80,7 +85,11 @@ const RELEASED_LESSONS = readdirSync(new URL('released', import.meta.url), { rec
 );
 
 // Stored progress and `#lesson=ID&step=N` refer to stops, options and review questions by position.
-it.each(RELEASED_LESSONS)('the course keeps the ID and the positions of %s', (path) => {
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  RELEASED_LESSONS,
+)('the course keeps the ID and the positions of %s', (path) => {
   const released = parseLesson(readFileSync(new URL(`released/${path}`, import.meta.url), 'utf8')).lesson!;
   const verdictsOf = (question: LessonQuestion | null): unknown => question?.options.map(({ right }) => right);
   const positionsOf = ({ stops, reviewQuestions = [] }: Lesson): unknown => [
@@ -172,13 +181,14 @@ describe('forms that the release accepted', () => {
   });
 });
 
-it.each([{}, { proseWrap: 'always', printWidth: 40, tabWidth: 4 }, { proseWrap: 'never', useTabs: true }] as const)(
-  'Prettier with %o keeps the meaning',
-  async (options) => {
-    for (const text of [LESSON, read('majority.md')])
-      expect(meaningOf(await format(text, { parser: 'markdown', ...options }))).toEqual(meaningOf(text));
-  },
-);
+eachByTier(it, { quick: 1, slow: 'all' }, [
+  {},
+  { proseWrap: 'always', printWidth: 40, tabWidth: 4 },
+  { proseWrap: 'never', useTabs: true },
+] as const)('Prettier with %o keeps the meaning', async (options) => {
+  for (const text of [LESSON, read('majority.md')])
+    expect(meaningOf(await format(text, { parser: 'markdown', ...options }))).toEqual(meaningOf(text));
+});
 
 it('reads a lesson saved with terminal colors', () => {
   expect(cleanImportedText(LESSON.replace(/^#.*/gm, '\u001b[1m$&\u001b[0m'), 'lesson.md')).toEqual({ ok: true, value: LESSON });

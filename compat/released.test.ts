@@ -130,13 +130,12 @@ describe.each(EARLIER)('released texts of engine %i', { tags: ['slow'] }, (engin
 });
 
 describe.each(BUILT_IN_ENGINES.filter((engine) => RELEASED.includes(engine)))('released scenarios of built-in engine %i', (engine) => {
-  const tags = tierOf(engine);
   const startOf = (text: string): Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'> => {
     const { header, journal, startEvent } = unwrapOrReject(loadAndSetUpScenario(insertEngineDirective(text, engine)));
     return { header, journal, startEvent };
   };
 
-  it('give the configuration and inputs of their released traces when they name the engine', { tags }, () => {
+  it('give the configuration and inputs of their released traces when they name the engine', { tags: ['slow'] }, () => {
     for (const { name, path, text } of filesOf(engine, '.txt')) {
       const { header, journal, branches } = readTraceOrThrow({ name, text: readFileSync(path.replace(/txt$/, 'synod'), 'utf8') }).run;
       const start = startOf(text);
@@ -146,7 +145,7 @@ describe.each(BUILT_IN_ENGINES.filter((engine) => RELEASED.includes(engine)))('r
   });
 
   // A submission to a challenge with `from world:ID` is compared with the current text of that scenario.
-  it('start like the built-in scenarios of the same name', { tags }, () => {
+  it('start like the built-in scenarios of the same name', { tags: ['slow'] }, () => {
     for (const { name, text } of filesOf(engine, '.txt').filter((file) => file.name.startsWith('world-')))
       expect(startOf(unwrapOrReject(builtInScenarioText(name.slice('world-'.length, -'.txt'.length)))), name).toEqual(startOf(text));
   });

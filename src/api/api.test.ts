@@ -97,7 +97,7 @@ describe('World API', () => {
     expect(readTrace(makeWorld().trace())).toMatchObject({ ok: true });
   });
 
-  it('opens every built-in scenario', () => {
+  it('opens every built-in scenario', { tags: ['slow'] }, () => {
     const withoutEvents = BUILT_IN_SCENARIOS.map(({ id }) => id).filter((id) => makeWorld(`world:${id}`).events === 0);
     expect(withoutEvents, 'only the page plays a story’s chapters').toEqual(['story', 'raft-story', 'two-proposers']);
   });
@@ -117,7 +117,7 @@ describe('World API', () => {
 describe('engines', () => {
   const [START, TRANSFER] = ENGINE_4_ONLY_SCENARIO.split(/(?=transfer)/) as [string, string];
 
-  it('runs a scenario on the engine that it names, and explains a violation by a known fault', () => {
+  it('runs a scenario on the engine that it names, and explains a violation by a known fault', { tags: ['slow'] }, () => {
     const world = makeWorld(`engine 4\n${STALE_READ_SCENARIO}`);
     expect([world.engine, world.check()?.cause]).toEqual([4, expect.stringContaining('keep-read-confirmed')]);
     expect(readTrace(world.trace())).toMatchObject({ value: { run: { header: { config: { engine: 4 } } } } });
@@ -135,7 +135,7 @@ describe('engines', () => {
     expect([world.engine, world.trace()]).toEqual([4, trace]);
   });
 
-  it('does not fall back from a named engine, after the runs have diverged, or into a violation', () => {
+  it('does not fall back from a named engine, after the runs have diverged, or into a violation', { tags: ['slow'] }, () => {
     expect(() => makeWorld(`engine 5\n${ENGINE_4_ONLY_SCENARIO}`)).toThrow('did not come');
     expect(() => makeWorld(`${START}transfer to n2\nrun 1ms`).do('run until candidacy n2 within 100ms')).toThrow('did not come');
     expect(() => makeWorld(`${STALE_READ_SCENARIO}expect violation`)).toThrow('did not come');

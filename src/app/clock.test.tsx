@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 // When the clock pauses and starts again without a press of Play.
+// @module-tag slow
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { findLessonById, openLessonStop, playInLesson, useLesson } from '../features/lessons/state/player.ts';

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { eachByTier } from '../base/tier-testing.ts';
 import { listShortcuts, runCommand } from '../ui/state/commands.ts';
 import { registerFeatures, featureRegistry } from '../ui/state/feature-registry.ts';
 import { PREFERENCES_KEY } from '../ui/state/preferences.ts';
@@ -52,7 +53,7 @@ describe('drawers', () => {
 
   afterEach(() => void vi.unstubAllGlobals());
 
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     ['explore', 'explore'],
     ['writing', 'writing'],
     ['homework', 'lessons'],

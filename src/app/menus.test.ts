@@ -44,7 +44,7 @@ it('recognizes a wrong menu path', () => {
   expect(findWrongMenuPaths('the Teach menu, the **Faults** menu, Setup > Disks')).toEqual(['Setup > Disks', 'Faults menu']);
 });
 
-it('has every menu path that the docs and the built-in texts name', () => {
+it('has every menu path that the docs and the built-in texts name', { tags: ['slow'] }, () => {
   const files = ['docs', 'src']
     .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`))
     .filter((file) => /\.(md|txt|tsx?)$/.test(file) && !/\.test\.|testdata|released/.test(file));

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test, vi } from 'vitest';
 import { titleToUrlSlug } from '../base/slug.ts';
 import { parseFragment } from '../base/url-fragment.ts';

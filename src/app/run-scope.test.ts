@@ -1,4 +1,5 @@
 // Checks across features that results and notices end with their run.
+// @module-tag slow
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { startExploring, useExploration } from '../features/explore/state/exploration.ts';
 import { playCounterexample, startRandomSearch, useRandomSearch } from '../features/search/state/search.ts';

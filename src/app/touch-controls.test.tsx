@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import './features.ts';
 import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';

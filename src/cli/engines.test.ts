@@ -1,5 +1,6 @@
 // Tests every command that takes a scenario with one that needs a legacy engine.
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../base/tier-testing.ts';
 import { detectTraceEngine } from '../runtime/engines/trace-engine.ts';
 import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from '../runtime/engines/testing.ts';
 import { declaredEngineVersion, insertEngineDirective } from '../core/scenario/engine-line.ts';
@@ -30,11 +31,14 @@ describe('run', () => {
   });
 });
 
-it.each([...EXPORT_FORMATS.map((e) => e.id), 'svg'])('export as %s gives the same output as for the trace', async (format) => {
-  const args = ['export', '-', '--format', format];
-  const { out } = await runCli(args, (await runCli(['run', '-'], NAMED)).out);
-  expect(await runCliWithLegacyFallback(args, ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
-});
+eachByTier(it, { quick: 1, slow: 'all' }, [...EXPORT_FORMATS.map((e) => e.id), 'svg'])(
+  'export as %s gives the same output as for the trace',
+  async (format) => {
+    const args = ['export', '-', '--format', format];
+    const { out } = await runCli(args, (await runCli(['run', '-'], NAMED)).out);
+    expect(await runCliWithLegacyFallback(args, ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
+  },
+);
 
 it('show describes the run of the fallback engine', async () =>
   expect(await runCliWithLegacyFallback(['show', '-'], ENGINE_3_ONLY_SCENARIO)).toEqual({

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-it('writes the sheets and a separate key, in the format of the file name', async () => {
+it('writes the sheets and a separate key, in the format of the file name', { tags: ['slow'] }, async () => {
   const args = [
     'exam',
     'raft:easy',
@@ -64,7 +64,7 @@ it('draws a new seed for each exam, and reports it so that the exam can be repea
   expect(await runCli([...args, '--seed', /\d+/.exec(first.err)![0]])).toEqual({ code: 0, out: first.out, err: '' });
 });
 
-it('repeats an exam of edition 2 from the command in its key', async () => {
+it('repeats an exam of edition 2 from the command in its key', { tags: ['slow'] }, async () => {
   const questions = ['raft:chosen:medium:old-term-majority:draw=2:points=2.5', 'multi-paxos:elected:medium:open'];
   await runCli(['exam', ...questions, '--edition', '2', '--variants', '2', '--notation', 'names=S1', '--out', at('a.tex')]);
   const command = read('a-key.tex').replaceAll(/[{}]|\\penalty\d+%\n|\\textquotedbl/g, '');

@@ -15,7 +15,7 @@ const MAX_QUICK_STATES = 1_500;
 const MAX_STATES = 30_000;
 
 describe('npm run synod -- explore', () => {
-  it('lists the entries that can still be chosen and the steps of each history', async () => {
+  it('lists the entries that can still be chosen and the steps of each history', { tags: ['slow'] }, async () => {
     const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--events', '--can', 'leader n3']);
     expect(code).toBe(0);
     expect(out).toContain('Slot 1 can still hold');
@@ -39,7 +39,7 @@ describe('npm run synod -- explore', () => {
     expect([code, err]).toEqual([0, expect.stringMatching(/found “n7”[^]*a Raft log has no gaps[^]*“Lease time steps” has no effect/)]);
   });
 
-  it('writes each history as a branch of a trace that verifies', async () => {
+  it('writes each history as a branch of a trace that verifies', { tags: ['slow'] }, async () => {
     const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--json', '--out', at('futures.synod')]);
     expect([code, JSON.parse(out)]).toEqual([0, expect.objectContaining({ end: 'states', states: 5000 })]);
     expect(await runCli(['verify', at('futures.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('3 branches') });

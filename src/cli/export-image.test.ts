@@ -3,7 +3,7 @@ import { runCli } from './testing.ts';
 
 const exportImage = (...options: string[]): ReturnType<typeof runCli> => runCli(['export', 'world:leader-dies', ...options]);
 
-it('draws the selected slots of the log, with or without the answers', async () => {
+it('draws the selected slots of the log, with or without the answers', { tags: ['slow'] }, async () => {
   const figure = await exportImage('--format', 'svg', '--log-slots', '2..3', '--title');
   for (const text of ['>2<', '>3<', '>global view<', '>The leader dies']) expect(figure.out).toContain(text);
   expect(figure.out).not.toContain('>4<');

@@ -59,7 +59,7 @@ describe('grade', () => {
     expect(parseLastLine(out).grades[0]!.why).toContain('voted 2 2.n5 v=cmp on n5');
   });
 
-  it('shows the author, and rejects a trace whose digests do not match the replay', async () => {
+  it('shows the author, and rejects a trace whose digests do not match the replay', { tags: ['slow'] }, async () => {
     const text = readFileSync(at('full'), 'utf8');
     writeFileSync(at('ada'), text.replace('"author":""', '"author":"Ada L."'));
     writeFileSync(at('changed'), text.replace(/("event":500,"digest":")[0-9a-f]{14}/, '$100000000000000'));

@@ -2,6 +2,7 @@ import { cpSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync
 import { join } from 'node:path';
 import { writeXlsx } from 'hucre/xlsx';
 import { beforeEach, expect, it } from 'vitest';
+import { eachByTier } from '../base/tier-testing.ts';
 import { runCli, useTempFolder, type CliResult } from './testing.ts';
 
 const GRADE = 'grade @/task.txt @/class --column new --max-grade 10';
@@ -33,7 +34,7 @@ beforeEach(async () => {
   symlinkSync('course', join(folder, 'linked-course'));
 });
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   'run @/start.txt --out @/start.txt',
   'run @/start.txt --out @/link.txt',
   'run @/link.txt --out @/class/../start.txt',

@@ -2,6 +2,7 @@
 // them, but continues and is graded as in its release.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../base/tier-testing.ts';
 import { makeWorld } from '../api/index.ts';
 import { Moment } from '../core/history/moment.ts';
 import { deserializeSimState, serializeSimState } from '../core/history/snapshot.ts';
@@ -59,7 +60,11 @@ describe.each(CASES)('$name', ({ text, invariant, released }) => {
 });
 
 describe.each(CASES.filter(({ invariant }) => invariant === 'I10'))('explore before $name', ({ text }) => {
-  it.each([5, 6])('finds the violation on engine %i', async (engine) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    [5, 6],
+  )('finds the violation on engine %i', async (engine) => {
     const { code, out, err } = await runCli(['explore', '-', ...NO_FAULTS], `engine ${engine}\n${upTo(text, 'run until acknowledged x?')}`);
     expect([code, out, err.includes(CONTINUES)]).toEqual([1, expect.stringContaining('I10: A read returns stale data'), engine === 5]);
   });

@@ -8,7 +8,7 @@ import { runCli, runNode, useCliFixture, useTempFolder } from './testing.ts';
 const { at, folder } = useTempFolder();
 
 describe('npm run synod', () => {
-  it('runs a built-in scenario and verifies its trace', async () => {
+  it('runs a built-in scenario and verifies its trace', { tags: ['slow'] }, async () => {
     expect(await runCli(['run', 'world:leader-dies', '--until', '2s', '--out', at('a.synod')])).toMatchObject({ code: 0, out: '' });
     expect(await runCli(['verify', at('a.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('equal, 1 branch') });
     expect(readFileSync(at('a.synod'), 'utf8')).toMatch(/^\{[^\n]*"scripted":[1-9]/); // `scripted` counts the scenario's inputs, which undo must keep.
@@ -28,7 +28,7 @@ describe('npm run synod', () => {
     expect(both.out).toContain('equal');
   });
 
-  it('exports event logs that the checker accepts, and rejects those of a broken world', async () => {
+  it('exports event logs that the checker accepts, and rejects those of a broken world', { tags: ['slow'] }, async () => {
     expect((await runCli(['export', at('a.synod'), '--format', 'events', '--out', at('a.jsonl')])).code).toBe(0);
     expect(await runCli(['check', at('a.jsonl')])).toMatchObject({ code: 0, out: expect.stringContaining('every rule holds') });
     expect(await runCli(['run', 'world:phantom', '--until', '1s', '--out', at('broken.synod')])).toMatchObject({
@@ -43,7 +43,7 @@ describe('npm run synod', () => {
     }
   });
 
-  it('draws the requested event, and rejects one past the end', async () => {
+  it('draws the requested event, and rejects one past the end', { tags: ['slow'] }, async () => {
     const picture = await runCli(['export', at('a.synod'), '--format', 'svg', '--event', '120']);
     expect([picture.code, picture.out]).toEqual([0, expect.stringMatching(/^<svg [\s\S]*120 events[\s\S]*<\/svg>\n$/)]);
     const beyond = await runCli(['export', at('a.synod'), '--format', 'svg', '--event', '99999']);
@@ -73,7 +73,7 @@ describe('npm run synod', () => {
       });
   });
 
-  it('shows and exports a branch by its name', async () => {
+  it('shows and exports a branch by its name', { tags: ['slow'] }, async () => {
     const trunk = await runCli(['show', 'src/core/trace/testdata/version-2.synod', '--branch', 'first']);
     const fork = await runCli(['show', 'src/core/trace/testdata/version-2.synod', '--branch', '1']);
     expect(trunk).toMatchObject({ code: 0, out: expect.stringContaining('300 events, 1 input\n') });
@@ -204,7 +204,7 @@ describe('as a process', () => {
     expect(synod(['check', '-'], lines.out)).toMatchObject({ code: 0, out: expect.stringContaining('every rule holds') });
   });
 
-  it('accepts --seed=8 and -o, and exits with the command’s code', () => {
+  it('accepts --seed=8 and -o, and exits with the command’s code', { tags: ['slow'] }, () => {
     expect(synod(['run', 'world:calm', '--seed=8', '-o', at('short.synod')])).toMatchObject({ code: 0, out: '' });
     expect(readFileSync(at('short.synod'), 'utf8')).toContain('"seed":8');
     expect(synod(['fly']).code).toBe(2);

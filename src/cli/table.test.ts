@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../base/tier-testing.ts';
 import { loadAndSetUpScenario } from '../core/scenario/open-scenario.ts';
 import { runCli } from './testing.ts';
 import { listNotations } from '../base/notation/testing.ts';
@@ -41,7 +42,7 @@ it('says why it cannot keep a name', async () => {
   );
 });
 
-it('answers rows of messages, and gives their run in the JSON', async () => {
+it('answers rows of messages, and gives their run in the JSON', { tags: ['slow'] }, async () => {
   const rows = 'S1: p7 a7K p9\nS2: p7 p8 a8L\nS3: p8 p9 a9K';
   const { code, out } = await table(rows);
   expect([code, out]).toEqual([0, expect.stringContaining('Which value is chosen? None.')]);
@@ -108,7 +109,11 @@ it.each(['n1,1.1 a,1.1 b\nn2,1.1 a,\nn3,,', '1 2\n1 3\n1'])('gives each "yes" in
 
 const AMBIGUOUS_VALUES = 'node,promised,1,2,3,4\nA,3.1,3.1 n2,2.2 2.n1,2.2 vote,2.2 ballot\nB,3.1,3.1 n2,,,\nC,3.1,,,,';
 
-it.each(listNotations().map(printNotation))('keeps values that look like nodes, ballots or terms under %s', async (line) => {
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  listNotations().map(printNotation),
+)('keeps values that look like nodes, ballots or terms under %s', async (line) => {
   const { out } = await table(AMBIGUOUS_VALUES, '--notation', line);
   for (const text of ['slot 1 (n2)', 'slot 2–4 (2.n1, vote, ballot)', ' n2 in slot 1, all ']) expect(out).toContain(text);
 });

@@ -37,7 +37,7 @@ test.each([
   expect(await runCli(command.split(' '), input)).toMatchObject({ code: 3, err: expect.stringContaining(message) as string });
 });
 
-test('lesson reports a file that is too long as an error in the lesson', async () => {
+test('lesson reports a file that is too long as an error in the lesson', { tags: ['slow'] }, async () => {
   expect(await runCli(['lesson', '-'], 'Some words.\n'.repeat(30_000))).toMatchObject({
     code: 1,
     out: expect.stringContaining('expected at most 200000') as string,

@@ -36,7 +36,7 @@ describe('faults of engine 6', () => {
     ['a faster card ends the backlog', 'keep-bandwidth-backlog', backlog],
     ['also on FIFO links', 'keep-bandwidth-backlog', withOptions('bandwidth-backlog', 'fifo=yes').replace('100000', '0')],
     ['[D6] Raft keeps the snapshot of a truncated log', 'lose-checkpoint-keep-truncation', read('raft-battery-shifted-log')],
-  ])('%s', (_, fault, script) => {
+  ])('%s', { tags: ['slow'] }, (_, fault, script) => {
     expect(run(6, script).outcome).toMatchObject({ stuck: expect.any(String), faults: expect.arrayContaining([fault]) });
     expect(run(7, script).outcome).toEqual(SUCCESS);
   });

@@ -1,5 +1,6 @@
 // Each fault of engine 4 is run on every engine. Engine 4 must keep and report the fault, and the later engines must not have it.
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../base/tier-testing.ts';
 import { runScenario } from '../core/scenario/testing.ts';
 import { replayJournal } from '../core/history/replay-journal.ts';
 import { makeAnyWorld } from '../core/sim/world.ts';
@@ -21,7 +22,7 @@ const ADD_THREE = 'timeout n1; run until leader n1; command x=1 to n1; add-node;
 const REPLACE_ALL = `${ADD_THREE}; reconfigure n4 n5 n6 by stop-the-world; run until chosen 2 on n1; partition n1 n2 n3 | n4 n5 n6; run 1s; crash n1; restart n1; run 1s; heal`;
 
 describe('stalls of engine 4', () => {
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     ['M6', 'stop-announcing-members', `cluster 3 exact; ${REPLACE_ALL}; run until leader within 5s`],
     [
       'M6',
@@ -56,7 +57,7 @@ describe('stalls of engine 4', () => {
     for (const engine of [5, 7]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
   });
 
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     ['H3', 'cluster 5 clients=0; timeout n1; run 1s; set sync.n3=500ms; set preferred-leader=3; run 12s'],
     [
       'RT4',

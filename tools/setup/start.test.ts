@@ -67,17 +67,17 @@ describe('npm start', () => {
     expect(start()).toEqual({ status: 1, calls: [BUILD] });
   });
 
-  it('keeps the origin under which released versions stored their runs', async () => {
+  it('keeps the origin under which released versions stored their runs', { tags: ['slow'] }, async () => {
     const { preview } = await resolveConfig({ root: join(import.meta.dirname, '../..') }, 'serve', 'production', 'production', true);
     expect([preview.host ?? 'localhost', preview.port]).toEqual(['localhost', 5173]);
   });
 });
 
-it('npm run dev starts the development server without building', () => {
+it('npm run dev starts the development server without building', { tags: ['slow'] }, () => {
   expect(start('--dev', '--open').calls).toEqual(['npm ci', 'vite --open']);
 });
 
-it('npm run bench installs the dependencies only if they are missing', () => {
+it('npm run bench installs the dependencies only if they are missing', { tags: ['slow'] }, () => {
   write('node_modules/tsx/index.js', '');
   expect(node('tools/setup/install-if-missing.mjs')).toEqual({ status: 0, calls: [] });
   rmSync(join(project, 'node_modules'), { recursive: true });
@@ -105,7 +105,7 @@ describe('npm test without a browser', () => {
       .filter((line) => /^(Installing these|No Chromium|apt-get|playwright)/.test(line));
   }
 
-  it('as root, names the system packages and then installs only those', () => {
+  it('as root, names the system packages and then installs only those', { tags: ['slow'] }, () => {
     expect(installBrowser(0)).toEqual([
       expect.stringContaining('chromium-headless-shell, fonts-dejavu-core'),
       'apt-get update -q',

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import type { Run } from '../../core/history/run.ts';
 import { findAssignmentInTrace } from '../../features/homework/job/load-assignment.ts';
@@ -46,7 +47,7 @@ function editTrace(text: string, edit: (run: Run) => Partial<Run>): string {
 }
 
 describe('a course folder', () => {
-  it('is published in order, without comments and private notes', async () => {
+  it('is published in order, without comments and private notes', { tags: ['slow'] }, async () => {
     const lecture = editTrace(await record(`title Lecture\n${START}`), ({ current }) => ({
       bookmarks: [{ branch: current, event: 3, title: 'Prepare', text: 'SECRET' }],
     }));
@@ -106,7 +107,7 @@ describe('a course folder', () => {
     ['a cluster without events', 'from below\ncluster 3'],
     ['engine 4', `engine 4\nfrom below\n${START}`],
     ['engine 3', `engine 3\nfrom below\ncluster 3\nrun until leader\n`],
-  ])('publishes a challenge from %s as a run that the challenge can grade', async (_, from) => {
+  ])('publishes a challenge from %s as a run that the challenge can grade', { tags: ['slow'] }, async (_, from) => {
     const folder = makeFolder({ 'task.txt': `title Task\ngoal crashed n2\n${from}\n`, 'starts/a.scenario': START });
     const { course, errors } = await withProgress('test', false, (reporter) => readCourse(folder, reporter));
     expect(errors).toEqual([]);
@@ -211,7 +212,11 @@ describe('the list in course.txt', () => {
 describe('a solution', () => {
   const ACTIONS = 'crash n1\nrun 500ms\ntimeout n3\nrun until leader n3\n';
 
-  it.each(AVAILABLE_ENGINES)('is recognized on engine %i, as a scenario, a saved run and a lesson', async (engine) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    AVAILABLE_ENGINES,
+  )('is recognized on engine %i, as a scenario, a saved run and a lesson', async (engine) => {
     const start = `engine ${engine}\n${START}`;
     const reading = await read({
       'a.txt': start + ACTIONS,

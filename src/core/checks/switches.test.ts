@@ -18,7 +18,7 @@ describe('every rule switch causes a detected violation', () => {
         expect(failingRunOf(seed, { switches: [name], only: [id] }).violation?.invariant).toBe(id);
       });
 
-  it('no-drift-bound by I10: a read under an expired lease returns the state before an acknowledged write', () => {
+  it('no-drift-bound by I10: a read under an expired lease returns the state before an acknowledged write', { tags: ['slow'] }, () => {
     const found = Array.from({ length: 40 }, (_, i) => staleLeaseRead(i + 1, ['no-drift-bound'])).filter((id) => id === 'I10');
     expect(found.length).toBeGreaterThan(0);
     expect(Array.from({ length: 40 }, (_, i) => staleLeaseRead(i + 1, []))).toEqual(Array.from({ length: 40 }, () => null));

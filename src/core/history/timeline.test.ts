@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import type { SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
 import { makeRunAnnotations } from './run-annotations.ts';
 import { cloneCounters } from '../metrics/counters.ts';
@@ -107,7 +108,11 @@ describe('seeking', () => {
 describe('stepping', () => {
   const units = { event: isAnyEvent, message: isDelivery, commit: isSlotNewlyChosen, phase: isPhaseStart };
 
-  it.each(Object.entries(units))('a backward step by %s reverses a forward step', (_, matches) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    Object.entries(units),
+  )('a backward step by %s reverses a forward step', (_, matches) => {
     const t = makeTestTimeline();
     advanceTimeline(t, 4000);
     t.seek(0);

@@ -131,7 +131,7 @@ describe('recent performance metrics', () => {
     expect(computeRecentMetrics(counters, world.now)!.p99Micros).toBeLessThan(10_000);
   });
 
-  it('use a bounded number of samples, and clones are independent', () => {
+  it('use a bounded number of samples, and clones are independent', { tags: ['slow'] }, () => {
     const { counters, go: advance } = run(60_000);
     expect(counters.acknowledged).toBeGreaterThan(MAX_REPLY_SAMPLES);
     expect(counters.answers).toHaveLength(MAX_REPLY_SAMPLES);

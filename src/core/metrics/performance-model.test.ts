@@ -46,7 +46,7 @@ describe('the model', () => {
     if (model.phase2 !== null) expect(Math.abs(phase2! - model.phase2)).toBeLessThan(0.8);
   });
 
-  it('makes no prediction when retries amplify: Basic Paxos under load, or a link saturated by Accepts', () => {
+  it('makes no prediction when retries amplify: Basic Paxos under load, or a link saturated by Accepts', { tags: ['slow'] }, () => {
     const noPrediction = { phase1: null, phase2: null, perSecond: null, latencyMicros: null };
     for (const overrides of [{ ...BUSY, election: 'basic' } as const, { ...BUSY, bandwidthKibPerSecond: 5 }])
       expect(measure(overrides).model).toEqual(noPrediction);

@@ -19,7 +19,7 @@ function collectTrend(until: number, readTimes: readonly number[] = []) {
   return { seen: trend.series(), answered };
 }
 
-test('limits the number of bins without losing replies', () => {
+test('limits the number of bins without losing replies', { tags: ['slow'] }, () => {
   for (const until of [200_000, 1_500_000, 9_000_000]) {
     const { seen, answered } = collectTrend(until);
     expect(seen.bins.length).toBeLessThanOrEqual(100);

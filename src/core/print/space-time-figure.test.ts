@@ -29,7 +29,7 @@ it('tells an election in order, with a label for every message and a key for the
   expect(textsOf(drawEnd('cluster 3 exact clients=0\ntimeout n1\nrun until leader n1').image).join(' ')).not.toMatch(/dashed|cross/);
 });
 
-it('keeps the latest messages of a crowded range on one page, and counts the others', () => {
+it('keeps the latest messages of a crowded range on one page, and counts the others', { tags: ['slow'] }, () => {
   const { data, image } = drawEnd('cluster 9 clients=12 think=0\ntimeout n1\nrun until acknowledged 30');
   const messages = data.flights.filter((m) => m.from !== m.to && m.sentAt < data.to && m.endsAt > data.from);
   const omitted = Number(/lack of room: (\d+) earlier messages/.exec(image.description)![1]);

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { RULE_FUNCTION_NAMES } from '../../consensus/rule-code.ts';
 import { loadRuleSandbox } from '../../runtime/sandbox/load-sandbox.ts';
 import { checkRules } from './check-rules.ts';
@@ -36,23 +37,33 @@ function findViolated(source: string): readonly RulePropertyId[] {
 }
 
 describe('checkRules', () => {
-  it('finds nothing in the reference, within a fixed number of calls', () => {
+  it('finds nothing in the reference, within a fixed number of calls', { tags: ['slow'] }, () => {
     const { calls, ...report } = checkRules(REFERENCE_SOURCE);
     expect(report).toEqual({ functions: RULE_FUNCTION_NAMES, warnings: [], failures: [], findings: [] });
     expect(calls).toBeLessThan(3_000);
   });
 
-  it.each(CASE_NAMES)('judges %s', (name) => expect(findViolated(RULE_CASES[name])).toEqual(EXPECTED[name]));
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    CASE_NAMES,
+  )('judges %s', (name) => expect(findViolated(RULE_CASES[name])).toEqual(EXPECTED[name]));
 
   it('treats an omitted function like the reference', { tags: ['slow'] }, () => {
     for (const name of CASE_NAMES) expect(findViolated(REFERENCE_SOURCE + RULE_CASES[name]), name).toEqual(EXPECTED[name]);
   });
 
-  it.each(Object.entries(MORE_MISTAKES))('reports code that %s', (_, [source, ...properties]) =>
-    expect(findViolated(source)).toEqual(properties),
-  );
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    Object.entries(MORE_MISTAKES),
+  )('reports code that %s', (_, [source, ...properties]) => expect(findViolated(source)).toEqual(properties));
 
-  it.each(Object.entries(MORE_VARIANTS))('accepts code that %s', (_, source) => expect(findViolated(source)).toEqual([]));
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    Object.entries(MORE_VARIANTS),
+  )('accepts code that %s', (_, source) => expect(findViolated(source)).toEqual([]));
 
   it('shows both of two disjoint quorums', () => {
     const [finding] = checkRules(RULE_CASES['m05-half-is-majority']).findings;

@@ -1,6 +1,7 @@
 // Each built-in scenario must open in the state that its `expect` line describes and continue without a violation, unless it is meant to
 // demonstrate that violation.
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
@@ -158,7 +159,11 @@ describe('the list of built-in scenarios', () => {
 });
 
 describe('each built-in scenario', () => {
-  it.each(BUILT_IN_SCENARIOS.map((w) => [w.id, w] as const))('%s opens in the expected state and continues as expected', (id, w) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    BUILT_IN_SCENARIOS.map((w) => [w.id, w] as const),
+  )('%s opens in the expected state and continues as expected', (id, w) => {
     const o = openOrThrow(w.text);
     // This chapter opens at its start, and its lines continue past the violation.
     const violationInSetup = id === 'one-phase' ? 'I5' : undefined;

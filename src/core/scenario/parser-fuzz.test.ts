@@ -2,6 +2,7 @@
 // the parser.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import type { Result } from '../../base/result.ts';
 import { parseChallenge } from './challenge.ts';
 import { normalizeImportedText } from './clean-text.ts';
@@ -37,7 +38,11 @@ const PARSERS: readonly (readonly [string, fc.Arbitrary<string>, (text: string) 
 ];
 
 describe('arbitrary text', () => {
-  it.each(PARSERS)('parses as %s or yields a one-sentence error', (_, texts, read) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    PARSERS,
+  )('parses as %s or yields a one-sentence error', (_, texts, read) => {
     fc.assert(
       fc.property(texts, (t) => {
         const found = read(normalizeImportedText(t));

@@ -22,7 +22,7 @@ const PIECES = [
 ];
 const sources = fc.string({ unit: fc.oneof(fc.constantFrom(...PIECES), fc.string({ unit: 'binary', maxLength: 2 })), maxLength: 20 });
 
-it('keeps any source exactly, in the text form, the JSON form and an imported file', () => {
+it('keeps any source exactly, in the text form, the JSON form and an imported file', { tags: ['slow'] }, () => {
   fc.assert(
     fc.property(sources, fc.constantFrom(undefined, [], ['a-b', 'c']), (source, focus) => {
       const text = withRuleCode(withRuleCode('title A\ncluster 3\nrun 1ms', 'earlier\ncode'), source, focus);

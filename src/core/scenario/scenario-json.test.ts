@@ -39,7 +39,7 @@ describe('JSON scenarios', () => {
     }
   });
 
-  it('produces the same run as the text form', () => {
+  it('produces the same run as the text form', { tags: ['slow'] }, () => {
     for (const { id, text } of BUILT_IN_SCENARIOS.filter((_, i) => i % 3 === 0)) {
       const [fromText, fromJson] = [loadAndSetUpScenario(text), loadAndSetUpScenario(writeScenarioJson(parsed(text)))];
       expect([id, fromText.ok]).toEqual([id, true]);

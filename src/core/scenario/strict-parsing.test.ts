@@ -178,7 +178,7 @@ describe('inserting a word', () => {
     expect(LINES.flatMap((line) => insertions(line, 'banana')).filter((line) => parse(line) !== null)).toEqual([]);
   });
 
-  it('changes the meaning or is rejected if the word is a keyword', () => {
+  it('changes the meaning or is rejected if the word is a keyword', { tags: ['slow'] }, () => {
     const argument = fc.constantFrom(...LINES.flatMap((line) => line.slice(line[0] === 'expect' ? 2 : 1)));
     fc.assert(
       fc.property(fc.constantFrom(...LINES), argument, (line, word) => {

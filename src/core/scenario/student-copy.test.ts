@@ -60,7 +60,7 @@ const branchedRuns = fc
     return { ...BASE, header, branches, bookmarks, journal: new Map(journal), current: current % branches.length };
   });
 
-it('removes abandoned branches, and keeps the current branch and the path to every bookmark', () => {
+it('removes abandoned branches, and keeps the current branch and the path to every bookmark', { tags: ['slow'] }, () => {
   const pathsOf = (run: Run): unknown => [
     collectBranchInputs(run, run.current),
     Object.fromEntries(run.bookmarks.map(({ title, branch, event }) => [title, collectBranchInputs(run, branch).slice(0, event)])),

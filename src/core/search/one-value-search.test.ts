@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { ONE_VALUE_SWITCHES } from '../../protocols/paxos/algorithm/switches.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { describeEvent } from '../narration/describe.ts';
@@ -16,7 +17,7 @@ const OPTIONS = { ...DEFAULT_FUZZ_OPTIONS, oneValue: true };
 const WORDS_OF_A_LOG = /lead|elect|candida|follower|heartbeat|client|slot|no-op|entr(y|ies)/i;
 
 describe('the random search of Paxos for one value', () => {
-  it('finds no violation, illegal action or stall with every rule on (V3, V4)', () => {
+  it('finds no violation, illegal action or stall with every rule on (V3, V4)', { tags: ['slow'] }, () => {
     for (const seed of propertySeeds(15)) {
       const { worst, chosen } = searchSeed(seed, OPTIONS);
       expect(worst && [seed, worst.why, worst.illegalAction]).toBeNull();
@@ -24,7 +25,11 @@ describe('the random search of Paxos for one value', () => {
     }
   });
 
-  it.each(ONE_VALUE_SWITCHES)('finds a violation with %s, and writes it as a scenario', (name) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    ONE_VALUE_SWITCHES,
+  )('finds a violation with %s, and writes it as a scenario', (name) => {
     let worst = null;
     for (const seed of propertySeeds(300)) worst ??= searchSeed(seed, { ...OPTIONS, switches: [name] }).worst;
     const small = drainGenerator(shrinkIncrementally({ ...worst!, violation: worst!.violation! }, 60));
@@ -40,7 +45,7 @@ describe('the random search of Paxos for one value', () => {
     expect(violatingRunToScenario(small).ok).toBe(true);
   });
 
-  it('has legal event lines, and describes its events without the words of a log', () => {
+  it('has legal event lines, and describes its events without the words of a log', { tags: ['slow'] }, () => {
     for (const seed of propertySeeds(40)) {
       const { header, journal, events } = runOneValueSeed(seed, OPTIONS);
       const world = makeAnyWorld(header);

@@ -9,7 +9,7 @@ import { shrinkFailingRun } from '../../../tools/search/fuzz-runs.ts';
 const summary = (o: FuzzSeedOutcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
 
 describe('with all rules enabled', () => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 30, slow: 90, soak: 600 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 8, slow: 90, soak: 600 }))
     it(`${label}: every invariant holds, every request is answered, the replicas converge`, { tags }, () => {
       for (const seed of seeds) expect(summary(runFuzzSeed(seed))).toEqual({ seed, kind: 'held', why: '', violation: null });
     });
@@ -37,14 +37,14 @@ describe('regression seeds', () => {
   // Rules M6, A4: regression seeds in which nodes are unaware of their membership. 65096: a disk stall on a paused node with an overdue
   // sync. 109496: a read confirmed under a lease but never answered. 71588: the new members' leader has a lower ballot than the former
   // members promised. 77046: a removed node's promise is still needed, but it does not know the new member.
-  it('satisfy all invariants', () => {
+  it('satisfy all invariants', { tags: ['slow'] }, () => {
     for (const seed of [10329, 17489, 19277, 62179, 65096, 71588, 77046, 109496])
       expect(runFuzzSeed(seed).kind, `seed ${seed}`).toBe('held');
   });
 });
 
 describe('a seed outcome', () => {
-  it('is the same for the same seed, and its journal replays to the same digest', () => {
+  it('is the same for the same seed, and its journal replays to the same digest', { tags: ['slow'] }, () => {
     for (const seed of [3, 14, 159]) {
       const outcome = runFuzzSeed(seed);
       expect(runFuzzSeed(seed)).toEqual(outcome);

@@ -1,4 +1,5 @@
 // After a change to the triggered faults, `npm run fuzz -- --engine 5 --all` finds new seeds.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { KnownFault } from '../../consensus/known-faults.ts';
 import { replayJournal } from '../history/replay-journal.ts';
@@ -18,14 +19,14 @@ it('expects no progress without a quorum of members that were committed before a
   expect(runTriggeredFaults(1212, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' }).worst).toBeNull();
 });
 
-it('expects no progress from a leader that the clients cannot reach', { tags: ['slow'] }, () => {
+it('expects no progress from a leader that the clients cannot reach', () => {
   expect(searchSeed(1378, { ...DEFAULT_FUZZ_OPTIONS, progress: true }).worst).toBeNull();
 });
 
 describe.each(STALLS)('the stall %s of %s in seed %i', (fault, protocol, seed, reason) => {
   const search = (engine: number) => runTriggeredFaults(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, engine }).worst;
 
-  it('is found in engine 5, in a run that replays exactly', { tags: ['slow'] }, () => {
+  it('is found in engine 5, in a run that replays exactly', () => {
     const stalled = search(5)!;
     expect(stalled).toMatchObject({ kind: 'stuck', why: expect.stringMatching(reason) });
     const world = makeAnyWorld(stalled.header);
@@ -34,7 +35,7 @@ describe.each(STALLS)('the stall %s of %s in seed %i', (fault, protocol, seed, r
     expect(world.knownFaults.map((known) => known.fault)).toContain(fault);
   });
 
-  it('is gone in engine 6', { tags: ['slow'] }, () => {
+  it('is gone in engine 6', () => {
     expect(search(6)).toBeNull();
   });
 });

@@ -106,7 +106,7 @@ describe('a network card', () => {
     return answered / 2;
   };
 
-  it('is shared by all links of a node, so throughput falls with cluster size, unlike with a per-link limit', () => {
+  it('is shared by all links of a node, so throughput falls with cluster size, unlike with a per-link limit', { tags: ['slow'] }, () => {
     const card = { cardKibPerSecond: 100 };
     const link = { bandwidthKibPerSecond: 100 };
     expect(perSecond({ ...card, nodes: 3 })).toBeGreaterThan(1.5 * perSecond({ ...card, nodes: 7 }));

@@ -33,7 +33,7 @@ const untilLeader = (w: World<MultiPaxos>): number => {
 };
 
 describe('determinism', () => {
-  it('the same seed gives the same digest, and a different seed a different digest', () => {
+  it('the same seed gives the same digest, and a different seed a different digest', { tags: ['slow'] }, () => {
     const digest = (seed: number): number => {
       const w = world({ seed, lossPpm: 50_000, duplicatePpm: 50_000 });
       run(w, 3000);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { propertySeeds } from '../../base/seed-testing.ts';
 import { planScript } from '../scripts/plan-script.ts';
 import { SCRIPT_IDS } from '../sim/script-mark.ts';
@@ -7,7 +8,7 @@ import { BLOCK_EVENTS } from './step-detector.ts';
 import { makeSteppedRun, openSteppedScenario } from './testing.ts';
 import { StepIndex } from './step-index.ts';
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   ['clients=3 loss=1%', true],
   ['clients=0', false],
   ['clients=1 think=2s', false],
@@ -27,6 +28,7 @@ it.each([
 
 it.each(['protocol=raft clients=3 loss=1%', 'clients=3 loss=1%', 'clients=1 think=2s'])(
   'finds the same steps with and without preparation, wherever it is interrupted: %s',
+  { tags: ['slow'] },
   (settings) => {
     for (const [event, yields] of [
       [0, Infinity],
@@ -49,7 +51,7 @@ it.each(['protocol=raft clients=3 loss=1%', 'clients=3 loss=1%', 'clients=1 thin
   },
 );
 
-it('replays nothing for an input at a prepared event', () => {
+it('replays nothing for an input at a prepared event', { tags: ['slow'] }, () => {
   const { source, index } = openSteppedScenario('cluster 3 clients=3');
   const event = 2 * BLOCK_EVENTS - 5;
   index.upTo({ event, index: 0 }, 1);
@@ -62,6 +64,7 @@ it('replays nothing for an input at a prepared event', () => {
 
 it.each(['protocol=raft clients=3 loss=1%', 'clients=8 loss=1%'])(
   'finds the same steps of a script in an unfinished block: %s',
+  { tags: ['slow'] },
   (settings) => {
     let partialResults = 0;
     for (const [i, seed] of propertySeeds(2 * SCRIPT_IDS.length).entries()) {
@@ -90,7 +93,7 @@ it.each(['protocol=raft clients=3 loss=1%', 'clients=8 loss=1%'])(
   },
 );
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   ['routine writes', 'cluster 3 exact\ntimeout n1\nrun 100ms\n' + [1, 2, 3, 4].map((n) => `command x=${n} to n1\nrun 200ms\n`).join('')],
   ['a failover', 'failover'],
 ])('never returns a step that a later event changes: %s', (_, scenario) => {

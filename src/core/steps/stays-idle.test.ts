@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { makeRandomStream, randomBelow } from '../../base/index.ts';
 import { propertySeeds } from '../../base/seed-testing.ts';

@@ -67,7 +67,7 @@ describe('the topics', () => {
       'cluster 3 protocol=raft\ntimeout n1\nrun until acknowledged 2\ncrash n3\nrun until truncated 50 on n1\nrestart n3',
       ['checkpoint', 'checkpoint-installed'],
     ],
-  ])('of %j are explained', (scenario, kinds) => {
+  ])('of %j are explained', { tags: ['slow'] }, (scenario, kinds) => {
     expect(stepsOf(scenario).map((s) => s.kind)).toEqual(expect.arrayContaining(kinds));
   });
 
@@ -173,7 +173,7 @@ function findFaultsInSteps({ header, journal, events }: FuzzSeedOutcome): string
 }
 
 describe.each(['multi-paxos', 'raft'] as const)('in random %s runs', (protocol) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 3, slow: 10, soak: 500 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 10, soak: 500 }))
     it(`every leader change has a step and all steps are well formed, for ${label}`, { tags }, () => {
       for (const seed of seeds)
         expect(findFaultsInSteps(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol })), `seed ${seed}`).toEqual([]);

@@ -1,6 +1,7 @@
 // What the steps say about runs in which an easy explanation would be wrong. `tools/search/claims` checks that every claim is true.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import type { Step } from '../view/board/step.ts';
 import { openSteppedScenario } from './testing.ts';
 
@@ -128,7 +129,11 @@ const STORIES: Record<string, { tells: string[]; omits?: RegExp }> = {
   },
 };
 
-describe.each(Object.entries(STORIES))('the run %s', (name, { tells, omits }) => {
+eachByTier(
+  describe,
+  { quick: 3, slow: 'all' },
+  Object.entries(STORIES),
+)('the run %s', (name, { tells, omits }) => {
   it('is explained, and ends with a summary or a violation', () => {
     const steps = stepsOf(name);
     const text = textOf(steps);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { unwrapOrReject } from '../../runtime/host/rejected-error.ts';
 import { NAMES, WRITERS } from './formats-testing.ts';
 import { readTableText, type TableReading } from './table-text.ts';
@@ -18,7 +19,7 @@ it.each(['(crashed)', '(just rebooted)', '(leader, since term 4)', '← won, at 
   },
 );
 
-it.each(['aligned', 'csv', 'semicolons', 'tsv', 'markdown', 'latex'] as const)(
+eachByTier(it, { quick: 1, slow: 'all' }, ['aligned', 'csv', 'semicolons', 'tsv', 'markdown', 'latex'] as const)(
   'ignores and lists a column of prose in the format %s',
   (format) => {
     for (const names of NAMES)

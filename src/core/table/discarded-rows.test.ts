@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { NAMES, WRITERS } from './formats-testing.ts';
 import { readTableText } from './table-text.ts';
 import { tableFromText } from './testing.ts';
@@ -14,7 +15,7 @@ const tables = fc.record({
   protocol: fc.constantFrom('raft', 'multi-paxos'),
 });
 
-it('refuses any table in which only some rows have values without ballots', () => {
+it('refuses any table in which only some rows have values without ballots', { tags: ['slow'] }, () => {
   fc.assert(
     fc.property(tables, ({ format, names, corner, entry, values, rowsWithoutBallots, protocol }) => {
       const headings = corner === null ? [] : [[corner, '1', '2', '3', '4']];
@@ -48,7 +49,7 @@ it('suggests forms that it reads', () => {
   expect(tableFromText('S1 2 2 3\n# S2 put inc get').protocol).toBe('raft');
 });
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   'Quiz 2',
   'Logs after the second crash',
   'Advanced Distributed Systems',

@@ -270,7 +270,7 @@ it('reads a table in any accepted style as written, or refuses it with a line', 
   );
 });
 
-it('returns a grid or a sentence for a damaged table', () => {
+it('returns a grid or a sentence for a damaged table', { tags: ['slow'] }, () => {
   const damage = fc.tuple(fc.nat(), fc.nat(8), fc.constantFrom('', ...'{}[]()"\'\\$&|*,=:%\n\t0'));
   fc.assert(
     fc.property(tableStyles, fc.array(damage, { minLength: 1, maxLength: 4 }), (style, changes) => {
@@ -370,7 +370,7 @@ const tables: fc.Arbitrary<LogTable> = fc.oneof(
   }),
 );
 
-it('reads back any table that was printed as Markdown or as a scenario', () => {
+it('reads back any table that was printed as Markdown or as a scenario', { tags: ['slow'] }, () => {
   fc.assert(
     fc.property(tables, (table) => {
       expect(tableFromText(printMarkdownTable(table))).toEqual(table);

@@ -26,7 +26,7 @@ test('round-trips any text', () => {
   );
 });
 
-test('compresses and decompresses a long text in chunks', () => {
+test('compresses and decompresses a long text in chunks', { tags: ['slow'] }, () => {
   const text = Array.from({ length: 60_000 }, (_, i) => `line ${(i * 7919) % 65_537}`).join('\n');
   const packed = drive(deflateText(text));
   expect(packed.pieces).toBeGreaterThan(8);
@@ -35,7 +35,7 @@ test('compresses and decompresses a long text in chunks', () => {
   expect(back.pieces).toBeGreaterThan(50);
 });
 
-test('stops decompressing as soon as the size limit is exceeded', () => {
+test('stops decompressing as soon as the size limit is exceeded', { tags: ['slow'] }, () => {
   const bomb = deflateRawSync(Buffer.alloc(64_000_000));
   expect(bomb.length).toBeLessThan(70_000);
   const { value, pieces } = drive(inflateText(bomb, 'The link'));

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { makeRunAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
 import { DEFAULT_CONFIG, settingsAddedAfter, type WorldConfig } from '../sim/config.ts';
@@ -47,7 +48,11 @@ const VERSION_7_TEXT = (() => {
   return writeTrace({ ...run, journal: new Map(run.journal).set(1, [checkpoint]) }, digests);
 })();
 describe('a trace file', () => {
-  it.each(SCRIPTED_TEST_RUNS.map((p) => [p.name, p] as const))('round-trips a run that replays identically: %s', (_name, script) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    SCRIPTED_TEST_RUNS.map((p) => [p.name, p] as const),
+  )('round-trips a run that replays identically: %s', (_name, script) => {
     const journal: InputJournalEntry[] = [];
     const config: WorldConfig = { ...DEFAULT_CONFIG, ...script.config };
     let tip = 0;

@@ -11,7 +11,7 @@ describe('the description of the cluster', () => {
   const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
   const project = (w: World<MultiPaxos>) => buildViewFrame(w, { firstSlot: null, slots: 12 }, null, '');
 
-  it('describes the leader, crashed nodes, cut links, in-flight messages and waiting clients', () => {
+  it('describes the leader, crashed nodes, cut links, in-flight messages and waiting clients', { tags: ['slow'] }, () => {
     const w = world();
     while (project(w).leader === null || w.node(1).node.commitIndex < 5) w.step();
     const leader = project(w).leader!;

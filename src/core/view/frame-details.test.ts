@@ -27,7 +27,7 @@ const anyWaitsFor = (f: Frame, text: RegExp): boolean => f.nodes.some((n) => tex
 const node = (f: Frame, id: number): NodeViewModel => f.nodes[id - 1]!;
 
 describe('checkpoints', () => {
-  it('folds covered slots on each node that truncated its log, and in the ground truth once no node has them', () => {
+  it('folds covered slots on each node that truncated its log, and in the ground truth once no node has them', { tags: ['slow'] }, () => {
     const w = world({ checkpointEvery: 10, serialiseMicrosPerKib: 20_000 });
     const taken = stepUntil(w, (_, f) => f.nodes.some((n) => n.checkpoint!.taking?.until !== null && n.checkpoint!.taking !== null));
     const { taking } = taken.nodes.find((n) => n.checkpoint!.taking !== null)!.checkpoint!;
@@ -43,7 +43,7 @@ describe('checkpoints', () => {
     expect(node(f, 1).checkpoint).toMatchObject({ index: 10, installingFrom: 0 });
   });
 
-  it('shows checkpoint messages as catch-up squares with size and content', () => {
+  it('shows checkpoint messages as catch-up squares with size and content', { tags: ['slow'] }, () => {
     const w = world({ checkpointEvery: 8, nodes: 3, bandwidthKibPerSecond: 8 });
     applyInput(w, { kind: 'crash', node: 3 });
     stepUntil(w, (_, f) => node(f, 1).logFloor! >= 16 || node(f, 2).logFloor! >= 16);
@@ -105,7 +105,7 @@ describe('members', () => {
     stepUntil(w, (_, f) => f.members?.includes(4) === true);
   });
 
-  it('describes why a membership change is waiting', () => {
+  it('describes why a membership change is waiting', { tags: ['slow'] }, () => {
     const w = world({ nodes: 3, clients: 6, thinkMicros: 0 });
     stepUntil(w, (_, f) => f.leader !== null && f.log.commitIndex > 20);
     applyInput(w, { kind: 'add-node' });

@@ -1,4 +1,5 @@
 // Compares the displayed disks with what each protocol's own recovery reads from the simulated disks.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Slot } from '../../base/index.ts';
 import { propertySeeds, USES_DEFAULT_SEEDS } from '../../base/seed-testing.ts';
@@ -86,7 +87,7 @@ function expectTrueDisks({ world, checks, event }: Moment, firstSlot: Slot | nul
 }
 
 describe.each(['multi-paxos', 'raft'] as const)('the displayed disks of %s', (protocol) => {
-  it('match the simulated disks under random faults', { tags: ['slow'] }, () => {
+  it('match the simulated disks under random faults', () => {
     const seen = new Set<string>();
     for (const seed of propertySeeds(20)) {
       const { header, journal, events } = runFuzzSeed(seed, { protocol, switches: [], maxEvents: 1500 });

@@ -47,7 +47,7 @@ describe('a file', () => {
     expect(read.ok ? '' : read.error).toMatch(/expected .*\.$/);
   });
 
-  it('yields text or a one-line error for arbitrary bytes', () => {
+  it('yields text or a one-line error for arbitrary bytes', { tags: ['slow'] }, () => {
     const beginnings = ['', 'PK\u0003\u0004', '{"format":', 'title A\n', '# A\n', '\u00ff\u00fe', '```\n', 'p1 {"p1":1}\n'].map(latin1);
     fc.assert(
       fc.property(fc.constantFrom(...beginnings), fc.uint8Array({ maxLength: 60 }), (prefix, rest) => {

@@ -32,7 +32,7 @@ async function playToSummary(page: HostTestPage, tempo = 1) {
 }
 
 describe('the automatic speed', () => {
-  it('shows every step long enough to read it, and stops the clock only between steps of one instant', async () => {
+  it('shows every step long enough to read it, and stops the clock only between steps of one instant', { tags: ['slow'] }, async () => {
     const page = await open();
     const steps = await page.request('steps-between', { from: 0, to: 2000 });
     const samples = await playToSummary(page);
@@ -47,7 +47,7 @@ describe('the automatic speed', () => {
     expect(samples.length / (await playToSummary(await open(), 4)).length).toBeCloseTo(4, 0);
   });
 
-  it('keeps an idle cluster beating, executes the same events as Next, and shows an action at once', async () => {
+  it('keeps an idle cluster beating, executes the same events as Next, and shows an action at once', { tags: ['slow'] }, async () => {
     const page = await open();
     await playToSummary(page, 50);
     const settled = page.frame.frame.event;
@@ -66,7 +66,7 @@ describe('the automatic speed', () => {
     expect(page.frame.playing).toBe(true);
   });
 
-  it('pauses at a requested step and at the tip, unless an action has changed what lies ahead', async () => {
+  it('pauses at a requested step and at the tip, unless an action has changed what lies ahead', { tags: ['slow'] }, async () => {
     const page = await open();
     const { tipEvent } = page.run;
     const second = (await page.request('steps-between', { from: 0, to: 2000 })).find(({ index }) => index === 1)!;

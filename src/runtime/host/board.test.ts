@@ -44,7 +44,7 @@ describe('moving by steps', () => {
     expect(page.frame.frame.board!.later.map((s) => s.label)).not.toContain('Promise');
   });
 
-  it('shows the first step of an action under load at once, and lists the later steps after the paint', async () => {
+  it('shows the first step of an action under load at once, and lists the later steps after the paint', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open(undefined, { fallback: { title: 'Busy', scenario: 'cluster 5 clients=8' } });
     await page.request('board', { view: 'both' });
     await page.request('show-step', { to: { event: 2500, index: 0 } });
@@ -98,7 +98,7 @@ describe('moving by steps', () => {
 });
 
 describe('the experiments', () => {
-  it('crashes the leader mid-write as one action that leads to a no-op', async () => {
+  it('crashes the leader mid-write as one action that leads to a no-op', { tags: ['slow'] }, async () => {
     const page = await openBoard();
     await press(page, 'next', 8);
     const { event } = page.frame.frame;
@@ -109,7 +109,7 @@ describe('the experiments', () => {
   });
 });
 
-it('steps by phase through Prepare, Promise, Accept and the end of the repair', async () => {
+it('steps by phase through Prepare, Promise, Accept and the end of the repair', { tags: ['slow'] }, async () => {
   const page = await openBoard(DEFAULT_SCENARIO);
   const stops = [];
   for (let i = 0; i < 4; i++) {

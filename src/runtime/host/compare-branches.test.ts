@@ -67,7 +67,7 @@ describe('comparing branches', () => {
     await expect(compare(page, [ids[0], 99])).rejects.toThrow('There is no branch 99.');
   });
 
-  it('reports progress without blocking the run, and can be stopped', async () => {
+  it('reports progress without blocking the run, and can be stopped', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
     await page.request('run-until', { condition: 'acknowledged 400', speed: null });
     await page.request('seek', { event: 100 });

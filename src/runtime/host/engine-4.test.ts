@@ -21,7 +21,7 @@ async function openFile(text: string): Promise<HostTestPage> {
 }
 
 describe('a run of engine 4', () => {
-  it('is stored with one engine field, and resumes unchanged', async () => {
+  it('is stored with one engine field, and resumes unchanged', { tags: ['slow'] }, async () => {
     const page = await openFile(TRACE);
     const digest = await page.request('digest');
     page.kill();

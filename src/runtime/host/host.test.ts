@@ -37,7 +37,7 @@ describe('playing', () => {
     expect([page.frame.frame.event, page.frame.playing]).toEqual([event, false]);
   });
 
-  it('keeps at most one frame in flight, then sends the latest', async () => {
+  it('keeps at most one frame in flight, then sends the latest', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.advance(PAINT_WAIT_MS);
     page.paints = false;
@@ -53,7 +53,7 @@ describe('playing', () => {
     expect(page.frame.shownAt).toBeGreaterThan(1_900_000);
   });
 
-  it('throttles run updates during fast playback and sends the final state on pause', async () => {
+  it('throttles run updates during fast playback and sends the final state on pause', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 4 });
     const before = page.messages.length;
@@ -66,7 +66,7 @@ describe('playing', () => {
     expect(page.run.tipEvent).toBe(page.frame.frame.event);
   });
 
-  it('replays recorded events without storing anything, then continues live', async () => {
+  it('replays recorded events without storing anything, then continues live', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(600);
@@ -112,7 +112,7 @@ describe('stepping and seeking', () => {
     expect(page.frame.playing).toBe(false);
   });
 
-  it('leaves the run unchanged if the step target is not found within the limit', async () => {
+  it('leaves the run unchanged if the step target is not found within the limit', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open(undefined, {
       fallback: { title: 'Calm', scenario: `${TEST_SCENARIO.replace('clients=2', 'clients=0')}run until leader\n` },
     });
@@ -259,7 +259,7 @@ describe('user actions', () => {
 });
 
 describe('queries', () => {
-  it('checks the client history at the displayed event', async () => {
+  it('checks the client history at the displayed event', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 100 });
     await page.advance(50);
@@ -311,7 +311,7 @@ describe('queries', () => {
     expect((await page.request('stored-rows', query)).total).toBeGreaterThan(earlier.total);
   });
 
-  it('describes a slot and shows the requested log window', async () => {
+  it('describes a slot and shows the requested log window', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('step', { unit: 'commit', direction: 1 });
     expect((await page.request('slot-detail', { slot: 1 })).lines.length).toBeGreaterThan(0);
@@ -322,7 +322,7 @@ describe('queries', () => {
 });
 
 describe('runs', () => {
-  it('restores the same run and branches from a saved trace', async () => {
+  it('restores the same run and branches from a saved trace', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(900);

@@ -1,4 +1,5 @@
 // Tests that a shared link fits in a URL and reproduces the run.
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
@@ -9,7 +10,7 @@ import { HostTestPage } from './testing.ts';
 /** Characters available for the encoded trace in a share link, even if the rest of the URL is long. */
 const MAX_TRACE_CHARS = 7_800;
 
-test('every built-in scenario fits in a link', { tags: ['slow'] }, async () => {
+test('every built-in scenario fits in a link', async () => {
   const page = await HostTestPage.open();
   for (const { title, text } of BUILT_IN_SCENARIOS) {
     await page.request('open-scenario', { title, scenario: text });

@@ -13,7 +13,7 @@ const SETTINGS = [
 ];
 
 describe.each(ONE_VALUE_CHAPTERS)('the chapter $title', (chapter) => {
-  it.each(SETTINGS)('leads from its introduction to its conclusion with %o', async (settings) => {
+  it.each(SETTINGS)('leads from its introduction to its conclusion with %o', { tags: ['slow'] }, async (settings) => {
     const page = await openStory(chapter.scenario);
     const { title, text } = findBuiltInScenario(chapter.scenario)!;
     await page.request('open-scenario', { title, scenario: adaptChapterScenario(text, settings) });
@@ -34,7 +34,7 @@ describe.each(ONE_VALUE_CHAPTERS)('the chapter $title', (chapter) => {
     expect(storyOf(page).status).toBe('playing');
   });
 
-  it('draws no conclusion from a run in which the user has proposed first', async () => {
+  it('draws no conclusion from a run in which the user has proposed first', { tags: ['slow'] }, async () => {
     const page = await openStory(chapter.scenario);
     await page.request('input', { input: { kind: 'propose', node: 5, value: 'milk' } });
     const steps = await pressNextUntil(page);

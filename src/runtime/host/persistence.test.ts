@@ -93,7 +93,7 @@ describe('resuming', () => {
     expect(again.frame.playing).toBe(false);
   });
 
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 2, soak: 12 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 2, soak: 12 }))
     it(`keeps all acknowledged commands and matching disks after two kills at random commits: ${label}`, { tags }, async () => {
       for (const seed of seeds) {
         const random = makeRandomStream(seed, 'kills');
@@ -170,7 +170,7 @@ describe('resuming', () => {
     expect((await again.request('digest')).disksMatchStore).toBe(true);
   });
 
-  it('restores all branches and the current branch', async () => {
+  it('restores all branches and the current branch', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1 });
     await page.advance(600);
@@ -241,7 +241,7 @@ describe('a store that fails', () => {
     },
   );
 
-  it('reopens a lost connection without a notice', async () => {
+  it('reopens a lost connection without a notice', { tags: ['slow'] }, async () => {
     const device = new FakeBrowserStorage();
     let left = 20;
     device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- === 0 ? Promise.reject(new StorageFailure('closed')) : d.commit(c, p)) });
@@ -259,7 +259,7 @@ describe('a store that fails', () => {
 });
 
 describe('stopping', () => {
-  it('stops at a violation, restores it after a reload and allows a fork before it', async () => {
+  it('stops at a violation, restores it after a reload and allows a fork before it', { tags: ['slow'] }, async () => {
     const device = new FakeBrowserStorage();
     const page = await HostTestPage.open(device);
     await page.request('open-config', {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { ENGINE_3_ONLY_SCENARIO } from '../engines/testing.ts';
 import { parseAssignment } from '../../core/scenario/assignment.ts';
@@ -12,7 +13,7 @@ import { unwrapOrReject } from './rejected-error.ts';
 const openPage = (device = new FakeBrowserStorage()): Promise<HostTestPage> => HostTestPage.open(device, {}, makeEngineRouter);
 const engineOfRun = async (page: HostTestPage): Promise<number> => detectTraceEngine((await page.request('save')).text);
 
-it('opens a scenario on the fallback engine with a notice, and keeps that engine after a reload', async () => {
+it('opens a scenario on the fallback engine with a notice, and keeps that engine after a reload', { tags: ['slow'] }, async () => {
   const page = await openPage();
   expect(await page.request('open-trace', { name: 'old.txt', text: ENGINE_3_ONLY_SCENARIO })).toEqual({ note: null });
   expect(await page.request('open-scenario', { title: 'Old', scenario: ENGINE_3_ONLY_SCENARIO })).toBeNull();
@@ -41,7 +42,7 @@ it('gives a legacy engine only conditions that the current parser understands', 
   await expect(page.request('holds', { condition: 'sent Accept 1..2' })).rejects.toThrow('slot ranges');
 });
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   ['needs the fallback', `from below\n${ENGINE_3_ONLY_SCENARIO}`],
   ['names the engine', 'engine 3\nfrom world:calm'],
   ['names the engine in its scenario', 'from below\nengine 3\nrun until leader'],

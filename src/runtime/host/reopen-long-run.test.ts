@@ -1,5 +1,6 @@
 // Tests that a long run reopens from its latest persisted keyframe, with its history and without a full replay.
 import { describe, expect, it, vi } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { Timeline } from '../../core/history/timeline.ts';
@@ -34,7 +35,7 @@ function countEvents(): { events: number } {
   return counted;
 }
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   { waitMillis: 0, isReplayed: true },
   { waitMillis: 200, isReplayed: false },
 ])('a branch that was left $waitMillis ms before the tab closed reopens whole', async ({ waitMillis, isReplayed }) => {
@@ -56,7 +57,7 @@ it.each([
   expect([await again.request('digest'), again.notices]).toEqual([digest, []]);
 });
 
-it('a script continues if the tab closed after its fork was stored, but before its first step was', async () => {
+it('a script continues if the tab closed after its fork was stored, but before its first step was', { tags: ['slow'] }, async () => {
   const page = await HostTestPage.open();
   let commitsLeft = Infinity;
   page.device.wrap = (database) => ({

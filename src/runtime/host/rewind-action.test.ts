@@ -48,7 +48,7 @@ describe.each([
     expect(time!.totalMicros).toBeGreaterThan(200_000);
   });
 
-  it('finds no negative part under load and faults', async () => {
+  it('finds no negative part under load and faults', { tags: ['slow'] }, async () => {
     const page = await open(`cluster 5 protocol=${protocol} clients=6 loss=5% sync=8ms\nrun until acknowledged 10\n`);
     for (let count = 11; count < 50; count++) {
       await runUntil(page, `acknowledged ${count}`);
@@ -57,7 +57,7 @@ describe.each([
     }
   });
 
-  it('replays the write as previewed, stays on the fsync step, and is undone at once', async () => {
+  it('replays the write as previewed, stays on the fsync step, and is undone at once', { tags: ['slow'] }, async () => {
     const page = await openWrite('');
     await nextUntil(page, 'vote');
     const previewed = await preview(page, 100_000);

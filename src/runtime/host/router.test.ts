@@ -64,7 +64,7 @@ it.each([
 });
 
 describe('a legacy engine run', () => {
-  it('resumes from storage unchanged, continues and resumes again', async () => {
+  it('resumes from storage unchanged, continues and resumes again', { tags: ['slow'] }, async () => {
     const page = await openLater();
     await page.request('open-trace', { name: 'a.synod', text: trace });
     await page.request('play', { speed: 1 });
@@ -152,7 +152,7 @@ describe('a legacy engine run', () => {
     expect(await again.request('digest')).toEqual(digest);
   });
 
-  it('migrates to the current engine as a new run, keeping the original', async () => {
+  it('migrates to the current engine as a new run, keeping the original', { tags: ['slow'] }, async () => {
     const page = await openLater();
     await page.request('open-trace', { name: 'a.synod', text: trace });
     const { id } = page.run;

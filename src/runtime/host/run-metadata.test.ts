@@ -33,7 +33,7 @@ const metadataOf = ({ run: { title, author, notes, bookmarks, branches } }: Host
 });
 
 describe('run metadata', () => {
-  it('reports each bookmark with its time without pausing playback', async () => {
+  it('reports each bookmark with its time without pausing playback', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(900);

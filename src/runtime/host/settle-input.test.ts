@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { scheduleMotion } from '../../core/view/board/motion.ts';
 import { HostTestPage } from './testing.ts';

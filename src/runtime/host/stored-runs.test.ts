@@ -3,6 +3,7 @@ import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
 import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
 import { openBrowserRunLibrary } from '../storage/browser.ts';
 import { exportRuns, importRuns } from '../storage/run-backup.ts';
@@ -41,7 +42,7 @@ beforeEach(() => {
 afterEach(() => void vi.unstubAllGlobals());
 
 describe('eviction', () => {
-  it('deletes only unchanged built-in scenarios, regardless of the run list entry', async () => {
+  it('deletes only unchanged built-in scenarios, regardless of the run list entry', { tags: ['slow'] }, async () => {
     const changes: Record<string, (page: HostTestPage) => Promise<unknown>> = {
       watched: (page) => page.request('step', { unit: 'commit', direction: 1 }),
       'scripted world': (page) =>
@@ -71,7 +72,7 @@ describe('eviction', () => {
     expect((await openBrowserRunLibrary('/').all()).map((run) => run.title)).toContain('KEEP for exam');
   });
 
-  it('neither evicts nor deletes a run that is open in another tab', async () => {
+  it('neither evicts nor deletes a run that is open in another tab', { tags: ['slow'] }, async () => {
     vi.unstubAllGlobals();
     const { id } = (await openTab()).run;
     expect(await triggerEviction()).toContain(id);
@@ -80,7 +81,7 @@ describe('eviction', () => {
 });
 
 describe('a backup of runs', () => {
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     ['Multi-Paxos', CALM.text],
     ['Raft', BUILT_IN_SCENARIOS.at(-1)!.text],
     ['engine 3', released('engine-3/world-calm')],

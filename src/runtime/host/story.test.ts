@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { MAX_BRANCHES } from '../../core/history/branch.ts';
 import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import type { Step } from '../../core/view/board/step.ts';
@@ -56,7 +57,7 @@ describe.each([
     for (const step of steps) expect(step.sentences.join(' ').length, textOf(step)).toBeLessThanOrEqual(130);
   });
 
-  it('uses plain values in a course that has them', async () => {
+  it('uses plain values in a course that has them', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     onTestFinished(() => setCurrentNotation({}));
     await page.request('display-notation', { notation: 'values=plain' });
@@ -66,7 +67,7 @@ describe.each([
     expect(text).not.toMatch(/\b[vxyz]\b/);
   });
 
-  it('defines each term in the step that first uses it', async () => {
+  it('defines each term in the step that first uses it', { tags: ['slow'] }, async () => {
     const texts = (await readAll(await openStory(id))).map(textOf);
     for (const [term, definition] of Object.entries(DEFINITIONS)) {
       const firstUse = texts.find((text) => new RegExp(`\\b${term}\\b`).test(text));
@@ -75,7 +76,7 @@ describe.each([
     expect(texts.join(' ')).not.toMatch(/Phase|quorum|commit index|write cache/);
   });
 
-  it('neither forks nor repeats after Back, or after a long idle time', async () => {
+  it('neither forks nor repeats after Back, or after a long idle time', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     const closing = (await goTo(page, 'summary')).at(-1)!;
     await page.request('show-step', { to: { event: 20_000, index: 0 } });
@@ -92,7 +93,7 @@ describe.each([
     expect([page.run.branches.length, page.run.acts]).toEqual([1, 1]);
   });
 
-  it('continues a chapter after a setting, a reload, an undo, and saving as a file', async () => {
+  it('continues a chapter after a setting, a reload, an undo, and saving as a file', { tags: ['slow'] }, async () => {
     const first = await openStory(id);
     await goTo(first, 'dropped');
     expect(await setSync(first, 20_000)).toEqual({ forked: null });
@@ -108,14 +109,14 @@ describe.each([
     }
   });
 
-  it('undoes a whole chapter at once', async () => {
+  it('undoes a whole chapter at once', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await goTo(page, repairKind);
     await page.request('undo');
     expect(storyOf(page)).toMatchObject({ current: 2, status: 'waiting', next: 3 });
   });
 
-  it('returns to an unfinished chapter after a detour', async () => {
+  it('returns to an unfinished chapter after a detour', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await goTo(page, 'dropped');
     await page.request('run-script', { script: 'partition' });
@@ -144,14 +145,14 @@ describe.each([
     );
   });
 
-  it('names the lost command that the client sent again', async () => {
+  it('names the lost command that the client sent again', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await goTo(page, repairKind);
     await goTo(page, 'summary');
     expect(textOf(stepOf(page))).toContain('no reply to y=2');
   });
 
-  it('skips to a later chapter, and then offers the ones that it has skipped', async () => {
+  it('skips to a later chapter, and then offers the ones that it has skipped', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await page.request('run-script', { script: 'checkpoint', asChapter: true });
     await goTo(page, 'summary');
@@ -166,7 +167,7 @@ describe.each([
     expect(storyOf(page).status).toBe('finished');
   });
 
-  it('sends at once to a leader in a minority, and completes the write at the next leader', async () => {
+  it('sends at once to a leader in a minority, and completes the write at the next leader', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await goTo(page, 'summary');
     for (const script of ['partition', 'send'] as const) await page.request('run-script', { script });
@@ -174,7 +175,7 @@ describe.each([
     expect((await goTo(page, 'answered')).map(({ kind }) => kind).join()).toMatch(/^propose.*elected.*answered$/);
   });
 
-  it('goes back to an earlier state if the cluster is beyond repair', async () => {
+  it('goes back to an earlier state if the cluster is beyond repair', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await goTo(page, 'vote');
     for (const node of [2, 3]) for (const kind of ['crash', 'lose-disk'] as const) await page.request('input', { input: { kind, node } });
@@ -184,14 +185,17 @@ describe.each([
     expect(storyOf(page).status).toBe('finished');
   });
 
-  it.each([false, true])('sends four distinct commands for four fast presses before the election (playing: %s)', async (isPlaying) => {
-    const page = await openStory(id);
-    if (isPlaying) await page.request('play', { speed: 0.01 });
-    await Promise.all([1, 2, 3, 4].map(() => page.request('run-script', { script: 'send' })));
-    expect(page.frame.playing).toBe(isPlaying);
-    await goTo(page, 'summary');
-    expect((await page.request('save')).text.match(/(?<="value":")\d/g)).toEqual(['1', '2', '3', '4']);
-  });
+  eachByTier(it, { quick: 1, slow: 'all' }, [false, true])(
+    'sends four distinct commands for four fast presses before the election (playing: %s)',
+    async (isPlaying) => {
+      const page = await openStory(id);
+      if (isPlaying) await page.request('play', { speed: 0.01 });
+      await Promise.all([1, 2, 3, 4].map(() => page.request('run-script', { script: 'send' })));
+      expect(page.frame.playing).toBe(isPlaying);
+      await goTo(page, 'summary');
+      expect((await page.request('save')).text.match(/(?<="value":")\d/g)).toEqual(['1', '2', '3', '4']);
+    },
+  );
 
   it.each([4, 5, 9])('can be told with %i nodes', { tags: ['slow'] }, async (nodes) => {
     const page = await openStory(id);
@@ -234,7 +238,7 @@ it.each(['intro', 'raft-intro'])('opens the scenario %s at its start, with capti
   expect(steps.map(textOf).join(' ')).toMatch(/^3 nodes start.*A node is a server.*fsync makes.*apply it only once.*has settled/);
 });
 
-it('explains a command that a slow disk puts into the log twice, and a restart before a partition', async () => {
+it('explains a command that a slow disk puts into the log twice, and a restart before a partition', { tags: ['slow'] }, async () => {
   const page = await openStory('story');
   await pressNextUntil(page, ({ episode, kind }) => episode === 'The leader crashes' && kind === 'summary');
   await page.request('input', { input: { kind: 'set', field: 'syncMicros', value: 100_000 } });

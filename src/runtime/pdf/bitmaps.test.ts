@@ -62,7 +62,7 @@ const images = fc.tuple(fc.constantFrom(1, 2, 4, 8), fc.integer({ min: 1, max: 1
   }),
 );
 
-test('a palette or gray PNG with transparency keeps every pixel, at any depth and with interlacing', () =>
+test('a palette or gray PNG with transparency keeps every pixel, at any depth and with interlacing', { tags: ['slow'] }, () =>
   fc.assert(
     fc.asyncProperty(images, fc.boolean(), async ({ bits, interlaced, rows }, hasPalette) => {
       const colorOf = (sample: number): number[] =>
@@ -73,4 +73,5 @@ test('a palette or gray PNG with transparency keeps every pixel, at any depth an
       expect(streams).toContainEqual(rows.flat().map((sample) => (sample === 1 ? 0 : 255)));
     }),
     { numRuns: 40 },
-  ));
+  ),
+);

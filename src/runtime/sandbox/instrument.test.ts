@@ -1,3 +1,4 @@
+// @module-tag slow
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';

@@ -148,7 +148,7 @@ describe('backup journal', () => {
     expect((await found(files)).cut).toEqual(cutAt(25));
   });
 
-  it('compacts into a new base without losing entries', async () => {
+  it('compacts into a new base without losing entries', { tags: ['slow'] }, async () => {
     const files = makeMemoryFiles();
     const copy = await openWithRun(files);
     let largest = 0;

@@ -1,5 +1,6 @@
 // Integration tests of the store with a real simulation: recovery after crashes, data loss and tampering. Uses a fake IndexedDB and
 // in-memory files; e2e/ repeats this in a real browser.
+import { eachByTier } from '../../base/tier-testing.ts';
 import { makeRunAnnotations } from '../../core/history/run-annotations.ts';
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
@@ -120,7 +121,7 @@ describe('reopening a run', () => {
 });
 
 describe('recovery from data loss', () => {
-  it('rebuilds the run exactly from the backup journal when IndexedDB is empty', async () => {
+  it('rebuilds the run exactly from the backup journal when IndexedDB is empty', { tags: ['slow'] }, async () => {
     const before = await runAndClose();
     await deleteDatabase({ name });
     const after = await machine.start();
@@ -133,7 +134,7 @@ describe('recovery from data loss', () => {
     await expectSameRun(reopened, before);
   });
 
-  it('rebuilds the run when IndexedDB reverted to an earlier state', async () => {
+  it('rebuilds the run when IndexedDB reverted to an earlier state', { tags: ['slow'] }, async () => {
     const lab = await machine.start();
     await lab.run(800);
     await lab.store.close();
@@ -152,7 +153,7 @@ describe('recovery from data loss', () => {
     await expectSameRun(after, later);
   });
 
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     ['all rows of a node are deleted', () => deleteNodeRows({ name, node: 1 })],
     ['a row in the middle is deleted', () => deleteNodeRows({ name, node: 1, from: 5, only: 1 })],
     ['the last rows are deleted', () => deleteNodeRows({ name, node: 1, from: 9 })],
@@ -166,7 +167,7 @@ describe('recovery from data loss', () => {
     await expectSameRun(after, before);
   });
 
-  it('rewrites a missing backup journal so that it covers the next loss', async () => {
+  it('rewrites a missing backup journal so that it covers the next loss', { tags: ['slow'] }, async () => {
     const before = await runAndClose();
     machine.files.bytes.clear();
     const after = await machine.start();
@@ -178,7 +179,7 @@ describe('recovery from data loss', () => {
     await expectSameRun(reopened, before);
   });
 
-  it('rewrites a truncated backup journal when IndexedDB is intact', async () => {
+  it('rewrites a truncated backup journal when IndexedDB is intact', { tags: ['slow'] }, async () => {
     const before = await runAndClose();
     for (const file of ['journal-a', 'journal-b']) machine.files.bytes.set(file, machine.files.bytes.get(file)!.slice(0, -40));
     const after = await machine.start();

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it, vi } from 'vitest';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { isHiddenByQuestion } from './open-question.ts';

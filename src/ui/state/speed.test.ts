@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { expect, test, vi } from 'vitest';
 import { engine } from './engine-client.ts';
 import { useRunState } from './run-state.ts';

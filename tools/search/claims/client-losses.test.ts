@@ -1,4 +1,5 @@
 // Compares every statement about what a client lost with the replies that the clients received, in both directions.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../src/base/tier-testing.ts';
 import { USER_CLIENT_ID } from '../../../src/base/units.ts';
@@ -55,7 +56,7 @@ function findUnreportedLosses(run: RunRecord, steps: readonly Step[]): string[] 
 }
 
 describe.each(PROTOCOL_NAMES)('what the steps of %s say that a client lost', (protocol) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 14, slow: 70, soak: 210 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 70, soak: 210 }))
     it(`agrees with the replies in the runs of ${label}`, { tags }, () => {
       const seen = { early: new Set<ClaimKind>(), late: new Set<ClaimKind>() };
       for (const seed of seeds) {

@@ -61,7 +61,7 @@ it('the claims about a run that an error of the code stops are true', () => {
   expect(kindsOf(result)).toContain('code-failed');
 });
 
-it('rejects every planted error in a call and in the actions around it', () => {
+it('rejects every planted error in a call and in the actions around it', { tags: ['slow'] }, () => {
   const planted = checkPlantedErrors(
     checkRun({ ...scenarioToRun(withRuleCode(WRITE, RULE_CASES['m17-accept-needs-higher'])), events: 60 }),
   );

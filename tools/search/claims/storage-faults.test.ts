@@ -1,5 +1,6 @@
 // Runs with storage faults, in which the usual sentence would be false. The steps must not use it, and the checker must reject it.
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../../src/base/tier-testing.ts';
 import type { Claim, ClaimKind } from '../../../src/core/claims/claim.ts';
 import { describeEvent } from '../../../src/core/narration/describe.ts';
 import { findFault } from './check-claims.ts';
@@ -46,7 +47,11 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'log-read-without-quorum': ['cannot complete a read through the log'],
 };
 
-it.each(Object.entries(PHRASES))('explains the run %s with true claims', (name, phrases) => {
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  Object.entries(PHRASES),
+)('explains the run %s with true claims', (name, phrases) => {
   const { explanations, rejected } = check(name);
   expect(rejected.map(({ reason }) => reason)).toEqual([]);
   let rest = explanations.map(({ text }) => text).join('\n');
@@ -70,14 +75,14 @@ it.each<[string, ClaimKind, object, string]>([
   ['lost-checkpoint', 'reach', { isLogRead: true }, 'read through the log'],
   ['power-failure-in-checkpoint', 'checkpoint-interrupted', { slot: 1 }, 'checkpoint in progress'],
   ['lost-checkpoint', 'catch-up', { gap: undefined }, 'gap'],
-])('in the run %s, rejects a false variant of the claim %s', (name, kind, change, reason) => {
+])('in the run %s, rejects a false variant of the claim %s', { tags: ['slow'] }, (name, kind, change, reason) => {
   const { record, explanations } = check(name);
   const isOfKind = (claim: Claim): boolean => claim.kind === kind;
   const { event, claims } = explanations.find((explanation) => explanation.claims.some(isOfKind))!;
   expect(findFault(record, event, { ...claims.find(isOfKind)!, ...change }, claims)).toContain(reason);
 });
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   ['premature-checkpoint', 1, 'From here on, a violation does not stop the run.'],
   ['premature-checkpoint', 46, 'although it has applied the log only up to slot 1'],
   ['lost-checkpoint', 103, 'cannot advance its commit index'],

@@ -3,7 +3,7 @@ import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../src/base/prng.ts';
 import { USES_DEFAULT_SEEDS } from '../../../src/base/seed-testing.ts';
-import { seedRangesByTier } from '../../../src/base/tier-testing.ts';
+import { eachByTier, seedRangesByTier } from '../../../src/base/tier-testing.ts';
 import { ownerOf } from '../../../src/core/specification/ballots.ts';
 import { PAXOS_PRECONDITIONS, type PaxosAction, type PaxosActionKind } from '../../../src/core/specification/paxos-actions.ts';
 import { PaxosSpecification } from '../../../src/core/specification/paxos-specification.ts';
@@ -88,7 +88,11 @@ describe('the proved model and the executable specification', () => {
     expect(trace.flatMap((action) => comparison.attempt(action))).toEqual([]);
   });
 
-  it.each(COUNTEREXAMPLES)('reject the counterexample to $precondition of $kind', ({ precondition, trace }) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    COUNTEREXAMPLES,
+  )('reject the counterexample to $precondition of $kind', ({ precondition, trace }) => {
     const comparison = new Comparison();
     expect(trace.flatMap((action) => comparison.attempt(action))[0]).toBe(precondition);
   });

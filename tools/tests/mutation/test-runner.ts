@@ -52,7 +52,7 @@ export async function startMutantTestRunner(): Promise<MutantTestRunner> {
       update: 'none',
       testTimeout: 0,
       tags: [{ name: 'slow' }, { name: 'soak' }],
-      tagsFilter: ['!slow && !soak'],
+      tagsFilter: ['!soak'],
       reporters: [{ onTestRunEnd: (modules) => void (finished = modules) }],
     },
     { plugins: [{ name: 'mutant', enforce: 'pre', load }] },

@@ -18,7 +18,7 @@ const checkRun = (course: FlattenedRun): EventLogCheckResult =>
   checkEventLog(writeExportLines(makeEventLinesWriter(course.header), replayFlattenedRun(course)));
 
 describe('runs with all rules on', () => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 6, soak: 40 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 6, soak: 40 }))
     it(`pass every check in random worlds with random faults: ${label}`, { tags }, () => {
       for (const seed of seeds) expect([seed, checkRun(runFuzzSeed(seed)).problems]).toEqual([seed, []]);
     });
@@ -73,7 +73,7 @@ const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosRuleSwitch, rule: stri
 
 describe('worlds with a disabled rule', () => {
   for (const [name, rule, firstSeed = 1] of EXPECTED_VIOLATIONS)
-    it(`${name} is caught: ${EVENT_LOG_RULES[rule]}`, { tags: name === 'two-memberships' ? ['slow'] : [] }, () => {
+    it(`${name} is caught: ${EVENT_LOG_RULES[rule]}`, { tags: name === 'own-value' ? [] : ['slow'] }, () => {
       const found = new Set<string>();
       for (let seed = firstSeed; seed < firstSeed + 40 && !found.has(rule); seed++) {
         const run = searchSeed(seed, { switches: [name], maxEvents: 1500 }).worst;

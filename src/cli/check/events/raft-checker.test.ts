@@ -30,7 +30,7 @@ function scenarioRun(text: string, moreEvents: number): FlattenedRun {
 }
 
 describe('Raft runs with all rules on', () => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 8, soak: 60 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 8, soak: 60 }))
     it(`pass every check in random worlds with random faults: ${label}`, { tags }, () => {
       for (const seed of seeds) {
         const run = runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' });
@@ -55,7 +55,7 @@ describe('Raft runs with all rules on', () => {
   });
 });
 
-it('never throws on Raft lines that are removed or have wrong values', () => {
+it('never throws on Raft lines that are removed or have wrong values', { tags: ['slow'] }, () => {
   const lines = linesOf(scenarioRun('cluster 3 protocol=raft checkpoint=2\ntimeout n1\nrun until applied 3\npower failure', 10));
   const values = ['0', '1', '7', '-1', '9007199254740991', 'null', '"n2"', '[]', '{}'];
   const stream = makeRandomStream(propertySeed(1), 'mutations');
@@ -92,7 +92,7 @@ describe('Raft runs with a disabled rule', () => {
     expect(violatedRules(failingRunOf(RAFT_VIOLATION_SEEDS[name], { protocol: 'raft', switches: [name] }))).toContain(rule);
   });
 
-  it('are the only built-in Raft scenarios that fail', () => {
+  it('are the only built-in Raft scenarios that fail', { tags: ['slow'] }, () => {
     const scenarios = BUILT_IN_SCENARIOS.filter(({ id }) => id.startsWith('raft-'));
     const verdicts = scenarios.map(({ id, text }) => [id, violatedRules(scenarioRun(text, 150)).sort()] as const);
     expect(Object.fromEntries(verdicts.filter(([, rules]) => rules.length > 0))).toEqual({
@@ -237,7 +237,7 @@ describe('event lines from another Raft implementation', () => {
     expect(check([lead('a', 1)], { ...header, protocol: undefined })[0]!.says).toContain('add "protocol":"raft" to the header');
   });
 
-  it('are checked correctly when a long log is committed one entry at a time', () => {
+  it('are checked correctly when a long log is committed one entry at a time', { tags: ['slow'] }, () => {
     const indexes = Array.from({ length: 3_000 }, (_, i) => i + 1);
     const lines = [
       lead('a', 1),

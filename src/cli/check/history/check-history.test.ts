@@ -183,7 +183,7 @@ describe('operations', () => {
 describe.each(['edn', 'history'])('the %s export', (format) => {
   const exportRun = async (scenario: string): Promise<string> => (await runCli(['export', '-', '--format', format], scenario)).out;
 
-  it('of a correct run is linearizable, unless a version is changed', async () => {
+  it('of a correct run is linearizable, unless a version is changed', { tags: ['slow'] }, async () => {
     const text = await exportRun('cluster 3 clients=4 keys=2 loss=5%\nrun 300ms\ncrash n1\nrun 600ms\n');
     expect(await check(text)).toMatchObject({ code: 0, out: expect.stringMatching(/Read \d\d+ operations on 2 keys/) });
     expect((await check(text.replace(/(version\W+)3\b/, '$1900'))).code).toBe(1);

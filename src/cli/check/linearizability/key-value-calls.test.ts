@@ -75,7 +75,7 @@ describe('the linearizability search', () => {
     ]);
   });
 
-  it('needs a number of states that is linear in the length of a sequential history', () => {
+  it('needs a number of states that is linear in the length of a sequential history', { tags: ['slow'] }, () => {
     const calls = Array.from({ length: 20_000 }, (_, i) => ({
       actions: [i % 2 === 0 ? write('put', `${i}`) : read(`${i - 1}`)],
       invoked: 2 * i,

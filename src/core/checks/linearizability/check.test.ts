@@ -171,7 +171,7 @@ describe('simulated runs', () => {
     return history;
   }
 
-  it('are linearizable with all rules enabled', () => {
+  it('are linearizable with all rules enabled', { tags: ['slow'] }, () => {
     for (const seed of propertySeeds(6)) {
       const verdict = checkLinearizability(run([], seed, true));
       expect(verdict.operations).toBeGreaterThan(100);
@@ -179,7 +179,7 @@ describe('simulated runs', () => {
     }
   });
 
-  it('are sometimes not linearizable when clients get replies before a quorum has voted', () => {
+  it('are sometimes not linearizable when clients get replies before a quorum has voted', { tags: ['slow'] }, () => {
     const found = Array.from({ length: 12 }, (_, i) => checkLinearizability(run(['reply-early'], i + 1, true)).window).filter(
       (w) => w !== null,
     );

@@ -22,7 +22,7 @@ describe.each(PROTOCOL_NAMES)('the guided search of %s', (protocol) => {
     }
   });
 
-  it('is deterministic', () => {
+  it('is deterministic', { tags: ['slow'] }, () => {
     expect(runGuidedSearch(3, options)).toEqual(runGuidedSearch(3, options));
   });
 

@@ -1,6 +1,7 @@
 // What the steps and “Why?” take from the history of a command. `tools/search/claims` checks that every claim is true.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { USER_CLIENT_ID } from '../../../base/index.ts';
 import type { Step } from '../../view/board/step.ts';
 import { BLOCK_EVENTS } from '../step-detector.ts';
@@ -39,7 +40,11 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'accept-for-truncated-slot': ['n3 answers the Accept for x=1 with Accepted, but stores no vote.'],
 };
 
-it.each(Object.entries(PHRASES))('explains the run %s', (name, phrases) => {
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  Object.entries(PHRASES),
+)('explains the run %s', (name, phrases) => {
   let rest = stepsOf(read(name)).map(textOf).join('\n');
   for (const phrase of phrases) {
     expect(rest).toContain(phrase);

@@ -1,5 +1,6 @@
 // What the answers to "Why?" say. `tools/search/claims` checks that their claims are true in random runs.
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { openSteppedScenario } from '../testing.ts';
 import { answerWhy, type WhyQuestion } from './answer-why.ts';
@@ -31,7 +32,7 @@ describe('a cell', () => {
     expect(causes).toEqual(['n2 crashes.', 'n1 proposes x=1 in slot 1, and sends Accept.']);
   });
 
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     ['multi-paxos', 1],
     ['raft', 2],
   ])('of %s that was applied long ago still has its proposal, quorum and commit', (protocol, slot) => {

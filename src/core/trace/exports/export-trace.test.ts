@@ -6,7 +6,7 @@ import { EXPORT_FORMATS, findExportFormat, exportFlattenedRun } from './exports.
 import { writeExportLines } from './testing.ts';
 
 describe('an export', () => {
-  it('yields chunks with monotonic progress that concatenate to the full text', () => {
+  it('yields chunks with monotonic progress that concatenate to the full text', { tags: ['slow'] }, () => {
     for (const { id, extension } of EXPORT_FORMATS) {
       const parts = [...exportFlattenedRun(toFlattenedRun(SAMPLE_TRACE.run), id)];
       expect(parts.length).toBeGreaterThan(1);

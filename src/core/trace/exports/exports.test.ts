@@ -99,7 +99,7 @@ const ednOf = (run: FlattenedRun): readonly Op[] => {
 
 describe('client history in EDN', () => {
   // Mirrors the assertions of Knossos and its multi-register model.
-  it('contains only operations valid for the Knossos multi-register model', () => {
+  it('contains only operations valid for the Knossos multi-register model', { tags: ['slow'] }, () => {
     for (const run of RUNS) {
       const open = new Map<number, Op>();
       const keys = new Set<string>();
@@ -130,7 +130,7 @@ describe('client history in EDN', () => {
 });
 
 describe('metrics', () => {
-  it('parse as CSV with integer columns whose sums match the run', () => {
+  it('parse as CSV with integer columns whose sums match the run', { tags: ['slow'] }, () => {
     for (const run of RUNS) {
       const rows = csvParse(textOf(makeMetricsWriter(100_000, PAXOS_STATE_READER), run));
       const sum = (column: string): number => rows.reduce((n, r) => n + Number(r[column]), 0);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { withNotation } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { BOARD_VIEWS, type BoardView } from '../../history/run-annotations.ts';
@@ -46,14 +47,17 @@ describe('the board', () => {
     expect(textsOf(drawBoard(withoutAnswers(sceneAt(run, gap)), 'both', area).shapes).join()).not.toContain('no-op');
   });
 
-  it.each([LAPTOP, PHONE])('counts the commands that the client’s card has no room for at a width of $width', (area) => {
-    const busy = openSteppedScenario(`cluster 5 clients=0\ntimeout n1\nrun until leader n1\n${'command a=1\n'.repeat(5)}run 200ms`);
-    for (const step of [...busy.index.between(0, busy.start)].filter(({ kind }) => kind === 'propose' || kind === 'answered'))
-      for (const scene of [sceneAt(busy, step), withoutAnswers(sceneAt(busy, step))]) {
-        const texts = textsOf(drawClients(scene, drawBoard(scene, 'both', area).cluster!.layout).shapes);
-        expect(texts[0]).toBe('You: 5 sent');
-      }
-  });
+  eachByTier(it, { quick: 1, slow: 'all' }, [LAPTOP, PHONE])(
+    'counts the commands that the client’s card has no room for at a width of $width',
+    (area) => {
+      const busy = openSteppedScenario(`cluster 5 clients=0\ntimeout n1\nrun until leader n1\n${'command a=1\n'.repeat(5)}run 200ms`);
+      for (const step of [...busy.index.between(0, busy.start)].filter(({ kind }) => kind === 'propose' || kind === 'answered'))
+        for (const scene of [sceneAt(busy, step), withoutAnswers(sceneAt(busy, step))]) {
+          const texts = textsOf(drawClients(scene, drawBoard(scene, 'both', area).cluster!.layout).shapes);
+          expect(texts[0]).toBe('You: 5 sent');
+        }
+    },
+  );
 
   it('keeps the step’s command and the latest values in view on a phone', () => {
     const commands = ['a=1', 'b=2', 'c=3', 'd=4', 'e=5'].map((command) => `command ${command}\n`).join('');
@@ -71,7 +75,11 @@ describe('the board', () => {
     expect(texts.filter((text) => /\d\.n\d|ballot/.test(text))).toEqual([]);
   });
 
-  it.each(BOARD_VIEWS)('draws and describes the view %s with finite coordinates', (view) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    BOARD_VIEWS,
+  )('draws and describes the view %s with finite coordinates', (view) => {
     for (const step of [run.index.upTo({ event: 0, index: 0 }, 1)[0]!, ...steps]) {
       const scene = sceneAt(run, step, view);
       const json = JSON.stringify(drawBoardView(scene, view, LAPTOP).shapes, (_, value: unknown) =>
@@ -123,7 +131,7 @@ describe('the marks of the log', () => {
   it.each([
     ['members-window', 'takes-effect', /^From slot \d+, the members are n1, n2, n3, n4 and n6/],
     ['disjoint-quorums', 'violation', /different entry in slot 1/],
-  ] as const)('marks a slot of %s, but not during a question', (scenario, kind, note) => {
+  ] as const)('marks a slot of %s, but not during a question', { tags: ['slow'] }, (scenario, kind, note) => {
     const scene = sceneOfKind(scenario, kind);
     for (const textsAt of [drawnTexts, (shown: BoardScene) => describeBoard(shown, 'log')]) {
       expect(textsAt(scene).filter((text) => note.test(text))).toHaveLength(1);

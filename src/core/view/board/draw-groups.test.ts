@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
 import type { BoardScene } from './board-scene.ts';
 import { layOutCluster } from './cluster-layout.ts';
@@ -16,7 +17,7 @@ function captionsOf(scene: BoardScene): string[] {
   return placeGroupCaptions(scene, layout, [], []).map(({ lines }) => lines.join(' / '));
 }
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   ['cluster 3\nisolate n1', '2 of 3 nodes / enough for writes'],
   ['cluster 3 protocol=raft\nisolate n1', '2 of 3 nodes / enough for writes'],
   ['cluster 3\nisolate n1\ncrash n2', '1 of 3 running / too few for writes'],

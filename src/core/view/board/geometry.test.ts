@@ -1,5 +1,6 @@
 // Draws every step of a failover at each screen size, and checks that the picture can be read.
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { notate, withNotation, type Notation } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
@@ -78,7 +79,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
 }
 
 describe.each(['multi-paxos', 'raft'] as const)('a failover in %s', (protocol) => {
-  it.each([3, 5, 9])('is readable on every screen with %i nodes', (nodes) => {
+  it.each([3, 5, 9])('is readable on every screen with %i nodes', { tags: ['slow'] }, (nodes) => {
     const scenes = scenesOfSteps(openFailover(protocol, nodes));
     const kinds = scenes.map(({ step }) => step!.kind);
     expect(kinds).toEqual(expect.arrayContaining(['elected', 'checkpoint-installed', ...(protocol === 'raft' ? [] : ['fill'])]));
@@ -91,7 +92,7 @@ describe.each(['multi-paxos', 'raft'] as const)('a failover in %s', (protocol) =
   });
 });
 
-it.each([3, 5, 9])('keeps a partition of %i nodes readable', (nodes) => {
+it.each([3, 5, 9])('keeps a partition of %i nodes readable', { tags: ['slow'] }, (nodes) => {
   const run = openSteppedScenario(
     `cluster ${nodes} clients=0 pre-vote=no\ntimeout n1\nrun 100ms\nisolate n1\ntimeout n2\nrun until leader n2\ncommand x=1 to n2\nrun 50ms`,
   );
@@ -106,7 +107,11 @@ it.each([3, 5, 9])('keeps a partition of %i nodes readable', (nodes) => {
   }
 });
 
-it.each([3, 5, 7, 9])('shows the promise of each of %i nodes if there is no log', (nodes) => {
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  [3, 5, 7, 9],
+)('shows the promise of each of %i nodes if there is no log', (nodes) => {
   const scene = scenesOfSteps(openFailover('multi-paxos', nodes)).find(({ step }) => step!.kind === 'answered')!;
   for (const area of [...Object.values(SCREENS), { width: 360, height: 220, text: 7.3, minText: 8 }]) {
     const texts = listTexts(drawBoard(scene, 'cluster', area).shapes);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { withNotation } from '../../../base/index.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
 import type { MessageViewModel } from '../frame.ts';
@@ -122,9 +123,15 @@ describe('the traffic of nine nodes', () => {
   });
 });
 
-it.each(['multi-paxos', 'raft'] as const)('hides no reply that elects a leader of five nodes in %s', (protocol) => {
-  const tokens = tokensOf(scenesOfSteps(openFailover(protocol, 5)).find(({ step }) => step!.kind === 'elected')!);
-  const replies = tokens.filter(({ message }) => message.fate === 'arrived');
-  const labels = tokens.filter(({ label }) => label !== null);
-  expect(replies.map((reply) => labels.filter((other) => other !== reply && distanceToBox(reply.box, other.box) === 0))).toEqual([[], []]);
-});
+eachByTier(it, { quick: 1, slow: 'all' }, ['multi-paxos', 'raft'] as const)(
+  'hides no reply that elects a leader of five nodes in %s',
+  (protocol) => {
+    const tokens = tokensOf(scenesOfSteps(openFailover(protocol, 5)).find(({ step }) => step!.kind === 'elected')!);
+    const replies = tokens.filter(({ message }) => message.fate === 'arrived');
+    const labels = tokens.filter(({ label }) => label !== null);
+    expect(replies.map((reply) => labels.filter((other) => other !== reply && distanceToBox(reply.box, other.box) === 0))).toEqual([
+      [],
+      [],
+    ]);
+  },
+);

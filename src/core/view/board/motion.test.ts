@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { flattenShapes } from '../../print/flatten-shapes.ts';
 import { buildBoardFrame, buildMotion } from '../../steps/project-board.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
@@ -38,7 +39,7 @@ const isAscending = (values: readonly number[]): boolean => values.every((value,
 describe('the motion between two steps', () => {
   const intro = openSteppedScenario('intro');
 
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     { from: 0, to: 8, cause: /Promise 1.n1 nothing to report/, effect: /leader, ballot 1.n1/ },
     { from: 23, to: 27, cause: /Accept 1.n1 slot 1: x=1/, effect: /Accepted waits/ },
     { from: 34, to: 36, cause: /Reply/, effect: /x=1 done/ },
@@ -63,27 +64,31 @@ describe('the motion between two steps', () => {
     expect([0, ...frames.map(({ nextAt }) => nextAt)]).toEqual([...frames.map((frame) => frame.at), intro.source.momentAt(36).at]);
   });
 
-  it.each(['intro', 'raft-intro', 'failover'])('changes a node only after its message has arrived, in %s', (scenario) => {
-    const run = openSteppedScenario(scenario);
-    const steps = run.index.after(at(0), 20);
-    let deliveries = 0;
-    for (const [i, to] of steps.slice(1).entries()) {
-      const scenes = play(run, steps[i]!, to, 200);
-      expect(isAscending(scenes.map(({ t }) => t))).toBe(true);
-      for (const [k, { frame }] of scenes.entries()) {
-        const last = scenes[k - 1];
-        if (last === undefined || last.frame.event === frame.event) continue;
-        const moment = run.source.momentAt(frame.event);
-        expect(frame.nodes).toEqual(buildViewFrame(moment.world, { firstSlot: null, slots: 1 }, moment.checks, '').nodes);
-        const { happening } = moment.record!;
-        const flight = last.frame.flights.find(({ id }) => happening.kind === 'deliver' && id === happening.flight.id);
-        if (flight === undefined || flight.arrivesAt === flight.sentAt) continue;
-        deliveries++;
-        expect((last.t - flight.sentAt) / (flight.arrivesAt - flight.sentAt)).toBeGreaterThan(0.8);
+  it.each(['intro', 'raft-intro', 'failover'])(
+    'changes a node only after its message has arrived, in %s',
+    { tags: ['slow'] },
+    (scenario) => {
+      const run = openSteppedScenario(scenario);
+      const steps = run.index.after(at(0), 20);
+      let deliveries = 0;
+      for (const [i, to] of steps.slice(1).entries()) {
+        const scenes = play(run, steps[i]!, to, 200);
+        expect(isAscending(scenes.map(({ t }) => t))).toBe(true);
+        for (const [k, { frame }] of scenes.entries()) {
+          const last = scenes[k - 1];
+          if (last === undefined || last.frame.event === frame.event) continue;
+          const moment = run.source.momentAt(frame.event);
+          expect(frame.nodes).toEqual(buildViewFrame(moment.world, { firstSlot: null, slots: 1 }, moment.checks, '').nodes);
+          const { happening } = moment.record!;
+          const flight = last.frame.flights.find(({ id }) => happening.kind === 'deliver' && id === happening.flight.id);
+          if (flight === undefined || flight.arrivesAt === flight.sentAt) continue;
+          deliveries++;
+          expect((last.t - flight.sentAt) / (flight.arrivesAt - flight.sentAt)).toBeGreaterThan(0.8);
+        }
       }
-    }
-    expect(deliveries).toBeGreaterThan(15);
-  });
+      expect(deliveries).toBeGreaterThan(15);
+    },
+  );
 
   it('moves a label toward its receiver', () => {
     const distances = play(intro, at(34), at(36)).flatMap((scene) => {
@@ -106,7 +111,7 @@ describe('the motion between two steps', () => {
     expect(tokens.map(({ message }) => `${message.name} to ${message.to}`)).toContain('Heartbeat to 3');
   });
 
-  it('plays only the end of a long way, forward and back', () => {
+  it('plays only the end of a long way, forward and back', { tags: ['slow'] }, () => {
     const run = openSteppedScenario('cluster 9 clients=4\nrun 2s');
     const scenes = play(run, at(0), at(run.start));
     expect(scenes.length).toBeLessThan(4 * FPS);

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { boxesOf, coversNodeOrClients, overlapsAny } from './cluster-layout.ts';
 import { sceneAtEnd, SCREENS } from './cluster-testing.ts';
 import { drawBoardView } from './draw-view.ts';
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   ['3 clients=0 pre-vote=no', ['timeout n1', 'timeout n2', 'timeout n3']],
   ['5 clients=0 pre-vote=no protocol=raft', ['timeout n1', 'timeout n2', 'timeout n3']],
   ['9 clients=0 pre-vote=no', ['timeout n1', 'timeout n2']],

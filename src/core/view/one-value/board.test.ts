@@ -1,5 +1,6 @@
 // Draws runs of Paxos for one value at each screen size, and checks that the picture is complete, readable and true.
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { notate, withNotation } from '../../../base/index.ts';
 import { BOARD_VIEWS } from '../../history/run-annotations.ts';
 import { drawRunFigure } from '../../print/run-figure.ts';
@@ -59,7 +60,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   return problems;
 }
 
-describe.each([
+eachByTier(describe, { quick: 1, slow: 'all' }, [
   [1, 1, 0],
   [3, 0, 0],
   [3, 2, 1],
@@ -84,7 +85,7 @@ describe.each([
   });
 });
 
-it.each([0, 2])('uses no word of Multi-Paxos with %i separate proposers', (proposers) => {
+it.each([0, 2])('uses no word of Multi-Paxos with %i separate proposers', { tags: ['slow'] }, (proposers) => {
   for (const scene of scenesOfSteps(openSteppedScenario(`${duel(3, proposers, 1)}\nisolate n2\nrestart n1\nrun 1s`))) {
     const { frame, colors } = scene;
     const legend = Object.values(buildLegend(frame, colors)).flatMap((marks) => marks.map(([, meaning]) => meaning));

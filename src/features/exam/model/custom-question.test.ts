@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { notate, withNotation } from '../../../base/index.ts';
 import { tableSolverOf } from '../../../core/table/table-solver.ts';
 import { replayDemonstration, tableFromText } from '../../../core/table/testing.ts';
@@ -78,7 +79,11 @@ it('agrees with a brute-force search and with the engine on each line about no-o
   }
 });
 
-it.each(QUESTION_EDITIONS)('leaves the generated questions of edition %i as they are', (edition) => {
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  QUESTION_EDITIONS,
+)('leaves the generated questions of edition %i as they are', (edition) => {
   const content = { edition, questions: [{ protocol: 'raft', topic: 'elected', difficulty: 'easy' }], variants: 2, seed: 9 } as const;
   const mixed = [...generateVariants({ ...content, questions: [settingsOf(GAP, 'gaps'), ...content.questions] })];
   expect(mixed.map((variant) => variant.slice(1))).toEqual([...generateVariants(content)]);

@@ -49,7 +49,7 @@ describe('variants', () => {
     expect(describeShape(renamed)).toBe(describeShape(question));
   });
 
-  it('stay the same when more variants are added', () => {
+  it('stay the same when more variants are added', { tags: ['slow'] }, () => {
     expect([...generateVariants({ ...REQUEST, variants: 2 })]).toEqual(VARIANTS.slice(0, 2));
   });
 
@@ -161,7 +161,7 @@ describe('edition 2', () => {
     renderExamMoodleXml(request, printed),
   ];
 
-  it('changes only the question that is redrawn, removed or given another misconception', () => {
+  it('changes only the question that is redrawn, removed or given another misconception', { tags: ['slow'] }, () => {
     const [first, ...rest] = questions;
     for (const changed of [[{ ...first!, draw: 2 }], [{ ...first!, target: 'currentTerm' }], []]) {
       const [variant] = generateVariants({ ...request, questions: [...changed, ...rest], variants: 1 });
@@ -206,7 +206,7 @@ describe('edition 2', () => {
     for (const text of printAll()) expect(text).not.toMatch(/ballot \d+(?![\d.])|[H-Z] in \d+(?![\d.])/);
   });
 
-  it('applies the notation to every format, but not to the title or to Raft’s votes', () => {
+  it('applies the notation to every format, but not to the title or to Raft’s votes', { tags: ['slow'] }, () => {
     const texts = withNotation({ names: 'S1', ballots: '2.5', words: 'proposal' }, () => printAll([...generateVariants(request)]));
     for (const text of texts) {
       expect(text).toContain('n1 ballot quiz');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { propertySeed } from '../../../base/seed-testing.ts';
 import { makeRandomStream } from '../../../base/prng.ts';
-import { seedRangesByTier } from '../../../base/tier-testing.ts';
+import { eachByTier, seedRangesByTier } from '../../../base/tier-testing.ts';
 import { replayDemonstration } from '../../../core/table/testing.ts';
 import { tableSolverOf } from '../../../core/table/table-solver.ts';
 import { findCorrectOptions } from './answer-check-testing.ts';
@@ -63,7 +63,11 @@ function replayRuns({ solution }: ExamQuestion): void {
   for (const { table, claim } of solution.flatMap((step) => step.evidence ?? [])) replayDemonstration(tableSolverOf(table), table, claim);
 }
 
-describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('%s', (name, kind) => {
+eachByTier(
+  describe,
+  { quick: 3, slow: 'all' },
+  KINDS.map((kind) => [formatQuestionKind(kind), kind] as const),
+)('%s', (name, kind) => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 6, soak: LAST_SEED }))
     it(`has the answer of an independent check, and runs that replay: ${label}`, { tags }, () => {
       for (const seed of seeds) {
@@ -74,7 +78,7 @@ describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('%
 });
 
 describe('the check of printed lines', () => {
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     ...KINDS.filter((kind) => kind.difficulty === 'medium').map((kind) => [formatQuestionKind(kind), 1, kind] as const),
     ...THIRD_EDITION_KINDS.map((kind) => [formatQuestionKind(kind), 3, kind] as const),
   ])('rejects any wrong number or verdict in %s of edition %i', (_, edition, kind) => {
@@ -89,7 +93,7 @@ describe('the check of printed lines', () => {
     }
   });
 
-  it('confirms that a solution for Figure 8 ends at the first advance of commitIndex', () => {
+  it('confirms that a solution for Figure 8 ends at the first advance of commitIndex', { tags: ['slow'] }, () => {
     const kind = { protocol: 'raft', topic: 'chosen', difficulty: 'medium', target: 'oldTermMajority' } as const;
     for (const question of [...generateVariants({ edition: 2, questions: [kind], variants: 30, seed: 1 })].flat()) {
       expect(findFalseLines(question)).toEqual([]);

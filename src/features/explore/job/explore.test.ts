@@ -37,7 +37,7 @@ it('reports which entries can still be chosen, with a history for each', async (
   });
 });
 
-it('returns partial results when stopped', async () => {
+it('returns partial results when stopped', { tags: ['slow'] }, async () => {
   const long = { ...request, bounds: { ...request.bounds, candidacies: 2, states: 3_000_000 } };
   expect(await runExploration(long, true)).toMatchObject({ end: 'asked' });
 });

@@ -7,7 +7,7 @@ const DUEL = 'propose n1 tea\npropose n3 milk';
 const outcomesOf = ({ shown }: ExplorationResult) => shown.map(({ what }) => (what.kind === 'chosen' ? what.entry : what.kind)).sort();
 
 describe('the model checker in Paxos for one value', () => {
-  it('finds that either of two competing values can be chosen, but never both', () => {
+  it('finds that either of two competing values can be chosen, but never both', { tags: ['slow'] }, () => {
     const result = exploreScenario(`${CLUSTER}\n${DUEL}`, {});
     expect(outcomesOf(result)).toEqual(['v=milk', 'v=tea']);
     expect(result).toMatchObject({ end: 'every', unconfirmed: [], limitations: [] });

@@ -1,5 +1,6 @@
 // The reductions must not change any answer. These clusters are small enough to search without them.
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { ZERO_FAULT_COUNTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
@@ -70,6 +71,6 @@ function expectSameAnswers(...[, scenario, bounds, text]: Case): void {
 }
 
 describe('a search with and without reductions finds the same outcomes, on equally long paths', () => {
-  it.each(QUICK_CASES)('%s', expectSameAnswers);
+  eachByTier(it, { quick: 1, slow: 'all' }, QUICK_CASES)('%s', expectSameAnswers);
   it.each(SLOW_CASES)('%s', { tags: ['soak'] }, expectSameAnswers);
 });

@@ -19,17 +19,21 @@ describe('with a rule disabled', () => {
     ['two-memberships', `2 exact window=2 alpha=2; engine 5; ${LEADER}`, { changes: 2 }, 'I13', 'You ask n1 to change the members'],
     // n1 is not the leader with the highest term, so the replay must direct the request to it.
     ['no-joint-consensus', `3 exact protocol=raft; ${DEPOSED}`, { changes: 1 }, 'R5', 'You ask n1 to change the members to {n1}.'],
-  ])('%s: a request of its own leads to a violation that a scenario repeats, in cluster %s', (name, lines, bounds, invariant, step) => {
-    const broken = scenario(lines.replace('exact', `exact break=${name}`));
-    expect(exploreScenario(broken, {}).end).toBe('every');
-    const { acts, replayed } = exploreScenario(broken, bounds).shown.find((s) => s.what.kind === 'violation')!;
-    expect(acts.map(describeExplorerAction).join('\n')).toContain(step);
-    const opened = loadAndSetUpScenario(broken);
-    if (!opened.ok) throw new Error(opened.error);
-    const { header, journal } = opened.value;
-    const written = violatingRunToScenario({ header, journal: [...journal, ...replayed.journal], violation: replayed.violation! });
-    expect(written).toEqual({ ok: true, value: expect.stringContaining(`expect violation ${invariant}`) });
-  });
+  ])(
+    '%s: a request of its own leads to a violation that a scenario repeats, in cluster %s',
+    { tags: ['slow'] },
+    (name, lines, bounds, invariant, step) => {
+      const broken = scenario(lines.replace('exact', `exact break=${name}`));
+      expect(exploreScenario(broken, {}).end).toBe('every');
+      const { acts, replayed } = exploreScenario(broken, bounds).shown.find((s) => s.what.kind === 'violation')!;
+      expect(acts.map(describeExplorerAction).join('\n')).toContain(step);
+      const opened = loadAndSetUpScenario(broken);
+      if (!opened.ok) throw new Error(opened.error);
+      const { header, journal } = opened.value;
+      const written = violatingRunToScenario({ header, journal: [...journal, ...replayed.journal], violation: replayed.violation! });
+      expect(written).toEqual({ ok: true, value: expect.stringContaining(`expect violation ${invariant}`) });
+    },
+  );
 });
 
 it('finds the violation of two-memberships with a change of its own while another node campaigns', { tags: ['soak'] }, () => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ExportJob } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';

@@ -13,7 +13,7 @@ const lesson = LESSONS.find((l) => l.id === 'gaps') ?? LESSONS[0]!;
 const renderHandout = (id: string): string => [...HANDOUT_FORMATS.find((h) => h.id === id)!.make([lesson])].join('');
 const questions = lesson.stops.flatMap((s) => (s.question === null ? [] : [s.question]));
 
-it('captures a frame at each step of the lesson', () => {
+it('captures a frame at each step of the lesson', { tags: ['slow'] }, () => {
   const frames = [...generateLessonFrames(lesson)];
   expect(frames.length).toBe(lesson.stops.length);
   frames.forEach((frame, stop) => {
@@ -34,7 +34,7 @@ it('draws the figure of a question without the caption and the global view', () 
   expect(toSvg(draw('See the “Chosen” row.'))).toContain('global view');
 });
 
-it('draws a figure in the course’s notation, unless the lesson’s text has the default names', () => {
+it('draws a figure in the course’s notation, unless the lesson’s text has the default names', { tags: ['slow'] }, () => {
   const draw = (source: Lesson): string => {
     const [frame] = generateLessonFrames(source);
     const question = { step: { ...source.stops[0]!, worksheet: { details: [] } }, text: [], ask: 'Why?' };

@@ -164,7 +164,7 @@ function writeExport({ separator, lineEnd, encoding, language, options }: Export
   return encoding === 'utf-8' || codePage === 'utf-8' ? encode(text) : encodeLegacy(text, codePage);
 }
 
-it('fills in every export as written, or names what it cannot know', () =>
+it('fills in every export as written, or names what it cannot know', { tags: ['slow'] }, () =>
   fc.assert(
     fc.asyncProperty(exports, async (source) => {
       const { rows, inputs } = buildExport(source);
@@ -180,7 +180,8 @@ it('fills in every export as written, or names what it cannot know', () =>
       expect(inputs.filter(({ name, mark }) => asText(bytes).includes(mark.comment) === reported.has(name))).toEqual([]);
     }),
     { numRuns: 120 },
-  ));
+  ),
+);
 
 it('reads or refuses a damaged file, and filling in nothing changes nothing', () => {
   const insertion = fc.constantFrom('', '"', ',', ';', ':', '\n', '\r', '1', '(x)', '\0', 'student,answer points\n');

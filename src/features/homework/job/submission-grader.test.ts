@@ -37,7 +37,7 @@ describe('a mixed class', () => {
     'engine 3\nfrom world:race',
     'engine 4\nfrom engine-3/world-race.txt',
     `from below\nengine 3\n${released('engine-3/world-race.txt')}`,
-  ])('is graded although the key order of a compare-and-set differs (%#)', async (start) => {
+  ])('is graded although the key order of a compare-and-set differs (%#)', { tags: ['slow'] }, async (start) => {
     const { stringify } = JSON;
     for (const engine of [3, 4]) {
       const run = released(`engine-${engine}/world-race.synod`);

@@ -173,7 +173,7 @@ describe('archives', () => {
     expect(first).toMatchObject({ text: null, refusal: expect.stringContaining('the limit of') });
   });
 
-  it('reads a class whose PDFs add up to 300 MB, without unpacking them', async () => {
+  it('reads a class whose PDFs add up to 300 MB, without unpacking them', { tags: ['slow'] }, async () => {
     const entries = Array.from({ length: 30 }, (_, i) => [
       [`s_${i}_1_run`, RUN],
       [`s_${i}_2_a.pdf`, PDF.repeat(20_000)],

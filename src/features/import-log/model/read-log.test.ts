@@ -85,14 +85,14 @@ describe('a log', () => {
     expect(read(text, { regex }).log).toMatchObject({ error: expect.stringContaining(error) });
   });
 
-  it('is refused beyond the limits', () => {
+  it('is refused beyond the limits', { tags: ['slow'] }, () => {
     const lines = (count: number, print: (n: number) => string): string => Array.from({ length: count }, (_, i) => print(i + 1)).join('\n');
     expect(read(lines(10_001, (n) => `a {"a":${n}} x`)).log).toMatchObject({ error: expect.stringContaining('limit of 10,000') });
     expect(read(lines(51, (n) => `h${n} {"h${n}":1} x`)).log).toMatchObject({ error: 'The log has 51 hosts; expected at most 50.' });
     expect(read(lines(501, (n) => `=== ${n} ===\nx`)).log).toMatchObject({ error: expect.stringContaining('more than 500 executions') });
   });
 
-  it('gives a causal order or an error after any damage', () => {
+  it('gives a causal order or an error after any damage', { tags: ['slow'] }, () => {
     const fragment = fc.constantFrom(...'{}"\\:,\n 0129', '=== a ===\n', '-1', '"__proto__":1,', '');
     const edits = fc.array(fc.tuple(fc.nat(300), fc.nat(3), fragment), { minLength: 1, maxLength: 4 });
     fc.assert(

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it, vi } from 'vitest';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { showStep } from '../../../ui/state/step-playback.ts';

@@ -1,12 +1,17 @@
 // Every built-in lesson must convert to bookmarks that fit the bookmark size limits (`ANNOTATION_LIMITS`).
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { lessonToBookmarks } from './lesson-to-bookmarks.ts';
 import { LESSONS } from './index.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 
 describe('converting a lesson to a lecture', () => {
-  it.each(LESSONS.map((l) => [l.id, l] as const))('%s', (_, lesson) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    LESSONS.map((l) => [l.id, l] as const),
+  )('%s', (_, lesson) => {
     for (let stop = 0; stop < lesson.stops.length;) {
       const { bookmarks, last } = lessonToBookmarks(lesson, stop);
       const stops = lesson.stops.slice(stop, last + 1);

@@ -83,7 +83,7 @@ describe('structure', () => {
 });
 
 describe('comments', () => {
-  it('change nothing, wherever they are', () => {
+  it('change nothing, wherever they are', { tags: ['slow'] }, () => {
     const text = `# Title {#name}\n\nThe intro\n\n- Speed: 5 ms a second\n\n## A stop\n\nSome **bold text** here\n\n| a | b |\n|-|-|\n\n- Look at log: a b\n- Try: it\n- Goal: applied 2\n- Done: ok\n\n${QUESTION}`;
     for (const comment of ['<!-- the `right | one -->', '<!-- two\n\nparagraphs -->'])
       for (const { index } of text.matchAll(/(?<=\S)\s/g))
@@ -188,9 +188,11 @@ describe('any input', () => {
     expect(parseLesson(START + body)).toMatchObject({ lesson: null, errors: [{ message: expect.stringMatching(message) }] });
   });
 
-  it('can nest emphasis without overflowing the stack', () => expect(proseOf(`${'*'.repeat(20_000)}a${'*'.repeat(20_000)}`)).toBe('a'));
+  it('can nest emphasis without overflowing the stack', { tags: ['slow'] }, () =>
+    expect(proseOf(`${'*'.repeat(20_000)}a${'*'.repeat(20_000)}`)).toBe('a'),
+  );
 
-  it('is parsed and rendered without throwing, and messages name existing lines', () => {
+  it('is parsed and rendered without throwing, and messages name existing lines', { tags: ['slow'] }, () => {
     const pieces = [
       ...'\n\n\n\n\t `*_[]|\\>a\0',
       '\n\n',

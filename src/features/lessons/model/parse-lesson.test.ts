@@ -160,7 +160,7 @@ describe('arbitrary text', () => {
     fc.constantFrom('# ', '## ', '### Predict: ', '- [x]', '- [ ] ', '> ', '```', '- Look at ', '- Goal: ', '<!--'),
   );
 
-  it('parses without throwing, and every error refers to an existing line', () => {
+  it('parses without throwing, and every error refers to an existing line', { tags: ['slow'] }, () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(lines.length), anyLine), { maxLength: 6 }), fc.boolean(), (changes, removes) => {
         const text = [...lines];

@@ -1,6 +1,7 @@
 // A lesson exported from a run with bookmarks must reproduce that run, whatever its inputs.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { propertySeeds } from '../../../base/seed-testing.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { formatBallot } from '../../../consensus/ballot.ts';
@@ -74,7 +75,11 @@ describe('exporting a run as a lesson', () => {
     });
   });
 
-  it.each(propertySeeds(8))('reaches the same states as the run: seed %i', (seed) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    propertySeeds(8),
+  )('reaches the same states as the run: seed %i', (seed) => {
     const { header, journal, events } = runFuzzSeed(seed);
     const bookmarks = [0.1, 0.3, 0.7, 1].map((part) => Math.floor(Math.min(events, 4_000) * part));
     const text = convertRunToLessonText(runWithBookmarks(header, journal, bookmarks));

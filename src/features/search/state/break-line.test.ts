@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { ruleOfStep } from '../../../core/rules/rule-of-step.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
@@ -34,21 +35,26 @@ function expectHarmAtEnd({ trace }: BrokenRun): void {
 }
 
 describe.each(PROTOCOL_NAMES)('the stored example in %s', (protocol) => {
-  it.each(ruleSwitchesOf(protocol))(
-    'of %s points out the missing line, violates an invariant, and ends with a read that misses a write',
-    (ruleSwitch) => {
-      const example = runRuleExample(ruleExampleOf({ protocol, oneValue: false }, ruleSwitch));
-      const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
-      expect(steps).toHaveLength(example.steps);
-      expect(example.steps).toBeLessThanOrEqual(ruleSwitch === 'adopt-stale-stop' ? 45 : 35);
-      expect(steps.map((step) => step.kind)).toContain('violation');
-      expectHarmAtEnd(example);
-      expect(steps.filter((step) => step.kind === 'rule-skipped')).toMatchObject([{ claims: [{ ruleSwitch }] }]);
-    },
-  );
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    ruleSwitchesOf(protocol),
+  )('of %s points out the missing line, violates an invariant, and ends with a read that misses a write', (ruleSwitch) => {
+    const example = runRuleExample(ruleExampleOf({ protocol, oneValue: false }, ruleSwitch));
+    const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
+    expect(steps).toHaveLength(example.steps);
+    expect(example.steps).toBeLessThanOrEqual(ruleSwitch === 'adopt-stale-stop' ? 45 : 35);
+    expect(steps.map((step) => step.kind)).toContain('violation');
+    expectHarmAtEnd(example);
+    expect(steps.filter((step) => step.kind === 'rule-skipped')).toMatchObject([{ claims: [{ ruleSwitch }] }]);
+  });
 });
 
-it.each(ONE_VALUE_SWITCHES)('the stored example of %s for one value strikes out its line, and ends with two decisions', (ruleSwitch) => {
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  ONE_VALUE_SWITCHES,
+)('the stored example of %s for one value strikes out its line, and ends with two decisions', (ruleSwitch) => {
   const example = runRuleExample(ruleExampleOf({ protocol: 'multi-paxos', oneValue: true }, ruleSwitch));
   const steps = stepsOfTrace(example);
   expect(example.steps).toBeLessThanOrEqual(25);
@@ -58,7 +64,7 @@ it.each(ONE_VALUE_SWITCHES)('the stored example of %s for one value strikes out 
   expect(lines.filter(({ isRemoved }) => isRemoved)).toMatchObject([{ ruleSwitch }]);
 });
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   ['multi-paxos', 'lease=400ms follower-lease=200ms', 'command x? follower-lease to n2'],
   ['raft', 'lease=400ms', 'command x? leader-lease to n1'],
 ] as const)('an ordinary %s run shows a line for every rule switch', (protocol, leases, leaseRead) => {
@@ -97,18 +103,22 @@ describe('breaking a line of a run', () => {
 
   const WRITE = 'timeout n1\nrun until leader n1\ncommand x=1 to n1\nrun until acknowledged 1';
 
-  it.each(['', 'engine 5\n'])('keeps the earlier steps, even if the switch would have changed them (%j)', async (engine) => {
-    const { found, before } = await breakAt(`${engine}cluster 3 exact\n${WRITE}`, 'learned', 'small-quorum');
-    const steps = stepsOfTrace(found!);
-    expect(steps.slice(0, before.length)).toEqual(before);
-    expect(steps[before.length]).toMatchObject({ label: 'Line removed', event: found!.start });
-    expect(steps.map((s) => s.kind).filter((kind) => kind === 'rule-skipped' || kind === 'violation')).toEqual([
-      'rule-skipped',
-      'violation',
-    ]);
-  });
+  it.each(['', 'engine 5\n'])(
+    'keeps the earlier steps, even if the switch would have changed them (%j)',
+    { tags: ['slow'] },
+    async (engine) => {
+      const { found, before } = await breakAt(`${engine}cluster 3 exact\n${WRITE}`, 'learned', 'small-quorum');
+      const steps = stepsOfTrace(found!);
+      expect(steps.slice(0, before.length)).toEqual(before);
+      expect(steps[before.length]).toMatchObject({ label: 'Line removed', event: found!.start });
+      expect(steps.map((s) => s.kind).filter((kind) => kind === 'rule-skipped' || kind === 'violation')).toEqual([
+        'rule-skipped',
+        'violation',
+      ]);
+    },
+  );
 
-  it('needs no further fault if the run’s own future goes wrong', async () => {
+  it('needs no further fault if the run’s own future goes wrong', { tags: ['slow'] }, async () => {
     const scenario = `cluster 3 exact\n${WRITE}\ncrash n1\ntimeout n2\nrun 100ms`;
     const { found } = await breakAt(scenario, 'adopt', 'own-value');
     const { journal } = toFlattenedRun(unwrapOrReject(readTrace(found!.trace)).run, 0);
@@ -119,7 +129,7 @@ describe('breaking a line of a run', () => {
   it.each([
     ['multi-paxos', 'vote-before-sync'],
     ['raft', 'any-log'],
-  ] as const)('continues past the violation until a client sees harm: %s, %s', async (protocol, ruleSwitch) => {
+  ] as const)('continues past the violation until a client sees harm: %s, %s', { tags: ['slow'] }, async (protocol, ruleSwitch) => {
     const { found } = await breakAt(`cluster 3 exact protocol=${protocol}\n${WRITE}`, 'propose', ruleSwitch);
     expectHarmAtEnd(found!);
   });
@@ -135,6 +145,7 @@ describe('breaking a line of a run', () => {
 
   it.each(['own-value', 'small-quorum', 'skip-phase-1'] as const)(
     'continues a run for one value to two decisions: %s',
+    { tags: ['slow'] },
     async (ruleSwitch) => {
       const { found } = await breakAt('cluster 3 exact one-value=yes proposers=2\npropose n4 tea\nrun 1s', 'value-selected', ruleSwitch);
       const learned = stepsOfTrace(found!).flatMap(({ claims }) => claims.filter((claim) => claim.kind === 'decision-learned'));
@@ -142,7 +153,7 @@ describe('breaking a line of a run', () => {
     },
   );
 
-  it('gives up if the line never matters', async () => {
+  it('gives up if the line never matters', { tags: ['slow'] }, async () => {
     expect((await breakAt(`cluster 1 exact\n${WRITE}`, 'learned', 'overwrite-lease')).found).toBeNull();
   });
 });

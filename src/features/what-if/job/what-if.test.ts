@@ -35,7 +35,7 @@ it('lists the actions, compares the runs and shows both at any time', async () =
   expect(end).toMatchObject({ at: frame.until, nextAt: null });
 });
 
-it('exports the alternative run as a trace and the actions as a scenario', async () => {
+it('exports the alternative run as a trace and the actions as a scenario', { tags: ['slow'] }, async () => {
   await loadWhatIfScript({ trace, branch: 0 }, context);
   const scenario = buildWhatIfExport('scenario');
   expect(loadAndSetUpScenario(scenario.text)).toMatchObject({ ok: true, value: { title: 'A crash' } });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
 import { describeSeedRepetitions } from './seed-repetitions.ts';
@@ -47,13 +48,17 @@ it('says that α limits the window only if the window grew in a running cluster'
 describe('repeating a comparison with other seeds', () => {
   const CRASH = 'cluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 600ms';
 
-  it('finds no difference when only the seed changes', () => {
+  it('finds no difference when only the seed changes', { tags: ['slow'] }, () => {
     const result = compare(CRASH, { seed: 7 }, { repeat: true });
     expect(result.verdict.map((f) => f.kind).filter((kind) => kind !== 'fate')).toEqual([]);
     expect(describeSeedRepetitions(result.repetitions!)).toMatch(/^Over 10 seeds, there is no measurable difference in replies, median/);
   });
 
-  it.each([0, 100])('finds the effect of a slow disk from event %i, and no effect on elections', (from) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    [0, 100],
+  )('finds the effect of a slow disk from event %i, and no effect on elections', (from) => {
     const { repetitions } = compare(CRASH, { syncMicros: 30_000 }, { repeat: true, from });
     expect(describeSeedRepetitions(repetitions!)).toMatch(/raises median latency from 4\d.* no measurable difference in .*leaders elected/);
   });
@@ -66,7 +71,7 @@ describe('repeating a comparison with other seeds', () => {
     expect(repetitions).toMatchObject({ kind: 'measured', seeds: 10 });
   });
 
-  it('finds no difference in latency between the protocols, and lists a setting that only one of them uses', () => {
+  it('finds no difference in latency between the protocols, and lists a setting that only one of them uses', { tags: ['slow'] }, () => {
     const { repetitions, caveats } = compare(CRASH.replace('clients=2', 'clients=2 catch-up=30ms'), { protocol: 'raft' }, { repeat: true });
     expect(describeSeedRepetitions(repetitions!)).toMatch(/no measurable difference in .*median latency/);
     expect(caveats[0]).toMatch(/^Only Multi-Paxos uses “.+”, so the runs differ/);

@@ -284,7 +284,7 @@ describe('the combined checks', () => {
     expect(t.apply(1, 2, B)).toMatchObject({ invariant: 'I6' });
   });
 
-  it('start from the disks of an earlier run, including its votes and chosen entries', () => {
+  it('start from the disks of an earlier run, including its votes and chosen entries', { tags: ['slow'] }, () => {
     const former = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     for (let i = 0; i < 3000; i++) former.step();
     const disks = former.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));

@@ -39,7 +39,7 @@ describe('ITF', () => {
     }
   });
 
-  it('promises never decrease, and every chosen value has a quorum', () => {
+  it('promises never decrease, and every chosen value has a quorum', { tags: ['slow'] }, () => {
     const steady = { nodes: 3, lossPpm: 20_000, seed: 5, diskKibPerSecond: 0, cardKibPerSecond: 0 };
     const { header } = runFuzzSeed(2);
     const trace = itfTraceOf({ header: { config: { ...header.config, ...steady, switches: [] } }, journal: [], events: 1500 });
@@ -61,7 +61,7 @@ describe('ITF', () => {
     expect.unreachable('no run of a small quorum shows a value without a quorum');
   });
 
-  it('stops at the size limit and marks the trace incomplete', () => {
+  it('stops at the size limit and marks the trace incomplete', { tags: ['slow'] }, () => {
     const { header } = runFuzzSeed(1);
     const trace = itfTraceOf({ header: { config: { ...header.config, clients: 6, thinkMicros: 0 } }, journal: [], events: 60_000 });
     expect(trace['#meta']).toMatchObject({ complete: false, description: expect.stringContaining('at most') });

@@ -50,7 +50,7 @@ const restarted = (node: number): SimulationInput[] => [
 ];
 
 describe('[D7] recovery description', () => {
-  it("ends in the engine's recovered state, with and without checkpoints, after crashes and power failures", () => {
+  it("ends in the engine's recovered state, with and without checkpoints, after crashes and power failures", { tags: ['slow'] }, () => {
     let cut = 0;
     for (const seed of propertySeeds(12))
       for (const checkpointEvery of [0, 4]) {

@@ -13,7 +13,7 @@ describe('coverage points', () => {
     expect(PAXOS_COVERAGE.coveragePoints.length).toBeGreaterThan(50);
   });
 
-  it('are counted deterministically, and a fault-free run reaches few of them', () => {
+  it('are counted deterministically, and a fault-free run reaches few of them', { tags: ['slow'] }, () => {
     const counts = (): Readonly<Record<string, number>> => {
       const world = makePaxosWorld({ config: DEFAULT_CONFIG });
       const coverage = PAXOS_COVERAGE.makeCoverageCounter();

@@ -57,7 +57,7 @@ describe('searched runs', () => {
 });
 
 describe('a run with disk faults', () => {
-  it.each(['witness-loses-writes', 'restart-never-truncates', 'accepted-other-entry'])('is legal: %s', (name) => {
+  it.each(['witness-loses-writes', 'restart-never-truncates', 'accepted-other-entry'])('is legal: %s', { tags: ['slow'] }, (name) => {
     expect(validate(fileRun(`protocols/testdata/${name}`))).toBeNull();
   });
 

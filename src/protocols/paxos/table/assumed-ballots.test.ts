@@ -58,7 +58,7 @@ it.each([
   ['Node,Promised,1\nS1,3,x\nS2,3,x', 'expected a ballot and a value'],
 ])('refuses %j', (text, error) => expect(() => tableFromText(text)).toThrow(error));
 
-it('reads values in any format as a possible table, in which exactly the values of a majority are chosen', () => {
+it('reads values in any format as a possible table, in which exactly the values of a majority are chosen', { tags: ['slow'] }, () => {
   const slot = fc.array(fc.constantFrom('-', 'put', 'y'), { minLength: 3, maxLength: 3 });
   fc.assert(
     fc.property(
@@ -86,7 +86,7 @@ it('reads values in any format as a possible table, in which exactly the values 
   );
 });
 
-it('keeps a table possible and its values chosen if ∞ replaces ballots of chosen values', () => {
+it('keeps a table possible and its values chosen if ∞ replaces ballots of chosen values', { tags: ['slow'] }, () => {
   let tablesRead = 0;
   fc.assert(
     fc.property(fc.nat(), fc.constantFrom(3, 5), fc.boolean(), fc.infiniteStream(fc.boolean()), (seed, nodes, hasPromises, marks) => {

@@ -51,7 +51,7 @@ describe('every demonstration replays', () => {
     replayAll(unpromised);
   });
 
-  it('for a log that is longer than the window and the checkpoint interval', () => {
+  it('for a log that is longer than the window and the checkpoint interval', { tags: ['slow'] }, () => {
     const row = (length: number): string => `? | ${Array.from({ length }, (_, i) => `1:c${i}`).join(' ')}`;
     const table = paxosTable(row(60), row(55), row(3));
     expect(replay(table, POSSIBLE)).not.toContain('holds');

@@ -81,7 +81,7 @@ describe('whether a table is possible', () => {
     expect(answer(paxosTable('? | 1:a -', '? | - 1:b', '? | 2:c 2:d'))).toMatch(/^undecided: Each slot is possible by itself/);
   });
 
-  it('retries with more unlisted ballots, and shares the steps between the slots', () => {
+  it('retries with more unlisted ballots, and shares the steps between the slots', { tags: ['slow'] }, () => {
     const manyBallots = paxosTable(
       ...[
         '3.3:x 1.2:z 2.5:y -',
@@ -126,7 +126,7 @@ describe('whether a table is possible', () => {
     expect(answer(paxosTable(...rows(10)))).toBe('undecided: The table has 10 nodes, and the solver handles at most 9.');
   });
 
-  it('handles 10,000 slots, and refuses to search hundreds of ballots', () => {
+  it('handles 10,000 slots, and refuses to search hundreds of ballots', { tags: ['slow'] }, () => {
     const long = (ballotOf: (i: number) => number): LogTable =>
       paxosTable(...[10_000, 9000, 10].map((length) => `? | ${Array.from({ length }, (_, i) => `${ballotOf(i)}:c${i}`).join(' ')}`));
     expect(answer(long((i) => 1 + (i >> 10)))).toMatch(/^yes/);

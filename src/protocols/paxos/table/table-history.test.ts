@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { propertySeeds } from '../../../base/seed-testing.ts';
 import { findTableHistory } from './table-history.ts';

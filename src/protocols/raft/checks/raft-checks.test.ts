@@ -28,7 +28,7 @@ function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)
   return checks;
 }
 
-it('a clone stays unchanged, and the checks use bounded memory', () => {
+it('a clone stays unchanged, and the checks use bounded memory', { tags: ['slow'] }, () => {
   const world = makeWorldForProtocol<Raft>(RAFT, { config });
   const checks = runTo(160, world);
   const copy = checks.clone();

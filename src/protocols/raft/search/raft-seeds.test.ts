@@ -2,7 +2,7 @@
 // search must find a violation.
 import { describe, expect, it } from 'vitest';
 import { propertySeeds } from '../../../base/seed-testing.ts';
-import { seedRangesByTier } from '../../../base/tier-testing.ts';
+import { eachByTier, seedRangesByTier } from '../../../base/tier-testing.ts';
 import { failingRunOf, RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
 import { replayRun, runFuzzSeed, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
 import { runSeedOnBothProtocols, shrinkFailingRun } from '../../../../tools/search/fuzz-runs.ts';
@@ -11,7 +11,7 @@ import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 const runRaftSeed = (seed: number): FuzzSeedOutcome => runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' });
 
 describe('Raft with all rules enabled', () => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 30, slow: 60, soak: 300 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 8, slow: 60, soak: 300 }))
     it(`${label}: its invariants hold and are checked often, every request is answered, the replicas converge`, { tags }, () => {
       const outcomes = seeds.map((seed) => runRaftSeed(seed));
       for (const { seed, kind, why } of outcomes) expect({ seed, kind, why }).toEqual({ seed, kind: 'held', why: '' });
@@ -23,7 +23,11 @@ describe('Raft with all rules enabled', () => {
 });
 
 describe('Raft with one rule disabled', () => {
-  it.each(Object.entries(RAFT_VIOLATION_SEEDS))('%s: a check fails in seed %i, also in the minimized run', (rule, seed) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    Object.entries(RAFT_VIOLATION_SEEDS),
+  )('%s: a check fails in seed %i, also in the minimized run', (rule, seed) => {
     const o = failingRunOf(seed, { protocol: 'raft', switches: [rule as AnyRuleSwitch] });
     expect(o.violation).not.toBeNull();
     const { header, journal, violation } = shrinkFailingRun({ ...o, violation: o.violation! }, 20);

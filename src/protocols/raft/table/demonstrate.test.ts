@@ -26,7 +26,7 @@ describe('demonstrations', () => {
     expect(replay(table, { kind: 'possible' })).toContain('command y=2 to n1\ncommand x=1 to n1');
   });
 
-  it('shows every claim about Figure 8 (c) and about a loss that takes two elections', () => {
+  it('shows every claim about Figure 8 (c) and about a loss that takes two elections', { tags: ['slow'] }, () => {
     for (const table of ['1 2 4 | 1 2 | 1 2 | 1 | 1 3', '1 1 3 | 1 4 | 1 4 | 2 | '].map(parseTable))
       for (const claim of allClaims(table))
         if (isConfirmed(table, claim)) replay(table, claim);

@@ -187,7 +187,7 @@ it('calls an entry uncommitted if no run commits it, even if it cannot be lost',
   expect(RAFT_TABLE_SOLVER.decide(table, claim, true).verdict).toBe('undecided');
 });
 
-it('decides every claim about seven logs of up to 360 entries', () => {
+it('decides every claim about seven logs of up to 360 entries', { tags: ['slow'] }, () => {
   const rows = parseTable(FIGURE_7).rows.map(({ entries }) => ({ log: entries.flatMap((e) => Array<number>(30).fill(e!.ballot.round)) }));
   const table = makeTable(rows);
   const open = allClaims(table).filter((claim) => RAFT_TABLE_SOLVER.decide(table, claim).verdict === 'undecided');

@@ -33,7 +33,7 @@ describe('members', () => {
     expect(validateMemberChange([1, 2], { ...frame, leader: null })).toContain('needs a leader');
   });
 
-  test('adds a node as a learner, promotes it, and removes another', () => {
+  test('adds a node as a learner, promotes it, and removes another', { tags: ['slow'] }, () => {
     const world = startWorld();
     world.apply({ kind: 'add-node' }, world.now);
     let frame = frameOf(world);

@@ -78,7 +78,7 @@ describe('fields', () => {
     expect(formatFieldValue('election', 'lazy')).toBe('lazy');
   });
 
-  test('every slider position is a valid value, and both ends of the range are reachable', () => {
+  test('every slider position is a valid value, and both ends of the range are reachable', { tags: ['slow'] }, () => {
     for (const name of CONFIG_FIELD_NAMES) {
       const spec = CONFIG_FIELDS[name];
       if (spec.type !== 'number' || name === 'seed') continue;

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { valueEntry } from '../../../consensus/index.ts';

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../../base/tier-testing.ts';
 import { notate, withNotation } from '../../../base/index.ts';
 import type { ClaimKind } from '../../../core/claims/claim.ts';
 import { buildBoardFrame } from '../../../core/steps/project-board.ts';
@@ -51,7 +52,7 @@ it('keeps a step’s caption after the step, and adds the last event only while 
   expect(explainFrame(later, false)).toEqual({ ...explainFrame(atStep, false), lastEvent: 'An event.' });
 });
 
-it.each(['failover', 'raft-figure-7'])('names no ballot or term for beginners in %s', (scenario) => {
+eachByTier(it, { quick: 1, slow: 'all' }, ['failover', 'raft-figure-7'])('names no ballot or term for beginners in %s', (scenario) => {
   const frames = framesOf(scenario);
   const headlines = (hidesBallots: boolean): string => frames.map((frame) => explainFrame(frame, false, { hidesBallots }).headline).join();
   expect(headlines(false)).toMatch(/(ballot|term) \d/);

@@ -1,5 +1,6 @@
 // Checks every statement and figure in the lesson "Batching commands" against the simulation.
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../../base/tier-testing.ts';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../core/sim/world.ts';
@@ -156,7 +157,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 };
 
 describe('Batching commands', () => {
-  it.each(batching.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    batching.stops.map((s) => [s.title, s] as const),
+  )('the statements at "%s" are true', (_title, stop) => {
     expect(findLessonClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 

@@ -205,7 +205,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 
 describe('The leader dies', () => {
   leaderDies.stops.forEach((stop, i) => {
-    it(`the statements at "${stop.title}" are true`, () => {
+    it(`the statements at "${stop.title}" are true`, { tags: ['slow'] }, () => {
       expect(findLessonClaimFailures(stop, simulateToLessonStop(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });

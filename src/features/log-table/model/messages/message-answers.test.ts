@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../../base/tier-testing.ts';
 import { propertySeeds } from '../../../../base/seed-testing.ts';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../../base/index.ts';
 import { executeScenario } from '../../../../core/scenario/execute-scenario.ts';
@@ -44,7 +45,7 @@ function playedRows(text: string, acceptors: number): string[] {
 }
 
 describe('the patterns of lecture notes', () => {
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     [
       ['p7 a7K p9', 'p7 p8 a8L', 'p8 p9 a9K'],
       ['Yes.', 'None.', 'May propose: K, L.'],
@@ -87,7 +88,7 @@ describe('the patterns of lecture notes', () => {
       if (verdict === 'yes') playedRows(scenario!, rows.length);
   });
 
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     [['p1 a1A', '-', '-'], 'but only n1 promises ballot 1. A proposer needs promises from a majority (2 of 3)'],
     [['p1 a1A', 'p2 p1', '-'], 'n2 rejects p1 after promising ballot 2.'],
     [['p1 a1A', 'a1A p1', '-'], 'n2 receives p1 only after the Accept.'],

@@ -160,7 +160,7 @@ it.each([
   expect(messages.ok && answerMessageRows(messages.value)[0]!.findings[0]!.verdict).toBe(verdict);
 });
 
-it('reads every line that lists messages, or refuses the text', () => {
+it('reads every line that lists messages, or refuses the text', { tags: ['slow'] }, () => {
   const names = [
     'S#',
     'acc-#',

@@ -64,7 +64,7 @@ function listRandomRuns(seeds: number, maxEvents: number): FlattenedRun[] {
     .filter((run) => exportDiagram(run).includes('->>'));
 }
 
-it('reads the promises and votes of random runs with losses, duplicates, delays and crashes', () => {
+it('reads the promises and votes of random runs with losses, duplicates, delays and crashes', { tags: ['slow'] }, () => {
   const diagrams = listRandomRuns(40, 250).map((run) => {
     const diagram = exportDiagram(run);
     expect(diagram).not.toMatch(/slot|lead|elect/i);
@@ -74,7 +74,7 @@ it('reads the promises and votes of random runs with losses, duplicates, delays 
   for (const fault of ['(lost)', '(duplicate)', '(in flight)', 'lost in the crash', 'restarts']) expect(diagrams.join()).toContain(fault);
 });
 
-it('plays the diagrams of random runs with the same promises and votes', () => {
+it('plays the diagrams of random runs with the same promises and votes', { tags: ['slow'] }, () => {
   for (const run of listRandomRuns(25, 90)) {
     const diagram = exportDiagram(run);
     const finding = answerSequence(readBack(diagram))[0]!.findings[0]!;
@@ -85,6 +85,7 @@ it('plays the diagrams of random runs with the same promises and votes', () => {
 
 it.each(['names=S1 ballots=2.5', 'names=A ballots=25 values=plain', 'names=Server1 words=proposal'])(
   'accepts its diagrams with %s',
+  { tags: ['slow'] },
   (line) => {
     const diagrams = listRandomRuns(12, 90).map((run) => withNotation(notationOf(line), () => exportDiagram(run)));
     for (const diagram of diagrams) expect(answerSequence(readBack(diagram))[0]!.findings[0]!.verdict, diagram).toBe('yes');

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../../base/tier-testing.ts';
 import { answerLines } from './solve/testing.ts';
 
 const PHASE_1 = 'P -> A1, A2, A3: Prepare(1) | A1, A2 -> P: Promise(1, none)';
@@ -50,7 +51,7 @@ it.each([
   expect(answer(PHASE_1, text)[0]!.findings[0]!.verdict).toBe(verdict);
 });
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   [`${ACCEPTS} (verloren)`, 'Chosen only if the unanswered requests succeed: X in ballot 1.'],
   [`${ACCEPTS} | A2 -> A2: discard it`, 'Chosen only if the unanswered requests succeed: X in ballot 1.'],
   [`Note over A1,A2: a partition begins | ${ACCEPTS}`, 'Chosen only if the unanswered requests succeed: X in ballot 1.'],

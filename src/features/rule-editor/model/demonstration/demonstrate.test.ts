@@ -46,12 +46,12 @@ function expectRun(source: string, property: RulePropertyId, oneValue = false): 
 }
 
 describe('demonstrateFinding', () => {
-  it('ends with a read that misses an acknowledged write', () => {
+  it('ends with a read that misses an acknowledged write', { tags: ['slow'] }, () => {
     const steps = listDemonstrationSteps(expectRun(NO_REPORTS, 'prepare-reports-votes'));
     expect(steps.at(-1)!.claims.map((claim) => claim.kind)).toContain('missed-write');
   });
 
-  it('takes the size of the cluster from the failing call', () => {
+  it('takes the size of the cluster from the failing call', { tags: ['slow'] }, () => {
     const { scenario } = expectRun(RULE_CASES['m05-half-is-majority'], 'chosen-by-quorum');
     expect(open(scenario).header.config.nodes).toBe(4);
   });

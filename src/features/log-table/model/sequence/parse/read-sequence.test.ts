@@ -238,7 +238,7 @@ describe('refusals', () => {
     expect(() => read(PREPARE, lines)).toThrow(error);
   });
 
-  it('has limits', () => {
+  it('has limits', { tags: ['slow'] }, () => {
     const lines = Array<string>(MAX_SEQUENCE_LINES).fill(PREPARE);
     expect(read(...lines).events).toHaveLength(MAX_SEQUENCE_LINES);
     expect(() => read(...lines, PREPARE)).toThrow('at most 1000 lines');
@@ -246,7 +246,7 @@ describe('refusals', () => {
   });
 });
 
-it('refuses any text, or reads it as a well-formed sequence that accounts for every arrow', () => {
+it('refuses any text, or reads it as a well-formed sequence that accounts for every arrow', { tags: ['slow'] }, () => {
   const pick = (words: string): fc.Arbitrary<string> => fc.constantFrom(...words.split('|'));
   const name = pick('P|Q|A|B|Acceptors|Client|Learner|S1|S2');
   const token = fc.oneof(

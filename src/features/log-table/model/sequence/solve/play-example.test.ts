@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../../../base/tier-testing.ts';
 import { nodeNameIn, notate } from '../../../../../base/index.ts';
 import { initialNodeCount } from '../../../../../consensus/index.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../../../../../core/scenario/open-scenario.ts';
@@ -94,7 +95,7 @@ const toDiagram = (phases: readonly Phase[], prefix: string, hasReplies: boolean
   });
 
 describe.each(STANDARD_CASES)('%s', (_title, chosen, phases) => {
-  it.each([
+  eachByTier(it, { quick: 1, slow: 'all' }, [
     ['rows', '', () => answerRows(toRows(phases, 0))],
     ['rows that are indented to show time', '', () => answerRows(toRows(phases, 16))],
     ['a diagram of five servers', '', () => answerLines(toDiagram(phases, 'S', true))],

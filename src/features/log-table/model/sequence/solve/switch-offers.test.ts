@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../../../../base/tier-testing.ts';
 import { loadAndSetUpScenario } from '../../../../../core/scenario/open-scenario.ts';
 import { protocolHelpOf } from '../../../../../core/sim/protocol-catalog.ts';
 import { MODELED_SWITCHES } from './example.ts';
@@ -11,7 +12,7 @@ it('models every rule switch of Paxos for one value', () => {
   expect(MODELED_SWITCHES.toSorted()).toEqual(Object.keys(protocolHelpOf({ oneValue: true }).switches).sort());
 });
 
-it.each([
+eachByTier(it, { quick: 1, slow: 'all' }, [
   ['ignore-promise amnesia promise-before-sync retry-fsync', `Q -> B, C: Prepare(2) | B -> Q: Promise | B reboots | ${X_CHOSEN}`],
   ['amnesia vote-before-sync retry-fsync', `${X_CHOSEN} | B reboots | Q -> B, C: Prepare(2) | B -> Q: Promise(2, none)`],
   ['reuse-ballot', 'P -> A: Accept(1, X) | P reboots | P -> B, C: Prepare(1) | P -> B, C: Accept(1, Y)'],
