@@ -80,7 +80,7 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
     }),
     caption: ({ kind, sentences }, earlier) =>
       kind === 'promises-made' && countSteps(earlier, kind) === 0
-        ? { sentences: [...sentences, 'The promise keeps an older attempt from changing that answer later.'] }
+        ? { sentences: [sentences[0]!, 'The promise keeps an older attempt from changing that answer later.'] }
         : null,
     hasReachedGoal: (moment) =>
       !isUnsafeConfig(moment.world.config) && readProposers(moment).some(({ wanted, decision }) => wanted === 'milk' && decision === 'tea'),
