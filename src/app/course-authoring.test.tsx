@@ -7,7 +7,7 @@ import { setCurrentNotation } from '../base/index.ts';
 import { openLessonEditor } from '../features/lessons/state/authoring.ts';
 import { addUserLesson } from '../features/lessons/state/lesson-edits.ts';
 import { useUserLessons } from '../features/lessons/state/user-lessons.ts';
-import { downloadText } from '../ui/state/download.ts';
+import { downloadUserText } from '../ui/state/download.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { chooseNotation } from '../ui/state/notation.ts';
 import { openTraceFile } from '../ui/state/open-file.ts';
@@ -60,7 +60,7 @@ it('the lesson editor saves the notation, and declares it when the author types 
   const field = await screen.findByLabelText<HTMLTextAreaElement>('Lesson source');
   fireEvent.click(screen.getByRole('button', { name: 'Save as a file' }));
   await waitFor(() =>
-    expect(downloadText).toHaveBeenCalledWith('t.md', expect.stringContaining(`notation ${NOTATION}\n`), 'text/markdown'),
+    expect(downloadUserText).toHaveBeenCalledWith('t.md', expect.stringContaining(`notation ${NOTATION}\n`), 'text/markdown'),
   );
   fireEvent.change(field, { target: { value: text.replace('n1', 'S1') } });
   field.setSelectionRange(text.indexOf('n1') + 2, text.indexOf('n1') + 2);

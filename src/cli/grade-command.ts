@@ -10,7 +10,6 @@ import {
   type SubmissionFile,
   type SubmissionInputFile,
 } from '../features/homework/submissions/read-submissions.ts';
-import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { loadAssignment, type GradableAssignment } from '../features/homework/job/load-assignment.ts';
 import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/submission-grader.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
@@ -37,7 +36,7 @@ import {
 } from '../features/homework/gradebook/scores.ts';
 import { summarizeSubmission } from '../features/homework/job/grading.ts';
 import { toBaseAssignment } from '../features/homework/job/variants.ts';
-import { printStderr, printJson } from './output.ts';
+import { printStderr, printJson, printStdout } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
 import { notate, notationOf, withNotation } from '../base/index.ts';
 import { protectConditionText } from '../core/scenario/condition-syntax.ts';
@@ -103,7 +102,7 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const filled =
     gradebook === null || plan === null || out === null ? null : await writeGradebook(gradebook, plan, scores, out, isCsvGradebook);
   const summary = filled?.summary ?? '';
-  if (!json) process.stdout.write(sanitizeForTerminal(formatGradeTable(challenge, grades) + listOtherFiles(otherFiles) + summary));
+  if (!json) printStdout(formatGradeTable(challenge, grades) + listOtherFiles(otherFiles) + summary, '');
   // Scripts rely on null points for a refused run, even if its written answer has a mark.
   const jsonGrades = grades.map((grade) => (grade.verdict === 'refused' ? { ...grade, points: null } : grade));
   printJson({ challenge: challenge.title, grades: jsonGrades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });

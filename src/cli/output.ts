@@ -6,12 +6,12 @@ import type { ProgressReporter } from './progress-reporter.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import type { ChunkedTask } from '../runtime/engines/engine.ts';
 import { rejectInputAsOutput, resolveLinks, type FormatTest } from './input-protection.ts';
-import { removeGuards } from '../base/index.ts';
+import { toOutputText } from '../runtime/files/write-text.ts';
 
 /** Messages quote the user's files, so control characters are replaced. */
-export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(removeGuards(line))}\n`);
-export const printStdout = (line: string): boolean => process.stdout.write(`${sanitizeForTerminal(line)}\n`);
-export const printJson = (value: unknown): boolean => process.stdout.write(`${JSON.stringify(value)}\n`);
+export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(toOutputText(line))}\n`);
+export const printStdout = (text: string, end = '\n'): boolean => process.stdout.write(sanitizeForTerminal(toOutputText(text)) + end);
+export const printJson = (value: unknown): boolean => process.stdout.write(`${toOutputText(JSON.stringify(value))}\n`);
 
 const STANDARD_OUTPUT = 1;
 /** Text is buffered until it exceeds this length. */
@@ -85,7 +85,7 @@ async function writeAll(fd: number, texts: Iterable<string | Uint8Array>, report
 }
 
 async function flush(fd: number, text: string | Uint8Array): Promise<void> {
-  const bytes = typeof text === 'string' ? Buffer.from(text) : text;
+  const bytes = typeof text === 'string' ? Buffer.from(toOutputText(text)) : text;
   for (let offset = 0; offset < bytes.length;)
     try {
       offset += writeSync(fd, bytes, offset);

@@ -10,6 +10,7 @@ import type { PdfFonts, SystemFont } from '../runtime/pdf/pdf-text.ts';
 import { PACKAGE_ROOT } from './built-page.ts';
 import type { VectorImage } from '../core/view/drawing/shapes.ts';
 import { recordInput } from './input-protection.ts';
+import { printStderr } from './output.ts';
 
 export const createDocumentPdf = async (document: PrintDocument): Promise<Uint8Array> =>
   new Uint8Array(await (await writeDocumentPdf(document, loadFonts())).arrayBuffer());
@@ -26,8 +27,8 @@ function loadFonts(): PdfFonts {
     findSystemFont(codePoint) {
       const font = failures < MAX_FAILED_SEARCHES ? findSystemFont(codePoint) : null;
       if (font === null && failures++ === 0)
-        process.stderr.write(
-          `Warning: no installed font has the character U+${codePoint.toString(16).toUpperCase()}, so the PDF shows a box. Install a font for it, or create the PDF in the app.\n`,
+        printStderr(
+          `Warning: no installed font has the character U+${codePoint.toString(16).toUpperCase()}, so the PDF shows a box. Install a font for it, or create the PDF in the app.`,
         );
       return font;
     },

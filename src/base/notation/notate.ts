@@ -61,8 +61,11 @@ export const verbatim = (text: string): string => (isDefaultNotation(current) ? 
 /** Protects the key and the value of a command. The key of a plain value stays unprotected, so that `notate` can omit it. */
 export const verbatimCommand = (text: string): string => (text.startsWith('v=') ? `v=${verbatim(text.slice(2))}` : verbatim(text));
 
-/** Undoes `verbatim`, for text that is stored, compared or printed without `notate`. */
-export const removeGuards = (text: string): string => text.replaceAll(GUARD, '');
+/** A guard where `verbatim` puts it, also in a text that was then capitalized or truncated. */
+const INSERTED_GUARD = /(?<=n)\u2060(?=[\d…]|$)|(?<=v)\u2060(?=[=…]|$)/gi;
+
+/** Undoes `verbatim`, for text that is stored, compared or written without `notate`. A word joiner elsewhere is the user's, and stays. */
+export const removeGuards = (text: string): string => (text.includes(GUARD) ? text.replace(INSERTED_GUARD, '') : text);
 
 /** A node or a ballot, unless it is part of a longer word or is the key or the value of a command. */
 const NODE_OR_BALLOT = /(?<![\p{L}\d_=])(?:(\d+)\.)?n([1-9]\d?)(?![\p{L}\d_=])/gu;
@@ -72,11 +75,12 @@ const PLAIN_VALUE_KEY = /(?<![\p{L}\d_=-])v=(?=[^\s=])(?!\S+ if |(?:\d+\.)?n\u20
 /** The input that an error message quotes. */
 const QUOTED_INPUT = /((?<=\b[Ff]ound [^“.;]{0,30})“[^”]*”|“[^“”]*”(?=: found))/;
 
-/** Converts text from the default notation. */
+/** Converts text from the default notation, for display. It removes every word joiner, because a layout may have split the text at a guard. */
 export function notate(text: string, notation = current): string {
-  if (isDefaultNotation(notation)) return removeGuards(text);
+  if (isDefaultNotation(notation)) return text.replaceAll(GUARD, '');
   const parts = text.includes('“') ? text.split(QUOTED_INPUT) : [text];
-  return removeGuards(parts.map((part, i) => (i % 2 === 0 ? convert(part, notation) : part)).join(''));
+  const converted = parts.map((part, i) => (i % 2 === 0 ? convert(part, notation) : part));
+  return converted.join('').replaceAll(GUARD, '');
 }
 
 function convert(text: string, notation: Notation): string {

@@ -41,7 +41,7 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
   }
   lines.push({ type: 'end', current: run.current, lines: lines.length });
   lines[0] = toReleasedHeader(engine, config, lines);
-  return lines.map((l) => `${escapeReplacementChar(JSON.stringify(l))}\n`).join('');
+  return lines.map((l) => `${escapeReservedChars(JSON.stringify(l))}\n`).join('');
 }
 
 /** A run gets the oldest file version that has its engine and its syntax, so that earlier releases can still read it. */
@@ -64,5 +64,6 @@ function scriptedInputCount({ header, branches, journal }: Run): number {
   return Math.min(header.scripted ?? 0, first === undefined ? 0 : (journal.get(first.id)?.length ?? 0));
 }
 
-// Escapes U+FFFD, because the reader treats a raw one as evidence of invalid UTF-8.
-const escapeReplacementChar = (json: string): string => json.replaceAll('\ufffd', '\\ufffd');
+// Escapes U+FFFD, because the reader treats a raw one as evidence of invalid UTF-8. Escapes U+2060, because the writer of files could
+// take it for a guard, and digests cover the values and the rule code.
+const escapeReservedChars = (json: string): string => json.replaceAll('\ufffd', '\\ufffd').replaceAll('\u2060', '\\u2060');

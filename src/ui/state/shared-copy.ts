@@ -7,7 +7,7 @@ import {
   type Audience,
   type PrivateContent,
 } from '../../core/scenario/student-copy.ts';
-import { downloadText } from './download.ts';
+import { downloadUserText } from './download.ts';
 import { showNotice } from './notices.ts';
 import { useRunState } from './run-state.ts';
 import { revealsCode } from '../../core/syntax/has-rule-code.ts';
@@ -57,7 +57,7 @@ export const fileNameOfCopy = (name: string, copy: SharedCopy): string =>
 /** Downloads `text`, which is already the chosen copy. If the copies differ, a notice says which one the file holds. */
 export function downloadCopy(completeName: string, text: string, copy: SharedCopy, type?: string): void {
   const name = fileNameOfCopy(completeName, copy);
-  downloadText(name, text, type);
+  downloadUserText(name, text, type);
   if (copy.privateContent.length === 0) return;
   const isStudentCopy = copy.audience === 'students';
   showNotice({

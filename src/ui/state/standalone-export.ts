@@ -1,6 +1,7 @@
 // Exports a run as a standalone page. The template is fetched on demand from the app's folder; a standalone page uses its own source.
 import { buildStandalonePage, standaloneTemplateNameOf, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
 import { standalonePageData } from './standalone.ts';
+import { toOutputBlob } from '../../runtime/files/write-text.ts';
 
 export type StandalonePageOptions = Omit<EmbeddedRun, 'trace' | 'title'>;
 
@@ -10,7 +11,7 @@ export async function makeStandalonePage(trace: string, title: string, options: 
   const template = standalonePageData?.source ?? (await fetchTemplate(standaloneTemplateNameOf(run)));
   const filled = buildStandalonePage(template, run);
   if (!filled.ok) throw new Error(filled.error);
-  return new Blob([filled.value], { type: 'text/html;charset=utf-8' });
+  return toOutputBlob(filled.value, 'text/html;charset=utf-8');
 }
 
 async function fetchTemplate(name: string): Promise<string> {

@@ -1,5 +1,5 @@
 // Jobs that generate a practice question, the preview of an exam, and an exam's file.
-import { strToU8, zipSync } from 'fflate';
+import { zipSync } from 'fflate';
 import { titleToUrlSlug } from '../../../base/index.ts';
 import type { PrintDocument } from '../../../core/print/document.ts';
 import { toLatex } from '../../../core/print/to-latex.ts';
@@ -12,6 +12,7 @@ import { findExamProblem, generateVariants, previewVariants, type ExamVariant, t
 import { generatePracticeQuestion } from '../model/generate-question.ts';
 import type { ExamQuestion, PracticeQuestionId } from '../model/question.ts';
 import { printMarkdownTable } from '../../../core/table/markdown-table.ts';
+import { toOutputBlob, toOutputBytes } from '../../../runtime/files/write-text.ts';
 
 export interface ExamProgress {
   readonly stage: 'questions' | 'sheets' | 'key';
@@ -39,7 +40,7 @@ export async function createExamFile(request: ExamRequest, context: JobContext<E
   });
   const name = titleToUrlSlug(examTitleOf(request)) || 'exam';
   if (request.format === 'moodle')
-    return { name: `${name}-moodle.xml`, blob: new Blob([renderExamMoodleXml(request, variants)], { type: 'application/xml' }) };
+    return { name: `${name}-moodle.xml`, blob: toOutputBlob(renderExamMoodleXml(request, variants), 'application/xml') };
   const [extension, render] = request.format === 'pdf' ? (['pdf', renderPdf] as const) : (['tex', renderLatex] as const);
   context.emit({ stage: 'sheets', variantsDone: variants.length });
   const sheets = await render(buildExamSheets(request, variants));
@@ -47,7 +48,7 @@ export async function createExamFile(request: ExamRequest, context: JobContext<E
   // The command in the answer key reads the custom tables from these files.
   const questions = request.questions.map((each, index) => (each.table ? { ...each, tableFile: `question-${index + 1}.md` } : each));
   const tableFiles = questions.flatMap(({ table, tableFile }) =>
-    table ? [[tableFile!, strToU8(printMarkdownTable(table))] as const] : [],
+    table ? [[tableFile!, toOutputBytes(printMarkdownTable(table))] as const] : [],
   );
   const key = await render(buildAnswerKey({ ...request, questions }, variants));
   const archive = zipSync({ [`${name}.${extension}`]: sheets, [`${name}-key.${extension}`]: key, ...Object.fromEntries(tableFiles) });
@@ -59,4 +60,4 @@ async function renderPdf(document: PrintDocument): Promise<Uint8Array> {
   return new Uint8Array(await (await createDocumentPdf(document)).arrayBuffer());
 }
 
-const renderLatex = (document: PrintDocument): Uint8Array => strToU8(toLatex(document));
+const renderLatex = (document: PrintDocument): Uint8Array => toOutputBytes(toLatex(document));

@@ -11,6 +11,7 @@ import { traceToLessonText } from './lesson.ts';
 import { exportMessagePictures } from './message-pictures-job.ts';
 import { exportLectureSlides } from './slides-job.ts';
 import { exportVideo } from './video-job.ts';
+import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 
 /**
  * Loads the page's fonts into the worker so that raster images match the page. If a font fails to load, the next one in the font stack is
@@ -40,7 +41,7 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
   if (job.kind === 'text') return exportTextFile(job, (await loadTraceOperations(source)).write(source, job), report);
   if (job.kind === 'lesson') {
     const note = 'Each bookmark is a step. Open the file in Synod to take the lesson or to add questions.';
-    return { file: new Blob([traceToLessonText(source)], { type: 'text/markdown' }), extension: '.md', note };
+    return { file: toOutputBlob(traceToLessonText(source), 'text/markdown'), extension: '.md', note };
   }
   if (job.as === 'png' || job.kind === 'video') await loadFonts(fonts);
   if (job.kind === 'image') return exportImageFile(job);
@@ -76,10 +77,10 @@ export function exportTextFile({ format }: TextExportJob, parts: Iterable<Export
   for (const part of parts) {
     text += part.text;
     if (text.length >= CHUNK_CHARS) {
-      chunks.push(new Blob([text]));
+      chunks.push(toOutputBlob(text));
       text = '';
     }
     report('Executing the run again, and writing it', part.done, part.total);
   }
-  return { file: new Blob([...chunks, text], { type: mime }), extension, note: '' };
+  return { file: new Blob([...chunks, toOutputBlob(text)], { type: mime }), extension, note: '' };
 }

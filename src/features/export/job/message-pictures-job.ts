@@ -1,6 +1,5 @@
 // Exports a ZIP with one numbered, captioned image per message in an event range, plus two index pages, in which all user-written text is
 // escaped. Pictures are counted first so that an oversized export is rejected before drawing.
-import { strToU8 } from 'fflate';
 import { formatInteger, formatTime, notate, type EventNumber } from '../../../base/index.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../../core/sim/index.ts';
 import { drawPicture } from '../../../core/view/board/draw-slide.ts';
@@ -12,6 +11,7 @@ import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import type { ExportedFile, MessagePicturesJob } from './export-types.ts';
 import { ImageZipWriter } from './image-job.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { toOutputBytes } from '../../../runtime/files/write-text.ts';
 
 export async function exportMessagePictures(
   job: MessagePicturesJob,
@@ -44,8 +44,8 @@ export async function exportMessagePictures(
     entries.push({ name, event: frame.event, at: frame.at, sentence: notate(frame.sentence) });
     report('Drawing', entries.length, count);
   }
-  zip.add('index.md', strToU8(renderMarkdownIndex(title, entries)), true);
-  zip.add('index.html', strToU8(renderHtmlIndex(title, job.theme, entries)), true);
+  zip.add('index.md', toOutputBytes(renderMarkdownIndex(title, entries)), true);
+  zip.add('index.html', toOutputBytes(renderHtmlIndex(title, job.theme, entries)), true);
   return { file: zip.end(), extension: '.zip', note: `${formatInteger(count)} pictures, listed in index.html.` };
 }
 

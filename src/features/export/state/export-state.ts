@@ -19,6 +19,7 @@ import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { listPageFonts } from './page-fonts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
+import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 
 export type ExportFormatId = 'trace' | 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
 
@@ -121,7 +122,7 @@ export const startTraceExport = (copy: SharedCopy): Promise<void> =>
     const { name, text } = await engine.request('save');
     signal.throwIfAborted();
     if (!omitsContent(copy)) markRunSaved();
-    return { name, file: new Blob([traceFor(copy.audience, text)], { type: 'application/json' }), note: '' };
+    return { name, file: toOutputBlob(traceFor(copy.audience, text), 'application/json'), note: '' };
   });
 
 /** Cancels the export without writing a file. */

@@ -17,6 +17,7 @@ import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
 import { generateLessonFrames } from '../model/worksheet.ts';
 import { loadSandboxIfNeeded } from '../../../runtime/sandbox/load-sandbox.ts';
+import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 
 export const ALL_LESSONS = 'all';
 
@@ -135,11 +136,11 @@ async function makeHandout(request: HandoutRequest, onProgress: (steps: number) 
   };
   if (handout.id !== 'worksheet' || format === 'html') {
     const { chunks } = await runToEnd(handout.make(lessons, { onePerPage }));
-    return { content: new Blob(chunks, { type: `${handout.mimeType};charset=utf-8` }), extension: handout.extension };
+    return { content: toOutputBlob(chunks, `${handout.mimeType};charset=utf-8`), extension: handout.extension };
   }
   const { value } = await runToEnd(buildWorksheetDocument(lessons, { onePerPage, frames: generateLessonFrames }));
   const document = { ...value, paper };
-  if (format === 'latex') return { content: new Blob([toLatex(document)], { type: 'application/x-tex' }), extension: 'tex' };
+  if (format === 'latex') return { content: toOutputBlob(toLatex(document), 'application/x-tex'), extension: 'tex' };
   return { content: await runJob('createDocumentPdf', document, { signal }), extension: 'pdf' };
 }
 

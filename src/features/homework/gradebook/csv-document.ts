@@ -5,6 +5,7 @@ import { detectBinaryFormat } from '../../../runtime/files/file-kinds.ts';
 import { detectEncoding } from '../../../runtime/files/file-text.ts';
 import { isWorkbook, readWorkbook, sheetToCsv } from '../../../runtime/files/workbook.ts';
 import { guessLegacyEncoding, decodeStrictly, type LegacyEncoding } from './legacy-encodings.ts';
+import { toOutputBytes } from '../../../runtime/files/write-text.ts';
 
 export const MAX_CSV_BYTES = 10_000_000;
 const MAX_ROWS = 200_000;
@@ -165,7 +166,7 @@ export function applyCsvEdits({ bytes, separator }: CsvDocument, edits: readonly
     const end = row.ends[column] ?? row.ends.at(-1)!;
     const start = added > 0 ? end : column === 0 ? row.start : row.ends[column - 1]! + 1;
     const cell = text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-    parts.push(bytes.subarray(copied, start), encode(separator.repeat(added) + cell));
+    parts.push(bytes.subarray(copied, start), toOutputBytes(separator.repeat(added) + cell));
     copied = end;
   }
   parts.push(bytes.subarray(copied));

@@ -4,6 +4,7 @@ import type { GradedSubmission } from '../job/grading.ts';
 import { formatGradesCsv, formatLessonAnswersCsv } from './grades-csv.ts';
 import { gradingErrorOf, buildGradeRows, type GradeRow } from './grade-rows.ts';
 import { verbatim, withNotation } from '../../../base/index.ts';
+import { toOutputText } from '../../../runtime/files/write-text.ts';
 
 const ANSWER = 'A no-op, because nobody in its quorum had voted there.';
 const ASSIGNMENT = { title: 'Mend the gap', question: '', goals: ['no-op 8'], by: null };
@@ -76,7 +77,7 @@ describe('grade rows', () => {
     const ben = row('Ben Müller');
     const why = withNotation({ names: 'S1' }, () => `${verbatim('hw n2.json')}: Line 6 is incomplete.`);
     const refused = { ...ben, graded: { ...ben.graded!, grade: { ...ben.graded!.grade, why } } };
-    expect(formatGradesCsv([refused], ASSIGNMENT, '1.5')).toContain('hw n2.json: Line 6');
+    expect(toOutputText(formatGradesCsv([refused], ASSIGNMENT, '1.5'))).toContain('hw n2.json: Line 6');
   });
 
   it('keep the released CSV columns in place', () =>

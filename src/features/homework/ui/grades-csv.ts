@@ -6,7 +6,6 @@ import { feedbackOf, inNotationOf } from '../gradebook/scores.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGradingGoals, type GradeRow } from './grade-rows.ts';
 import { toReleasedWording } from './released-goal-headings.ts';
-import { removeGuards } from '../../../base/index.ts';
 import { hasLevelGoals } from '../../../core/scenario/level-goal.ts';
 import { isGoalReached } from '../model/goal-results.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
@@ -44,7 +43,7 @@ export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCr
     ['same answer as', (r) => r.sameAnswer.join(', ')],
     ['assignment changed', (r) => (r.graded?.altered === true ? 'yes' : '')],
     ['written answer', (r) => r.graded?.answer],
-    ['why', (r) => removeGuards(r.graded?.grade.why ?? r.refusal)],
+    ['why', (r) => r.graded?.grade.why ?? r.refusal],
     ['student ID', (r) => r.studentId],
     ['other files', (r) => r.otherFiles.join(', ')],
     ['variant ID', (r) => r.graded?.variantId],

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { Award, FileCheck, ArrowRight } from 'lucide-react';
 import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
-import { downloadText } from '../../../ui/state/download.ts';
+import { downloadUserText } from '../../../ui/state/download.ts';
 import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../ui/state/ui-state.ts';
@@ -41,7 +41,7 @@ function SubmitLessonAnswers({ lesson, progress }: LessonSummaryProps) {
       onSubmit={(e) => {
         e.preventDefault();
         const fileName = `${replaceUnsafeFileNameCharacters(author)} - ${lesson.id}.synod-answers.json`;
-        if (author !== '') downloadText(fileName, serializeAnswers(lesson, progress, author));
+        if (author !== '') downloadUserText(fileName, serializeAnswers(lesson, progress, author));
       }}
     >
       <TextField label="Your name" maxLength={200} value={name} autoFocus onChange={(e) => setName(e.target.value)} />

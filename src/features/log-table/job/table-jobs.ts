@@ -13,6 +13,7 @@ import { openTraceOrScenario } from '../../../runtime/traces/open-source.ts';
 import { isFrozenEngine } from '../../../core/sim/engines.ts';
 import { answerSubject, type TableSubject } from '../model/answer-subject.ts';
 import type { MessageAnswer } from '../model/sequence/solve/message-answer.ts';
+import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 
 interface SolveTableRequest {
   readonly subject: TableSubject;
@@ -53,7 +54,7 @@ export async function exportTableFigure({
   readonly notation: Notation;
 }): Promise<Blob> {
   const image = withNotation(notation, () => drawLogTableFigure(table));
-  if (format === 'svg') return new Blob([toSvg(image)], { type: 'image/svg+xml' });
-  if (format === 'tex') return new Blob([toTikz(image)], { type: 'application/x-tex' });
+  if (format === 'svg') return toOutputBlob(toSvg(image), 'image/svg+xml');
+  if (format === 'tex') return toOutputBlob(toTikz(image), 'application/x-tex');
   return (await import('../../../runtime/pdf/browser-pdf.ts')).createImagesPdf(image.title, [image]);
 }

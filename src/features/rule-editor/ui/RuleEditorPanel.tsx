@@ -4,7 +4,7 @@ import { Download, RotateCcw, X } from 'lucide-react';
 import { verbatim } from '../../../base/index.ts';
 import { Button, ToolButton } from '../../../ui/kit/Button.tsx';
 import { Panel } from '../../../ui/kit/Panel.tsx';
-import { downloadText } from '../../../ui/state/download.ts';
+import { downloadUserText } from '../../../ui/state/download.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { discardOtherVersion, replaceDraft, useDraft, useOtherVersions, writeDraft } from '../state/drafts.ts';
 import { useEditor, type EditorDocument } from '../state/editor-store.ts';
@@ -97,7 +97,7 @@ function DraftTools({ document: { kind, draftKey, initialSource }, source }: Dra
         disabled={source === initialSource}
         onClick={() => replaceDraft(draftKey, initialSource, initialSource)}
       />
-      <ToolButton icon={Download} label="Download rules.js" onClick={() => downloadText('rules.js', source, 'text/javascript')} />
+      <ToolButton icon={Download} label="Download rules.js" onClick={() => downloadUserText('rules.js', source, 'text/javascript')} />
       <ToolButton
         icon={X}
         label={kind === 'assignment' ? 'Back to the assignment' : 'Close the editor'}
