@@ -88,9 +88,12 @@ const THINGS_TO_TRY: Record<string, (lab: LabPage) => Promise<void>> = {
 
 const PLACES = { start: null, middle: 'The leader n1 crashes', end: 'That is the whole story' };
 
-for (const [row, [thing, tryIt]] of Object.entries(THINGS_TO_TRY).entries())
-  for (const [column, [place, headline]] of Object.entries(PLACES).entries())
-    test(`the README's “${thing}” works at the ${place} of the story`, { tag: row === column ? [] : '@soak' }, async ({ lab }) => {
+/** CI tries each thing at one place. page-layout.spec.ts removes a rule at the end. */
+const PLACES_IN_CI: Record<string, string> = { 'Break it': 'start', 'Slow the disks': 'middle' };
+
+for (const [thing, tryIt] of Object.entries(THINGS_TO_TRY))
+  for (const [place, headline] of Object.entries(PLACES))
+    test(`the README's “${thing}” works at the ${place}`, { tag: PLACES_IN_CI[thing] === place ? [] : '@soak' }, async ({ lab }) => {
       await openAndHurry(lab);
       if (headline !== null) {
         await lab.nextUntil(headline);

@@ -3,7 +3,8 @@ import type { Page } from '@playwright/test';
 import type {} from '../../src/app/console.ts';
 import type { BrowserBenchResult } from './bench-browser.ts';
 import { benchmarkFirstStep } from './bench-first-step.ts';
-import type { BenchMetric, BenchParams } from './bench-sections.ts';
+import { selectBenchParts, type BenchOptions } from './bench-options.ts';
+import type { BenchMetric } from './bench-sections.ts';
 import { withProductionBuild, withServedPage } from './bench-site.ts';
 import { findBrowser } from '../setup/browser.mjs';
 import { serveFolder } from '../../src/cli/static-server.mjs';
@@ -14,13 +15,8 @@ const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
 const SPEED = 100;
 const ROUND_MS = 3_000;
 
-interface AppBenchOptions extends BenchParams {
-  readonly baseline: string | null;
-  readonly firstStepOnly: boolean;
-}
-
 /** Benchmarks the page, or returns the reason that it cannot. */
-export async function benchmarkApp(options: AppBenchOptions): Promise<Partial<Record<'firstStep' | 'board' | 'page', BrowserBenchResult>>> {
+export async function benchmarkApp(options: BenchOptions): Promise<Partial<Record<'firstStep' | 'board' | 'page', BrowserBenchResult>>> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { page: { why: 'No Chromium or Chrome was found: the page was not measured.' } };
   const benchmarkPlayback = (folder: string): Promise<BenchMetric[]> =>
@@ -28,7 +24,7 @@ export async function benchmarkApp(options: AppBenchOptions): Promise<Partial<Re
   return withProductionBuild(async (folder) => {
     const name = `A first visit on a slow phone, best of ${options.rounds} rounds`;
     const firstStep = { name, figures: await benchmarkFirstStep(executablePath, folder, options) };
-    if (options.firstStepOnly) return { firstStep };
+    if (!selectBenchParts(options).includes('playback')) return { firstStep };
     const figures = await benchmarkPlayback(folder);
     if (options.baseline !== null) {
       const baseline = await benchmarkPlayback(options.baseline);

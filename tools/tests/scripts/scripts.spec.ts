@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Browser } from '@playwright/test';
 import { ENGINE_VERSION } from '../../../src/core/sim/engines.ts';
 import type { BenchMetric } from '../../benchmark/bench-sections.ts';
 import { EQUIVALENT_MUTANTS } from '../mutation/equivalent-mutants.ts';
@@ -16,12 +16,12 @@ const words = (line: string): string[] => line.split(' ');
 const PACKAGE = JSON.parse(read(PROJECT, 'package.json')) as { version: string; scripts: Record<string, string> };
 const releasedRun = (name: string): string => join(PROJECT, `compat/released/engine-${ENGINE_VERSION}/${name}.synod`);
 
-type Job = (script: ScriptSession, page: Page) => Promise<void>;
+type Job = (script: ScriptSession, browser: Browser) => Promise<void>;
 
 function testScript(name: string, title: string, job: Job): void {
-  test(`${name}: ${title}`, async ({ page }) => {
+  test(`${name}: ${title}`, async ({ browser }) => {
     const script = new ScriptSession(name);
-    await job(script, page).finally(() => script.close());
+    await job(script, browser).finally(() => script.close());
   });
 }
 
@@ -33,18 +33,18 @@ function testJob(name: string, title: string, job: Job): void {
 }
 
 test('every script in package.json has a job', () => {
-  // The tiers run the first two on the whole project, and `tidy` is an alias.
-  const staticChecks = ['typecheck', 'lint', 'tidy'];
+  // The tiers run the first three on the whole project, and `tidy` is an alias.
+  const runByTiers = ['build', 'typecheck', 'lint', 'tidy'];
   expect(PACKAGE.scripts['tidy']).toBe('npm run lint');
-  expect(Object.keys(PACKAGE.scripts).filter((name) => !scriptsWithJobs.has(name) && !staticChecks.includes(name))).toEqual([]);
+  expect(Object.keys(PACKAGE.scripts).filter((name) => !scriptsWithJobs.has(name) && !runByTiers.includes(name))).toEqual([]);
 });
 
 test.describe('benchmarks', () => {
   const SMALL = words('--events 1000 --rounds 1 --samples 3');
 
-  testJob('bench', 'measures Node, the worker, a long run and the page', async (script) => {
+  testJob('bench', 'measures Node, the worker, a long run, the page and a baseline', async (script) => {
     type Section = { readonly figures: BenchMetric[] };
-    const output = await script.run(...SMALL, '--long', '150000', '--json');
+    const output = await script.run(...SMALL, '--long', '150000', '--baseline', 'dist', '--json');
     const result = JSON.parse(output) as Section & Record<'browser' | 'firstStep' | 'board' | 'page', Section>;
     const figures = [result, result.browser, result.firstStep, result.board, result.page].flatMap((section) => section.figures);
     expect(figures.filter(({ value }) => !Number.isFinite(value))).toEqual([]);
@@ -57,17 +57,19 @@ test.describe('benchmarks', () => {
         'frames in which the picture moves',
         'an action in the story, p95',
         'animation frames',
+        'time : time of the baseline',
+        'baseline: animation frames',
       ]),
     );
   });
 
-  testJob('bench', '--node', async (script) => {
+  testScript('bench', '--node @soak', async (script) => {
     const output = await script.run('--node', '--quick', ...SMALL);
     expect(output).toMatch(/^world, checks and history +[1-9]/m);
     expect(output).not.toMatch(/NaN|Chromium|first step/);
   });
 
-  testJob('bench', '--page --baseline', async (script) => {
+  testScript('bench', '--page --baseline @soak', async (script) => {
     const output = await script.run(...words('--page --baseline dist'), ...SMALL);
     expect(output).toMatch(/^time : time of the baseline +\d/m);
     expect(output).toMatch(/^baseline: animation frames +\d/m);
@@ -83,27 +85,33 @@ test.describe('benchmarks', () => {
 
 test.describe('serving and building', () => {
   for (const name of ['start', 'dev', 'preview'])
-    testJob(name, 'serves a page on which Next works', async (script, page) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' }); // Otherwise the story moves on by itself.
+    testJob(name, 'serves a page on which Next works', async (script, browser) => {
+      const page = await browser.newPage({ reducedMotion: 'reduce' }); // Otherwise the story moves on by itself.
       await page.goto(await script.serve());
       const step = page.locator('[aria-current=step]');
       const firstStep = await step.getAttribute('title');
       await page.getByRole('button', { name: 'Next', exact: true }).click();
       await expect(step).not.toHaveAttribute('title', firstStep!);
+      await page.close();
     });
 
-  testJob('build', 'builds the files that the tests have used', async (script) => {
+  testScript('build', 'builds the same files a second time @soak', async (script) => {
     await script.run('--outDir', script.tempFolder);
     expect(readdirSync(script.tempFolder)).toEqual(readdirSync(join(PROJECT, 'dist')));
     expect(read(script.tempFolder, 'index.html')).toBe(read(PROJECT, 'dist/index.html'));
   });
 
-  testJob('prepack', 'builds the page and a command that runs', async (script) => {
+  testJob('prepack', 'builds a command that runs', async (script) => {
+    const copy = script.copyProject();
+    expect((await script.runWithExitCode(0)).stderr).not.toContain('Building the page');
+    expect(execFileSync(process.execPath, [join(copy, 'lib/synod.js'), '--version'], { encoding: 'utf8' })).toContain(PACKAGE.version);
+  });
+
+  testScript('prepack', 'builds a missing page @soak', async (script) => {
     const copy = script.copyProject();
     rmSync(join(copy, 'dist'), { recursive: true });
     await script.run();
     expect(read(copy, 'dist/index.html')).toContain('Synod');
-    expect(execFileSync(process.execPath, [join(copy, 'lib/synod.js'), '--version'], { encoding: 'utf8' })).toContain(PACKAGE.version);
   });
 
   testJob('prepare', 'builds nothing in a checkout', async (script) => {
@@ -114,7 +122,7 @@ test.describe('serving and building', () => {
 });
 
 test.describe('tests and formatting', () => {
-  testJob('test', 'prints progress, failures and a summary, but no passing file', async (script) => {
+  testJob('test', 'prints progress, failures and a summary with the slowest files', async (script) => {
     const copy = script.copyProject();
     for (const file of findTestFiles(['src', 'compat', 'tools'], /^/)) rmSync(join(copy, file));
     for (const [name, sum] of Object.entries({ right: 2, wrong: 3 }))
@@ -125,7 +133,9 @@ test.describe('tests and formatting', () => {
     const { stdout, stderr } = await script.runWithExitCode(1, 'unit tests');
     expect(stdout).toContain('2 of 2 files, 1 with failures');
     expect(stderr).toMatch(/wrong\.test\.ts[^]*expected 2 to be 3/);
-    expect(stdout + stderr).not.toContain('right.test.ts');
+    const [progress, summary] = stdout.split('— summary');
+    expect(progress + stderr).not.toContain('right.test.ts');
+    expect(summary).toMatch(/^unit tests: 1 passed, 1 failed in [\d.]+ s\. Slowest files:\n( +[\d.]+ s {2}tools\/\w+\.test\.ts\n){2}/m);
     expect(stdout).toMatch(/\n1 passed, 1 failed\n$/);
   });
 
@@ -139,13 +149,8 @@ test.describe('tests and formatting', () => {
     expect(await script.run('screenshots/command-line')).toMatch(/Test Files +1 passed/);
   });
 
-  testJob('journeys', 'runs one file against the built page', async (script) => {
-    writeFileSync(
-      join(script.copyProject(), 'e2e/page-title.spec.ts'),
-      `import { expect, test } from '@playwright/test';
-       test('has a title', async ({ page }) => { await page.goto('./'); await expect(page).toHaveTitle(/Synod/); });`,
-    );
-    expect(await script.run('page-title')).toContain('1 passed');
+  testJob('journeys', 'runs one test against the built page', async (script) => {
+    expect(await script.run('start.spec', '--grep', 'unsupported browser', '--output', script.tempFolder)).toContain('1 passed');
   });
 
   testJob('format', 'rewrites a file', async (script) => {

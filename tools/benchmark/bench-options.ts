@@ -1,0 +1,71 @@
+// Parses the arguments of `npm run bench`.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseCountOption, parseArguments, UsageError } from '../../src/cli/arguments.ts';
+import type { BenchParams } from './bench-sections.ts';
+
+export const BENCH_USAGE = `npm run bench -- [--events N] [--rounds N] [--samples N] [--long N] [--quick] [--node | --page | --first-step] [--baseline FOLDER] [--json]
+
+  --events N         the number of events in each section (default: 100000)
+  --rounds N         the number of rounds, of which the best is reported (default: 7)
+  --samples N        time at most N seeks, presses, questions or tables for each figure
+  --long N           the number of events in the run that is closed and reopened (default: 3000000)
+  --quick            use fewer events and rounds
+  --node             measure only the engine in Node
+  --page             measure only the whole page
+  --first-step       measure only the page's first load
+  --baseline FOLDER  also measure the page in the dist folder of another checkout
+  --json             print the result as JSON`;
+
+export interface BenchOptions extends BenchParams {
+  readonly long: number;
+  readonly json: boolean;
+  /** Skip the browser benchmarks. */
+  readonly nodeOnly: boolean;
+  readonly pageOnly: boolean;
+  readonly firstStepOnly: boolean;
+  readonly baseline: string | null;
+}
+
+export function parseBenchOptions(args: readonly string[]): BenchOptions {
+  let options: BenchOptions = {
+    events: 100_000,
+    rounds: 7,
+    samples: null,
+    long: 3_000_000,
+    json: false,
+    nodeOnly: false,
+    pageOnly: false,
+    firstStepOnly: false,
+    baseline: null,
+  };
+  const given = parseArguments(args, {
+    command: 'bench',
+    flags: ['--json', '--node', '--page', '--first-step', '--quick'],
+    values: ['--events', '--rounds', '--samples', '--long', '--baseline'],
+  });
+  for (const option of given.options) {
+    const { name } = option;
+    if (name === '--json') options = { ...options, json: true };
+    else if (name === '--node') options = { ...options, nodeOnly: true };
+    else if (name === '--page') options = { ...options, pageOnly: true };
+    else if (name === '--first-step') options = { ...options, firstStepOnly: true };
+    else if (name === '--baseline') options = { ...options, baseline: option.value ?? '' };
+    else if (name === '--quick') options = { ...options, events: 30_000, rounds: 3, long: 500_000 };
+    else options = { ...options, [name.slice(2)]: parseCountOption(option, name === '--rounds' || name === '--samples' ? 1 : 1000) };
+  }
+  if (options.nodeOnly && options.pageOnly) throw new UsageError('--node and --page cannot be used together.');
+  if (options.nodeOnly && (options.firstStepOnly || options.baseline !== null))
+    throw new UsageError('--node cannot be used with --first-step or --baseline.');
+  if (options.baseline !== null && !existsSync(join(options.baseline, 'offline.js')))
+    throw new UsageError(`--baseline: “${options.baseline}” is not a built page; expected the dist folder of another checkout.`);
+  return options;
+}
+
+type BenchPart = 'node' | 'worker' | 'firstStep' | 'playback';
+
+export function selectBenchParts({ nodeOnly, pageOnly, firstStepOnly }: BenchOptions): readonly BenchPart[] {
+  if (nodeOnly) return ['node'];
+  if (firstStepOnly) return ['firstStep'];
+  return pageOnly ? ['firstStep', 'playback'] : ['node', 'worker', 'firstStep', 'playback'];
+}
