@@ -8,7 +8,7 @@ import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
 import { DEFAULT_EXAM, EXAM_FORMATS, MAX_EXAM_VARIANTS } from '../features/exam/model/exam-request.ts';
 import { QUESTION_EDITIONS } from '../features/exam/model/question.ts';
 import { LEGACY_ENCODING_NAMES } from '../features/homework/gradebook/legacy-encodings.ts';
-import { protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
+import { termsOf } from '../core/sim/protocol-catalog.ts';
 import { parseRangeOption, throwInvalidValue, UsageError, type ParsedOption } from './arguments.ts';
 import {
   choice,
@@ -89,7 +89,7 @@ export const FIGURE_OPTIONS = {
 const faultBound = (fault: ModelCheckerFault): Option<number | null> => ({
   ...integer(''),
   get description(): string {
-    return `up to N times: ${MODEL_CHECKER_FAULT_LABELS[fault].describe(protocolUiTextsOf())}`;
+    return `up to N times: ${MODEL_CHECKER_FAULT_LABELS[fault].describe(termsOf())}`;
   },
 });
 

@@ -1,6 +1,6 @@
 // `synod explore`: model-checks every ordering of events from a point in a scenario. Prints the result as text or JSON, and can write each
 // history as a branch of a trace.
-import { capitalize, pluralize, errorResult } from '../base/index.ts';
+import { capitalize, pluralize, errorResult, type Terms } from '../base/index.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { makeLinearRun, type Run } from '../core/history/run.ts';
 import { drainGenerator } from '../core/history/searching.ts';
@@ -35,8 +35,7 @@ import type { FlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { openTraceOrScenario, type OpenedTraceOrScenario } from '../runtime/traces/open-source.ts';
-import { protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
-import type { ProtocolUiStrings } from '../core/sim/protocol-texts.ts';
+import { termsOf } from '../core/sim/protocol-catalog.ts';
 import { BOUND_OPTIONS, EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { runTask, withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { printStderr, printStdout, writeOutput, printJson } from './output.ts';
@@ -117,7 +116,7 @@ function startSearch(o: CommandOptions<'explore'>, { header, journal, events: ev
 
 function formatReport(title: string, search: PreparedExploration, result: ResultWithCoverage, steps: boolean): string {
   const { firstSlot, condition } = search;
-  const t = protocolUiTextsOf(search);
+  const t = termsOf(search);
   const lines = [
     `${title}: ${pluralize(search.nodes, 'node')}`,
     `Messages arrive in any order, late or never${describeFaultBounds(result)}.`,
@@ -140,7 +139,7 @@ function formatReport(title: string, search: PreparedExploration, result: Result
   return [...lines, ...(violation === undefined ? formatGaps(result, t) : [])].join('\n');
 }
 
-function formatGaps(coverage: SearchCoverage, t: ProtocolUiStrings): string[] {
+function formatGaps(coverage: SearchCoverage, t: Terms): string[] {
   const optionOf = (bound: ExplorationBoundName): string => (bound === 'candidacies' ? '--timeouts' : `--${bound}`);
   const gaps = [
     ...listBoundsToRaise(coverage, t).map(({ name, text, raised }) =>
@@ -184,7 +183,7 @@ function toRunWithBranches(title: string, { header, journal }: FlattenedRun, eve
   const start = makeLinearRun(makeRunAnnotations(title), { ...withoutStory(header), scripted: prefix.length }, prefix, event);
   const branches = shown.map(({ what, replayed }, i) => ({
     id: i + 1,
-    name: branchNameOf(what, protocolUiTextsOf(header.config)),
+    name: branchNameOf(what, termsOf(header.config)),
     parent: 0,
     forkEvent: event,
     tip: replayed.events,
@@ -193,7 +192,7 @@ function toRunWithBranches(title: string, { header, journal }: FlattenedRun, eve
   return { ...start, branches: [...start.branches, ...branches], journal: new Map([...start.journal, ...journals]) };
 }
 
-function branchNameOf(what: ExplorerOutcome, t: ProtocolUiStrings): string {
-  if (what.kind === 'chosen') return `${capitalize(t.slot)} ${what.slot}: ${what.entry}`;
+function branchNameOf(what: ExplorerOutcome, t: Terms): string {
+  if (what.kind === 'chosen') return `${capitalize(t.slot.singular)} ${what.slot}: ${what.entry}`;
   return what.kind === 'violation' ? `${what.violation.invariant} is violated` : 'Condition reached';
 }

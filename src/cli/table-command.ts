@@ -11,7 +11,7 @@ import { answerSubject, type TableSubject } from '../features/log-table/model/an
 import { printMessages, readMessageText, chooseMessageReader, type ReadMessages } from '../features/log-table/model/message-text.ts';
 import type { MessageAnswer } from '../features/log-table/model/sequence/solve/message-answer.ts';
 import { readTableFile } from '../features/log-table/state/read-table-file.ts';
-import { protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
+import { termsOf } from '../core/sim/protocol-catalog.ts';
 import { tableSolverOf } from '../core/table/table-solver.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
@@ -39,7 +39,7 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
   const { subject, reader, reading, notation: typed } = await readSubject(options);
   const [table, messages] = 'ballots' in subject ? [null, subject] : [subject, null];
   const protocol = table?.protocol ?? DEFAULT_PROTOCOL;
-  const { title } = protocolUiTextsOf({ protocol, oneValue: 'actors' in subject });
+  const { title } = termsOf({ protocol, oneValue: 'actors' in subject });
   if (options.protocol !== null && options.protocol !== protocol)
     throw new UserFacingError(`${options.files[0]!} is for ${title}; expected --protocol ${protocol}, or no --protocol.`);
   setCurrentNotation(options.json ? {} : { ...typed, ...options.notation });

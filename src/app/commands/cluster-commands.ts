@@ -62,7 +62,7 @@ export const CLUSTER_COMMANDS = {
   },
   transferCheckpoint: {
     label: 'Take a checkpoint and transfer it',
-    tooltip: ({ checkpoint }) => `A ${checkpoint} replaces the log, and reaches a node that was down.`,
+    tooltip: ({ checkpoint }) => `A ${checkpoint.singular} replaces the log, and reaches a node that was down.`,
     ...runsScript('checkpoint'),
   },
   partition: {

@@ -1,5 +1,5 @@
 // Commands that start a new run.
-import { protocolUiTextsOf, modeOf, oneValueMode } from '../../core/sim/protocol-catalog.ts';
+import { modeOf, oneValueMode, termsOf } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
@@ -44,7 +44,7 @@ export const RUN_COMMANDS = {
     menu: { name: 'Protocol', order: 12 },
     isChecked: (state) => currentMode(state) === oneValueMode(),
     isEnabled: isRunReady,
-    run: () => runTransition(() => openBuiltInScenario(oneValueMode().texts.storyId)),
+    run: () => runTransition(() => openBuiltInScenario(oneValueMode().storyId)),
   },
 } satisfies Record<string, AppCommand>;
 
@@ -59,10 +59,10 @@ async function openBuiltInScenario(id: string): Promise<void> {
 
 /** Only the protocol is kept. The long client timeout keeps retries out of a failover. */
 async function openNewRun(): Promise<void> {
-  const { newRun, config, texts } = currentMode();
+  const { newRun, config, terms } = currentMode();
   if (newRun.scenarioId !== undefined) return openBuiltInScenario(newRun.scenarioId);
   const cluster = `cluster 5 protocol=${config.protocol} clients=0 pre-vote=no client-timeout=600ms`;
-  await openScenarioPaused(`New ${texts.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`);
+  await openScenarioPaused(`New ${terms.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`);
 }
 
 async function rerun(nextSeed: (seed: number) => number): Promise<void> {
@@ -70,7 +70,7 @@ async function rerun(nextSeed: (seed: number) => number): Promise<void> {
   if (run === null || frame === null) return;
   const config = { ...frame.config, seed: nextSeed(frame.config.seed) };
   // An empty cluster must not have the title of a chapter or an example.
-  await openNewCluster(modeOf(config).hasScriptedStory ? run.title : protocolUiTextsOf(config).title, config, {
+  await openNewCluster(modeOf(config).hasScriptedStory ? run.title : termsOf(config).title, config, {
     storyId: run.isStory === true ? run.storyId : undefined,
   });
 }
@@ -81,9 +81,9 @@ function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
   const title = PROTOCOL_TITLES[protocol];
   return {
     label: title,
-    tooltip: (texts) => {
+    tooltip: (terms) => {
       if (!currentMode().hasProtocolChoice) return `Starts the story of ${title}.`;
-      return texts.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`;
+      return terms.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`;
     },
     menu: { name: 'Protocol', order },
     isChecked: (state) => usesProtocol(state, protocol),
@@ -97,8 +97,7 @@ async function switchProtocol(protocol: ProtocolName): Promise<void> {
   const state = useRunState.getState();
   if (state.frame === null || usesProtocol(state, protocol)) return;
   // Changing the protocol of an opening story tells the same story.
-  if (!currentMode(state).hasProtocolChoice || state.run?.storyId !== undefined)
-    return openBuiltInScenario(protocolUiTextsOf({ protocol }).storyId);
+  if (!currentMode(state).hasProtocolChoice || state.run?.storyId !== undefined) return openBuiltInScenario(modeOf({ protocol }).storyId);
   // This also drops the broken rules that the other protocol does not have.
   const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
   await openNewCluster(formatRunTitleFromConfig(config), config);

@@ -6,6 +6,7 @@ import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
 import { showStep, useStepPlayback } from '../../ui/state/step-playback.ts';
 import { togglePlay } from '../../ui/state/playback.ts';
 import { changeSpeed } from '../../ui/state/speed.ts';
+import { currentMode } from '../../ui/state/run-mode.ts';
 
 /** In the guided view and in a lecture, the arrow keys move by steps instead of events. */
 const movesBySteps = (): boolean => useStepPlayback.getState().hasControls || useUiState.getState().lecture !== 'off';
@@ -56,19 +57,19 @@ export const PLAYBACK_COMMANDS = {
   },
   commit: {
     label: 'Step one commit',
-    tooltip: (t) => `Run until the next ${t.entry} is ${t.chosen}`,
-    shortcut: { key: 'C', group: 'Time', description: (t) => `Next ${t.chosen} ${t.entry}`, repeats: true },
+    tooltip: (t) => `Run until the next ${t.entry.singular} is ${t.choose.participle}`,
+    shortcut: { key: 'C', group: 'Time', description: (t) => `Next ${t.choose.participle} ${t.entry.singular}`, repeats: true },
     isEnabled: isRunReady,
     run: () => stepPlayhead('commit', 1),
   },
   commitBack: {
     label: 'Step back one commit',
-    shortcut: { key: 'Shift+C', group: 'Time', description: (t) => `Previous ${t.chosen} ${t.entry}`, repeats: true },
+    shortcut: { key: 'Shift+C', group: 'Time', description: (t) => `Previous ${t.choose.participle} ${t.entry.singular}`, repeats: true },
     run: () => stepPlayhead('commit', -1),
   },
   phase: {
     label: 'Step one phase',
-    tooltip: (t) => `Run until the next phase: ${t.phaseChanges}`,
+    tooltip: () => `Run until the next phase: ${currentMode().help.phaseChanges}`,
     shortcut: { key: 'P', group: 'Time', description: 'Next phase', repeats: true },
     isEnabled: isRunReady,
     run: () => stepPlayhead('phase', 1),

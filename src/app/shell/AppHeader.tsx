@@ -12,7 +12,6 @@ import {
 } from 'lucide-react';
 import { verbatim } from '../../base/index.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';
-import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { toggleDrawer, toggleGuidedView, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { runCommand } from '../../ui/state/commands.ts';
@@ -29,6 +28,7 @@ import { announcedCourse } from '../../features/learn/state/announced-course.ts'
 import { NoticeLine } from './PageNotices.tsx';
 import { StatusRow } from './StatusBanners.tsx';
 import { FRAME_STORAGE_WARNING, isInForeignFrame } from '../../ui/state/storage-persistence.ts';
+import { useTerms } from '../../ui/state/run-mode.ts';
 
 // Five nodes in a ring, with one sending to the others.
 const RING = [1, 2, 3, 4, 5].map((n) => {
@@ -119,7 +119,7 @@ function HeaderButton({ label, ...rest }: ButtonProps & { readonly label: string
 }
 
 function ProtocolMenu({ short }: { readonly short: boolean }) {
-  const { shortTitle: title, family } = useProtocolTexts();
+  const { shortTitle: title, family } = useTerms();
   return (
     <CommandMenu name="Protocol">
       <Button className="shell-protocol" aria-label={`Protocol: ${title}`}>

@@ -4,7 +4,7 @@ import { repliesBeforeSync } from '../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../core/sim/quorums.ts';
 import { describeRuleSwitch } from '../../core/sim/switches.ts';
 import { selectOriginalRun, useRunState } from '../../ui/state/run-state.ts';
-import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../core/sim/protocol-catalog.ts';
 import { Banner } from './Banner.tsx';
 
 const EARLY_REPLY_WARNINGS = {
@@ -24,7 +24,7 @@ export function BrokenWorldBanner() {
     <Banner
       tone="bad"
       icon={Hammer}
-      title={`Broken on purpose: this is not ${protocolUiTextsOf(config).family}.`}
+      title={`Broken on purpose: this is not ${termsOf(config).family}.`}
       shortTitle="Broken on purpose"
       action={goBack && { label: 'Back to the original run', run: goBack }}
       broken

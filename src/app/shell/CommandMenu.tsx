@@ -2,11 +2,10 @@
 import type { ReactElement } from 'react';
 import { Menu, type MenuItem } from '../../ui/kit/Menu.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, TASK_MENUS, type MenuName } from '../../ui/state/commands.ts';
-import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
-import { useMode } from '../../ui/state/run-mode.ts';
+import { useMode, useTerms } from '../../ui/state/run-mode.ts';
 
 export function CommandMenu({ name, children }: { readonly name: MenuName; readonly children: ReactElement }) {
-  const texts = useProtocolTexts();
+  const texts = useTerms();
   useMode(); // The entries depend on the mode.
   const items = listMenuSections(name).flatMap((section): MenuItem[] => [
     'line',

@@ -2,11 +2,10 @@
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { ListCard } from '../../ui/kit/Lists.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, runCommand } from '../../ui/state/commands.ts';
-import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
-import { useMode } from '../../ui/state/run-mode.ts';
+import { useMode, useTerms } from '../../ui/state/run-mode.ts';
 
 export function CompareChooser() {
-  const texts = useProtocolTexts();
+  const texts = useTerms();
   const note = useMode().hasLog ? undefined : 'What if, Measure and the benchmarks need a log. Choose Multi-Paxos or Raft in the header.';
   return (
     <Dialog title="Choose a comparison" text={note}>

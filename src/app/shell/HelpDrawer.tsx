@@ -17,7 +17,7 @@ import { useMode } from '../../ui/state/run-mode.ts';
 
 export function HelpDrawer(): ReactNode {
   const offline = useOfflineReady();
-  const { guidePage, hasProtocolChoice, texts } = useMode();
+  const { guidePage, hasProtocolChoice, terms } = useMode();
   const phone = useLayoutMode() === 'phone';
   return (
     <>
@@ -48,7 +48,7 @@ export function HelpDrawer(): ReactNode {
         <Button onClick={() => openUserGuide('teaching')}>Read the teaching guide</Button>
       </Section>
       {guidePage !== undefined && (
-        <Section title={texts.title}>
+        <Section title={terms.title}>
           <Button onClick={() => openUserGuide(guidePage)}>Read its guide</Button>
         </Section>
       )}

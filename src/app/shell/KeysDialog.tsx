@@ -5,11 +5,11 @@ import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { KeyCap, useEnabledShortcut } from '../../ui/kit/KeyHint.tsx';
 import { listShortcuts, resolveAppCommandText, type ListedShortcut, isCommandOffered } from '../../ui/state/commands.ts';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
-import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import type { Shortcut } from '../../ui/state/shortcut.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import './help.css';
 import { useRunState } from '../../ui/state/run-state.ts';
+import { useTerms } from '../../ui/state/run-mode.ts';
 
 export function KeysDialog() {
   const letterKeys = useUiState((c) => c.letterKeys);
@@ -65,7 +65,7 @@ const renderRow = (shortcut: ListedShortcut): ReactNode => <KeyRow key={shortcut
 
 function KeyRow({ shortcut }: { readonly shortcut: ListedShortcut }) {
   const enabled = useEnabledShortcut(shortcut.id) !== undefined;
-  const texts = useProtocolTexts();
+  const texts = useTerms();
   const isOffered = useRunState((state) => isCommandOffered(shortcut.id, state));
   if (!isOffered) return null;
   return (

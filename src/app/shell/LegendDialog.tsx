@@ -8,14 +8,13 @@ import { TIMELINE_MARKER_ICONS, TIMELINE_MARKER_KINDS } from '../../core/view/sy
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { SvgShapes } from '../../ui/kit/SvgShapes.tsx';
 import { TimelineMarkerIcon } from '../../ui/panels/timeline/marker-icons.tsx';
-import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { useMode } from '../../ui/state/run-mode.ts';
+import { useMode, useTerms } from '../../ui/state/run-mode.ts';
 import './help.css';
 
 export function LegendDialog() {
   const frame = useRunState((s) => s.frame);
-  const t = useProtocolTexts();
+  const t = useTerms();
   const { help, hasLog } = useMode();
   return (
     <Dialog
@@ -23,7 +22,7 @@ export function LegendDialog() {
       width="wide"
       text={
         hasLog
-          ? `The log’s row “${capitalize(t.chosen)}” shows ${help.inFact}, even if no node knows them yet.`
+          ? `The log’s row “${capitalize(t.choose.participle)}” shows ${help.inFact}, even if no node knows them yet.`
           : '“Chosen” shows the value that a quorum has accepted in one attempt, even if no node knows it yet.'
       }
     >

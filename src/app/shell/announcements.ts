@@ -10,7 +10,7 @@ import { sortByArrival } from '../../core/view/flight-motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
 import { captionKeyOf, explainFrame } from '../../ui/panels/guided/explain-frame.ts';
-import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../core/sim/protocol-catalog.ts';
 import { capitalize, verbatim } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/speed.ts';
 import { captionOf } from '../../core/view/board/sequence.ts';
@@ -56,7 +56,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
 }
 
 const describeLeader = ({ leader, config }: Frame): string =>
-  leader === null ? 'There is no leader.' : `n${leader.node} leads ${protocolUiTextsOf(config).nameBallot(leader.ballot.text)}.`;
+  leader === null ? 'There is no leader.' : `n${leader.node} leads ${termsOf(config).nameBallot(leader.ballot.text)}.`;
 
 /** True if playback is paused and the displayed event's description already contains `phrase`. */
 function isInEventDescription(phrase: string): boolean {
@@ -74,16 +74,16 @@ function leaderAnnouncement(): string {
 
 function chosenAnnouncement(): string {
   const { log, config } = latest.state!.frame!;
-  const t = protocolUiTextsOf(config);
+  const t = termsOf(config);
   const first = announced.chosen + 1;
   const last = log.commitIndex;
   announced.chosen = last;
   if (first > last || isHiddenByQuestion('global-view')) return '';
-  if (first < last) return `${capitalize(t.entries)} ${first} to ${last} are ${t.chosen}.`;
+  if (first < last) return `${capitalize(t.entry.plural)} ${first} to ${last} are ${t.choose.participle}.`;
   const entryText = log.truth[last - log.first]?.text ?? '';
-  return isInEventDescription(`${t.slot} ${last}`)
+  return isInEventDescription(`${t.slot.singular} ${last}`)
     ? ''
-    : `${capitalize(t.slot)} ${last} is ${t.chosen}${entryText === '' ? '' : `: ${entryText}`}.`;
+    : `${capitalize(t.slot.singular)} ${last} is ${t.choose.participle}${entryText === '' ? '' : `: ${entryText}`}.`;
 }
 
 /** Returns the caption, unless its step has just been announced. Between steps, a paused run describes its last event instead. */

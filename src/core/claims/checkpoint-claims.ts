@@ -57,23 +57,23 @@ export interface CheckpointClaims {
 export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
   checkpoint({ node, slot, values, isTruncated, appliedIndex }, t) {
     return {
-      label: capitalize(t.checkpoint),
+      label: capitalize(t.checkpoint.singular),
       text: [
         appliedIndex !== undefined
-          ? `n${node} has applied the log only up to ${t.slot} ${appliedIndex}, but saves a ${t.checkpoint} of ${t.slot} ${slot}${describeValues(values, ':')}.`
-          : `n${node} has applied ${t.slot} ${slot}, and saves a ${t.checkpoint} of that state${describeValues(values, ':')}.`,
-        ...(isTruncated ? [`The ${t.checkpoint} replaces the log up to there.`] : []),
+          ? `n${node} has applied the log only up to ${t.slot.singular} ${appliedIndex}, but saves a ${t.checkpoint.singular} of ${t.slot.singular} ${slot}${describeValues(values, ':')}.`
+          : `n${node} has applied ${t.slot.singular} ${slot}, and saves a ${t.checkpoint.singular} of that state${describeValues(values, ':')}.`,
+        ...(isTruncated ? [`The ${t.checkpoint.singular} replaces the log up to there.`] : []),
       ],
       nodes: [node],
       slots: [slot],
-      captions: { [node]: `${t.checkpoint} at ${slot}` },
+      captions: { [node]: `${t.checkpoint.singular} at ${slot}` },
     };
   },
   'checkpoint-sent': ({ node, to, slot, isAsked, messages }, t) => ({
     label: 'Too far behind',
     text: [
-      `n${node} sends n${to} its ${t.checkpoint} of ${t.slot} ${slot}.`,
-      `n${to} ${isAsked ? 'has asked for' : 'needs'} entries that n${node} has only in that ${t.checkpoint}.`,
+      `n${node} sends n${to} its ${t.checkpoint.singular} of ${t.slot.singular} ${slot}.`,
+      `n${to} ${isAsked ? 'has asked for' : 'needs'} entries that n${node} has only in that ${t.checkpoint.singular}.`,
     ],
     nodes: [node, to],
     slots: [slot],
@@ -83,24 +83,24 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
     label: 'Install',
     text: isWitness
       ? `The witness n${node} learns from the checkpoint of n${from} that the log is chosen up to slot ${slot}, but gets no state.`
-      : `n${node} installs the ${t.checkpoint} from n${from}, and so has the state after ${t.slot} ${slot}.`,
+      : `n${node} installs the ${t.checkpoint.singular} from n${from}, and so has the state after ${t.slot.singular} ${slot}.`,
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'arrived'),
-    captions: { [node]: `${t.checkpoint} at ${slot}` },
+    captions: { [node]: `${t.checkpoint.singular} at ${slot}` },
   }),
   'checkpoint-interrupted': ({ nodes, slot }, t) => ({
     text: `${formatNodeNames(nodes)} had begun ${nameCheckpoint(slot, t)} but not written it, so that work is lost.`,
   }),
   'checkpoint-erased': ({ node, slot }, t) => ({ text: `n${node} had ${nameCheckpoint(slot, t)}, but lost it in a crash.` }),
   'truncated-records-lost': ({ nodes }, t) => ({
-    text: `${nodesAndVerb(nodes, 'had already truncated its log', 'had already truncated their logs')}, so the ${t.promises} and ${phrase('votes')} that the ${t.checkpoint} replaced are gone too.`,
+    text: `${nodesAndVerb(nodes, 'had already truncated its log', 'had already truncated their logs')}, so the ${t.promise.plural} and ${phrase('votes')} that the ${t.checkpoint.singular} replaced are gone too.`,
   }),
   'checkpoint-withheld': ({ node, to, messages }, t) => ({
     label: 'Wait',
     text: [
-      `n${to} still needs the ${t.checkpoint}, but n${node} does not send it again yet.`,
-      `n${node} assumes that its last copy is still in flight, and repeats ${t.terms.checkpoint.withArticle} only after a timeout.`,
+      `n${to} still needs the ${t.checkpoint.singular}, but n${node} does not send it again yet.`,
+      `n${node} assumes that its last copy is still in flight, and repeats ${t.checkpoint.withArticle} only after a timeout.`,
     ],
     nodes: [node, to],
     messages: draw(messages, 'arrived'),
@@ -108,28 +108,30 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
   'entry-skipped': ({ node, slot, entry }, t) => ({
     label: 'Skipped',
     text: [
-      `n${node} skips ${nameEntry(entry)}, which is ${t.chosen} ${inSlots([slot], t)}.`,
-      `Its ${t.checkpoint} covers that ${t.slot} with another entry, so n${node} treats the ${t.slot} as applied.`,
+      `n${node} skips ${nameEntry(entry)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
+      `Its ${t.checkpoint.singular} covers that ${t.slot.singular} with another entry, so n${node} treats the ${t.slot.singular} as applied.`,
     ],
     nodes: [node],
     slots: [slot],
   }),
   'checkpoint-round': ({ leader, slot, messages }, t) => ({
-    label: capitalize(t.checkpoint),
-    text: `n${leader} starts a coordinated ${t.checkpoint} of ${nameSlots([slot], t)}, and asks ${formatNodeNames(messages.map(({ to }) => to))} to take one too.`,
+    label: capitalize(t.checkpoint.singular),
+    text: `n${leader} starts a coordinated ${t.checkpoint.singular} of ${nameSlots([slot], t)}, and asks ${formatNodeNames(messages.map(({ to }) => to))} to take one too.`,
     nodes: [leader],
     slots: [slot],
     messages: draw(messages, 'sent'),
   }),
   'checkpoint-round-ended'({ leader, slot, lacking, witnesses, messages }, t) {
     const text = [
-      `n${leader} ends the coordinated ${t.checkpoint}: it truncates its log up to ${nameSlots([slot], t)}, and sends Truncate.`,
+      `n${leader} ends the coordinated ${t.checkpoint.singular}: it truncates its log up to ${nameSlots([slot], t)}, and sends Truncate.`,
     ];
     if (lacking.length > 0)
-      text.push(`It no longer waits for ${formatNodeNames(lacking)}, which ${agree(lacking, 'lacks', 'lack')} the ${t.checkpoint}.`);
+      text.push(
+        `It no longer waits for ${formatNodeNames(lacking)}, which ${agree(lacking, 'lacks', 'lack')} the ${t.checkpoint.singular}.`,
+      );
     if (witnesses.length > 0)
       text.push(
-        `The ${agree(witnesses, 'witness', 'witnesses')} ${nodesAndVerb(witnesses, 'keeps its', 'keep their')} entries until every replica has the ${t.checkpoint}.`,
+        `The ${agree(witnesses, 'witness', 'witnesses')} ${nodesAndVerb(witnesses, 'keeps its', 'keep their')} entries until every replica has the ${t.checkpoint.singular}.`,
       );
     return { label: 'Truncate', text, nodes: [leader], slots: [slot], messages: draw(messages, 'sent') };
   },

@@ -159,7 +159,7 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
     nodes: [claim.node],
     messages: draw([claim.message], 'arrived'),
   }),
-  logged: ({ slot }, t) => ({ text: `It was ${t.chosen} ${inSlots([slot], t)}.`, slots: [slot] }),
+  logged: ({ slot }, t) => ({ text: `It was ${t.choose.participle} ${inSlots([slot], t)}.`, slots: [slot] }),
   redirect: (claim) => ({
     label: 'Redirect',
     text:
@@ -182,7 +182,7 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   }),
   'late-reply': (claim, t) => ({
     label: 'Late reply',
-    text: `n${claim.node} learns that ${nameCommand(claim)} is ${t.chosen}, and replies, although it does not lead.`,
+    text: `n${claim.node} learns that ${nameCommand(claim)} is ${t.choose.participle}, and replies, although it does not lead.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
   }),
@@ -194,7 +194,7 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   }),
   'routine-write': ({ client, operation, leader, slot, micros }, t) => ({
     label: 'Write',
-    text: `${formatClientAndVerb(client, 'sends', 'send')} ${nameOperation(operation)} to n${leader}. It is ${t.chosen} ${inSlots([slot], t)}, and done after ${formatDuration(micros)}.`,
+    text: `${formatClientAndVerb(client, 'sends', 'send')} ${nameOperation(operation)} to n${leader}. It is ${t.choose.participle} ${inSlots([slot], t)}, and done after ${formatDuration(micros)}.`,
     nodes: [leader],
     slots: [slot],
   }),
@@ -204,11 +204,11 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
     messages: draw([message], 'arrived'),
   }),
   'unapplied-write': ({ node, slot, operation }, t) => ({
-    text: `That state is out of date: n${node} has not applied ${nameOperation(operation)}, which is ${t.chosen} ${inSlots([slot], t)}.`,
+    text: `That state is out of date: n${node} has not applied ${nameOperation(operation)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
     slots: [slot],
   }),
   'state-current': ({ node }, t) => ({
-    text: `By this time n${node} has received and applied every ${t.chosen} entry, so the result happens to be current.`,
+    text: `By this time n${node} has received and applied every ${t.choose.participle} entry, so the result happens to be current.`,
   }),
   'read-check': (claim) => ({
     label: 'Read check',

@@ -86,7 +86,7 @@ export interface DiskClaims {
 /** A ballot without an owner is a Raft term. */
 const isTerm = ({ node }: Ballot): boolean => node === 0;
 
-export const nameCheckpoint = (slot: Slot, t: Vocabulary): string => `the ${t.checkpoint} of ${nameSlots([slot], t)}`;
+export const nameCheckpoint = (slot: Slot, t: Vocabulary): string => `the ${t.checkpoint.singular} of ${nameSlots([slot], t)}`;
 
 function nameRecords({ entries, promised, checkpoint }: RecordSummary, t: Vocabulary): string {
   const parts = [
@@ -140,7 +140,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
   'initial-disks': ({ nodes, lastSlot }, t) => ({
     text:
       lastSlot === 0
-        ? `${nodesAndVerb(nodes, 'has', 'have')} already ${t.bound(t.terms.ballot.withArticle)}.`
+        ? `${nodesAndVerb(nodes, 'has', 'have')} already ${t.bound(t.ballot.withArticle)}.`
         : `${nodesAndVerb(nodes, 'already has a log on disk, which', 'already have logs on disk, and the longest')} ends at ${nameSlots([lastSlot], t)}.`,
   }),
   crash: ({ node, wasLeader, cause, lostRecords, lost }, t) => ({
@@ -181,14 +181,17 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     return {
       label: 'Restart',
       text: isDamaged
-        ? [`n${node} restarts, but cannot trust its disk.`, `It may have forgotten a ${t.promise} or an entry, so it takes no part.`]
+        ? [
+            `n${node} restarts, but cannot trust its disk.`,
+            `It may have forgotten a ${t.promise.singular} or an entry, so it takes no part.`,
+          ]
         : `n${node} restarts as a follower, with ${kept.length === 0 ? 'an empty log' : `${formatWordList(kept)} from its disk`}.`,
       nodes: [node],
-      captions: { [node]: isDamaged ? 'disk damaged' : checkpoint === 0 ? 'replays its log' : `loads ${t.checkpoint}` },
+      captions: { [node]: isDamaged ? 'disk damaged' : checkpoint === 0 ? 'replays its log' : `loads ${t.checkpoint.singular}` },
     };
   },
   'checkpoints-loaded': ({ nodes, slots }, t) => ({
-    text: `${nodesAndVerb(nodes, `loads its ${t.checkpoint}`, `load their ${t.terms.checkpoint.plural}`)} of ${nameSlots(slots, t)}.`,
+    text: `${nodesAndVerb(nodes, `loads its ${t.checkpoint.singular}`, `load their ${t.checkpoint.plural}`)} of ${nameSlots(slots, t)}.`,
   }),
   'entry-erased': ({ node, slot, entry, cause }, t) => ({
     text: `n${node} had written ${nameEntry(entry)} ${inSlots([slot], t)}, but ${ERASURES[cause]}.`,
@@ -203,13 +206,13 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
       nodes.length === 0
         ? 'No node had it on disk yet'
         : `Only ${names} had ${isSyncDoubtful ? 'completed an fsync for it' : 'it on disk'}, which is not a quorum`;
-    const rejection = `; ${formatNodeNames(rejectedBy)} rejected it because ${agree(rejectedBy, 'it', 'they')} had ${t.bound(`a higher ${t.ballot}`)}`;
+    const rejection = `; ${formatNodeNames(rejectedBy)} rejected it because ${agree(rejectedBy, 'it', 'they')} had ${t.bound(`a higher ${t.ballot.singular}`)}`;
     return { text: `${copies}${rejectedBy.length === 0 ? '' : rejection}.` };
   },
   'checkpoint-delay': ({ node, slot, entry, micros, messages }, t) => ({
     label: 'Disk busy',
     text: [
-      `n${node} writes ${nameEntry(entry)}, but its disk is still syncing a ${t.checkpoint}.`,
+      `n${node} writes ${nameEntry(entry)}, but its disk is still syncing a ${t.checkpoint.singular}.`,
       `The disk runs one fsync at a time, so the entry waits ${formatDuration(micros)} before its own fsync can begin.`,
     ],
     nodes: [node],

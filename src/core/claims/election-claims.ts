@@ -209,7 +209,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     text:
       `n${node} sends ${messages[0]!.type} to ${formatNodeNames(messages.map((m) => m.to))}` +
       (logEnd === undefined
-        ? `, for ${t.slot} ${firstSlot!} and all later slots.`
+        ? `, for ${t.slot.singular} ${firstSlot!} and all later slots.`
         : `, and reports that its log ${nameLogEnd(logEnd, t.hidesBallots)}.`),
     nodes: [node],
     messages: draw(messages, 'sent'),
@@ -245,7 +245,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   'old-promise': ({ message, ballot, isCounted }, t) => ({
     label: 'Old promise',
     text: [
-      `n${message.to} ${isCounted ? 'counts' : 'ignores'} a promise from n${message.from} for its earlier ${t.hidesBallots ? t.ballot : nameBallot(message.ballot!, t)}.`,
+      `n${message.to} ${isCounted ? 'counts' : 'ignores'} a promise from n${message.from} for its earlier ${t.hidesBallots ? t.ballot.singular : nameBallot(message.ballot!, t)}.`,
       `That promise says nothing about ${phrase('votes:short')} that n${message.from} has ${byVocabulary('cast', 'accepted')} since, which ${phrase('ballot:attempt')} ${formatBallot(ballot)} must know.`,
     ],
     nodes: [message.to],
@@ -253,9 +253,9 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   }),
   'election-failed': ({ node, tally }, t) => ({
     label: 'Election fails',
-    text: `The election of n${node} times out with ${describeShortfall(tally, t.promises)}.`,
+    text: `The election of n${node} times out with ${describeShortfall(tally, t.promise.plural)}.`,
     nodes: [node],
-    captions: captionAll(tally.nodes, `${t.promise} counted`),
+    captions: captionAll(tally.nodes, `${t.promise.singular} counted`),
   }),
   'split-vote': ({ ballot, down, candidates }, t) => ({
     label: 'Split vote',
@@ -284,7 +284,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     captions: { [node]: 'stepped down' },
   }),
   disrupted: ({ node, leader }, t) => ({
-    text: `n${node} raised its ${t.ballot} while it was cut off, and now deposes n${leader}, which can still reach a quorum.`,
+    text: `n${node} raised its ${t.ballot.singular} while it was cut off, and now deposes n${leader}, which can still reach a quorum.`,
     nodes: [node],
   }),
   'just-resumed': ({ node }) => ({ text: `n${node} sent and handled nothing during its pause, and its timer is now overdue.` }),
@@ -302,11 +302,11 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     nodes: [leader, old],
   }),
   outranked: ({ node, leader, ballot }, t) => ({
-    text: `n${node} does not know that n${leader} leads ${t.terms.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
+    text: `n${node} does not know that n${leader} leads ${t.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
   }),
   fenced: ({ old, tally, isSafe }, t) => ({
-    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.bound(`a higher ${t.ballot}${isSafe ? '' : ` than that of n${old}, which still acts as a leader`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.chosen}` : ''}.`,
-    captions: captionAll(tally.nodes, isSafe ? `rejects n${old}` : `higher ${t.ballot}`),
+    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.bound(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of n${old}, which still acts as a leader`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.choose.participle}` : ''}.`,
+    captions: captionAll(tally.nodes, isSafe ? `rejects n${old}` : `higher ${t.ballot.singular}`),
   }),
   'second-vote': ({ node, candidate, earlier, ballot }, t) => ({
     label: 'Second vote',

@@ -156,7 +156,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
       const partners = `can ${goal === 'election' ? 'hold an election with' : 'get acknowledgments from'} ${formatNodeNames(others)}, and together they are`;
       return { text: `${subject} ${others.length === 0 ? 'alone is' : partners} ${nameQuorum(tally.electorates)}.` };
     }
-    const replies = { election: t.promises, write: 'acknowledgments', read: 'confirmations' }[goal];
+    const replies = { election: t.promise.plural, write: 'acknowledgments', read: 'confirmations' }[goal];
     const sources = formatWordList([...(tally.nodes.includes(node) ? ['itself'] : []), ...others.map(formatAddress)]);
     const offer = sources === '' ? `no ${replies}` : `${replies} only from ${sources}, ${describeShortfall(tally, '')}`;
     return {
@@ -182,7 +182,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     nodes: [node],
   }),
   behind: ({ nodes, leader, upTo }, t) => ({
-    text: `${nodesAndVerb(nodes, 'is', 'are')} behind n${leader}, which has applied the log up to ${t.slot} ${upTo}.`,
+    text: `${nodesAndVerb(nodes, 'is', 'are')} behind n${leader}, which has applied the log up to ${t.slot.singular} ${upTo}.`,
   }),
   'quorum-fsync': ({ micros, before, tally }) => ({
     text:

@@ -25,12 +25,12 @@ export const IDEAS = {
   'lost-message': () => `${articleAOr('The')} sender cannot tell a lost message from a slow one.`,
   /** A node restarts, and its commit index is below the end of its log. */
   'lost-commit-index': (t) =>
-    `${articleAOr('The')} restarted node does not know whether the last entries on its disk are ${t.chosen}, and must find that out.`,
+    `${articleAOr('The')} restarted node does not know whether the last entries on its disk are ${t.choose.participle}, and must find that out.`,
   /** A node starts a pre-vote. */
   'pre-vote': () => 'It first asks the others, “Would you elect me?” If too few say yes, it starts no election.',
   /** A node that timed out while it could not reach a quorum deposes a leader, in a run without pre-vote. */
   'no-pre-vote': (t) =>
-    `Pre-vote is off in this run. With it, a node that times out raises its ${t.ballot} only if a quorum would elect it.`,
+    `Pre-vote is off in this run. With it, a node that times out raises its ${t.ballot.singular} only if a quorum would elect it.`,
   /** A follower's election timer fires, and it starts an election. No running leader reaches a quorum. */
   timeout: () => 'Each node waits a random time for a leader, so one usually starts before the others.',
   /** A Paxos node starts a ballot, whose round it picks itself. */
@@ -48,7 +48,7 @@ export const IDEAS = {
   'complete-log': () => 'No voter’s log was more up to date, so the leader has every committed entry and fetches none.',
   /** Another candidate or proposer is up, in a safe run. */
   rivals: (t) =>
-    `Competing ${t.oneValue ? 'proposers' : 'candidates'} can delay progress, but cannot get two different ${t.oneValue ? 'values chosen' : `entries ${t.chosen} ${t.inAnySlot}`}.`,
+    `Competing ${t.oneValue ? 'proposers' : 'candidates'} can delay progress, but cannot get two different ${t.oneValue ? 'values chosen' : `entries ${t.choose.participle} ${t.slotPreposition} ${t.slot.withArticle}`}.`,
   /** The node backs off after a higher ballot of another node displaced it, and one of its own ballots had displaced that node before. */
   livelock: () => 'The two have now displaced each other. Waiting a random time before the next try breaks such a livelock.',
   /** A Raft vote has split, and some node reaches a quorum. */
@@ -83,7 +83,8 @@ export const IDEAS = {
   /** A leader that has restarted learns of chosen entries. */
   rebuild: () => 'After a restart, a node rebuilds its state by applying its log again.',
   /** The same, for a leader that has a checkpoint. */
-  'rebuild-from-checkpoint': (t) => `After a restart, a node rebuilds its state from its ${t.checkpoint} and the entries after it.`,
+  'rebuild-from-checkpoint': (t) =>
+    `After a restart, a node rebuilds its state from its ${t.checkpoint.singular} and the entries after it.`,
   /** A node stops because its fsync fails. */
   'failed-fsync': () => 'Trying again would be unsafe: a second fsync can report success for data that the first has discarded.',
   /** A reply is held until a sync, without rule code. For one value, the run is safe. */
@@ -95,9 +96,9 @@ export const IDEAS = {
     `The record is only in the write cache, so a crash could erase ${t.oneValue ? phrase('a vote') : 'an entry'} that the ${nameProposer(t)} has counted.`,
   /** A leader learns of a chosen entry, or the one value becomes chosen, in a safe run in which the members have not changed. */
   overlap: (t) =>
-    `The quorum of any later ${nameProposer(t)} includes one of ${t.oneValue ? 'these acceptors' : 'them'}, so a ${t.chosen} ${t.oneValue ? 'value' : 'entry'} never changes.`,
+    `The quorum of any later ${nameProposer(t)} includes one of ${t.oneValue ? 'these acceptors' : 'them'}, so a ${t.choose.participle} ${t.oneValue ? 'value' : 'entry'} never changes.`,
   /** A node applies entries, in a safe run. */
-  'apply-order': (t) => `Every node applies ${t.chosen} entries in log order, so all reach the same state.`,
+  'apply-order': (t) => `Every node applies ${t.choose.participle} entries in log order, so all reach the same state.`,
   /** A leader applies entries, and another node that is up has not applied them. */
   'commit-index': () => 'The followers learn the commit index from a later message.',
   /** A Multi-Paxos node copies chosen entries, in a safe run. */
@@ -106,7 +107,8 @@ export const IDEAS = {
   /** A Raft server refuses a message that does not match its log, and the leader's log still has the entry after the server's last. */
   'no-gaps': () => 'The leader must go back to where the two logs agree, and send its entries from there.',
   /** A checkpoint is saved, in a run without the switch `forget-sessions`. */
-  checkpoint: (t) => `${articleAOr('Each')} ${t.checkpoint} also holds each client’s last reply, so that a retry is not executed twice.`,
+  checkpoint: (t) =>
+    `${articleAOr('Each')} ${t.checkpoint.singular} also holds each client’s last reply, so that a retry is not executed twice.`,
   /** A checkpoint is installed. */
   install: () => 'It need not execute the commands that led there.',
   /** The user sends a command that uses the log to a running leader. */

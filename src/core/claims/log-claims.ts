@@ -169,9 +169,9 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     messages: draw([message], 'arrived'),
   }),
   'chosen-unknown': ({ votes, isEarlier = false, isSyncDoubtful }, t) => ({
-    label: isSyncDoubtful ? capitalize(t.chosen) : 'On disk',
+    label: isSyncDoubtful ? capitalize(t.choose.participle) : 'On disk',
     text: sentenceCase(
-      `${nameEntries(votes)} ${agree(votes, 'is', 'are')} ${isEarlier ? 'already' : 'now'} ${t.chosen} ${inSlots(slotsOf(votes), t)}, and no running node knows it yet.`,
+      `${nameEntries(votes)} ${agree(votes, 'is', 'are')} ${isEarlier ? 'already' : 'now'} ${t.choose.participle} ${inSlots(slotsOf(votes), t)}, and no running node knows it yet.`,
     ),
     slots: slotsOf(votes),
   }),
@@ -186,7 +186,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
         doubts === ''
           ? `${quorum}, ${agree(tally.nodes, 'has', 'have')} ${vote} on disk.`
           : [
-              `On ${quorum}, fsync has reported ${vote} as durable, so it counts as ${t.chosen}.`,
+              `On ${quorum}, fsync has reported ${vote} as durable, so it counts as ${t.choose.participle}.`,
               `${safe.length === 0 ? 'But' : `${nodesAndVerb(safe, 'has', 'have')} it on disk, but`} ${doubts}.`,
             ],
       captions: {
@@ -198,22 +198,25 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   },
   'chosen-late': ({ slot, entry }, t) => ({
     label: 'On disk',
-    text: `The entry ${inSlots([slot], t)}, ${nameEntry(entry)}, is ${t.chosen} only now that a quorum has completed its fsync.`,
+    text: `The entry ${inSlots([slot], t)}, ${nameEntry(entry)}, is ${t.choose.participle} only now that a quorum has completed its fsync.`,
     slots: [slot],
   }),
-  chosen: ({ slot, entry }, t) => ({ text: `But ${nameEntry(entry)} is already ${t.chosen} ${inSlots([slot], t)}.`, slots: [slot] }),
+  chosen: ({ slot, entry }, t) => ({
+    text: `But ${nameEntry(entry)} is already ${t.choose.participle} ${inSlots([slot], t)}.`,
+    slots: [slot],
+  }),
   learned({ leader, entries, isChosen, replies }, t) {
     const slots = slotsOf(entries);
     const what = entries.length <= MAX_NAMED_COMMANDS ? `${nameEntries(entries)} ${inSlots(slots, t)}` : nameSlots(slots, t);
     const applies = `applies ${agree(slots, 'it', 'them')}`;
     const then = replies === null ? '' : replies.length === 0 ? `, and ${applies}` : `, ${applies} and replies to ${clientsOf(replies)}`;
     return {
-      label: capitalize(t.chosen),
+      label: capitalize(t.choose.participle),
       text: isChosen
-        ? `n${leader} learns that ${what} ${agree(slots, 'is', 'are')} ${t.chosen}${then}.`
+        ? `n${leader} learns that ${what} ${agree(slots, 'is', 'are')} ${t.choose.participle}${then}.`
         : [
-            `n${leader} treats ${what} as ${t.chosen}${then}.`,
-            `At this moment, ${entries.length === 1 ? 'that entry is not' : 'not all of those entries are'} ${t.chosen}.`,
+            `n${leader} treats ${what} as ${t.choose.participle}${then}.`,
+            `At this moment, ${entries.length === 1 ? 'that entry is not' : 'not all of those entries are'} ${t.choose.participle}.`,
           ],
       nodes: [leader],
       slots,
@@ -233,7 +236,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     captions: captionAll(nodes, 'not on disk'),
   }),
   short: (claim, t) => ({
-    text: `n${claim.node} has ${describeShortfall(claim.tally, claim.slot === null ? t.promises : 'acknowledgments')} for ${nameRound(claim, t)}.`,
+    text: `n${claim.node} has ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments')} for ${nameRound(claim, t)}.`,
     slots: claim.slot === null ? [] : [claim.slot],
   }),
   missing: ({ missing }) => wordMissingReplies(missing),
@@ -248,7 +251,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   prospect: (claim, t) => ({
     text: isQuorum(claim.tally)
       ? `For ${nameRound(claim, t)}, n${claim.node} may still get ${nameQuorum(claim.tally.electorates)}, from ${formatNodeNames(claim.tally.nodes)}.`
-      : `For ${nameRound(claim, t)}, n${claim.node} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promises : 'acknowledgments', { addsOnly: true })}.`,
+      : `For ${nameRound(claim, t)}, n${claim.node} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments', { addsOnly: true })}.`,
   }),
   'lease-wait': ({ leader, slot, holders }) => ({
     label: 'Lease',
@@ -267,7 +270,9 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
       `n${node} ${isCumulative ? `has now applied the log up to ${nameSlots(slots.slice(-1), t)}` : `applies ${nameSlots(slots, t)}`}${replies.length === 0 ? '' : ` and replies to ${clientsOf(replies)}`}.`,
       ...(waited.length === 0
         ? []
-        : [`It already knew that ${nameSlots(waited, t)} ${agree(waited, 'is', 'are')} ${t.chosen}, but must apply the log in order.`]),
+        : [
+            `It already knew that ${nameSlots(waited, t)} ${agree(waited, 'is', 'are')} ${t.choose.participle}, but must apply the log in order.`,
+          ]),
     ],
     nodes: [node],
     slots,
@@ -317,10 +322,10 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `n${to} had to refuse index ${slot} earlier, because it did not yet have the entry before it.`,
   }),
   'needs-checkpoint': ({ node, leader }, t) => ({
-    text: `n${leader} has truncated the entries that n${node} lacks, so n${node} needs a ${t.checkpoint}.`,
+    text: `n${leader} has truncated the entries that n${node} lacks, so n${node} needs a ${t.checkpoint.singular}.`,
   }),
   'vote-unconfirmed': ({ node, slot, ballot, entry }, t) => ({
-    text: `n${node} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.terms.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
+    text: `n${node} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
   }),
   'catch-up': ({ node, entries, gap, messages }, t) => ({
     label: 'Catch up',
@@ -341,7 +346,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `A conflict discards the rest of the log, so n${node} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,
   }),
   'not-chosen': ({ slot, entry, isSafe }, t) => ({
-    text: `${isSafe ? 'That is safe, because ' : 'In this case, '}${nameEntry(entry, 'that')} was never ${t.chosen} ${inSlots([slot], t)}.`,
+    text: `${isSafe ? 'That is safe, because ' : 'In this case, '}${nameEntry(entry, 'that')} was never ${t.choose.participle} ${inSlots([slot], t)}.`,
   }),
   mismatch: ({ node, slot, term, messages }) => ({
     label: 'Mismatch',

@@ -58,7 +58,7 @@ export const LOSS_WORDINGS: Wordings<LossClaims> = {
     return {
       label: 'Write lost',
       text: [
-        `${describeAcknowledgment(named)}, but no ${isReplaced ? `log or ${t.checkpoint}` : 'disk'} has ${agree(named, 'it now: the write is', 'them now: the writes are')} lost.`,
+        `${describeAcknowledgment(named)}, but no ${isReplaced ? `log or ${t.checkpoint.singular}` : 'disk'} has ${agree(named, 'it now: the write is', 'them now: the writes are')} lost.`,
         ...(others === 0 ? [] : [`At least ${pluralize(others, 'more acknowledged write is', 'more acknowledged writes are')} lost too.`]),
       ],
     };
@@ -76,7 +76,7 @@ export const LOSS_WORDINGS: Wordings<LossClaims> = {
   }),
   'no-loss-yet': ({ isNoneAcknowledged, isCheckpointPremature }, t) => ({
     text: isCheckpointPremature
-      ? `No acknowledged write is lost so far, but a node that loads this ${t.checkpoint} can give clients wrong results.`
+      ? `No acknowledged write is lost so far, but a node that loads this ${t.checkpoint.singular} can give clients wrong results.`
       : isNoneAcknowledged
         ? 'No client has been told yet that a write is done, so none has lost one so far.'
         : 'So far, every write that was acknowledged to a client is still stored on at least one node.',
@@ -88,7 +88,7 @@ export const LOSS_WORDINGS: Wordings<LossClaims> = {
   'missed-write': ({ command, write, isLost, isReplaced }, t) => ({
     text: [
       `That result misses ${nameCommand(write)}, which was acknowledged before this ${command.operation.op === 'get' ? 'read' : 'command'} began.`,
-      ...(isLost ? [`No ${isReplaced ? `log or ${t.checkpoint}` : 'disk'} has that write: it is lost.`] : []),
+      ...(isLost ? [`No ${isReplaced ? `log or ${t.checkpoint.singular}` : 'disk'} has that write: it is lost.`] : []),
     ],
   }),
   'stale-read': ({ write }) => ({ text: `That is stale: ${nameCommand(write)} had been acknowledged before the read began.` }),

@@ -97,8 +97,8 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
   'learner-progress': ({ leader, nodes, copied, commitIndex }, t) => ({
     text:
       copied === commitIndex
-        ? `${nodesAndVerb(nodes, 'has', 'have')} every entry that n${leader} knows to be ${t.chosen}.`
-        : `${nodesAndVerb(nodes, 'has', 'have')} ${copied} of the ${commitIndex} entries that n${leader} knows to be ${t.chosen}, and can copy the rest during the change.`,
+        ? `${nodesAndVerb(nodes, 'has', 'have')} every entry that n${leader} knows to be ${t.choose.participle}.`
+        : `${nodesAndVerb(nodes, 'has', 'have')} ${copied} of the ${commitIndex} entries that n${leader} knows to be ${t.choose.participle}, and can copy the rest during the change.`,
     nodes,
   }),
   'prepare-new-members': ({ leader, members, messages }) => ({
@@ -147,7 +147,7 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
     return {
       label: 'In effect',
       text: [
-        `The change takes effect: from ${t.slot} ${from} on, ${nodesAndVerb(members, 'is the only member', 'are the members')}.`,
+        `The change takes effect: from ${t.slot.singular} ${from} on, ${nodesAndVerb(members, 'is the only member', 'are the members')}.`,
         `n${node} has learned that all earlier slots are chosen.`,
         ...(removed.length === 0 ? [] : [`${nodesAndVerb(removed, 'counts', 'count')} toward no later quorum.`]),
       ],

@@ -27,7 +27,6 @@ import {
   type Entry,
   type Operation,
 } from '../../consensus/index.ts';
-import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { AnyMessageType } from '../sim/messages/table.ts';
 import { formatNodeNames, formatSlotRanges } from '../narration/narration-helpers.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
@@ -130,22 +129,8 @@ export type MissingReply = { readonly node: NodeId } & (
 
 export const isOnItsWay = ({ reason }: MissingReply): boolean => reason === 'in-flight' || reason === 'held' || reason === 'fsync';
 
-/** The protocol's words, as far as the general UI strings lack them. The comments give Raft's. */
-export interface StepWords {
-  /** Whose messages keep a node from supporting an election: "a leader". */
-  readonly contact: string;
-  /** "appends" */
-  readonly proposes: string;
-  /** What a node does to a candidate that it does not support: "does not vote for". */
-  readonly refuses: string;
-  /** What an election's supporters did for `candidate`: "voted for n1 in term 2". */
-  readonly supported: (candidate: string, ballot: string) => string;
-  /** What a node has done that binds it to a ballot: "moved to term 2". */
-  readonly bound: (ballot: string) => string;
-}
-
-export interface Vocabulary extends ProtocolUiStrings, StepWords {
-  readonly terms: Terms;
+/** A run's terms, with the options for wording its claims. */
+export interface Vocabulary extends Terms {
   readonly oneValue?: true;
   /** Leaves out the numbers of ballots and terms, for the first lessons. */
   readonly hidesBallots?: true;
@@ -200,22 +185,22 @@ export function describeSyncDoubts({ unwritten, unprotected }: SyncDoubts): stri
 }
 
 export const nameBallot = (ballot: Ballot, t: Vocabulary): string =>
-  t.hidesBallots ? t.terms.ballot.withArticle : t.nameBallot(formatBallot(ballot));
+  t.hidesBallots ? t.ballot.withArticle : t.nameBallot(formatBallot(ballot));
 
 /** `the higher ballot 2.n1`, or `a higher ballot` without its number. */
 export function nameOtherBallot(order: 'higher' | 'earlier', ballot: Ballot, t: Vocabulary): string {
-  if (t.hidesBallots) return `${order === 'higher' ? 'a' : 'an'} ${order} ${t.ballot}`;
+  if (t.hidesBallots) return `${order === 'higher' ? 'a' : 'an'} ${order} ${t.ballot.singular}`;
   return `the ${order} ${nameBallot(ballot, t)}`;
 }
 
 /** `in ballot 2.n1`, `with proposal number 2.n1` or `in term 2`. */
-export const inBallot = (ballot: Ballot, t: Vocabulary): string => `${t.terms.ballotPreposition} ${nameBallot(ballot, t)}`;
+export const inBallot = (ballot: Ballot, t: Vocabulary): string => `${t.ballotPreposition} ${nameBallot(ballot, t)}`;
 
 /** `slots 7–9`, or `indexes 7–9`. */
-export const nameSlots = (slots: readonly Slot[], { terms }: Pick<Vocabulary, 'terms'>): string => formatSlotRanges(slots, terms.slot);
+export const nameSlots = (slots: readonly Slot[], t: Terms): string => formatSlotRanges(slots, t.slot);
 
 /** `in slots 7–9`, or `at indexes 7–9`. */
-export const inSlots = (slots: readonly Slot[], t: Vocabulary): string => `${t.terms.slotPreposition} ${nameSlots(slots, t)}`;
+export const inSlots = (slots: readonly Slot[], t: Vocabulary): string => `${t.slotPreposition} ${nameSlots(slots, t)}`;
 
 export const slotsOf = (entries: readonly { readonly slot: Slot }[]): Slot[] => entries.map((e) => e.slot);
 

@@ -55,7 +55,7 @@ function describeUnneeded({ message: { from, to, ballot, slot }, reason }: Round
     case 'duplicate':
       return `n${to} already has this reply from n${from}, and each node counts only once toward a quorum.`;
     case 'chosen':
-      return `n${to} already knows that ${nameSlots([slot], t)} is ${t.chosen}, so it needs no more replies.`;
+      return `n${to} already knows that ${nameSlots([slot], t)} is ${t.choose.participle}, so it needs no more replies.`;
     case 'elected':
       return `n${to} has already won that election.`;
     case 'answered':

@@ -105,7 +105,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
   },
   routine: ({ slots, commands, isChosen }, t) => ({
     label: pluralize(commands, 'command'),
-    text: `Meanwhile, ${pluralize(commands, 'more command has', 'more commands have')} been ${isChosen ? '' : 'treated as '}${t.chosen}, ${inSlots(slots, t)}.`,
+    text: `Meanwhile, ${pluralize(commands, 'more command has', 'more commands have')} been ${isChosen ? '' : 'treated as '}${t.choose.participle}, ${inSlots(slots, t)}.`,
   }),
   'time-passes': ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` }),
   summary: ({ leader, endsChapter }, t) => ({
@@ -116,7 +116,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
   agreed({ nodes, slot, values }, t) {
     if (slot === 0) return { text: 'No running node has applied an entry.' };
     const state = describeValues(values, ', and the state is');
-    return { text: `${nodesAndVerb(nodes, 'has', 'have')} applied the log up to ${t.slot} ${slot}${state}.` };
+    return { text: `${nodesAndVerb(nodes, 'has', 'have')} applied the log up to ${t.slot.singular} ${slot}${state}.` };
   },
   'not-current'({ behind, stopped }) {
     const parts = [

@@ -62,7 +62,7 @@ export interface StateClaims {
 export const STATE_WORDINGS: Wordings<StateClaims> = {
   'no-entry': ({ node, slot, isTruncated }, t) => ({
     text: isTruncated
-      ? `The ${t.checkpoint} of n${node} covers ${nameSlots([slot], t)}, so n${node} needs no entry there.`
+      ? `The ${t.checkpoint.singular} of n${node} covers ${nameSlots([slot], t)}, so n${node} needs no entry there.`
       : `n${node} has no entry ${inSlots([slot], t)}.`,
     nodes: [node],
     slots: [slot],
@@ -78,16 +78,16 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     };
   },
   known: ({ node, slot, entry, isApplied, isChosen, isUncertain }, t) => ({
-    text: `n${node} ${isChosen ? 'knows' : isUncertain ? 'believes' : 'wrongly believes'} that ${nameEntry(entry)} is ${t.chosen} ${inSlots([slot], t)}, ${isApplied ? 'and has' : 'but has not'} applied it.`,
+    text: `n${node} ${isChosen ? 'knows' : isUncertain ? 'believes' : 'wrongly believes'} that ${nameEntry(entry)} is ${t.choose.participle} ${inSlots([slot], t)}, ${isApplied ? 'and has' : 'but has not'} applied it.`,
     nodes: [node],
     slots: [slot],
   }),
   outcome: ({ slot, entry, knownBy }, t) => ({
     text:
       entry === null
-        ? `Nothing is ${t.chosen} ${inSlots([slot], t)} yet.`
+        ? `Nothing is ${t.choose.participle} ${inSlots([slot], t)} yet.`
         : sentenceCase(
-            `${nameEntry(entry)} is ${t.chosen} ${inSlots([slot], t)}, and ${knownBy.length === 0 ? 'no running node knows' : nodesAndVerb(knownBy, 'knows', 'know')} it.`,
+            `${nameEntry(entry)} is ${t.choose.participle} ${inSlots([slot], t)}, and ${knownBy.length === 0 ? 'no running node knows' : nodesAndVerb(knownBy, 'knows', 'know')} it.`,
           ),
     slots: [slot],
   }),
@@ -96,13 +96,13 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     text: `That commits index ${later}, and with it the entry of an earlier term at index ${slot}.`,
   }),
   told: ({ slot, message }, t) => ({
-    text: `n${message.to} learns from the ${message.type} of n${message.from} that ${nameSlots([slot], t)} is ${t.chosen}.`,
+    text: `n${message.to} learns from the ${message.type} of n${message.from} that ${nameSlots([slot], t)} is ${t.choose.participle}.`,
   }),
   role({ node, role, ballot, leader }, t) {
     const named = nameBallot(ballot, t);
     const follows = `${leader === 0 ? 'is a follower without a leader' : `follows n${leader}`}${ballot.round === 0 ? '' : `, and has ${t.bound(named)}`}`;
     return {
-      text: `n${node} ${role === 'follower' ? follows : `is ${role === 'leader' ? 'the' : 'a'} ${role} ${t.terms.ballotPreposition} ${named}`}.`,
+      text: `n${node} ${role === 'follower' ? follows : `is ${role === 'leader' ? 'the' : 'a'} ${role} ${t.ballotPreposition} ${named}`}.`,
       nodes: [node],
     };
   },
@@ -117,7 +117,7 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     text: `n${message.to} receives ${nameReceivedMessage(message)}, and has now ${t.bound(nameBallot(ballot, t))}.`,
   }),
   conflicting: ({ nodes, slot, entry }, t) => ({
-    text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntry(entry)} as ${t.chosen} there instead.`,
+    text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntry(entry)} as ${t.choose.participle} there instead.`,
     nodes,
     slots: [slot],
   }),

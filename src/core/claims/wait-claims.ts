@@ -1,6 +1,5 @@
 // What a node is waiting for. A wait follows from the current state alone, so every frame has it.
-import { formatNodeList, pluralize, phrase, type NodeId, type Slot } from '../../base/index.ts';
-import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
+import { formatNodeList, pluralize, phrase, type NodeId, type Slot, type Terms } from '../../base/index.ts';
 
 interface WaitDetails {
   readonly slot: Slot;
@@ -9,7 +8,7 @@ interface WaitDetails {
   readonly text: string;
 }
 
-type WaitWording = (w: Omit<WaitDetails, 'nodes'> & { readonly nodes: string }, t: ProtocolUiStrings) => string;
+type WaitWording = (w: Omit<WaitDetails, 'nodes'> & { readonly nodes: string }, t: Terms) => string;
 
 /** Each comment defines when the wait is true. Except in the first three, the node is up. */
 const WAITS = {
@@ -24,15 +23,15 @@ const WAITS = {
   /** Its processor is busy, and `count` events are queued for it. */
   cpu: (w) => `waits for its busy CPU, with ${pluralize(w.count, 'event')} queued`,
   /** The first message to another node that it holds until a sync has the type `text`, and refers to `slot` unless that is 0. */
-  fsync: (w, t) => `waits for fsync before it sends ${w.text}${w.slot === 0 ? '' : ` for ${t.slot} ${w.slot}`}`,
+  fsync: (w, t) => `waits for fsync before it sends ${w.text}${w.slot === 0 ? '' : ` for ${t.slot.singular} ${w.slot}`}`,
   /** It is a candidate, and needs at least `count` more promises or votes. */
-  election: (w, t) => `waits for ${w.count} more ${w.count === 1 ? t.promise : t.promises}`,
+  election: (w, t) => `waits for ${w.count} more ${w.count === 1 ? t.promise.singular : t.promise.plural}`,
   /** The function `text` of rule code has received replies for its open round, and has not returned true. */
   'rule-code': (w) => `waits until ${w.text} returns true`,
   /** It runs a Raft pre-vote, and needs at least `count` more. */
   'pre-votes': (w) => `waits for ${pluralize(w.count, 'more pre-vote')}`,
   /** It leads, and has not counted a quorum for its proposal in `slot`. */
-  quorum: (w, t) => `waits for a quorum to acknowledge ${t.slot} ${w.slot}`,
+  quorum: (w, t) => `waits for a quorum to acknowledge ${t.slot.singular} ${w.slot}`,
   /** It is a Raft leader whose first entry, at `slot`, is not committed, and it counts copies only for entries of its own term. */
   'own-term': (w) => `commits entries of earlier terms only together with its own entry at index ${w.slot}`,
   /** It leads and has a quorum for `slot`, but `nodes` have its leases, and have not voted there unless the entry is a configuration. */
@@ -40,9 +39,9 @@ const WAITS = {
   /** It has been told that the log is chosen up to `slot`, which is above its commit index. A leader learns the entries from `nodes`. */
   entries: (w) => `waits for the chosen entries up to slot ${w.slot}${w.nodes === '' ? '' : ` from ${w.nodes}`}`,
   /** It does not know that `slot` is chosen, although it is, and does not lead. */
-  'commit-index': (w, t) => `can learn that ${t.slot} ${w.slot} is ${t.chosen} only from a later message`,
+  'commit-index': (w, t) => `can learn that ${t.slot.singular} ${w.slot} is ${t.choose.participle} only from a later message`,
   /** A message of type `text` with an entry for `slot` is in flight or held, from `nodes` to this node. */
-  delivery: (w, t) => `has not yet received the ${w.text} that ${w.nodes} has sent for ${t.slot} ${w.slot}`,
+  delivery: (w, t) => `has not yet received the ${w.text} that ${w.nodes} has sent for ${t.slot.singular} ${w.slot}`,
   /** The leader `nodes` is up, and does not reach it, in the sense of the claim `reach`. */
   unreached: (w) => `cannot exchange entries and acknowledgments with the leader ${w.nodes}`,
   /** It knows a later slot to be chosen, but not `slot`, which is the next one to apply. */
@@ -95,7 +94,7 @@ const WAITS = {
 export type Wait = { readonly reason: keyof typeof WAITS } & Partial<WaitDetails>;
 
 /** The text of a `waiting` claim, or '' without a wait. */
-export function wordWait(node: NodeId, wait: Wait | null, t: ProtocolUiStrings): string {
+export function wordWait(node: NodeId, wait: Wait | null, t: Terms): string {
   if (wait === null) return '';
   const { reason, slot = 0, count = 0, nodes = [], text = '' } = wait;
   return `n${node} ${WAITS[reason]({ slot, count, text, nodes: nodes.length === 0 ? '' : formatNodeList(nodes) }, t)}.`;

@@ -3,7 +3,7 @@
 // persists an input between `act` and `forward`.
 import { assert, errorResult, ok, withNotation, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   explainBlockedBranch,
@@ -394,7 +394,7 @@ export class Timeline {
 
   private nameOf(action: SimulationInput, without: boolean): string {
     // The name is stored, so it has the default notation.
-    const name = withNotation({}, () => this.options.describeAction?.(action, protocolUiTextsOf(this.header.config)));
+    const name = withNotation({}, () => this.options.describeAction?.(action, termsOf(this.header.config)));
     return name === undefined ? `Branch ${this.branches.next}` : suggestBranchName(name, without);
   }
 }

@@ -4,7 +4,7 @@ import type { Micros } from '../../base/index.ts';
 import { repliesBeforeSync, type WorldConfig } from '../sim/config.ts';
 import { transferMicros, acceptMessageBytes } from '../sim/sizes.ts';
 import { hasRegions } from '../sim/regions.ts';
-import { protocolInfoOf, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { protocolInfoOf, termsOf } from '../sim/protocol-catalog.ts';
 import { BATTERY_CACHE_SYNC_MICROS } from '../sim/disk-fields.ts';
 
 interface CapacityPrediction {
@@ -74,7 +74,7 @@ const NO_PREDICTION: SteadyLoadPrediction = { phase1: null, phase2: null, perSec
 /** Names a feature of the configuration that the model does not support, or returns null. */
 export function findUnmodeledFeature(c: WorldConfig): string | null {
   if (hasRegions(c)) return 'regions';
-  if (!protocolInfoOf(c).supportsPerformanceModel) return protocolUiTextsOf(c).title;
+  if (!protocolInfoOf(c).supportsPerformanceModel) return termsOf(c).title;
   if (c.thrifty) return 'thrifty leaders';
   return c.quorum2 > 0 || (c.quorum1 > 0 && c.election === 'basic') ? 'flexible quorums' : null;
 }

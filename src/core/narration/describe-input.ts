@@ -1,6 +1,6 @@
 // The label, description, event list topic and timeline marker of each kind of input.
-import { formatAddress, formatExactDuration, formatTime, type NodeId, verbatim } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { formatAddress, formatExactDuration, formatTime, type NodeId, verbatim, type Terms } from '../../base/index.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
 import {
   CONFIG_FIELDS,
@@ -12,7 +12,7 @@ import {
   type InFlightMessageAction,
   type SimulationInput,
 } from '../sim/index.ts';
-import type { ProtocolUiStrings, TimelineMarkerKind } from '../sim/protocol-texts.ts';
+import type { TimelineMarkerKind } from '../sim/protocol-texts.ts';
 import {
   formatNodeNames,
   formatMessageWithSender,
@@ -23,7 +23,7 @@ import {
 import type { EventFilterCategory } from './described-event.ts';
 import { type ConfigFieldSpec } from '../sim/field-spec.ts';
 
-type InputText<Input, Text = string> = (input: Input, t: ProtocolUiStrings) => Text;
+type InputText<Input, Text = string> = (input: Input, t: Terms) => Text;
 type InputTexts<Text = string> = { readonly [K in SimulationInput['kind']]: InputText<Extract<SimulationInput, { kind: K }>, Text> };
 type Sentences = string | readonly string[];
 
@@ -57,7 +57,7 @@ const INPUT_LABELS: InputTexts = {
   'free-disk': ({ node }) => `Free space on n${node}’s disk`,
   'fail-sync': ({ node }) => `Fail n${node}’s next fsync`,
   'battery-failure': ({ node }) => `Fail n${node}’s cache battery`,
-  checkpoint: ({ node }, t) => `Take a ${t.checkpoint} on n${node}`,
+  checkpoint: ({ node }, t) => `Take a ${t.checkpoint.singular} on n${node}`,
   'add-node': () => 'Add a node',
   reconfigure: ({ members, policy }, t) =>
     `Change the members to ${formatNodeNames(members)}${t.namesMembershipPolicy ? ` (${POLICIES[policy]})` : ''}`,
@@ -90,7 +90,7 @@ export function describeInputEvent(input: SimulationInput, c: NarrationContext<A
 }
 
 function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>): string | null {
-  const applied = describeAppliedInput(input, protocolUiTextsOf(c.world.config)).join(' ');
+  const applied = describeAppliedInput(input, termsOf(c.world.config)).join(' ');
   const hasEffect = c.record.notes.length > 0;
   switch (input.kind) {
     case 'crash':
@@ -129,7 +129,7 @@ const INPUT_EFFECTS: Partial<InputTexts<Sentences>> = {
   'break-rule': ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
   'election-timer': ({ node }) => `n${node}’s election timer is fired manually.`,
   send: ({ node, message, to }) => `n${node} sends ${message} to ${formatNodeNames(to)}.`,
-  checkpoint: ({ node }, t) => `n${node} is asked to take a ${t.checkpoint}.`,
+  checkpoint: ({ node }, t) => `n${node} is asked to take a ${t.checkpoint.singular}.`,
   stall: ({ node, micros }) => [`n${node}’s disk stalls.`, `The next fsync to complete takes ${formatExactDuration(micros)} longer.`],
   'fill-disk': ({ node }) => `n${node}’s disk is full, so its next write will fail.`,
   'free-disk': ({ node }) => `n${node}’s disk has free space again.`,
@@ -160,7 +160,7 @@ const INPUT_EFFECTS: Partial<InputTexts<Sentences>> = {
 };
 
 /** Describes an input's effect, one sentence per item. Effects that depend on the state of the run are left out. */
-export function describeAppliedInput(input: SimulationInput, t: ProtocolUiStrings): string[] {
+export function describeAppliedInput(input: SimulationInput, t: Terms): string[] {
   const describeEffect = INPUT_EFFECTS[input.kind] as InputText<SimulationInput, Sentences> | undefined;
   return describeEffect === undefined ? [`${describeInput(input, t)}.`] : [describeEffect(input, t)].flat();
 }
@@ -173,7 +173,7 @@ export function describeNoElection(node: NodeId, world: AnyWorld): string {
 
 function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
   const flight = c.record.sent.at(-1);
-  if (flight === undefined) return `${describeInput(input, protocolUiTextsOf(c.world.config))}.`;
+  if (flight === undefined) return `${describeInput(input, termsOf(c.world.config))}.`;
   const what = `${formatMessageWithSender(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
   if (input.kind === 'duplicate') return `${what} is duplicated and will arrive twice.`;
   if (input.kind === 'hold') return `${what} is held until it is delivered manually.`;
@@ -184,9 +184,9 @@ function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop
 const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');
 
 /** Returns a setting's label in the protocol's terms. */
-export function configFieldLabel(field: ConfigFieldName, t: ProtocolUiStrings): string {
+export function configFieldLabel(field: ConfigFieldName, t: Terms): string {
   const { label, formatLabel }: ConfigFieldSpec = CONFIG_FIELDS[field];
-  return t.settingLabels?.[field] ?? formatLabel?.(t.checkpoint) ?? label;
+  return t.settingLabels?.[field] ?? formatLabel?.(t.checkpoint.singular) ?? label;
 }
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */

@@ -9,9 +9,9 @@ import type { DescribedEvent } from './described-event.ts';
 import { describeEvent } from './describe.ts';
 import { DESCRIBED_DECISION_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
 import { makeNodeActionInput, runTestScript, SCRIPTED_TEST_RUNS, makePutCommandInput } from '../trace/testing.ts';
-import { paxosUiStrings } from '../../protocols/paxos/definition.ts';
 import { describeInput } from './describe-input.ts';
 import { timelineMarkersOf } from './timeline-markers.ts';
+import { paxosTerms } from '../../protocols/paxos/terms.ts';
 
 const line = (d: DescribedEvent): string =>
   [
@@ -170,6 +170,6 @@ describe('input labels', () => {
     [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 2 }, 'Send x? to n2 (stale read)'],
     [{ kind: 'power-failure' }, 'Cut the power'],
   ])('%j', (input, expected) => {
-    expect(describeInput(input, paxosUiStrings())).toBe(expected);
+    expect(describeInput(input, paxosTerms())).toBe(expected);
   });
 });

@@ -1,5 +1,5 @@
 // Timeline markers for significant events. Violation markers are added by the code that runs the invariant checks.
-import { formatWordList, formatAddress } from '../../base/index.ts';
+import { formatWordList, formatAddress, type Terms, formatInSlot } from '../../base/index.ts';
 import { formatBallot } from '../../consensus/index.ts';
 import {
   isHeartbeat,
@@ -15,8 +15,7 @@ import type { TimelineMarker } from './described-event.ts';
 import { describeInput, INPUT_KINDS } from './describe-input.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges, formatMessageWithSender } from './narration-helpers.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
-import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 
 type MarkerText = [kind: TimelineMarker['kind'], text: string];
 
@@ -25,7 +24,7 @@ export function timelineMarkersOf(source: AnyEventRecord, world: AnyWorld): Time
   const record = nodeStateReaderOf(world).common(source);
   const { number: event, at, actor } = record;
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
-  const texts = protocolUiTextsOf(world.config);
+  const texts = termsOf(world.config);
   const fromNotes = world.config.oneValue ? markersFromProposals(record.notes, actor) : markersFromNotes(record.notes, actor, texts);
   const found = [...fromNotes, ...markersFromTrigger(record, refused, texts)];
   if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
@@ -43,21 +42,24 @@ function markersFromProposals(notes: readonly NodeEvent[], actor: number): Marke
     );
 }
 
-function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: ProtocolUiStrings): MarkerText[] {
+function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: Terms): MarkerText[] {
   const name = formatAddress(actor);
   const found: MarkerText[] = [];
   for (const n of notes) if (n.kind === 'elected') found.push(['election', `${name} leads ${formatBallot(n.ballot)}`]);
   for (const n of notes) {
     if (n.kind === 'installed')
-      found.push(['installed', `${name} installs a ${t.checkpoint} from ${formatAddress(n.from)} (up to ${t.slot} ${n.index})`]);
+      found.push([
+        'installed',
+        `${name} installs a ${t.checkpoint.singular} from ${formatAddress(n.from)} (up to ${t.slot.singular} ${n.index})`,
+      ]);
     if (n.kind === 'configured' && isFirstToLearn(notes))
-      found.push(['membership', `Members from ${t.slot} ${n.from}: ${formatNodeNames(n.members)}`]);
+      found.push(['membership', `Members from ${t.slot.singular} ${n.from}: ${formatNodeNames(n.members)}`]);
     if (n.kind === 'membership' && n.stage === 'handed-over') found.push(['membership', `${name} is removed and steps down`]);
   }
   const proposed = notes.filter((n) => n.kind === 'propose');
   const filled = proposed.filter((n) => n.why === 'filled');
-  const adopted = proposed.filter((n) => n.why === 'adopted').map((n) => `${formatEntryPhrase(n.entry)} ${t.inSlot} ${n.slot}`);
-  if (filled.length === 1) found.push(['filled', `No-op ${t.inSlot} ${filled[0]!.slot}`]);
+  const adopted = proposed.filter((n) => n.why === 'adopted').map((n) => `${formatEntryPhrase(n.entry)} ${formatInSlot(n.slot, t)}`);
+  if (filled.length === 1) found.push(['filled', `No-op ${t.slotPreposition} ${t.slot.singular} ${filled[0]!.slot}`]);
   if (filled.length > 1) found.push(['filled', `No-op in ${formatSlotRanges(filled.map((n) => n.slot))}`]);
   if (adopted.length > 0) found.push(['adopted', `Adopted: ${formatWordList(adopted, 3)}`]);
   return found;
@@ -78,7 +80,7 @@ function markersFromWorldNotes(notes: readonly SimulatorNote<AnyProtocol>[]): Ma
   return found;
 }
 
-function markersFromTrigger(record: NormalizedEventRecord, refused: boolean, t: ProtocolUiStrings): MarkerText[] {
+function markersFromTrigger(record: NormalizedEventRecord, refused: boolean, t: Terms): MarkerText[] {
   const h = record.happening;
   if (h.kind === 'lose' && h.why === 'loss' && !isHeartbeat(h.flight.message))
     return [['lost', `${formatMessageWithSender(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];

@@ -1,6 +1,6 @@
 // Draws logs, or a table of logs, as a grid for print: a row for each node and a column for each slot. Slots that do not fit continue below.
 import { notate, verbatim } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../table/log-table.ts';
 import {
@@ -199,8 +199,8 @@ const formatRound = (ballot: Ballot): string => (ballot.node === 0 && ballot.rou
 
 /** A column of promises, terms or votes is omitted if every value in it is unknown. */
 export function drawLogTableFigure(table: LogTable): VectorImage {
-  const words = protocolUiTextsOf(table);
-  const hasTerms = words.ballot === 'term';
+  const words = termsOf(table);
+  const hasTerms = words.ballot.singular === 'term';
   const hasValues = table.rows.some((row) => row.entries.some((entry) => entry !== null && entry.value !== null));
   const columns = [
     { heading: hasTerms ? 'Term' : 'Promised', read: ({ promised }: TableRow) => (promised === null ? '?' : formatRound(promised)) },
@@ -217,8 +217,8 @@ export function drawLogTableFigure(table: LogTable): VectorImage {
     labels: [`n${i + 1}`, ...columns.map(({ read }) => read(row))],
     cells: row.entries.map((entry) => entry && { ...entryLines(entry), marked: false }),
   }));
-  const legend = `Columns: ${words.slot}. Cells: ${hasValues ? `value above ${words.ballot}` : words.ballot}.`;
+  const legend = `Columns: ${words.slot.singular}. Cells: ${hasValues ? `value above ${words.ballot.singular}` : words.ballot.singular}.`;
   const labelHeadings = ['', ...columns.map(({ heading }) => heading)];
-  const figure = drawLogGridFigure({ labelHeadings, slotName: words.slot, firstSlot: 1, rows, legend });
+  const figure = drawLogGridFigure({ labelHeadings, slotName: words.slot.singular, firstSlot: 1, rows, legend });
   return { ...figure, title: 'Table of logs', description: notate(figure.description) };
 }

@@ -1,6 +1,6 @@
 // Draws one moment of a run as a black-and-white figure for print.
 import { capitalize, formatAddress, notate, verbatim, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf, modeOf } from '../sim/protocol-catalog.ts';
+import { modeOf, termsOf } from '../sim/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { focusOfStep } from '../view/board/board-frame.ts';
 import { isNodeDown, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
@@ -61,8 +61,7 @@ export function drawRunFigure(frame: Frame, options: RunFigureOptions): VectorIm
   return {
     width,
     height,
-    title:
-      title || (modeOf(frame.config).board === 'roles' ? `Figure of ${protocolUiTextsOf(frame.config).title}` : FIGURE_NAMES[options.view]),
+    title: title || (modeOf(frame.config).board === 'roles' ? `Figure of ${termsOf(frame.config).title}` : FIGURE_NAMES[options.view]),
     description: notate(parts.map((part) => part.description).join(' ')),
     shapes: [rectShape(0, 0, width, height, 0, { fill: PRINT_COLORS.surface }), ...shapes],
   };
@@ -157,7 +156,7 @@ export function defaultFigureSlots(log: LogViewModel, focus: readonly Slot[], co
 
 /** Unlike the board's log, this one keeps its text size and continues below when the slots do not fit. */
 function drawLogFigure({ frame, step, hidesBallots = false }: BoardScene, { answers, slots: range }: RunFigureOptions): FigurePart {
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   const log = boardLogOf({ frame });
   const wanted = range ?? defaultFigureSlots(log, focusOfStep(step));
   const first = Math.max(log.first, wanted.first);
@@ -181,7 +180,7 @@ function drawLogFigure({ frame, step, hidesBallots = false }: BoardScene, { answ
   const rows = frame.nodes.map(toRow);
   if (answers === 'all') {
     const cells = slots.map((slot) => toCell(log.truth[slot - log.first]));
-    rows.push({ labels: [capitalize(t.chosen)], note: 'global view', cells, separated: true });
+    rows.push({ labels: [capitalize(t.choose.participle)], note: 'global view', cells, separated: true });
     if (takeover !== undefined && takeover.proposals.length > 0) {
       const proposed = slots.map((slot) => toCell(takeover.proposals.find((proposal) => proposal.slot === slot)?.cell));
       rows.push({ labels: [`n${takeover.leader} proposes`], cells: proposed.map((cell) => cell && { ...cell, dashed: false }) });
@@ -189,12 +188,12 @@ function drawLogFigure({ frame, step, hidesBallots = false }: BoardScene, { answ
   }
   const has = (test: (cell: GridCell) => boolean): boolean => rows.some((row) => row.cells.some((cell) => cell !== null && test(cell)));
   const legend = [
-    `Columns: ${t.slot}.`,
-    hidesBallots ? '' : `Cells: value above ${t.ballot}.`,
-    has((cell) => cell.marked) ? `Shaded: known to be ${t.chosen}.` : '',
+    `Columns: ${t.slot.singular}.`,
+    hidesBallots ? '' : `Cells: value above ${t.ballot.singular}.`,
+    has((cell) => cell.marked) ? `Shaded: known to be ${t.choose.participle}.` : '',
     has((cell) => cell.dashed === true) ? 'Dashed: before fsync.' : '',
-    has((cell) => cell.text === t.checkpointAbbreviation) ? `${t.checkpointAbbreviation}: in a ${t.checkpoint}.` : '',
+    has((cell) => cell.text === t.checkpointAbbreviation) ? `${t.checkpointAbbreviation}: in a ${t.checkpoint.singular}.` : '',
   ];
   const labelHeadings = hidesBallots ? [''] : ['', capitalize(t.promised.label)];
-  return drawLogGridFigure({ labelHeadings, slotName: t.slot, firstSlot: first, rows, legend: legend.filter(Boolean).join(' ') });
+  return drawLogGridFigure({ labelHeadings, slotName: t.slot.singular, firstSlot: first, rows, legend: legend.filter(Boolean).join(' ') });
 }

@@ -79,11 +79,11 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'step-down': ({ node, why, ballot, seen }) =>
     at(node, 'step-down', { [why]: seen === null ? '' : `${formatBallot(seen)} > ${formatBallot(ballot)}` }),
   'two-leaders': ({ leader, old }) => general('accept', `The rule at n${leader}, if an entry from n${old} arrived now`),
-  adopt: ({ leader, entries }, t) => at(leader, 'take-over', { highest: '', adopt: nameSlots(slotsOf(entries), t) }),
-  fill: ({ leader, slots }, t) => at(leader, 'take-over', { fill: nameSlots(slots, t) }),
+  adopt: ({ leader, entries }, t) => at(leader, 'take-over', { highest: '', adopt: nameSlots(slotsOf(entries), t.terms) }),
+  fill: ({ leader, slots }, t) => at(leader, 'take-over', { fill: nameSlots(slots, t.terms) }),
 
   propose: ({ leader, entries, messages }, t) =>
-    at(leader, 'propose', { append: nameSlots(slotsOf(entries), t), send: messages.length > 0 && nameEntries(entries) }),
+    at(leader, 'propose', { append: nameSlots(slotsOf(entries), t.terms), send: messages.length > 0 && nameEntries(entries) }),
   vote: ({ node, entry, waits }) => at(node, 'accept', { write: nameEntry(entry), fsync: waits && '' }),
   'accept-refused': ({ message, promised }) =>
     at(message.to, 'accept', { outdated: `${formatBallot(message.ballot!)} < ${formatBallot(promised)}` }),
@@ -94,25 +94,25 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
       ? at(node, 'accept', { write: nameEntry(entry) })
       : at(node, 'learn'),
   'chosen-unknown': () => general('commit', 'The rule by which a leader finds out'),
-  learned: ({ leader, entries }, t) => at(leader, 'commit', { chosen: nameSlots(slotsOf(entries), t) }),
+  learned: ({ leader, entries }, t) => at(leader, 'commit', { chosen: nameSlots(slotsOf(entries), t.terms) }),
   acknowledged: ({ node, tally }) => at(node, 'commit', { quorum: nameQuorumSize(tally), wait: formatNodeNames(tally.nodes) }),
-  routine: ({ slots }, t) => general('commit', 'The rule at the leader', { chosen: nameSlots(slots, t) }),
+  routine: ({ slots }, t) => general('commit', 'The rule at the leader', { chosen: nameSlots(slots, t.terms) }),
   'lease-wait': ({ leader, holders }) => at(leader, 'follower-lease', { wait: formatNodeNames(holders) }),
-  gap: ({ leader, open }, t) => at(leader, 'apply', { gap: nameSlots([open], t) }),
-  applied: ({ node, slots, replies }, t) => at(node, 'apply', { apply: nameSlots(slots, t), reply: replies.length > 0 && '' }),
+  gap: ({ leader, open }, t) => at(leader, 'apply', { gap: nameSlots([open], t.terms) }),
+  applied: ({ node, slots, replies }, t) => at(node, 'apply', { apply: nameSlots(slots, t.terms), reply: replies.length > 0 && '' }),
   'duplicate-skipped': ({ node, operation }) => at(node, 'apply', { duplicate: nameOperation(operation) }),
-  resend: ({ leader, slots }, t) => at(leader, 'resend', { send: nameSlots(slots, t) }),
+  resend: ({ leader, slots }, t) => at(leader, 'resend', { send: nameSlots(slots, t.terms) }),
   'catch-up-request': ({ node, from }) => at(node, 'learn', { ask: `n${from}` }),
-  'catch-up': ({ node, entries }, t) => at(node, 'learn', { copy: nameSlots(slotsOf(entries), t) }),
-  'unchecked-commit': ({ node, slot }, t) => at(node, 'learn', { commit: nameSlots([slot], t) }),
+  'catch-up': ({ node, entries }, t) => at(node, 'learn', { copy: nameSlots(slotsOf(entries), t.terms) }),
+  'unchecked-commit': ({ node, slot }, t) => at(node, 'learn', { commit: nameSlots([slot], t.terms) }),
   checkpoint: ({ node, slot, isTruncated }, t) =>
-    at(node, 'checkpoint', { state: `after ${nameSlots([slot], t)}`, sessions: '', fsync: '', truncate: isTruncated && '' }),
+    at(node, 'checkpoint', { state: `after ${nameSlots([slot], t.terms)}`, sessions: '', fsync: '', truncate: isTruncated && '' }),
   'checkpoint-round': ({ leader }) => at(leader, 'checkpoint'),
   'checkpoint-round-ended': ({ leader }) => at(leader, 'checkpoint', { truncate: '' }),
   'entry-skipped': ({ node }) => at(node, 'checkpoint'),
   'checkpoint-withheld': ({ node }) => at(node, 'install'),
   'checkpoint-sent': ({ node, to }) => at(node, 'install', { send: `n${to}` }),
-  'checkpoint-installed': ({ node, slot }, t) => at(node, 'install', { install: nameSlots([slot], t) }),
+  'checkpoint-installed': ({ node, slot }, t) => at(node, 'install', { install: nameSlots([slot], t.terms) }),
 
   request: ({ commands }) => client({ send: `number ${commands[0]!.sequence}` }),
   retry: ({ commands }) => client({ retry: `number ${commands[0]!.sequence}` }),
@@ -131,7 +131,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   change: ({ node }) => at(node, 'change'),
   'prepare-new-members': ({ leader }) => at(leader, 'change'),
   'takes-effect': ({ from }) => general('change', 'The rule at each node', { effect: `slot ${from}` }),
-  window: ({ leader, slots }, t) => at(leader, 'change', { fill: nameSlots(slots, t) }),
+  window: ({ leader, slots }, t) => at(leader, 'change', { fill: nameSlots(slots, t.terms) }),
   'in-effect': ({ node, members }) => at(node, 'change', { effect: formatNodeNames(members) }),
   transfer: ({ node, to, stage }) => at(node, 'transfer', stage === 'sent' ? { lease: '', send: `n${to}` } : {}),
   input: ({ input }, t) =>

@@ -91,7 +91,7 @@ export function isInputAllowed(allowed: readonly string[] | undefined, input: Si
 }
 
 export const quoteSetting = (field: ConfigFieldName, mode: Mode): string =>
-  `“${mode.texts.settingLabels?.[field] ?? CONFIG_FIELDS[field].label}”`;
+  `“${mode.terms.settingLabels?.[field] ?? CONFIG_FIELDS[field].label}”`;
 
 /** Returns a verb phrase, such as "send commands" or "change the setting “Loss”". */
 export function describeAllowWord(word: string, mode: Mode): string {

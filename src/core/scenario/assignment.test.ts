@@ -3,11 +3,11 @@ import { parseAssignment, printAssignment } from './assignment.ts';
 import { isChallengeFileText, parseChallenge } from './challenge.ts';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
-import { paxosUiStrings } from '../../protocols/paxos/definition.ts';
+import { paxosTerms } from '../../protocols/paxos/terms.ts';
 
 const describeGoal = (goal: string): string => {
   const read = parseCondition(goal);
-  return read.ok ? describeCondition(read.value, paxosUiStrings()) : read.error;
+  return read.ok ? describeCondition(read.value, paxosTerms()) : read.error;
 };
 
 describe('an assignment in a bookmark’s text', () => {

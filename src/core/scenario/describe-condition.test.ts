@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
-import { paxosUiStrings } from '../../protocols/paxos/definition.ts';
-import { RAFT_UI_STRINGS } from '../../protocols/raft/definition.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
+import { paxosTerms } from '../../protocols/paxos/terms.ts';
+import { RAFT_TERMS } from '../../protocols/raft/terms.ts';
 
 it.each([
   ['chosen 3 slot=vote', 'slot=vote is chosen in slot 3', 'slot=vote is committed at index 3'],
@@ -14,7 +14,7 @@ it.each([
 ])('%s', (text, paxos, raft) => {
   const read = parseCondition(text);
   if (!read.ok) throw new Error(read.error);
-  expect([describeCondition(read.value, paxosUiStrings()), describeCondition(read.value, RAFT_UI_STRINGS)]).toEqual([paxos, raft]);
+  expect([describeCondition(read.value, paxosTerms()), describeCondition(read.value, RAFT_TERMS)]).toEqual([paxos, raft]);
 });
 
 it.each([
@@ -24,5 +24,5 @@ it.each([
   ['proposal', 'A node proposes a value'],
 ])('describes “%s” without a slot in Paxos for one value', (goal, sentence) => {
   const read = parseCondition(goal);
-  expect(read.ok && describeCondition(read.value, protocolUiTextsOf({ oneValue: true }))).toBe(sentence);
+  expect(read.ok && describeCondition(read.value, termsOf({ oneValue: true }))).toBe(sentence);
 });

@@ -9,15 +9,16 @@ import {
   formatAddress,
   verbatimCommand,
   type Address,
+  type Terms,
+  formatInSlot,
 } from '../../base/index.ts';
 import { formatBallot, protectEntryText } from '../../consensus/index.ts';
-import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
 import { formatMessagePattern } from './message-pattern.ts';
 
 /** Returns one sentence without a final period, such as `n2 has applied slot 9`. `reword` changes the text before it is capitalized. */
-export function describeCondition(c: ScenarioCondition, t: ProtocolUiStrings, reword: (text: string) => string = String): string {
+export function describeCondition(c: ScenarioCondition, t: Terms, reword: (text: string) => string = String): string {
   const text = reword(describeClause(c, t));
   // Do not capitalize node names, client names or commands.
   return /^(?!del )[a-z]+ /.test(text) ? capitalize(text) : text;
@@ -29,21 +30,20 @@ const describeActor = (a: Address | null, fallback = 'a node'): string => {
 };
 const describeScope = (where: ConditionNodeSelector): string =>
   where === 'somewhere' ? 'a running node' : where === 'everywhere' ? 'every running node' : formatAddress(where);
-const describeSlot = (slot: number | null, t: ProtocolUiStrings): string =>
-  slot === null || slot === t.onlySlot ? '' : ` ${t.inSlot} ${slot}`;
-const describeChosen = (content: string | null, slot: number, t: ProtocolUiStrings): string =>
+const describeSlot = (slot: number | null, t: Terms): string => (slot === null || slot === t.onlySlot ? '' : ` ${formatInSlot(slot, t)}`);
+const describeChosen = (content: string | null, slot: number, t: Terms): string =>
   content === null
-    ? `${slot === t.onlySlot ? t.anEntry : `${t.slot} ${slot}`} is ${t.chosen}`
-    : `${describeContent(content)} is ${t.chosen}${describeSlot(slot, t)}`;
+    ? `${slot === t.onlySlot ? t.entry.withArticle : `${t.slot.singular} ${slot}`} is ${t.choose.participle}`
+    : `${describeContent(content)} is ${t.choose.participle}${describeSlot(slot, t)}`;
 const describeContent = (content: string): string => (content === 'no-op' ? 'a no-op' : protectEntryText(content));
 
-function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
+function describeClause(c: ScenarioCondition, t: Terms): string {
   const describePart = (part: ScenarioCondition): string => describeClause(part, t);
   switch (c.kind) {
     case 'leader':
       return c.ballot === null
         ? `${describeActor(c.node)} leads`
-        : `a node leads ${t.ballotPreposition} ${t.ballot} ${formatBallot(c.ballot)}`;
+        : `a node leads ${t.ballotPreposition} ${t.ballot.singular} ${formatBallot(c.ballot)}`;
     case 'no-leader':
       return 'no node leads';
     case 'candidate':
@@ -51,24 +51,24 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
     case 'promised':
       return `${describeScope(c.where)} ${t.promised.condition} ${formatBallot(c.ballot)}`;
     case 'voted': {
-      const ballot = c.ballot === null ? '' : `, ${t.ballotPreposition} ${t.ballot} ${formatBallot(c.ballot)}`;
+      const ballot = c.ballot === null ? '' : `, ${t.ballotPreposition} ${t.ballot.singular} ${formatBallot(c.ballot)}`;
       const vote = t.goals.hasVoted(c.content === null ? null : describeContent(c.content), c.slot);
-      return `${describeScope(c.where)} ${vote}${ballot}${c.synced ? `, and the ${t.vote} is on its disk` : ''}`;
+      return `${describeScope(c.where)} ${vote}${ballot}${c.synced ? `, and the ${t.vote.singular} is on its disk` : ''}`;
     }
     case 'log':
-      return `the log of ${describeScope(c.where)} ${c.terms.length === 0 ? 'is empty' : `has the ${t.ballot}s ${c.terms.join(' ')}`}`;
+      return `the log of ${describeScope(c.where)} ${c.terms.length === 0 ? 'is empty' : `has the ${t.ballot.plural} ${c.terms.join(' ')}`}`;
     case 'chosen':
       return `${describeScope(c.where)} knows that ${describeChosen(c.content, c.slot, t)}`;
     case 'chosen-in-fact':
       return describeChosen(c.content, c.slot, t);
     case 'applied':
-      return `${describeScope(c.where)} has applied ${t.slot} ${c.slot}`;
+      return `${describeScope(c.where)} has applied ${t.slot.singular} ${c.slot}`;
     case 'no-op':
-      return `a running node knows that ${t.slot} ${c.slot} is filled with a no-op`;
+      return `a running node knows that ${t.slot.singular} ${c.slot} is filled with a no-op`;
     case 'gap':
-      return `the log of ${describeScope(c.where)} has a gap${c.slot === null ? '' : ` at ${t.slot} ${c.slot}`}`;
+      return `the log of ${describeScope(c.where)} has a gap${c.slot === null ? '' : ` at ${t.slot.singular} ${c.slot}`}`;
     case 'open':
-      return `a leader has at least ${pluralize(c.slots, `open ${t.entry}`, `open ${t.entries}`)}`;
+      return `a leader has at least ${pluralize(c.slots, `open ${t.entry.singular}`, `open ${t.entry.plural}`)}`;
     case 'in-flight':
       return `at least ${pluralize(c.count, 'message')} “${formatMessagePattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} in flight`;
     case 'unsynced':
@@ -88,9 +88,9 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
     case 'unknown-outcome':
       return `${describeActor(c.client, 'a client')} does not know the outcome of its command`;
     case 'checkpoint':
-      return `${describeScope(c.where)} has a ${t.checkpoint} at ${t.slot} ${c.slot} or later`;
+      return `${describeScope(c.where)} has a ${t.checkpoint.singular} at ${t.slot.singular} ${c.slot} or later`;
     case 'truncated':
-      return `${describeScope(c.where)} has truncated its log up to ${t.slot} ${c.slot} or later`;
+      return `${describeScope(c.where)} has truncated its log up to ${t.slot.singular} ${c.slot} or later`;
     case 'governs':
       return `according to the log of ${describeScope(c.where)}, the members are ${formatNodeList(c.members)}`;
     case 'membership':
@@ -119,7 +119,7 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
 const STATUS_PHRASES = { up: 'is up', crashed: 'is down', paused: 'is paused' } as const;
 
 /** The verb phrase for each event-based condition. `#` is replaced by the slot, if the condition names one. */
-const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition['name'], string>> => ({
+const occurrencePhrases = (t: Terms): Readonly<Record<EventCondition['name'], string>> => ({
   election: 'is elected',
   candidacy: 'starts an election',
   'step-down': 'steps down',
@@ -131,10 +131,10 @@ const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition
   adoption: 'adopts a reported value #',
   filling: 'proposes a no-op for a gap #',
   vote: `${t.goals.votes} #`,
-  choice: `learns what is ${t.chosen} #`,
-  'no-op-chosen': `learns that a no-op is ${t.chosen}`,
+  choice: `learns what is ${t.choose.participle} #`,
+  'no-op-chosen': `learns that a no-op is ${t.choose.participle}`,
   application: 'applies an entry #',
-  'catch-up': `learns a ${t.chosen} entry by catching up #`,
+  'catch-up': `learns a ${t.choose.participle} entry by catching up #`,
   asking: 'requests missing entries',
   resend: 'resends an unanswered message',
   recovery: 'recovers from its disk',
@@ -144,16 +144,16 @@ const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition
   redirect: 'is redirected to another node',
   answer: 'receives a reply',
   duplicate: 'detects a duplicate command',
-  checkpointing: `begins a ${t.checkpoint}`,
-  checkpointed: `has finished a ${t.checkpoint}`,
+  checkpointing: `begins a ${t.checkpoint.singular}`,
+  checkpointed: `has finished a ${t.checkpoint.singular}`,
   truncation: 'truncates its log',
-  offer: `sends a ${t.checkpoint} to another node`,
-  installed: `installs a ${t.checkpoint} from another node`,
+  offer: `sends a ${t.checkpoint.singular} to another node`,
+  installed: `installs a ${t.checkpoint.singular} from another node`,
   configuration: 'applies a membership change #',
   removal: 'learns that it is removed',
   handover: 'transfers leadership',
   resumption: 'resumes after a membership change',
-  'late-promises': `receives the ${t.promises} that it still needs`,
+  'late-promises': `receives the ${t.promise.plural} that it still needs`,
   'lease-refusal': 'refuses because of a lease',
   read: 'answers a read without the log',
   'sync-failure': 'gets an error from fsync',
@@ -172,7 +172,7 @@ const ONE_VALUE_PHRASES = {
   proposal: 'proposes a value #',
 };
 
-function describeOccurrence({ name, who: by, slot, pattern }: EventCondition, t: ProtocolUiStrings): string {
+function describeOccurrence({ name, who: by, slot, pattern }: EventCondition, t: Terms): string {
   const template = { ...occurrencePhrases(t), ...(t.onlySlot !== undefined && ONE_VALUE_PHRASES) }[name];
   if (pattern !== null) return `a message “${formatMessagePattern(pattern)}” ${template}`;
   const phrase = template.replace(' #', describeSlot(slot, t));

@@ -18,7 +18,7 @@ import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './ru
 import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from '../syntax/token-reader.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { formatViolationLine } from '../checks/findings.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
@@ -129,7 +129,7 @@ export class ScenarioInterpreter {
   private hint(c: ScenarioCondition): string {
     const { world, checks } = this.runner;
     if (c.kind === 'chosen-in-fact' && c.content === null && findChosenByQuorum(world, c.slot, checks) !== null)
-      return ` This is a known fault of engine ${world.config.engine}: its condition misses some ${protocolUiTextsOf(world.config).chosen} entries.`;
+      return ` This is a known fault of engine ${world.config.engine}: its condition misses some ${termsOf(world.config).choose.participle} entries.`;
     if (c.kind !== 'chosen') return '';
     const inFact: ScenarioCondition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
     const isChosenInFact = this.runner.holds(inFact);

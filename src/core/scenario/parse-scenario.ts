@@ -7,7 +7,7 @@ import { tryParse, TokenReader, isPlainValue, toFileError } from '../syntax/toke
 import type { HoldsLine } from '../table/holds-line.ts';
 import { holdsLinesToDisks } from './initial-disks.ts';
 import { hasTerms } from '../table/log-table.ts';
-import { protocolUiTextsOf, protocolInfoOf } from '../sim/protocol-catalog.ts';
+import { protocolInfoOf, termsOf } from '../sim/protocol-catalog.ts';
 import { scenarioDefaultsOf } from './options.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
 import { assembleRuleCode } from './code-lines.ts';
@@ -211,7 +211,7 @@ function findUnsupportedHoldsLine(steps: readonly ScenarioStep[]): string | null
   const [found, expected] = line.held.hasTerms
     ? ['a term or a log', 'promised 3.n1, voted 1 3.n1 x=4, or protocol=raft in the cluster line']
     : ['a table of promises and votes', 'term 3, log 1 1 3'];
-  return `${line.where}: found ${found}, which ${protocolUiTextsOf(config).title} does not support; expected ${expected}.`;
+  return `${line.where}: found ${found}, which ${termsOf(config).title} does not support; expected ${expected}.`;
 }
 
 function assemble(blocks: readonly ScenarioBlock[], { steps, notation }: ParserState): Scenario {

@@ -25,7 +25,7 @@ import {
 import { printOperationResult } from '../sim/messages/client.ts';
 import type { DiskRow } from '../sim/types.ts';
 import { formatDiskRecord } from '../trace/schema.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';
 
 export const SHOW_DIRECTIVE_TARGETS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
@@ -72,7 +72,7 @@ function showOneValueNode(world: AnyWorld, { id, node }: AnySimNode): string {
   const parts = [
     role,
     role === 'acceptor' && `promised ${formatBallot(reader.promised(node))}`,
-    vote && `${protocolUiTextsOf(world.config).voted} ${formatBallot(vote.ballot)} ${formatEntry(vote.entry)}`,
+    vote && `${termsOf(world.config).voted} ${formatBallot(vote.ballot)} ${formatEntry(vote.entry)}`,
     wanted && `wants ${formatEntry(wanted)}`,
     node.role !== 'follower' && `Phase ${node.role === 'candidate' ? 1 : 2} of ${formatBallot(reader.ballot(node))}`,
     decision && `knows ${formatEntry(decision)}`,
@@ -82,7 +82,7 @@ function showOneValueNode(world: AnyWorld, { id, node }: AnySimNode): string {
 
 function showNode(world: AnyWorld, n: AnySimNode): string {
   const reader = nodeStateReaderOf(world);
-  const t = protocolUiTextsOf(world.config);
+  const t = termsOf(world.config);
   const { node } = n;
   if (n.status === 'crashed') return `n${n.id} crashed`;
   if (n.status === 'damaged') return `n${n.id} damaged: ${node.damage!}`;
@@ -105,7 +105,7 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
     parts.push(`${name} ${followers.map((f) => `n${f.node}=${f[name]}`).join(' ')}`);
   if (n.disk.durable < n.disk.rows.length) parts.push(`${n.disk.rows.length - n.disk.durable} unsynced`);
   const checkpoint = reader.checkpoint(node);
-  if (checkpoint !== null) parts.push(`${t.checkpoint} ${checkpoint.index}`);
+  if (checkpoint !== null) parts.push(`${t.checkpoint.singular} ${checkpoint.index}`);
   if (n.status === 'paused') parts.push('paused');
   return `n${n.id} ${parts.join(', ')}`;
 }
@@ -113,7 +113,7 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
 /** Formats the log as a table with one row per slot: the entry that the votes on disk have chosen, then each node's entry. */
 function showLog(world: AnyWorld, nodes: readonly AnySimNode[], checks: ChosenValueLookup | null): string[] {
   const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
-  const rows = [[protocolUiTextsOf(world.config).slot, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
+  const rows = [[termsOf(world.config).slot.singular, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
   for (let slot = 1; slot <= last; slot++) {
     const fact = findChosenByQuorum(world, slot, checks);
     const cut = nodes.some((n) => slot <= n.node.log.floor);
@@ -141,7 +141,7 @@ function showCell(world: AnyWorld, n: AnySimNode, slot: number): string {
   if (chosen !== undefined)
     return `${formatEntry(chosen)} ${slot <= n.node.appliedIndex && !isConfiguredWitness(world.config, n.id) ? 'applied' : 'chosen'}`;
   if (vote === undefined) return '-';
-  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? protocolUiTextsOf(world.config).voted : 'written'}`;
+  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? termsOf(world.config).voted : 'written'}`;
 }
 
 const rowsOf = ({ disk: { rows } }: AnySimNode, first = 0): DiskRow<AnyProtocol>[] =>

@@ -1,7 +1,7 @@
 // Finds the options, directives, message patterns and conditions of a scenario that cannot have an effect in its protocol or
 // configuration, and does the same for goals and other single conditions. Nothing is executed. Settings can change during a run, so a
 // line is reported only if no `set` line helps it.
-import { protocolInfoOf, protocolUiTextsOf, protocolHelpOf } from '../sim/protocol-catalog.ts';
+import { protocolInfoOf, protocolHelpOf, termsOf } from '../sim/protocol-catalog.ts';
 import { formatBallot, type Ballot, initialNodeCount } from '../../consensus/index.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../sim/config.ts';
 import type { ConfigFieldSpec } from '../sim/field-spec.ts';
@@ -134,7 +134,7 @@ function checkInput(input: SimulationInput, configs: Configs): readonly string[]
   // The default policy is not reported, because a line without `by` has it too.
   if (input.kind !== 'reconfigure' || input.policy === 'alpha-window') return [];
   const hasOneMethod = protocolHelpOf(config).membershipChanges !== null;
-  return limited(`by ${input.policy}`, noEffectIf(hasOneMethod, `${protocolUiTextsOf(config).title} has one way to change members`));
+  return limited(`by ${input.policy}`, noEffectIf(hasOneMethod, `${termsOf(config).title} has one way to change members`));
 }
 
 /** `seesOwnMessages` is true if the pattern can match a message that a node sends to itself after a sync. */
@@ -144,7 +144,7 @@ function checkPattern(pattern: MessagePattern, configs: Configs, seesOwnMessages
   const spec = type === 'any' ? undefined : messageSpecOf({ type });
   const isOwnMessage = spec?.toSelf === true || (from !== null && from === to);
   const found =
-    noEffectIf(type !== 'any' && !protocolSendsMessage(config, type), `${protocolUiTextsOf(config).title} has no ${type} messages`) ??
+    noEffectIf(type !== 'any' && !protocolSendsMessage(config, type), `${termsOf(config).title} has no ${type} messages`) ??
     noEffectIf(isOwnMessage && !seesOwnMessages, 'a node’s message to itself does not cross the network') ??
     findForeignBallot(ballot, config) ??
     findWrongEnd(pattern) ??
@@ -167,9 +167,9 @@ const findMissingClient = (address: Address | null, { clients }: WorldConfig): L
 // A Paxos ballot has an owner, and a Raft term has none.
 function findForeignBallot(ballot: Ballot | null, config: WorldConfig): Limitation | null {
   if (ballot === null) return null;
-  const t = protocolUiTextsOf(config);
+  const t = termsOf(config);
   const isForeign = (ballot.node === 0) !== (readBallot(t.exampleBallot)?.node === 0);
-  return noEffectIf(isForeign, `${t.title} writes a ${t.ballot} as ${t.exampleBallot}, not as ${formatBallot(ballot)}`);
+  return noEffectIf(isForeign, `${t.title} writes a ${t.ballot.singular} as ${t.exampleBallot}, not as ${formatBallot(ballot)}`);
 }
 
 function checkCondition(c: ScenarioCondition, configs: Configs): readonly string[] {
@@ -199,7 +199,7 @@ function findWrongSubject(c: ScenarioCondition, config: WorldConfig): Limitation
 const CHECKPOINT_EVENTS: readonly EventCondition['name'][] = ['checkpointing', 'checkpointed', 'truncation', 'offer', 'installed'];
 
 function conditionRule(c: ScenarioCondition, config: WorldConfig): LimitationRule | undefined {
-  const { title } = protocolUiTextsOf(config);
+  const { title } = termsOf(config);
   const { limitations, checkTitles } = protocolHelpOf(config);
   if ('ballot' in c) return () => findForeignBallot(c.ballot, config);
   switch (c.kind) {

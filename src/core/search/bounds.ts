@@ -1,7 +1,6 @@
 // Limits for the model checker. Messages can always arrive in any order, late or never; every other kind of action is limited to a number
 // of occurrences.
-import { errorResult, ok, type Result, type Slot } from '../../base/index.ts';
-import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
+import { errorResult, ok, type Result, type Slot, type Terms } from '../../base/index.ts';
 import type { HasProtocolName } from '../sim/protocol-registry.ts';
 
 /** The kinds of action that the model checker counts and limits along each execution path, in the order of links and reports. */
@@ -16,8 +15,8 @@ export const MODEL_CHECKER_FAULT_LABELS = {
   retries: { label: 'Client retries', describe: () => 'A client retries its request on the next node.' },
   timers: {
     label: 'Timers',
-    describe: (t: ProtocolUiStrings) =>
-      `A node’s timer fires, as for a heartbeat, resend or ${t.checkpoint}. The election timer also counts as an election timeout.`,
+    describe: (t: Terms) =>
+      `A node’s timer fires, as for a heartbeat, resend or ${t.checkpoint.singular}. The election timer also counts as an election timeout.`,
   },
   waits: { label: 'Lease time steps', describe: () => 'Every clock advances by half the lease duration.' },
   reads: { label: 'New reads', describe: () => 'A client reads any key from any node, with a quorum or under a lease.' },

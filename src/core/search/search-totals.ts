@@ -1,4 +1,4 @@
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import type { CheckedRun } from './checked-run.ts';
 import { SHARED_COVERAGE } from './shared-coverage.ts';
 import type { FuzzSeedOutcome } from './run-seed.ts';
@@ -18,7 +18,7 @@ const optionsOf = (protocol: ProtocolName): readonly SearchOption[] => [...bugSe
 const excludes = (a: SearchOption, b: SearchOption): boolean => a.excludes?.includes(b.name) === true;
 
 function pairsOf(protocol: ProtocolName, options: readonly SearchOption[]): string[] {
-  const { title } = protocolUiTextsOf({ protocol });
+  const { title } = termsOf({ protocol });
   return options.flatMap((a, i) =>
     options.slice(i + 1).flatMap((b) => (excludes(a, b) || excludes(b, a) ? [] : `${title}: ${a.name} + ${b.name}`)),
   );

@@ -2,7 +2,8 @@
 // test which mode it is.
 import type { ConfigFieldName } from './fields.ts';
 import type { ProtocolName } from './protocol-registry.ts';
-import type { ProtocolHelp, ProtocolUiStrings } from './protocol-texts.ts';
+import type { ProtocolHelp } from './protocol-texts.ts';
+import type { Terms } from '../../base/index.ts';
 
 export type ModeId = 'log' | 'one-value';
 
@@ -33,7 +34,10 @@ export interface Mode extends Capabilities {
   readonly config: { readonly protocol: ProtocolName; readonly oneValue: boolean };
   /** The protocol's settings that this mode does not read. */
   readonly unusedSettings: readonly ConfigFieldName[];
-  readonly texts: ProtocolUiStrings;
+  /** The ID of the built-in scenario that tells the opening story in this mode. */
+  readonly storyId: string;
+  /** The terms and the help texts follow the current notation. */
+  readonly terms: Terms;
   readonly help: ProtocolHelp;
   /** `ring` draws the nodes beside their logs. `roles` groups them by role beside a message diagram, and loads on demand. */
   readonly board: 'ring' | 'roles';
@@ -46,7 +50,7 @@ export interface Mode extends Capabilities {
 }
 
 /** The part of the log mode that all protocols share. */
-export const LOG_MODE: Omit<Mode, 'config' | 'unusedSettings' | 'texts' | 'help'> = {
+export const LOG_MODE: Omit<Mode, 'config' | 'unusedSettings' | 'storyId' | 'terms' | 'help'> = {
   id: 'log',
   hasLog: true,
   hasClients: true,

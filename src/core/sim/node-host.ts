@@ -1,6 +1,6 @@
 // Hosts a pure protocol node: feeds it inputs and performs its requested sends, writes and timers on the simulated CPU, disk and clock.
 import { AssertionFailure, randomBetween, randomChance, type EventNumber, type Micros } from '../../base/index.ts';
-import { protocolUiTextsOf } from './protocol-catalog.ts';
+import { termsOf } from './protocol-catalog.ts';
 import { EVENT_TIE_BREAK_ORDER, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
 import {
@@ -140,7 +140,7 @@ function sendFrom(world: AnyWorld, n: AnySimNode, { to, message }: OutgoingMessa
 // Stops a node after a failed write. Its memory is ahead of its disk, so no action that depends on the write may run.
 function stopOnFullDisk(world: AnyWorld, n: AnySimNode): void {
   n.status = 'damaged';
-  n.node = { ...n.node, damage: `its disk is full: ${protocolUiTextsOf(world.config).diskFull}` };
+  n.node = { ...n.node, damage: `its disk is full: ${termsOf(world.config).diskFull}` };
   n.timers.clear();
   n.inbox = [];
   const lost = dropUnsyncedRows(n.disk);

@@ -1,11 +1,11 @@
 // The protocols' texts, capabilities and data formats. Every thread has them for all protocols from its start. The texts depend on the
 // current notation.
-import { currentNotation, type Notation, type Terms } from '../../base/index.ts';
+import type { Terms } from '../../base/index.ts';
 import type { ConfigFieldName } from './fields.ts';
 import type { MessageSpec } from './messages/spec.ts';
 import type { AnyMessageType } from './messages/table.ts';
 import { ProtocolRegistry, type HasProtocolName } from './protocol-registry.ts';
-import type { MessageRole, ProtocolHelp, ProtocolInfo, ProtocolUiStrings } from './protocol-texts.ts';
+import type { MessageRole, ProtocolHelp, ProtocolInfo } from './protocol-texts.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { DiskRecordFormat } from './record-format.ts';
 import type { Mode } from './mode.ts';
@@ -33,13 +33,7 @@ export const oneValueMode = (): Mode => modeOf({ oneValue: true });
 
 export const protocolHelpOf = (source?: HasProtocolName): ProtocolHelp => modeOf(source).help;
 
-export const protocolUiTextsOf = (source?: HasProtocolName): ProtocolUiStrings => modeOf(source).texts;
-
-/** Returns the protocol's terms in a notation. */
-export function termsOf(source?: HasProtocolName, notation: Notation = currentNotation()): Terms {
-  const { terms, proposalTerms = terms } = protocolInfoOf(source);
-  return notation.words === 'proposal' ? proposalTerms : terms;
-}
+export const termsOf = (source?: HasProtocolName): Terms => modeOf(source).terms;
 
 export const messageTypesWithRole = (role: MessageRole): readonly AnyMessageType[] =>
   PROTOCOL_DEFINITIONS.values().flatMap(({ info }) => info.messageRoles[role] ?? []);

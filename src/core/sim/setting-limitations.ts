@@ -1,5 +1,5 @@
 // Finds settings that have no effect, or only part of it, because of the protocol or of other settings.
-import { protocolUiTextsOf, protocolUsesSetting, protocolHelpOf } from './protocol-catalog.ts';
+import { protocolUsesSetting, protocolHelpOf, termsOf } from './protocol-catalog.ts';
 import type { ConfigFieldName } from './config.ts';
 import {
   needsCheckpoints,
@@ -44,7 +44,7 @@ const SHARED_RULES: ProtocolLimitations['settings'] = {
 
 /** Explains why the setting's current value has no effect or a limited effect. Returns null if it works as described. */
 export function findSettingLimitation(config: LimitationContext, name: ConfigFieldName): Limitation | null {
-  if (!protocolUsesSetting(config, name)) return { effect: 'none', reason: `${protocolUiTextsOf(config).title} does not use this setting` };
+  if (!protocolUsesSetting(config, name)) return { effect: 'none', reason: `${termsOf(config).title} does not use this setting` };
   return SHARED_RULES[name]?.(config) ?? (name === 'readMode' ? findReadModeLimitation(config) : protocolRule(config, name));
 }
 

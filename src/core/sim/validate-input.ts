@@ -1,6 +1,6 @@
 // Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
 import { formatAddress, isClient, phrase, type Micros, type NodeId } from '../../base/index.ts';
-import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
+import { PROTOCOL_DEFINITIONS, termsOf } from './protocol-catalog.ts';
 import { describeRuleCodeConflict, findOneValueError, findRuleCodeConfigError, validateConfigField } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
 import { MAX_TOTAL_NODES } from './node-limits.ts';
@@ -99,17 +99,17 @@ function validateProposerInput(world: AnyWorld, input: ProposerInput & { readonl
   if (input.to !== undefined && (input.to.length === 0 || new Set(input.to).size < input.to.length))
     return 'The list of recipients is empty or contains a duplicate.';
   const reason = nodeStateReaderOf(world).explainRefusedProposerInput?.(node, input);
-  if (reason === undefined) return `${protocolUiTextsOf(world.config).title} has no proposers.`;
+  if (reason === undefined) return `${termsOf(world.config).title} has no proposers.`;
   return reason === null ? null : `n${input.node} cannot ${input.kind === 'send' ? `send ${input.message}` : 'propose'}: ${reason}.`;
 }
 
 function validateCheckpoint(world: AnyWorld, id: NodeId): string | null {
   const { status, node } = world.node(id);
   if (status !== 'up') return `n${id} is ${status}; expected it to be up.`;
-  const texts = protocolUiTextsOf(world.config);
+  const texts = termsOf(world.config);
   const reason = nodeStateReaderOf(world).explainNoCheckpoint?.(node);
-  if (reason === undefined) return `${texts.title} has no ${texts.checkpoints}.`;
-  return reason === null ? null : `n${id} cannot take a ${texts.checkpoint}: ${reason}.`;
+  if (reason === undefined) return `${texts.title} has no ${texts.checkpoint.plural}.`;
+  return reason === null ? null : `n${id} cannot take a ${texts.checkpoint.singular}: ${reason}.`;
 }
 
 function validateDelay(noun: string, micros: Micros): string | null {
@@ -142,7 +142,7 @@ function validateCampaign(world: AnyWorld, input: SimulationInput): string | nul
 // Rule RE9: in a protocol with terms, `round` is the term of the election. Engine 4 rejects it.
 function validateCampaignTerm(world: AnyWorld, { node, round, proposer }: Extract<SimulationInput, { kind: 'campaign' }>): string | null {
   if (round === undefined || proposer !== undefined || world.config.engine <= 4)
-    return `${protocolUiTextsOf(world.config).title} has no ballots and no proposers; expected a plain timeout.`;
+    return `${termsOf(world.config).title} has no ballots and no proposers; expected a plain timeout.`;
   const term = nodeStateReaderOf(world).promised(world.node(node).node).round;
   return round > term ? null : `n${node} is in term ${term}; expected a higher term.`;
 }

@@ -36,7 +36,7 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
     case 'transfer':
       return capitalize(headline.kind);
     case 'input':
-      if (headline.input.kind === 'checkpoint') return capitalize(t.checkpoint);
+      if (headline.input.kind === 'checkpoint') return capitalize(t.checkpoint.singular);
       return INPUT_EPISODES[headline.input.kind] ?? (headline.input.kind === 'set' ? 'New setting' : current);
     case 'crash':
       return headline.wasLeader ? 'Failover' : 'Crash';
@@ -57,7 +57,7 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
       return headline.stage === 'handed-over' ? current : 'New members';
     case 'checkpoint-round':
     case 'checkpoint':
-      return capitalize(t.checkpoint);
+      return capitalize(t.checkpoint.singular);
     case 'routine':
     case 'time-passes':
       return NORMAL_OPERATION;

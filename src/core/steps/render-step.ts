@@ -6,15 +6,12 @@ import type { DrawnMessage, SlotVote, Vocabulary, Wording } from '../claims/part
 import type { StepContent, StepMessage, Takeover } from '../view/board/step.ts';
 import { makeLogCell, toBallotViewModel } from '../view/labels.ts';
 import type { WorldConfig } from '../sim/config.ts';
-import { protocolUiTextsOf, termsOf } from '../sim/protocol-catalog.ts';
-import { protocolStepsOf } from './step-context.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { ONE_VALUE_STEPS } from './one-value-steps.ts';
 import { ruleCodeSupport } from '../../consensus/rule-sandbox.ts';
 
 export const vocabularyOf = (config: WorldConfig): RunVocabulary => ({
-  ...protocolUiTextsOf(config),
-  ...protocolStepsOf(config).words,
-  terms: termsOf(config),
+  ...termsOf(config),
   ...(config.oneValue && { oneValue: true }),
   wordings: { ...(config.oneValue && ONE_VALUE_STEPS.get().wordings), ...(config.rules && ruleCodeSupport().steps.wordings) },
 });

@@ -13,7 +13,7 @@ import {
 import type { Claim, ClaimFields, ClaimKind } from '../claims/claim.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import type { IdeaName } from '../claims/ideas.ts';
-import type { Electorate, MessageRef, Round, StepWords, SlotEntry } from '../claims/parts.ts';
+import type { Electorate, MessageRef, Round, SlotEntry } from '../claims/parts.ts';
 import type { StepMemory } from './step-memory.ts';
 import {
   isConfiguredWitness,
@@ -51,7 +51,6 @@ export interface StepContext<P extends AnyProtocol = AnyProtocol> {
 }
 
 export interface ProtocolSteps<P extends AnyProtocol> {
-  readonly words: StepWords;
   /** Set if the protocol has a story. */
   readonly captions?: StoryCaptions;
   /** Whether choosing an entry also chooses all entries before it. */

@@ -28,7 +28,7 @@ export interface LogTable {
   /** Element 0 is node n1. */
   readonly rows: readonly TableRow[];
   /** Paxos only: flexible quorum sizes and witnesses. Absent means majorities and no witnesses. */
-  readonly quorums?: Omit<QuorumSettings, 'nodes'>;
+  readonly quorums?: Pick<QuorumSettings, 'quorum1' | 'quorum2' | 'witnesses'>;
 }
 
 /** True if the protocol's tables have terms and logs without gaps, false if they have ballots and votes. */

@@ -1,6 +1,6 @@
 // Answers the five usual questions about a table of logs. Each answer lists the claims that a solver decided, with their reasons.
 import { capitalize, formatNodeList, verbatim, type NodeId, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { compareBallots } from '../../consensus/index.ts';
 import { hasTerms, type LogTable, type TableEntry } from './log-table.ts';
 import { formatTableBallot } from './table-value.ts';
@@ -109,9 +109,9 @@ function answerSlotQuestion(table: LogTable, solver: TableSolver, question: Slot
   }));
   // The entries that cannot be lost answer the common question of which entries are safe.
   const listed = question === 'lost' ? decided : decided.filter(({ decision }) => decision.verdict !== 'no');
-  const { chosen } = protocolUiTextsOf(table);
+  const { choose } = termsOf(table);
   const [title, emptySummary] = {
-    chosen: [`Which entries are ${chosen}?`, 'None.'],
+    chosen: [`Which entries are ${choose.participle}?`, 'None.'],
     proposed: [
       `Which entries must or may a new leader ${leaderVerbOf(table)}?`,
       'The logs are empty, so a new leader may write any entry.',
@@ -132,10 +132,10 @@ function decideSlot(table: LogTable, solver: TableSolver, kind: SlotQuestion, sl
   if (kind === 'proposed') claims.push({ kind, node: null, slot });
   const decisions = claims.map((claim) => solver.decide(table, claim));
   const isOnlyChoice = decisions.filter(({ verdict }) => verdict !== 'no').length === 1;
-  const [{ chosen }, verb] = [protocolUiTextsOf(table), leaderVerbOf(table)];
+  const [{ choose }, verb] = [termsOf(table), leaderVerbOf(table)];
   return claims.map((claim, i) => {
     const [yes, no] = {
-      chosen: [capitalize(chosen), `Not ${chosen}`],
+      chosen: [capitalize(choose.participle), `Not ${choose.participle}`],
       proposed:
         claim.node === null
           ? ['May write a new entry', 'Cannot write a new entry']
@@ -172,7 +172,7 @@ function patternOf(table: LogTable, { slot, node, decision }: SlotRange): unknow
 }
 
 function describeEntries(table: LogTable, { slot, lastSlot, node }: SlotRange): string {
-  const slots = `${protocolUiTextsOf(table).slot} ${slot === lastSlot ? slot : `${slot}–${lastSlot}`}`;
+  const slots = `${termsOf(table).slot.singular} ${slot === lastSlot ? slot : `${slot}–${lastSlot}`}`;
   if (node === null) return slots;
   const entries = table.rows[node - 1]!.entries.slice(slot - 1, lastSlot) as readonly TableEntry[];
   if (hasTerms(table)) return `${slots} (term ${formatTableBallot(entries[0]!.ballot)})`;

@@ -1,6 +1,6 @@
 // A table of logs as the text of its cells. The editor and the text formats share this form, because it can hold invalid cells.
 import { capitalize, notate, parseNodeName, phrase, byVocabulary, type NodeId, type Notation } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { NO_BALLOT, type Ballot } from '../../consensus/index.ts';
 import { hasTerms, type LogTable, type TableEntry, type TableRow } from './log-table.ts';
 import { displayNotationOf } from './table-notation.ts';
@@ -31,7 +31,7 @@ export const stateColumnsOf = (table: HasProtocolName): readonly string[] => (ha
 /** Returns a column's heading, such as `Promised`, `Slot 3` or `Index 3`. */
 export function columnHeading(table: HasProtocolName, column: number): string {
   const state = stateColumnsOf(table);
-  return state[column] ?? `${capitalize(protocolUiTextsOf(table).slot)} ${column - state.length + 1}`;
+  return state[column] ?? `${capitalize(termsOf(table).slot.singular)} ${column - state.length + 1}`;
 }
 
 export const cellName = (table: HasProtocolName, row: number, column: number): string =>

@@ -11,7 +11,7 @@ import {
   type Notation,
   type Result,
 } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { assumeBallots, assumeValuesAndNodes, hasUnnumberedVotes } from './assumed-ballots.ts';
 import { splitTupleColumn } from './tuple-columns.ts';
 import { markValuesWithoutBallots } from './value-rows.ts';
@@ -97,8 +97,7 @@ export function describeReading({ names, notes }: TableReading, notation: Notati
   return renamed.length === 0 ? shown : [`Renamed rows: ${renamed.join(', ')}.${cause}`, ...shown];
 }
 
-export const describeAssumedProtocol = (grid: TableGrid): string =>
-  `The table fits both protocols and is read as ${protocolUiTextsOf(grid).title}.`;
+export const describeAssumedProtocol = (grid: TableGrid): string => `The table fits both protocols and is read as ${termsOf(grid).title}.`;
 
 function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const split = splitTableText(text, LOG_SYNTAX);

@@ -13,7 +13,7 @@ import {
   type InputJournalEntry,
   type WorldConfig,
 } from '../sim/index.ts';
-import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
+import { PROTOCOL_DEFINITIONS, termsOf } from '../sim/protocol-catalog.ts';
 import { quoteForError, isJsonObject, rejectTrace, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
 import {
@@ -182,7 +182,7 @@ export class TraceReader {
       this.reject(`found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
     this.rejectIf(unsupportedSwitchError(config));
     if (header.storyId && !hasStoryProtocol(header.storyId, config))
-      this.reject(`found the story “${header.storyId}”; expected a story of ${protocolUiTextsOf(config).title}.`);
+      this.reject(`found the story “${header.storyId}”; expected a story of ${termsOf(config).title}.`);
     this.version = version;
     this.header = { ...header, config };
   }
@@ -203,7 +203,7 @@ export class TraceReader {
     const { protocol } = this.header!.config;
     const { record } = row;
     if (record.type !== 'identity' && diskRecordFormatOf(record) !== PROTOCOL_DEFINITIONS.get(protocol).records)
-      this.reject(`found a record of type ${record.type}; expected one that ${protocolUiTextsOf({ protocol }).title} writes.`);
+      this.reject(`found a record of type ${record.type}; expected one that ${termsOf({ protocol }).title} writes.`);
     rows.push(row);
   }
 

@@ -10,9 +10,9 @@ import {
   USER_CLIENT_ID,
   type Address,
   type Micros,
+  type Terms,
 } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
-import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import type {
   ClientViewModel,
   DiskRecordViewModel,
@@ -34,7 +34,7 @@ const MAX_LISTED_RECORDS = 3;
 /** Describes the current leader or election, for the panel header. Paxos for one value has neither, and names the chosen value. */
 export function describeLeadership(frame: Frame): string {
   if (frame.chosenValues !== undefined) return describeChosenValues(frame.chosenValues);
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   const down = frame.nodes.filter((n) => n.status === 'crashed').length;
   if (frame.leader !== null) return `n${frame.leader.node} leads ${t.nameBallot(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
   if (down === frame.nodes.length) return frame.nodes.length === 1 ? 'The node is down' : 'All nodes are down';
@@ -42,7 +42,7 @@ export function describeLeadership(frame: Frame): string {
   if (candidates.length === 0) return 'No leader';
   if (candidates.length > 1) return `${formatNodeList(candidates.map((n) => n.id))} are candidates`;
   const [c] = candidates;
-  return `n${c!.id} asks for ${t.promises} in ${c!.ballot?.text ?? `a ${t.ballot}`}${promiseCount(c!, t)}`;
+  return `n${c!.id} asks for ${t.promise.plural} in ${c!.ballot?.text ?? `a ${t.ballot.singular}`}${promiseCount(c!, t)}`;
 }
 
 /** Whether the node still considers itself leader although another node leads a higher ballot. */
@@ -55,10 +55,10 @@ function describeStaleLeaders(frame: Frame): string {
   return `; ${formatNodeList(staleLeaders)} still ${staleLeaders.length === 1 ? 'thinks it is the leader' : 'think they are the leader'}`;
 }
 
-const promiseCount = (n: NodeViewModel, t: ProtocolUiStrings): string =>
+const promiseCount = (n: NodeViewModel, t: Terms): string =>
   n.promises === null
     ? ''
-    : `: ${n.promises.needed === null ? '' : `${n.promises.from.length} of `}${pluralize(n.promises.needed ?? n.promises.from.length, t.promise, t.promises)}`;
+    : `: ${n.promises.needed === null ? '' : `${n.promises.from.length} of `}${pluralize(n.promises.needed ?? n.promises.from.length, t.promise.singular, t.promise.plural)}`;
 
 export function describeClusterDiagram(frame: Frame): string[] {
   return [
@@ -81,12 +81,12 @@ export const summarizeNode = (n: NodeViewModel): string => `n${n.id}, ${describe
 
 /** Describes a node in full, such as `n2, follower, has promised 3.n3. Chosen up to slot 12, applied up to slot 12.` */
 export function describeNodeFrame(n: NodeViewModel, at: Micros | null = null): string {
-  const t = protocolUiTextsOf(n);
+  const t = termsOf(n);
   const parts = [summarizeNode(n)];
   if (n.region !== undefined) parts.push(`It is in ${n.region}.`);
   if (n.oneValue !== undefined) return [...parts, ...describeOneValueMemory(n, n.oneValue), ...diskSentences(n)].join(' ');
-  const applied = n.witness === true ? '' : `, applied up to ${t.slot} ${n.appliedIndex}`;
-  if (n.status !== 'crashed') parts.push(`${capitalize(t.chosen)} up to ${t.slot} ${n.commitIndex}${applied}.`);
+  const applied = n.witness === true ? '' : `, applied up to ${t.slot.singular} ${n.appliedIndex}`;
+  if (n.status !== 'crashed') parts.push(`${capitalize(t.choose.participle)} up to ${t.slot.singular} ${n.commitIndex}${applied}.`);
   if (n.configuration !== undefined) parts.push(`It is a member of the ${n.configuration} configuration.`);
   const { first = [], count = 0 } = n.values ?? {};
   if (count > 0) parts.push(`It has applied ${formatWordList(count > first.length ? [...first, `${count - first.length} more`] : first)}.`);
@@ -99,16 +99,16 @@ export function describeNodeFrame(n: NodeViewModel, at: Micros | null = null): s
 }
 
 export function describeNodeStatus(n: NodeViewModel): string {
-  const t = protocolUiTextsOf(n);
+  const t = termsOf(n);
   const ballot = n.ballot === null ? '' : ` ${n.ballot.text}`;
   if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${pluralize(n.disk.lost, 'record')} lost` : 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full' : 'its disk is damaged';
   if (n.oneValue !== undefined) return `${n.status === 'paused' ? 'paused, ' : ''}${describeOneValueRole(n, n.oneValue)}`;
   const role =
     n.role === 'leader'
-      ? `leads ${t.ballot}${ballot}`
+      ? `leads ${t.ballot.singular}${ballot}`
       : n.role === 'candidate'
-        ? `candidate ${t.ballotPreposition} ${t.ballot}${ballot}${promiseCount(n, t)}`
+        ? `candidate ${t.ballotPreposition} ${t.ballot.singular}${ballot}${promiseCount(n, t)}`
         : `${followerLabel(n)}, ${n.ballot === null ? t.promised.noneStatus : t.promised.status}${ballot}`;
   return n.status === 'paused' ? `paused, ${role}` : role;
 }
@@ -123,13 +123,13 @@ function followerLabel(n: NodeViewModel): string {
 }
 
 function checkpointSentences(n: NodeViewModel): string[] {
-  const t = protocolUiTextsOf(n);
+  const t = termsOf(n);
   const c = n.checkpoint;
   if (c === undefined) return [];
   const truncated = n.logFloor === c.index ? ', and its log is truncated up to there' : '';
-  const sentences = c.index === 0 ? [] : [`Its ${t.checkpoint} is at ${t.slot} ${c.index}${truncated}.`];
-  if (c.taking !== null) sentences.push(`It is taking a ${t.checkpoint} at ${t.slot} ${c.taking.index}.`);
-  if (c.installingFrom !== 0) sentences.push(`It is installing a ${t.checkpoint} from n${c.installingFrom}.`);
+  const sentences = c.index === 0 ? [] : [`Its ${t.checkpoint.singular} is at ${t.slot.singular} ${c.index}${truncated}.`];
+  if (c.taking !== null) sentences.push(`It is taking a ${t.checkpoint.singular} at ${t.slot.singular} ${c.taking.index}.`);
+  if (c.installingFrom !== 0) sentences.push(`It is installing a ${t.checkpoint.singular} from n${c.installingFrom}.`);
   return sentences;
 }
 

@@ -1,6 +1,5 @@
 // Describes the cells of the log in All panels, for screen readers and for the line below the rows.
-import { formatAddress, formatNodeList, type Slot } from '../../base/index.ts';
-import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
+import { formatAddress, formatNodeList, type Slot, type Terms } from '../../base/index.ts';
 import type { LogCellViewModel, LogViewModel } from './frame.ts';
 
 /** Whether the text is a configuration entry such as `{n1 n2 n4}` (rule M1). */
@@ -44,39 +43,39 @@ export function explainEntryText(text: string): string {
 const describeEntry = (cell: LogCellViewModel): string =>
   cell.noop ? 'a no-op' : isConfigurationText(cell.text) ? `the configuration ${cell.text}` : cell.text;
 
-const describeBallot = ({ ballot }: LogCellViewModel, t: ProtocolUiStrings): string =>
-  ballot === null ? '' : ` ${t.describeEntryBallot(ballot)}`;
+const describeBallot = ({ ballot }: LogCellViewModel, t: Terms): string => (ballot === null ? '' : ` ${t.describeEntryBallot(ballot)}`);
 
 /** Describes the membership in effect at the slot. Returns '' if the log shows no membership change. */
-export function describeMembershipAtSlot(log: Pick<LogViewModel, 'members'>, slot: Slot, t: ProtocolUiStrings): string {
+export function describeMembershipAtSlot(log: Pick<LogViewModel, 'members'>, slot: Slot, t: Terms): string {
   const { members = [] } = log;
   const current = members.findLast((m) => m.from <= slot) ?? members[0];
   if (members.length < 2 || current === undefined) return '';
-  const since = current === members[0] ? '' : ` (since ${t.slot} ${current.from})`;
+  const since = current === members[0] ? '' : ` (since ${t.slot.singular} ${current.from})`;
   return ` Members: ${formatNodeList(current.members)}${since}.`;
 }
 
 /** Describes whether a slot is actually chosen according to the votes on all disks, regardless of what any node knows. */
-export function describeGroundTruthCell(cell: LogCellViewModel, slot: Slot, t: ProtocolUiStrings): string {
-  if (cell.state === 'folded') return `Global view, ${t.slot} ${slot}: ${t.chosen}, and compacted into a ${t.checkpoint}.`;
-  if (cell.state === 'empty') return `Global view, ${t.slot} ${slot}: nothing is ${t.chosen} yet.`;
+export function describeGroundTruthCell(cell: LogCellViewModel, slot: Slot, t: Terms): string {
+  if (cell.state === 'folded')
+    return `Global view, ${t.slot.singular} ${slot}: ${t.choose.participle}, and compacted into a ${t.checkpoint.singular}.`;
+  if (cell.state === 'empty') return `Global view, ${t.slot.singular} ${slot}: nothing is ${t.choose.participle} yet.`;
   const ballot = describeBallot(cell, t);
   const applied = cell.state === 'applied' ? ', and it is applied' : '';
-  return `Global view, ${t.slot} ${slot}: ${describeEntry(cell)} is ${t.chosen}${ballot}${applied}.`;
+  return `Global view, ${t.slot.singular} ${slot}: ${describeEntry(cell)} is ${t.choose.participle}${ballot}${applied}.`;
 }
 
-export function describeLogCell(cell: LogCellViewModel, slot: Slot, node: number, t: ProtocolUiStrings): string {
+export function describeLogCell(cell: LogCellViewModel, slot: Slot, node: number, t: Terms): string {
   const [entry, ballot] = [describeEntry(cell), describeBallot(cell, t)];
   const state = {
     empty: 'empty',
-    gap: `a gap. The node has no value for this ${t.entry}, but knows of a later ${t.entry}`,
+    gap: `a gap. The node has no value for this ${t.entry.singular}, but knows of a later ${t.entry.singular}`,
     written: `its ${t.stored.noun} ${entry}${ballot} is written but not synced, so a crash can lose it`,
-    voted: `${t.stored.status} ${entry}${ballot}; the ${t.vote} is synced`,
-    chosen: `knows that ${entry} is ${t.chosen}${ballot}; not applied yet`,
-    folded: `compacted into the node’s ${t.checkpoint}`,
-    applied: `has applied ${entry}${ballot === '' ? '' : `, ${t.chosen}${ballot}`}`,
+    voted: `${t.stored.status} ${entry}${ballot}; the ${t.vote.singular} is synced`,
+    chosen: `knows that ${entry} is ${t.choose.participle}${ballot}; not applied yet`,
+    folded: `compacted into the node’s ${t.checkpoint.singular}`,
+    applied: `has applied ${entry}${ballot === '' ? '' : `, ${t.choose.participle}${ballot}`}`,
   }[cell.state];
-  return `${formatAddress(node)}, ${t.slot} ${slot}: ${state}.`;
+  return `${formatAddress(node)}, ${t.slot.singular} ${slot}: ${state}.`;
 }
 
 /** Formats the range of slots in which the leader may propose, such as `window 13–20`. */

@@ -1,6 +1,6 @@
 // Builds the display data for one node and its disk. A crashed node shows only its disk state.
 import { formatDuration } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { termsOf } from '../sim/protocol-catalog.ts';
 import { NO_BALLOT, formatStateItem } from '../../consensus/index.ts';
 import type { StateMachine } from '../../consensus/state-machine.ts';
 import { wordWait, type Wait } from '../claims/wait-claims.ts';
@@ -42,7 +42,7 @@ export function buildNodeFrame(
     status: n.status,
     protocol: world.config.protocol,
     ...frameBuilderOf(world).card(world, n),
-    waitsFor: wordWait(n.id, findWait(world, n), protocolUiTextsOf(world.config)),
+    waitsFor: wordWait(n.id, findWait(world, n), termsOf(world.config)),
     values: projectValues(down ? [] : n.node.machine.contents(), userKeys),
     disk: projectDisk(world, n),
     checkpointRefusal: nodeStateReaderOf(world).explainNoCheckpoint?.(n.node) ?? undefined,

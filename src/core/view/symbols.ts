@@ -1,10 +1,10 @@
 // The symbols of messages, and of events on the timeline and in the space-time diagram. They are paths, so they do not depend on fonts.
 // The shape identifies the message or event, and the color identifies the node.
-import { capitalize } from '../../base/index.ts';
-import type { ProtocolUiStrings, TimelineMarkerKind } from '../sim/protocol-texts.ts';
+import { capitalize, type Terms } from '../../base/index.ts';
+import type { TimelineMarkerKind } from '../sim/protocol-texts.ts';
 import type { MessageShape } from './frame.ts';
 
-export const messageShapeLabel = (shape: MessageShape, t: ProtocolUiStrings): string =>
+export const messageShapeLabel = (shape: MessageShape, t: Terms): string =>
   shape === 'phase1' || shape === 'phase2' ? t[shape] : capitalize(shape);
 
 /** Returns the SVG path of a message shape, centered on the origin with a radius of about `r`. */

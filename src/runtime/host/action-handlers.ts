@@ -3,7 +3,7 @@ import { findForkParent } from '../../core/history/branch.ts';
 import { restoreDeletedBranches } from '../../core/history/restore.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../core/narration/describe.ts';
-import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../core/sim/protocol-catalog.ts';
 import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { updateRunListEntry } from './open-run.ts';
@@ -51,7 +51,7 @@ export const actionHandlers = {
       resumeScript(run);
       context.playhead.set(Math.max(run.timeline.shown.at, Math.min(first.at, run.timeline.nextAt() ?? first.at)));
       await persistBranchChange(run);
-      return { undone: action.map((e) => describeInput(e.input, protocolUiTextsOf(run.timeline.header.config))).join('; ') };
+      return { undone: action.map((e) => describeInput(e.input, termsOf(run.timeline.header.config))).join('; ') };
     }),
 
   'switch-branch': (context, { branch }) =>

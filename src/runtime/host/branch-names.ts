@@ -2,14 +2,14 @@
 import { currentNotation, isDefaultNotation, verbatim, withNotation } from '../../base/index.ts';
 import { findDivergingInput, suggestBranchName, type Branch, type DivergingInput } from '../../core/history/branch.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
-import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../core/sim/protocol-catalog.ts';
 import type { HasProtocolName } from '../../core/sim/protocol-registry.ts';
 
 /** The number that makes a repeated name unique. */
 const COPY_NUMBER = / \(\d+\)$/;
 
 const suggestName = ({ entry, without }: DivergingInput, config: HasProtocolName): string =>
-  suggestBranchName(describeInput(entry.input, protocolUiTextsOf(config)), without);
+  suggestBranchName(describeInput(entry.input, termsOf(config)), without);
 
 /** Describes the input at a branch's fork point. Returns '' if there is none. */
 export function describeDivergence(branch: Branch, config: HasProtocolName): string {

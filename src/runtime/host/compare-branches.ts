@@ -6,7 +6,7 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import type { InputJournalEntry, AnySimNode, AnyWorld } from '../../core/sim/types.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
-import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../core/sim/protocol-catalog.ts';
 import { sameEntry } from '../../consensus/entry.ts';
 import { formatEntryPhrase } from '../../core/narration/narration-helpers.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../../core/view/project-node.ts';
@@ -118,7 +118,7 @@ const sideOf = (s: BranchCursor, divergence: EventNumber, differs: EventNumber |
     name: formatBranchName(s.branch, s.moment.world.config),
     acts: inputs
       .slice(0, MAX_ACTIONS_SHOWN)
-      .map(({ event, at, input }) => ({ event, at, text: describeInput(input, protocolUiTextsOf(s.moment.world.config)) })),
+      .map(({ event, at, input }) => ({ event, at, text: describeInput(input, termsOf(s.moment.world.config)) })),
     actCount: inputs.length,
     events: s.events,
     differs,

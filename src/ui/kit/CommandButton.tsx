@@ -1,9 +1,9 @@
 // Buttons that take their label, icon, tooltip, shortcut, availability and action from a command. Props override these values.
 import { getCommand, resolveAppCommandText, runCommand, isCommandOffered } from '../state/commands.ts';
 import type { CommandId } from '../state/feature-registry.ts';
-import { useProtocolTexts } from '../state/protocol-texts.ts';
 import { useRunState } from '../state/run-state.ts';
 import { Button, IconButton, type ButtonProps } from './Button.tsx';
+import { useTerms } from '../state/run-mode.ts';
 
 /** A command supplies the label, icon, tooltip, shortcut, availability and action. Props override these values. */
 interface CommandButtonProps extends Omit<ButtonProps, 'keys' | 'onClick'> {
@@ -13,7 +13,7 @@ interface CommandButtonProps extends Omit<ButtonProps, 'keys' | 'onClick'> {
 
 function useButtonProps({ command, disabled = false, ...overrides }: CommandButtonProps): ButtonProps & { readonly label: string } {
   const { label, icon, tooltip, needs, isEnabled } = getCommand(command);
-  const texts = useProtocolTexts();
+  const texts = useTerms();
   const enabled = useRunState((state) => isEnabled?.(state) ?? true);
   return {
     label,

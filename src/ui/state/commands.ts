@@ -1,6 +1,5 @@
 // A command is one user action. The key handler, the shortcut list, tooltips, buttons and menu items all read its definition.
 import type { LucideIcon } from 'lucide-react';
-import type { ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
 import { featureRegistry, type CommandId, type DrawerName } from './feature-registry.ts';
 import type { Permissions, RunState } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';
@@ -8,12 +7,12 @@ import { openDrawer } from './ui-state.ts';
 import { showNotice } from './notices.ts';
 import { type Capability, LOG_MODE, supports } from '../../core/sim/mode.ts';
 import { currentMode } from './run-mode.ts';
+import type { Terms } from '../../base/index.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
-export type AppCommandText = string | ((texts: ProtocolUiStrings) => string);
+export type AppCommandText = string | ((texts: Terms) => string);
 
-export const resolveAppCommandText = (text: AppCommandText, texts: ProtocolUiStrings): string =>
-  typeof text === 'string' ? text : text(texts);
+export const resolveAppCommandText = (text: AppCommandText, texts: Terms): string => (typeof text === 'string' ? text : text(texts));
 
 /** The header's task menus, in order. */
 export const TASK_MENUS = ['Learn', 'Scenarios', 'Experiment', 'Analyze', 'Teach'] as const;

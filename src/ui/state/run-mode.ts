@@ -2,7 +2,12 @@
 import { useRunState, type RunState } from './run-state.ts';
 import { modeOf } from '../../core/sim/protocol-catalog.ts';
 import type { Mode } from '../../core/sim/mode.ts';
+import type { Terms } from '../../base/index.ts';
 
 export const currentMode = ({ frame }: RunState = useRunState.getState()): Mode => modeOf(frame?.config);
 
 export const useMode = (): Mode => useRunState(currentMode);
+
+export const currentTerms = (): Terms => currentMode().terms;
+
+export const useTerms = (): Terms => useRunState((state) => currentMode(state).terms);

@@ -10,7 +10,7 @@ import { openAndPlayScenario } from './open-run.ts';
 import { scopeToRun } from './run-scope.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { afterTransitions } from './transitions.ts';
-import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
+import { modeOf } from '../../core/sim/protocol-catalog.ts';
 import { notifyEngineTooOld } from './engine-limits.ts';
 import { ENGINE_VERSION, findCheckpointEngineError } from '../../core/sim/engines.ts';
 import { findChapterScenario, openChapterScenario } from './chapter-scenarios.ts';
@@ -103,7 +103,7 @@ export async function restartStory(nodes: number): Promise<boolean> {
   const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
   const frame = latestSimFrame();
   if (frame === null) return false;
-  const { title, text } = findBuiltInScenario(protocolUiTextsOf({ protocol: frame.config.protocol }).storyId)!;
+  const { title, text } = findBuiltInScenario(modeOf({ protocol: frame.config.protocol }).storyId)!;
   const opened = await openAndPlayScenario(title, text.replace(/^cluster \d+/m, `cluster ${nodes} sync=${frame.config.syncMicros}us`));
   return opened.ok;
 }

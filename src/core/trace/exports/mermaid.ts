@@ -1,6 +1,6 @@
 // Exports a run as a Mermaid sequence diagram. Delivered and lost messages are arrows; crashes, elections and chosen slots are notes.
 // Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
-import { formatAddress, notate, pluralize, type EventNumber } from '../../../base/index.ts';
+import { formatAddress, notate, pluralize, type EventNumber, type Terms } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import {
   initialMembers,
@@ -10,8 +10,7 @@ import {
   type NormalizedEventRecord,
   type RunHeader,
 } from '../../sim/index.ts';
-import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
-import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
 import { isEventDeferred, type ExportWriter } from './replay-events.ts';
 import { entryValue } from '../../sim/messages/content.ts';
 import { formatMessageLabel } from '../../sim/messages/label.ts';
@@ -31,7 +30,7 @@ export function makeMermaidWriter(header: RunHeader, from: EventNumber = 0): Exp
     *take({ record }) {
       for (const n of record.worldNotes) if (n.kind === 'added') yield participant(n.node);
       if (record.number < from) return;
-      for (const line of linesOf(nodeStateReaderOf({ config }).common(record), protocolUiTextsOf(config))) {
+      for (const line of linesOf(nodeStateReaderOf({ config }).common(record), termsOf(config))) {
         size += line.length + 3;
         if (isFull()) return yield `  Note over n1: The run goes on after event ${record.number}.`;
         yield `  ${line}`;
@@ -47,7 +46,7 @@ function participant(node: number): string {
   return `  participant ${id}${notate(id) === id ? '' : ` as ${notate(id)}`}`;
 }
 
-function linesOf(r: NormalizedEventRecord, t: ProtocolUiStrings): readonly string[] {
+function linesOf(r: NormalizedEventRecord, t: Terms): readonly string[] {
   const { happening: h } = r;
   const lines: string[] = [];
   if ((h.kind === 'deliver' || h.kind === 'lose') && !isEventDeferred(r)) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
@@ -61,7 +60,7 @@ function linesOf(r: NormalizedEventRecord, t: ProtocolUiStrings): readonly strin
     if (n.kind === 'recovered' && restarted.includes(by)) lines.push(mermaidNote(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
     else if (n.kind === 'elected') lines.push(mermaidNote(by, `leads ${t.ballotPreposition} ${formatBallot(n.ballot)}`));
     else if (n.kind === 'chosen' && n.how === 'quorum')
-      lines.push(mermaidNote(by, `${t.slot} ${n.slot} ${t.chosen}: ${entryValue(n.entry)}`));
+      lines.push(mermaidNote(by, `${t.slot.singular} ${n.slot} ${t.choose.participle}: ${entryValue(n.entry)}`));
   });
   return lines;
 }

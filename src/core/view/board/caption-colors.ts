@@ -12,7 +12,7 @@ import {
 } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { nameEntry, nameOperation, type MessageRef } from '../../claims/parts.ts';
-import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
 import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
 import type { BallotViewModel, Frame } from '../frame.ts';
 import { toBallotViewModel } from '../labels.ts';
@@ -67,10 +67,10 @@ function findBallotInLog(frame: Frame, cellText: string): BallotViewModel | null
 }
 
 export function findNameColors(claims: readonly Claim[], frame: Frame, colors: ThemeColors): NameColors {
-  const texts = protocolUiTextsOf(frame.config);
+  const texts = termsOf(frame.config);
   const names = new Map<string, string>([
     ['gap', colors.warn],
-    [texts.checkpoint, colors.ink2],
+    [texts.checkpoint.singular, colors.ink2],
     ...frame.nodes.filter(isNodeDown).map(({ id }) => [`n${id}`, colors.bad] as const),
   ]);
   // The first claim is the headline, so its color wins if a name occurs under several ballots.

@@ -1,7 +1,6 @@
 // Describes the board's log in sentences, for screen readers and as the alt text of images.
-import { capitalize, formatDuration, type NodeId, type Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
-import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
+import { capitalize, formatDuration, type NodeId, type Slot, type Terms } from '../../../base/index.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskCell, DiskContents, StoredPromise } from '../disk-contents.ts';
 import type { CheckpointContents, LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
 import { formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
@@ -10,12 +9,13 @@ import { hides } from './conclusions.ts';
 import { listValueWordings } from './draw-cell.ts';
 import { boardLogOf, chosenCellAt, diskContentsOf, findSlotMarks, shownCellAt } from './log-content.ts';
 
-const nameEntry = (cell: LogCellViewModel, t: ProtocolUiStrings): string =>
+const nameEntry = (cell: LogCellViewModel, t: Terms): string =>
   cell.ballot === null ? spellOutCell(cell) : `${spellOutCell(cell)}, ${t.nameBallot(cell.ballot.text)}`;
 
 /** Returns the facts about a cell that its entry and state leave out. */
-export function listCellDetails(cell: DiskCell, t: ProtocolUiStrings): string[] {
-  const change = cell.state === 'folded' ? `the ${t.checkpoint} will replace` : `fsync will ${cell.text === '' ? 'delete' : 'replace'}`;
+export function listCellDetails(cell: DiskCell, t: Terms): string[] {
+  const change =
+    cell.state === 'folded' ? `the ${t.checkpoint.singular} will replace` : `fsync will ${cell.text === '' ? 'delete' : 'replace'}`;
   return [
     cell.isUnsynced && isKnownChosen(cell) && 'before fsync',
     cell.isDamaged && 'damaged',
@@ -24,21 +24,21 @@ export function listCellDetails(cell: DiskCell, t: ProtocolUiStrings): string[] 
   ].filter((detail) => typeof detail === 'string');
 }
 
-function describeCells(title: string, cells: readonly { readonly slot: Slot; readonly cell: DiskCell }[], t: ProtocolUiStrings): string {
+function describeCells(title: string, cells: readonly { readonly slot: Slot; readonly cell: DiskCell }[], t: Terms): string {
   const described = cells.flatMap(({ slot, cell }) => {
-    const state = isKnownChosen(cell) ? t.chosen : cell.state === 'written' ? 'before fsync' : cell.state === 'gap' ? 'gap' : '';
+    const state = isKnownChosen(cell) ? t.choose.participle : cell.state === 'written' ? 'before fsync' : cell.state === 'gap' ? 'gap' : '';
     const facts = [nameEntry(cell, t), state, ...listCellDetails(cell, t)].filter(Boolean);
-    return facts.length === 0 ? [] : `${t.slot} ${slot}: ${facts.join(', ')}`;
+    return facts.length === 0 ? [] : `${t.slot.singular} ${slot}: ${facts.join(', ')}`;
   });
   return `${title}: ${described.join('; ') || 'nothing'}.`;
 }
 
-export function describeCheckpoint(node: NodeId, checkpoint: CheckpointContents, t: ProtocolUiStrings): string {
+export function describeCheckpoint(node: NodeId, checkpoint: CheckpointContents, t: Terms): string {
   const contents = checkpoint.keyCount === 0 ? '' : `: ${formatCheckpointValues(checkpoint)}`;
-  return `${capitalize(t.checkpoint)} of n${node}, up to ${t.slot} ${checkpoint.index}${checkpoint.isUnsynced ? ', before fsync' : ''}${contents}.`;
+  return `${capitalize(t.checkpoint.singular)} of n${node}, up to ${t.slot.singular} ${checkpoint.index}${checkpoint.isUnsynced ? ', before fsync' : ''}${contents}.`;
 }
 
-function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: ProtocolUiStrings): string {
+function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: Terms): string {
   const { disk, values } = node;
   const namePromise = ({ ballot, votedFor }: StoredPromise): string =>
     votedFor === undefined
@@ -60,7 +60,7 @@ function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: P
 }
 
 export function describeBoardLog(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>, log: LogViewModel = boardLogOf(scene)): string[] {
-  const t = protocolUiTextsOf(scene.frame.config);
+  const t = termsOf(scene.frame.config);
   const slots = log.truth.map((_, i) => log.first + i);
   const describeRow = (title: string, cellIn: (slot: Slot) => DiskCell): string =>
     describeCells(

@@ -1,6 +1,6 @@
 // Draws and names groups of nodes: the sides of a partition, and the two quorums that overlap at a takeover.
 import { formatNodeList, memoizeByObject, type NodeId } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
 import { describeSideQuorums, describeStandingLosses } from '../describe-cluster.ts';
 import { ballotColor, mixColors } from '../drawing/colors.ts';
 import { pathShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
@@ -48,7 +48,7 @@ function findQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>)
   // The overlap explains nothing if every voter has stored the value.
   if (voters.every((node) => earlier.nodes.includes(node))) return null;
   const quorums = [
-    { ...earlier, text: `${listNodes(earlier.nodes)} stored ${protocolUiTextsOf(frame.config).slot} ${earlier.slot}` },
+    { ...earlier, text: `${listNodes(earlier.nodes)} stored ${termsOf(frame.config).slot.singular} ${earlier.slot}` },
     { nodes: voters, ballot: leader.ballot, text: `${listNodes(voters)} elected n${leader.id}` },
   ];
   return { quorums, both: voters.filter((node) => earlier.nodes.includes(node)) };

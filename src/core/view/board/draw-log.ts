@@ -1,7 +1,7 @@
 // Draws the board's log. A row is a node's disk, beside the state in its memory. At a takeover, the rows show what each promise reported,
 // and the last row shows what the new leader proposes.
 import { capitalize, currentNotation, nameRange, type Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf, termsOf } from '../../sim/protocol-catalog.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
 import {
   lineShape,
   makeGroupShape,
@@ -143,7 +143,7 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
 
   const disk = { left: columns.promise.left + cellGap / 2, width: columns.memory.left - columns.promise.left };
   const memory = { left: columns.memory.left + cellGap * 1.5, width: columns.memory.width - cellGap };
-  const promised = protocolUiTextsOf(frame.config).promised.label;
+  const promised = termsOf(frame.config).promised.label;
   const promiseWordings = frame.nodes[0]!.votedFor === undefined ? [promised] : [`${promised}, ${terms.promise.singular}`, promised];
   // The heading of a narrow column of promises extends over the names.
   const promiseWidth = Math.max(columns.promise.width, layout.minText * 5.6);

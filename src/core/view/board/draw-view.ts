@@ -1,6 +1,6 @@
 // Draws the board in any view. It adds the diagram, the chart and Paxos for one value to `draw-board.ts`, and is loaded on demand.
 import type { BoardView } from '../../history/run-annotations.ts';
-import { protocolUiTextsOf, modeOf } from '../../sim/protocol-catalog.ts';
+import { modeOf, termsOf } from '../../sim/protocol-catalog.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import { NO_HIGHLIGHT, NO_SELECTION } from '../space-time/causes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
@@ -27,7 +27,7 @@ export function drawBoardView(scene: BoardScene, view: BoardView, area: BoardAre
 export function describeBoardView(scene: BoardScene, view: BoardView): string[] {
   const { frame } = scene;
   if (modeOf(frame.config).board === 'roles') return describeOneValueBoard(scene, view);
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   const { spaceTime, trend } = frame.board ?? {};
   if (view === 'chart' && trend !== undefined) return describeBoardChart(trend);
   if (view === 'space-time' && spaceTime !== undefined) {

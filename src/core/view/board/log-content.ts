@@ -1,11 +1,11 @@
 // What the board's log says, apart from its layout. The drawing, its description and the figure for print share it.
-import { protocolInfoOf, protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import { protocolInfoOf, termsOf } from '../../sim/protocol-catalog.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
 import { EMPTY_CELL, isKnownChosen, LOG_GAP_CELL, spellOutCell } from '../labels.ts';
 import { isViolationAhead } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { Takeover } from './step.ts';
-import { formatNodeList, formatWordList, type NodeId, type Slot } from '../../../base/index.ts';
+import { formatNodeList, formatWordList, type NodeId, type Slot, formatInSlot } from '../../../base/index.ts';
 import { hides } from './conclusions.ts';
 import type { DiskCell, DiskContents } from '../disk-contents.ts';
 
@@ -62,13 +62,13 @@ export interface SlotMark {
 /** Returns the marks of `slots`: first the conflicts and a violation, then the membership changes. All would answer a question. */
 export function findSlotMarks(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>, slots: readonly Slot[], log: LogViewModel): SlotMark[] {
   if (hides(scene, 'chosen')) return [];
-  const t = protocolUiTextsOf(scene.frame.config);
+  const t = termsOf(scene.frame.config);
   const violation = isViolationAhead(scene.frame) ? null : (scene.frame.violation ?? scene.frame.missedViolation);
   const conflicts = slots.flatMap((slot): SlotMark[] => {
     if (violation?.slot === slot) return [{ kind: 'conflict', slot, text: violation.says }];
     const cells = [null, ...log.rows.map(({ node }) => node)].map((node) => cellAt(log, node, slot));
     const values = [...new Set(cells.filter(isKnownChosen).map(spellOutCell))];
-    const text = `Conflict ${t.inSlot} ${slot}: ${formatWordList(values)} are taken as ${t.chosen}.`;
+    const text = `Conflict ${formatInSlot(slot, t)}: ${formatWordList(values)} are taken as ${t.choose.participle}.`;
     return values.length > 1 ? [{ kind: 'conflict', slot, text }] : [];
   });
   const inView = (log.members ?? []).slice(1).filter(({ from }) => slots.includes(from));
@@ -76,7 +76,7 @@ export function findSlotMarks(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden
   const announced =
     scene.step?.claims.flatMap((claim) => (claim.kind === 'takes-effect' && !slots.includes(claim.from) ? claim : [])) ?? [];
   const changes = [...inView, ...announced].map(({ from, members }): SlotMark => {
-    return { kind: 'members', slot: from, text: `From ${t.slot} ${from}, the members are ${formatNodeList(members)}.` };
+    return { kind: 'members', slot: from, text: `From ${t.slot.singular} ${from}, the members are ${formatNodeList(members)}.` };
   });
   return [...conflicts, ...changes.reverse()];
 }

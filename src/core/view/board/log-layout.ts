@@ -1,7 +1,7 @@
 // Decides which slots the board's log shows, and where its rows and columns are. When room is short, words and the applied state give way
 // before a ballot, slot or value does. The layout depends neither on the time nor on what a question hides.
 import type { Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskContents } from '../disk-contents.ts';
 import type { LogViewModel } from '../frame.ts';
 import { firstBoardSlot, MAX_BOARD_COLUMNS, slotsToShow, type ColumnChoice } from './board-frame.ts';
@@ -107,7 +107,7 @@ function measureContents(
   const { config, nodes } = scene.frame;
   const widthOf = (value: string, ballot = ''): number =>
     rows.cellGap + minCellWidth({ h: rows.cellHeight, minText: rows.minText }, value, scene.hidesBallots === true ? '' : ballot);
-  const ballots = nodes.map(({ promised }) => promised ?? { round: 1, node: 1, text: protocolUiTextsOf(config).exampleBallot });
+  const ballots = nodes.map(({ promised }) => promised ?? { round: 1, node: 1, text: termsOf(config).exampleBallot });
   const longest = ballots.reduce((a, b) => (b.text.length > a.text.length ? b : a));
   const cells = wanted.flatMap((slot) => log.rows.flatMap((row) => (row.disk ?? row).cells[slot - log.first] ?? []));
   const reported =

@@ -1,6 +1,6 @@
 // What the board says beside a node: its role and ballot, what it is doing, and its lasting properties.
 import { formatDuration } from '../../../base/index.ts';
-import { protocolUiTextsOf, termsOf } from '../../sim/protocol-catalog.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
 import { isStaleLeader } from '../describe-cluster.ts';
 import { ballotColor } from '../drawing/colors.ts';
 import type { NodeViewModel } from '../frame.ts';
@@ -56,7 +56,7 @@ function describeRow({ frame, colors: c, hidesBallots, traffic }: BoardScene, no
   const { promised, values, disk } = node;
   const notes: NodeNote[] = [];
   if (promised !== null && hidesBallots !== true && (node.role === 'follower' || promised.text !== node.ballot?.text)) {
-    const named = `${protocolUiTextsOf(frame.config).promised.label} ${isTermLabel(promised.text) ? promised.round : promised.text}`;
+    const named = `${termsOf(frame.config).promised.label} ${isTermLabel(promised.text) ? promised.round : promised.text}`;
     notes.push(...noteIf('promise', ballotColor(c, promised), named, promised.text));
   }
   notes.push(...noteIf('property', c.bad, disk.full === true && !isNodeDown(node) && 'disk full'));

@@ -8,8 +8,8 @@ import {
   formatTime,
   formatAddress,
   type Micros,
+  type Terms,
 } from '../../../base/index.ts';
-import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
 import type { CausalPast } from './causes.ts';
 import {
   isMessageLost,
@@ -55,9 +55,11 @@ const describePastSync = (s: DiagramDiskSync): string => {
 };
 
 /** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
-export function summarizeDiagramEvent(e: DiagramEvent, t: ProtocolUiStrings): string {
+export function summarizeDiagramEvent(e: DiagramEvent, t: Terms): string {
   const marks = (e.marks ?? []).map((m) => m.text);
-  const learned = (e.learned ?? []).map((l) => `${l.value ?? `${t.slot} ${l.slot}`} ${l.applied ? 'applied' : `known ${t.chosen}`}`);
+  const learned = (e.learned ?? []).map(
+    (l) => `${l.value ?? `${t.slot.singular} ${l.slot}`} ${l.applied ? 'applied' : `known ${t.choose.participle}`}`,
+  );
   const actorName = e.actor === 0 ? 'The simulator' : formatAddress(e.actor);
   return `${actorName} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${formatWordList([...marks, ...learned])}`}.`;
 }
@@ -88,13 +90,7 @@ export interface DiagramDescription {
   readonly syncs: readonly string[];
 }
 
-export function describeDiagramRange(
-  s: SpaceTimeData,
-  from: Micros,
-  to: Micros,
-  heartbeats: boolean,
-  t: ProtocolUiStrings,
-): DiagramDescription {
+export function describeDiagramRange(s: SpaceTimeData, from: Micros, to: Micros, heartbeats: boolean, t: Terms): DiagramDescription {
   const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
   const events = s.events.filter((e) => e.at >= from && e.at <= to && (e.marks !== undefined || e.learned !== undefined));

@@ -5,8 +5,6 @@ import { loadAndSetUpScenario } from '../../scenario/open-scenario.ts';
 import { flattenShapes } from '../../print/flatten-shapes.ts';
 import { THEME_COLORS } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
-import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
-import { RAFT_UI_STRINGS } from '../../../protocols/raft/definition.ts';
 import { findCausalPast, computeHighlight, NO_HIGHLIGHT, type DiagramSelection } from './causes.ts';
 import type { DiagramScene } from './scene.ts';
 import { truncateDiagramData, SpaceTimeCollector } from './collect.ts';
@@ -16,6 +14,8 @@ import { followPlayhead, layoutDiagram, xToTime, messageSegmentOf, timeToX, zoom
 import type { SpaceTimeData } from './model.ts';
 import { hitTestDiagram, findEventOnAdjacentLane, findAdjacentEvent, navigableEvents } from './hit-test.ts';
 import { describeCausalPast, describeDiagramMessage, describeDiagramRange } from './describe-diagram.ts';
+import { paxosTerms } from '../../../protocols/paxos/terms.ts';
+import { RAFT_TERMS } from '../../../protocols/raft/terms.ts';
 
 const GOLDEN = `title Golden
 cluster 3 seed=3 clients=1 jitter=0 sync=2ms
@@ -240,7 +240,7 @@ describe('interaction', () => {
 
 describe('text alternative', () => {
   it('describes the range, nodes and messages', () => {
-    const words = describeDiagramRange(run, run.from, run.to, false, paxosUiStrings());
+    const words = describeDiagramRange(run, run.from, run.to, false, paxosTerms());
     expect(words.summary).toMatch(/^From 0\.000 to [\d.,]+ ms: \d+ messages/);
     expect(words.nodes[0]).toContain('crashed from');
     expect(words.nodes[0]).toContain('leads 1.n1');
@@ -251,7 +251,7 @@ describe('text alternative', () => {
 
   it('uses Raft terminology for a Raft run', () => {
     const raft = collect(false, GOLDEN.replace('cluster 3', 'cluster 3 protocol=raft'));
-    const description = JSON.stringify(describeDiagramRange(raft, raft.from, raft.to, false, RAFT_UI_STRINGS));
+    const description = JSON.stringify(describeDiagramRange(raft, raft.from, raft.to, false, RAFT_TERMS));
     expect(description).toContain('index 2 applied');
     expect(description).not.toMatch(/ballot|slot|promise|chosen/i);
   });

@@ -8,7 +8,7 @@ import { hiddenByQuestion } from '../../../core/view/board/conclusions.ts';
 import { answerOptionLetter } from '../../../core/view/labels.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Menu } from '../../../ui/kit/Menu.tsx';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { useTerms } from '../../../ui/state/run-mode.ts';
 
 interface QuestionFieldsProps {
   readonly question: BookmarkQuestion;
@@ -90,7 +90,7 @@ interface HiddenConclusionsMenuProps {
 
 function HiddenConclusionsMenu({ hidden, onChange }: HiddenConclusionsMenuProps): ReactNode {
   const labels: Readonly<Record<Conclusion, string>> = {
-    chosen: `The ${capitalize(useProtocolTexts().chosen)} row`,
+    chosen: `The ${capitalize(useTerms().choose.participle)} row`,
     state: 'Applied values',
     outcomes: 'Outcomes of commands',
     timers: 'Election timers',

@@ -1,9 +1,8 @@
 // Compares two branches: their common prefix, the action where they diverge, the first differing event, and their outcomes.
 import { ArrowLeft } from 'lucide-react';
 import { Fragment, useState } from 'react';
-import { pluralize, capitalize, formatEventNumber, formatInteger, formatTime } from '../../../base/index.ts';
+import { pluralize, capitalize, formatEventNumber, formatInteger, formatTime, type Terms, formatInSlot } from '../../../base/index.ts';
 import { showBranchEvent } from '../../../ui/state/actions.ts';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { stopBranchComparison, type BranchComparisonState } from '../state/branch-comparison.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
@@ -11,8 +10,8 @@ import type { ComparedBranch, BranchComparison, RunOutcomeSummary } from '../../
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';
+import { useTerms } from '../../../ui/state/run-mode.ts';
 
 export function BranchComparisonView({ comparing }: { readonly comparing: BranchComparisonState }) {
   return (
@@ -131,14 +130,14 @@ function jumpToEvent(branch: number, event: number): void {
 
 /** Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color. */
 function OutcomeTable({ comparison }: { readonly comparison: BranchComparison }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   const { sides, until, slot } = comparison;
   const [when, setWhen] = useState<'meanwhile' | 'end'>('meanwhile');
   const times = { meanwhile: `Both at ${formatTime(until)} ms`, end: 'End of each branch' };
   const unequal = sides[0].end.at !== sides[1].end.at;
   const rows = buildOutcomeRows(sides[0][when], sides[1][when], t);
   if (when === 'end' && slot !== null && sides[0].end.chosenValue === undefined)
-    rows.push({ label: `${capitalize(t.chosen)} ${t.inSlot} ${slot.slot} (first difference)`, sides: slot.chosen });
+    rows.push({ label: `${capitalize(t.choose.participle)} ${formatInSlot(slot.slot, t)} (first difference)`, sides: slot.chosen });
   return (
     <section className="kit-stack outcomes" aria-label="Outcome of each branch">
       <div className="kit-row-wrap outcomes-head">
@@ -170,12 +169,12 @@ interface OutcomeRow {
 }
 
 /** Builds one table row per outcome field, formatted the same way for both branches. */
-export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolUiStrings): OutcomeRow[] {
+export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: Terms): OutcomeRow[] {
   const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   const logRows = [
     row('Leader', (o) => (o.leader === null ? 'none' : `n${o.leader.node} ${t.ballotPreposition} ${t.nameBallot(o.leader.ballot)}`)),
-    row(`${capitalize(t.chosen)} up to`, (o) => (o.chosen === 0 ? 'nothing' : `${t.slot} ${formatInteger(o.chosen)}`)),
+    row(`${capitalize(t.choose.participle)} up to`, (o) => (o.chosen === 0 ? 'nothing' : `${t.slot.singular} ${formatInteger(o.chosen)}`)),
     row('Client replies', (o) => formatInteger(o.acknowledged)),
     row('Elections', (o) => formatInteger(o.elections)),
   ];
@@ -188,11 +187,11 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
   ];
 }
 
-function describeNode({ nodes, chosenValue }: RunOutcomeSummary, node: number, t: ProtocolUiStrings): string {
+function describeNode({ nodes, chosenValue }: RunOutcomeSummary, node: number, t: Terms): string {
   const n = nodes.find((candidate) => candidate.node === node);
   if (n === undefined) return 'not in the cluster';
   const promised = n.promised === '' ? t.promised.none : `${t.promised.label} ${n.promised}`;
   if (n.status === 'crashed' || chosenValue !== undefined) return `${n.status}; ${promised}`;
-  const applied = n.applied === 0 ? 'nothing applied' : `applied up to ${t.slot} ${formatInteger(n.applied)}, digest ${n.digest}`;
+  const applied = n.applied === 0 ? 'nothing applied' : `applied up to ${t.slot.singular} ${formatInteger(n.applied)}, digest ${n.digest}`;
   return `${n.status === 'up' ? '' : `${n.status}; `}${promised}; ${applied}`;
 }

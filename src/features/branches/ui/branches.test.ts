@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { BranchViewModel, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
-import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
 import { buildOutcomeRows } from './BranchComparisonView.tsx';
 import {
   defaultComparisonBranch,
@@ -9,6 +8,7 @@ import {
   describeBranchRange,
   findRowForNavigationKey,
 } from './tree-layout.ts';
+import { paxosTerms } from '../../../protocols/paxos/terms.ts';
 
 const branch = (id: number, parent: number | null, forkAt: number, tipAt: number, current = false): BranchViewModel => ({
   ...{ id, name: `b${id}`, parent, forkAt, tipAt, current, did: '', acts: 0, stops: null },
@@ -82,7 +82,7 @@ describe('outcomes', () => {
         { node: 2, status: 'paused', promised: '2.n2', applied: 0, digest: '00' },
       ],
     };
-    const rows = new Map(buildOutcomeRows(outcome, other, paxosUiStrings()).map((r) => [r.label, r.sides]));
+    const rows = new Map(buildOutcomeRows(outcome, other, paxosTerms()).map((r) => [r.label, r.sides]));
     expect(rows.get('Leader')).toEqual(['none', 'n2 in ballot 2.n2']);
     expect(rows.get('n1')).toEqual(['promised 1.n1; applied up to slot 4, digest 00ab', 'crashed; nothing promised']);
     expect(rows.get('n2')).toEqual(['not in the cluster', 'paused; promised 2.n2; nothing applied']);

@@ -11,7 +11,7 @@ import {
   type PrintText,
 } from '../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../core/print/grid-figure.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import {
   describeDifficulty,
   examTitleOf,
@@ -120,7 +120,7 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]):
       settings.table === undefined
         ? `Misconception: ${quote(targets)}.${also}`
         : `Answer in every variant: ${correctOptionOf(variants[0]![index]!).text}`;
-    const text = `${protocolUiTextsOf(settings).title}, ${describeDifficulty(settings)}. ${details}`;
+    const text = `${termsOf(settings).title}, ${describeDifficulty(settings)}. ${details}`;
     return labeled(`${topicTitleOf(settings)}${describePoints(request, [settings])}.`, text);
   };
   const shortAnswer = (question: ExamQuestion, index: number): string => {

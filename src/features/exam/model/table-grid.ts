@@ -1,7 +1,7 @@
 // The text of a question's table, for the HTML tables in the page and in Moodle.
 import { maxOf, capitalize, verbatim } from '../../../base/index.ts';
 import type { LogTable, TableRow } from '../../../core/table/log-table.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../../consensus/index.ts';
 import { integersBetween } from './sampling.ts';
 
@@ -20,8 +20,8 @@ interface GridRow {
 
 /** A column of promises, terms or votes is omitted if every value in it is unknown. An empty slot's cell is null. */
 export function toTableGrid(table: LogTable): TableGrid {
-  const words = protocolUiTextsOf(table);
-  const hasTerms = words.ballot === 'term';
+  const words = termsOf(table);
+  const hasTerms = words.ballot.singular === 'term';
   const format = (ballot: Ballot): string =>
     ballot.node === 0 && (hasTerms || ballot.round > 0) ? String(ballot.round) : formatBallot(ballot);
   const slots = integersBetween(1, maxOf(table.rows.map((row) => row.entries.length)));
@@ -34,7 +34,7 @@ export function toTableGrid(table: LogTable): TableGrid {
   ].filter(({ read }) => table.rows.some((row) => read(row) !== null));
   return {
     stateHeadings: stateColumns.map(({ heading }) => heading),
-    slotHeading: capitalize(words.slot),
+    slotHeading: capitalize(words.slot.singular),
     slots,
     rows: table.rows.map((row, index) => ({
       node: `n${index + 1}`,

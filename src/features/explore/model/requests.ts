@@ -1,7 +1,7 @@
 // The commands, reads and membership changes that the model checker requests itself.
 import type { NodeId } from '../../../base/index.ts';
 import { nodeStateReaderOf, type AnyWorld, type AnySimNode } from '../../../core/sim/index.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { type ReadMode, type Operation, nodesWithRole, oneValueRoleOf, valueOfEntry } from '../../../consensus/index.ts';
 import type { ExplorerAction } from './actions.ts';
 
@@ -45,7 +45,7 @@ export function listReads(world: AnyWorld): ExplorerAction[] {
 export function listMembershipChanges(world: AnyWorld, node: NodeId): ExplorerAction[] {
   let sets: NodeId[][] = [[]];
   for (const { id } of world.nodes) sets = [...sets, ...sets.map((members) => [...members, id])];
-  const policies = protocolUiTextsOf(world.config).namesMembershipPolicy ? (['alpha-window', 'stop-the-world'] as const) : [null];
+  const policies = termsOf(world.config).namesMembershipPolicy ? (['alpha-window', 'stop-the-world'] as const) : [null];
   return sets.slice(1).flatMap((members) => policies.map((policy): ExplorerAction => ({ kind: 'reconfigure', node, members, policy })));
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EXPLORATION_BOUND_NAMES, MODEL_CHECKER_FAULTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { exploreScenario } from './testing.ts';
 import {
   describeNoViolation,
@@ -55,7 +55,7 @@ describe('verdicts', () => {
     const result = exploreScenario(scenario(`2 exact; ${LEADER}`), {}, 'leader n2');
     const byDefault = { ...result, chosenBounds: ['crashes'] as const };
     expect(describeUnreachedCondition(byDefault, 'leader n2')).toBe('“leader n2” was not reached within these bounds');
-    expect(listBoundsToRaise(byDefault, protocolUiTextsOf()).map((b) => b.name)).toEqual(['candidacies', 'copies', 'commands', 'timers']);
+    expect(listBoundsToRaise(byDefault, termsOf()).map((b) => b.name)).toEqual(['candidacies', 'copies', 'commands', 'timers']);
     const chosen = { ...result, chosenBounds: MODEL_CHECKER_FAULTS };
     expect([describeUnreachedCondition(chosen, 'leader n2'), describeNoViolation(chosen)]).toEqual([
       '“leader n2” cannot happen in executions without new reads or membership changes',

@@ -1,6 +1,6 @@
 // Decides how much a search has proved, and words the result for the page and the CLI. An outcome is called impossible only if every
 // bound that cut the search was chosen by the user.
-import { formatWordList, formatInteger, capitalize } from '../../../base/index.ts';
+import { formatWordList, formatInteger, capitalize, type Terms } from '../../../base/index.ts';
 import {
   MAX_EXPLORED_STATES,
   MAX_FAULT_COUNT,
@@ -10,7 +10,6 @@ import {
   type ModelCheckerFault,
   faultLabelOf,
 } from '../../../core/search/bounds.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
 import type { ExplorerOutcome } from './findings.ts';
 import { protectEntryText } from '../../../consensus/index.ts';
@@ -39,8 +38,8 @@ export function describeSearchEnd(coverage: SearchCoverage): string {
 }
 
 /** Names a slot as the subject of a result: `Slot 3`. */
-export const nameSlot = (coverage: SearchCoverage, t: ProtocolUiStrings, slot: number): string =>
-  modeOf(coverage).hasLog ? `${capitalize(t.slot)} ${slot}` : 'The decision';
+export const nameSlot = (coverage: SearchCoverage, t: Terms, slot: number): string =>
+  modeOf(coverage).hasLog ? `${capitalize(t.slot.singular)} ${slot}` : 'The decision';
 
 export const describeSlotWithEntries = (coverage: SearchCoverage, position: string): string =>
   `${position} can still ${modeOf(coverage).hasLog ? 'hold' : 'be'}`;
@@ -95,10 +94,10 @@ export function describeUnexplored(coverage: SearchCoverage): string {
 
 const suffix = ({ end }: SearchCoverage): string => (end === 'every' ? ' within these bounds' : ' so far');
 
-export function describeUnconfirmedOutcome(outcome: ExplorerOutcome, t: ProtocolUiStrings): string {
+export function describeUnconfirmedOutcome(outcome: ExplorerOutcome, t: Terms): string {
   const name =
     outcome.kind === 'chosen'
-      ? `${protectEntryText(outcome.entry)} in ${t.slot} ${outcome.slot}`
+      ? `${protectEntryText(outcome.entry)} in ${t.slot.singular} ${outcome.slot}`
       : outcome.kind === 'violation'
         ? `a violation of ${outcome.violation.invariant}`
         : 'the condition';
@@ -113,15 +112,15 @@ export interface BoundToRaise {
 }
 
 /** Returns the bounds that cut the search, except for the action counts that the user chose. */
-export function listBoundsToRaise(coverage: SearchCoverage, t: ProtocolUiStrings): BoundToRaise[] {
+export function listBoundsToRaise(coverage: SearchCoverage, t: Terms): BoundToRaise[] {
   const { cutBy, chosenBounds, bounds } = coverage;
   const names = cutBy.filter((name) => name === 'slots' || name === 'states' || !chosenBounds.includes(name));
   return names.map((name) => ({ name, text: describeCut(name, coverage, t), raised: raiseBound(name, bounds[name]) }));
 }
 
-function describeCut(name: ExplorationBoundName, coverage: SearchCoverage, t: ProtocolUiStrings): string {
+function describeCut(name: ExplorationBoundName, coverage: SearchCoverage, t: Terms): string {
   const { bounds } = coverage;
-  if (name === 'slots') return `Executions were not followed beyond ${t.slot} ${bounds.slots}.`;
+  if (name === 'slots') return `Executions were not followed beyond ${t.slot.singular} ${bounds.slots}.`;
   if (name === 'states') return `The search stopped at ${formatInteger(bounds.states)} states.`;
   return `${faultLabelOf(name, coverage).label} were ${bounds[name] === 0 ? 'not explored' : `limited to ${bounds[name]}`}.`;
 }

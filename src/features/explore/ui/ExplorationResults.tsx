@@ -3,7 +3,7 @@
 import { Download, OctagonAlert, Play } from 'lucide-react';
 import { useState } from 'react';
 import { formatInteger, formatTime, pluralize, notate } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { TextList } from '../../../ui/kit/Lists.tsx';
@@ -37,7 +37,7 @@ const scrollToTop = (element: HTMLElement | null): void => void element?.scrollI
 export function ExplorationResults({ from, report }: { readonly from: ExplorationStart; readonly report: ExplorationReport }) {
   const { shown, firstSlot, bounds } = report;
   const condition = report.condition && protectConditionText(report.condition);
-  const t = protocolUiTextsOf(report);
+  const t = termsOf(report);
   const slots = Array.from({ length: Math.min(bounds.slots - firstSlot + 1, MAX_LISTED_SLOTS) }, (_, i) => firstSlot + i);
   const violations = shown.filter(({ what }) => what.kind === 'violation');
   const answers = shown.filter(({ what }) => what.kind === 'condition');
@@ -79,7 +79,7 @@ export function ExplorationResults({ from, report }: { readonly from: Exploratio
 }
 
 function SearchGaps({ report }: { readonly report: ExplorationReport }) {
-  const bounds = listBoundsToRaise(report, protocolUiTextsOf(report));
+  const bounds = listBoundsToRaise(report, termsOf(report));
   return (
     <ul className="explore-gaps" aria-label="Limits of the search">
       {bounds.map(({ name, text, raised }) => (

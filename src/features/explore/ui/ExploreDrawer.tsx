@@ -7,7 +7,6 @@ import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useFrozenEngine } from '../../../ui/state/run-state.ts';
 import {
   BASIC_FAULTS,
@@ -21,14 +20,14 @@ import {
   type ExplorationState,
 } from '../state/exploration.ts';
 import { describeExplorationStatus, ExplorationResults } from './ExplorationResults.tsx';
-import { useMode } from '../../../ui/state/run-mode.ts';
+import { useMode, useTerms } from '../../../ui/state/run-mode.ts';
 import './explore.css';
 
 const ADVANCED_FAULTS: readonly ModelCheckerFault[] = ['reads', 'changes', 'copies', 'retries', 'timers', 'waits'];
 const BUDGET_OPTIONS = [0, 1, 2, 3];
 
 function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   const { options, stopping, showsAllBounds } = exploring;
   const { config, hasLeader } = useMode();
   const isAvailable = (fault: ModelCheckerFault): boolean => modelCheckerFaultsOf(config).includes(fault);

@@ -6,13 +6,12 @@ import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { Select, ToggleSwitch, Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { useBoardViews } from '../../../ui/panels/guided/board-view-labels.ts';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import type { ImageFileFormat } from '../job/export-types.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
 import type { ExportImage } from './use-export-image.ts';
-import { useMode } from '../../../ui/state/run-mode.ts';
+import { useMode, useTerms } from '../../../ui/state/run-mode.ts';
 
 export function PictureFields({ still, theme }: { readonly still: ExportImage; readonly theme: ImageTheme }) {
   const view = useExportState((s) => s.options.pictureView);
@@ -30,7 +29,7 @@ export function PictureFields({ still, theme }: { readonly still: ExportImage; r
 
 export function FigureFields({ still }: { readonly still: ExportImage }) {
   const { figureView: view, figureAs, figure } = useExportState((s) => s.options);
-  const { chosen } = useProtocolTexts();
+  const { choose } = useTerms();
   const { slots, setSlots } = still;
   const { hasLog } = useMode();
   const update = (change: Partial<typeof figure>): void => updateExportOptions({ figure: { ...figure, ...change } });
@@ -46,7 +45,7 @@ export function FigureFields({ still }: { readonly still: ExportImage }) {
         <ToggleSwitch
           label="Question version"
           checked={figure.question}
-          sentence={`Leaves out the global view, the marks on ${chosen} entries, captions and later events.`}
+          sentence={`Leaves out the global view, the marks on ${choose.participle} entries, captions and later events.`}
           onChange={(question) => update({ question })}
         />
         <ToggleSwitch label="Title" checked={figure.title} onChange={(title) => update({ title })} />

@@ -10,7 +10,6 @@ import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { IconButton, Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
 import { listLectureItems, listStills, precedesProposals } from '../model/lecture-slides.ts';
 import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
@@ -23,6 +22,7 @@ import { SlotRangeFields } from './RangeFields.tsx';
 import type { EventRange } from '../job/export-types.ts';
 import { closeDialog, openDrawer } from '../../../ui/state/ui-state.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
+import { useTerms } from '../../../ui/state/run-mode.ts';
 
 const DEFAULT_SLOTS = 6;
 
@@ -39,7 +39,7 @@ export function ContentField({ settings: { options, hasSteps, bookmarks } }: { r
 }
 
 function BoardFields({ settings: { options, slots, frame } }: { readonly settings: ExportSettings }) {
-  const { slot } = useProtocolTexts();
+  const { slot } = useTerms();
   const range = slots && { first: slots.firstSlot ?? 1, last: (slots.firstSlot ?? 1) + slots.slots - 1 };
   const setRange = (next: SlotRange | null): void => setSlideSlots(next && { firstSlot: next.first, slots: next.last - next.first + 1 });
   const last = Math.max(DEFAULT_SLOTS, frame.log.last);
@@ -56,7 +56,7 @@ function BoardFields({ settings: { options, slots, frame } }: { readonly setting
       )}
       {modeOf(frame.config).hasLog && (
         <ToggleSwitch
-          label={`Fixed ${slot} range`}
+          label={`Fixed ${slot.singular} range`}
           checked={range !== null}
           sentence={`Every step shows the same columns of the log, at most ${MAX_SLIDE_SLOTS}.`}
           onChange={(isOn) => setRange(isOn ? { first: last - DEFAULT_SLOTS + 1, last } : null)}

@@ -3,8 +3,8 @@ import { formatInteger, type EventNumber, type Slot } from '../../../base/index.
 import { Button } from '../../../ui/kit/Button.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import type { EventRange } from '../job/export-types.ts';
+import { useTerms } from '../../../ui/state/run-mode.ts';
 
 /** Default range length, short enough to review by hand. */
 const DEFAULT_RANGE_EVENTS = 120;
@@ -72,13 +72,13 @@ const clamp = (value: number, min: number, max: number): number => Math.max(min,
 
 /** The bound that the user did not change follows, so that the range stays valid. */
 export function SlotRangeFields({ range, limit, onChange }: SlotRangeFieldsProps) {
-  const { slot } = useProtocolTexts();
+  const { slot } = useTerms();
   const setFirst = (first: Slot): void => onChange({ first, last: clamp(range.last, first, first + limit - 1) });
   const setLast = (last: Slot): void => onChange({ first: clamp(range.first, last - limit + 1, last), last });
   return (
     <div className="export-range-fields">
-      <NumberField label={`First ${slot}`} value={range.first} min={1} max={MAX_SLOT} onCommit={setFirst} />
-      <NumberField label={`Last ${slot}`} value={range.last} min={1} max={MAX_SLOT} onCommit={setLast} />
+      <NumberField label={`First ${slot.singular}`} value={range.first} min={1} max={MAX_SLOT} onCommit={setFirst} />
+      <NumberField label={`Last ${slot.singular}`} value={range.last} min={1} max={MAX_SLOT} onCommit={setLast} />
     </div>
   );
 }

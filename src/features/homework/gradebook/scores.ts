@@ -2,7 +2,7 @@
 import { currentNotation, formatWordList, notate, notationOf, removeGuards, withNotation } from '../../../base/index.ts';
 import { LIVE_SETTINGS, quoteSetting } from '../../../core/scenario/allowed-actions.ts';
 import { pointsOfGoal, SOLVER_NAMES, type SolverId } from '../../../core/scenario/assignment.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGoal } from '../model/describe-goal.ts';
@@ -119,7 +119,7 @@ function describeGoalPoints(assignment: GradingCriteria, { grade, protocol = DEF
   const lines = grade.goals.map(({ goal, level }, i) => {
     const max = pointsOfGoal(assignment, i);
     const result = isGoalReached(grade.goals[i]) ? `${max} of ${max}` : `0 of ${max} (not ${level ? 'passed' : 'reached'})`;
-    const description = inNotationOf(assignment, () => describeGoal(goal, protocolUiTextsOf({ ...assignment, protocol })));
+    const description = inNotationOf(assignment, () => describeGoal(goal, termsOf({ ...assignment, protocol })));
     return `Goal ${i + 1}: ${result}. ${description}. ${level?.message ?? ''}`.trimEnd();
   });
   return grade.forbiddenAction === undefined ? lines : [...lines, grade.forbiddenAction];

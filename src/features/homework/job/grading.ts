@@ -6,7 +6,7 @@ import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
 import { toStoredConfig } from '../../../core/sim/config.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
@@ -117,7 +117,7 @@ export function summarizeSubmission(text: string, assignment: GradableAssignment
     ...(assignment.variants !== undefined &&
       student !== undefined && { variantId: student, variantQuestion: findAssignmentInTrace(file.value)?.question ?? '' }),
     ...(own?.solversUsed !== undefined && { solversUsed: own.solversUsed }),
-    actionTexts: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, protocolUiTextsOf(run.header.config))),
+    actionTexts: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, termsOf(run.header.config))),
     actionsKey: actions.length === 0 ? '' : canonicalJson(actions),
     firstActionsKey: actions.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(actions.slice(0, FINGERPRINT_ACTIONS)),
     // A variant always starts with its assignment. Deleting the assignment also turns the solvers back on.

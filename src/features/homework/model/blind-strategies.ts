@@ -6,7 +6,7 @@ import { isInputAllowed, LIVE_SETTINGS } from '../../../core/scenario/allowed-ac
 import type { HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { CONFIG_FIELDS, type ConfigFieldName } from '../../../core/sim/fields.ts';
-import { protocolUiTextsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
+import { modeOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { AnyEventRecord, Violation, SimulationInput, AnyWorld, InvariantChecks } from '../../../core/sim/types.ts';
 import { GoalTracker } from '../../../core/scenario/goal-tracker.ts';
 import { nodesWithRole } from '../../../consensus/index.ts';
@@ -102,7 +102,7 @@ const listSettingChanges = (world: AnyWorld): readonly BlindStrategy[] =>
       .filter((value) => value !== world.config[field])
       .map((value) => {
         const input: SimulationInput = { kind: 'set', field, value };
-        return { phrases: [lowercaseFirst(describeInput(input, protocolUiTextsOf(world.config)))], steps: [input] };
+        return { phrases: [lowercaseFirst(describeInput(input, termsOf(world.config)))], steps: [input] };
       }),
   );
 

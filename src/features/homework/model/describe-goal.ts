@@ -1,11 +1,11 @@
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { describeCondition } from '../../../core/scenario/describe-condition.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { findLevelOfGoal } from './level-goals.ts';
+import type { Terms } from '../../../base/index.ts';
 
 export const formatPoints = (points: number): string => `${points} ${points === 1 ? 'point' : 'points'}`;
 
-export function describeGoal(goal: string, t: ProtocolUiStrings, reword?: (text: string) => string): string {
+export function describeGoal(goal: string, t: Terms, reword?: (text: string) => string): string {
   const level = findLevelOfGoal(goal);
   if (level !== undefined) return `Level “${level.title}”`;
   const parsed = parseCondition(goal);

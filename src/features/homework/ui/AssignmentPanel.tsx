@@ -4,7 +4,6 @@ import { useEffect, useLayoutEffect, useRef, useState, type SyntheticEvent } fro
 import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2, Check, Flag, Lightbulb } from 'lucide-react';
 import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
 import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-queries.ts';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { setSequenceGuide } from '../../../ui/state/sequence-guide.ts';
 import { formatTime, formatWordList, pluralize, verbatim } from '../../../base/index.ts';
 import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
@@ -31,7 +30,7 @@ import { findLevelGoalError } from '../model/level-goals.ts';
 import { useAssignmentCode } from '../state/assignment-code.ts';
 import { LevelChecklist } from './LevelChecklist.tsx';
 import { countReachedGoals, OFF_BRANCH, usePassedLevels, useReachedGoals, type ReachedGoals } from './reached-goals.ts';
-import { currentMode } from '../../../ui/state/run-mode.ts';
+import { currentMode, useTerms } from '../../../ui/state/run-mode.ts';
 import { wordAssignment } from '../model/word-assignment.ts';
 import './homework.css';
 
@@ -289,7 +288,7 @@ function GoalChecklist({ assignment, progress }: { readonly assignment: Homework
   const { goals, by } = assignment;
   const { reached, error, isOffBranch } = progress;
   const tip = useRunState((s) => s.run?.tipAt ?? 0);
-  const words = useProtocolTexts();
+  const words = useTerms();
   const showsPoints = assignment.points !== undefined || assignment.answerPoints !== undefined;
   const late = by !== null && tip > by;
   const goToGoal = (event: number): void => void seekToEvent(event + 1);

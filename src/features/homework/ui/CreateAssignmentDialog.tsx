@@ -16,7 +16,6 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import { saveAsWebPage } from '../../../ui/state/share-actions.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
@@ -37,7 +36,7 @@ import {
 import { GoalPicker } from './GoalPicker.tsx';
 import { PointsField } from './PointsField.tsx';
 import { LevelPicker } from './LevelPicker.tsx';
-import { useMode, currentMode } from '../../../ui/state/run-mode.ts';
+import { useMode, currentMode, useTerms } from '../../../ui/state/run-mode.ts';
 import './homework.css';
 
 const MAX_QUESTION_LENGTH = 1_500;
@@ -194,7 +193,7 @@ function AllowedActions({ allowed }: Pick<AssignmentDraft, 'allowed'>) {
   const mode = useMode();
   const settings = [...LIVE_SETTINGS]
     .filter(([value, field]) => allowed.includes(value) || protocolUsesSetting(mode.config, field))
-    .map(([value, field]) => ({ value, label: configFieldLabel(field, mode.texts) }))
+    .map(([value, field]) => ({ value, label: configFieldLabel(field, mode.terms) }))
     .sort((a, b) => a.label.localeCompare(b.label));
   return (
     <section className="kit-stack assign-allowed" aria-label="Students may">
@@ -289,7 +288,7 @@ interface GoalRowProps {
 }
 
 function GoalRow({ goal, reachedBy, onChange }: GoalRowProps) {
-  const description = describeGoal(goal.condition, useProtocolTexts());
+  const description = describeGoal(goal.condition, useTerms());
   const config = useRunState((s) => s.frame?.config);
   const warnings = config === undefined ? [] : findGoalWarnings([goal.condition], config);
   return (
@@ -372,7 +371,7 @@ function describeVariantCheck(check: CheckResult<VariantCheck>): string {
   const values = varyingCommands.length === 0 ? '' : `The student ID changes the value in ${formatWordList(varyingCommands)}.`;
   const names = withDefaultNodeNames(notate('n1, n2')) === 'n1, n2' ? 'n1, n2' : verbatim('n1, n2');
   if (arrangements > 1)
-    return `The variants have ${arrangements} arrangements of the nodes, and each has a verified solution. Write nodes as ${names} and so on in your texts, so that they are renamed too. ${values}`.trim();
+    return `The variants have ${arrangements} arrangements of the nodes, and each has a verified solution. Write nodes as ${names} and so on in your terms, so that they are renamed too. ${values}`.trim();
   const difference =
     values === ''
       ? 'All variants have the same solution. A copied file is detected, but a student who repeats a classmate’s actions passes.'

@@ -7,12 +7,10 @@ import { protocolInfoOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
-import { capitalize, currentNotation, notate } from '../../../base/index.ts';
+import { capitalize, currentNotation, notate, type Terms } from '../../../base/index.ts';
 import { type Capability, supports } from '../../../core/sim/mode.ts';
-import { useMode, currentMode } from '../../../ui/state/run-mode.ts';
+import { useMode, currentMode, useTerms } from '../../../ui/state/run-mode.ts';
 
 type GoalFieldName = 'slot' | 'node' | 'command' | 'value' | 'ballot' | 'text';
 
@@ -20,7 +18,7 @@ type GoalFieldName = 'slot' | 'node' | 'command' | 'value' | 'ballot' | 'text';
 type GoalFieldValues = Readonly<Record<GoalFieldName, string>>;
 
 interface GoalTemplate {
-  readonly label: (t: ProtocolUiStrings) => string;
+  readonly label: (t: Terms) => string;
   readonly requires?: Capability;
   readonly fields: readonly GoalFieldName[];
   readonly condition: (values: GoalFieldValues, nodes: readonly string[]) => string;
@@ -28,7 +26,7 @@ interface GoalTemplate {
 
 const GOAL_TEMPLATES = {
   chosen: {
-    label: (t) => `A command is ${t.chosen} ${t.inAnySlot}`,
+    label: (t) => `A command is ${t.choose.participle} ${t.slotPreposition} ${t.slot.withArticle}`,
     requires: 'hasLog',
     fields: ['slot', 'command'],
     condition: (f) => `chosen ${f.slot} ${f.command} in fact`,
@@ -52,19 +50,19 @@ const GOAL_TEMPLATES = {
     condition: (f) => `voted 1 ${f.ballot} v=${f.value.trim()} on ${f.node}`,
   },
   'no-op': {
-    label: (t) => `${capitalize(t.anEntry)} is filled with a no-op`,
+    label: (t) => `${capitalize(t.entry.withArticle)} is filled with a no-op`,
     requires: 'hasLog',
     fields: ['slot'],
     condition: (f) => `no-op ${f.slot}`,
   },
   applied: {
-    label: (t) => `Every running node has applied ${t.anEntry}`,
+    label: (t) => `Every running node has applied ${t.entry.withArticle}`,
     requires: 'hasLog',
     fields: ['slot'],
     condition: (f) => `applied ${f.slot} everywhere`,
   },
   'applied-by-all': {
-    label: (t) => `All nodes are up and have applied ${t.anEntry}`,
+    label: (t) => `All nodes are up and have applied ${t.entry.withArticle}`,
     requires: 'hasLog',
     fields: ['slot'],
     condition: (f, nodes) => [...nodes.map((node) => `up ${node}`), `applied ${f.slot} everywhere`].join(' and '),
@@ -77,7 +75,12 @@ const GOAL_TEMPLATES = {
     fields: ['node', 'slot', 'ballot', 'command'],
     condition: (f) => `voted ${f.slot} ${f.ballot} ${f.command} on ${f.node}`,
   },
-  gap: { label: (t) => `A log has a gap at ${t.anEntry}`, requires: 'hasLog', fields: ['slot'], condition: (f) => `gap ${f.slot}` },
+  gap: {
+    label: (t) => `A log has a gap at ${t.entry.withArticle}`,
+    requires: 'hasLog',
+    fields: ['slot'],
+    condition: (f) => `gap ${f.slot}`,
+  },
   answer: {
     label: () => 'A client receives the reply to a command',
     requires: 'hasClients',
@@ -91,12 +94,12 @@ const GOAL_TEMPLATES = {
 
 type GoalTemplateId = keyof typeof GOAL_TEMPLATES;
 
-const describeFields = (t: ProtocolUiStrings): Record<GoalFieldName, { readonly label: string; readonly placeholder: string }> => ({
-  slot: { label: capitalize(t.slot), placeholder: '8' },
+const describeFields = (t: Terms): Record<GoalFieldName, { readonly label: string; readonly placeholder: string }> => ({
+  slot: { label: capitalize(t.slot.singular), placeholder: '8' },
   node: { label: 'Node', placeholder: 'n3' },
   command: { label: 'Command', placeholder: 'x=4' },
   value: { label: 'Value', placeholder: 'tea' },
-  ballot: { label: `${capitalize(t.ballot)} (optional)`, placeholder: t.exampleBallot },
+  ballot: { label: `${capitalize(t.ballot.singular)} (optional)`, placeholder: t.exampleBallot },
   text: { label: 'Condition', placeholder: currentMode().hasLog ? 'leader n3 and applied 9 everywhere' : 'chosen 1 everywhere' },
 });
 
@@ -104,7 +107,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
   const supportsLogGaps = useRunState((s) => protocolInfoOf(s.frame?.config).supportsLogGaps);
   const nodeCount = useRunState((s) => s.frame?.nodes.length ?? 0);
-  const t = useProtocolTexts();
+  const t = useTerms();
   const mode = useMode();
   const [kind, setKind] = useState<GoalTemplateId>(mode.hasLog ? 'chosen' : 'value-chosen');
   const [fields, setFields] = useState<GoalFieldValues>({

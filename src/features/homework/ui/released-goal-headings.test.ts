@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { describeGoal } from '../model/describe-goal.ts';
 import { formatGradesCsv } from './grades-csv.ts';
 import { toReleasedWording } from './released-goal-headings.ts';
@@ -12,7 +12,7 @@ const RELEASED = readFileSync(new URL('testdata/released-goal-headings.tsv', imp
   .map((line) => line.split('\t'));
 
 it('words every kind of goal as the release did', () => {
-  const texts = (['multi-paxos', 'raft'] as const).map((protocol) => protocolUiTextsOf({ protocol }));
+  const texts = (['multi-paxos', 'raft'] as const).map((protocol) => termsOf({ protocol }));
   const headings = RELEASED.map(([goal]) => [goal, ...texts.map((t) => describeGoal(goal!, t, toReleasedWording))]);
   expect(headings).toEqual(RELEASED);
 });
@@ -22,7 +22,7 @@ it.each([
   ['no-op 2 and no-op 3', 'Slot 2 is filled with a no-op, while slot 3 is filled with a no-op'],
   ['adoption or adoption 2 n1', 'A node proposes again what its quorum reported, or n1 proposes again in slot 2 what its quorum reported'],
 ])('rewords every part of “%s”', (goal, heading) =>
-  expect(describeGoal(goal, protocolUiTextsOf({ protocol: 'multi-paxos' }), toReleasedWording)).toBe(heading),
+  expect(describeGoal(goal, termsOf({ protocol: 'multi-paxos' }), toReleasedWording)).toBe(heading),
 );
 
 it('uses the released headings unless the assignment has an option that the release lacks', () => {

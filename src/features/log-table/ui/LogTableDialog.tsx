@@ -38,7 +38,7 @@ import { RequestActions } from './RequestActions.tsx';
 import { MessageEditor, MessageHint } from './MessageEditor.tsx';
 import { displaySentence, ReadingSummary, TableAnswers } from './TableAnswers.tsx';
 import './log-table.css';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { SEQUENCE_EXAMPLE, TABLE_EXAMPLES } from '../model/examples.ts';
 import { errorResult, phrase, type Result } from '../../../base/index.ts';
@@ -314,7 +314,7 @@ function TableToolbar({ isSequence }: { readonly isSequence: boolean }) {
             bare
             label="Protocol"
             value={grid.protocol}
-            options={PROTOCOL_NAMES.map((protocol) => ({ value: protocol, label: protocolUiTextsOf({ protocol }).title }))}
+            options={PROTOCOL_NAMES.map((protocol) => ({ value: protocol, label: termsOf({ protocol }).title }))}
             onChange={(protocol) => replaceGrid(changeGridProtocol(grid, protocol))}
           />
           <Stepper

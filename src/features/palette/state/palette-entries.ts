@@ -14,7 +14,6 @@ import {
 import { featureRegistry, type CommandId } from '../../../ui/state/feature-registry.ts';
 import { findLockReason } from '../../../ui/state/locks.ts';
 import { openScenarioPaused } from '../../../ui/state/open-run.ts';
-import { currentProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { PATH_ITEMS } from '../../learn/model/learning-path.ts';
 import { openPathItem } from '../../learn/state/path-progress.ts';
@@ -35,7 +34,7 @@ import { protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import { describeSetting, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { revealSetting } from '../../../ui/kit/focus.ts';
 import type { Searchable } from '../../../core/text-search/rank-matches.ts';
-import { currentMode } from '../../../ui/state/run-mode.ts';
+import { currentMode, currentTerms } from '../../../ui/state/run-mode.ts';
 
 export interface PaletteEntry extends Searchable {
   /** Unique among the entries of one kind. */
@@ -61,7 +60,7 @@ export const listPaletteEntries = (): readonly PaletteEntry[] => [
 
 /** Lists the commands of the task menus first, in menu order. Every drawer has a command. */
 function listCommandEntries(): readonly PaletteEntry[] {
-  const texts = currentProtocolTexts();
+  const terms = currentTerms();
   const state = useRunState.getState();
   const inMenus = TASK_MENUS.flatMap((name) => listMenuSections(name).flat());
   return [...new Set([...inMenus, ...featureRegistry.commands.keys()])]
@@ -71,9 +70,9 @@ function listCommandEntries(): readonly PaletteEntry[] {
     .map(([id, { label, tooltip = '', keywords = '', shortcut, menu, needs, isEnabled }]) => ({
       id,
       kind: 'Command',
-      title: menu === undefined ? resolveAppCommandText(shortcut?.description ?? label, texts) : label,
+      title: menu === undefined ? resolveAppCommandText(shortcut?.description ?? label, terms) : label,
       keywords: `${label} ${menu?.name ?? ''} ${keywords}`,
-      description: findLockReason(state, needs) ?? resolveAppCommandText(tooltip, texts),
+      description: findLockReason(state, needs) ?? resolveAppCommandText(tooltip, terms),
       command: id,
       disabled: isEnabled?.(state) === false || findLockReason(state, needs) !== undefined,
       run: () => runCommand(id),
@@ -118,7 +117,7 @@ const listGuideEntries = (): readonly PaletteEntry[] =>
 /** Lists the settings and safety rules that the open run's protocol and engine support. */
 function listSettingEntries(): readonly PaletteEntry[] {
   const { frame } = useRunState.getState();
-  const { config, texts, hasProtocolChoice } = currentMode();
+  const { config, terms, hasProtocolChoice } = currentMode();
   const fields = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[])
     .filter((name) => protocolUsesSetting(config, name) && frame?.unknownSettings?.includes(name) !== true)
     .filter((name) => hasProtocolChoice || name !== 'protocol')
@@ -127,7 +126,7 @@ function listSettingEntries(): readonly PaletteEntry[] {
       return {
         id: name,
         kind: 'Setting',
-        title: configFieldLabel(name, texts),
+        title: configFieldLabel(name, terms),
         keywords: option,
         description: describeSetting(name, config),
         details: `${group} ${part}`,

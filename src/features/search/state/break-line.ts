@@ -87,9 +87,9 @@ const EXAMPLES_BY_MODE: Readonly<Record<ModeId, string>> = { log: EXAMPLES, 'one
 
 /** Returns the stored example of a rule switch: a short scenario that ends in harm. */
 export function ruleExampleOf(source: HasProtocolName, ruleSwitch: AnyRuleSwitch): string {
-  const { id, config, texts } = modeOf(source);
+  const { id, config, terms } = modeOf(source);
   const matches = (text: string): boolean =>
     text.split(/\s/).includes(`break=${ruleSwitch}`) && (/protocol=(\S+)/.exec(text)?.[1] ?? DEFAULT_PROTOCOL) === config.protocol;
-  const title = `title ${texts.title} with the switch “${ruleSwitch}”`;
+  const title = `title ${terms.title} with the switch “${ruleSwitch}”`;
   return `${title}\n${EXAMPLES_BY_MODE[id].split('\n\n').find(matches)!}`;
 }

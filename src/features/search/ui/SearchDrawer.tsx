@@ -3,7 +3,7 @@ import { Hammer, Search, Square } from 'lucide-react';
 import { useState, type SyntheticEvent } from 'react';
 import { capitalize, formatInteger } from '../../../base/index.ts';
 import { describeRuleSwitch, newestEngineWith, ruleSwitchesOf } from '../../../core/sim/index.ts';
-import { protocolUiTextsOf, protocolHelpOf, modeOf, oneValueMode } from '../../../core/sim/protocol-catalog.ts';
+import { protocolHelpOf, modeOf, oneValueMode, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField, validateIntegerInput } from '../../../ui/kit/Field.tsx';
@@ -61,7 +61,7 @@ const MAX_RARE_CASES = 12;
 
 function SearchProgressView({ search, progress }: { readonly search: RandomSearchState; readonly progress: RandomSearchProgress }) {
   const { activeRequest, stage, found, smaller } = search;
-  const t = protocolUiTextsOf(activeRequest!);
+  const t = termsOf(activeRequest!);
   const total = activeRequest!.last - activeRequest!.first + 1;
   const rate = stage === 'seeds' ? formatEventsPerSecond(progress) : '';
   return (
@@ -85,7 +85,7 @@ function SearchProgressView({ search, progress }: { readonly search: RandomSearc
           <Fact name="Seeds" value={`${formatInteger(progress.seeds)} of ${formatInteger(total)}`} />
           <Fact name="Events" value={formatInteger(progress.events)} />
           <Fact name="Faults and other inputs" value={formatInteger(progress.inputs)} />
-          <Fact name={`${capitalize(t.entries)} ${t.chosen}`} value={formatInteger(progress.chosen)} />
+          <Fact name={`${capitalize(t.entry.plural)} ${t.choose.participle}`} value={formatInteger(progress.chosen)} />
         </dl>
         {progress.marks.length > 0 && <CoverageDetails progress={progress} />}
       </Section>
@@ -182,7 +182,7 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
       <Segmented
         label="Protocol"
         value={String(modes.indexOf(modeOf(request)))}
-        options={modes.map(({ texts }, i) => ({ value: String(i), label: texts.shortTitle }))}
+        options={modes.map(({ terms }, i) => ({ value: String(i), label: terms.shortTitle }))}
         disabled={busy}
         onChange={(value) => updateRandomSearchRequest(modes[Number(value)]!.config)}
       />

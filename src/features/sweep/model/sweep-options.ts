@@ -1,10 +1,10 @@
 // Sweepable settings, their default values and bounds, and preset sweeps. Setting labels come from `fields.ts`.
-import { errorResult, ok, type Result, type FragmentParams } from '../../../base/index.ts';
+import { errorResult, ok, type Result, type FragmentParams, type Terms } from '../../../base/index.ts';
 import { validateConfigField, defaultConfigOf, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, ParameterSweep } from './sweep.ts';
 import { maxLinkDelay } from '../../../core/sim/regions.ts';
-import type { ProtocolHelp, ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
+import type { ProtocolHelp } from '../../../core/sim/protocol-texts.ts';
 import { printMicros, readMicros } from '../../../core/syntax/token-reader.ts';
 import { formatMeasurementUrlHash, invalidUrlParamError, parseLinkSettings, formatLinkSettings } from './measurement-link.ts';
 
@@ -80,9 +80,9 @@ export const SATURATING_WORKLOAD: Partial<WorldConfig> = { clients: 16, thinkMic
 export interface SweepPreset {
   readonly id: 'churn' | 'sync' | 'window' | 'nodes' | 'group';
   readonly title: string;
-  readonly subtitle: (t: ProtocolUiStrings) => string;
+  readonly subtitle: (t: Terms) => string;
   /** Shown until the sweep has results. */
-  readonly description: (t: ProtocolUiStrings, help: ProtocolHelp) => string;
+  readonly description: (t: Terms, help: ProtocolHelp) => string;
   readonly field: ConfigFieldName;
   readonly busy: boolean;
   /** Settings that override the current run's configuration. */
@@ -111,8 +111,9 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'window',
     title: 'Window',
-    subtitle: (t) => `The effect of more ${t.entries} in flight`,
-    description: (t) => `With more ${t.entries} in flight, fewer requests wait at the leader. At which window does throughput stop rising?`,
+    subtitle: (t) => `The effect of more ${t.entry.plural} in flight`,
+    description: (t) =>
+      `With more ${t.entry.plural} in flight, fewer requests wait at the leader. At which window does throughput stop rising?`,
     field: 'window',
     busy: true,
   },

@@ -15,7 +15,7 @@ import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatSweepValue } from '../ui/values.ts';
 import { makeMeasurementLinkHandler } from './measurement-links.ts';
 
@@ -127,7 +127,7 @@ export function openSweepValue(value: SettingValue): void {
   const { sweep, points } = useSweepStore.getState().now!;
   const { base, field } = sweep;
   const { warmUpMicros } = points.find((p) => p.value === value)!;
-  const title = `${configFieldLabel(field, protocolUiTextsOf(base))} ${formatSweepValue(field, value)}`;
+  const title = `${configFieldLabel(field, termsOf(base))} ${formatSweepValue(field, value)}`;
   const options = { at: warmUpMicros, version: base.engine, isRequested: true };
   void runScope.keepDuring(() => openNewCluster(title, configWithSetting(base, field, value), options));
 }

@@ -5,7 +5,7 @@ import { formatDuration } from '../../../base/index.ts';
 import { SEED_RULE_TEXT } from '../../../core/metrics/seed-statistics.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import { CONFIG_FIELDS, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
-import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolHelpOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
@@ -100,7 +100,7 @@ function Results({ now, before }: { readonly now: SweepResult; readonly before: 
 
 function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly before: SweepResult | null }) {
   const { field, base, spanMicros, seeds = 1 } = now.sweep;
-  const t = protocolUiTextsOf(base);
+  const t = termsOf(base);
   const preset = SWEEP_PRESETS.find((p) => p.field === field);
   const description = preset?.description(t, protocolHelpOf(base)) ?? describeSetting(field, base);
   const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
@@ -143,7 +143,7 @@ function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigF
   const other = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter((f) => f !== varied && f !== 'alpha' && then[f] !== now[f]);
   return other.length === 0
     ? ''
-    : `, with ${other.map((f) => `${configFieldLabel(f, protocolUiTextsOf(now))} ${formatFieldValue(f, then[f])}`).join(', ')}`;
+    : `, with ${other.map((f) => `${configFieldLabel(f, termsOf(now))} ${formatFieldValue(f, then[f])}`).join(', ')}`;
 }
 
 /** The progress bar updates continuously; screen readers get one announcement per value. */

@@ -16,7 +16,7 @@ import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Select, Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import { parseSweepValues, sweepValuesHint, displayUnitOf, serializeSweepValues } from './values.ts';
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
@@ -44,7 +44,7 @@ export function MeasureForm({ run, onPreset, onValidityChange }: MeasureFormProp
     />
   );
   const protocol = sweep.base.protocol ?? DEFAULT_PROTOCOL;
-  const t = protocolUiTextsOf(sweep.base);
+  const t = termsOf(sweep.base);
   const fields = SWEEPABLE_FIELDS.filter((field) => field === request.field || protocolUsesSetting({ protocol }, field));
   return (
     <div className="kit-sections">
@@ -152,7 +152,7 @@ function SettingOverrides({ run }: { readonly run: WorldConfig }) {
   const overridden = changedConfigFields(run, overrides);
   const merged = { ...run, ...overrides };
   if (overridden.length === 0) return null;
-  const t = protocolUiTextsOf(merged);
+  const t = termsOf(merged);
   const labelOf = (name: Exclude<keyof WorldConfig, 'rules'>): string =>
     name === 'engine' || name === 'switches' || name === 'nodeSyncMicros' ? OTHER_SETTING_LABELS[name] : configFieldLabel(name, t);
   return (

@@ -1,10 +1,9 @@
 // Sweep results as an accessible, exportable table. Each row can open the simulation that produced it.
 import { ClipboardCopy, Download, Link, Play } from 'lucide-react';
-import { formatDuration } from '../../../base/index.ts';
+import { formatDuration, type Terms } from '../../../base/index.ts';
 import { formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import { copyWithNotice } from '../../../ui/state/clipboard.ts';
@@ -27,7 +26,7 @@ interface Column {
   readonly format?: (value: number) => string;
 }
 
-const columnsFor = (t: ProtocolUiStrings): readonly Column[] => [
+const columnsFor = (t: Terms): readonly Column[] => [
   { header: 'Throughput (replies/s)', of: (p) => p.perSecond },
   { header: 'model', model: true, of: (p) => p.model.perSecond },
   { header: 'Median latency', of: (p) => p.p50Micros, format: formatDuration },
@@ -58,7 +57,7 @@ function MetricCell({ point, column: { of, model, format = formatRate } }: { rea
 export function SweepTable({ measured }: { readonly measured: SweepResult }) {
   const highlighted = useSweepStore((s) => s.highlighted);
   const { sweep, points } = measured;
-  const t = protocolUiTextsOf(sweep.base);
+  const t = termsOf(sweep.base);
   const columns = columnsFor(t);
   const label = configFieldLabel(sweep.field, t);
   const short = points.filter((p) => p.spanMicros < sweep.spanMicros);

@@ -1,10 +1,9 @@
 // Builds the chart data of a sweep (measured values, model, previous sweep and Basic Paxos reference), and its text summaries.
-import { formatWordList, formatDuration } from '../../../base/index.ts';
+import { formatWordList, formatDuration, type Terms } from '../../../base/index.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import { runsOfPoint, type SettingValue, type SweepPoint } from '../model/sweep.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import {
   compareSamples,
   formatSampleRange,
@@ -60,7 +59,7 @@ const messages = ({ phase1, phase2 }: SweepPoint): number | null => (phase1 === 
 const modelMessages = ({ model }: SweepPoint): number | null =>
   model.phase1 === null || model.phase2 === null ? null : model.phase1 + model.phase2;
 
-const sweepMetrics = (t: ProtocolUiStrings): readonly MetricSpec[] => [
+const sweepMetrics = (t: Terms): readonly MetricSpec[] => [
   { id: 'throughput', title: 'Throughput (replies/s)', of: (p) => p.perSecond, model: (p) => p.model.perSecond, format: formatRate },
   { id: 'messages', title: 'Messages per command', of: messages, model: modelMessages, format: formatRate },
   { id: 'p50', title: 'Median latency', of: (p) => p.p50Micros, model: (p) => p.model.latencyMicros, format: formatLatency },
@@ -84,7 +83,7 @@ const MESSAGE_CAP_FACTOR = 3;
 export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepResult | null): readonly SweepChartData[] {
   const basic: readonly SweepChartPoint[] = points.map((p) => [p.value, basicMessages(nodesAt(sweep, p.value))]);
   const highest = Math.max(0, ...basic.map(([, y]) => y ?? 0));
-  return sweepMetrics(protocolUiTextsOf(sweep.base)).map(({ id, of, model, ...style }) => ({
+  return sweepMetrics(termsOf(sweep.base)).map(({ id, of, model, ...style }) => ({
     id,
     ...style,
     measured: points.map((p) => [p.value, meanOfPoint(p, of)] as const),

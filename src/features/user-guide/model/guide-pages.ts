@@ -3,7 +3,7 @@
 import { parseBlockTokens, parseInlineTokens, type MarkdownTokenNode } from '../../../core/markdown/markdown-parser.ts';
 import { isSafeLink, markupToPlainText, tokensToMarkup, type MarkupNode } from '../../../core/markdown/markup.ts';
 import { glossaryEntries, type GlossaryEntry } from '../../../protocols/glossary.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { withNotation, once } from '../../../base/index.ts';
 
 export interface GuideSection {
@@ -83,7 +83,7 @@ function rewriteLinks(blocks: readonly MarkdownTokenNode[], pageId: string): voi
 }
 
 const glossaryHeading = ({ term, protocol }: GlossaryEntry): string =>
-  protocol === undefined ? term : `${term} (${protocolUiTextsOf({ protocol }).family})`;
+  protocol === undefined ? term : `${term} (${termsOf({ protocol }).family})`;
 
 const glossaryMarkdown = (): string =>
   ['# Glossary', ...withNotation({}, glossaryEntries).map((entry) => `## ${glossaryHeading(entry)}\n${entry.definition}`)].join('\n\n');

@@ -9,11 +9,12 @@ import {
   phrase,
   type Micros,
   type Slot,
+  formatInSlot,
 } from '../../../base/index.ts';
 import { findBottleneck, predictSteadyLoad, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import type { WorldConfig, Violation } from '../../../core/sim/types.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatOperation, formatEntry, NOOP } from '../../../consensus/index.ts';
 import { formatOneDecimal, type SeedRepetitions } from './seed-repetitions.ts';
 import type { ScriptReplayResult } from './replay-script.ts';
@@ -151,7 +152,7 @@ function summarizeRun({ config, outcomes: { meter, silence } }: CompletedRunResu
   const { acknowledged, elections } = meter.totals;
   const latency = meter.latency().p50Micros;
   const times = latency === null ? '' : `, median latency ${formatDuration(latency)}, longest pause ${formatDuration(silence)}`;
-  return `${protocolUiTextsOf(config).title}: ${pluralize(acknowledged, 'reply', 'replies')}${times}, ${pluralize(elections, 'leader')}.`;
+  return `${termsOf(config).title}: ${pluralize(acknowledged, 'reply', 'replies')}${times}, ${pluralize(elections, 'leader')}.`;
 }
 
 function describeViolations(original: Violation | null, alternative: Violation | null): string {
@@ -182,8 +183,8 @@ function describeWriteOutcome(write: WriteOutcome): string {
 }
 
 function describeRetry({ first, isFirstLost, protocol }: WriteOutcome): string {
-  const t = protocolUiTextsOf({ protocol });
-  return `took effect only because its client retried: its first entry, ${t.inSlot} ${first!.slot}, ${isFirstLost ? 'was lost' : `is not ${t.chosen}`}`;
+  const t = termsOf({ protocol });
+  return `took effect only because its client retried: its first entry, ${t.slotPreposition} ${t.slot.singular} ${first!.slot}, ${isFirstLost ? 'was lost' : `is not ${t.choose.participle}`}`;
 }
 
 function describeRescue({ leader, reporters }: NonNullable<WriteOutcome['rescue']>): string {
@@ -285,6 +286,6 @@ function correspondingChoices(a: RunOutcomeTracker, b: RunOutcomeTracker): reado
 }
 
 function choiceMilestone([slot, { at, entry, protocol }]: Choice): Milestone {
-  const t = protocolUiTextsOf({ protocol });
-  return { at, outcome: entry, text: `${entry === NOOP_TEXT ? 'a no-op' : entry} is ${t.chosen} ${t.inSlot} ${slot}` };
+  const t = termsOf({ protocol });
+  return { at, outcome: entry, text: `${entry === NOOP_TEXT ? 'a no-op' : entry} is ${t.choose.participle} ${formatInSlot(slot, t)}` };
 }

@@ -21,7 +21,7 @@ import { formatCondition, printCondition, type ScenarioCondition } from '../../.
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { formatOrdinal, printDirective, printRunHeader, type ActionDirective } from '../../../core/scenario/print-directive.ts';
 import { protocolOfMessage, type SimulationInput } from '../../../core/sim/index.ts';
-import { messageTypesWithRole, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { messageTypesWithRole, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { tryParse, printMicros } from '../../../core/syntax/token-reader.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
@@ -63,7 +63,7 @@ export function describeStepAction({ act, leader, protocol }: Pick<WhatIfStep, '
   if (act.kind === 'input') {
     const { input } = act;
     const onLeader = LEADER_TARGETED_INPUTS.includes(input.kind) && 'node' in input && input.node === leader;
-    return `${describeInput(input, protocolUiTextsOf({ protocol }))}${onLeader ? ', the leader' : ''}`;
+    return `${describeInput(input, termsOf({ protocol }))}${onLeader ? ', the leader' : ''}`;
   }
   const which = act.which === 'all' ? 'every' : typeof act.which === 'number' ? `the ${formatOrdinal(act.which)}` : 'the';
   const by = act.act === 'delay' ? ` by ${formatDuration(act.byMicros)}` : '';
@@ -83,9 +83,9 @@ export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | '
 
 /** Returns a qualifier such as ` for slot 8 from n5 to n1`, or an empty string. */
 function describeSlotAndEndpoints({ type, slot, from, to }: MessagePattern): string {
-  const t = protocolUiTextsOf({ protocol: protocolOfMessage(type) });
+  const t = termsOf({ protocol: protocolOfMessage(type) });
   return [
-    slot === null ? '' : ` for ${t.slot} ${slot}`,
+    slot === null ? '' : ` for ${t.slot.singular} ${slot}`,
     from === null ? '' : ` from ${formatAddress(from)}`,
     to === null ? '' : ` to ${formatAddress(to)}`,
   ].join('');

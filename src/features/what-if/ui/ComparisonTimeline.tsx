@@ -1,7 +1,7 @@
 // Timeline for two runs: stacked tracks with leaders, event markers and the first difference, and one shared playhead.
 import { useEffect, useRef } from 'react';
 import { Flag, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
-import { formatTime, type Micros } from '../../../base/index.ts';
+import { formatTime, type Micros, type Terms } from '../../../base/index.ts';
 import {
   seekBothRuns,
   setDualPlaybackSpeed,
@@ -20,7 +20,6 @@ import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { layoutTimelineMarkers, layoutLeaderSpans, describeTimelineMarkers, markerColorIndex } from '../../../ui/panels/timeline/layout.ts';
 import { TimelineMarkerIcon } from '../../../ui/panels/timeline/marker-icons.tsx';
 import { describeSpeed } from '../../../ui/panels/transport/SpeedControls.tsx';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { makeScrubHandlers } from '../../../ui/kit/scrub.ts';
 import { LeaderBars } from '../../../ui/panels/timeline/LeaderBars.tsx';
 import '../../../ui/panels/timeline/timeline.css';
@@ -30,7 +29,7 @@ import { PLAYBACK_SPEEDS } from '../../../ui/state/speed.ts';
 interface ComparisonTimelineProps {
   readonly result: WhatIfViewModel;
   /** Protocol-specific UI text for each of the two runs. */
-  readonly texts: readonly [ProtocolUiStrings, ProtocolUiStrings];
+  readonly texts: readonly [Terms, Terms];
 }
 
 export function ComparisonTimeline({ result, texts }: ComparisonTimelineProps) {

@@ -1,12 +1,11 @@
 // Result of a what-if replay: a summary, both clusters on a shared timeline, and the time of each action in both runs.
 import { useState } from 'react';
-import { formatTime } from '../../../base/index.ts';
+import { formatTime, type Terms } from '../../../base/index.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
 import type { ConfigFieldName } from '../../../core/sim/types.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { clusterSizeCategory, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
@@ -23,7 +22,7 @@ import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 export function WhatIfComparison({ result, change }: { readonly result: WhatIfViewModel; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
-  const texts = [protocolUiTextsOf({ protocol }), protocolUiTextsOf({ protocol: change.protocol ?? protocol })] as const;
+  const texts = [termsOf({ protocol }), termsOf({ protocol: change.protocol ?? protocol })] as const;
   const thisRun = change.protocol === undefined ? 'This run' : `This run: ${texts[0].title}`;
   const [first, ...rest] = result.verdict;
   return (
@@ -47,12 +46,12 @@ export function WhatIfComparison({ result, change }: { readonly result: WhatIfVi
 }
 
 /** Formats a change, as in `sync latency 20 ms, window 1`. */
-function describeChange(change: ConfigChange, t: ProtocolUiStrings): string {
+function describeChange(change: ConfigChange, t: Terms): string {
   return (Object.entries(change) as [keyof ConfigChange, unknown][])
     .map(([name, value]) => {
       if (name === 'switches')
         return change.switches!.length === 0 ? 'every rule is on' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
-      if (name === 'protocol') return protocolUiTextsOf({ protocol: change.protocol }).title;
+      if (name === 'protocol') return termsOf({ protocol: change.protocol }).title;
       if (name === 'nodeSyncMicros') return 'different fsync latencies';
       return `${configFieldLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
     })

@@ -12,6 +12,7 @@ export const oneValueHelp = perVocabulary((): ProtocolHelp => {
   const limitations = help.limitations!;
   return {
     ...help,
+    phaseChanges: 'Prepare is sent, Promise is sent, Accept is sent, or the value is chosen',
     switches: {
       ...Object.fromEntries(ONE_VALUE_SWITCHES.map((name) => [name, help.switches[name]])),
       'own-value': `A proposer proposes its own value although a promise reports ${phrase('a vote')} (rule L3 off).`,

@@ -12,7 +12,7 @@ import { isWitness } from '../../../consensus/index.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { paxosRuleSwitches, type PaxosRuleSwitch } from '../algorithm/switches.ts';
 import { paxosCheckTitles } from '../checks/titles.ts';
-import { phrase, perVocabulary } from '../../../base/index.ts';
+import { phrase, perVocabulary, byVocabulary } from '../../../base/index.ts';
 
 // Rule E4.
 const needsStableLeader: LimitationRule = (c) => noEffectIf(c.election === 'basic', 'election=basic has no stable leader');
@@ -157,6 +157,12 @@ const paxosRealWorldBugs = perVocabulary((): Readonly<Record<PaxosRuleSwitch, st
 
 export const paxosHelp = perVocabulary((): ProtocolHelp => ({
   specFile: 'paxos/SPEC.md',
+  linkedTerms: `Accept:Accept(?:s|ed)?,${phrase('ballot')},checkpoint,chosen,gap,Prepare,promise:[Pp]romise[sd]?,slot,${phrase('vote')},witness`,
+  colorLegend: `color: ${byVocabulary('ballot owner', 'proposer')}`,
+  gapAction: 'Make a gap',
+  noopsLabel: 'Slots filled with a no-op',
+  phaseChanges: 'Prepare is sent, Promise is sent, Accept is sent, or the open slots are chosen',
+  electionHint: 'The node asks the others for promises, and must adopt the values that they report.',
   switches: paxosRuleSwitches(),
   checkTitles: paxosCheckTitles(),
   membershipChanges: null,

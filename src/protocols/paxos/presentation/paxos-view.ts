@@ -19,7 +19,7 @@ import { membershipStatusOf } from '../simulation/paxos-reader.ts';
 import type { ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { findChangeWait, findPaxosWait, isSeparateProposer, standingOf } from './paxos-waits.ts';
 import { wordWait } from '../../../core/claims/wait-claims.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { isClient, type Slot } from '../../../base/index.ts';
 import type { Reject } from '../algorithm/messages.ts';
 import type { LogCellViewModel, NodeViewModel, MessageShape, CheckpointViewModel, LeaseViewModel } from '../../../core/view/frame.ts';
@@ -35,7 +35,7 @@ function buildNodeStatusDetails(world: World<MultiPaxos>, n: SimNode<MultiPaxos>
     membership: standingOf(world, n),
     ...(isConfiguredWitness(world.config, n.id) ? { witness: true } : {}),
     ...(isUnawareOfRemoval(world, n) ? { unaware: true } : {}),
-    change: down ? '' : wordWait(n.id, findChangeWait(world, n), protocolUiTextsOf(world.config)),
+    change: down ? '' : wordWait(n.id, findChangeWait(world, n), termsOf(world.config)),
     checkpoint: projectCheckpoint(n),
     logFloor: n.node.log.floor,
     leases: down ? [] : projectLeases(world, n),

@@ -322,11 +322,4 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
   }),
   findSteps,
   findElectionRequest,
-  words: {
-    contact: 'a leader or a candidate',
-    proposes: 'proposes',
-    refuses: 'rejects the Prepare of',
-    supported: (_, ballot) => `promised ${ballot}`,
-    bound: (ballot) => `promised ${ballot}`,
-  },
 };

@@ -8,7 +8,7 @@ import { isClient } from '../../../base/units.ts';
 import { formatMessageLabel } from '../../../core/sim/messages/label.ts';
 import { makeAnyWorld } from '../../../core/sim/world.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
-import { RAFT_UI_STRINGS } from '../definition.ts';
+import { RAFT_TERMS } from '../terms.ts';
 
 const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?)\b|α/i;
 const firstWord = (text: string): string => /^[\w-]+/.exec(text)![0].toLowerCase();
@@ -32,7 +32,7 @@ it('gives each message the same name on the stage and in sentences, and uses no 
 });
 
 it('labels a membership change without the policy, which Raft ignores', () => {
-  expect(describeInput({ kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }, RAFT_UI_STRINGS)).toBe(
+  expect(describeInput({ kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }, RAFT_TERMS)).toBe(
     'Change the members to n1 and n2',
   );
 });

@@ -42,6 +42,12 @@ const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
 
 export const RAFT_HELP: ProtocolHelp = {
   specFile: 'raft/SPEC.md',
+  linkedTerms: 'committed:commits?(?! index)|committed,index,joint consensus:joint (?:consensus|configuration),snapshot,term,vote',
+  colorLegend: 'color: term',
+  gapAction: 'Overwrite an entry',
+  noopsLabel: 'No-ops from new leaders',
+  phaseChanges: 'RequestVote is sent, a vote is sent, a leader is elected, or its first entry is committed',
+  electionHint: 'The node asks the others for votes, and gets them only if its log is up to date.',
   switches: RAFT_RULE_SWITCHES,
   checkTitles: RAFT_CHECK_TITLES,
   membershipChanges: 'Raft adds or removes one server directly. Any other change goes through joint consensus.',

@@ -1,6 +1,6 @@
 // Builds Raft view data (`ProtocolFrameBuilder`): server cards and each server's log. Colors identify terms.
 import { majorityOf, type Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { raftTermToBallot, type Configuration } from '../../../consensus/index.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import type { RaftServer } from '../algorithm/server.ts';
@@ -83,7 +83,7 @@ function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
           },
     timeout: timeout === undefined ? null : { setAt: timeout.setAt, dueAt: timeout.dueAt },
     membership: RAFT_STATE_READER.membership(s),
-    change: wordWait(n.id, findChangeWait(s), protocolUiTextsOf(world.config)),
+    change: wordWait(n.id, findChangeWait(s), termsOf(world.config)),
     checkpoint: {
       index: snapshot?.index ?? 0,
       bytes: snapshot?.bytes ?? 0,

@@ -157,11 +157,4 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
   modes: () => ({ isBasic: false, isThrifty: false, hasWitnesses: false }),
   findSteps,
   findElectionRequest,
-  words: {
-    contact: 'a leader',
-    proposes: 'appends',
-    refuses: 'does not vote for',
-    supported: (candidate, term) => `voted for ${candidate} in ${term}`,
-    bound: (term) => `moved to ${term}`,
-  },
 };

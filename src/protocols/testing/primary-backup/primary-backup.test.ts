@@ -21,7 +21,7 @@ PROTOCOL_DEFINITIONS.register(NAME, {
     log: {
       ...modes.log,
       config: { protocol: NAME, oneValue: false },
-      texts: { ...modes.log.texts, title: 'Primary-backup' },
+      terms: { ...modes.log.terms, title: 'Primary-backup' },
       help: {
         ...modes.log.help,
         switches: { 'skip-backups': 'The primary commits an entry without waiting for the backups.' },

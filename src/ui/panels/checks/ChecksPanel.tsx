@@ -11,12 +11,11 @@ import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { selectItem } from '../../state/actions.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { goToViolation } from '../../state/step-playback.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
-import { useMode } from '../../state/run-mode.ts';
+import { useMode, useTerms } from '../../state/run-mode.ts';
 import '../timeline/timeline.css';
 import './checks.css';
 
@@ -74,13 +73,13 @@ function CheckRow({ check, broken }: { readonly check: InvariantCheckViewModel; 
 }
 
 function ViolationDetails({ violation, name, at }: { readonly violation: Violation; readonly name: string; readonly at: number }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   const { invariant, event, nodes, says, facts } = violation;
   const slot = useMode().hasLog ? violation.slot : null;
   const where = [
     `event ${formatEventNumber(event)}`,
     ...(nodes.length === 0 ? [] : [nodes.map(formatAddress).join(', ')]),
-    ...(slot === null ? [] : [`${t.slot} ${slot}`]),
+    ...(slot === null ? [] : [`${t.slot.singular} ${slot}`]),
   ];
   const inspectSlot = (node: number | null): void => {
     if (slot !== null) selectItem({ kind: 'slot', slot, node });
@@ -123,7 +122,7 @@ function ViolationDetails({ violation, name, at }: { readonly violation: Violati
         </Button>
         {slot !== null && (
           <Button size="sm" onClick={() => inspectSlot(null)}>
-            Inspect {t.slot} {slot}
+            Inspect {t.slot.singular} {slot}
           </Button>
         )}
       </div>

@@ -10,7 +10,6 @@ import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { seekToEvent } from '../../state/actions.ts';
 import { revealNonlinearizableWindow, runLinearizabilityCheck, useLinearizabilityCheck } from '../../state/history-check.ts';
-import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import { currentBranchKey, useRunState } from '../../state/run-state.ts';
 import {
   describeTimelineMarkers,
@@ -31,6 +30,7 @@ import {
   type OperationTimeRange,
 } from './history-report.ts';
 import type { TimelineMarkerKind } from '../../../core/sim/protocol-texts.ts';
+import { currentTerms } from '../../state/run-mode.ts';
 
 export function HistoryCheck({ at }: { readonly at: number }) {
   const { report, branchKey: of, errorMessage: refusal, busy } = useLinearizabilityCheck();
@@ -75,7 +75,7 @@ function HistoryCheckResult({ report, at }: { readonly report: LinearizabilityRe
         {formatHistoryResult(report)}
       </p>
       <p className="kit-sentence">
-        {describeCheckedOperations(report, currentProtocolTexts())} {report.event !== at && 'The playhead has moved since this check.'}
+        {describeCheckedOperations(report, currentTerms())} {report.event !== at && 'The playhead has moved since this check.'}
       </p>
       {report.window !== null && <ViolationWindow window={report.window} />}
     </div>
@@ -151,7 +151,7 @@ function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWind
             ))}
           </div>
           <div className="window-leaders">
-            <LeaderBars spans={layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, currentProtocolTexts())} />
+            <LeaderBars spans={layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, currentTerms())} />
           </div>
         </>
       )}

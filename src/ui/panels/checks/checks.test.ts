@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation, LinearizabilityReport } from '../../../runtime/host/protocol.ts';
-import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
 import {
   layoutOperationBars,
   formatOperationLabel,
@@ -8,6 +7,7 @@ import {
   formatHistoryResult,
   operationTimeRange,
 } from './history-report.ts';
+import { paxosTerms } from '../../../protocols/paxos/terms.ts';
 
 const CLEAN_REPORT: LinearizabilityReport = {
   event: 1200,
@@ -42,8 +42,8 @@ describe('history check result', () => {
   });
 
   test('describes what was and was not checked', () => {
-    expect(describeCheckedOperations(CLEAN_REPORT, paxosUiStrings())).toBe('40 operations on 4 keys, up to event 1,200.');
-    const all = describeCheckedOperations({ ...CLEAN_REPORT, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] }, paxosUiStrings());
+    expect(describeCheckedOperations(CLEAN_REPORT, paxosTerms())).toBe('40 operations on 4 keys, up to event 1,200.');
+    const all = describeCheckedOperations({ ...CLEAN_REPORT, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] }, paxosTerms());
     expect(all).toContain('One has no reply');
     expect(all).toContain('2 stale reads were skipped');
     expect(all).toContain('5 older operations are no longer stored');

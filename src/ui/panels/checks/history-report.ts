@@ -1,7 +1,6 @@
 // Formats the client history check result and lays out its operations as bars.
-import { maxOf, minOf, pluralize, formatInteger, formatAddress, verbatim, type Micros } from '../../../base/index.ts';
+import { maxOf, minOf, pluralize, formatInteger, formatAddress, verbatim, type Micros, type Terms } from '../../../base/index.ts';
 import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 
 export function classifyHistoryReport({ window, undecided, operations }: LinearizabilityReport): keyof typeof VERDICTS {
   if (window !== null) return 'not';
@@ -21,7 +20,7 @@ export const formatHistoryResult = (report: LinearizabilityReport): string => VE
 /** Describes which operations were checked and which were excluded. */
 export function describeCheckedOperations(
   { operations, keys, unknown, stale, forgotten, undecided, event }: LinearizabilityReport,
-  t: ProtocolUiStrings,
+  t: Terms,
 ): string {
   if (operations === 0) return `No request was sent up to event ${formatInteger(event)}.`;
   const parts = [`${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')}, up to event ${formatInteger(event)}.`];

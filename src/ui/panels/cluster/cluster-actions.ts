@@ -7,22 +7,22 @@ import { canStartElection } from '../../../core/view/node-card.ts';
 import { type MessageViewModel, type Frame, type NodeViewModel } from '../../../core/view/frame.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { getCommand, resolveAppCommandText } from '../../state/commands.ts';
-import { protocolUiTextsOf, termsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
-import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import { capitalize, formatDuration, formatNodeList } from '../../../base/index.ts';
 import { findCheckpointEngineError } from '../../../core/sim/engines.ts';
 import { DISK_FIELDS } from '../../../core/sim/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
 import { isOnFrozenEngine } from '../../state/run-state.ts';
+import { currentTerms } from '../../state/run-mode.ts';
 
 export function clusterActionForCommand(command: CommandId, target?: number, look?: MenuAction['look']): MenuAction {
   const { label, icon, tooltip = label, needs, run } = getCommand(command);
   return {
     label,
     icon,
-    sentence: resolveAppCommandText(tooltip, currentProtocolTexts()),
+    sentence: resolveAppCommandText(tooltip, currentTerms()),
     keys: command,
     look,
     needs,
@@ -226,7 +226,7 @@ export function loseDisk(node: NodeViewModel): MenuAction {
     label: 'Lose disk',
     icon: DatabaseZap,
     look: 'danger',
-    sentence: `Erases every record. The node must not participate again (rule ${protocolUiTextsOf(node).rules.lostDisk})${modeOf(node).hasMembershipChanges ? ', but can rejoin under a new identity' : ''}.`,
+    sentence: `Erases every record. The node must not participate again (rule ${termsOf(node).rules.lostDisk})${modeOf(node).hasMembershipChanges ? ', but can rejoin under a new identity' : ''}.`,
     needs: 'disks',
     run: () => sendSimInput({ kind: 'lose-disk', node: node.id }),
   };

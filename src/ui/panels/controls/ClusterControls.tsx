@@ -17,7 +17,7 @@ import { openNewCluster } from '../../state/open-run.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
-import { protocolUiTextsOf, protocolHelpOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolHelpOf, modeOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import {
   applyDraftToConfig,
   clearConfigDraft,
@@ -50,7 +50,7 @@ function RuleSwitches() {
   const drafted = applyDraftToConfig(config, draft);
   const { protocol, switches: selected } = drafted;
   const added = selected.find((name) => !running.includes(name));
-  const { family } = protocolUiTextsOf({ protocol });
+  const { family } = termsOf({ protocol });
   const { realWorldBugs } = protocolHelpOf(drafted);
   return (
     <Section title="Break a rule" note={REQUIRES_NEW_RUN_HINT}>
@@ -225,7 +225,7 @@ function ConfirmBrokenWorld({ config, onClose, onBegin }: ConfirmBrokenWorldProp
   return (
     <Dialog
       onClose={onClose}
-      title={`Start a run that is not ${protocolUiTextsOf(config).family}?`}
+      title={`Start a run that is not ${termsOf(config).family}?`}
       text="With a rule off, the cluster can lose or change what it has acknowledged. A banner marks the run as broken, and the run stops at the first violated invariant."
       actions={
         <>

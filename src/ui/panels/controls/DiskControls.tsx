@@ -3,7 +3,7 @@ import { Hammer } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { DEFAULT_CONFIG, repliesBeforeSync, type ConfigFieldName, type WorldConfig } from '../../../core/sim/config.ts';
 import { DISK_PRESET_FIELDS, DISK_PRESETS, findDiskPresetId, type DiskPreset } from '../../../core/sim/disk-presets.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
@@ -44,8 +44,7 @@ export function DiskControls() {
         {repliesBeforeSync(config) && (
           <p className="controls-warning" role="note">
             <Hammer className="kit-icon" aria-hidden />
-            Nodes reply before their records are on disk, so a crash can lose acknowledged data. This is not{' '}
-            {protocolUiTextsOf(config).family}.
+            Nodes reply before their records are on disk, so a crash can lose acknowledged data. This is not {termsOf(config).family}.
           </p>
         )}
       </LiveFields>

@@ -64,7 +64,7 @@ function FieldInput({ name, value, note, warning, disabled = false, protocol: pr
   if (!protocolUsesSetting(mode.config, name) || (!hasProtocolChoice && name === 'protocol')) return null;
   const withWarning = (sentence: string): string => (warning === undefined ? sentence : `${warning} ${sentence}`);
   const shared = {
-    label: configFieldLabel(name, mode.texts),
+    label: configFieldLabel(name, mode.terms),
     sentence: withWarning(describeSetting(name, mode.config)),
     note: note ?? (warning === undefined ? undefined : 'see warning'),
     disabled,

@@ -4,7 +4,7 @@ import { useState, type ReactNode } from 'react';
 import { ChevronRight } from 'lucide-react';
 import { capitalize } from '../../../base/index.ts';
 import { DEFAULT_CONFIG, REGION_SETTINGS_HEADING, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { useRunState } from '../../state/run-state.ts';
 import { FieldControl, LiveConfigField } from './FieldControl.tsx';
@@ -40,7 +40,7 @@ function CollapsibleSection({ title, note, fields, children }: CollapsibleSectio
     <details className="controls-fold" data-settings={fields.join(' ')} open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>
         <ChevronRight className="kit-icon" aria-hidden />
-        <h3>{fields.includes('checkpointEvery') ? capitalize(protocolUiTextsOf(config).checkpoints) : title}</h3>
+        <h3>{fields.includes('checkpointEvery') ? capitalize(termsOf(config).checkpoint.plural) : title}</h3>
         <span className="kit-fine-print controls-fold-note">{open ? note : summarizeChangedFields(config, fields)}</span>
       </summary>
       {open && <div className="controls-fold-body">{children}</div>}

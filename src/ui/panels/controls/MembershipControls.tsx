@@ -5,7 +5,7 @@ import { CirclePlus, Replace, UserCheck } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/index.ts';
 import { MAX_TOTAL_NODES } from '../../../core/sim/node-limits.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
-import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolHelpOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { MembershipPolicy } from '../../../consensus/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
@@ -119,7 +119,7 @@ function MembershipForm({ frame }: { readonly frame: Frame }) {
  * Rule D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity.
  */
 function LostMembers({ frame, policy }: { readonly frame: Frame; readonly policy: MembershipPolicy }) {
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   const changing = describePendingMemberChange(frame) !== '';
   const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_TOTAL_NODES;
   return findMembersWithLostDisks(frame).map((id) => (
@@ -154,7 +154,7 @@ export function validateMemberChange(selected: readonly NodeId[], frame: Members
   if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the current members.';
   if (frame.leader === null) return 'A membership change needs a leader, and there is none.';
   if (describePendingMemberChange(frame) !== '')
-    return `Another membership change is in progress (rule ${protocolUiTextsOf(frame.config).rules.oneChangeAtATime}).`;
+    return `Another membership change is in progress (rule ${termsOf(frame.config).rules.oneChangeAtATime}).`;
   return '';
 }
 
@@ -167,7 +167,7 @@ export function describeMember(n: NodeViewModel, frame: MembershipFrame): string
   if (n.membership === 'member')
     return n.unaware === true ? `removed but not yet informed${down}` : `member once the new configuration takes effect${down}`;
   const { commitIndex } = frame.log;
-  return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${protocolUiTextsOf(n).entries}${down}`;
+  return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${termsOf(n).entry.plural}${down}`;
 }
 
 /**

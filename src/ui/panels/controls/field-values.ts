@@ -4,7 +4,7 @@ import { capitalize, formatDuration, formatInteger, groupBy } from '../../../bas
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import type { ConfigFieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { protocolHelpOf, protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolHelpOf, protocolUsesSetting, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import {
   PROTOCOL_NAMES,
   PROTOCOL_TITLES,
@@ -53,7 +53,7 @@ export function formatFieldNumber(name: ConfigFieldName, value: number): string 
 
 export function formatFieldValue(name: ConfigFieldName, value: FieldValue): string {
   if (typeof value === 'number') return formatFieldNumber(name, value);
-  if (name === 'protocol') return protocolUiTextsOf({ protocol: value as ProtocolName }).title;
+  if (name === 'protocol') return termsOf({ protocol: value as ProtocolName }).title;
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   const label = fieldChoiceLabel(name, value).toLowerCase();
   return label.replace(/,(?=\S)/g, ', ');
@@ -73,7 +73,7 @@ const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, Choi
     quorum: {
       label: 'Leader with quorum check',
       description: (protocol) =>
-        `The leader confirms its leadership with a quorum in one round trip. The read uses no log ${protocolUiTextsOf({ protocol }).entry}.`,
+        `The leader confirms its leadership with a quorum in one round trip. The read uses no log ${termsOf({ protocol }).entry.singular}.`,
     },
     'leader-lease': {
       label: 'Leader lease',
@@ -88,12 +88,11 @@ const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, Choi
     early: {
       label: 'Early · unsafe',
       description: (protocol) =>
-        `Nodes reply before fsync, so a crash can lose acknowledged data. This is not ${protocolUiTextsOf({ protocol }).family}.`,
+        `Nodes reply before fsync, so a crash can lose acknowledged data. This is not ${termsOf({ protocol }).family}.`,
     },
     background: {
       label: 'Background · unsafe',
-      description: (protocol) =>
-        `Nodes reply immediately and call fsync periodically. This is not ${protocolUiTextsOf({ protocol }).family}.`,
+      description: (protocol) => `Nodes reply immediately and call fsync periodically. This is not ${termsOf({ protocol }).family}.`,
     },
   },
 };

@@ -58,10 +58,10 @@ const formatRules = (names: readonly AnyRuleSwitch[]): string =>
   `the rule${names.length === 1 ? '' : 's'} ${names.map((name) => `“${formatRuleName(name)}”`).join(', ')}`;
 
 export function formatRunTitleFromConfig(config: WorldConfig): string {
-  const { texts, hasLeader } = modeOf(config);
-  const size = pluralize(config.nodes, texts.member.singular);
+  const { terms, hasLeader } = modeOf(config);
+  const size = pluralize(config.nodes, terms.member.singular);
   if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;
-  if (!hasLeader) return `${texts.shortTitle}: ${size}`;
-  if (!protocolUsesSetting(config, 'election')) return `${texts.title}: ${size}, seed ${config.seed}`;
+  if (!hasLeader) return `${terms.shortTitle}: ${size}`;
+  if (!protocolUsesSetting(config, 'election')) return `${terms.title}: ${size}, seed ${config.seed}`;
   return `${size}, seed ${config.seed}${config.election === 'eager' ? '' : `, ${config.election}`}`;
 }

@@ -14,7 +14,6 @@ import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState, type RunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import type { EventFeedProps } from './EventListItem.tsx';
@@ -35,7 +34,7 @@ import { engine } from '../../state/engine-client.ts';
 import { ANIMATION_CUTOFF_SPEED } from '../../state/frame-source.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { supports } from '../../../core/sim/mode.ts';
-import { useMode } from '../../state/run-mode.ts';
+import { useMode, useTerms, currentTerms } from '../../state/run-mode.ts';
 import './events.css';
 
 export function EventList() {
@@ -103,7 +102,7 @@ function HiddenSelectionNote({ range, scrollTarget }: { readonly range: LoadedEv
   return (
     <div className="events-found">
       <p>
-        The selected event ({formatInteger(selected)}) is not among the {describeEventFilter(filter, currentProtocolTexts())}.
+        The selected event ({formatInteger(selected)}) is not among the {describeEventFilter(filter, currentTerms())}.
       </p>
       <Button size="sm" variant="quiet" onClick={revealSelected}>
         Show it
@@ -136,7 +135,7 @@ function EmptyEventList({ range, feed }: EventFeedProps) {
   return (
     <EmptyState
       icon={ListX}
-      title={`No ${describeEventFilter(filter, currentProtocolTexts())}`}
+      title={`No ${describeEventFilter(filter, currentTerms())}`}
       text={range.low > 0 ? `Searched back to event ${formatEventNumber(range.low)}.` : 'The whole run was searched.'}
       action={
         <div className="kit-actions events-ways">
@@ -190,7 +189,7 @@ const EventFilterBar = memo(function EventFilterBar({ actors }: { readonly actor
   const filter = useUiState((c) => c.eventFilter);
   const [open, setOpen] = useState(false);
   const mode = useMode();
-  const labels = eventTopicLabels(useProtocolTexts()).filter(([topic]) => supports(mode, TOPIC_REQUIREMENTS[topic]));
+  const labels = eventTopicLabels(useTerms()).filter(([topic]) => supports(mode, TOPIC_REQUIREMENTS[topic]));
   const shown = open ? labels : labels.filter(([t]) => filter.topics.includes(t));
   const toggle = (topic: (typeof labels)[number][0]): void =>
     setEventFilter({ topics: filter.topics.includes(topic) ? filter.topics.filter((t) => t !== topic) : [...filter.topics, topic] });

@@ -1,7 +1,6 @@
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
-import { formatEventNumber, formatInteger, formatAddress, capitalize, verbatim } from '../../../base/index.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
+import { formatEventNumber, formatInteger, formatAddress, capitalize, verbatim, type Terms } from '../../../base/index.ts';
 import type { LoadedEventRange } from './feed.ts';
 import type { Capability } from '../../../core/sim/mode.ts';
 
@@ -17,11 +16,11 @@ export const TOPIC_REQUIREMENTS: Readonly<Partial<Record<EventFilterCategory, Ca
   membership: 'hasMembershipChanges',
 };
 
-export const eventTopicLabels = (t: ProtocolUiStrings): readonly (readonly [EventFilterCategory, string])[] => [
+export const eventTopicLabels = (t: Terms): readonly (readonly [EventFilterCategory, string])[] => [
   ['election', 'Elections'],
   ['phase1', t.phase1],
   ['phase2', t.phase2],
-  ['chosen', capitalize(t.chosen)],
+  ['chosen', capitalize(t.choose.participle)],
   ['applied', 'Applied'],
   ['disk', 'Disks'],
   ['client', 'Clients'],
@@ -29,7 +28,7 @@ export const eventTopicLabels = (t: ProtocolUiStrings): readonly (readonly [Even
   ['heartbeat', 'Heartbeats'],
   ['fault', 'Faults'],
   ['catch-up', 'Catch-up'],
-  ['checkpoint', capitalize(t.checkpoints)],
+  ['checkpoint', capitalize(t.checkpoint.plural)],
   ['membership', 'Membership'],
   ['read', 'Reads and leases'],
   ['input', 'Your actions'],
@@ -52,7 +51,7 @@ export function describeMatchCount({ items, low, high }: Pick<LoadedEventRange, 
 }
 
 /** Describes the filter as a noun phrase, such as `notable events of n3`. */
-export function describeEventFilter(f: EventFilter, t: ProtocolUiStrings): string {
+export function describeEventFilter(f: EventFilter, t: Terms): string {
   const parts: string[] = [];
   if (f.text.trim() !== '') parts.push(`with “${verbatim(f.text.trim())}”`);
   if (f.topics.length > 0) parts.push(`about ${f.topics.map((topic) => labelOf(topic, t).toLowerCase()).join(' or ')}`);
@@ -60,5 +59,4 @@ export function describeEventFilter(f: EventFilter, t: ProtocolUiStrings): strin
   return `${f.notableOnly ? 'notable events' : 'events'}${parts.length === 0 ? '' : ` ${parts.join(', ')}`}`;
 }
 
-const labelOf = (topic: EventFilterCategory, t: ProtocolUiStrings): string =>
-  eventTopicLabels(t).find(([id]) => id === topic)?.[1] ?? topic;
+const labelOf = (topic: EventFilterCategory, t: Terms): string => eventTopicLabels(t).find(([id]) => id === topic)?.[1] ?? topic;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
-import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
 import { eventFilterKey, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
 import { countLaterEvents, collapseEventRows, buildEventRows, eventRowKey, splitTextForHighlight } from './rows.ts';
 import { buildEventFeedQuery } from './EventList.tsx';
 import { describeRelationToMessage } from './EventListItem.tsx';
+import { paxosTerms } from '../../../protocols/paxos/terms.ts';
 
 const item = (event: number): DescribedEvent => ({
   event,
@@ -86,8 +86,8 @@ describe('filter descriptions', () => {
   });
 
   test('list the filter conditions', () => {
-    expect(describeEventFilter(DEFAULT_EVENT_FILTER, paxosUiStrings())).toBe('notable events');
-    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false }, paxosUiStrings())).toBe(
+    expect(describeEventFilter(DEFAULT_EVENT_FILTER, paxosTerms())).toBe('notable events');
+    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false }, paxosTerms())).toBe(
       'events with “gap”, about disks or chosen, at n3',
     );
     expect(eventFilterKey({ ...DEFAULT_EVENT_FILTER, topics: ['disk', 'chosen'] })).toBe(

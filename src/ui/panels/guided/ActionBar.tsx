@@ -8,7 +8,6 @@ import { CommandButton } from '../../kit/CommandButton.tsx';
 import type { MenuItem } from '../../kit/Menu.tsx';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { FsyncControl } from './FsyncControl.tsx';
 import { NodeCountControl } from './NodeCountControl.tsx';
@@ -74,12 +73,12 @@ function ClusterActions({ width, extraItems }: { readonly width: BarWidth; reado
 }
 
 function useActions(): readonly BarAction[] {
-  const texts = useProtocolTexts();
+  const { terms, help } = useMode();
   return [
     { command: 'sendWrite', label: 'Send' },
     { command: 'failover', label: 'Crash the leader' },
-    { command: 'makeGap', label: texts.gapAction },
-    { command: 'transferCheckpoint', label: capitalize(texts.checkpoint) },
+    { command: 'makeGap', label: help.gapAction },
+    { command: 'transferCheckpoint', label: capitalize(terms.checkpoint.singular) },
     { command: 'partition', label: 'Partition' },
   ];
 }

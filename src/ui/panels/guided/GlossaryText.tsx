@@ -1,7 +1,7 @@
 // Prose in which a technical term opens its definition. The definitions load on first use.
 import { useEffect, type KeyboardEvent, type MouseEvent } from 'react';
 import { capitalize, notate } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import { hideTooltip, showTooltip, useTooltipStore } from '../../kit/Tooltip.tsx';
 import { queueAnnouncement } from '../../state/announcements.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -12,7 +12,7 @@ import { ColoredSlice } from './ColoredText.tsx';
 /** Glossary terms that a step may use. A pattern after the colon matches the term's forms, which by default are singular and plural. */
 const SHARED =
   'applied:appl(?:y|ies|ied),candidate,commit index,election timeout,fsync,heartbeat,invariant,learner,lease,no-op,partition,pre-vote,quorum:quorums?|majority|majorities,session';
-export const listLinkedTerms = (protocol: ProtocolName): string[] => `${SHARED},${protocolUiTextsOf({ protocol }).linkedTerms}`.split(',');
+export const listLinkedTerms = (protocol: ProtocolName): string[] => `${SHARED},${protocolHelpOf({ protocol }).linkedTerms}`.split(',');
 
 /** Returns the first use of each term in `text`, in order. */
 function findTerms(text: string, protocol: ProtocolName): { readonly term: string; readonly start: number; readonly end: number }[] {

@@ -1,7 +1,6 @@
 // The controls over the board's log: its rows, and a button on each cell that asks "Why?".
 import { memo, useLayoutEffect, useRef } from 'react';
 import type { PlacedLog } from '../../../core/view/board/draw-log.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { askWhy, useWhyQuestion } from '../../state/why-question.ts';
@@ -9,6 +8,7 @@ import { logWindowOf } from '../log/log-navigation.ts';
 import { scrollLogTo } from '../log/log-scrolling.ts';
 import { RowTargets } from '../log/RowTargets.tsx';
 import { cellBounds, useCellFocus } from '../log/use-cell-focus.ts';
+import { useTerms } from '../../state/run-mode.ts';
 
 interface LogTargetsProps {
   readonly layout: PlacedLog;
@@ -42,7 +42,7 @@ export function LogTargets(props: LogTargetsProps) {
 }
 
 function WhyTargets({ layout }: Pick<LogTargetsProps, 'layout'>) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   const asked = useWhyQuestion(({ open }) => (open?.isAway === false ? open.question : null));
   const ref = useRef<HTMLDivElement>(null);
   const nodes = [...layout.log.rows.map(({ node }) => node), null];
@@ -57,7 +57,7 @@ function WhyTargets({ layout }: Pick<LogTargetsProps, 'layout'>) {
             key={`${row} ${column}`}
             type="button"
             className="board-target board-why"
-            aria-label={`Why? ${t.slot} ${slot}, ${node === null ? 'global view' : `n${node}`}`}
+            aria-label={`Why? ${t.slot.singular} ${slot}, ${node === null ? 'global view' : `n${node}`}`}
             data-row={node ?? 0}
             data-selected={(asked?.kind === 'slot' && asked.slot === slot && asked.node === node) || undefined}
             tabIndex={position.row === row && position.slot === slot ? 0 : -1}

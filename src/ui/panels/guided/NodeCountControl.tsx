@@ -12,9 +12,9 @@ import { useMode } from '../../state/run-mode.ts';
 const resize = async (nodes: number): Promise<void> => (await import('./resize-cluster.ts')).openResizedCluster(nodes);
 
 export function NodeCountControl() {
-  const { hasMembershipChanges, texts } = useMode();
+  const { hasMembershipChanges, terms } = useMode();
   const current = useRunState(({ frame }) => (hasMembershipChanges ? frame?.nodes.length : frame?.config.nodes));
-  const noun = texts.member.plural;
+  const noun = terms.member.plural;
   const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
   const { draft, commitSoon } = useDraftValue(resize);
   if (current === undefined || isAssignment) return null;

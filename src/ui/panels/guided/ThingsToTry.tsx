@@ -1,5 +1,5 @@
 // What a visitor can do at a summary: experiments that suit the cluster's state and, after the story, the other protocol and the lessons.
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -40,7 +40,7 @@ function listSuggestions(frame: Frame): Suggestion[] {
 
 export function ThingsToTry({ frame }: { readonly frame: Frame }) {
   const isPaxos = (frame.config.protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL;
-  const otherProtocol = protocolUiTextsOf({ protocol: isPaxos ? 'raft' : DEFAULT_PROTOCOL }).title;
+  const otherProtocol = termsOf({ protocol: isPaxos ? 'raft' : DEFAULT_PROTOCOL }).title;
   const suggestions = listSuggestions(frame).slice(0, MAX_SUGGESTIONS);
   return (
     <div className="story-controls" role="group" aria-label="What to try next">

@@ -10,7 +10,7 @@ import { openStoredRun, replaceRun } from '../../state/open-run.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { formatRunTitleFromConfig } from '../controls/world-draft.ts';
 import { restartStory } from '../../state/scripts.ts';
-import { modeOf, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { modeOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 
 /** Settings that are chosen for one cluster size. Quorums that intersect among three nodes may not among five. */
 const SIZE_DEPENDENT_FIELDS = ['quorum1', 'quorum2', 'witnesses', 'preferredLeader'] as const;
@@ -45,7 +45,7 @@ export async function openResizedCluster(nodes: number): Promise<void> {
       : `Reset to the default: ${formatWordList(reset)}.`;
   showNotice({
     id: 'resized',
-    title: `New cluster of ${pluralize(nodes, protocolUiTextsOf(config).member.singular)}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
+    title: `New cluster of ${pluralize(nodes, termsOf(config).member.singular)}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
     text: isKept ? `${settings} The previous run stays in My runs.` : settings,
     action: isKept ? { label: 'Undo', run: () => void openStoredRun(run.id, run.title) } : undefined,
   });

@@ -10,7 +10,7 @@ import { messageShapeLabel, messageShapePath } from '../../../core/view/symbols.
 import { Section } from '../../kit/Panel.tsx';
 import { useMessageDetails, type MessageDetails } from '../../state/message-details.ts';
 import { getArrivedMessageActions, getMessageActions, listAllActions } from '../cluster/cluster-actions.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { InspectorActions, InspectorSummary, NodeName, PropertyList, seekAction } from './PropertyList.tsx';
 import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
 import { isOnFrozenEngine } from '../../state/run-state.ts';
@@ -46,7 +46,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         <p className="inspector-way">
           <EndpointName of={f.from} /> to <EndpointName of={f.to} />
           <span>
-            {messageShapeLabel(f.shape, protocolUiTextsOf(frame.config))}, {f.answer ? 'reply' : 'request'}
+            {messageShapeLabel(f.shape, termsOf(frame.config))}, {f.answer ? 'reply' : 'request'}
           </span>
         </p>
         {notInFlight ? (

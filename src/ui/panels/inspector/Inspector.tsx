@@ -1,17 +1,15 @@
 // Shows the details of the selected item and the actions available for it.
 import { MousePointerClick } from 'lucide-react';
 import { explainRequestId } from '../../../core/narration/described-event.ts';
-import { formatEventNumber, formatAddress, formatTime, capitalize, pluralize, phrase } from '../../../base/index.ts';
+import { formatEventNumber, formatAddress, formatTime, capitalize, pluralize, phrase, type Terms } from '../../../base/index.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
 import { currentBranchKey, isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
 import type { Frame, ClientViewModel, NodeViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
 import { Panel, Section } from '../../kit/Panel.tsx';
-import { protocolUiTextsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
+import { modeOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { describeClientFrame, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
 import {
   BallotLabel,
@@ -38,7 +36,7 @@ import { useState, type ReactNode } from 'react';
 import type { WhyQuestion } from '../../../core/steps/why/answer-why.ts';
 import type { StepPosition } from '../../../core/view/board/step.ts';
 import { CauseList } from '../guided/WhyAnswer.tsx';
-import { useMode, currentMode } from '../../state/run-mode.ts';
+import { useMode, currentMode, useTerms } from '../../state/run-mode.ts';
 
 function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly node: number | null; readonly frame: Frame }) {
   const i = slot - frame.log.first;
@@ -81,18 +79,18 @@ function FrozenSlotSummary({ slot, event }: { readonly slot: number; readonly ev
   return <InspectorSummary>{reply?.lines.join(' ') ?? error}</InspectorSummary>;
 }
 
-const cellSummaries = (t: ProtocolUiStrings): Readonly<Record<LogCellViewModel['state'], string>> => ({
+const cellSummaries = (t: Terms): Readonly<Record<LogCellViewModel['state'], string>> => ({
   empty: 'nothing',
-  written: `${t.vote} written, not synced`,
-  voted: `${t.vote} synced`,
-  chosen: `known to be ${t.chosen}`,
+  written: `${t.vote.singular} written, not synced`,
+  voted: `${t.vote.singular} synced`,
+  chosen: `known to be ${t.choose.participle}`,
   applied: 'applied',
-  folded: `compacted into the ${t.checkpoint}`,
-  gap: `gap: no value here, but the node knows of later ${t.entries}`,
+  folded: `compacted into the ${t.checkpoint.singular}`,
+  gap: `gap: no value here, but the node knows of later ${t.entry.plural}`,
 });
 
 function CellSummary({ cell }: { readonly cell: LogCellViewModel }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   if (cell.state === 'empty' || cell.state === 'gap' || cell.state === 'folded')
     return <span className="inspector-none">{cellSummaries(t)[cell.state]}</span>;
   return (
@@ -143,7 +141,7 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
 }
 
 function protocolStateEntries(n: NodeViewModel, frame: Frame): PropertyEntry[] {
-  const t = protocolUiTextsOf(n);
+  const t = termsOf(n);
   const facts: PropertyEntry[] = [[capitalize(t.promised.status), <BallotLabel key="b" of={n.promised} none="nothing yet" />]];
   if (n.votedFor !== undefined)
     facts.push([
@@ -155,12 +153,12 @@ function protocolStateEntries(n: NodeViewModel, frame: Frame): PropertyEntry[] {
       'Known leader',
       n.leader === 0 ? <span className="inspector-none">none</span> : n.leader === n.id ? 'itself' : <NodeName key="n" id={n.leader} />,
     ]);
-  facts.push([`${capitalize(t.chosen)} up to`, describeSlotLag(n.commitIndex, frame.log.commitIndex, t)]);
+  facts.push([`${capitalize(t.choose.participle)} up to`, describeSlotLag(n.commitIndex, frame.log.commitIndex, t)]);
   if (n.witness === true) facts.push(['State machine', `none (a witness only ${phrase('votes:verb')})`]);
   else if (n.status !== 'crashed') facts.push(['Applied up to', describeSlotLag(n.appliedIndex, n.commitIndex, t)]);
   if (n.promises !== null)
     facts.push([
-      capitalize(t.promises),
+      capitalize(t.promise.plural),
       `${n.promises.from.map((x) => `n${x}`).join(', ') || 'none'}${n.promises.needed === null ? '' : ` of ${n.promises.needed} needed`}`,
     ]);
   if (n.queued > 0) facts.push(['Queued requests', String(n.queued)]);
@@ -169,8 +167,8 @@ function protocolStateEntries(n: NodeViewModel, frame: Frame): PropertyEntry[] {
   return facts;
 }
 
-function describeSlotLag(slot: number, reference: number, t: ProtocolUiStrings): string {
-  const at = slot === 0 ? 'nothing' : `${t.slot} ${slot}`;
+function describeSlotLag(slot: number, reference: number, t: Terms): string {
+  const at = slot === 0 ? 'nothing' : `${t.slot.singular} ${slot}`;
   return slot < reference ? `${at}, ${reference - slot} behind` : at;
 }
 
@@ -243,7 +241,7 @@ const STATE_LABELS = { idle: 'idle', waiting: 'waiting', unknown: 'outcome unkno
 export function Inspector() {
   const selection = useUiState((c) => c.selection);
   const frame = useRunState((s) => s.frame);
-  const title = selection === null ? 'Selected' : titleOf(selection, protocolUiTextsOf(frame?.config));
+  const title = selection === null ? 'Selected' : titleOf(selection, termsOf(frame?.config));
   return (
     <Panel title={title} className="inspector">
       <HiddenByQuestion source="inspector">
@@ -253,14 +251,14 @@ export function Inspector() {
   );
 }
 
-function titleOf(s: SelectedItem, t: ProtocolUiStrings): string {
+function titleOf(s: SelectedItem, t: Terms): string {
   switch (s.kind) {
     case 'node':
       return `Node n${s.node}`;
     case 'flight':
       return 'Message';
     case 'slot':
-      return currentMode().hasLog ? `${capitalize(t.slot)} ${s.slot}` : 'The value';
+      return currentMode().hasLog ? `${capitalize(t.slot.singular)} ${s.slot}` : 'The value';
     case 'client':
       return `Client ${formatAddress(s.client)}`;
     case 'event':
@@ -271,8 +269,10 @@ function titleOf(s: SelectedItem, t: ProtocolUiStrings): string {
 }
 
 function NoSelection() {
-  const t = useProtocolTexts();
-  const items = useMode().hasLog ? `a node, message or client in the cluster, or ${t.anEntry} in the log,` : 'a node or a message';
+  const t = useTerms();
+  const items = useMode().hasLog
+    ? `a node, message or client in the cluster, or ${t.entry.withArticle} in the log,`
+    : 'a node or a message';
   return <EmptyState icon={MousePointerClick} title="Nothing is selected" text={`Select ${items} to see its state and actions.`} />;
 }
 

@@ -7,9 +7,7 @@ import { selectItem, showRecovery } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { formatInteger, formatTime, type Micros } from '../../../base/index.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { formatInteger, formatTime, type Micros, type Terms } from '../../../base/index.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { InspectorActions, InspectorSummary, seekAction } from './PropertyList.tsx';
 import './recovery.css';
@@ -17,6 +15,7 @@ import type { TimelineMarker } from '../../../core/narration/described-event.ts'
 import { Section } from '../../kit/Panel.tsx';
 import { engine } from '../../state/engine-client.ts';
 import { useLatestReply } from '../../state/use-reply.ts';
+import { useTerms } from '../../state/run-mode.ts';
 
 export function RecoveryDetails({ node, event }: { readonly node: number; readonly event: number }) {
   const [step, setStep] = useState(0);
@@ -65,13 +64,13 @@ function Stepper({ step, total, onStepChange }: StepperProps) {
 
 /** Shows the state that the node has recovered from disk up to the selected recovery step, in a fixed layout. */
 function RecoveredSoFar({ recovered }: { readonly recovered: RecoveredState | null }) {
-  const t = useProtocolTexts();
-  const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `${t.slot} ${formatInteger(n)}`);
+  const t = useTerms();
+  const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `${t.slot.singular} ${formatInteger(n)}`);
   return (
     <dl className="kit-stack recovery-so-far" aria-label="State recovered so far">
       <Fact name={t.promised.label} value={recovered === null || recovered.promised === '' ? 'nothing' : recovered.promised} />
       <Fact name={t.records.votes} value={formatInteger(recovered?.votes ?? 0)} />
-      <Fact name={`${t.chosen} up to`} value={slot(recovered?.chosenUpTo)} />
+      <Fact name={`${t.choose.participle} up to`} value={slot(recovered?.chosenUpTo)} />
       <Fact name="applied up to" value={slot(recovered?.appliedUpTo)} />
     </dl>
   );
@@ -83,7 +82,7 @@ interface StepsProps extends StepperProps {
 }
 
 function Steps({ steps, from, step, total, onStepChange }: StepsProps) {
-  const kindLabels = stepKindLabels(useProtocolTexts());
+  const kindLabels = stepKindLabels(useTerms());
   const box = useRef<HTMLDivElement>(null);
   // Take focus so that the arrow keys work immediately.
   useEffect(() => {
@@ -130,11 +129,11 @@ function Steps({ steps, from, step, total, onStepChange }: StepsProps) {
   );
 }
 
-const stepKindLabels = (t: ProtocolUiStrings): Readonly<Record<RecoveryStep['kind'], string>> => ({
+const stepKindLabels = (t: Terms): Readonly<Record<RecoveryStep['kind'], string>> => ({
   cut: 'truncated',
   damage: 'corrupt',
   identity: 'disk',
-  checkpoint: t.checkpoint,
+  checkpoint: t.checkpoint.singular,
   promise: t.records.promise,
   vote: t.records.vote,
   learned: 'learned',
@@ -149,11 +148,11 @@ export const findLastRecovery = (marks: readonly TimelineMarker[], node: number,
 
 /** Links from a node's details to its latest recovery before the playhead. */
 export function LastRecovery({ node, event }: { readonly node: number; readonly event: number }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   const marks = useRunState((s) => s.run?.marks) ?? [];
   const mark = findLastRecovery(marks, node, event);
   if (mark === undefined) return null;
-  const sentence = `Shows how the node loads its ${t.checkpoint}, replays its records and reapplies its ${t.entries}.`;
+  const sentence = `Shows how the node loads its ${t.checkpoint.singular}, replays its records and reapplies its ${t.entry.plural}.`;
   return (
     <Section title="Last recovery" note={`at ${formatTime(mark.at)} ms`}>
       <InspectorActions actions={[{ label: 'Step through the recovery', sentence, run: () => showRecovery(node, mark.event) }]} />

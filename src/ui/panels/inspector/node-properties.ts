@@ -1,13 +1,21 @@
 // Optional inspector entries for a node: membership, checkpoint, leases, clock, processor and network card.
-import { capitalize, formatDuration, pluralize, formatInteger, formatTime, formatAddress, phrase } from '../../../base/index.ts';
+import {
+  capitalize,
+  formatDuration,
+  pluralize,
+  formatInteger,
+  formatTime,
+  formatAddress,
+  phrase,
+  type Terms,
+} from '../../../base/index.ts';
 import type { CheckpointViewModel, Frame, LeaseViewModel, NodeViewModel } from '../../../core/view/frame.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 
 type Entry = readonly [name: string, value: string];
 
 export function optionalNodeProperties(n: NodeViewModel, frame: Frame): Entry[] {
-  const t = protocolUiTextsOf(n);
+  const t = termsOf(n);
   return [
     ...membershipEntries(n, frame, t),
     ...(n.checkpoint === undefined ? [] : checkpointEntries(n, n.checkpoint, t)),
@@ -33,37 +41,38 @@ export function oneValueNodeProperties(n: NodeViewModel, { at }: Frame): Entry[]
 }
 
 // Rules M1, M5, A4: the inspector shows a node's membership only if the cluster's membership has ever changed.
-function membershipEntries({ membership, unaware }: NodeViewModel, { log, nodes }: Frame, t: ProtocolUiStrings): Entry[] {
+function membershipEntries({ membership, unaware }: NodeViewModel, { log, nodes }: Frame, t: Terms): Entry[] {
   const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');
   if (unaware === true) return [['Membership', 'removed, but the node does not know it yet']];
   if (!changed || membership === undefined) return [];
   return [['Membership', membershipLabels(t)[membership]]];
 }
 
-const membershipLabels = (t: ProtocolUiStrings): Readonly<Record<NonNullable<NodeViewModel['membership']>, string>> => ({
+const membershipLabels = (t: Terms): Readonly<Record<NonNullable<NodeViewModel['membership']>, string>> => ({
   member: 'member, according to its own log',
-  learner: `learner: it receives ${t.chosen} ${t.entries}, but does not count toward a quorum yet`,
+  learner: `learner: it receives ${t.choose.participle} ${t.entry.plural}, but does not count toward a quorum yet`,
   removed: 'removed from the cluster',
   proposer: 'proposer: it is not an acceptor, so it counts in no quorum',
   idle: 'not a member, and it has not proposed yet',
 });
 
 /** Describes a node's checkpoint state (rules C1, C5, D6). */
-function checkpointEntries(n: NodeViewModel, c: CheckpointViewModel, t: ProtocolUiStrings): Entry[] {
+function checkpointEntries(n: NodeViewModel, c: CheckpointViewModel, t: Terms): Entry[] {
   const facts: Entry[] = [];
-  if (c.index > 0) facts.push([capitalize(t.checkpoint), `${t.slot} ${c.index}, ${formatInteger(c.bytes)} bytes, on disk`]);
+  if (c.index > 0)
+    facts.push([capitalize(t.checkpoint.singular), `${t.slot.singular} ${c.index}, ${formatInteger(c.bytes)} bytes, on disk`]);
   if (c.taking !== null) {
     const { index, bytes, until } = c.taking;
     const stage = until === null ? 'written, waiting for fsync' : `serializing until ${formatTime(until)} ms`;
-    facts.push([`Taking a ${t.checkpoint}`, `${t.slot} ${index}, ${formatInteger(bytes)} bytes: ${stage}`]);
+    facts.push([`Taking a ${t.checkpoint.singular}`, `${t.slot.singular} ${index}, ${formatInteger(bytes)} bytes: ${stage}`]);
   }
-  if (c.installingFrom !== 0) facts.push(['Installing', `the ${t.checkpoint} that ${formatAddress(c.installingFrom)} sent`]);
-  if ((n.logFloor ?? 0) > 0) facts.push(['Log truncated up to', `${t.slot} ${n.logFloor}`]);
+  if (c.installingFrom !== 0) facts.push(['Installing', `the ${t.checkpoint.singular} that ${formatAddress(c.installingFrom)} sent`]);
+  if ((n.logFloor ?? 0) > 0) facts.push(['Log truncated up to', `${t.slot.singular} ${n.logFloor}`]);
   return facts;
 }
 
 /** Describes a leader's or follower's lease (rules Q3, Q4). */
-function leaseEntry(l: LeaseViewModel, at: number, t: ProtocolUiStrings): Entry {
+function leaseEntry(l: LeaseViewModel, at: number, t: Terms): Entry {
   const until = `until ${formatTime(l.until)} ms, ${formatDuration(Math.max(0, l.until - at))} left`;
   switch (l.what) {
     case 'leader':

@@ -1,7 +1,7 @@
 // The log in All panels: the board's drawing of the disks, with selectable cells. It follows the end of the log until the user scrolls it.
 import { useRef, type ReactNode } from 'react';
 import { ArrowRightToLine, ChevronLeft, ChevronRight, Rows3 } from 'lucide-react';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { BoardArea, BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoardLog } from '../../../core/view/board/describe-disks.ts';
 import { drawBoardLog } from '../../../core/view/board/draw-log.ts';
@@ -107,7 +107,7 @@ interface LogToolProps {
 }
 
 function LogActions({ frame, window }: LogToolProps) {
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   const follows = useUiState((c) => c.logFirst === null);
   const page = Math.max(1, window.count - 1);
   return (
@@ -116,15 +116,15 @@ function LogActions({ frame, window }: LogToolProps) {
       <ToolButton
         icon={ChevronLeft}
         className="for-mouse"
-        label={`Earlier ${t.entries}`}
-        tooltip={`Earlier ${t.entries} (or use the mouse wheel or the arrow keys)`}
+        label={`Earlier ${t.entry.plural}`}
+        tooltip={`Earlier ${t.entry.plural} (or use the mouse wheel or the arrow keys)`}
         disabled={window.first <= window.start}
         onClick={() => scrollLogBy(window, -page, true)}
       />
       <ToolButton
         icon={ChevronRight}
         className="for-mouse"
-        label={`Later ${t.entries}`}
+        label={`Later ${t.entry.plural}`}
         disabled={window.first >= maxFirstSlot(window)}
         onClick={() => scrollLogBy(window, page, true)}
       />
@@ -154,7 +154,7 @@ function GapChip({ frame, window }: LogToolProps) {
     <Chip
       tone="bad"
       onClick={show}
-      aria-label={`${gapCountLabel} in the log: select ${protocolUiTextsOf(frame.config).slot} ${nextLogGapSlot(gaps, selected)}`}
+      aria-label={`${gapCountLabel} in the log: select ${termsOf(frame.config).slot.singular} ${nextLogGapSlot(gaps, selected)}`}
     >
       {gapCountLabel}
     </Chip>

@@ -3,10 +3,10 @@ import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent, typ
 import type { PlacedLog } from '../../../core/view/board/draw-log.ts';
 import { countHiddenSlots, rowTop, slotColumn } from '../../../core/view/board/log-layout.ts';
 import { usePointedNode } from '../../state/pointed-node.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { openDiskDialog } from '../../state/ui-state.ts';
 import { logWindowOf } from './log-navigation.ts';
 import { scrollLogBy, useScrolledSlots, useScrollGestures } from './log-scrolling.ts';
+import { useTerms } from '../../state/run-mode.ts';
 import './row-targets.css';
 
 interface RowTargetsProps {
@@ -24,7 +24,7 @@ function pointAtRowOf(target: EventTarget | null): void {
 
 export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
   const { x, y, width, height, columns, rowHeight, log, slots, headerHeight } = layout;
-  const t = useProtocolTexts();
+  const t = useTerms();
   const ref = useRef<HTMLDivElement>(null);
   const window = logWindowOf(layout);
   useScrollGestures(ref, window, followsEnd);
@@ -94,8 +94,8 @@ export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
         ))}
       </div>
       {children}
-      {hidden.earlier > 0 && pageTarget(`Earlier ${t.entries}`, slots[0]!, -page)}
-      {hidden.later > 0 && pageTarget(`Later ${t.entries}`, slots.at(-1)!, page)}
+      {hidden.earlier > 0 && pageTarget(`Earlier ${t.entry.plural}`, slots[0]!, -page)}
+      {hidden.later > 0 && pageTarget(`Later ${t.entry.plural}`, slots.at(-1)!, page)}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 // An invisible grid over the drawn log. It selects cells for the inspector, and describes them to screen readers and below the rows.
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { capitalize, type NodeId, type Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { describeCheckpoint, listCellDetails } from '../../../core/view/board/describe-disks.ts';
 import { cellAt, shownCellAt } from '../../../core/view/board/log-content.ts';
 import { slotColumn, type LogLayout } from '../../../core/view/board/log-layout.ts';
@@ -27,7 +27,7 @@ const gridCellAt = (log: LogViewModel, node: NodeId | null, slot: Slot): DiskCel
   node === null ? cellAt(log, null, slot) : shownCellAt({ step: null }, log, node, slot);
 
 function describeCell({ config }: Frame, cell: DiskCell, node: NodeId | null, slot: Slot): string {
-  const t = protocolUiTextsOf(config);
+  const t = termsOf(config);
   if (node === null) return describeGroundTruthCell(cell, slot, t);
   const details = listCellDetails(cell, t);
   return describeLogCell(cell, slot, node, t) + (details.length === 0 ? '' : ` (${details.join('; ')})`);
@@ -49,7 +49,7 @@ function usePausedFollowing(isReading: boolean, first: Slot): void {
 
 export function SlotGrid({ frame, layout }: SlotGridProps) {
   const { log, slots } = layout;
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   const selection = useUiState((c) => (c.selection?.kind === 'slot' ? c.selection : null));
   const hoveredCommand = useUiState((c) => c.hoverCommand);
   const ref = useRef<HTMLDivElement>(null);
@@ -100,7 +100,7 @@ export function SlotGrid({ frame, layout }: SlotGridProps) {
         ref={ref}
         role="grid"
         className="log-grid"
-        aria-label={`Log: ${t.entries} by nodes`}
+        aria-label={`Log: ${t.entry.plural} by nodes`}
         aria-colcount={Math.max(log.last, slots.at(-1)!) + 1}
         onFocus={({ target }) => setReading(target.matches(':focus-visible'))}
         onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || setReading(false)}
@@ -114,7 +114,7 @@ export function SlotGrid({ frame, layout }: SlotGridProps) {
         {rows.map((node, row) => (
           <div key={row} role="row" className="log-row" data-status={node?.status}>
             <div role="rowheader" aria-colindex={1} className="unseen">
-              {node === null ? `${capitalize(t.chosen)} (global view)` : `n${node.id} ${nodeRoleLabel(node)}`}
+              {node === null ? `${capitalize(t.choose.participle)} (global view)` : `n${node.id} ${nodeRoleLabel(node)}`}
             </div>
             {slots.map((slot, column) => renderCell(node?.id ?? null, row, slot, column))}
           </div>
@@ -134,7 +134,7 @@ const REGION_DESCRIPTIONS = {
 /** The line under each heading tells whether the slot is committed, or inside the leader's window. */
 function SlotHeaders({ frame, layout }: SlotGridProps) {
   const { log, slots, titleHeight, headerHeight } = layout;
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   return (
     <div role="row">
       <div role="columnheader" aria-colindex={1} className="unseen">
@@ -169,7 +169,7 @@ function CellReadout({ frame, layout, position: { row, slot } }: SlotGridProps &
   return (
     <p className="log-readout" style={{ lineHeight: `${layout.noteHeight}px` }}>
       {checkpoint && node !== null
-        ? describeCheckpoint(node, checkpoint, protocolUiTextsOf(frame.config))
+        ? describeCheckpoint(node, checkpoint, termsOf(frame.config))
         : `${describeCell(frame, cell, node, slot)} ${cell.noop ? 'A no-op changes nothing.' : explainEntryText(cell.text)}`}
     </p>
   );

@@ -9,7 +9,7 @@ import {
   describeGroundTruthCell,
   formatProposalWindow,
 } from '../../../core/view/describe-log.ts';
-import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
+import { paxosTerms } from '../../../protocols/paxos/terms.ts';
 
 const cell = (part: Partial<LogCellViewModel>): LogCellViewModel => ({
   state: 'voted',
@@ -22,19 +22,19 @@ const cell = (part: Partial<LogCellViewModel>): LogCellViewModel => ({
 
 describe('a cell', () => {
   test('describes its node, slot, state and ballot', () => {
-    expect(describeLogCell(cell({}), 13, 2, paxosUiStrings())).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
-    expect(describeLogCell(cell({ state: 'written' }), 13, 2, paxosUiStrings())).toContain('a crash can lose it');
-    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4, paxosUiStrings())).toContain('a gap.');
-    expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4, paxosUiStrings())).toBe(
+    expect(describeLogCell(cell({}), 13, 2, paxosTerms())).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
+    expect(describeLogCell(cell({ state: 'written' }), 13, 2, paxosTerms())).toContain('a crash can lose it');
+    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4, paxosTerms())).toContain('a gap.');
+    expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4, paxosTerms())).toBe(
       'n4, slot 14: has applied a no-op, chosen in ballot 3.n3.',
     );
-    expect(describeGroundTruthCell(cell({ state: 'chosen' }), 13, paxosUiStrings())).toBe(
+    expect(describeGroundTruthCell(cell({ state: 'chosen' }), 13, paxosTerms())).toBe(
       'Global view, slot 13: x=4 is chosen in ballot 3.n3.',
     );
   });
 
   test('lists the members of a configuration', () => {
-    expect(describeLogCell(cell({ text: '{n1 n2 n4}' }), 13, 2, paxosUiStrings())).toContain(
+    expect(describeLogCell(cell({ text: '{n1 n2 n4}' }), 13, 2, paxosTerms())).toContain(
       'voted for the configuration {n1 n2 n4} in ballot',
     );
   });
@@ -44,9 +44,9 @@ describe('a cell', () => {
       { from: 1, members: [1, 2, 3] },
       { from: 9, members: [1, 2, 4] },
     ];
-    expect(describeMembershipAtSlot({ members }, 8, paxosUiStrings())).toBe(' Members: n1, n2 and n3.');
-    expect(describeMembershipAtSlot({ members }, 9, paxosUiStrings())).toBe(' Members: n1, n2 and n4 (since slot 9).');
-    expect(describeMembershipAtSlot({}, 9, paxosUiStrings())).toBe('');
+    expect(describeMembershipAtSlot({ members }, 8, paxosTerms())).toBe(' Members: n1, n2 and n3.');
+    expect(describeMembershipAtSlot({ members }, 9, paxosTerms())).toBe(' Members: n1, n2 and n4 (since slot 9).');
+    expect(describeMembershipAtSlot({}, 9, paxosTerms())).toBe('');
   });
 });
 

@@ -7,7 +7,6 @@ import type { RecentMetrics } from '../../../core/metrics/counters.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { lazyComponent } from '../../state/lazy-component.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { fieldChoiceLabel } from '../controls/field-values.ts';
@@ -15,6 +14,7 @@ import { Section } from '../../kit/Panel.tsx';
 import { currentMembers } from '../controls/MembershipControls.tsx';
 import { describeReadCost, compareWithPredictedMetrics, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
 import { TableHead } from '../../kit/Lists.tsx';
+import { useMode, useTerms } from '../../state/run-mode.ts';
 import './numbers.css';
 
 const OverTime = lazyComponent(async () => (await import('./TrendSection.tsx')).TrendSection);
@@ -107,12 +107,12 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
 
 /** Rules Q1–Q5: shows the cost of each read mode, and how stale its replies are known to have been. */
 function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; readonly members: number }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   return (
     <Section title="Reads" note="by read mode">
       <table className="numbers">
         <caption className="unseen">Reads by mode</caption>
-        <TableHead columns={[null, 'Median latency', `${capitalize(t.entries)} behind`]} />
+        <TableHead columns={[null, 'Median latency', `${capitalize(t.entry.plural)} behind`]} />
         <tbody>
           {reads.map((r) => (
             <tr key={r.mode}>
@@ -131,7 +131,7 @@ function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; rea
 }
 
 function LeaderQueues({ frame }: { readonly frame: Frame }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   const leader = frame.nodes.find((n) => n.id === frame.leader?.node);
   return (
     <Section title="At the leader" note={leader === undefined ? 'no leader' : formatAddress(leader.id)}>
@@ -139,7 +139,7 @@ function LeaderQueues({ frame }: { readonly frame: Frame }) {
         <p className="kit-sentence">Clients keep retrying until a leader is elected.</p>
       ) : (
         <dl className="numbers-facts">
-          <Fact name={`Requests waiting for ${t.anEntry}`} value={formatInteger(leader.queued)} />
+          <Fact name={`Requests waiting for ${t.entry.withArticle}`} value={formatInteger(leader.queued)} />
           <Fact name="Messages waiting for fsync" value={formatInteger(leader.disk.heldCount)} />
           <Fact name="Messages waiting for the CPU" value={formatInteger(leader.processor?.waiting ?? 0)} />
           {leader.cardBusyUntil !== undefined && (
@@ -200,7 +200,8 @@ function CrashCostSection({ frame }: { readonly frame: Frame }) {
 }
 
 function RunTotals({ frame: { counters: c } }: { readonly frame: Frame }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
+  const { help } = useMode();
   return (
     <Section title="Since the run began">
       <dl className="numbers-facts">
@@ -210,7 +211,7 @@ function RunTotals({ frame: { counters: c } }: { readonly frame: Frame }) {
         <Fact name={`Messages ${t.inPhase2}`} value={formatInteger(c.phase2)} />
         <Fact name="Elections started" value={formatInteger(c.phase1Rounds ?? 0)} />
         <Fact name="Leaders elected" value={formatInteger(c.elections)} />
-        <Fact name={t.noopsLabel} value={formatInteger(c.noops)} />
+        <Fact name={help.noopsLabel} value={formatInteger(c.noops)} />
         {typeof c.pauseMicros === 'number' && (
           <Fact name="Pause during the last membership change" value={c.pauseMicros === 0 ? 'none' : formatDuration(c.pauseMicros)} />
         )}

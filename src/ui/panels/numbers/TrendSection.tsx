@@ -14,7 +14,6 @@ import { ErrorMessage } from '../../kit/Status.tsx';
 import { seekTime } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { coalesceCalls } from '../../state/throttle.ts';
 import {
@@ -26,6 +25,7 @@ import {
   trendBinAt,
   type TrendChartSpec,
 } from './trend-rows.ts';
+import { useTerms } from '../../state/run-mode.ts';
 import './over-time.css';
 
 /** Minimum real time between fetches, to keep the charts from flickering. */
@@ -181,7 +181,7 @@ function ChartStack({ trend, leaderSpans, bin, onHoverBin }: ChartStackProps) {
 
 /** Draws each leadership period in the color of its ballot or term. */
 function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly LeaderSpan[]; readonly at: number; readonly x: TimeScale }) {
-  const t = useProtocolTexts();
+  const t = useTerms();
   return (
     <div className="trend-leaders" style={{ marginLeft: x(0) }}>
       {leaderSpans.map((r) => (

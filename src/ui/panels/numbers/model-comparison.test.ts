@@ -12,7 +12,7 @@ import {
   describeThroughputLimits,
 } from './model-comparison.ts';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
-import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
+import { paxosTerms } from '../../../protocols/paxos/terms.ts';
 
 function measured(change: Partial<WorldConfig>, events: number) {
   const world = makePaxosWorld({
@@ -72,10 +72,10 @@ describe('measured metrics and the model', () => {
   });
 
   test('describes the cost of each read mode', () => {
-    expect(describeReadCost('log', 5, paxosUiStrings())).toBe('uses a slot and 8 messages');
-    expect(describeReadCost('quorum', 3, paxosUiStrings())).toBe('uses 4 messages, shared by concurrent reads');
+    expect(describeReadCost('log', 5, paxosTerms())).toBe('uses a slot and 8 messages');
+    expect(describeReadCost('quorum', 3, paxosTerms())).toBe('uses 4 messages, shared by concurrent reads');
     for (const mode of ['leader-lease', 'follower-lease', 'stale'] as const)
-      expect(describeReadCost(mode, 5, paxosUiStrings())).toContain('no message');
+      expect(describeReadCost(mode, 5, paxosTerms())).toContain('no message');
   });
 
   test('formats rates to three significant digits', () => {

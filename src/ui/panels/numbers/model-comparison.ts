@@ -1,13 +1,12 @@
 // Compares measured metrics with the analytical model's predictions, in the same units. The model uses the configured cluster, network and
 // disks.
-import { formatInteger, formatDuration } from '../../../base/index.ts';
+import { formatInteger, formatDuration, type Terms } from '../../../base/index.ts';
 import type { RecentMetrics } from '../../../core/metrics/counters.ts';
 import type { ReadMode } from '../../../consensus/index.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting, termsOf } from '../../../core/sim/protocol-catalog.ts';
 
 export interface MetricComparison {
   readonly name: string;
@@ -34,7 +33,7 @@ export function compareWithPredictedMetrics(
   const { config } = frame;
   const { before = null } = frame.counters;
   const model = modelOf(frame);
-  const t = protocolUiTextsOf(config);
+  const t = termsOf(config);
   const figure = (name: string, of: (f: RecentMetrics) => string, predicted: string): MetricComparison => ({
     name,
     measured: of(recent),
@@ -107,11 +106,11 @@ export function describeThroughputLimits(frame: MetricsFrame): string {
 }
 
 /** Rules Q1–Q5: describes the messages that a read in this mode needs between nodes. */
-export function describeReadCost(mode: ReadMode, members: number, t: ProtocolUiStrings): string {
+export function describeReadCost(mode: ReadMode, members: number, t: Terms): string {
   const round = `${2 * (members - 1)} messages`;
   switch (mode) {
     case 'log':
-      return `uses ${t.anEntry} and ${round}`;
+      return `uses ${t.entry.withArticle} and ${round}`;
     case 'quorum':
       return `uses ${round}, shared by concurrent reads`;
     case 'leader-lease':

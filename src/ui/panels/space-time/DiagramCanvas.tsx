@@ -5,7 +5,6 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { setHoveredCommand } from '../../state/actions.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import { hitTestDiagram, type DiagramHitTestResult } from '../../../core/view/space-time/hit-test.ts';
-import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import { diagramKeyAction, seekToDiagramItem, toggleDiagramSelection, usePanZoom } from './diagram-actions.ts';
 import type { DiagramController } from './diagram-controller.ts';
 import { useDiagramPainter } from './use-diagram.ts';
@@ -14,6 +13,7 @@ import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import type { EventNumber } from '../../../base/index.ts';
 import { engine } from '../../state/engine-client.ts';
 import { summarizeDiagramEvent, describeDiagramMessage } from '../../../core/view/space-time/describe-diagram.ts';
+import { currentTerms } from '../../state/run-mode.ts';
 
 interface DiagramCanvasProps {
   readonly diagram: DiagramController;
@@ -194,7 +194,7 @@ export function useEventDescription(event: EventNumber | null, key: string): str
 export function describeDiagramItem(hit: DiagramHitTestResult, sentence: string): string {
   if (hit.kind === 'flight') return describeDiagramMessage(hit.flight);
   if (hit.kind === 'node') return `n${hit.node}`;
-  return sentence === '' ? summarizeDiagramEvent(hit.event, currentProtocolTexts()) : sentence;
+  return sentence === '' ? summarizeDiagramEvent(hit.event, currentTerms()) : sentence;
 }
 
 /** The event number if the diagram item is an event, otherwise null. */

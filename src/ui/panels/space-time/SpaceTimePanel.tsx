@@ -5,13 +5,11 @@ import { Waypoints, ArrowRightToLine, HeartPulse, ImageDown, Maximize2, Users, Z
 import { computeHighlight, NO_SELECTION } from '../../../core/view/space-time/causes.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
-import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
 import { currentBranchKey, useRunState } from '../../state/run-state.ts';
 import { Panel } from '../../kit/Panel.tsx';
 import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './diagram-actions.ts';
 import { diagramItemEventNumber, describeDiagramItem, useEventDescription, DiagramCanvas } from './DiagramCanvas.tsx';
 import { Status } from '../../kit/Status.tsx';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import type { DiagramController } from './diagram-controller.ts';
 import { useUiState, type UiState } from '../../state/ui-state.ts';
@@ -25,7 +23,8 @@ import {
 import { useDiagram, type UseDiagramResult } from './use-diagram.ts';
 import { TextList } from '../../kit/Lists.tsx';
 import { type Capability, supports } from '../../../core/sim/mode.ts';
-import { useMode } from '../../state/run-mode.ts';
+import { useMode, useTerms, currentTerms } from '../../state/run-mode.ts';
+import type { Terms } from '../../../base/index.ts';
 import './space-time.css';
 
 function DiagramToolbar({ diagram }: { readonly diagram: DiagramController }) {
@@ -109,21 +108,21 @@ function DiagramFooter({ diagram, feed }: UseDiagramResult) {
 
 const TOO_FAST_WARNING = 'Playback is too fast to animate. The diagram refreshes a few times per second.';
 
-const legendItems = (t: ProtocolUiStrings): readonly (readonly [sign: string, means: string])[] => [
+const legendItems = (t: Terms): readonly (readonly [sign: string, means: string])[] => [
   ['question', 'request'],
   ['answer', 'reply'],
   ['leads', 'leader'],
   ['follows', 'known leader'],
   ['written', 'unsynced'],
   ['sync', 'fsync'],
-  ['applied', `${t.slot} applied`],
+  ['applied', `${t.slot.singular} applied`],
 ];
 
 const SIGN_REQUIREMENTS: Readonly<Partial<Record<string, Capability>>> = { leads: 'hasLeader', follows: 'hasLeader', applied: 'hasLog' };
 
 function Legend() {
   const mode = useMode();
-  const t = useProtocolTexts();
+  const t = useTerms();
   return (
     <ul className="space-time-legend" aria-label="Legend">
       {legendItems(t)
@@ -134,7 +133,7 @@ function Legend() {
             {means}
           </li>
         ))}
-      <li>{t.colorLegend}</li>
+      <li>{mode.help.colorLegend}</li>
     </ul>
   );
 }
@@ -154,7 +153,7 @@ function DiagramTextAlternative({ diagram, feed }: UseDiagramResult) {
       const scene = diagram.scene;
       if (scene === null) return;
       const { from, to } = visibleTimeRange(scene.layout, scene.view);
-      setDescription(describeDiagramRange(scene.data, from, Math.min(to, scene.now), heartbeats, currentProtocolTexts()));
+      setDescription(describeDiagramRange(scene.data, from, Math.min(to, scene.now), heartbeats, currentTerms()));
     }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [diagram, playing, event, loaded, heartbeats]);

@@ -5,7 +5,7 @@ import { formatNodeList, formatInteger } from '../../../base/index.ts';
 import { hasFlexibleQuorums, configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/run-state.ts';
-import { protocolUiTextsOf, protocolUsesSetting, modeOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUsesSetting, modeOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { describeStandingLosses, describeLeadership } from '../../../core/view/describe-cluster.ts';
 
 export function formatSimulationStatus(frame: Frame, playing: boolean): string {
@@ -32,7 +32,7 @@ function describeClusterState(frame: Frame): string {
   const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
   const { members, quorum } = getActiveMembership(frame);
   if (frame.config.rules === undefined && members.filter((n) => !down.includes(n)).length < quorum)
-    return `${describeDownNodes(down)} A quorum needs ${quorum} of ${members.length} nodes, so nothing can be ${protocolUiTextsOf(frame.config).chosen}.`;
+    return `${describeDownNodes(down)} A quorum needs ${quorum} of ${members.length} nodes, so nothing can be ${termsOf(frame.config).choose.participle}.`;
   const parts = [describeLeader(frame), describeStandingLosses(frame)].filter((part) => part !== '');
   if (frame.log.gaps.length > 0) parts.push(describeGaps(frame));
   if (frame.cuts.length > 0) parts.push('Some links are down.');
@@ -42,7 +42,7 @@ function describeClusterState(frame: Frame): string {
 }
 
 function describeLeader(frame: Frame): string {
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   const { leader, nodes } = frame;
   const candidate = nodes.find((n) => n.status === 'up' && n.role === 'candidate');
   if (leader !== null && (candidate === undefined || candidate.ballot === null || candidate.ballot.round <= leader.ballot.round))
@@ -56,17 +56,17 @@ function describeLeader(frame: Frame): string {
       ? 'There is no leader. The first follower to time out will start an election.'
       : 'There is no leader. The next request will start an election.';
   const { promises, ballot } = candidate;
-  return `n${candidate.id} is collecting ${t.promises} for ${t.nameBallot(ballot?.text ?? '')}${promises === null || promises.needed === null ? '' : ` (${promises.from.length} of ${promises.needed})`}.`;
+  return `n${candidate.id} is collecting ${t.promise.plural} for ${t.nameBallot(ballot?.text ?? '')}${promises === null || promises.needed === null ? '' : ` (${promises.from.length} of ${promises.needed})`}.`;
 }
 
 function describeGaps({ log, config }: Frame): string {
-  const t = protocolUiTextsOf(config);
+  const t = termsOf(config);
   const [first, second] = log.gaps;
-  return second === undefined ? `The log has a gap at ${t.slot} ${first}.` : `The log has ${log.gaps.length} gaps.`;
+  return second === undefined ? `The log has a gap at ${t.slot.singular} ${first}.` : `The log has ${log.gaps.length} gaps.`;
 }
 
 function describeWorkload({ log, clients, config }: Frame): string {
-  const t = protocolUiTextsOf(config);
+  const t = termsOf(config);
   const waiting = clients.filter((c) => c.state === 'waiting').length;
   if (waiting === 0 && log.last <= log.commitIndex) return 'The cluster is idle.';
   if (config.rules !== undefined) return 'Commands are in progress.';

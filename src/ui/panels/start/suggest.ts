@@ -3,7 +3,7 @@
 import { formatAddress, type NodeId } from '../../../base/index.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
-import { protocolUiTextsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
+import { modeOf, termsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import { getActiveMembership } from './describe-status.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
@@ -59,7 +59,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
     return {
       act: { kind: 'campaign', node: electable.id },
       label: `Start an election on n${electable.id}`,
-      reason: protocolUiTextsOf(frame.config).electionHint,
+      reason: protocolHelpOf(frame.config).electionHint,
     };
   if (canElect)
     return {
@@ -97,20 +97,20 @@ function suggestRecovery(node: NodeViewModel): NextActionSuggestion {
   return {
     act: { kind: 'cluster' },
     label: `Replace n${id}`,
-    reason: `The node’s disk cannot be trusted (rule ${protocolUiTextsOf(node).rules.lostDisk}). Replace the node under Members.`,
+    reason: `The node’s disk cannot be trusted (rule ${termsOf(node).rules.lostDisk}). Replace the node under Members.`,
   };
 }
 
 /** For a healthy cluster, suggests the first action that the user has not yet tried in this run. */
 function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
-  const t = protocolUiTextsOf(frame.config);
+  const t = termsOf(frame.config);
   const { leader } = frame;
   const seen = (kind: RunHistory['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);
   if (leader !== null && !seen('cut'))
     return {
       act: { kind: 'isolate', node: leader.node },
       label: 'Isolate the leader',
-      reason: `The node still acts as the leader, but its new entries cannot be ${t.chosen}.`,
+      reason: `The node still acts as the leader, but its new entries cannot be ${t.choose.participle}.`,
     };
   if (!seen('input') && frame.config.nodeSyncMicros.every((m) => m === null))
     return {

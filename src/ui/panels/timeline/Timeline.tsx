@@ -4,11 +4,10 @@ import { Maximize2, ZoomIn, ZoomOut, CornerDownLeft, Ellipsis, GitCompareArrows,
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { scaleLinear } from 'd3-scale';
 import { bookmarksOnBranchPath } from '../../state/bookmark-queries.ts';
-import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
-import { formatTime, formatInteger, pluralize, verbatim, notate } from '../../../base/index.ts';
+import { formatTime, formatInteger, pluralize, verbatim, notate, type Terms } from '../../../base/index.ts';
 import { goToBookmark } from '../../state/step-playback.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import {
@@ -33,12 +32,11 @@ import { TimelineTrack, visiblePlayheadX, type TimelineView } from './TimelineTr
 import { useTimelineZoom, TIMELINE_ZOOM_STEP } from './use-timeline-zoom.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
 import { ToolButton } from '../../kit/Button.tsx';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import './timeline.css';
 import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { RenameField } from './RenameField.tsx';
 import { runCommand } from '../../state/commands.ts';
-import { currentMode } from '../../state/run-mode.ts';
+import { currentMode, useTerms, currentTerms } from '../../state/run-mode.ts';
 
 /** An icon above the timeline that marks notable events. Hovering describes them, and clicking seeks to the most important one. */
 function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
@@ -158,7 +156,7 @@ function TimelineContent({ run, width, rem, zoom, x }: TimelineView & { readonly
   const scale = rem / 16;
   useFollow(zoom.reveal, x, width);
   const marks = useMemo(() => layoutTimelineMarkers(run.marks, x, width, scale), [run.marks, x, width, scale]);
-  const texts = useProtocolTexts();
+  const texts = useTerms();
   const leaderSpans = useMemo(
     () => layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, texts),
     [run.leaderSpans, run.tipAt, x, width, texts],
@@ -199,7 +197,7 @@ function TimelineTextAlternative({ run }: { readonly run: RunViewModel }) {
   return (
     <div className="unseen">
       <h2>Timeline description</h2>
-      {currentMode().hasLeader && <p>{describeLeaderSpans(run, currentProtocolTexts())}</p>}
+      {currentMode().hasLeader && <p>{describeLeaderSpans(run, currentTerms())}</p>}
       <p>{describeBookmarks(run)}</p>
       <ol>
         {run.marks.slice(-MAX_LISTED).map((m) => (
@@ -218,7 +216,7 @@ const describeBookmarks = (run: RunViewModel): string =>
     .join(' ');
 
 /** Describes the most recent leadership periods, one sentence each. */
-export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderSpans'>, t: ProtocolUiStrings): string {
+export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderSpans'>, t: Terms): string {
   if (leaderSpans.length === 0) return 'No leader has been elected yet.';
   const sentences = leaderSpans
     .slice(-MAX_LISTED)

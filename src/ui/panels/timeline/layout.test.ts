@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatTick } from '../../../core/view/ticks.ts';
-import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
 import {
   layoutBranches,
   layoutTimelineMarkers,
@@ -12,6 +11,7 @@ import {
   timelineEndTime,
 } from './layout.ts';
 import { describeLeaderSpans } from './Timeline.tsx';
+import { paxosTerms } from '../../../protocols/paxos/terms.ts';
 
 /** Time scale of 1 px per millisecond. `at` is in microseconds. */
 const x = (at: number): number => at / 1000;
@@ -30,7 +30,7 @@ describe('the end of the track', () => {
 describe('leader spans', () => {
   const leaderSpan = (from: number, to: number | null, node = 1): LeaderSpan => ({ from, to, node, ballot: `1.n${node}` });
   it('are placed at their times, with the last ending at the tip', () => {
-    const boxes = layoutLeaderSpans([leaderSpan(100_000, 400_000), leaderSpan(500_000, null, 3)], 620_000, x, WIDTH, paxosUiStrings());
+    const boxes = layoutLeaderSpans([leaderSpan(100_000, 400_000), leaderSpan(500_000, null, 3)], 620_000, x, WIDTH, paxosTerms());
     expect(boxes.map((b) => [b.x, b.width, b.label])).toEqual([
       [100, 300, 'n1 leads 1.n1'],
       [500, 120, 'n3 leads 1.n3'],
@@ -42,16 +42,14 @@ describe('leader spans', () => {
       900_000,
       x,
       WIDTH,
-      paxosUiStrings(),
+      paxosTerms(),
     ).map((b) => b.label);
     expect(labels).toEqual(['n1', '']);
   });
   it('are clipped to the view', () => {
     const zoomed = (at: number): number => at / 100 - 2000;
-    expect(layoutLeaderSpans([leaderSpan(100_000, 400_000)], 900_000, zoomed, WIDTH, paxosUiStrings())).toMatchObject([
-      { x: 0, width: 1000 },
-    ]);
-    expect(layoutLeaderSpans([leaderSpan(0, 100_000)], 900_000, zoomed, WIDTH, paxosUiStrings())).toEqual([]);
+    expect(layoutLeaderSpans([leaderSpan(100_000, 400_000)], 900_000, zoomed, WIDTH, paxosTerms())).toMatchObject([{ x: 0, width: 1000 }]);
+    expect(layoutLeaderSpans([leaderSpan(0, 100_000)], 900_000, zoomed, WIDTH, paxosTerms())).toEqual([]);
   });
 });
 
@@ -139,8 +137,8 @@ describe('timeline text', () => {
     expect(formatTick(1_250, 50)).toBe('1.250 ms');
   });
   it('describes the leaders', () => {
-    expect(describeLeaderSpans({ leaderSpans: [] }, paxosUiStrings())).toBe('No leader has been elected yet.');
-    expect(describeLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] }, paxosUiStrings())).toBe(
+    expect(describeLeaderSpans({ leaderSpans: [] }, paxosTerms())).toBe('No leader has been elected yet.');
+    expect(describeLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] }, paxosTerms())).toBe(
       'n3 led in ballot 1.n3 from 1.000 ms and still leads.',
     );
   });

@@ -1,10 +1,9 @@
 // Pure layout functions for the timeline: leadership periods, non-overlapping event markers and branch lanes.
 import { leadershipColorIndex } from '../../../core/view/labels.ts';
-import type { Micros } from '../../../base/index.ts';
+import type { Micros, Terms } from '../../../base/index.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BookmarkViewModel, BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { TIMELINE_MARKER_KINDS } from '../../../core/view/symbols.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 
 export type TimeToPixels = (at: Micros) => number;
 
@@ -40,7 +39,7 @@ export function layoutLeaderSpans(
   tip: Micros,
   x: TimeToPixels,
   width: number,
-  t: ProtocolUiStrings,
+  t: Terms,
 ): readonly LeaderSpanBox[] {
   const boxes: LeaderSpanBox[] = [];
   for (const { from, to, node, ballot } of leaderSpans) {

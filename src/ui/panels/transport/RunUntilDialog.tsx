@@ -3,19 +3,17 @@
 import { useState, type ChangeEvent } from 'react';
 import { Goal, Play } from 'lucide-react';
 import { toDefaultCondition } from '../../../core/scenario/condition.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { checkConditionAtPlayhead, runUntilCondition } from '../../state/run-until.ts';
 import { closeDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { capitalize, type Slot } from '../../../base/index.ts';
+import { capitalize, type Slot, type Terms } from '../../../base/index.ts';
 import { protocolInfoOf } from '../../../core/sim/protocol-catalog.ts';
 import './until.css';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { ErrorMessage } from '../../kit/Status.tsx';
-import { useMode } from '../../state/run-mode.ts';
+import { useMode, useTerms } from '../../state/run-mode.ts';
 
 type RunUntilTarget = 'value-chosen' | 'refusal' | 'leader' | 'next' | 'slot' | 'gap' | 'unknown' | 'violation' | 'own';
 
@@ -40,22 +38,22 @@ const ONE_VALUE_TARGETS: readonly RunUntilOption[] = [
 ];
 
 /** Preset targets of the "Run until" dialog, and their conditions in the scenario language. */
-export const runUntilTargets = (t: ProtocolUiStrings): readonly RunUntilOption[] => [
-  { name: 'leader', label: 'A new leader is elected', description: `A candidate receives ${t.promises} from a quorum.` },
+export const runUntilTargets = (t: Terms): readonly RunUntilOption[] => [
+  { name: 'leader', label: 'A new leader is elected', description: `A candidate receives ${t.promise.plural} from a quorum.` },
   {
     name: 'next',
-    label: `The next ${t.entry} is ${t.chosen}`,
-    description: `This is the first ${t.entry} after the current commit index.`,
+    label: `The next ${t.entry.singular} is ${t.choose.participle}`,
+    description: `This is the first ${t.entry.singular} after the current commit index.`,
   },
   {
     name: 'slot',
-    label: `A specific ${t.entry} is ${t.chosen}`,
-    description: `Some node learns that the ${t.entry} you enter is ${t.chosen}.`,
+    label: `A specific ${t.entry.singular} is ${t.choose.participle}`,
+    description: `Some node learns that the ${t.entry.singular} you enter is ${t.choose.participle}.`,
   },
   {
     name: 'gap',
     label: 'A gap in a log',
-    description: `${capitalize(t.anEntry)} is known to be ${t.chosen} while an earlier ${t.entry} is still open.`,
+    description: `${capitalize(t.entry.withArticle)} is known to be ${t.choose.participle} while an earlier ${t.entry.singular} is still open.`,
   },
   { name: 'unknown', label: 'A client times out', description: 'The client does not know the outcome of its request, so it retries.' },
   VIOLATION_TARGET,
@@ -93,7 +91,7 @@ export function toRunUntilCondition(target: RunUntilTarget, { next, slot, text }
 
 export function RunUntilDialog() {
   const supportsLogGaps = useRunState((s) => protocolInfoOf(s.frame?.config).supportsLogGaps);
-  const t = useProtocolTexts();
+  const t = useTerms();
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
   const { hasLog } = useMode();
   const targets = hasLog ? runUntilTargets(t) : ONE_VALUE_TARGETS;
@@ -165,7 +163,7 @@ export function RunUntilDialog() {
               </span>
             </label>
           ))}
-        {target === 'slot' && <TextField label={capitalize(t.slot)} inputMode="numeric" {...fieldProps(slot, setSlot)} />}
+        {target === 'slot' && <TextField label={capitalize(t.slot.singular)} inputMode="numeric" {...fieldProps(slot, setSlot)} />}
         {target === 'own' && (
           <TextField
             label="Condition"

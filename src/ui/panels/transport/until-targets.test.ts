@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { parseCondition } from '../../../core/scenario/condition.ts';
-import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
 import { runUntilTargets, toRunUntilCondition } from './RunUntilDialog.tsx';
+import { paxosTerms } from '../../../protocols/paxos/terms.ts';
 
-test.each(runUntilTargets(paxosUiStrings()).map((a) => a.name))('%s is a valid scenario condition', (name) => {
+test.each(runUntilTargets(paxosTerms()).map((a) => a.name))('%s is a valid scenario condition', (name) => {
   const condition = toRunUntilCondition(name, { next: 7, slot: ' 14 ', text: ' applied 14 everywhere ' });
   expect(parseCondition(condition, 3)).toMatchObject({ ok: true });
 });
