@@ -49,3 +49,13 @@ it('rejects every planted error in the actions of two proposers', () => {
   for (const kind of kinds)
     expect(new Set(planted.filter(({ claim }) => claim.kind === kind).map((p) => p.isRejected)), kind).toEqual(new Set([true]));
 });
+
+it('confirms the explanation of why the highest reported ballot wins', () => {
+  const script = [
+    'cluster 3 exact one-value=yes proposers=2',
+    ...['propose n4 tea to n1 n2', 'send Accept n4 to n1', 'propose n5 milk to n2 n3', 'send Accept n5 to n2', 'propose n4 tea'],
+  ];
+  const { explanations, rejected } = checkRun(scenarioToRun(script.join('\nrun 50ms\n')));
+  expect(rejected).toEqual([]);
+  expect(explanations.map(({ text }) => text).join(' ')).toContain('The highest ballot wins, because its proposer');
+});

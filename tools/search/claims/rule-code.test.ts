@@ -68,3 +68,8 @@ it('rejects every planted error in a call and in the actions around it', { tags:
   for (const kind of ['rule-broken', 'rule-call', 'ballot-started', 'request-answered', 'entries-proposed'])
     expect(new Set(planted.filter(({ claim }) => claim.kind === kind).map((p) => p.isRejected)), kind).toEqual(new Set([true]));
 });
+
+it('names every receiver of several proposals that go to different nodes', { tags: ['slow'] }, () => {
+  const rules = { api: 1, source: `${REFERENCE_SOURCE}\n${RULE_CASES['m19-applies-past-gap']}` } as const;
+  expect(faultsOf(checkRun(makeRandomCodeRun(45, rules)))).toEqual([]);
+});

@@ -73,7 +73,7 @@ export function draftProposals(c: EventContext): Draft[] {
   const { ballot } = note;
   for (const { slot } of notes) c.openRounds.set(roundKey(ballot, slot), slot);
   if (!c.hasCode) return [{ claims: [claimSelection(c, note), ...claimBroadcasts(c, 'Accept'), ...claimVote(c)] }];
-  const messages = sentMessages(c, ({ message }) => message.type === 'Accept' && message.slot === note.slot);
+  const messages = sentMessages(c, ({ message }) => message.type === 'Accept' && notes.some(({ slot }) => slot === message.slot));
   const claims = [claim(c, 'entries-proposed', { node: c.record.actor, ballot, entries: notes.map(toSlotEntry), messages })];
   return [{ claims, functions: ['valueToPropose', 'onAccept'], quotedFunction: 'valueToPropose', note }];
 }
