@@ -49,6 +49,17 @@ test('a click while another run opens applies to that run', async ({ lab, page }
   await lab.waitUntilPaused();
 });
 
+test('a dialog that is chosen while another run opens appears for that run', async ({ lab, page }) => {
+  await lab.open('#world=late-proposer');
+  const release = await holdScripts(page, 'one-value-runs-');
+  await lab.button('New cluster').click();
+  await lab.choose('Teach', 'Make an assignment');
+  expect((await lab.run()).title).not.toBe('One value: 3 acceptors');
+  await release();
+  await expect(page).toHaveTitle(/One value: 3 acceptors/);
+  await page.getByRole('dialog').getByLabel('Title').fill('Milk');
+});
+
 for (const [what, prefix] of [
   ['a dropped lesson is read', ''],
   ['a lesson’s panel loads', 'LessonPlayer-'],

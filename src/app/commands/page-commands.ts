@@ -6,7 +6,8 @@ import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';
 import type { DrawerName } from '../../ui/state/feature-registry.ts';
 import { shareRunAsFile } from '../../ui/state/save-run.ts';
 import { copyRunLink } from '../../ui/state/share.ts';
-import { cycleTheme, openDialog, toggleDrawer } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
+import { cycleTheme, toggleDrawer } from '../../ui/state/ui-state.ts';
 
 /** The drawers of Shift+1 to Shift+9. These keys are a released interface. */
 const NUMBERED_DRAWERS: readonly DrawerName[] = [
@@ -62,11 +63,11 @@ export const PAGE_COMMANDS = {
   },
   theme: { label: 'Switch theme: system, light or dark', shortcut: { key: 'T', group: 'Page', inAudienceView: true }, run: cycleTheme },
   panels: { label: 'Focus the next panel', shortcut: { key: 'F6', group: 'Page' }, run: focusNextRegion },
-  legend: { label: 'Legend', icon: Shapes, tooltip: 'What the colors and symbols mean.', run: () => openDialog('legend') },
+  legend: { label: 'Legend', icon: Shapes, tooltip: 'What the colors and symbols mean.', run: () => openDialogAfterTransitions('legend') },
   keys: {
     label: 'Keyboard shortcuts',
     icon: Keyboard,
     shortcut: { key: '?', group: 'Page' },
-    run: () => openDialog('keys'),
+    run: () => openDialogAfterTransitions('keys'),
   },
 } satisfies Record<string, AppCommand>;

@@ -2,7 +2,8 @@
 import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
 import { seekToBranchTip, seekToEvent, sendSimInput, stepBack, stepPlayhead, undoLastAction } from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
-import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
 import { showStep, useStepPlayback } from '../../ui/state/step-playback.ts';
 import { togglePlay } from '../../ui/state/playback.ts';
 import { changeSpeed } from '../../ui/state/speed.ts';
@@ -93,7 +94,7 @@ export const PLAYBACK_COMMANDS = {
     tooltip: 'Stop at a decision, a violation or any condition.',
     shortcut: { key: 'G', group: 'Time', description: 'Run until a condition holds', inAudienceView: false },
     isEnabled: isRunReady,
-    run: () => openDialog('until'),
+    run: () => openDialogAfterTransitions('until'),
   },
   goOn: {
     label: 'Continue anyway',

@@ -1,7 +1,7 @@
 // Commands that open the built-in drawers and dialogs.
 import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';
 import { revealSetting } from '../../ui/kit/focus.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 import { currentMode } from '../../ui/state/run-mode.ts';
 
 export const TOOL_COMMANDS = {
@@ -47,7 +47,7 @@ export const TOOL_COMMANDS = {
     run: () => revealSetting('network', 'partition'),
   },
   diskFaults: { label: 'Disk faults', tooltip: 'Stall, fill, corrupt or lose a disk.', run: () => revealSetting('disks', 'disk-faults') },
-  appearance: { label: 'Theme, panels and notation…', run: () => openDialog('appearance') },
+  appearance: { label: 'Theme, panels and notation…', run: () => openDialogAfterTransitions('appearance') },
   invariants: {
     label: 'Invariants',
     tooltip: () => `Check safety${currentMode().hasClients ? ' and linearizability' : ''}, or search for a violation.`,
@@ -65,7 +65,7 @@ export const TOOL_COMMANDS = {
     label: 'Compare…',
     tooltip: () => (currentMode().hasLog ? 'Settings, branches, regions, or Multi-Paxos and Raft.' : 'Two branches of this run.'),
     menu: { name: 'Analyze', order: 12 },
-    run: () => openDialog('comparisons'),
+    run: () => openDialogAfterTransitions('comparisons'),
   },
   help: { label: 'Help', ...opensDrawer('help') },
 } satisfies Record<string, AppCommand>;

@@ -2,7 +2,7 @@
 import { GitFork } from 'lucide-react';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 import { compareWithCurrentBranch, setComparisonProgress } from './state/branch-comparison.ts';
 
 export const branchesManifest: Feature<{ dialogs: 'branches'; commands: 'branches' | 'compareWithBranch' }> = {
@@ -15,7 +15,7 @@ export const branchesManifest: Feature<{ dialogs: 'branches'; commands: 'branche
       menu: { name: 'Compare', order: 12 },
       shortcut: { key: 'A', group: 'Time', description: 'Show and compare branches', inAudienceView: false },
       before: 'undo',
-      run: () => openDialog('branches'),
+      run: () => openDialogAfterTransitions('branches'),
     },
     compareWithBranch: { label: 'Compare with the branch shown', run: compareWithCurrentBranch },
   },

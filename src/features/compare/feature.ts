@@ -3,7 +3,7 @@ import { Columns2, Scale } from 'lucide-react';
 import { createElement } from 'react';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 
 const CompareDialog = lazyComponent(async () => (await import('./ui/CompareDialog.tsx')).CompareDialog);
 
@@ -18,7 +18,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
         icon: Scale,
         tooltip: 'Benchmark Multi-Paxos and Raft, or find the best region for the leader.',
         menu: { name: 'Compare', order: 13 },
-        run: () => openDialog('compare'),
+        run: () => openDialogAfterTransitions('compare'),
       },
       compareLeaders: {
         label: 'Where should the leader be?',
@@ -26,7 +26,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
         icon: Scale,
         run: async () => {
           (await import('./state/protocol-comparison.ts')).showComparisonTab('leader');
-          openDialog('compare');
+          await openDialogAfterTransitions('compare');
         },
       },
       raft: {
@@ -35,7 +35,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
         icon: Columns2,
         shortcut: { key: 'Shift+R', group: 'Page' },
         before: 'drawer',
-        run: () => openDialog('raft'),
+        run: () => openDialogAfterTransitions('raft'),
       },
     },
   };

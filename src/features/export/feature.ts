@@ -2,7 +2,7 @@
 import { FileOutput } from 'lucide-react';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 import type { ExportDialogOptions } from './state/export-state.ts';
 import { readLocalJson, STORAGE_AREAS } from '../../ui/state/local-storage.ts';
 
@@ -17,7 +17,7 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
       menu: { name: 'Share', order: 20 },
       shortcut: { key: 'Shift+S', group: 'Page' },
       before: 'link',
-      run: () => openDialog('export'),
+      run: () => openDialogAfterTransitions('export'),
     },
     exportPage: {
       label: 'Save as a web page…',
@@ -46,5 +46,5 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
 
 async function openExportDialog(options: Partial<ExportDialogOptions>): Promise<void> {
   (await import('./state/export-state.ts')).updateExportOptions(options);
-  openDialog('export');
+  await openDialogAfterTransitions('export');
 }

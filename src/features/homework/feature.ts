@@ -1,7 +1,7 @@
 // Assignments: creating, solving and grading them.
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 import { setAssignmentPanelOpen, useIsAssignmentPanelOpen } from './state/active-assignment.ts';
 
 export const homeworkManifest: Feature<{
@@ -17,13 +17,13 @@ export const homeworkManifest: Feature<{
       label: 'Make an assignment…',
       tooltip: 'Set a question and goals, starting from the current event.',
       menu: { name: 'Teach', order: 32 },
-      run: () => openDialog('assign'),
+      run: () => openDialogAfterTransitions('assign'),
     },
     grade: {
       label: 'Grade submissions…',
       tooltip: 'Check files, a folder or a ZIP from your students.',
       menu: { name: 'Teach', order: 33 },
-      run: () => openDialog('grades'),
+      run: () => openDialogAfterTransitions('grades'),
     },
   },
   importDrop: async (dropped) => (await import('./state/import-drop.ts')).importDroppedSubmissions(dropped),

@@ -1,7 +1,8 @@
 // Edits a table of logs, answers questions about it, and starts runs from it.
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
 
 const looksLikeTable = async (file: File): Promise<boolean> =>
   !/\.json$/i.test(file.name) && (await import('./state/detect-table-file.ts')).isTableOrSequence(file);
@@ -13,7 +14,7 @@ export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' | '
       label: 'Start from a table of logs…',
       tooltip: 'Enter the nodes’ logs, and see what can happen next.',
       menu: { name: 'Scenarios', order: 11 },
-      run: () => openDialog('votes'),
+      run: () => openDialogAfterTransitions('votes'),
     },
     pasteExample: {
       label: 'Paste an example…',

@@ -1,7 +1,7 @@
 // Exercises in which the user makes the decisions of one node.
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 
 export const practiceManifest: Feature<{ dialogs: 'practice' | 'exercise'; commands: 'practice'; routes: 'practise' }> = {
   dialogs: {
@@ -16,7 +16,7 @@ export const practiceManifest: Feature<{ dialogs: 'practice' | 'exercise'; comma
       menu: { name: 'Learn', order: 12 },
       shortcut: { key: 'Shift+N', group: 'Page' },
       before: 'worlds',
-      run: () => openDialog('practice'),
+      run: () => openDialogAfterTransitions('practice'),
     },
   },
 };

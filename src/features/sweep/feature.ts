@@ -1,7 +1,7 @@
 // Parameter sweeps: one setting is varied and the results are charted.
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 
 export const sweepManifest: Feature<{ dialogs: 'measure'; commands: 'measure'; routes: 'measure' }> = {
   dialogs: { measure: lazyComponent(async () => (await import('./ui/MeasureDialog.tsx')).MeasureDialog) },
@@ -14,7 +14,7 @@ export const sweepManifest: Feature<{ dialogs: 'measure'; commands: 'measure'; r
       menu: { name: 'Compare', order: 11 },
       shortcut: { key: 'Shift+Q', group: 'Page', description: 'Measure: vary one setting and chart the results' },
       before: 'drawer',
-      run: () => openDialog('measure'),
+      run: () => openDialogAfterTransitions('measure'),
     },
   },
 };

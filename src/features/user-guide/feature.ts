@@ -1,7 +1,7 @@
 // Shows docs/guide and the glossary inside the page, so that they are available offline.
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 
 export const userGuideManifest: Feature<{ dialogs: 'user-guide'; commands: 'userGuide'; routes: 'guide' }> = {
   dialogs: { 'user-guide': lazyComponent(async () => (await import('./ui/UserGuideDialog.tsx')).UserGuideDialog) },
@@ -10,7 +10,7 @@ export const userGuideManifest: Feature<{ dialogs: 'user-guide'; commands: 'user
     userGuide: {
       label: 'User guide',
       tooltip: 'The manual and the glossary.',
-      run: () => openDialog('user-guide'),
+      run: () => openDialogAfterTransitions('user-guide'),
     },
   },
 };

@@ -2,7 +2,7 @@
 import { GitCompareArrows } from 'lucide-react';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialogAfterTransitions } from '../../ui/state/run-scope.ts';
 import { isRunReady } from '../../ui/state/commands.ts';
 
 export const whatIfManifest: Feature<{ dialogs: 'what-if'; commands: 'whatIf'; routes: 'what-if' }> = {
@@ -18,7 +18,7 @@ export const whatIfManifest: Feature<{ dialogs: 'what-if'; commands: 'whatIf'; r
       shortcut: { key: 'Shift+W', group: 'Page', description: 'What if: replay this run with other settings' },
       before: 'drawer',
       isEnabled: isRunReady,
-      run: () => openDialog('what-if'),
+      run: () => openDialogAfterTransitions('what-if'),
     },
   },
 };

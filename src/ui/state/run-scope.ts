@@ -1,6 +1,8 @@
 // Discards the results and notices of a run when another run replaces it. open-run.ts ends the scope after each successful open.
+import type { DialogName } from './feature-registry.ts';
 import { useRunState, type PageNotice } from './run-state.ts';
-import { closeDialog, useUiState } from './ui-state.ts';
+import { afterTransitions } from './transitions.ts';
+import { closeDialog, openDialog, useUiState } from './ui-state.ts';
 import { useUrlParams } from './url-params.ts';
 
 export interface RunScope {
@@ -34,6 +36,12 @@ let keepsDialog = false;
 export function keepDialogDuring<T>(open: () => Promise<T>): Promise<T> {
   keepsDialog = true;
   return open().finally(() => (keepsDialog = false));
+}
+
+/** Opens a command's dialog. A run that is still opening would close it, so the dialog waits for that run, unless the page is starting. */
+export async function openDialogAfterTransitions(dialog: DialogName): Promise<void> {
+  if (keepsDialog || useRunState.getState().engine !== 'ready') return openDialog(dialog);
+  return afterTransitions(() => Promise.resolve(openDialog(dialog)));
 }
 
 /** `oldNotices` were visible before the new run began to open. Any later notice is about the new run and stays. */
