@@ -7,15 +7,20 @@ import { inlineEntryPlugin, preloadPagePlugin } from './tools/build/first-load-p
 import { licenseNoticePlugins } from './tools/build/license-notices.ts';
 import { offlinePlugin } from './tools/build/offline/build.ts';
 import { browserCheckPlugin, BROWSER_TARGETS } from './tools/build/browser-support.ts';
+import { plainExportsPlugin } from './tools/tests/plain-exports-plugin.ts';
 import { findTestFiles } from './tools/tests/test-files.mjs';
 import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/build/standalone/build.ts';
 
 const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissions,ui}/**/*.test.{ts,tsx}'];
+/** Reloading the engine in a worker that shares it would discard its optimized code. */
+const RELOADING = findTestFiles(['src/protocols', 'src/runtime'], /vi\.resetModules\(/);
 /** A DOM or a mocked module would outlive its test file in a shared worker. */
 const ISOLATED = findTestFiles(['src/ui', 'src/app', 'src/features', 'src/cli'], /@vitest-environment|vi\.(mock|doMock)\(/);
 const TESTS = {
   environment: 'node',
   setupFiles: ['tools/tests/property-test-seed.ts', 'src/protocols/register/all.ts'],
+  // Simulations allocate many short-lived objects, so a larger young generation (in MB) saves garbage collections.
+  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
   environmentOptions: { happyDOM: { settings: { device: { prefersReducedMotion: 'reduce' } } } },
   // The timeouts only catch hung tests. They are long because a busy machine may be slow.
   testTimeout: 600_000,
@@ -100,11 +105,12 @@ export default defineConfig({
       // loaded protocols, and a test that changes either must restore it.
       {
         extends: true,
+        plugins: [plainExportsPlugin()],
         test: {
           ...TESTS,
           name: 'engine',
           include: ['src/**/*.test.ts', '{compat,tools}/**/*.test.ts'],
-          exclude: [...PAGE, ...ISOLATED],
+          exclude: [...PAGE, ...RELOADING, ...ISOLATED],
           setupFiles: [...TESTS.setupFiles, 'tools/tests/reset-notation.ts'],
           isolate: false,
         },
@@ -112,10 +118,11 @@ export default defineConfig({
       // The page's stores are global, so each file gets new instances of the source modules. It shares the worker and the libraries.
       {
         extends: true,
+        plugins: [plainExportsPlugin()],
         test: {
           ...TESTS,
           name: 'page',
-          include: PAGE,
+          include: [...PAGE, ...RELOADING],
           exclude: ISOLATED,
           isolate: false,
           setupFiles: ['tools/tests/reset-modules.ts', ...TESTS.setupFiles],
@@ -123,6 +130,7 @@ export default defineConfig({
       },
       {
         extends: true,
+        plugins: [plainExportsPlugin()],
         test: { ...TESTS, name: 'isolated', include: ISOLATED, setupFiles: [...TESTS.setupFiles, 'tools/tests/dom-test-timeout.ts'] },
       },
     ],
