@@ -4,7 +4,7 @@
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { propertySeeds } from '../../base/seed-testing.ts';
+import { USES_DEFAULT_SEEDS } from '../../base/seed-testing.ts';
 import { randomBelow, makeRandomStream } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import { Timeline } from '../../core/history/timeline.ts';
@@ -97,26 +97,27 @@ describe.each([
   ['memory', () => new FakeBrowserStorage()],
   ['IndexedDB', () => new IndexedDevice()],
 ] as const)('a random run in %s, killed at a random commit', (kind, make) => {
-  it('reopens with every disk matching the store', async () => {
-    let truncated = 0;
-    let added = 0;
-    for (const seed of propertySeeds(kind === 'memory' ? 60 : 20)) {
-      const device = make();
-      if (kind !== 'memory') globalThis.indexedDB = new IDBFactory();
-      await runUntilKilled(device, seed);
-      const page = await HostTestPage.open(device);
-      expect([seed, page.notices]).toEqual([seed, []]);
-      expect([seed, (await page.request('digest')).disksMatchStore]).toEqual([seed, true]);
-      const { nodes } = page.frame.frame;
-      added += nodes.length > randomSearchConfig(seed, []).nodes ? 1 : 0;
-      for (const n of nodes) {
-        const { rows } = await page.request('stored-rows', { node: n.id, from: 0, count: 2000 });
-        if (rows.some((r) => r.text.startsWith('{"type":"checkpoint"'))) truncated++;
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: kind === 'memory' ? 20 : 10, soak: 60 }))
+    it(`reopens with every disk matching the store: ${label}`, { tags }, async () => {
+      let truncated = 0;
+      let added = 0;
+      for (const seed of seeds) {
+        const device = make();
+        if (kind !== 'memory') globalThis.indexedDB = new IDBFactory();
+        await runUntilKilled(device, seed);
+        const page = await HostTestPage.open(device);
+        expect([seed, page.notices]).toEqual([seed, []]);
+        expect([seed, (await page.request('digest')).disksMatchStore]).toEqual([seed, true]);
+        const { nodes } = page.frame.frame;
+        added += nodes.length > randomSearchConfig(seed, []).nodes ? 1 : 0;
+        for (const n of nodes) {
+          const { rows } = await page.request('stored-rows', { node: n.id, from: 0, count: 2000 });
+          if (rows.some((r) => r.text.startsWith('{"type":"checkpoint"'))) truncated++;
+        }
       }
-    }
-    expect(truncated).toBeGreaterThan(5);
-    expect(added).toBeGreaterThan(0);
-  });
+      expect(truncated).toBeGreaterThan(5);
+      if (USES_DEFAULT_SEEDS) expect(added).toBeGreaterThan(0);
+    });
 });
 
 describe('the default world, with a checkpoint every 50 slots', () => {
@@ -175,7 +176,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
 describe('a run without its journal', () => {
   const nothingLost = ({ kind }: SimulationInput): boolean => kind !== 'lose-disk' && kind !== 'damage';
 
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 2, soak: 16 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 1, soak: 16 }))
     it(`continues from the checkpoints and logs on its disks without violations: ${label}`, { tags }, async () => {
       for (const seed of seeds) {
         const device = new FakeBrowserStorage();

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
 import { GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
 import type { SimulationInput } from '../../core/sim/types.ts';
 import type { Step } from '../../core/view/board/step.ts';
@@ -135,17 +136,23 @@ it.each([1, 4, 9])('elects n1 at the first attempt in a new cluster of %i', asyn
   expect(page.frame.frame.leader?.ballot.text).toBe('1.n1');
 });
 
-it.each(['story', 'raft-story'])('can finish %s after a replay at any step', { tags: ['slow'] }, async (id) => {
-  const stepCount = (await pressNextUntil(await openStory(id))).length;
-  for (let presses = 0; presses < stepCount; presses++) {
-    const page = await openStory(id);
-    for (let i = 0; i < presses; i++) await page.request('show-step', { to: 'next' });
-    const arrived = stepOf(page)?.messages?.find(({ fate, from, to }) => fate === 'arrived' && from !== to);
-    if (arrived !== undefined) await act(page, { kind: 'drop', flight: arrived.id });
-    const previewed = await preview(page, 100_000);
-    await act(page, setFsync(100_000));
-    if (previewed!.write === 'current') expect((await report(page)).time, `step ${presses}`).toEqual(previewed!.time);
-    await pressNextUntil(page);
-    expect([presses, storyOf(page).status, page.frame.frame.config.syncMicros]).toEqual([presses, 'finished', 100_000]);
-  }
+describe.each(['story', 'raft-story'])('the scenario %s', (id) => {
+  eachByTier(
+    it,
+    { slow: 1 },
+    [0, 1, 2],
+  )('can be finished after a replay at every third step from %i', async (first) => {
+    const stepCount = (await pressNextUntil(await openStory(id))).length;
+    for (let presses = first; presses < stepCount; presses += 3) {
+      const page = await openStory(id);
+      for (let i = 0; i < presses; i++) await page.request('show-step', { to: 'next' });
+      const arrived = stepOf(page)?.messages?.find(({ fate, from, to }) => fate === 'arrived' && from !== to);
+      if (arrived !== undefined) await act(page, { kind: 'drop', flight: arrived.id });
+      const previewed = await preview(page, 100_000);
+      await act(page, setFsync(100_000));
+      if (previewed!.write === 'current') expect((await report(page)).time, `step ${presses}`).toEqual(previewed!.time);
+      await pressNextUntil(page);
+      expect([presses, storyOf(page).status, page.frame.frame.config.syncMicros]).toEqual([presses, 'finished', 100_000]);
+    }
+  });
 });

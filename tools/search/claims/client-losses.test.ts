@@ -56,7 +56,8 @@ function findUnreportedLosses(run: RunRecord, steps: readonly Step[]): string[] 
 }
 
 describe.each(PROTOCOL_NAMES)('what the steps of %s say that a client lost', (protocol) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ slow: 70, soak: 210 }))
+  // 35 seeds give each of the seven hazards one long run.
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 35, soak: 210 }))
     it(`agrees with the replies in the runs of ${label}`, { tags }, () => {
       const seen = { early: new Set<ClaimKind>(), late: new Set<ClaimKind>() };
       for (const seed of seeds) {

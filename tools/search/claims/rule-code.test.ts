@@ -20,8 +20,8 @@ const faultsOf = ({ rejected }: RunResult): string[] =>
 const SOURCES = Object.entries({ ...RULE_CASES, reference: REFERENCE_SOURCE, naive: NAIVE_SOURCE });
 
 describe.each(SOURCES.map(([name, code], i) => ({ name, code, firstSeed: 100 * i })))('the claims about $name', ({ code, firstSeed }) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, soak: 4 }))
-    it(`are true in the random runs of ${label}`, { tags: tags.length === 0 ? ['slow'] : tags }, () => {
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 1, soak: 4 }))
+    it(`are true in the random runs of ${label}`, { tags }, () => {
       for (const seed of seeds) {
         const rules = { api: 1, source: seed % 2 === 0 ? code : `${REFERENCE_SOURCE}\n${code}` } as const;
         for (const makeRun of [makeRandomCodeRun, makeRandomOneValueRun])

@@ -1,5 +1,7 @@
 // Touches both stories at every step. Each story must still reach its end, and the checker must confirm every claim on the way.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../src/base/tier-testing.ts';
 import { assert, makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../src/base/index.ts';
 import { propertySeeds } from '../../../src/base/seed-testing.ts';
 import { collectBranchInputs } from '../../../src/core/history/run.ts';
@@ -67,20 +69,23 @@ async function listRejectedClaims(page: HostTestPage): Promise<string[]> {
 }
 
 describe.each(['story', 'raft-story'])('random touches in %s', (id) => {
-  for (const [nth, seed] of propertySeeds(6).entries()) {
-    it(`leave a story that can be finished and is true, with seed ${seed}`, { tags: [nth === 0 ? 'slow' : 'soak'] }, async () => {
-      const { length } = await pressNextUntil(await openStory(id));
-      for (let position = 0; position <= length; position++) {
-        const stream = makeRandomStream(seed, `touches ${position}`);
-        const page = await openStory(id);
-        for (let i = 0; i < position; i++) await page.request('show-step', { to: 'next' });
-        for (let touches = 1 + randomBelow(stream, 4); touches > 0; touches--) {
-          await touch(page, stream);
-          for (let presses = randomBelow(stream, 3); presses > 0; presses--) await page.request('show-step', { to: 'next' });
-        }
-        await finishStory(page);
-        expect([storyOf(page).status, await listRejectedClaims(page)], `touched at step ${position}`).toEqual(['finished', []]);
+  const cases = propertySeeds(6).flatMap((seed) => [0, 1, 2].map((first) => ({ seed, first })));
+  eachByTier(
+    it,
+    { slow: 1 },
+    cases,
+  )('leave a true story that can be finished: seed $seed, every third step from $first', async ({ seed, first }) => {
+    const { length } = await pressNextUntil(await openStory(id));
+    for (let position = first; position <= length; position += 3) {
+      const stream = makeRandomStream(seed, `touches ${position}`);
+      const page = await openStory(id);
+      for (let i = 0; i < position; i++) await page.request('show-step', { to: 'next' });
+      for (let touches = 1 + randomBelow(stream, 4); touches > 0; touches--) {
+        await touch(page, stream);
+        for (let presses = randomBelow(stream, 3); presses > 0; presses--) await page.request('show-step', { to: 'next' });
       }
-    });
-  }
+      await finishStory(page);
+      expect([storyOf(page).status, await listRejectedClaims(page)], `touched at step ${position}`).toEqual(['finished', []]);
+    }
+  });
 });

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { notate, withNotation } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
@@ -35,9 +35,12 @@ eachByTier(
   [3, 5, 9].flatMap((nodes) => [`${nodes}`, `${nodes} protocol=raft`]),
 )('the log of cluster %s', (cluster) => {
   const commands = ['b=2', 'c=3', 'd=4', 'e=5', 'f=6', 'g=7', 'name=alice'];
-  const scenes = scenesOf(
-    `cluster ${cluster} clients=0 checkpoint=5\ntimeout n1\nrun until leader\n${writes(['a=1'])}\ncrash n3\n${writes(commands)}\nrestart n3\nrun 500ms\ncommand z=9 to n1\nrun until open 1\ncrash n1\nrun 1s`,
-  );
+  let scenes: BoardScene[];
+  beforeAll(() => {
+    scenes = scenesOf(
+      `cluster ${cluster} clients=0 checkpoint=5\ntimeout n1\nrun until leader\n${writes(['a=1'])}\ncrash n3\n${writes(commands)}\nrestart n3\nrun 500ms\ncommand z=9 to n1\nrun until open 1\ncrash n1\nrun 1s`,
+    );
+  });
 
   it.each([LAPTOP, PHONE, PROJECTOR])('shows each step’s slots, values and ballots uncut at a width of $width', (area) => {
     withNotation(COURSE_NOTATION, () => {

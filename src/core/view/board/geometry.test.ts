@@ -1,5 +1,5 @@
 // Draws every step of a failover at each screen size, and checks that the picture can be read.
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { notate, withNotation, type Notation } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
@@ -78,15 +78,24 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   return problems.map((problem) => `${scene.step!.kind} at ${scene.frame.event}: ${problem}`);
 }
 
-describe.each(['multi-paxos', 'raft'] as const)('a failover in %s', (protocol) => {
-  it.each([3, 5, 9])('is readable on every screen with %i nodes', { tags: ['slow'] }, (nodes) => {
-    const scenes = scenesOfSteps(openFailover(protocol, nodes));
+const FAILOVERS = (['multi-paxos', 'raft'] as const).flatMap((protocol) => [9, 5, 3].map((nodes) => ({ protocol, nodes })));
+
+describe.each(FAILOVERS)('a failover in $protocol with $nodes nodes', ({ protocol, nodes }) => {
+  let scenes: BoardScene[];
+  beforeAll(() => void (scenes = scenesOfSteps(openFailover(protocol, nodes))));
+
+  // CI draws the most crowded cluster on every screen, and the others on the narrowest.
+  const isMostCrowded = protocol === 'multi-paxos' && nodes === 9;
+  const isPhone = (screen: string): boolean => screen === '390×664';
+  eachByTier(
+    it,
+    isMostCrowded ? { quick: isPhone, slow: 'all' } : { slow: isPhone },
+    Object.keys(SCREENS),
+  )('is readable on %s', (screen) => {
     const kinds = scenes.map(({ step }) => step!.kind);
     expect(kinds).toEqual(expect.arrayContaining(['elected', 'checkpoint-installed', ...(protocol === 'raft' ? [] : ['fill'])]));
-    const problems = Object.entries(SCREENS).flatMap(([screen, area]) =>
-      NOTATIONS.flatMap((notation) => withNotation(notation, () => scenes.flatMap((scene) => findProblems(scene, area)))).map(
-        (problem) => `${screen}, ${problem}`,
-      ),
+    const problems = NOTATIONS.flatMap((notation) =>
+      withNotation(notation, () => scenes.flatMap((scene) => findProblems(scene, SCREENS[screen]!))),
     );
     expect(problems).toEqual([]);
   });

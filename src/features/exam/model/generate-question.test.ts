@@ -68,7 +68,7 @@ eachByTier(
   { quick: 3, slow: 'all' },
   KINDS.map((kind) => [formatQuestionKind(kind), kind] as const),
 )('%s', (name, kind) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 6, soak: LAST_SEED }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 2, soak: LAST_SEED }))
     it(`has the answer of an independent check, and runs that replay: ${label}`, { tags }, () => {
       for (const seed of seeds) {
         expectSoundQuestion(questionOf(kind, seed), `${name} seed ${seed}`);
@@ -140,7 +140,7 @@ describe.each([
 ])('the variants of %s in edition %i', (name, edition, kind) => {
   const recipes = listRecipes(kind, edition);
   for (const [tag, variants] of [
-    ['slow', 3],
+    ['slow', 2],
     ['soak', 30],
   ] as const)
     it(`need the same reasoning and have the answer of an independent check: ${variants} for each misconception`, { tags: [tag] }, () => {

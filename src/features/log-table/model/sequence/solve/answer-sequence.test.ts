@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../../../../../base/tier-testing.ts';
 import { makeRandomStream, pickRandom, randomBelow } from '../../../../../base/index.ts';
 import { propertySeeds } from '../../../../../base/seed-testing.ts';
 import { loadAndSetUpScenario } from '../../../../../core/scenario/open-scenario.ts';
@@ -171,7 +172,11 @@ describe('the answer is undecided', () => {
   });
 });
 
-it.each(propertySeeds(2))('answers random lines, and plays those that are possible (seed %i)', { tags: ['slow'] }, (seed) => {
+eachByTier(
+  it,
+  { slow: 1 },
+  propertySeeds(2),
+)('answers random lines, and plays those that are possible (seed %i)', (seed) => {
   const random = makeRandomStream(seed, 'random lines');
   const randomLine = (proposers: readonly string[]): string => {
     const ballot = 1 + randomBelow(random, 3);

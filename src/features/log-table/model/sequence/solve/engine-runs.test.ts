@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../../../../base/tier-testing.ts';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../../../base/index.ts';
 import { propertySeeds } from '../../../../../base/seed-testing.ts';
 import { compareBallots, formatBallot, oneValueRoleOf, sameBallot, valueOfEntry, type Ballot } from '../../../../../consensus/index.ts';
@@ -82,7 +83,11 @@ function toSequence({ actors, records }: RandomRun, isKept: () => boolean): Sequ
   return { actors, ballots: labeled, events, isAcceptorCountStated: true, ignoredLines: [], ...NO_CAVEATS, assumptions: [] };
 }
 
-it.each(propertySeeds(2))('completes and plays random runs of the engine with messages deleted (seed %i)', { tags: ['slow'] }, (seed) => {
+eachByTier(
+  it,
+  { slow: 1 },
+  propertySeeds(2),
+)('completes and plays random runs of the engine with messages deleted (seed %i)', (seed) => {
   const random = makeRandomStream(seed, 'deleted messages');
   for (let n = 0; n < 6; n++) {
     const run = runAtRandom(random);

@@ -1,6 +1,7 @@
 // Compares the solver with an enumeration of all completions, which shares no code with it. Actors 0 to 2 are the acceptors, and actor
 // 3 + b is the proposer of ballot b.
 import { expect, it } from 'vitest';
+import { eachByTier } from '../../../../../base/tier-testing.ts';
 import { makeRandomStream, minOf, pickRandom, randomBelow, type RandomStream } from '../../../../../base/index.ts';
 import { propertySeeds, USES_DEFAULT_SEEDS } from '../../../../../base/seed-testing.ts';
 import { NO_CAVEATS, type MessageEvent, type Sequence, type SequenceMessage } from '../sequence.ts';
@@ -194,25 +195,25 @@ const toSequence = (lines: readonly Line[]): Sequence => ({
   assumptions: [],
 });
 
-it.each(propertySeeds(2))(
-  'finds the same first line, or the same fewest requests, as an enumeration (seed %i)',
-  { tags: ['slow'] },
-  (seed) => {
-    const random = makeRandomStream(seed, 'corrupted sequences');
-    const counts = { yes: 0, no: 0, undecided: 0 };
-    for (let n = 0; n < 40; n++) {
-      const lines = randomLines(random);
-      const { summary, findings } = answerSequence(toSequence(lines))[0]!;
-      const { verdict, line, scenario, runNotes } = findings[0]!;
-      const text = lines.map((other) => `${print(other)}${other.isLost === true ? ' lost' : ''}`).join('\n');
-      counts[verdict]++;
-      const asDrawn = enumerate(lines, false);
-      const expected = 'added' in asDrawn ? asDrawn : enumerate(lines, true, lines.slice(0, line && line - 1));
-      expect(line, text).toBe('line' in expected ? expected.line : undefined);
-      if ('added' in asDrawn) expect(Number(/(\d+) request/.exec(summary)?.[1] ?? 0), text).toBe(asDrawn.added);
-      else if ('added' in expected) expect(summary, text).toContain(`As drawn, line ${asDrawn.line} `);
-      if (verdict === 'yes') expect(scenario, `${text}\n${runNotes!.join(' ')}`).not.toBeNull();
-    }
-    if (USES_DEFAULT_SEEDS) expect(Math.min(counts.yes, counts.no)).toBeGreaterThan(5);
-  },
-);
+eachByTier(
+  it,
+  { slow: 1 },
+  propertySeeds(2),
+)('finds the same first line, or the same fewest requests, as an enumeration (seed %i)', (seed) => {
+  const random = makeRandomStream(seed, 'corrupted sequences');
+  const counts = { yes: 0, no: 0, undecided: 0 };
+  for (let n = 0; n < 40; n++) {
+    const lines = randomLines(random);
+    const { summary, findings } = answerSequence(toSequence(lines))[0]!;
+    const { verdict, line, scenario, runNotes } = findings[0]!;
+    const text = lines.map((other) => `${print(other)}${other.isLost === true ? ' lost' : ''}`).join('\n');
+    counts[verdict]++;
+    const asDrawn = enumerate(lines, false);
+    const expected = 'added' in asDrawn ? asDrawn : enumerate(lines, true, lines.slice(0, line && line - 1));
+    expect(line, text).toBe('line' in expected ? expected.line : undefined);
+    if ('added' in asDrawn) expect(Number(/(\d+) request/.exec(summary)?.[1] ?? 0), text).toBe(asDrawn.added);
+    else if ('added' in expected) expect(summary, text).toContain(`As drawn, line ${asDrawn.line} `);
+    if (verdict === 'yes') expect(scenario, `${text}\n${runNotes!.join(' ')}`).not.toBeNull();
+  }
+  if (USES_DEFAULT_SEEDS) expect(Math.min(counts.yes, counts.no)).toBeGreaterThan(5);
+});
