@@ -1,4 +1,5 @@
 // Every `#guide=` address of a release still leads to a section.
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { resolveGuideAddress } from '../../src/features/user-guide/model/guide-address.ts';
 import { MOVED_SECTIONS } from '../../src/features/user-guide/model/moved-sections.ts';
@@ -18,7 +19,7 @@ it.each([
   expect(resolveGuideAddress(address)).toMatchObject({ page: { title }, section: { heading }, isKnown });
 });
 
-it('lists the current addresses, none of which is hidden by a redirect', { tags: ['slow'] }, async () => {
+it('lists the current addresses, none of which is hidden by a redirect', async () => {
   const pins = await listGuideAddresses('.');
   expect(pins).toContainEqual({ address: 'glossary/livelock' });
   expect(pins.filter(({ address }) => MOVED_SECTIONS.has(address))).toEqual([]);

@@ -1,4 +1,5 @@
 // The library keeps every public type of every release. Additions are allowed.
+// @module-tag slow
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { emitDeclarations, listDeclarations } from './declarations.ts';

@@ -46,7 +46,7 @@ describe('World API', () => {
     expect(world.read().nodes[1]).toMatchObject({ status: 'crashed', values: {}, log: [{ slot: 1, entry: 'x=4' }] });
   });
 
-  it('reads logs of any length, starting after the truncated prefix', () => {
+  it('reads logs of any length, starting after the truncated prefix', { tags: ['slow'] }, () => {
     const world = makeWorld('cluster 3 exact checkpoint=0\ntimeout n1\nrun until leader n1');
     for (const slots of [60, 120, 180, 240]) world.do(`command x=1 to n1 60 times\nrun until applied ${slots} everywhere`);
     const { chosen, nodes } = world.read();

@@ -28,7 +28,7 @@ describe('a trace of engine 4', () => {
     expect(await runCli(['verify', '-'], out.replace('"config":{', '"config":{"engine":5,'))).toMatchObject({ code: 3 });
   });
 
-  it('moves to the current engine, which does not have its fault', async () => {
+  it('moves to the current engine, which does not have its fault', { tags: ['slow'] }, async () => {
     const { out: trace } = await runCli(['run', '-'], `engine 4\n${STALE_READ_SCENARIO}`);
     const { out: moved } = await runCli(['move', '-'], trace);
     expect(headerOf(moved)).toMatchObject({ engine: ENGINE_VERSION });
@@ -47,7 +47,7 @@ describe('a scenario of engine 4', () => {
       expect(await runCli(['export', '-', '--format', id], `engine 4\n${STALE_READ_SCENARIO}`), id).toMatchObject({ code: 0 });
   });
 
-  it('keeps its engine when its trace becomes a lesson', async () => {
+  it('keeps its engine when its trace becomes a lesson', { tags: ['slow'] }, async () => {
     const trace = readFileSync('compat/released/engine-4/world-calm.synod', 'utf8');
     const { out: lesson } = await runCli(['export', '-', '--format', 'lesson'], trace);
     expect([lesson.includes('- Engine: 4\n'), (await runCli(['lesson', '-'], lesson)).code]).toEqual([true, 0]);

@@ -12,12 +12,16 @@ const NAMED = insertEngineDirective(ENGINE_3_ONLY_SCENARIO, 3);
 const NOTICE: unknown = expect.stringContaining('Running on engine 3');
 
 describe('run', () => {
-  it.each([[[]], [['--seed', '9', '--until', '2s']]])('writes a trace of the fallback engine, with options %j', async (options) => {
-    const { out } = await runCli(['run', '-', ...options], NAMED);
-    expect(await runCliWithLegacyFallback(['run', '-', ...options], ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
-    expect(detectTraceEngine(out)).toBe(3);
-    expect(await runCli(['verify', '-'], out)).toMatchObject({ code: 0, out: expect.stringContaining('equal') });
-  });
+  it.each([[[]], [['--seed', '9', '--until', '2s']]])(
+    'writes a trace of the fallback engine, with options %j',
+    { tags: ['slow'] },
+    async (options) => {
+      const { out } = await runCli(['run', '-', ...options], NAMED);
+      expect(await runCliWithLegacyFallback(['run', '-', ...options], ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
+      expect(detectTraceEngine(out)).toBe(3);
+      expect(await runCli(['verify', '-'], out)).toMatchObject({ code: 0, out: expect.stringContaining('equal') });
+    },
+  );
 
   it('rejects a fallback that violates an invariant before --until, but reports the violation on a named engine', async () => {
     const text = STALE_READ_SCENARIOS.onlyOnEngine3.replace(/run 20ms\n$/, '');
@@ -40,12 +44,13 @@ eachByTier(it, { quick: 1, slow: 'all' }, [...EXPORT_FORMATS.map((e) => e.id), '
   },
 );
 
-it('show describes the run of the fallback engine', async () =>
+it('show describes the run of the fallback engine', { tags: ['slow'] }, async () =>
   expect(await runCliWithLegacyFallback(['show', '-'], ENGINE_3_ONLY_SCENARIO)).toEqual({
     code: 0,
     out: expect.stringMatching(/n2 .*candidate/),
     err: NOTICE,
-  }));
+  }),
+);
 
 it('explore explains how to get the run onto the current engine', async () =>
   expect(await runCli(['explore', '-', '--json'], NAMED)).toEqual({
@@ -60,12 +65,16 @@ describe('scenario', () => {
       expect(declaredEngineVersion((await runCli(['scenario', '-', ...form], text)).out)).toBe(ENGINE_VERSION);
   });
 
-  it.each([[[]], [['--json']]])('writes the fallback engine, and the output gives the same run, with options %j', async (form) => {
-    const text = ENGINE_3_ONLY_SCENARIO.replace('cluster 3', 'cluster 3 exact');
-    const converted = await runCliWithLegacyFallback(['scenario', '-', ...form], text);
-    expect([declaredEngineVersion(converted.out), converted.err]).toEqual([3, NOTICE]);
-    expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], insertEngineDirective(text, 3)));
-  });
+  it.each([[[]], [['--json']]])(
+    'writes the fallback engine, and the output gives the same run, with options %j',
+    { tags: ['slow'] },
+    async (form) => {
+      const text = ENGINE_3_ONLY_SCENARIO.replace('cluster 3', 'cluster 3 exact');
+      const converted = await runCliWithLegacyFallback(['scenario', '-', ...form], text);
+      expect([declaredEngineVersion(converted.out), converted.err]).toEqual([3, NOTICE]);
+      expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], insertEngineDirective(text, 3)));
+    },
+  );
 });
 
 describe('a lesson', () => {
@@ -73,7 +82,7 @@ describe('a lesson', () => {
     ['lesson', 'no errors'],
     ['handout worksheet', 'image/svg+xml'],
     ['handout moodle', 'Which node is a candidate?'],
-  ])('runs on its named engine or on the fallback in %s', async (command, expected) => {
+  ])('runs on its named engine or on the fallback in %s', { tags: ['slow'] }, async (command, expected) => {
     const args = [...command.split(' '), '-'];
     const named = await runCli(args, lessonForEngine3('- Engine: 3'));
     expect(named).toEqual({ code: 0, out: expect.stringContaining(expected), err: '' });

@@ -23,7 +23,7 @@ describe('npm run synod -- explore', () => {
     expect(out).toMatch(/“leader n3” can happen/);
   });
 
-  it('names the default bounds that cut the search, and says “cannot happen” only without them', async () => {
+  it('names the default bounds that cut the search, and says “cannot happen” only without them', { tags: ['slow'] }, async () => {
     const args = ['explore', `${FOLDER}/testdata/one-command.txt`, '--can', 'leader n2'];
     const { out } = await runCli(args);
     expect(out).toContain('“leader n2” was not reached within these bounds.');

@@ -119,7 +119,7 @@ describe('the history of a run stopped by a violation', () => {
 });
 
 describe('public/synod-porcupine.go', () => {
-  it('reads only fields that the history contains', () => {
+  it('reads only fields that the history contains', { tags: ['slow'] }, () => {
     const [first, ...more] = linesOf(courseOf('cluster 3 seed=5 clients=3\nrun 3s\n'), 'history');
     const known = new Set([first!, ...more].flatMap((l) => Object.keys(JSON.parse(l) as object)));
     const fields = [...readFileSync('public/synod-porcupine.go', 'utf8').matchAll(/`json:"(\w+)"`/g)].map((m) => m[1]);

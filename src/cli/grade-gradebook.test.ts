@@ -123,7 +123,7 @@ P19,Eve strayeve,eve,Done,,10.000,Nay,-
     expect(await fillIn(file, ...options)).toMatchObject({ code: 3, csv: '', err: expect.stringContaining(message) }),
   );
 
-  it('reads the sheet of a workbook that holds the gradebook, and saves it as CSV', async () => {
+  it('reads the sheet of a workbook that holds the gradebook, and saves it as CSV', { tags: ['slow'] }, async () => {
     const rows = MOODLE.trimEnd()
       .split('\n')
       .map((line) => line.split(','));

@@ -20,7 +20,7 @@ interface GradeOutput {
 const parseLastLine = (out: string): GradeOutput => JSON.parse(out.trimEnd().split('\n').at(-1)!) as GradeOutput;
 
 describe('grade', () => {
-  it('grades twenty traces, with a row, a verdict and a reason for each, and prints JSON', async () => {
+  it('grades twenty traces, with a row, a verdict and a reason for each, and prints JSON', { tags: ['slow'] }, async () => {
     writeFileSync(
       at('challenge'),
       'title Close the gap\nfrom world:leader-dies\n# somebody must fill it\ngoal no-op 8\ngoal applied 9 everywhere\nby 2s\n',

@@ -52,7 +52,7 @@ describe.each(CASES)('$name', ({ text, invariant, released }) => {
     expect([code, Number(events)]).toEqual([1, Number(violated!.replace(',', ''))]);
   });
 
-  it('is reported by a run of engine 5, which has the released digest', async () => {
+  it('is reported by a run of engine 5, which has the released digest', { tags: ['slow'] }, async () => {
     const { code, err } = await runCli(['run', '-', '--out', at('run.synod')], `engine 5\n${text}`);
     expect([code, err]).toEqual([1, expect.stringMatching(`${released}\\nEvent [\\d,]+ breaks ${invariant}:.*\\n${CONTINUES}`)]);
     expect((await runCli(['verify', at('run.synod')])).code).toBe(0);
@@ -123,7 +123,7 @@ describe('a failed expect names the violation that stopped the run', () => {
   const text = `${golden('chosen-on-disk')}\nexpect leader n1\n`;
   const message = /does not hold at [\d.]+ ms\. The run has stopped at a violation\. Event 35 breaks I5: A higher ballot/;
 
-  it('in the CLI, in the library and in a grade', async () => {
+  it('in the CLI, in the library and in a grade', { tags: ['slow'] }, async () => {
     expect((await runCli(['run', '-'], text)).err).toMatch(message);
     expect(() => makeWorld(text)).toThrow(message);
     writeFileSync(at('challenge.txt'), 'title Lead\nquestion Why?\ngoal leader\nfrom below\ncluster 3 exact break=own-value\n');
@@ -141,7 +141,7 @@ describe('a witness that discards the only second copy', () => {
     `engine ${engine}\n${readFileSync('src/protocols/testdata/witness-discards-entries.txt', 'utf8')}`;
   const REPORT = 'I14: The Phase 1 quorum of n2 and n3 cannot rebuild slot 1 from its disks.';
 
-  it.each(['run', 'show'])('is reported by %s on engine 6, with the released exit code', async (command) => {
+  it.each(['run', 'show'])('is reported by %s on engine 6, with the released exit code', { tags: ['slow'] }, async (command) => {
     const { code, out, err } = await runCli([command, '-'], scenario(6));
     expect([code, out + err]).toEqual([0, expect.stringContaining(REPORT)]);
   });

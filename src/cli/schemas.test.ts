@@ -104,7 +104,7 @@ describe('public/synod-trace.schema.json', () => {
 });
 
 describe('public/synod-scenario.schema.json', () => {
-  it('accepts every built-in scenario as JSON, and rejects an extra field', () => {
+  it('accepts every built-in scenario as JSON, and rejects an extra field', { tags: ['slow'] }, () => {
     const schema = load('synod-scenario.schema.json');
     for (const { id, text } of BUILT_IN_SCENARIOS) {
       const parsed = parseScenario(text);

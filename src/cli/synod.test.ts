@@ -1,6 +1,6 @@
 // Each command's exit code, output and files. Commands run in the test's process, except in the last suite.
 import { lstatSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
 import { COMMAND_NAMES, EXIT_CODES } from './commands.ts';
 import { runCli, runNode, useCliFixture, useTempFolder } from './testing.ts';
@@ -8,8 +8,11 @@ import { runCli, runNode, useCliFixture, useTempFolder } from './testing.ts';
 const { at, folder } = useTempFolder();
 
 describe('npm run synod', () => {
-  it('runs a built-in scenario and verifies its trace', { tags: ['slow'] }, async () => {
+  beforeAll(async () => {
     expect(await runCli(['run', 'world:leader-dies', '--until', '2s', '--out', at('a.synod')])).toMatchObject({ code: 0, out: '' });
+  });
+
+  it('runs a built-in scenario and verifies its trace', async () => {
     expect(await runCli(['verify', at('a.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('equal, 1 branch') });
     expect(readFileSync(at('a.synod'), 'utf8')).toMatch(/^\{[^\n]*"scripted":[1-9]/); // `scripted` counts the scenario's inputs, which undo must keep.
     const other = await runCli(['run', 'world:calm', '--seed', '9']);

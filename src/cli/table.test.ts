@@ -128,7 +128,7 @@ it('prints the same single numbers in the table and the answers, and says how th
 it('prints the same JSON in every notation', async () => {
   expect(await table(AMBIGUOUS_VALUES, '--json', '--notation', 'names=S1 words=proposal')).toEqual(await table(AMBIGUOUS_VALUES, '--json'));
 });
-it('names the first line of a sequence diagram that breaks a rule, and the switch that allows it', async () => {
+it('names the first line of a sequence diagram that breaks a rule, and the switch that allows it', { tags: ['slow'] }, async () => {
   const lines = [
     'P -> A, B: Prepare(3)',
     'P -> A, B: Accept(3, plum)',

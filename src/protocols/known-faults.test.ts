@@ -70,10 +70,14 @@ describe('stalls of engine 4', () => {
     for (const engine of [5, 7]) expect(run(engine, script).elections).toBeLessThanOrEqual(5);
   });
 
-  it('[H1] a transfer right after two crashes keeps the leader, although the crashed nodes still count as responsive', () => {
-    const script = 'cluster 5 quorum1=4 quorum2=2; timeout n1; run 1s; crash n4; crash n5; transfer to n2; run 1s; expect leader n1';
-    for (const engine of [5, 7]) expect(run(engine, script).stuck).toBeNull();
-  });
+  it(
+    '[H1] a transfer right after two crashes keeps the leader, although the crashed nodes still count as responsive',
+    { tags: ['slow'] },
+    () => {
+      const script = 'cluster 5 quorum1=4 quorum2=2; timeout n1; run 1s; crash n4; crash n5; transfer to n2; run 1s; expect leader n1';
+      for (const engine of [5, 7]) expect(run(engine, script).stuck).toBeNull();
+    },
+  );
 
   it.each(['lazy', 'basic', 'ble'])('[M6] new members take over in election mode %s', (mode) => {
     const start = 'command x=1 to n1; run until acknowledged x=1; add-node; add-node; add-node; timeout n1; run until leader n1';

@@ -71,7 +71,7 @@ describe('a course folder', () => {
     expect(course.items[0]!.text).toMatch(/^- Engine: \d+$/m);
   });
 
-  it('leaves out what students must not see, and says why', async () => {
+  it('leaves out what students must not see, and says why', { tags: ['slow'] }, async () => {
     const assignment = (await read({ 'a.txt': CHALLENGE })).course.items[0]!.text;
     const { course, errors, omissions } = await read({
       'homework.synod.json': assignment,
@@ -154,7 +154,7 @@ const lessonWith = (scenario: string): string => `# Week 2\n\n## Step\n\n\`\`\`s
 const NOTES = '# Marks\n\nFor the staff.\n\n## Results\n\nAda has 2 points.\n';
 
 describe('the list in course.txt', () => {
-  it('selects the files and their order, and the others are named but not read', async () => {
+  it('selects the files and their order, and the others are named but not read', { tags: ['slow'] }, async () => {
     const reading = await read({
       'course.txt': `publish z #1.txt\r\nPublish: "Übung 1.txt"\npublish .\\week 1\\01-a.md\npublish ${'é'.normalize('NFD')}.txt`,
       'z #1.txt': START,

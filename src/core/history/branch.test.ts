@@ -22,7 +22,7 @@ describe('branches', () => {
     expect(findDivergenceEvent(current, Object.create(current, { journal: { value: journal } }) as typeof current)).toBe(current.tipEvent);
   });
 
-  it('an action in the past creates a fork and preserves the original branch', () => {
+  it('an action in the past creates a fork and preserves the original branch', { tags: ['slow'] }, () => {
     const t = makeTestTimeline();
     advanceTimeline(t, 2500);
     const old = t.live.world.digest();
@@ -54,7 +54,7 @@ describe('branches', () => {
     expect(t.forward()!.happening.kind).toBe('input');
   });
 
-  it('undo switches to a branch without the action, and undoing a fork returns to its parent', () => {
+  it('undo switches to a branch without the action, and undoing a fork returns to its parent', { tags: ['slow'] }, () => {
     const t = makeTestTimeline();
     advanceTimeline(t, 800);
     applyUserInput(t, makeNodeCrashInput(1));

@@ -21,7 +21,7 @@ function runTimeline(header: RunHeader, events: number): Timeline {
 const checkClients = (t: Timeline) => drainGenerator(checkTimelineLinearizable(t));
 
 describe('client history check', () => {
-  it('finds the history linearizable (I10) with all rules enabled, and counts operations and keys', () => {
+  it('finds the history linearizable (I10) with all rules enabled, and counts operations and keys', { tags: ['slow'] }, () => {
     const t = runTimeline({ config }, 3000);
     const verdict = checkClients(t);
     const { acknowledged } = t.live.counters;
@@ -30,7 +30,7 @@ describe('client history check', () => {
     expect(verdict.unknown).toBeLessThanOrEqual(4);
   });
 
-  it('covers only the history up to the displayed point, also on a fork', () => {
+  it('covers only the history up to the displayed point, also on a fork', { tags: ['slow'] }, () => {
     const t = runTimeline({ config }, 2000);
     const first = t.current.id;
     const atTip = checkClients(t);
@@ -62,7 +62,7 @@ describe('client history check', () => {
     expect(verdict.stale).toBeGreaterThan(10);
   });
 
-  it('reports the smallest non-linearizable window when reads skip the quorum (Q2 disabled)', () => {
+  it('reports the smallest non-linearizable window when reads skip the quorum (Q2 disabled)', { tags: ['slow'] }, () => {
     for (let seed = PAXOS_VIOLATION_SEEDS['read-without-quorum'].byInvariant['I10']!; seed <= 400; seed++) {
       const found = searchSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: ['read-without-quorum'], only: ['I10'] }).worst;
       if (found?.violation?.invariant !== 'I10') continue;

@@ -37,7 +37,7 @@ describe('seeking', () => {
     );
   });
 
-  it('by time stops after the last event at or before that time', () => {
+  it('by time stops after the last event at or before that time', { tags: ['slow'] }, () => {
     const t = makeTestTimeline({ jitterMicros: 0, syncJitterPercent: 0, clients: 6 });
     advanceTimeline(t, 2500);
     const times = collectEventRecords(t, 0, 2500).map((r) => r.at);
@@ -61,7 +61,7 @@ describe('seeking', () => {
     expect(t.live.world.digest()).toBe(digest);
   });
 
-  it('replays recorded events, then continues live', () => {
+  it('replays recorded events, then continues live', { tags: ['slow'] }, () => {
     const a = makeTestTimeline();
     advanceTimeline(a, 1500);
     a.seek(400);
@@ -179,7 +179,7 @@ describe('stopping', () => {
     expect(t.violation).toEqual(found);
   });
 
-  it('continuing past a violation keeps it recorded, does not stop again, and replays from the journal', () => {
+  it('continuing past a violation keeps it recorded, does not stop again, and replays from the journal', { tags: ['slow'] }, () => {
     const t = makeTestTimeline({ seed: 5, switches: ['reply-early'] });
     const goOn: SimulationInput = { kind: 'go-on' };
     advanceTimeline(t, 40);
@@ -218,7 +218,7 @@ describe('stopping', () => {
 });
 
 describe('restoring', () => {
-  it('reproduces every branch exactly, including pending inputs', () => {
+  it('reproduces every branch exactly, including pending inputs', { tags: ['slow'] }, () => {
     const t = makeTestTimeline({ lossPpm: 10_000 });
     advanceTimeline(t, 900);
     applyUserInput(t, makeNodeCrashInput(4));

@@ -15,7 +15,7 @@ const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
 ];
 
 describe('messages and commands', () => {
-  it.each(WORLDS)('are counted the same by all counters: %s', (_, change) => {
+  it.each(WORLDS)('are counted the same by all counters: %s', { tags: ['slow'] }, (_, change) => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
     const [meter, counters, trend] = [new RunMetricsCollector(), makeRunCounters(), new TrendCollector()];
     const rejects = { Prepare: 0, Accept: 0 };

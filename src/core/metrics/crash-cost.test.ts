@@ -41,7 +41,7 @@ describe('the predicted cost of a power failure', () => {
     expect(unacknowledged).toBeGreaterThan(0);
   });
 
-  test('matches the actual loss when replies are sent early', () => {
+  test('matches the actual loss when replies are sent early', { tags: ['slow'] }, () => {
     let maxLost = 0;
     for (let events = 600; events < 2_600; events += 200) {
       const { world, answered } = run({ ...LOADED, syncPolicy: 'background', groupMicros: 200_000, syncMicros: 5_000 }, events);

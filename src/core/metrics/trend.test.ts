@@ -28,7 +28,7 @@ test('limits the number of bins without losing replies', { tags: ['slow'] }, () 
   }
 });
 
-test('is not affected by intermediate reads', () => {
+test('is not affected by intermediate reads', { tags: ['slow'] }, () => {
   expect(collectTrend(3_000_000, [100_000, 900_000, 2_000_000]).seen).toEqual(collectTrend(3_000_000).seen);
 });
 

@@ -51,7 +51,7 @@ describe('event descriptions', () => {
     expect(text).toBe(readFileSync(path, 'utf8'));
   });
 
-  it('cover every kind of node note, world note and input', () => {
+  it('cover every kind of node note, world note and input', { tags: ['slow'] }, () => {
     const kinds = new Set<string>();
     const inputs = new Set<string>();
     for (const play of SCRIPTED_TEST_RUNS)

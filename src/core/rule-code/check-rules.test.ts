@@ -65,7 +65,7 @@ describe('checkRules', () => {
     Object.entries(MORE_VARIANTS),
   )('accepts code that %s', (_, source) => expect(findViolated(source)).toEqual([]));
 
-  it('shows both of two disjoint quorums', () => {
+  it('shows both of two disjoint quorums', { tags: ['slow'] }, () => {
     const [finding] = checkRules(RULE_CASES['m05-half-is-majority']).findings;
     expect(formatFinding(finding!).split('\n').slice(1)).toEqual([
       'isElected(201, [{ from: 1, ballot: 201 }, { from: 2, ballot: 201 }], 4) returned true.',

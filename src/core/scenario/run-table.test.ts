@@ -33,7 +33,7 @@ it('has the entries that a Raft server received in a snapshot', () => {
   expect(rows[2]!.split('|').slice(2)).toEqual(['1 no-op', ...Array<string>(30).fill('1 y=1')]);
 });
 
-it.each(PROTOCOL_NAMES)('is possible at any point of a %s run with crashes and checkpoints', (protocol) => {
+it.each(PROTOCOL_NAMES)('is possible at any point of a %s run with crashes and checkpoints', { tags: ['slow'] }, (protocol) => {
   for (const [i, seed] of propertySeeds(12).entries()) {
     const faults = [1, 2, 3].flatMap((n) => [`run ${157 + i * 7}ms`, `crash n${n}`, 'run 300ms', `restart n${n}`]).slice(0, i + 1);
     const table = tableAfter(`cluster 3 protocol=${protocol} seed=${seed} checkpoint=8 loss=5% timeout=100ms clients=1`, ...faults);
@@ -41,7 +41,7 @@ it.each(PROTOCOL_NAMES)('is possible at any point of a %s run with crashes and c
   }
 });
 
-it('explains why a run has no table', () => {
+it('explains why a run has no table', { tags: ['slow'] }, () => {
   expect(rowsAfter('cluster 3', 'add-node')).toBe('The run adds a node, which a table cannot express.');
   expect(rowsAfter('cluster 3 clients=8', 'run 5s')).toContain('more than 200 slots');
 });

@@ -12,7 +12,7 @@ function warningsOf(text: string): readonly string[] {
 const failover = (protocol: string, change: string): string =>
   `cluster 5 protocol=${protocol}\ntimeout n1\nrun until leader n1\n${change}\nrun 1s\ncrash n1\nrun until leader within 120s`;
 
-it('explains why Raft elects no leader with an fsync as long as its timeout', () => {
+it('explains why Raft elects no leader with an fsync as long as its timeout', { tags: ['slow'] }, () => {
   const text = failover('raft', 'set sync=200ms');
   expect(loadAndSetUpScenario(text).ok).toBe(false);
   expect(warningsOf(text)).toEqual([

@@ -65,7 +65,7 @@ describe('a line without effect', () => {
   });
 
   // These set up options that the user is invited to turn on.
-  it('occurs in few built-in scenarios', () => {
+  it('occurs in few built-in scenarios', { tags: ['slow'] }, () => {
     const warned = BUILT_IN_SCENARIOS.filter(({ text }) => warningsOf(text.replaceAll('; ', ', ')).length > 0);
     expect(warned.map(({ id }) => id)).toEqual(['ballot-election', 'disk-battery', 'sync-bottleneck']);
   });

@@ -12,10 +12,14 @@ function findMissedWrites(scenario: string): string[] {
   return Array.from(events, ({ record }) => checker.observe(record)?.facts.join(' ') ?? []).flat();
 }
 
-it.each(['multi-paxos', 'raft'])('finds nothing among the concurrent and retried requests of a correct %s cluster', (protocol) => {
-  const cluster = `cluster 3 protocol=${protocol} seed=${propertySeed(1)} clients=6 keys=1 loss=10% duplicates=10%`;
-  expect(findMissedWrites(`${cluster}\nrun until acknowledged 100\npower failure\nrun until acknowledged 200`)).toEqual([]);
-});
+it.each(['multi-paxos', 'raft'])(
+  'finds nothing among the concurrent and retried requests of a correct %s cluster',
+  { tags: ['slow'] },
+  (protocol) => {
+    const cluster = `cluster 3 protocol=${protocol} seed=${propertySeed(1)} clients=6 keys=1 loss=10% duplicates=10%`;
+    expect(findMissedWrites(`${cluster}\nrun until acknowledged 100\npower failure\nrun until acknowledged 200`)).toEqual([]);
+  },
+);
 
 it.each([
   ['x=2', 'quorum', ['You are told that x=2 is done. Later, a read finds that x is 1.']],

@@ -37,7 +37,7 @@ describe('the random search of Paxos for one value', () => {
     expect(violatingRunToScenario(small)).toMatchObject({ ok: true, value: expect.stringContaining('one-value=yes') as unknown });
   });
 
-  it('removes the nodes that a violation does not need', () => {
+  it('removes the nodes that a violation does not need', { tags: ['slow'] }, () => {
     const worst = searchSeed(1, { ...OPTIONS, switches: ['promise-before-sync'] }).worst!;
     const small = drainGenerator(shrinkIncrementally({ ...worst, violation: worst.violation! }));
     expect(worst.header.config).toMatchObject({ nodes: 5, proposers: 3, learners: 1 });

@@ -14,7 +14,7 @@ describe('with all rules enabled', () => {
       for (const seed of seeds) expect(summary(runFuzzSeed(seed))).toEqual({ seed, kind: 'held', why: '', violation: null });
     });
 
-  it('[M6] a leader that is removed while catching up yields to a member', () => {
+  it('[M6] a leader that is removed while catching up yields to a member', { tags: ['slow'] }, () => {
     expect(runFuzzSeed(25_692)).toMatchObject({ kind: 'held', why: '' });
   });
 
@@ -56,7 +56,7 @@ describe('a seed outcome', () => {
     }
   });
 
-  it('with a violation replays to it, and can be minimized while violating the same invariant', () => {
+  it('with a violation replays to it, and can be minimized while violating the same invariant', { tags: ['slow'] }, () => {
     const outcome = runFuzzSeed(1, { ...DEFAULT_FUZZ_OPTIONS, switches: ['own-value'] });
     const { header, journal, violation } = outcome;
     expect(violation).not.toBeNull();

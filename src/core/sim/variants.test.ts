@@ -69,9 +69,11 @@ describe('ballot leader election, without pre-vote and check-quorum', () => {
     expect(answers(later)).toBeGreaterThan(50);
   }
 
-  it('[E7] quorum loss: the only node that reaches a quorum takes over', () => expectRecovery(settled(5), disconnectAll(2, 3, 4, 5), 1));
+  it('[E7] quorum loss: the only node that reaches a quorum takes over', { tags: ['slow'] }, () =>
+    expectRecovery(settled(5), disconnectAll(2, 3, 4, 5), 1),
+  );
 
-  it('[E8] constrained election: the connected node takes over although its log is behind', () => {
+  it('[E8] constrained election: the connected node takes over although its log is behind', { tags: ['slow'] }, () => {
     const cluster = settled(5);
     cluster.run(140, ...cut(5, 1));
     expect(cluster.world.node(1).node.log.last()).toBeLessThan(cluster.world.node(2).node.log.last());
@@ -136,7 +138,7 @@ describe('flexible quorums', () => {
   });
 });
 
-it('[F4] a thrifty leader sends to the fastest quorum, and to other nodes when a member of it is down', () => {
+it('[F4] a thrifty leader sends to the fastest quorum, and to other nodes when a member of it is down', { tags: ['slow'] }, () => {
   const cluster = ledByN1({ thrifty: true, nodeSyncMicros: [null, ms(20), ms(10), null, null] });
   const acceptTargets = (): NodeId[] => {
     const accepts = sent(cluster.run(1_000), 'Accept').filter((f) => 'slot' in f.message && f.message.slot % 32 !== 0);
@@ -175,7 +177,7 @@ describe('a witness', () => {
     },
   );
 
-  it('[W3] never sends its checkpoint to a replica, so the cluster waits for a node with the state', () => {
+  it('[W3] never sends its checkpoint to a replica, so the cluster waits for a node with the state', { tags: ['slow'] }, () => {
     const cluster = ledByN1({ ...WITNESS, nodes: 5, witnesses: 3 });
     cluster.run(1_500, crash(2), crash(5));
     cluster.run(500, restart(5));

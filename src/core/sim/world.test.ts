@@ -60,7 +60,7 @@ describe('determinism', () => {
     );
   });
 
-  it('inspecting the event queue does not change the run', () => {
+  it('inspecting the event queue does not change the run', { tags: ['slow'] }, () => {
     const a = world();
     const b = world();
     for (let i = 0; i < 2000; i++) {
@@ -73,7 +73,7 @@ describe('determinism', () => {
     expect(a.digest()).toBe(b.digest());
   });
 
-  it('events are totally ordered, and syncs come first within an instant', () => {
+  it('events are totally ordered, and syncs come first within an instant', { tags: ['slow'] }, () => {
     const w = world({ clients: 8, thinkMicros: 0, jitterMicros: 0, syncJitterPercent: 0, delayMicros: 1000, syncMicros: 1000 });
     let last = { at: -1, sync: true };
     for (const r of run(w, 5000)) {
@@ -129,7 +129,7 @@ describe('disks', () => {
     expect(sync.sent.map((f) => f.message.type)).toContain('Accepted');
   });
 
-  it('a crash keeps the synced rows and a prefix of the unsynced rows; a restart truncates a torn tail', () => {
+  it('a crash keeps the synced rows and a prefix of the unsynced rows; a restart truncates a torn tail', { tags: ['slow'] }, () => {
     let torn = 0;
     for (const seed of propertySeeds(40)) {
       const w = world({ seed, syncMicros: 100_000, clients: 6, thinkMicros: 0, window: 16 });
@@ -148,7 +148,7 @@ describe('disks', () => {
     expect(torn).toBeGreaterThan(3);
   });
 
-  it('a sync covers every write made before it started', () => {
+  it('a sync covers every write made before it started', { tags: ['slow'] }, () => {
     const w = world({ syncMicros: 40_000, clients: 8, thinkMicros: 0 });
     const rows = run(w, 6000).map((r) => (r.happening.kind === 'sync' ? r.happening.rows : 0));
     expect(Math.max(...rows)).toBeGreaterThan(3);
@@ -160,7 +160,7 @@ describe('disks', () => {
     expect(begins.length).toBeGreaterThan(10);
   });
 
-  it('a node with a lost or damaged disk does not participate', () => {
+  it('a node with a lost or damaged disk does not participate', { tags: ['slow'] }, () => {
     for (const diskFault of [
       { kind: 'lose-disk', node: 3 },
       { kind: 'damage', node: 3, lsn: 2 },
@@ -306,7 +306,7 @@ describe('network', () => {
     expect(w.network.cuts()).toEqual([]);
   });
 
-  it('FIFO links deliver messages in send order', () => {
+  it('FIFO links deliver messages in send order', { tags: ['slow'] }, () => {
     const w = world({ fifo: true, jitterMicros: 9_000, clients: 6, thinkMicros: 0 });
     const latest = new Map<string, number>();
     for (const r of run(w, 5000)) {

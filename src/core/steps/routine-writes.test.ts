@@ -17,7 +17,7 @@ describe.each([
   const open = (...lines: string[]): SteppedRun =>
     openSteppedScenario([`cluster 3 exact protocol=${protocol}`, 'timeout n1', 'run 100ms', write('a=1'), ...lines].join('\n'));
 
-  it('takes one step, forward and back', () => {
+  it('takes one step, forward and back', { tags: ['slow'] }, () => {
     const run = open(write('b=2'));
     expect(kindsAbout('a', run)).toEqual(expect.arrayContaining(PARTS));
     const firstReply = stepsAbout('a', run.index.between(0, END)).at(-1)!;
@@ -26,7 +26,7 @@ describe.each([
     expect(run.index.upTo(step!, 2)).toEqual([firstReply, step]);
   });
 
-  it('shows its parts at their own positions, and in a list that ends before the reply', () => {
+  it('shows its parts at their own positions, and in a list that ends before the reply', { tags: ['slow'] }, () => {
     const { index, source } = open(write('b=2'));
     const parts = stepsAbout('b', index.between(0, END, 'all'));
     expect(parts.map(({ kind }) => kind)).toEqual(PARTS);

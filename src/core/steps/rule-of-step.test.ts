@@ -21,13 +21,14 @@ describe('the rule of a step', () => {
     expect(lines.filter((l) => l.isRemoved)).toMatchObject([{ ruleSwitch: 'own-value', values: null }]);
   });
 
-  it('shows the wait for fsync as removed if the sync policy skips it', () => {
+  it('shows the wait for fsync as removed if the sync policy skips it', { tags: ['slow'] }, () => {
     const { lines } = rulesOf('cluster 3 sync-policy=early\ntimeout n1\nrun until acknowledged 2').find((r) => r.kind === 'vote')!;
     expect(lines.filter((l) => l.isRemoved).map((l) => l.code)).toEqual(['wait for fsync']);
   });
 
   it.each(['failover', 'raft-figure-7'])(
     'offers lines to break from exactly one rule, at every step of %s and without a step',
+    { tags: ['slow'] },
     (scenario) => {
       const { index, source, start } = openSteppedScenario(scenario);
       const { config } = source.momentAt(0).world;
@@ -38,7 +39,7 @@ describe('the rule of a step', () => {
     },
   );
 
-  it('uses no Paxos terms in a Raft run', () => {
+  it('uses no Paxos terms in a Raft run', { tags: ['slow'] }, () => {
     const text = rulesOf('raft-figure-7').flatMap((r) => [r.title, r.heading, ...r.lines.flatMap((l) => [l.code, l.values])]);
     expect(text.join('|')).not.toMatch(/\b(slot|ballot|promise|chosen|checkpoint)/i);
   });

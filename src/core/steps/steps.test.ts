@@ -71,14 +71,14 @@ describe('the topics', () => {
     expect(stepsOf(scenario).map((s) => s.kind)).toEqual(expect.arrayContaining(kinds));
   });
 
-  it('shows a change as chosen before its window is filled', () => {
+  it('shows a change as chosen before its window is filled', { tags: ['slow'] }, () => {
     const labels = stepsOf('members-pause').map((s) => s.label);
     const filled = labels.indexOf('Fill the window');
     expect(labels.slice(filled - 2, filled + 1)).toEqual(['Chosen', 'New members', 'Fill the window']);
     expect(labels.slice(filled)).toEqual(expect.arrayContaining(['In effect', 'Resume']));
   });
 
-  it('names both reports when the highest ballot wins', () => {
+  it('names both reports when the highest ballot wins', { tags: ['slow'] }, () => {
     const steps = stepsOf(`cluster 3 exact
 holds n1 promised 1.n1, voted 1 1.n1 x=1
 holds n2 promised 2.n2, voted 1 2.n2 x=2
@@ -94,7 +94,7 @@ timeout n1 ballot 3`);
     });
   });
 
-  it('uses no Paxos terms in a Raft run', () => {
+  it('uses no Paxos terms in a Raft run', { tags: ['slow'] }, () => {
     const text = JSON.stringify(stepsOf('raft-figure-7').map(({ label, headline, sentences }) => [label, headline, sentences]));
     expect(text).not.toMatch(/\b(slot|ballot|promise|chosen|checkpoint)/i);
   });
@@ -110,7 +110,7 @@ describe('the step index', () => {
     }
   });
 
-  it('goes back to the summary from far into an idle run, without reading the chapters between', () => {
+  it('goes back to the summary from far into an idle run, without reading the chapters between', { tags: ['slow'] }, () => {
     const { source, index, start } = openSteppedScenario('failover');
     const summary = index.after({ event: start, index: 0 }, 50).at(-1);
     const starts: number[] = [];

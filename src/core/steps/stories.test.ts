@@ -134,7 +134,7 @@ eachByTier(
   { quick: 3, slow: 'all' },
   Object.entries(STORIES),
 )('the run %s', (name, { tells, omits }) => {
-  it('is explained, and ends with a summary or a violation', () => {
+  it('is explained, and ends with a summary or a violation', { tags: ['slow'] }, () => {
     const steps = stepsOf(name);
     const text = textOf(steps);
     tells.reduce((rest, phrase) => {

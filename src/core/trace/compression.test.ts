@@ -12,7 +12,7 @@ function drive<T>(work: Generator<void, T>): { readonly value: T; readonly piece
 const pack = (text: string): Uint8Array => drive(deflateText(text)).value;
 const unpack = (bytes: Uint8Array, limit?: number) => drive(inflateText(bytes, 'The link', limit)).value;
 
-test('round-trips any text', () => {
+test('round-trips any text', { tags: ['slow'] }, () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 2_000 }), (text) => {
       const bytes = pack(text);

@@ -82,7 +82,7 @@ describe('a trace file', () => {
     expect(parseOrThrow(writeTrace(run, new Map())).run).toEqual(run);
   });
 
-  it('round-trips random journals', () => {
+  it('round-trips random journals', { tags: ['slow'] }, () => {
     const micros = fc.nat(10_000_000);
     const n = fc.integer({ min: 1, max: 5 });
     const text = fc.string({ unit: 'grapheme', maxLength: 20 });

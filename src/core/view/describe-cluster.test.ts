@@ -35,7 +35,7 @@ describe('the description of the cluster', () => {
     expect(describeLeadership(project(w))).toMatch(/^n\d asks for promises in 1\.n\d: 1 of 3 promises$/);
   });
 
-  it('describes an unknown outcome', () => {
+  it('describes an unknown outcome', { tags: ['slow'] }, () => {
     const w = world({ lossPpm: 400_000 });
     let c = null;
     while (c === null) {

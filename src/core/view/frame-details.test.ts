@@ -58,7 +58,7 @@ describe('checkpoints', () => {
 });
 
 describe('members', () => {
-  it('shows a node whose votes count as a member, even before it has heard of the change', () => {
+  it('shows a node whose votes count as a member, even before it has heard of the change', { tags: ['slow'] }, () => {
     const w = world({ nodes: 3, window: 2, alpha: 2 });
     stepUntil(w, (_, f) => f.leader !== null);
     applyInput(w, { kind: 'add-node' });
@@ -91,7 +91,7 @@ describe('members', () => {
     stepUntil(w, (_, g) => node(g, 5).membership === 'removed');
   });
 
-  it('does not show a new node as removed before its configuration takes effect', () => {
+  it('does not show a new node as removed before its configuration takes effect', { tags: ['slow'] }, () => {
     const w = world({ nodes: 3, window: 6, alpha: 6, clients: 1, thinkMicros: 100_000 });
     stepUntil(w, (_, f) => f.leader !== null && f.log.commitIndex > 2);
     applyInput(w, { kind: 'add-node' });
@@ -116,7 +116,7 @@ describe('members', () => {
 });
 
 describe('leases and clocks', () => {
-  it('reports lease expiry in true time, bound acceptors and clock offsets', () => {
+  it('reports lease expiry in true time, bound acceptors and clock offsets', { tags: ['slow'] }, () => {
     const w = world({
       leaseMicros: 150_000,
       followerLeaseMicros: 40_000,
@@ -143,7 +143,7 @@ describe('leases and clocks', () => {
 });
 
 describe('disks and processors', () => {
-  it('reports a full disk, a failed battery and a busy processor', () => {
+  it('reports a full disk, a failed battery and a busy processor', { tags: ['slow'] }, () => {
     const w = world({ battery: true, receiveMicros: 4_000, clients: 8, thinkMicros: 0 });
     expect(node(project(w), 1).disk).toMatchObject({ battery: 'works' });
     applyInput(w, { kind: 'battery-failure', node: 1 });
@@ -156,7 +156,7 @@ describe('disks and processors', () => {
     expect(f.nodes.some((n) => n.processor!.waiting > 0 && n.processor!.busyUntil > f.at)).toBe(true);
   });
 
-  it('reports a partially filled batch', () => {
+  it('reports a partially filled batch', { tags: ['slow'] }, () => {
     const w = world({ batchSize: 8, batchMicros: 30_000, clients: 6 });
     stepUntil(w, (_, f) => anyWaitsFor(f, /is collecting a batch: \d of 8 commands so far\.$/));
   });

@@ -99,7 +99,7 @@ describe.each([
   ['Multi-Paxos', runMultiPaxos, runFuzzSeed],
   ['one value', runOneValue, runOneValueSeed],
 ] as const)('%s', (_mode, runBuiltIn, runChecked) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 3, slow: 20, soak: 1000 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 20, soak: 1000 }))
     it(`[U1] the reference executes the same events as the built-in rules, ${label}`, { tags }, () => {
       for (const seed of seeds) {
         const { config, journal, events } = runBuiltIn(seed);
@@ -114,7 +114,7 @@ describe.each([
       expect(outcomes.filter(({ kind }) => kind !== 'held').map(({ seed, why }) => `${seed}: ${why}`)).toEqual([]);
     });
 
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 3, slow: 20, soak: 400 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 20, soak: 400 }))
     it(`arbitrary results fail no assertion, even after a violation, ${label}`, { tags }, () => {
       for (const seed of seeds) {
         const { config, journal, events } = runBuiltIn(seed);

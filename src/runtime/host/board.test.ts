@@ -21,7 +21,7 @@ async function press(page: HostTestPage, to: 'next' | 'previous', times: number)
 }
 
 describe('moving by steps', () => {
-  it('goes forward and back, also between the steps of one event', async () => {
+  it('goes forward and back, also between the steps of one event', { tags: ['slow'] }, async () => {
     const page = await openBoard();
     expect(labelOf(page)).toBe('Leader crashes');
     expect(await press(page, 'next', 7)).toEqual(['On disk', 'Timeout', 'Prepare', 'Promise', 'Adopt values', 'Fill the gap', 'Accept']);
@@ -34,7 +34,7 @@ describe('moving by steps', () => {
     expect(page.run.tipEvent).toBe(page.frame.frame.event);
   });
 
-  it('explains an action at once, and recomputes the steps after it', async () => {
+  it('explains an action at once, and recomputes the steps after it', { tags: ['slow'] }, async () => {
     const page = await openBoard();
     await press(page, 'next', 3);
     await page.request('input', { input: { kind: 'crash', node: 1 } });

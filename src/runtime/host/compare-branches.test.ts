@@ -26,7 +26,7 @@ const compare = (page: HostTestPage, branches: readonly [number, number]): Promi
   page.request('compare-branches', { branches });
 
 describe('comparing branches', () => {
-  it('reports the divergence point, the first differing event and each outcome', async () => {
+  it('reports the divergence point, the first differing event and each outcome', { tags: ['slow'] }, async () => {
     const { page, ids, fork } = await forked();
     const c = await compare(page, ids);
     expect(c.parts).toBe(fork);

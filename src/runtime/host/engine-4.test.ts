@@ -31,7 +31,7 @@ describe('a run of engine 4', () => {
     expect([await reloaded.request('digest'), reloaded.frame.frame.config.engine, reloaded.notices]).toEqual([digest, 4, []]);
   });
 
-  it('keeps its engine in links and assignments', async () => {
+  it('keeps its engine in links and assignments', { tags: ['slow'] }, async () => {
     const page = await openFile(TRACE);
     const exported = [await page.request('link'), await page.request('assignment', { title: 'Task', text: 'goal leader' })];
     expect(exported.map(({ text }) => detectTraceEngine(text))).toEqual([4, 4]);
@@ -53,7 +53,7 @@ describe('a known fault', () => {
   it.each([
     [4, 'known fault of engine 4, “keep-read-confirmed”'],
     [3, 'Earlier engines have known faults'],
-  ])('explains a violation on engine %i, until the run is moved', async (engine, cause) => {
+  ])('explains a violation on engine %i, until the run is moved', { tags: ['slow'] }, async (engine, cause) => {
     const page = await openFile(`engine ${engine}\n${STALE_READ_SCENARIO}`);
     expect([page.frame.frame.violationCause, page.notices]).toEqual([expect.stringContaining(cause), []]);
     expect((await page.request('move-run')).says).toMatch(`On engine ${ENGINE_VERSION} `);

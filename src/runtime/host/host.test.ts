@@ -121,7 +121,7 @@ describe('stepping and seeking', () => {
     expect(page.run.tipEvent).toBe(tipEvent);
   });
 
-  it('seeks to a time between two events', async () => {
+  it('seeks to a time between two events', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(800);
@@ -141,7 +141,7 @@ describe('stepping and seeking', () => {
     expect(page.frame.frame.event).toBe(7);
   });
 
-  it('runs until a condition holds, immediately or at a given speed, and stops on pause', async () => {
+  it('runs until a condition holds, immediately or at a given speed, and stops on pause', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     const led = await page.request('run-until', { condition: 'leader', speed: null });
     expect(led.reached).toBe(true);
@@ -353,7 +353,7 @@ describe('runs', () => {
     expect(page.run.tipEvent).toBe(1000);
   });
 
-  it('rejects a trace whose input has an impossible time', async () => {
+  it('rejects a trace whose input has an impossible time', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(600);
@@ -394,29 +394,33 @@ describe('requests', () => {
 });
 
 describe('halting', () => {
-  it('halts before the event that hits an engine bug, keeps the run intact, and reproduces the bug from its trace', async () => {
-    const page = await HostTestPage.open();
-    await page.request('play', { speed: 1 });
-    await page.advance(500);
-    await page.request('pause');
-    const { tipEvent } = page.run;
-    const halting = vi.spyOn(World.prototype, 'step').mockImplementation(function (this: World<MultiPaxos>) {
-      return this.events >= tipEvent + 40 ? assertNever('a state that is not foreseen' as never) : step.call(this);
-    });
-    await page.request('play', { speed: 1 });
-    await page.advance(500);
-    expect(page.run.halted).toMatch(/^The engine stopped before event \d+ because .*not foreseen/);
-    expect([page.run.tipEvent, page.frame.playing]).toEqual([tipEvent + 40, false]);
-    await expect(page.request('play', { speed: 1 })).rejects.toThrow(/The engine stopped/);
-    expect(await page.request('play', { speed: 1, mayStand: true })).toBeNull();
-    await expect(page.request('input', crash(1))).rejects.toThrow(/The engine stopped/);
-    expect((await page.request('digest')).disksMatchStore).toBe(true);
-    const { name, text } = await page.request('save');
-    await page.request('open-trace', { name, text });
-    expect(page.run.halted).toMatch(/not foreseen/);
-    halting.mockRestore();
-    page.kill();
-    const again = await HostTestPage.open(page.device);
-    expect([again.run.tipEvent, again.run.halted]).toEqual([tipEvent + 40, null]);
-  });
+  it(
+    'halts before the event that hits an engine bug, keeps the run intact, and reproduces the bug from its trace',
+    { tags: ['slow'] },
+    async () => {
+      const page = await HostTestPage.open();
+      await page.request('play', { speed: 1 });
+      await page.advance(500);
+      await page.request('pause');
+      const { tipEvent } = page.run;
+      const halting = vi.spyOn(World.prototype, 'step').mockImplementation(function (this: World<MultiPaxos>) {
+        return this.events >= tipEvent + 40 ? assertNever('a state that is not foreseen' as never) : step.call(this);
+      });
+      await page.request('play', { speed: 1 });
+      await page.advance(500);
+      expect(page.run.halted).toMatch(/^The engine stopped before event \d+ because .*not foreseen/);
+      expect([page.run.tipEvent, page.frame.playing]).toEqual([tipEvent + 40, false]);
+      await expect(page.request('play', { speed: 1 })).rejects.toThrow(/The engine stopped/);
+      expect(await page.request('play', { speed: 1, mayStand: true })).toBeNull();
+      await expect(page.request('input', crash(1))).rejects.toThrow(/The engine stopped/);
+      expect((await page.request('digest')).disksMatchStore).toBe(true);
+      const { name, text } = await page.request('save');
+      await page.request('open-trace', { name, text });
+      expect(page.run.halted).toMatch(/not foreseen/);
+      halting.mockRestore();
+      page.kill();
+      const again = await HostTestPage.open(page.device);
+      expect([again.run.tipEvent, again.run.halted]).toEqual([tipEvent + 40, null]);
+    },
+  );
 });

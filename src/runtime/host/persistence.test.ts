@@ -65,7 +65,7 @@ describe('the commit barrier', () => {
     expect((await page.request('digest')).disksMatchStore).toBe(true);
   });
 
-  it('holds back frames during a commit but still answers the page', async () => {
+  it('holds back frames during a commit but still answers the page', { tags: ['slow'] }, async () => {
     const device = new FakeBrowserStorage();
     device.wrap = hangsAfter(3);
     const page = await HostTestPage.open(device, loaded);
@@ -290,7 +290,7 @@ describe('stopping', () => {
     expect(again.run.branches).toHaveLength(2);
   });
 
-  it('can continue past a violation, and restores that state from storage or a trace', async () => {
+  it('can continue past a violation, and restores that state from storage or a trace', { tags: ['slow'] }, async () => {
     const device = new FakeBrowserStorage();
     const page = await HostTestPage.open(device);
     await page.request('open-config', { title: 'Broken', config: testConfig({ switches: ['reply-early'] }) });
@@ -317,7 +317,7 @@ describe('stopping', () => {
 });
 
 describe('another tab', () => {
-  it('is read-only, but can open a run of its own', async () => {
+  it('is read-only, but can open a run of its own', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1 });
     await page.advance(500);

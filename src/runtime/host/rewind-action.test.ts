@@ -37,7 +37,7 @@ describe.each([
       `cluster 3 exact protocol=${protocol} clients=0 delay=10ms sync=1ms ${options}\ntimeout n1\nrun 200ms\ncommand x=1 to n1\n${rest}`,
     );
 
-  it('splits the last write into four messages and one fsync, ignoring a slow disk outside the quorum', async () => {
+  it('splits the last write into four messages and one fsync, ignoring a slow disk outside the quorum', { tags: ['slow'] }, async () => {
     const page = await openWrite('run 1s', 'sync.n3=40ms');
     const parts = { networkMicros: 40_000, fsyncMicros: 1_000, otherMicros: 0 };
     expect(await report(page)).toEqual({ write: 'last', time: { totalMicros: 41_000, parts }, previousMicros: null });
@@ -76,14 +76,14 @@ describe.each([
     expect(page.run.branches.map(({ current }) => current)).toEqual([true, false]);
   });
 
-  it('replaces the latency of an earlier drag', async () => {
+  it('replaces the latency of an earlier drag', { tags: ['slow'] }, async () => {
     const page = await openWrite('run 15ms');
     await act(page, setFsync(100_000));
     await act(page, setFsync(20_000));
     expect(await report(page)).toMatchObject({ time: { totalMicros: 60_000 }, previousMicros: 140_000 });
   });
 
-  it('keeps the later inputs, also those on messages', async () => {
+  it('keeps the later inputs, also those on messages', { tags: ['slow'] }, async () => {
     const page = await openWrite(`run 15ms\ndrop all ${accept} n1 -> n2\nrun 300ms\ncrash n2`, 'sync.n3=9ms');
     await page.request('seek-time', { at: 218_000 });
     await act(page, setFsync(2_000));
@@ -119,7 +119,7 @@ describe.each([
   });
 });
 
-it('keeps the story on its fsync step, without a notice', async () => {
+it('keeps the story on its fsync step, without a notice', { tags: ['slow'] }, async () => {
   const page = await open(GUIDED_SCENARIO.text, GUIDED_SCENARIO.title);
   const { episode } = await nextUntil(page, 'vote');
   expect((await act(page, setFsync(100_000))).keptBranch).toBeUndefined();

@@ -29,7 +29,7 @@ const openLater = (device = new FakeBrowserStorage(), start = {}): Promise<HostT
 it.each([
   ['the current engine', TEST_SCENARIO],
   ['an earlier engine', trace],
-])('with %s, changes are sent before the reply, even if the page does not paint', async (_, text) => {
+])('with %s, changes are sent before the reply, even if the page does not paint', { tags: ['slow'] }, async (_, text) => {
   const page = await openLater();
   page.paints = false;
   const before = page.run.id;
@@ -127,7 +127,7 @@ describe('a legacy engine run', () => {
     },
   );
 
-  it('is saved and reopened by its own engine while another run is open', async () => {
+  it('is saved and reopened by its own engine while another run is open', { tags: ['slow'] }, async () => {
     const page = await openLater();
     await page.request('open-trace', { name: 'a.synod', text: trace });
     const [{ id, digest }, saved] = [{ id: page.run.id, digest: await page.request('digest') }, (await page.request('save')).text];
@@ -139,7 +139,7 @@ describe('a legacy engine run', () => {
     expect([page.run.title, await page.request('digest')]).toEqual(['world leader-dies', digest]);
   });
 
-  it('is rescued as a trace for its own engine', async () => {
+  it('is rescued as a trace for its own engine', { tags: ['slow'] }, async () => {
     const page = await openLater();
     await page.request('open-trace', { name: 'a.synod', text: trace });
     const digest = await page.request('digest');

@@ -43,7 +43,7 @@ describe('run metadata', () => {
     expect(page.run.bookmarks).toEqual([{ ...at(page, 120), at: seen!.at }]);
   });
 
-  it('survives a crash, even if the database is emptied', async () => {
+  it('survives a crash, even if the database is emptied', { tags: ['slow'] }, async () => {
     const page = await openAnnotatedRun();
     const before = metadataOf(page);
     page.kill();
@@ -58,7 +58,7 @@ describe('run metadata', () => {
     expect(page.device.marker.marked?.title).toBe(ABOUT.title);
   });
 
-  it('is restored from the backup journal when IndexedDB loses only the metadata', async () => {
+  it('is restored from the backup journal when IndexedDB loses only the metadata', { tags: ['slow'] }, async () => {
     const page = await openAnnotatedRun();
     const before = metadataOf(page);
     page.kill();
@@ -69,7 +69,7 @@ describe('run metadata', () => {
     expect((await HostTestPage.open(page.device)).notices).toEqual([]);
   });
 
-  it('survives forks and undo, with one bookmark per event shared between branches', async () => {
+  it('survives forks and undo, with one bookmark per event shared between branches', { tags: ['slow'] }, async () => {
     const page = await openAnnotatedRun();
     await page.request('seek', { event: 300 });
     const { forked } = await page.request('input', crash(1));
@@ -91,7 +91,7 @@ describe('run metadata', () => {
     expect(page.run.bookmarks.map((b) => b.text)).toEqual(['Seen from the branch.', '']);
   });
 
-  it('round-trips through a trace file', async () => {
+  it('round-trips through a trace file', { tags: ['slow'] }, async () => {
     const page = await openAnnotatedRun();
     await put(page, at(page, 200, '<img src=x onerror=alert(1)>', '“é∅” \ufffd \u{1f600}'));
     const before = metadataOf(page);
@@ -117,7 +117,7 @@ describe('run metadata', () => {
     expect(page.run.privateNotes).toBe('Bookmark at event 1500, “Later”: Here it is decided.');
   });
 
-  it('returns a removed bookmark so that it can be restored', async () => {
+  it('returns a removed bookmark so that it can be restored', { tags: ['slow'] }, async () => {
     const page = await openAnnotatedRun();
     const before = page.run.bookmarks;
     const [first] = before;

@@ -3,7 +3,7 @@ import { readScenario, writeScenarioJson } from '../../core/scenario/scenario-js
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
 import { HostTestPage } from './testing.ts';
 
-test('opens a scenario file, as text or JSON, in the same state as the built-in scenario', async () => {
+test('opens a scenario file, as text or JSON, in the same state as the built-in scenario', { tags: ['slow'] }, async () => {
   const world = BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!;
   const read = readScenario(world.text);
   const json = read.ok ? writeScenarioJson(read.value) : '';

@@ -12,7 +12,7 @@ async function openPlayedPage(): Promise<HostTestPage> {
 }
 
 describe('a space-time request', () => {
-  it('is repeatable and does not change the run', async () => {
+  it('is repeatable and does not change the run', { tags: ['slow'] }, async () => {
     const page = await openPlayedPage();
     const before = await page.request('digest');
     const query = { from: 100_000, to: 400_000, about: 200_000, heartbeats: false };

@@ -108,7 +108,7 @@ describe('a backup of runs', () => {
     expect(await importRuns(openBrowserRunLibrary('/'), records)).toEqual({ added: 0, problems: [] });
   });
 
-  it('restores a run with rule code', async () => {
+  it('restores a run with rule code', { tags: ['slow'] }, async () => {
     const page = await openTab();
     await loadRuleSandbox();
     await page.request('open-trace', { name: 'a', text: makeWorld(scenarioWithCode()).trace() });

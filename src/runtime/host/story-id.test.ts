@@ -84,7 +84,7 @@ describe('a run that borrows a title', () => {
     for (const text of [BORROWED_TITLE, trace]) expect(firstCaptionOf(text)).not.toMatch(/tea|milk|shortcut/i);
   });
 
-  it('gets no story from saving or reloading, even with the story’s cluster and inputs', async () => {
+  it('gets no story from saving or reloading, even with the story’s cluster and inputs', { tags: ['slow'] }, async () => {
     const page = await openText(releasedTextOf('one-phase').replace(TITLE, 'Mine'));
     await rename(page, TITLE);
     const reloaded = await reload(page);

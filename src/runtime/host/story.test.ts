@@ -134,7 +134,7 @@ describe.each([
     expect(storyOf(page).status).toBe('finished');
   });
 
-  it('says how long the first write takes with slow disks, as the slider then shows', async () => {
+  it('says how long the first write takes with slow disks, as the slider then shows', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     const { event } = (await goTo(page, 'vote')).at(-1)!;
     const { time, previousMicros } = (await page.request('write-time', { preview: { syncMicros: 100_000, event } }))!;
@@ -230,13 +230,17 @@ it('begins the story in a file that was saved before the first event', async () 
   expect(storyOf(page)).toMatchObject({ current: 0, status: 'playing' });
 });
 
-it.each(['intro', 'raft-intro'])('opens the scenario %s at its start, with captions and without chapters', async (id) => {
-  const page = await openStory(id);
-  const steps = await readAll(page);
-  expect(storyOf(page)).toBeUndefined();
-  expect(steps.length).toBeLessThanOrEqual(20);
-  expect(steps.map(textOf).join(' ')).toMatch(/^3 nodes start.*A node is a server.*fsync makes.*apply it only once.*has settled/);
-});
+it.each(['intro', 'raft-intro'])(
+  'opens the scenario %s at its start, with captions and without chapters',
+  { tags: ['slow'] },
+  async (id) => {
+    const page = await openStory(id);
+    const steps = await readAll(page);
+    expect(storyOf(page)).toBeUndefined();
+    expect(steps.length).toBeLessThanOrEqual(20);
+    expect(steps.map(textOf).join(' ')).toMatch(/^3 nodes start.*A node is a server.*fsync makes.*apply it only once.*has settled/);
+  },
+);
 
 it('explains a command that a slow disk puts into the log twice, and a restart before a partition', { tags: ['slow'] }, async () => {
   const page = await openStory('story');

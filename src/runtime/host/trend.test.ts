@@ -7,7 +7,7 @@ async function openActiveRun(): Promise<HostTestPage> {
   return page;
 }
 
-test('covers the run to its tip, regardless of seeks or incremental computation', async () => {
+test('covers the run to its tip, regardless of seeks or incremental computation', { tags: ['slow'] }, async () => {
   const page = await openActiveRun();
   const first = await page.request('trend');
   const { event } = await page.request('digest');

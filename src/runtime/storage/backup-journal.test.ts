@@ -88,7 +88,7 @@ describe('backup journal', () => {
     expect(commits).toBeGreaterThan(1_000 - 300);
   });
 
-  it('keeps all earlier lines when the last line is torn at any byte', async () => {
+  it('keeps all earlier lines when the last line is torn at any byte', { tags: ['slow'] }, async () => {
     const files = makeMemoryFiles();
     const copy = await openWithRun(files);
     appendInput(copy, 1, 1, 20);

@@ -36,7 +36,7 @@ function expectResumedAt(lab: StoreHarness, events: number): void {
 }
 
 describe('run library', () => {
-  it('opens one run without affecting the others', async () => {
+  it('opens one run without affecting the others', { tags: ['slow'] }, async () => {
     const library = openBrowserRunLibrary('/a/');
     const first = await createRun(library, 'First', 200);
     const second = await createRun(library, 'Second', 500);

@@ -187,7 +187,7 @@ describe('recovery from data loss', () => {
     await expectSameRun(after, before);
   });
 
-  it('restores a damaged IndexedDB journal from the backup journal', async () => {
+  it('restores a damaged IndexedDB journal from the backup journal', { tags: ['slow'] }, async () => {
     const before = await runAndClose();
     await putRawRecord({ name, table: 'journal', key: [0, 1] });
     const after = await machine.start();
@@ -196,7 +196,7 @@ describe('recovery from data loss', () => {
     await expectSameRun(after, before);
   });
 
-  it('reports the loss when only the marker remains', async () => {
+  it('reports the loss when only the marker remains', { tags: ['slow'] }, async () => {
     await runAndClose();
     await deleteDatabase({ name });
     machine.files.bytes.clear();
@@ -207,25 +207,29 @@ describe('recovery from data loss', () => {
 });
 
 describe('[D8] unrecoverable loss', () => {
-  it('keeps a node out permanently when its rows and both journals are damaged, and restarts the others from their disks', async () => {
-    const before = await runAndClose();
-    await deleteNodeRows({ name, node: 2, from: 3 });
-    await putRawRecord({ name, table: 'journal', key: [0, 0] });
-    machine.files.bytes.clear();
-    const after = await machine.start();
-    expect(after.found).toMatchObject({ kind: 'run', rebuilt: true, lostDisks: [3] });
-    expect(ids(after)).toEqual(['storage-restarted', 'storage-disk-lost']);
-    expect(after.world.node(3)).toMatchObject({ status: 'damaged' });
-    expect(texts(after)[0]).toEqual(texts(before)[0]);
-    await after.run(500);
-    expect(after.world.node(3).node.damage).toContain('its disk is empty');
-    await after.store.close();
-    const reopened = await machine.start();
-    expect(reopened.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [] });
-    expect(reopened.world.node(3).status).toBe('damaged');
-  });
+  it(
+    'keeps a node out permanently when its rows and both journals are damaged, and restarts the others from their disks',
+    { tags: ['slow'] },
+    async () => {
+      const before = await runAndClose();
+      await deleteNodeRows({ name, node: 2, from: 3 });
+      await putRawRecord({ name, table: 'journal', key: [0, 0] });
+      machine.files.bytes.clear();
+      const after = await machine.start();
+      expect(after.found).toMatchObject({ kind: 'run', rebuilt: true, lostDisks: [3] });
+      expect(ids(after)).toEqual(['storage-restarted', 'storage-disk-lost']);
+      expect(after.world.node(3)).toMatchObject({ status: 'damaged' });
+      expect(texts(after)[0]).toEqual(texts(before)[0]);
+      await after.run(500);
+      expect(after.world.node(3).node.damage).toContain('its disk is empty');
+      await after.store.close();
+      const reopened = await machine.start();
+      expect(reopened.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [] });
+      expect(reopened.world.node(3).status).toBe('damaged');
+    },
+  );
 
-  it('does not overwrite intact rows when the engine behaves differently', async () => {
+  it('does not overwrite intact rows when the engine behaves differently', { tags: ['slow'] }, async () => {
     const before = await runAndClose();
     const lab = await StoreHarness.start(HEADER, (options) =>
       openRunStore(platformOf(machine), {
@@ -242,7 +246,7 @@ describe('[D8] unrecoverable loss', () => {
 });
 
 describe('platform failures', () => {
-  it('falls back to memory without IndexedDB, with a notice, and recovers from the backup journal', async () => {
+  it('falls back to memory without IndexedDB, with a notice, and recovers from the backup journal', { tags: ['slow'] }, async () => {
     machine.change = (p) => ({ ...p, durable: () => Promise.reject(new StorageFailure('unavailable')) });
     const lab = await machine.start();
     expect([lab.store.kind, lab.store.why]).toEqual(['memory', new StorageFailure('unavailable').message]);
@@ -253,7 +257,7 @@ describe('platform failures', () => {
     await expectSameRun(after, before);
   });
 
-  it('uses only IndexedDB without a file system, with a notice', async () => {
+  it('uses only IndexedDB without a file system, with a notice', { tags: ['slow'] }, async () => {
     machine.change = (p) => ({ ...p, files: () => Promise.resolve(null) });
     const before = await runAndClose();
     expect(before.store.hasBackup).toBe(false);
@@ -262,7 +266,7 @@ describe('platform failures', () => {
     await expectSameRun(after, before);
   });
 
-  it('supports rewriting and falling back to memory after a quota error', async () => {
+  it('supports rewriting and falling back to memory after a quota error', { tags: ['slow'] }, async () => {
     let full = false;
     machine.change = (p) => ({ ...p, durable: async () => failingWhen(await p.durable(), () => full) });
     const lab = await machine.start();
@@ -345,7 +349,7 @@ describe('platform failures', () => {
     await expectSameRun(after, lab);
   });
 
-  it('opens read-only in a second tab', async () => {
+  it('opens read-only in a second tab', { tags: ['slow'] }, async () => {
     const first = await machine.start();
     await first.run(500);
     machine.change = (p) => ({
@@ -364,7 +368,7 @@ describe('platform failures', () => {
     await expectSameRun(third, first);
   });
 
-  it('gives a new run a new session and updates the marker', async () => {
+  it('gives a new run a new session and updates the marker', { tags: ['slow'] }, async () => {
     const before = await runAndClose();
     const marked = machine.marker.marked!;
     expect(marked.title).toBe('Lab');

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../src/base/tier-testing.ts';
 import { checkPlantedErrors, checkRun, listScenarios, scenarioToRun, type RunResult } from './check-run.ts';
@@ -11,7 +12,7 @@ const faultsOf = ({ rejected }: RunResult): string[] =>
   rejected.map(({ claim, reason, explanation }) => `${claim.kind} after ${explanation.event} events: ${reason}. ${explanation.text}`);
 
 describe.each(PROTOCOL_NAMES)('the claims about %s', (protocol) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, soak: 60 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 2, soak: 60 }))
     it(`are true in the random runs of ${label}`, { tags }, () => {
       for (const seed of seeds) {
         const run = makeRandomRun(seed, protocol);
@@ -31,7 +32,7 @@ it.each([
   ['a rival candidate that is no member', 88, 'raft'],
   ['a pending read through the log', 18, 'raft'],
   ['a stale read of an entry that was applied before its fsync', 58, 'raft'],
-] as const)('the claims about %s are true', { tags: ['slow'] }, (_name, seed, protocol) => {
+] as const)('the claims about %s are true', (_name, seed, protocol) => {
   expect(faultsOf(checkRun(makeRandomRun(seed, protocol)))).toEqual([]);
 });
 
@@ -74,7 +75,7 @@ describe('a planted error', () => {
     expect(planted.filter((p) => p.isRejected).length / planted.length).toBeGreaterThan(0.95);
   });
 
-  it('is rejected if it names a slot that no configuration decides', { tags: ['slow'] }, () => {
+  it('is rejected if it names a slot that no configuration decides', () => {
     const planted = checkPlantedErrors(checkRun(makeRandomRun(8, 'multi-paxos')));
     expect(planted.filter((p) => p.claim.kind === 'not-asked' && p.type === 'slot').map((p) => p.isRejected)).toContain(true);
   });

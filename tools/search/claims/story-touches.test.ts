@@ -69,14 +69,14 @@ async function listRejectedClaims(page: HostTestPage): Promise<string[]> {
 }
 
 describe.each(['story', 'raft-story'])('random touches in %s', (id) => {
-  const cases = propertySeeds(6).flatMap((seed) => [0, 1, 2].map((first) => ({ seed, first })));
+  const cases = propertySeeds(6).flatMap((seed) => [1, 2, 3].map((first) => ({ seed, first })));
   eachByTier(
     it,
     { slow: 1 },
     cases,
   )('leave a true story that can be finished: seed $seed, every third step from $first', async ({ seed, first }) => {
     const { length } = await pressNextUntil(await openStory(id));
-    for (let position = first; position <= length; position += 3) {
+    for (let position = first - 1; position <= length; position += 3) {
       const stream = makeRandomStream(seed, `touches ${position}`);
       const page = await openStory(id);
       for (let i = 0; i < position; i++) await page.request('show-step', { to: 'next' });

@@ -267,7 +267,7 @@ describe('event logs from a system without versions', () => {
 });
 
 describe('malformed event logs', () => {
-  it('are rejected', () => {
+  it('are rejected', { tags: ['slow'] }, () => {
     const run = runFuzzSeed(1, { switches: [], maxEvents: 100 });
     const [header, first, second] = writeExportLines(makeEventLinesWriter(run.header), replayFlattenedRun(run));
     const rules = (lines: readonly string[]): readonly string[] => checkEventLog(lines).problems.map((p) => p.rule);

@@ -38,7 +38,7 @@ describe('Raft runs with all rules on', () => {
       }
     });
 
-  it('pass when they start from disks with snapshots and logs of different lengths', () => {
+  it('pass when they start from disks with snapshots and logs of different lengths', { tags: ['slow'] }, () => {
     const first = scenarioRun('cluster 3 protocol=raft checkpoint=5\nrun until applied 3 everywhere\ncrash n3\nrun until applied 13', 0);
     const moment = Moment.first(first.header);
     while (moment.event < first.events) moment.step(first.journal);

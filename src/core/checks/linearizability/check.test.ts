@@ -106,7 +106,7 @@ describe('compared with brute force', () => {
   );
   const row = fc.tuple(fc.integer({ min: 0, max: 12 }), fc.integer({ min: 1, max: 6 }), operation, fc.option(result), fc.boolean());
 
-  it('gives the same verdict on small histories', () => {
+  it('gives the same verdict on small histories', { tags: ['slow'] }, () => {
     const seen = { yes: 0, no: 0 };
     fc.assert(
       fc.property(fc.array(row, { maxLength: 5 }), (list) => {

@@ -52,12 +52,12 @@ eachByTier(
   }
 });
 
-it('shows the requests to a crashed node in one step', () => {
+it('shows the requests to a crashed node in one step', { tags: ['slow'] }, () => {
   const kinds = stepsOf(read('late-heartbeat')).map(({ kind }) => kind);
   expect(kinds.filter((kind) => kind === 'catch-up-request' || kind === 'message-lost')).toEqual(['catch-up-request']);
 });
 
-it.each(PROTOCOL_NAMES)('describes the event in which %s discards an outdated request', (protocol) => {
+it.each(PROTOCOL_NAMES)('describes the event in which %s discards an outdated request', { tags: ['slow'] }, (protocol) => {
   const scenario = read('outdated-request').replace('exact', `exact protocol=${protocol}`);
   const { event } = stepsOf(scenario).find(({ kind }) => kind === 'duplicate-request')!;
   const { record, world } = openSteppedScenario(scenario).source.momentAt(event);

@@ -67,7 +67,7 @@ describe('Mermaid', () => {
 });
 
 describe('client history', () => {
-  it('each process has at most one pending operation, and every operation completes once', () => {
+  it('each process has at most one pending operation, and every operation completes once', { tags: ['slow'] }, () => {
     for (const run of RUNS) {
       const open = new Set<number>();
       [...writeExportLines(makeHistoryWriter(), replayFlattenedRun(run))].forEach((text, i) => {

@@ -59,7 +59,7 @@ describe('the board', () => {
     },
   );
 
-  it('keeps the step’s command and the latest values in view on a phone', () => {
+  it('keeps the step’s command and the latest values in view on a phone', { tags: ['slow'] }, () => {
     const commands = ['a=1', 'b=2', 'c=3', 'd=4', 'e=5'].map((command) => `command ${command}\n`).join('');
     const busy = openSteppedScenario(`cluster 3 exact\ntimeout n1\nrun until leader n1\n${commands}run 200ms`);
     const all = [...busy.index.between(0, busy.start)];
@@ -96,12 +96,16 @@ describe('the board', () => {
     );
   });
 
-  it.each([LAPTOP, { width: 1242, height: 560, text: 18.4 }])('keeps six columns still through a failover at a width of $width', (area) => {
-    for (const step of steps.filter((s) => sceneAt(run, s).frame.log.last <= 6)) {
-      const { log } = drawBoard(sceneAt(run, step), 'both', area);
-      expect(log!.slots.slice(0, 6), step.label).toEqual([1, 2, 3, 4, 5, 6]);
-    }
-  });
+  it.each([LAPTOP, { width: 1242, height: 560, text: 18.4 }])(
+    'keeps six columns still through a failover at a width of $width',
+    { tags: ['slow'] },
+    (area) => {
+      for (const step of steps.filter((s) => sceneAt(run, s).frame.log.last <= 6)) {
+        const { log } = drawBoard(sceneAt(run, step), 'both', area);
+        expect(log!.slots.slice(0, 6), step.label).toEqual([1, 2, 3, 4, 5, 6]);
+      }
+    },
+  );
 });
 
 describe('the marks of the log', () => {
@@ -160,7 +164,7 @@ describe('the details of the cluster', () => {
     expect(describeBoard(sceneOf(kind), 'cluster').join(' ')).toContain(sentence);
   });
 
-  it('shows the overlap of the quorums only if a voter lacks the chosen value', () => {
+  it('shows the overlap of the quorums only if a voter lacks the chosen value', { tags: ['slow'] }, () => {
     const electedAfter = (fault: string): BoardScene => {
       const write = `timeout n1\nrun until leader n1\n${fault}\ncommand x=1 to n1\nrun until acknowledged 1\ncrash n1`;
       const failover = openSteppedScenario(`cluster 3 clients=0 pre-vote=no\n${write}\ntimeout n2\nrun until leader n2`);

@@ -28,6 +28,6 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   expect(captionsOf(sceneOf(scenario))).toEqual(['1 of 3 nodes / too few for writes', caption]);
 });
 
-it('only counts the nodes of each side during a question', () => {
+it('only counts the nodes of each side during a question', { tags: ['slow'] }, () => {
   expect(captionsOf(withoutAnswers(sceneOf('cluster 3\nisolate n1')))).toEqual(['1 of 3 nodes', '2 of 3 nodes']);
 });

@@ -42,21 +42,25 @@ eachByTier(
     );
   });
 
-  it.each([LAPTOP, PHONE, PROJECTOR])('shows each step’s slots, values and ballots uncut at a width of $width', (area) => {
-    withNotation(COURSE_NOTATION, () => {
-      for (const scene of scenes) {
-        const { slots, log, height } = drawBoardLog(scene, area).log;
-        const wanted = slotsToShow(scene.step).slice(0, 2);
-        const cells = wanted.flatMap((slot) => log.rows.map(({ node }) => shownCellAt(scene, log, node, slot)));
-        const contents = cells.flatMap((cell) => [cellValueOf(cell), cell.ballot?.text ?? '']).filter(Boolean);
-        expect(slots, scene.step!.headline).toEqual(expect.arrayContaining(wanted));
-        expect(textsOf(scene, area), scene.step!.headline).toEqual(
-          expect.arrayContaining(['fsync', ...contents.map((text) => notate(text))]),
-        );
-        expect(height).toBeLessThanOrEqual(area.height + 0.01);
-      }
-    });
-  });
+  it.each([LAPTOP, PHONE, PROJECTOR])(
+    'shows each step’s slots, values and ballots uncut at a width of $width',
+    { tags: ['slow'] },
+    (area) => {
+      withNotation(COURSE_NOTATION, () => {
+        for (const scene of scenes) {
+          const { slots, log, height } = drawBoardLog(scene, area).log;
+          const wanted = slotsToShow(scene.step).slice(0, 2);
+          const cells = wanted.flatMap((slot) => log.rows.map(({ node }) => shownCellAt(scene, log, node, slot)));
+          const contents = cells.flatMap((cell) => [cellValueOf(cell), cell.ballot?.text ?? '']).filter(Boolean);
+          expect(slots, scene.step!.headline).toEqual(expect.arrayContaining(wanted));
+          expect(textsOf(scene, area), scene.step!.headline).toEqual(
+            expect.arrayContaining(['fsync', ...contents.map((text) => notate(text))]),
+          );
+          expect(height).toBeLessThanOrEqual(area.height + 0.01);
+        }
+      });
+    },
+  );
 
   it('shows six slots on a laptop, and no empty column while it hides a filled one', () => {
     for (const scene of scenes) {
@@ -150,7 +154,7 @@ it('returns from the table of promises to the disks once the new leader’s mess
   expect(textsOf({ ...scenes.at(-1)!, step: scenes[at]!.step })).toContain('On disk');
 });
 
-it.each(['multi-paxos', 'raft'] as const)('strikes out no entry that a checkpoint replaces in %s', (protocol) => {
+it.each(['multi-paxos', 'raft'] as const)('strikes out no entry that a checkpoint replaces in %s', { tags: ['slow'] }, (protocol) => {
   const scene = scenesOfSteps(openFailover(protocol, 3)).find(({ step }) => step!.kind === 'checkpoint-installed')!;
   expect(describeBoardLog(scene).join(' ')).toMatch(/the (checkpoint|snapshot) will replace z=3/);
   expect(flatten(drawBoardLog(scene, LAPTOP).shapes).filter((s) => s.kind === 'path' && s.stroke === scene.colors.bad)).toEqual([]);

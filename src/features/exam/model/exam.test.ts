@@ -58,7 +58,7 @@ describe('variants', () => {
     expect(first!.misconception).not.toBe(second!.misconception);
   });
 
-  it('differ from the practice questions with the same seed', () => {
+  it('differ from the practice questions with the same seed', { tags: ['slow'] }, () => {
     for (const [index, kind] of REQUEST.questions.entries())
       expect(VARIANTS.map((variant) => variant[index]!.table)).not.toContainEqual(generatePracticeQuestion(kind, REQUEST.seed).table);
   });

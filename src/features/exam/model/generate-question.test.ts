@@ -170,7 +170,7 @@ it('has no value in edition 3 that looks like the name of a node', { tags: ['slo
   }
 });
 
-it('needs the rule about old terms in every variant that tests it', () => {
+it('needs the rule about old terms in every variant that tests it', { tags: ['slow'] }, () => {
   const questions = [{ protocol: 'raft', topic: 'chosen', difficulty: 'medium', target: 'oldTermMajority' }] as const;
   for (const question of [...generateVariants({ edition: 2, questions, variants: 6, seed: 1 })].flat()) {
     expectSoundQuestion(question, 'Figure 8');
@@ -199,7 +199,7 @@ it('never offers an option that separates two Raft servers with the same log', {
     }
 });
 
-it('varies whether commitIndex advances past an old-term entry in edition 1, and explains both outcomes', () => {
+it('varies whether commitIndex advances past an old-term entry in edition 1, and explains both outcomes', { tags: ['slow'] }, () => {
   const recipe = listRecipes({ protocol: 'raft', topic: 'chosen', difficulty: 'hard' }, 1)[0]!;
   const questions = [1, 2, 3, 4, 5, 6].map((seed) => makeQuestionGenerator(recipe)(makeRandomStream(seed, 'commit')));
   const isUnchanged = (question: ExamQuestion): boolean => question.prompt.includes(`with ${correctOptionOf(question).text}.`);

@@ -18,7 +18,7 @@ describe('the model checker in Paxos for one value', () => {
     expect(outcomesOf(exploreScenario(`${CLUSTER} break=${name}\n${DUEL}`, {}))).toContain('violation');
   });
 
-  it('lets a late proposer change nothing, unless it ignores the reported votes', () => {
+  it('lets a late proposer change nothing, unless it ignores the reported votes', { tags: ['slow'] }, () => {
     const explore = (options: string) => exploreScenario(`${CLUSTER} ${options}\npropose n1 tea\nrun 1s`, { candidacies: 1 });
     expect(explore('')).toMatchObject({ end: 'every', alreadyChosen: [{ entry: 'v=tea' }] });
     expect(outcomesOf(explore('break=own-value'))).toContain('violation');

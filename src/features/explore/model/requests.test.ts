@@ -42,7 +42,7 @@ it('finds the violation of two-memberships with a change of its own while anothe
   expect(shown.at(-1)!.replayed.violation?.invariant).toBe('I5');
 });
 
-it.each(['multi-paxos', 'raft'])('finds no violation at a deposed %s leader with every rule on', (protocol) => {
+it.each(['multi-paxos', 'raft'])('finds no violation at a deposed %s leader with every rule on', { tags: ['slow'] }, (protocol) => {
   const deposed = scenario(`3 exact protocol=${protocol} window=1 alpha=1; ${DEPOSED}`);
   for (const bounds of [{ reads: 1 }, { changes: 1 }])
     expect(exploreScenario(deposed, bounds)).toMatchObject({ end: 'every', unconfirmed: [] });

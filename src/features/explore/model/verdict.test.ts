@@ -109,7 +109,7 @@ describe('verdicts', () => {
     expect([cut.bounds.slots, cut.shown, cut.cutBy.includes('slots')]).toEqual([1, [], true]);
   });
 
-  it('is not exhaustive if the condition needs a new command that the search does not send', () => {
+  it('is not exhaustive if the condition needs a new command that the search does not send', { tags: ['slow'] }, () => {
     const limitationsFor = (condition: string): readonly string[] =>
       exploreScenario(scenario(`1 exact; ${LEADER}; command x=4`), { commands: 1 }, condition).limitations;
     expect(['chosen 1 y=9', 'read'].map(limitationsFor)).toEqual([['new-commands'], ['new-commands']]);

@@ -22,7 +22,7 @@ it('captures a frame at each step of the lesson', { tags: ['slow'] }, () => {
   });
 });
 
-it('draws the figure of a question without the caption and the global view', () => {
+it('draws the figure of a question without the caption and the global view', { tags: ['slow'] }, () => {
   const failover = LESSONS.find((l) => l.id === 'leader-dies')!;
   const index = failover.stops.findIndex((stop) => stop.id === 'gap');
   const step = { ...failover.stops[index]!, worksheet: { details: [] } };

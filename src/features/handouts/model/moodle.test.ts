@@ -28,7 +28,7 @@ beforeAll(() => {
 });
 
 describe('Moodle export', () => {
-  it('replaces angle brackets in names, from which Moodle would strip tags', () => {
+  it('replaces angle brackets in names, from which Moodle would strip tags', { tags: ['slow'] }, () => {
     const xml = [...generateMoodleXml([{ ...LESSONS[0]!, title: 'x<y and y>z' }])].join('');
     expect(xml).toContain('Synod/x‹y and y›z</text></category>');
     expect(xml).toContain('<name><text>x‹y and y›z: ');
@@ -52,7 +52,7 @@ describe('Moodle export', () => {
     }
   });
 
-  it('gives each question the fields that the multiple-choice importer reads', () => {
+  it('gives each question the fields that the multiple-choice importer reads', { tags: ['slow'] }, () => {
     const ids = new Set<string>();
     for (const q of questions.filter((x) => x.attributes['type'] === 'multichoice')) {
       const name = textOf(onlyChild(q, 'name'));

@@ -191,7 +191,7 @@ describe('the reader', () => {
     ['a;'.repeat(2_000), 'more columns than the limit of 2,000'],
   ])('names the cause of an unusable file (%#)', (text, cause) => expect(load(encode(text))).rejects.toThrow(cause));
 
-  it('names the limits on bytes and rows', async () => {
+  it('names the limits on bytes and rows', { tags: ['slow'] }, async () => {
     await expect(load(new Uint8Array(10_000_001))).rejects.toThrow('limit of 10,000,000 bytes');
     const sheets = [{ name: 'Sheet', bytes: encode('a\n'.repeat(200_001)) }];
     expect(readGradebook({ ...csvFile(''), sheets })).toMatchObject({ error: 'g.csv has more rows than the limit of 200,000.' });

@@ -85,7 +85,7 @@ describe('grading', () => {
   const grade = (options: string, lines: string, text = makeTestSubmission(read(''), lines)): Promise<TraceGrade> =>
     new SubmissionGrader(read(options)).grade({ name: 'run', text }, (work) => Promise.resolve(drainGenerator(work)));
 
-  it('counts only the goals before the first forbidden action, in a run or a scenario', async () => {
+  it('counts only the goals before the first forbidden action, in a run or a scenario', { tags: ['slow'] }, async () => {
     expect(await grade('allow crashes elections', SOLUTION)).toMatchObject({ verdict: 'passed', why: 'Every goal is reached.' });
     expect(await grade('allow crashes elections', `${SOLUTION}\nset loss=40%`)).toMatchObject({ verdict: 'passed' });
     for (const graded of [await grade('allow crashes', SOLUTION), await grade('allow crashes', '', START + SOLUTION)]) {

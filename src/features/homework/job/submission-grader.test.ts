@@ -66,15 +66,19 @@ describe('engine 3', () => {
     expect((await grade(assignment, await onEngine3(START.replace('crash', 'pause') + SOLUTION))).why).toMatch(/^The first/);
   });
 
-  it('does not pass a run that violates an invariant with all rules on, unless the challenge names the engine', async () => {
-    const scenario = STALE_READ_SCENARIOS.onlyOnEngine3;
-    const challenge = `goal violation\nfrom below\n${/^cluster .*/m.exec(scenario)![0]}`;
-    for (const run of [await onEngine3(scenario), `engine 3\n${scenario}`]) {
-      for (const line of ['', 'engine 4\n'])
-        expect(await grade(line + challenge, run)).toMatchObject({ verdict: 'refused', why: expect.stringContaining('all rules on') });
-      expect(await grade(`engine 3\n${challenge}`, run)).toMatchObject({ verdict: 'passed' });
-    }
-  });
+  it(
+    'does not pass a run that violates an invariant with all rules on, unless the challenge names the engine',
+    { tags: ['slow'] },
+    async () => {
+      const scenario = STALE_READ_SCENARIOS.onlyOnEngine3;
+      const challenge = `goal violation\nfrom below\n${/^cluster .*/m.exec(scenario)![0]}`;
+      for (const run of [await onEngine3(scenario), `engine 3\n${scenario}`]) {
+        for (const line of ['', 'engine 4\n'])
+          expect(await grade(line + challenge, run)).toMatchObject({ verdict: 'refused', why: expect.stringContaining('all rules on') });
+        expect(await grade(`engine 3\n${challenge}`, run)).toMatchObject({ verdict: 'passed' });
+      }
+    },
+  );
 
   it('passes a violation that a rule switch causes', async () => {
     const scenario = released('engine-3/broken-small-quorum.txt');

@@ -45,7 +45,7 @@ function stateAt(header: RunHeader, journal: readonly InputJournalEntry[], event
 }
 
 describe('exporting a run as a lesson', () => {
-  it('converts bookmark questions to lesson questions', () => {
+  it('converts bookmark questions to lesson questions', { tags: ['slow'] }, () => {
     const { header, journal } = runFuzzSeed(1);
     const run = runWithBookmarks(header, journal, [10, 20, 30]);
     const answers = [

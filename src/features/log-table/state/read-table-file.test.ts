@@ -18,7 +18,7 @@ async function read(sheet: Partial<WriteSheet>): Promise<string> {
   return [...result.value.grid.cells.map((row) => row.join('')), ...result.value.reading.notes.slice(1)].join(' ');
 }
 
-it('repeats a merged entry, but not a merged title', async () => {
+it('repeats a merged entry, but not a merged title', { tags: ['slow'] }, async () => {
   const merges = [
     { startRow: 0, startCol: 0, endRow: 0, endCol: 2 },
     { startRow: 2, startCol: 2, endRow: 3, endCol: 3 },

@@ -22,12 +22,12 @@ async function rescueAndReopen(device: FakeBrowserStorage): Promise<unknown> {
   return page.request('digest');
 }
 
-it('rescues the same run from the database', async () => {
+it('rescues the same run from the database', { tags: ['slow'] }, async () => {
   const { device, digest } = await storeTestRun();
   expect(await rescueAndReopen(device)).toEqual(digest);
 });
 
-it('rescues the same run from the backup journal if the database cannot be read', async () => {
+it('rescues the same run from the backup journal if the database cannot be read', { tags: ['slow'] }, async () => {
   const { device, digest } = await storeTestRun();
   device.wrap = (durable) => ({ ...durable, load: () => Promise.reject(new Error('It is damaged.')) });
   expect(await rescueAndReopen(device)).toEqual(digest);

@@ -34,7 +34,7 @@ it('reports why a backup was rejected', async () => {
   expect(await readBackup({ size: MAX_BACKUP_BYTES + 1 } as Blob)).toMatchObject({ error: expect.stringContaining('500 MB') });
 });
 
-it('returns only intact entries of a corrupted file, and counts the others', async () => {
+it('returns only intact entries of a corrupted file, and counts the others', { tags: ['slow'] }, async () => {
   await fc.assert(
     fc.asyncProperty(fc.nat(TEXT.length), fc.nat(5), fc.string({ maxLength: 3 }), async (at, removed, inserted) => {
       const result = await read(TEXT.slice(0, at) + inserted + TEXT.slice(at + removed));

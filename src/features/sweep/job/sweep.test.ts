@@ -25,7 +25,7 @@ async function collectUpdates(sweep: ParameterSweep): Promise<readonly SweepUpda
 }
 
 describe('a sweep', () => {
-  it('reports one point per value, equal to a direct measurement', async () => {
+  it('reports one point per value, equal to a direct measurement', { tags: ['slow'] }, async () => {
     const all = await collectUpdates(SWEEP);
     const points = all.flatMap((m) => (m.type === 'point' ? [m.point] : []));
     expect(points.map((p) => p.value)).toEqual([30_000, 200_000]);

@@ -20,7 +20,7 @@ it('rejects a comparison before a run is loaded', async () => {
   await expect(compareWhatIfRuns('window=1', context)).rejects.toThrow(/No run is loaded/);
 });
 
-it('lists the actions, compares the runs and shows both at any time', async () => {
+it('lists the actions, compares the runs and shows both at any time', { tags: ['slow'] }, async () => {
   const script = await loadWhatIfScript({ trace, branch: 0 }, context);
   expect(script.map((s) => s.description)).toEqual(['Start an election on n1', 'Crash n1, the leader']);
   const frame = await compareWhatIfRuns('sync=20ms', context);

@@ -26,13 +26,13 @@ describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (pr
     ].join('\n');
   const lastWrite = ({ sides }: WhatIfResult) => [...sides[0].outcomes.writes.values()].at(-1)!;
 
-  it('is retried if no other node has the entry', () => {
+  it('is retried if no other node has the entry', { tags: ['slow'] }, () => {
     const result = compare(scenario(['n2', 'n3', 'n4', 'n5']), { syncMicros: 900 });
     expect(lastWrite(result)).toMatchObject({ end: 'retried', rescue: null });
     expect(describeVerdict(result)).toMatch(/In both runs w=1 took effect only because its client retried: its first entry, .* was lost/);
   });
 
-  it('survives if the next leader has the entry', () => {
+  it('survives if the next leader has the entry', { tags: ['slow'] }, () => {
     const result = compare(scenario(['n2', 'n4', 'n5']), { syncMicros: 900 });
     expect(lastWrite(result)).toMatchObject({ end: 'kept', rescue: { leader: 3 } });
     expect(describeVerdict(result)).toContain('w=1 survived, because n3, the new leader, had it in its log');
@@ -63,7 +63,7 @@ describe('repeating a comparison with other seeds', () => {
     expect(describeSeedRepetitions(repetitions!)).toMatch(/raises median latency from 4\d.* no measurable difference in .*leaders elected/);
   });
 
-  it('measures every seed although one protocol cannot perform an action', () => {
+  it('measures every seed although one protocol cannot perform an action', { tags: ['slow'] }, () => {
     const scenario =
       'cluster 3 clients=0 jitter=0\ntimeout n1\nrun 200ms\nrun until in flight 1 HeartbeatAck\nrun 5ms\ndrop HeartbeatAck\nrun 200ms';
     const { verdict, repetitions } = compare(scenario, { protocol: 'raft' }, { repeat: true });

@@ -39,7 +39,7 @@ function validate({ header, journal, events }: Run, intercept: Intercept = (reco
 afterEach(() => vi.restoreAllMocks());
 
 describe('searched runs', () => {
-  it('take every action of the specification', () => {
+  it('take every action of the specification', { tags: ['slow'] }, () => {
     const apply = vi.spyOn(PaxosSpecification.prototype, 'apply');
     // Seed 61 is the first in which an Accept arrives for a truncated slot.
     for (const seed of [1, 61]) expect(runFuzzSeed(seed)).toMatchObject({ kind: 'held', illegalAction: null });

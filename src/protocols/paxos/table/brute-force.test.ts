@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { USES_DEFAULT_SEEDS } from '../../../base/seed-testing.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
@@ -145,12 +146,12 @@ describe('the table solver, compared with all runs that end with a table of seve
     );
   }
 
-  it('finds a value that is chosen only because of another slot', { tags: ['slow'] }, () => {
+  it('finds a value that is chosen only because of another slot', () => {
     const table = paxosTable('? | 4:z 4:y', '? | 3:x 3:y', '? | - 2:w', '? | - -', '? | 3:x 3:y');
     expect(compareWithRuns(table, 4)).toEqual(['chosen yes', 'lost no']);
   });
 
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 20, soak: 400 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 20, soak: 400 }))
     it(`says that an answer depends on the history only if both histories exist, ${label}`, { tags }, () => {
       const verdicts = seeds.flatMap((seed) => {
         const shape = { nodes: tags.length > 0 && seed % 4 === 0 ? 5 : 3, slots: 2 + (seed % 2), ballots: 4, hasOwners: false };

@@ -43,7 +43,7 @@ describe('a demonstration of a possible table', () => {
 });
 
 describe('every demonstration replays', () => {
-  it('with other ballot numbers if a proposer has not promised its own ballot', () => {
+  it('with other ballot numbers if a proposer has not promised its own ballot', { tags: ['slow'] }, () => {
     const table = paxosTable('0 | -', '3.1 | 3.1:x', '4.5 | 3.1:x', '4.5 | 4.5:y', '4.5 | -', '4.5 | -', '4.5 | 4.5:y');
     const unpromised = paxosTable('0 | - -', '3.1 | 3.1:x 3.1:y', '4.2 | 3.1:x -');
     expect(replay(unpromised, { kind: 'chosen', node: 2, slot: 1 })).toContain('# Ballot 3.n1 is round 3, 4.n2 is round 6.');

@@ -158,7 +158,7 @@ describe('the completion of a table', () => {
     expect(promisesOf(WITHOUT_PROMISES)).toMatchInlineSnapshot(`"20.n1 22.n3 22.n3 20.n1 22.n3"`);
   });
 
-  it('is a possible table that keeps everything known', () => {
+  it('is a possible table that keeps everything known', { tags: ['slow'] }, () => {
     for (const seed of propertySeeds(40)) {
       const table = randomPossibleTable(seed, { nodes: 3 + (seed % 5), slots: 3, ballots: 4, hasOwners: false });
       const completed = solver.complete(table)!;

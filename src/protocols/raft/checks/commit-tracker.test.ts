@@ -115,12 +115,12 @@ function checkSeed(seed: number): number {
 }
 
 describe('the commit tracker', () => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 6, slow: 40, soak: 200 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ slow: 40, soak: 200 }))
     it(`${label}: agrees with an independent computation after every event`, { tags }, () => {
       expect(seeds.reduce((sum, seed) => sum + checkSeed(seed), 0)).toBeGreaterThan(seeds.length);
     });
 
-  it('finds the committed entries on the disks that a run starts from', () => {
+  it('finds the committed entries on the disks that a run starts from', { tags: ['slow'] }, () => {
     const parsed = parseScenario('cluster 3 exact protocol=raft');
     const config = parsed.ok ? parsed.value.config : expect.fail(parsed.error);
     const former = makeWorldForProtocol<Raft>(RAFT, { config: { ...config, clients: 2, checkpointEvery: 10 } });

@@ -13,7 +13,7 @@ import { RAFT_TERMS } from '../terms.ts';
 const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?)\b|α/i;
 const firstWord = (text: string): string => /^[\w-]+/.exec(text)![0].toLowerCase();
 
-it('gives each message the same name on the stage and in sentences, and uses no Paxos terms', () => {
+it('gives each message the same name on the stage and in sentences, and uses no Paxos terms', { tags: ['slow'] }, () => {
   const { header, journal, events } = runFuzzSeed(1, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' });
   const world = makeAnyWorld(header);
   const inputs = new Map(journal.map((entry) => [entry.event, entry]));

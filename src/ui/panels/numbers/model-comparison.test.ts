@@ -40,7 +40,7 @@ describe('measured metrics and the model', () => {
     ['Basic Paxos, one client', { election: 'basic', clients: 1 }],
     ['a battery-backed cache', { syncMicros: 8_000, battery: true }],
     ['one slow follower', { nodeSyncMicros: [null, 40_000] }],
-  ] as const)('agree in a fault-free world: %s', (_, change) => {
+  ] as const)('agree in a fault-free world: %s', { tags: ['slow'] }, (_, change) => {
     for (const [name, [found, expected]] of Object.entries(model(change))) {
       if (Number.isNaN(expected)) continue;
       expect(Math.abs(found - expected), `${name}: ${found}, by the model ${expected}`).toBeLessThanOrEqual(expected * 0.1 + 0.05);
@@ -63,7 +63,7 @@ describe('measured metrics and the model', () => {
     );
   });
 
-  test('Basic mode handles one command at a time', () => {
+  test('Basic mode handles one command at a time', { tags: ['slow'] }, () => {
     expect(describeThroughputLimits(measured({ election: 'basic' }, 20))).toContain(
       '23.3 commands per second when they run one at a time, which is the limit in Basic mode.',
     );

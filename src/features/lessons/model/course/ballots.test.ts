@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Competing proposers" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot } from '../../../../consensus/ballot.ts';
 import { getCourseLesson } from '../course-testing.ts';

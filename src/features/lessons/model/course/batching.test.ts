@@ -165,7 +165,7 @@ describe('Batching commands', () => {
     expect(findLessonClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
-  it('a slot shown as +11 holds twelve commands', () => {
+  it('a slot shown as +11 holds twelve commands', { tags: ['slow'] }, () => {
     const { world } = runAt('shared');
     const slots = Array.from({ length: world.node(1).node.commitIndex }, (_, i) => i + 1);
     expect(

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Checkpoints and log truncation" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Leader election" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../consensus/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';

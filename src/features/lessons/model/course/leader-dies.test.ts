@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "The leader dies" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../consensus/ballot.ts';
 import { formatEntry } from '../../../../consensus/entry.ts';
@@ -205,7 +206,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 
 describe('The leader dies', () => {
   leaderDies.stops.forEach((stop, i) => {
-    it(`the statements at "${stop.title}" are true`, { tags: ['slow'] }, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(findLessonClaimFailures(stop, simulateToLessonStop(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });

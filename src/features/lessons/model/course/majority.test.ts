@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Why a majority is needed" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { getCourseLesson } from '../course-testing.ts';
 import {

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Membership changes" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { configurationForSlot } from '../../../../consensus/members.ts';
 import { isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Why replicas need one log" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Agreeing on one value" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatBallot, countMembersInMask, valueOfEntry } from '../../../../consensus/index.ts';
 import { getCourseLesson } from '../course-testing.ts';

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Persist before replying" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../consensus/ballot.ts';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';

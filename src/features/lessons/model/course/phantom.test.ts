@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "The phantom write" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';

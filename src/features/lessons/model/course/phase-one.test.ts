@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Why Phase 1 runs only once" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot } from '../../../../consensus/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Two clients, one key" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from '../../../../core/checks/linearizability/check.ts';
 import { ClientHistory } from '../../../../core/checks/linearizability/client-history.ts';

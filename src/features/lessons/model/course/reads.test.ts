@@ -1,4 +1,5 @@
 // Checks every statement and figure in the lesson "Five ways to read" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../consensus/ballot.ts';
 import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/extensions/leases.ts';

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Crash recovery" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../consensus/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Raft and other relatives" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../consensus/entry.ts';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';

@@ -1,4 +1,5 @@
 // Checks every statement in the lesson "Raft and Paxos, side by side" against the simulation.
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../consensus/entry.ts';
 import { findCurrentLeader } from '../../../../core/sim/reader.ts';

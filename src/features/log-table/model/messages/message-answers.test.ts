@@ -126,7 +126,7 @@ describe('the patterns of lecture notes', () => {
     expect(answer('p1 a1X', 'p1 a1X p2 a2X', 'p2\nP2 wants Y')[0]!.findings[0]!.scenario).toContain('propose n5 Y');
   });
 
-  it('names its limits', () => {
+  it('names its limits', { tags: ['slow'] }, () => {
     const ballots = (count: number, suffix: string): string =>
       Array.from({ length: count }, (_, i) => `p${i + 1} a${i + 1}${suffix}`).join(' ');
     expect(summaries(ballots(9, '?'))).toEqual(['Undecided.']);

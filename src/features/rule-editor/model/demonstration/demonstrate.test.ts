@@ -56,13 +56,13 @@ describe('demonstrateFinding', () => {
     expect(open(scenario).header.config.nodes).toBe(4);
   });
 
-  it('shows one mistake among several, also in arrow functions', () => {
+  it('shows one mistake among several, also in arrow functions', { tags: ['slow'] }, () => {
     const source = `const isDuplicate = () => false;
 const onAccept = (node, m) => { node.vote = m; accepted(); };`;
     expect(open(expectRun(source, 'skips-last-command').scenario).violation?.invariant).toBe('I8');
   });
 
-  it('shows a proposer of one value that elects itself', () => {
+  it('shows a proposer of one value that elects itself', { tags: ['slow'] }, () => {
     const { scenario } = expectRun('const isElected = () => true;', 'elected-by-quorum', true);
     expect(open(scenario).header.config.oneValue).toBe(true);
   });
@@ -71,12 +71,12 @@ const onAccept = (node, m) => { node.vote = m; accepted(); };`;
     expect(expectRun('const isDuplicate = (next, last) => next !== last + 1;', 'executes-new-command').showsHarm).toBe(true);
   });
 
-  it('falls back to one value for a mistake that needs a wanted value', () => {
+  it('falls back to one value for a mistake that needs a wanted value', { tags: ['slow'] }, () => {
     const { scenario } = expectRun(MORE_MISTAKES['prefers its own value']![0], 'proposes-reported-value');
     expect(open(scenario).header.config.oneValue).toBe(true);
   });
 
-  it('does not blame a finding for the harm of another function', () => {
+  it('does not blame a finding for the harm of another function', { tags: ['slow'] }, () => {
     // In each script, isChosen violates an invariant before the late request arrives.
     const source = `${RULE_CASES['m23-duplicate-only-if-equal']}\nconst isChosen = () => true;`;
     expect(demonstrate(source, 'skips-earlier-command')).toBeNull();
@@ -85,7 +85,7 @@ const onAccept = (node, m) => { node.vote = m; accepted(); };`;
   it.each([
     ['blocks every run', 'function isElected() { return false; }'],
     ['throws in every run', 'function isElected() { throw new Error("unfinished"); }'],
-  ])('returns null if another function %s', (_, other) => {
+  ])('returns null if another function %s', { tags: ['slow'] }, (_, other) => {
     expect(demonstrate(`${RULE_CASES['m03-last-report-wins']}\n${other}`, 'proposes-highest-vote')).toBeNull();
   });
 });

@@ -25,7 +25,7 @@ it.each([
   ['one value', ONE_VALUE],
   ['one value with rule code', withRuleCode(ONE_VALUE, REFERENCE_SOURCE)],
   ['a log with rule code', withRuleCode(LOG, REFERENCE_SOURCE)],
-])('explains ballot 11 and each wait for fsync once, for %s', (_name, scenario) => {
+])('explains ballot 11 and each wait for fsync once, for %s', { tags: ['slow'] }, (_name, scenario) => {
   expect(textsOf(scenario).filter((text) => /last digit|for fsync/.test(text))).toEqual([
     expect.stringMatching(/ballot 11.* The last digit of a ballot is its node/),
     expect.stringContaining('n2 and n3 wait 40 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record'),

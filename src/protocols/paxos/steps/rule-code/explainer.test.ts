@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, expect, it } from 'vitest';
 import { notate } from '../../../../base/index.ts';
 import { describeEvent } from '../../../../core/narration/describe.ts';

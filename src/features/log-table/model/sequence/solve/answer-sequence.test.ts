@@ -118,7 +118,7 @@ it.each([
 describe('a request that must arrive later than drawn', () => {
   const OVERTAKEN = [...SEEN, 'P -> B: Accept(1, X)', 'B -> P: Accepted(1, X)'];
 
-  it('is delayed, played and offered with a switch', () => {
+  it('is delayed, played and offered with a switch', { tags: ['slow'] }, () => {
     expect(answerLines(OVERTAKEN)[0]!.summary).toBe('Only if a request arrives later than drawn. As drawn, line 8 breaks rule A3.');
     const { inferences, scenario, switchOffers } = findingOf(OVERTAKEN);
     expect(inferences).toContain('After line 7, the delayed Prepare(2) of line 6 reaches B.');
