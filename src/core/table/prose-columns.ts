@@ -1,6 +1,6 @@
 // Removes the columns of a grid that hold prose, such as an explanation beside each row.
 import { maxOf } from '../../base/index.ts';
-import { isProse, mentionsStatus } from './prose.ts';
+import { isProse, mentionsStatus, isMessageRemark } from './prose.ts';
 import { isBlankCell } from './table-grid.ts';
 import { NODE_NAME, parseHeading, quote, REMARK_HEADING, type CellGrid, type CellSyntax, type TextRow } from './table-source.ts';
 
@@ -9,7 +9,7 @@ type RemainingRows = Pick<CellGrid, 'rows' | 'ignoredColumns'>;
 /** No reader accepts a larger grid. */
 const MAX_CELLS = 600_000;
 
-const isRemarkCell = (cell: string): boolean => isProse(cell) || mentionsStatus(cell);
+const isRemarkCell = (cell: string): boolean => isProse(cell) || mentionsStatus(cell) || isMessageRemark(cell);
 const countFilled = ({ cells }: TextRow): number => cells.filter((cell) => cell !== '').length;
 const isKnownHeading = (cell: string): boolean => /\p{L}/u.test(cell) && parseHeading(cell) !== null;
 

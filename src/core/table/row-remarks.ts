@@ -1,6 +1,6 @@
 // Removes the remarks within a row, such as `(crashed)` or `← old leader`, and lists them.
 import { formatWordList, truncateText } from '../../base/index.ts';
-import { isComment, isProse, mentionsStatus } from './prose.ts';
+import { isComment, isProse, mentionsStatus, isMessageRemark } from './prose.ts';
 import { isEntry, NODE_NAME, parseHeading, type CellGrid, type CellSyntax, type SourceLine, type TextRow } from './table-source.ts';
 
 type WithRemarks<T> = T & { readonly remarks: readonly string[] };
@@ -23,6 +23,15 @@ const isStatusAfterTerms = (before: string, words: string): boolean =>
 const isUnmarkedRemark = (words: string): boolean =>
   !/^\w+[=:]/.test(words) && (mentionsStatus(words) || /^[✓✔✗✘✅❌]|^\p{L}+,? \p{Ll}{2}/u.test(words));
 
+/** True within a quoted cell, or within a cell that quotes a message. Such a cell must stay whole until its column is judged. */
+function isWithinCell(before: string, remark: string): boolean {
+  const cellStart = /[\t,;]([^\t,;]*)$/.exec(before)?.[1];
+  return (
+    (/[\t,;]"[^"]*$/.test(before) && remark.endsWith('"')) ||
+    (cellStart !== undefined && /^\S/.test(cellStart) && isMessageRemark(cellStart + remark))
+  );
+}
+
 /** Returns the offset of the remark that ends the text, or the length of the text. */
 function findTrailingRemark(text: string, { isData, splitsWords }: CellSyntax): number {
   // A value of a log may begin with `#`, but a message cannot.
@@ -33,6 +42,7 @@ function findTrailingRemark(text: string, { isData, splitsWords }: CellSyntax): 
     const [before, remark] = [text.slice(Math.max(0, index - MAX_REMARK_CHARACTERS), index), text.slice(index).trimEnd()];
     const words = remark.slice(mark.length);
     if (before.trim() === '' || CELL_SEPARATOR.test(remark) || /[[({][^\])}]*$/.test(before)) continue;
+    if (isWithinCell(before, remark)) continue;
     if (groups['comment'] !== undefined) return index;
     const followsLog = before.trimEnd().endsWith(']');
     if (mark === '' && !(followsLog ? isUnmarkedRemark(words) : isStatusAfterTerms(before, words))) continue;

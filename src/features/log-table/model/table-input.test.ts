@@ -110,6 +110,15 @@ describe.each([
   });
 });
 
+it.each([
+  ['Remark', '"S1 -> S2: Accept(1, x) was lost"'],
+  ['Remark', '"waiting -> crashed later"'],
+  ['Last event', 'S1 -> S2: Prepare(2)'],
+])('ignores the CSV column “%s” with the cell %s', (heading, cell) => {
+  const read = readTableInput(`Node,1,${heading}\nS1,1.1 x,${cell}\nS2,,`, 'multi-paxos');
+  expect(read).toMatchObject({ value: { cellError: null, reading: { notes: [expect.stringContaining(`Ignored columns: ${heading}.`)] } } });
+});
+
 const TABLE = ['| Node | 1 |', '|---|---|', '| A1 | 1 X |', '| A2 | 1 X |', '| A3 | |'];
 
 it.each([

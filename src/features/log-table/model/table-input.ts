@@ -14,12 +14,12 @@ export type TableInput = (PastedTable & { readonly tableText: string }) | { read
 
 /** The reader of tables could take these lines of a sequence for a name and its values. */
 const SEQUENCE_STATEMENT =
-  /^\s*(?:(?:participant|actor|note)\b|(?:\d+[.)] )?[\p{L}\d_]+(?: \d)?(?: ?(?:<?[-=]{1,2}>|--?[x)]|<-|[→←])| (?:wants|restarts|recovers|accepts|rejects|promises|replies)\b))/iu;
+  /^\s*(?:(?:participant|actor|note|loop|alt|else|opt|par|end|(?:de)?activate)\b|(?:\d+[.)] )?[\p{L}\d_]+(?: \d)?(?: ?(?:<?[-=]{1,2}>|--?[x)]|<-|[→←])| (?:wants|restarts|recovers|accepts|rejects|promises|replies)\b))/iu;
 /** The same holds for the size of the cluster, as in `3 acceptors` or `| Quorum | 2 |`. */
 const CLUSTER_SIZE =
   /^\W*(?:\d+ (?:acceptor|proposer|learner|node|server)s?|(?:acceptors|proposers|learners|nodes|servers|quorum|majority)\W+\d+)\W*$/i;
 /** A row whose remark is a message has a name, an entry and then a separator. A numbered message, such as `t1 P1 -> …`, does not. */
-const CELLS_BEFORE_MESSAGE = /^[^>→\w]*\w+[^>→\w]+\w[^>→]*([\t|&;(#]|,(?! )| {2})[^>→]*([>→]|-x| sends )/;
+const CELLS_BEFORE_MESSAGE = /^[^>→\w]*\w+[^>→\w]+[\w–-][^>→]*([\t|&;(#]|,(?! )| {2})[^>→]*([>→]|-x| sends )/;
 
 /** Words such as `p1` and `a1A` are also valid values, even in rows whose names or markup the reader of messages refuses. */
 const hasMessagesAsValues = ({ assumesBallots, grid }: PastedTable): boolean =>
@@ -41,6 +41,7 @@ export function chooseReader(text: string, protocol: ProtocolName): TextReader {
   // Rows such as `S1: p1 a1A` are never part of a sequence.
   if (whole.reader === 'rows' && rowLines.some((line) => /^\s*\w+: +p\d/.test(lines[line - 1]!))) return 'rows';
   const sequence = readSequence(text);
+  if (!sequence.ok && messageLines.every((line) => CELLS_BEFORE_MESSAGE.test(lines[line - 1]!.slice(0, 200)))) return whole.reader;
   const events = sequence.ok ? sequence.value.events : [];
   const messages = new Set([...messageLines, ...events.flatMap(({ kind, line }) => (kind === 'message' ? line : []))]);
   const isRow = (line: number): boolean => {
