@@ -14,7 +14,7 @@ import { claim, deliveredMessages, idea, isKnownAsChosen, isWitnessNode, type Cl
 import { canLoseSyncedRows } from '../narration/durability.ts';
 import { claimInterruptedCheckpoints, claimTruncatedRecords } from './checkpoint-steps.ts';
 
-export function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
+function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
   const entries: SlotEntry[] = [];
   let promised: RecordSummary['promised'] = null;
   let checkpoint: Slot = 0;
@@ -29,7 +29,7 @@ export function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): Rec
   return { entries: entries.sort((a, b) => a.slot - b.slot), promised, checkpoint };
 }
 
-export function summarizeLosses(world: AnyWorld, losses: readonly DiskLoss[]): LostRecords {
+function summarizeLosses(world: AnyWorld, losses: readonly DiskLoss[]): LostRecords {
   const rows = losses.flatMap((loss) => loss.rows);
   return { ...summarizeRecords(world, rows), includesSynced: losses.some(({ cause }) => cause === 'false-sync') };
 }
