@@ -81,9 +81,9 @@ function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
   const title = PROTOCOL_TITLES[protocol];
   return {
     label: title,
-    tooltip: (terms) => {
+    tooltip: () => {
       if (!currentMode().hasProtocolChoice) return `Starts the story of ${title}.`;
-      return terms.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`;
+      return usesProtocol(useRunState.getState(), protocol) ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`;
     },
     menu: { name: 'Protocol', order },
     isChecked: (state) => usesProtocol(state, protocol),

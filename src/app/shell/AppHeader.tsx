@@ -52,7 +52,7 @@ function Logo() {
 export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
   const title = useRunState((s) => s.run?.title ?? '');
   // The title of an assignment can name its nodes, like its question.
-  const isAssignment = useRunState((s) => s.run?.bookmarks.some((b) => b.title === title && b.text.includes('\ngoal ')));
+  const isAssignment = useRunState((s) => s.run?.bookmarks.some((b) => b.title === title && b.assignment !== undefined));
   const shownTitle = isAssignment === true ? title : verbatim(title);
   const isGuided = useUiState((c) => c.view === 'guided');
   return (

@@ -1,5 +1,5 @@
 // Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
-import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID, verbatim, type Terms } from '../../base/index.ts';
+import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID, verbatim } from '../../base/index.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../consensus/index.ts';
 import type { SimulatorNote, AnyProtocol, AnyWorld } from '../sim/types.ts';
 import { describeInput, lowercaseFirst } from './describe-input.ts';
@@ -17,6 +17,7 @@ import {
 } from './narration-helpers.ts';
 import { termsOf } from '../sim/protocol-catalog.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
+import { describeStaleness } from './client-reply.ts';
 
 type WorldNote = SimulatorNote<AnyProtocol>;
 type WorldNoteOf<K extends WorldNote['kind']> = Extract<WorldNote, { kind: K }>;
@@ -45,7 +46,7 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
   },
   answered(n, c) {
     const command = formatCommandId(n.session, n.sequence);
-    const text = `${formatClientAndVerb(n.client, 'receives', 'receive')} the reply to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${staleText(n, termsOf(c.world.config))}.`;
+    const text = `${formatClientAndVerb(n.client, 'receives', 'receive')} the reply to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${n.mode !== 'stale' ? '' : describeStaleness(n.behind, termsOf(c.world.config))}.`;
     return fixedSentence(text, {
       weight: 50,
       rules: n.mode === 'log' ? ['R4', 'D5'] : [READ_MODE_RULES[n.mode]],
@@ -139,13 +140,6 @@ function describeCrashLoss({ node, lost, torn, lostSyncedRows }: WorldNoteOf<'cr
     ? 'loses its memory. One record without an fsync is left torn on its disk'
     : `${loss} that had no fsync yet`;
 }
-
-const staleText = (n: WorldNoteOf<'answered'>, t: Terms): string =>
-  n.mode !== 'stale'
-    ? ''
-    : n.behind === 0
-      ? ', according to that node’s local copy'
-      : `; at least ${pluralize(n.behind, t.entry.singular, t.entry.plural)} behind`;
 
 /** Describes an operation's result: `x=4 is done, version 3`. */
 function describeClientResult(o: Operation, r: OperationResult): string {

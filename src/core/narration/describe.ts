@@ -32,6 +32,7 @@ import {
 } from './narration-helpers.ts';
 import { recoveredNodes } from './recovery.ts';
 import type { HasProtocolName } from '../sim/protocol-registry.ts';
+import type { ClientReply } from './client-reply.ts';
 
 const MAX_SENTENCES = 5;
 
@@ -43,6 +44,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
   const first = parts[0]!;
   const recovered = recoveredNodes(nodeStateReaderOf(world).common(record));
   const command = parts.find((s) => s.command)?.command ?? '';
+  const reply = findClientReply(record);
   const keptInOrder = inOrder.filter((part) => kept.includes(part));
   const text = joinSentences(keptInOrder, record);
   // An ID with a session number, such as `you/2#1`, cannot be understood without an explanation.
@@ -60,7 +62,15 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
     command,
     slot: first.slot ?? parts.find((s) => s.slot !== undefined)?.slot ?? 0,
     ...(recovered.length === 0 ? {} : { recovered }),
+    ...(reply && { reply }),
   };
+}
+
+function findClientReply({ worldNotes }: AnyEventRecord): ClientReply | undefined {
+  const note = worldNotes.find((each) => each.kind === 'answered');
+  return (
+    note && { kind: 'result', operation: note.operation, result: note.result, ...(note.mode === 'stale' && { entriesBehind: note.behind }) }
+  );
 }
 
 /** Describes the event if it is an input that a node refused or ignored. Otherwise returns null. */

@@ -2,6 +2,7 @@
 import type { Address, EventNumber, Micros } from '../../base/index.ts';
 import type { AnyEventRecord } from '../sim/types.ts';
 import type { TimelineMarkerKind } from '../sim/protocol-texts.ts';
+import type { ClientReply } from './client-reply.ts';
 
 export interface DescribedEvent {
   readonly event: EventNumber;
@@ -22,6 +23,8 @@ export interface DescribedEvent {
   readonly slot: number;
   /** Nodes that recovered from disk in this event, if any. The per-record details are fetched on demand. */
   readonly recovered?: readonly number[];
+  /** The reply to `command`, if its client receives it in this event. */
+  readonly reply?: ClientReply;
 }
 
 export type EventFilterCategory =

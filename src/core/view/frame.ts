@@ -12,6 +12,7 @@ import type { ProtocolName } from '../sim/protocol-registry.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
 import type { DiskContents } from './disk-contents.ts';
 import type { ChosenValue, OneValueNodeViewModel } from './one-value/model.ts';
+import type { ClientReply } from '../narration/client-reply.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotViewModel {
@@ -200,6 +201,8 @@ export interface ClientViewModel {
   readonly since: Micros;
   /** Description of the last response, or ''. */
   readonly last: string;
+  /** The reply to `operation`, once it has arrived. */
+  readonly reply?: ClientReply;
   readonly acknowledged: number;
   /** Read mode of the operation. Set only for reads. */
   readonly mode?: ReadMode;

@@ -18,22 +18,15 @@ import { toMessageFrames } from './project-flight.ts';
 import { buildLogFrame, type LogViewport, buildLogStrip } from './project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
 import { markConfigurations, projectSides } from './project-quorums.ts';
-import { describeOperationResult } from '../sim/messages/client.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import { protocolHelpOf, modeOf } from '../sim/protocol-catalog.ts';
 import { listChosenValues } from './one-value/project.ts';
+import { describeReplyResult } from '../narration/client-reply.ts';
 
 /** Describes an operation's result for the user, such as `x=4: done, version 3`. */
 function describeKvResultForUser(o: Operation, r: OperationResult): string {
-  switch (o.op) {
-    case 'get':
-      return r.value === undefined ? `${verbatim(o.key)} is absent` : `${verbatim(o.key)} is ${verbatim(r.value)}, version ${r.version}`;
-    case 'delete':
-      return r.ok === true ? `${verbatim(o.key)} is deleted` : `${verbatim(o.key)} was already absent`;
-    case 'put':
-    case 'cas':
-      return `${formatOperation(o)}: ${describeOperationResult(r)}`;
-  }
+  const outcome = describeReplyResult(o, r);
+  return o.op === 'put' || o.op === 'cas' ? `${formatOperation(o)}: ${outcome}` : outcome;
 }
 
 /** The part of the invariant checker's state that is needed to build view data. */
@@ -157,6 +150,7 @@ function projectClient(s: SimClientSession): ClientViewModel {
     to: s.to,
     since: s.since,
     last: s.last === null ? '' : describeKvResultForUser(s.last.operation, s.last.result),
+    ...(s.state === 'idle' && s.last !== null && { reply: { kind: 'result', operation: s.last.operation, result: s.last.result } }),
     acknowledged: s.acknowledged,
     ...(operation?.op === 'get' ? { mode: s.mode } : {}),
   };

@@ -5,7 +5,6 @@ import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
 import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } from '../../core/history/timeline.ts';
 import { allowWordOf, describeAllowed, describeAllowWord, isInputAllowed } from '../../core/scenario/allowed-actions.ts';
-import { parseAssignment } from '../../core/scenario/assignment.ts';
 import type { AnyEventRecord, InputJournalEntry, SimulationInput } from '../../core/sim/types.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
@@ -19,6 +18,7 @@ import { makeRoomForBranch } from './story-branches.ts';
 import { formatBranchName } from './branch-names.ts';
 import { findTimelineStory } from '../../core/steps/story/stories.ts';
 import { modeOf } from '../../core/sim/protocol-catalog.ts';
+import { toBookmarkViewModel } from './bookmark-view-model.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
@@ -154,7 +154,7 @@ export class LiveRun {
   }
 
   private assignmentBookmarks(): Bookmark[] {
-    return this.timeline.annotations.bookmarks().filter(({ text }) => parseAssignment(text) !== null);
+    return this.timeline.annotations.bookmarks().filter((bookmark) => toBookmarkViewModel(bookmark).assignment !== undefined);
   }
 
   /** Returns why an assignment forbids one of the inputs after `event`, or null. An assignment applies from its bookmark on. */
@@ -165,8 +165,8 @@ export class LiveRun {
   ): string | null {
     for (const bookmark of this.timeline.annotations.bookmarks()) {
       if (!isAtOrAfter(bookmark, branch, event)) continue;
-      const assignment = parseAssignment(bookmark.text);
-      if (assignment === null) continue;
+      const { assignment } = toBookmarkViewModel(bookmark);
+      if (assignment === undefined) continue;
       const { allowed } = assignment;
       const forbidden = inputs.find((input) => !isInputAllowed(allowed, input));
       if (forbidden !== undefined)

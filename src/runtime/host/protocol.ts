@@ -21,6 +21,7 @@ import type { RestoreProgress } from '../../core/history/restore.ts';
 import type { WriteTime } from '../../core/metrics/write-time.ts';
 import type { RuleFailure } from '../../consensus/rule-code.ts';
 import type { StoryId } from '../../core/sim/story-id.ts';
+import type { HomeworkAssignment } from '../../core/scenario/assignment.ts';
 
 export type { EngineRequest };
 type RequestFields<Type extends EngineRequest['type']> = Omit<Extract<EngineRequest, { type: Type }>, 'type'>;
@@ -221,7 +222,10 @@ export interface NodeOutcomeSummary {
   /** Digest of the state machine and client sessions after the applied slot. */
   readonly digest: string;
 }
-export type BookmarkViewModel = BookmarkWithTime;
+export interface BookmarkViewModel extends BookmarkWithTime {
+  /** Set if `text` holds an assignment instead of a private note. */
+  readonly assignment?: HomeworkAssignment;
+}
 export type RunLoadProgress = RestoreProgress;
 
 /** A time range during which one node is leader. */

@@ -20,6 +20,7 @@ import { listFirstProposals } from '../../core/steps/project-board.ts';
 import type { Playhead } from './playhead.ts';
 import { rewordViolations } from './reword-violations.ts';
 import { describeDivergence, formatBranchName } from './branch-names.ts';
+import { toBookmarkViewModel } from './bookmark-view-model.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
@@ -253,7 +254,7 @@ function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewMo
     ...(t.annotations.lecture && { lecture: t.annotations.lecture }),
     ...(t.annotations.submittedCode !== '' && { submittedCode: t.annotations.submittedCode }),
     ...(t.annotations.privateNotes !== '' && { privateNotes: t.annotations.privateNotes }),
-    bookmarks: t.annotations.bookmarks(),
+    bookmarks: t.annotations.bookmarks().map(toBookmarkViewModel),
     session: recorder.session,
     tipEvent: t.tipEvent,
     tipAt: t.live.at,

@@ -3,9 +3,10 @@ import { crashNode, sendExactInput, sendRewindingInput } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { useRunState } from './run-state.ts';
 import { runScript } from './scripts.ts';
+import { toBookmarkViewModel } from '../../runtime/host/bookmark-view-model.ts';
 
 const request = vi.spyOn(engine, 'request');
-const START = { branch: 1, event: 9, at: 0, title: 'Task', text: 'goal leader' };
+const START = toBookmarkViewModel({ branch: 1, event: 9, at: 0, title: 'Task', text: 'goal leader' });
 const showEvent = (event: number): void =>
   useRunState.setState({ notices: [], run: { bookmarks: [START], branches: [] } as never, frame: { event } as never });
 

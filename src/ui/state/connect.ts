@@ -20,6 +20,7 @@ import { updateMotion } from './step-motion.ts';
 import { getEngineStartOptions, rememberOpenRun } from './tab-state.ts';
 import { useUiState } from './ui-state.ts';
 import { sendNotationToWorker } from './notation.ts';
+import type { HomeworkAssignment } from '../../core/scenario/assignment.ts';
 
 /** Starts this window's render loop. `painted` is called when a view update is on screen and the worker may send the next. */
 export function startRenderLoop(painted: () => void): void {
@@ -119,14 +120,14 @@ function notifyRestarted(why: string): void {
   });
 }
 
-/** An assignment's limits apply from its bookmark on, as in the engine. The parser loads only for a run that has an assignment. */
+/** An assignment's limits apply from its bookmark on, as in the engine. Their descriptions load only for a run that has an assignment. */
 function watchAssignmentLocks(): void {
-  let current: readonly string[] = [];
+  let current: readonly HomeworkAssignment[] = [];
   useRunState.subscribe(({ run, frame }) => {
     const passed = run === null ? [] : bookmarksOnBranchPath(run).filter(({ event }) => event <= (frame?.event ?? 0));
-    const texts = passed.map(({ text }) => text).filter((text) => /^goal /m.test(text));
-    if (sameJson(texts, current)) return;
-    current = texts;
+    const assignments = passed.flatMap(({ assignment }) => assignment ?? []);
+    if (sameJson(assignments, current)) return;
+    current = assignments;
     void import('./solver-access.ts').then(({ listLocks }) => useRunState.setState({ locks: listLocks(current) }));
   });
 }

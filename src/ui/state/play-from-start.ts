@@ -1,13 +1,12 @@
 // A lecture opens at its start. Any other file or link opens where its author left it, with an offer to watch it from the start.
 import type { EventNumber } from '../../base/index.ts';
-import { parseAssignment } from '../../core/scenario/assignment.ts';
 import type { EngineReplies } from '../../runtime/host/protocol.ts';
 import { seekToEvent } from './actions.ts';
 import { runCommand } from './commands.ts';
 import { dismissNotice, showNotice } from './notices.ts';
 import { useRunState } from './run-state.ts';
 import { useUiState } from './ui-state.ts';
-import { findLectureStart } from './bookmark-queries.ts';
+import { findLectureStart, assignedBookmark } from './bookmark-queries.ts';
 import { goToBookmark } from './step-playback.ts';
 import { engine } from './engine-client.ts';
 import { frameSource } from './frame-source.ts';
@@ -41,7 +40,7 @@ function offerPlayFromStart(): void {
   const { embed, lecture } = useUiState.getState();
   if (run === null || frame === null || frame.event === 0 || embed || lecture !== 'off') return;
   // An assignment opens where the student's task begins.
-  if (run.bookmarks.some(({ text }) => parseAssignment(text) !== null)) return;
+  if (assignedBookmark(run) !== undefined) return;
   showNotice({
     id: 'play-from-start',
     title: 'This run is already under way',

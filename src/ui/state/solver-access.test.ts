@@ -2,10 +2,12 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { engine } from './engine-client.ts';
 import { useRunState } from './run-state.ts';
 import { requestSolver } from './solver-access.ts';
+import { toBookmarkViewModel } from '../../runtime/host/bookmark-view-model.ts';
 
 const request = vi.spyOn(engine, 'request');
 const BOOKMARK = { branch: 1, event: 9, title: 'Task' };
-const openRun = (text: string): void => useRunState.setState({ notices: [], run: { bookmarks: [{ ...BOOKMARK, at: 0, text }] } as never });
+const openRun = (text: string): void =>
+  useRunState.setState({ notices: [], run: { bookmarks: [toBookmarkViewModel({ ...BOOKMARK, at: 0, text })] } as never });
 
 beforeEach(() => void request.mockReset().mockResolvedValue({} as never));
 

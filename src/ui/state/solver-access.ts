@@ -2,22 +2,21 @@
 import { capitalize } from '../../base/index.ts';
 import { pickBookmarkFields } from '../../core/history/run-annotations.ts';
 import { ALLOW_WORDS, describeAllowWord, IMPLICITLY_ALLOWED, LIVE_SETTINGS } from '../../core/scenario/allowed-actions.ts';
-import { parseAssignment, printAssignment, SOLVER_NAMES, type SolverId } from '../../core/scenario/assignment.ts';
+import { printAssignment, SOLVER_NAMES, type SolverId, type HomeworkAssignment } from '../../core/scenario/assignment.ts';
 import { requestOrShowError } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { showNotice } from './notices.ts';
 import { useRunState, type RunState } from './run-state.ts';
 import { currentMode } from './run-mode.ts';
+import { assignedBookmark } from './bookmark-queries.ts';
 
-export const isAssignmentOpen = (): boolean =>
-  useRunState.getState().run?.bookmarks.some(({ text }) => parseAssignment(text) !== null) ?? false;
+export const isAssignmentOpen = (): boolean => assignedBookmark(useRunState.getState().run) !== undefined;
 
 /** Call before a solver starts. Resolves to false, and tells the user why, if the solver must not start. */
 export async function requestSolver(solver: SolverId): Promise<boolean> {
-  const { run } = useRunState.getState();
-  const bookmark = run?.bookmarks.find(({ text }) => parseAssignment(text) !== null);
-  if (run === null || bookmark === undefined) return true;
-  const assignment = parseAssignment(bookmark.text)!;
+  const bookmark = assignedBookmark(useRunState.getState().run);
+  if (bookmark?.assignment === undefined) return true;
+  const { assignment } = bookmark;
   const name = SOLVER_NAMES[solver];
   if (assignment.solversOff === true) {
     const text = 'Solvers are turned off for this assignment. Open another run to use them.';
@@ -35,9 +34,9 @@ export async function requestSolver(solver: SolverId): Promise<boolean> {
   return true;
 }
 
-/** Returns what the assignments in these bookmark texts do not allow, with the reasons. */
-export function listLocks(texts: readonly string[]): NonNullable<RunState['locks']> {
-  const allowLists = texts.flatMap((text) => parseAssignment(text) ?? []).map(({ allowed }) => allowed ?? IMPLICITLY_ALLOWED);
+/** Returns what these assignments do not allow, with the reasons. */
+export function listLocks(assignments: readonly HomeworkAssignment[]): NonNullable<RunState['locks']> {
+  const allowLists = assignments.map(({ allowed }) => allowed ?? IMPLICITLY_ALLOWED);
   const locked = ALLOW_WORDS.filter((word) => allowLists.some((allowed) => !allowed.includes(word)));
   return Object.fromEntries(
     locked.map((word) => [

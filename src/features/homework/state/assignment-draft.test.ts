@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { withNotation } from '../../../base/index.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { editAssignmentDraft, printDraft, restartAssignmentDraft, startAssignmentDraft, useAssignmentDraft } from './assignment-draft.ts';
+import { toBookmarkViewModel } from '../../../runtime/host/bookmark-view-model.ts';
 
 const BUILT_IN =
   'Why?\n\ngoal leader n3\npoints 3\nanswer-points 2\nhint Look.\nallow crashes by-hand\nsolvers off\nvariants built-in:five-logs\nstudent-id login';
@@ -9,7 +10,7 @@ const bookmarks = [
   { branch: 1, event: 10, at: 100, title: 'First', text: 'A private note', explanation: 'First question' },
   { branch: 1, event: 20, at: 200, title: 'Second', text: 'A private note', explanation: 'Second question' },
   { branch: 1, event: 30, at: 300, title: 'Third', text: BUILT_IN },
-];
+].map(toBookmarkViewModel);
 
 async function openEditorAt(event: number): Promise<ReturnType<typeof useAssignmentDraft.getState>> {
   const branches = [{ id: 1, parent: null, forkEvent: 0, tipEvent: 99, current: true }];

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import { currentNotation, notate, sameJson } from '../../../base/index.ts';
 import { ALLOW_WORDS, DEFAULT_ALLOWED } from '../../../core/scenario/allowed-actions.ts';
-import { parseAssignment, pointsOfGoal, printAssignment, withDefaultNodeNames } from '../../../core/scenario/assignment.ts';
+import { pointsOfGoal, printAssignment, withDefaultNodeNames } from '../../../core/scenario/assignment.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { bookmarkAt } from '../../../ui/state/bookmark-queries.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -123,8 +123,8 @@ export async function startAssignmentDraft(): Promise<void> {
   const blank = { ...EMPTY, ...start, title: suggestTitle() };
   const bookmark = bookmarkAt(run, frame) ?? bookmarkAt(run, { event: frame.event });
   if (bookmark === undefined) return useAssignmentDraft.setState(blank);
-  const existing = parseAssignment(bookmark.text);
-  if (existing === null) return useAssignmentDraft.setState({ ...blank, title: bookmark.title, question: questionOf(bookmark) });
+  const existing = bookmark.assignment;
+  if (existing === undefined) return useAssignmentDraft.setState({ ...blank, title: bookmark.title, question: questionOf(bookmark) });
   useAssignmentDraft.setState({
     ...blank,
     title: bookmark.title,

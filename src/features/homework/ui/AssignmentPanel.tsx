@@ -7,7 +7,7 @@ import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-queries.ts';
 import { setSequenceGuide } from '../../../ui/state/sequence-guide.ts';
 import { formatTime, formatWordList, pluralize, verbatim } from '../../../base/index.ts';
 import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
-import { parseAssignment, SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
+import { SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -62,8 +62,8 @@ function SubmissionNavBar() {
 export function AssignmentPanel() {
   const bookmark = useAssignmentBookmark();
   const run = useRunState((s) => s.run);
-  const assignment = bookmark === null ? null : parseAssignment(bookmark.text);
-  if (bookmark === null || run === null || assignment === null) return null;
+  if (bookmark?.assignment === undefined || run === null) return null;
+  const { assignment } = bookmark;
   const Assignment = hasLevelGoals(assignment) ? LevelAssignment : RunAssignment;
   // With the key, neither the typed text nor the reached goals of one run are applied to another.
   return <Assignment key={run.session} run={run} bookmark={bookmark} assignment={assignment} />;

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { HostTestPage } from '../../../runtime/host/testing.ts';
 import { correctRun, findTask, readCourseTrace, startingTraceOf } from './correct-run.ts';
 import { matchCopies } from './find-copies.ts';
+import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 
 const START = 'cluster 5 exact election=lazy\ntimeout n1\nrun until leader n1\ncommand x=1\nrun until applied 1 everywhere\n';
 const LECTURE = `title Lecture\n${START}`;
@@ -41,6 +42,13 @@ const titlesOf = (trace: string): string[] =>
 const lastDigestOf = (trace: string) => readCourseTrace(trace).digests.get(runOf(trace).current)!.at(-1);
 
 describe('a corrected lecture', () => {
+  it('gets the story of the published run', async () => {
+    const chapter = findBuiltInScenario('late-proposer')!.text.replace(/^title .*/m, 'title Week 3');
+    const base = await edit(chapter.replace(/^story .*/m, ''));
+    const { outcome, trace } = correctRun({ base, copy: await edit(base, answer), published: await edit(chapter) });
+    expect([outcome, runOf(trace).notes, runOf(trace).header.storyId]).toEqual(['merged', 'My answer', 'late-proposer']);
+  });
+
   it.each<[string, string, Edit[]]>([
     ['the same events', LECTURE, []],
     ['more events', `${LECTURE}crash n2\nrun 5ms\n`, []],

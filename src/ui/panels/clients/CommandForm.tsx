@@ -1,10 +1,9 @@
 // Form for sending a put, get, delete or compare-and-set to the presumed leader or a chosen node, with a list of recent commands.
 import { useState, useEffect, useRef, type ChangeEvent } from 'react';
 import { Send, Check, CircleDashed, Hourglass } from 'lucide-react';
-import { shallow } from 'zustand/shallow';
 import { numberedWrite } from '../../../core/scripts/numbered-write.ts';
 import { useNotation } from '../../state/notation.ts';
-import { ok, errorResult, USER_CLIENT_ID, notationOf, type Result, type Micros } from '../../../base/index.ts';
+import { ok, errorResult, USER_CLIENT_ID, notationOf, type Result, type Micros, sameJson } from '../../../base/index.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { ReadMode, Operation } from '../../../consensus/index.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -19,6 +18,8 @@ import { engine } from '../../state/engine-client.ts';
 import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
 import './clients.css';
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
+import { describeClientReply, type ClientReply } from '../../../core/narration/client-reply.ts';
+import { currentTerms } from '../../state/run-mode.ts';
 
 const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: string; readonly description: string }[] = [
   { value: 'put', label: 'put', description: 'Sets the key to the value.' },
@@ -197,7 +198,7 @@ const ICONS = { waiting: Hourglass, unknown: CircleDashed, answered: Check } as 
 
 function RecentCommands() {
   const recent = useRecent();
-  const answers = useAnswers(recent);
+  const replies = useRepliesFromEvents(recent);
   if (recent.length === 0) return <p className="kit-sentence">Your commands and their replies are listed here.</p>;
   return (
     <ul className="command-recent" aria-label="Your latest commands">
@@ -208,7 +209,7 @@ function RecentCommands() {
             <Icon className="kit-icon" aria-hidden />
             <span className="mono">{r.operation}</span>
             {r.mode !== undefined && <span className="command-mode">{fieldChoiceLabel('readMode', r.mode)}</span>}
-            <span className="command-state">{describeCommandStatus(r.answer === '' ? { ...r, answer: answers[r.id] ?? '' } : r)}</span>
+            <span className="command-state">{describeCommandStatus({ ...r, reply: r.reply ?? replies[r.id] })}</span>
           </li>
         );
       })}
@@ -224,35 +225,26 @@ function useRecent(): readonly RecentCommand[] {
   return recent;
 }
 
-/** Fetches responses from the event log when the current view data does not include them. Keyed by command ID. */
-function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, string>> {
-  const [answers, setAnswers] = useState<Readonly<Record<string, string>>>({});
+/** Fetches the replies that no frame has supplied from their events. Keyed by command ID. */
+function useRepliesFromEvents(recent: readonly RecentCommand[]): Readonly<Record<string, ClientReply | undefined>> {
+  const [replies, setReplies] = useState<Readonly<Record<string, ClientReply | undefined>>>({});
   const requested = useRef(new Set<string>());
   useEffect(() => {
-    for (const { id, state, answer } of recent) {
-      if (state !== 'answered' || answer !== '' || requested.current.has(id)) continue;
+    for (const { id, state, reply } of recent) {
+      if (state !== 'answered' || reply !== undefined || requested.current.has(id)) continue;
       requested.current.add(id);
-      const filter = { text: id, topics: ['client' as const], actor: USER_CLIENT_ID, notableOnly: false };
+      const filter = { text: id, topics: ['client' as const], actor: USER_CLIENT_ID, notableOnly: true };
       engine
         .request('find-events', { filter, before: null, limit: 1 })
-        .then(({ events }) => setAnswers((known) => ({ ...known, [id]: parseClientResponseText(events[0]?.text ?? '') })))
-        .catch(() => requested.current.delete(id)); // A failed lookup of the response is retried on the next simulation update.
+        .then(({ events }) => setReplies((known) => ({ ...known, [id]: events.find(({ command }) => command === id)?.reply })))
+        .catch(() => requested.current.delete(id)); // A failed lookup is retried on the next frame.
     }
   }, [recent]);
-  return answers;
+  return replies;
 }
 
-/** Extracts the response from an event description such as `You receive the reply to you#3 after 40 ms: x=4 is done, version 3.` */
-export function parseClientResponseText(description: string): string {
-  // Engine 3 describes its own events, with "answer" and "ago".
-  const response = /the (?:reply|answer) to \S+ after [^:]+: (.+?)\.(?: |$)/.exec(description);
-  return (response?.[1] ?? '').replace(/, at least (\d+ slots?) ago$/, '; at least $1 behind');
-}
-
-export function describeCommandStatus({ state, to, attempt, answer, operation }: RecentCommand): string {
-  // Omit the operation, which is already displayed next to the status.
-  const response = answer.startsWith(`${operation} is `) ? answer.slice(operation.length + 4) : answer;
-  if (state === 'answered') return response === '' ? 'answered' : response;
+export function describeCommandStatus({ state, to, attempt, reply }: RecentCommand): string {
+  if (state === 'answered') return reply === undefined ? 'answered' : describeClientReply(reply, currentTerms());
   if (state === 'waiting') return attempt > 1 ? `waiting for n${to}` : `waiting for n${to}’s reply`;
   return `outcome unknown: timed out, retrying at n${to} (attempt ${attempt})`;
 }
@@ -264,13 +256,14 @@ export function describeCommandStatus({ state, to, attempt, answer, operation }:
 export interface RecentCommand {
   /** The session and sequence number, such as `you#3`. */
   readonly id: string;
+  readonly session: ClientViewModel['session'];
   readonly operation: string;
   readonly state: 'waiting' | 'unknown' | 'answered';
   readonly since: Micros;
   /** Target node of the latest attempt, while the command is unanswered. */
   readonly to: number;
   readonly attempt: number;
-  readonly answer: string;
+  readonly reply: ClientReply | undefined;
   /** Read mode, if the read does not go through the log. */
   readonly mode?: ReadMode;
 }
@@ -282,31 +275,26 @@ export function updateRecentCommands(recent: readonly RecentCommand[], frame: Pi
   const now = frame.clients.filter((c) => c.id === USER_CLIENT_ID && c.operation !== '').map(commandOf);
   const before = recent.filter((r) => r.since < frame.at && !now.some((n) => n.id === r.id)).map((r) => settle(r, frame));
   const all = [...now, ...before].sort((a, b) => b.since - a.since).slice(0, MAX_RECENT_COMMANDS);
-  return all.length === recent.length && all.every((r, i) => shallow(r, recent[i])) ? recent : all;
+  return sameJson(all, recent) ? recent : all;
 }
 
 function commandOf(c: ClientViewModel): RecentCommand {
-  // A stale read's response is taken from the event description instead, because only that says how old the value is.
-  const answered = c.state === 'idle' && c.mode !== 'stale';
   return {
     id: `${c.name}#${c.sequence}`,
+    session: c.session,
     operation: c.operation,
     state: c.state === 'idle' ? 'answered' : c.state,
     since: c.since,
     to: c.to,
     attempt: c.attempt,
-    answer: answered ? answerOf(c) : '',
+    // Only the event of a stale read's reply records how old the value is.
+    reply: c.mode === 'stale' ? undefined : c.reply,
     ...(c.mode === undefined || c.mode === 'log' ? {} : { mode: c.mode }),
   };
 }
 
-/** Returns the response without its operation prefix. */
-function answerOf({ last, operation }: ClientViewModel): string {
-  return last.startsWith(`${operation}: `) ? last.slice(operation.length + 2) : last;
-}
-
 // Simulation updates omit only idle client sessions, so a command whose session is missing has been answered.
 function settle(r: RecentCommand, frame: Pick<Frame, 'clients'>): RecentCommand {
-  const session = frame.clients.find((c) => r.id.startsWith(`${c.name}#`));
+  const session = frame.clients.find((c) => c.session === r.session);
   return r.state === 'answered' || session?.state === 'waiting' ? r : { ...r, state: 'answered' };
 }

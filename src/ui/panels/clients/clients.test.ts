@@ -11,10 +11,10 @@ import {
   describeMissingLease,
   updateRecentCommands,
   MAX_RECENT_COMMANDS,
-  parseClientResponseText,
   describeCommandStatus,
   type RecentCommand,
 } from './CommandForm.tsx';
+import type { ClientReply } from '../../../core/narration/client-reply.ts';
 
 describe('command form input', () => {
   test('parses into an operation', () => {
@@ -54,39 +54,27 @@ describe('recent commands', () => {
     expect(recent).toMatchObject([{ operation: 'x=4', state: 'waiting' }]);
     for (let i = 0; i < 400; i++) world.step();
     refresh();
-    expect(recent).toMatchObject([{ operation: 'x=4', state: 'answered', answer: 'done, version 1' }]);
+    expect(recent.map(describeCommandStatus)).toEqual(['done, version 1']);
     world.apply({ kind: 'command', operation: { op: 'get', key: 'x' } }, world.now);
     refresh();
     expect(recent.map((r) => r.operation)).toEqual(['x?', 'x=4']);
     for (let i = 0; i < 400; i++) world.step();
     refresh();
-    expect(recent[0]).toMatchObject({ state: 'answered', answer: 'x is 4, version 1' });
+    expect(describeCommandStatus(recent[0]!)).toBe('x is 4, version 1');
     expect(updateRecentCommands(recent, early)).toEqual([]);
-  });
-
-  test('extracts a response from the event description', () => {
-    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
-    for (let i = 0; i < 300; i++) world.step();
-    world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, world.now);
-    const sentences: string[] = [];
-    for (let i = 0; i < 400; i++) {
-      const record = world.step();
-      if (record !== null) sentences.push(parseClientResponseText(describeEvent(record, world).text));
-    }
-    expect(sentences.filter((s) => s !== '')).toEqual(['x=4 is done, version 1']);
   });
 
   test('reports the mode of a read, and the age of a stale read', () => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     for (let i = 0; i < 300; i++) world.step();
     world.apply({ kind: 'command', operation: { op: 'get', key: 'x' }, to: 2, mode: 'stale' }, world.now);
-    let answer = '';
-    for (let i = 0; i < 100 && answer === ''; i++) answer = parseClientResponseText(describeEvent(world.step()!, world).text);
-    expect(answer).toBe('x is absent, according to that node’s local copy');
-    const [read] = updateRecentCommands([], buildViewFrame(world, { firstSlot: null, slots: 8 }, null, ''));
-    expect(read).toMatchObject({ operation: 'x?', state: 'answered', mode: 'stale', answer: '' });
-    const old = 'You have the answer to you#3 after 20 ms: x is 4, version 1, at least 1 slot ago.';
-    expect(parseClientResponseText(old)).toBe('x is 4, version 1; at least 1 slot behind');
+    let reply: ClientReply | undefined;
+    for (let i = 0; i < 100 && reply === undefined; i++) reply = describeEvent(world.step()!, world).reply;
+    const read = updateRecentCommands([], buildViewFrame(world, { firstSlot: null, slots: 8 }, null, ''))[0]!;
+    expect(read).toMatchObject({ operation: 'x?', state: 'answered', mode: 'stale', reply: undefined });
+    expect(describeCommandStatus({ ...read, reply })).toBe('x is absent, according to that node’s local copy');
+    reply = { kind: 'result', operation: { op: 'get', key: 'x' }, result: { value: 'Dr. No', version: 1 }, entriesBehind: 1 };
+    expect(describeCommandStatus({ ...read, reply })).toBe('x is Dr. No, version 1; at least 1 slot behind');
   });
 
   test('explains the fallback when the world has no leases', () => {
@@ -111,7 +99,8 @@ describe('recent commands', () => {
       since: n,
       to: 1,
       attempt: 1,
-      answer: '',
+      session: 1,
+      reply: undefined,
     });
     const many = Array.from({ length: 20 }, (_, i) => makeCommand(20 - i));
     expect(updateRecentCommands(many, { clients: [], at: 100 })).toHaveLength(MAX_RECENT_COMMANDS);

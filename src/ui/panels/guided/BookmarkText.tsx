@@ -1,7 +1,6 @@
 // A bookmark's caption, text and question, in place of the step's caption. Choosing an answer reveals the right one.
 import { Eye, Lock, Pencil } from 'lucide-react';
 import { verbatim } from '../../../base/index.ts';
-import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { composeSlide, slideTexts, verbatimQuestion } from '../../../core/view/board/draw-slide.ts';
 import { AnswerList } from '../../kit/AnswerList.tsx';
 import { Button } from '../../kit/Button.tsx';
@@ -22,7 +21,7 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
   const { headline, reason } = slideTexts(composeSlide(frame.board?.step ?? null, bookmark, !isOpen), frame);
   const question = verbatimQuestion(bookmark.question);
   // An assignment's goals are stored in the bookmark's text as scenario syntax, which is not for display.
-  const assignment = parseAssignment(bookmark.text);
+  const { assignment } = bookmark;
   // A color could give away the answer to an open question.
   const colors = isOpen ? undefined : explainFrame(frame, false).colors;
   const answers = (question?.answers ?? []).map(({ text: content, right }, i) => ({
@@ -54,13 +53,13 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
           <Status>{isOpen ? '' : question.why}</Status>
         </>
       )}
-      {assignment !== null && <p>{assignment.question}</p>}
+      {assignment !== undefined && <p>{assignment.question}</p>}
       {reason !== '' && (
         <p>
           <ColoredText text={reason} colors={colors} />
         </p>
       )}
-      {assignment === null && bookmark.text !== '' && (
+      {assignment === undefined && bookmark.text !== '' && (
         <p className="bookmark-note">
           <Lock role="img" aria-label="Private note" />
           {verbatim(bookmark.text)}
