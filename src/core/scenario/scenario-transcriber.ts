@@ -97,6 +97,12 @@ export class ScenarioTranscriber {
   // A rejected input changes nothing, so it is omitted.
   input({ input, at }: InputJournalEntry): void {
     const { world } = this;
+    // A story fires an election timer just when it is due. A wait until that time fires it too, so a line would start a second election.
+    if (input.kind === 'election-timer' && world.nextAt() === at) {
+      const { happening } = world.clone().step()!;
+      const timer = nodeStateReaderOf(world).electionTimer?.(world.node(input.node).node);
+      if (happening.kind === 'timer' && happening.node === input.node && happening.timer === timer) return void this.step();
+    }
     const directive = inputToDirective(input, world);
     const line = directive?.kind === 'message' ? printDirective(directive) : printInputDirective(input, world.config);
     const record = world.apply(input, at);
