@@ -11,6 +11,7 @@ import { nextHistoryEntry, parseHistoryEntry, shouldSkipHistoryEntry, type Histo
 import { formatPageAddress, formatPageHash, updatePageTitle } from './url-sync.ts';
 import { useEditorPlace } from '../features/rule-editor/state/editor-place.ts';
 import { useOpenCourseItem } from '../features/learn/state/open-item.ts';
+import { displayedStepIndex } from '../core/view/board/sequence.ts';
 
 /** Browsers reject more than 100 URL updates in 30 seconds. */
 const PLAYBACK_UPDATE_INTERVAL_MS = 700;
@@ -126,7 +127,7 @@ export function startPageHistory(handlers: NavigationHandlers): Promise<boolean>
     if (now.run?.id !== before.run?.id || now.pendingOpens !== before.pendingOpens) recordSoon();
     else if (
       now.frame?.event !== before.frame?.event ||
-      now.frame?.board?.step?.index !== before.frame?.board?.step?.index ||
+      displayedStepIndex(now.frame) !== displayedStepIndex(before.frame) ||
       now.live !== before.live ||
       now.run?.title !== before.run?.title
     )

@@ -9,6 +9,7 @@ import { useUiState } from '../ui/state/ui-state.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
 import { useEditorPlace } from '../features/rule-editor/state/editor-place.ts';
 import { useOpenCourseItem } from '../features/learn/state/open-item.ts';
+import { displayedStepIndex } from '../core/view/board/sequence.ts';
 
 /** Page title in the audience view, where the run's title could reveal the outcome. */
 export const AUDIENCE_PAGE_TITLE = 'Synod, for the class';
@@ -28,7 +29,7 @@ export function formatPageHash(): string | null {
   const world = titleToUrlSlug(run.title) || null;
   // A built-in assignment may have the title of a built-in scenario.
   const assignment = assignedBookmark(run) !== undefined;
-  const position = { event: frame.event, 'step-index': frame.board?.step?.index || null, now: live };
+  const position = { event: frame.event, 'step-index': displayedStepIndex(frame) || null, now: live };
   return `#${formatFragment({ world, assignment, ...position, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
 }
 

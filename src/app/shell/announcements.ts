@@ -13,7 +13,7 @@ import { captionKeyOf, explainFrame } from '../../ui/panels/guided/explain-frame
 import { termsOf } from '../../core/sim/protocol-catalog.ts';
 import { capitalize, verbatim } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/speed.ts';
-import { captionOf } from '../../core/view/board/sequence.ts';
+import { displayedStepIndex, captionOf } from '../../core/view/board/sequence.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed' | 'tempo'>;
 
@@ -31,7 +31,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
   const { frame, run, playing } = now;
   if (frame === null) return;
   const branchKey = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
-  const moved = frame.event !== before.frame?.event || frame.board?.step?.index !== before.frame.board?.step?.index;
+  const moved = frame.event !== before.frame?.event || displayedStepIndex(frame) !== displayedStepIndex(before.frame);
   if (branchKey !== announced.branch || (moved && !playing && !before.playing))
     Object.assign(announced, { branch: branchKey, step: '', mark: frame.event - 1 });
   if (formatSpeedChoice(now) !== formatSpeedChoice(before) && frame === before.frame)

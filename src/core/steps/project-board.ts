@@ -14,7 +14,7 @@ import {
   type StepMarker,
 } from '../view/board/board-frame.ts';
 import type { Motion } from '../view/board/motion.ts';
-import { isRoutineStep, operationsOf, type Step } from '../view/board/step.ts';
+import { isRoutineStep, LAST_STEP_INDEX, operationsOf, selectsStep, type Step } from '../view/board/step.ts';
 import type { Frame } from '../view/frame.ts';
 import { buildPictureFrame } from '../view/project-frame.ts';
 import { buildLogFrame, type LogViewport } from '../view/project-log.ts';
@@ -36,7 +36,7 @@ const CHART_EVENTS = 16_384;
 
 export interface BoardRequest {
   readonly view: BoardView;
-  /** Which of the event's steps to show. An index beyond the last selects the last. */
+  /** Which of the event's steps to show. If the event has no such step, the board has none. */
   readonly stepIndex: number;
   /** Slots to keep in view instead of the step's. */
   readonly slots?: readonly Slot[];
@@ -63,7 +63,7 @@ export function buildBoardFrame(
   const searchEvents = world.config.clients > 0 ? 0 : NEIGHBOR_SEARCH_EVENTS;
   const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents) ?? [];
   const recentStep = steps?.upTo(position, 1, searchEvents, 'all')[0] ?? null;
-  const step = recentStep?.event === event ? recentStep : null;
+  const step = recentStep !== null && selectsStep(position, recentStep) ? recentStep : null;
   if (step !== null && step.foldedInto === undefined) earlier.pop();
   const partial = allowsPartial === true ? steps?.partlyAfter(position)?.slice(0, MAX_NEIGHBORS) : undefined;
   const later = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents) ?? [];
@@ -79,6 +79,7 @@ export function buildBoardFrame(
   return {
     view,
     step,
+    ...(steps !== null && step === null && { missingStepIndex: stepIndex === LAST_STEP_INDEX ? 0 : stepIndex }),
     ...(step && { headlineInOtherVocabulary: wordHeadlineInOtherVocabulary(step.claims, world.config) }),
     recentStep,
     earlier: earlier.map(toMarker),

@@ -26,6 +26,7 @@ import type { EventFilterCategory } from '../../core/narration/described-event.t
 import { BOARD_VIEWS } from '../../core/history/run-annotations.ts';
 import { SCRIPT_IDS } from '../../core/sim/script-mark.ts';
 import { STORY_IDS } from '../../core/sim/story-id.ts';
+import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
 
 const REQUEST_LIMITS = { text: 2_000, scenario: 200_000, trace: 100_000_000, count: 2_000, slots: 512, journal: 10_000 } as const;
 
@@ -117,7 +118,7 @@ const requestSchema = v.variant('type', [
     tempo,
     toTip: v.optional(v.boolean()),
     until: v.optional(eventNumberSchema),
-    untilStep: v.optional(integer(0, 99)),
+    untilStep: v.optional(integer(0, LAST_STEP_INDEX)),
     mayStand: v.optional(v.boolean()),
   }),
   withoutFields('pause'),
@@ -135,12 +136,12 @@ const requestSchema = v.variant('type', [
   withFields('frame-at', {
     event: eventNumberSchema,
     view: v.picklist(BOARD_VIEWS),
-    stepIndex: integer(0, 99),
+    stepIndex: integer(0, LAST_STEP_INDEX),
     log: v.optional(v.strictObject({ firstSlot: v.nullable(slot), slots: integer(1, REQUEST_LIMITS.slots) })),
   }),
   // Pauses and moves to a step (src/core/steps), executing new events if necessary.
   withFields('show-step', {
-    to: v.union([v.picklist(['next', 'previous']), v.object({ event: eventNumberSchema, index: integer(0, 99) })]),
+    to: v.union([v.picklist(['next', 'previous']), v.object({ event: eventNumberSchema, index: integer(0, LAST_STEP_INDEX) })]),
   }),
   // Lists the steps from event `from` through event `to`, up to a limit.
   withFields('steps-between', { from: eventNumberSchema, to: eventNumberSchema }),

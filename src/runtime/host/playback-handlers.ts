@@ -28,7 +28,11 @@ const STEP_TARGETS: Readonly<Record<StepGranularity, { readonly name: string; re
 export const playbackHandlers = {
   play: (context, request) =>
     queueMutation(context, (run) => {
-      const { speed, tempo = null, mayStand = false } = request;
+      const { speed, tempo = null, mayStand = false, until, untilStep = 0 } = request;
+      // Playback leaves the event unless it goes through another of its steps, and would then miss a stop within the event.
+      const { event, index } = run.steps.position;
+      if (until === event && untilStep > index && (tempo === null || run.steps.nextOfSameEvent() === undefined))
+        return run.steps.select({ event, index: untilStep });
       const canPlay = run.isWaitingForUser || (tempo !== null && run.steps.nextOfSameEvent() !== undefined);
       const stuck = canPlay ? null : run.blockedReason();
       if (stuck !== null && mayStand) return;

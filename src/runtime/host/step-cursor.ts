@@ -4,7 +4,7 @@ import type { Branch } from '../../core/history/branch.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { StepIndex, type StepSource, type StepDetail } from '../../core/steps/step-index.ts';
 import type { Inquiry } from '../../core/steps/why/inquiry.ts';
-import { LAST_STEP_INDEX, type Step, type StepPosition } from '../../core/view/board/step.ts';
+import { LAST_STEP_INDEX, selectsStep, type Step, type StepPosition } from '../../core/view/board/step.ts';
 import type { BoardFrame, StepMarker } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -77,7 +77,8 @@ export class StepCursor {
 
   previous(): Step | undefined {
     const latest = this.index.upTo(this.position, 2);
-    return latest.at(latest.at(-1)?.event === this.position.event ? -2 : -1);
+    const last = latest.at(-1);
+    return last !== undefined && selectsStep(this.position, last) ? latest.at(-2) : last;
   }
 
   between(from: EventNumber, to: EventNumber): StepMarker[] {

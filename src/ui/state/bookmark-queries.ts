@@ -2,7 +2,7 @@
 import type { EventNumber } from '../../base/index.ts';
 import type { BookmarkViewModel, BranchViewModel, RunViewModel } from '../../runtime/host/protocol.ts';
 import { compareBookmarkPositions, type BookmarkLocation } from '../../core/history/run-annotations.ts';
-import { sequenceAround, type SequenceFrame } from '../../core/view/board/sequence.ts';
+import { compareToPlayhead, sequenceAround, type SequenceFrame } from '../../core/view/board/sequence.ts';
 
 type Run = Pick<RunViewModel, 'bookmarks' | 'branches'>;
 
@@ -36,10 +36,9 @@ export const bookmarkAt = (run: Run, frame: SequenceFrame): BookmarkViewModel | 
 
 /** Returns the next or previous bookmark in the current branch's history, relative to the displayed step. */
 export function findAdjacentBookmark(run: Run, frame: SequenceFrame, direction: 1 | -1): BookmarkViewModel | undefined {
-  const [current, step] = [bookmarkAt(run, frame), frame.board?.step];
-  const order = (b: BookmarkViewModel): number => b.event - frame.event || (step ? (b.step ?? 0) - step.index : 0);
-  const others = bookmarksOnBranchPath(run).filter((b) => b !== current);
-  return direction === 1 ? others.find((b) => order(b) > 0) : others.findLast((b) => order(b) < 0);
+  const order = ({ event, step = 0 }: BookmarkViewModel): number => compareToPlayhead({ event, index: step }, frame);
+  const bookmarks = bookmarksOnBranchPath(run);
+  return direction === 1 ? bookmarks.find((b) => order(b) > 0) : bookmarks.findLast((b) => order(b) < 0);
 }
 
 /** Returns where the class starts, or undefined if the run is no lecture. A run with questions must not open on their answers. */

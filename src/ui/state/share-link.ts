@@ -14,6 +14,7 @@ import { traceFor } from './shared-copy.ts';
 import { useUrlParams } from './url-params.ts';
 import { findLectureStart } from './bookmark-queries.ts';
 import { revealsCode } from '../../core/syntax/has-rule-code.ts';
+import { displayedStepIndex } from '../../core/view/board/sequence.ts';
 
 /** Maximum time to block the main thread: less than half of an animation frame. */
 const TIME_SLICE_MS = 7;
@@ -38,7 +39,7 @@ export async function buildRunLink(audience: Audience): Promise<LinkContent> {
   const { run, frame } = useRunState.getState();
   const params = useUrlParams.getState();
   const lectureStart = findLectureStart(run);
-  const stepIndex = lectureStart === undefined && frame?.event === event ? frame.board?.step?.index : 0;
+  const stepIndex = lectureStart === undefined && frame?.event === event ? displayedStepIndex(frame) : 0;
   const fragment = formatFragment({ 'step-index': stepIndex || null, ...params });
   const link = await buildTraceLink(run?.title ?? '', shared, lectureStart?.event ?? event, fragment);
   const isPlainRun = Object.values(params).every((value) => value === null) && !run?.bookmarks.some((b) => parseAssignment(b.text));

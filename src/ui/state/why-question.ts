@@ -9,6 +9,7 @@ import { currentBranchKey, useRunState, type RunState } from './run-state.ts';
 import { moveInSequence } from './step-playback.ts';
 import { pausePlayback, togglePlay } from './playback.ts';
 import { onNotationChange } from './notation.ts';
+import { displayedStepIndex } from '../../core/view/board/sequence.ts';
 
 export interface OpenQuestion {
   readonly question: WhyQuestion;
@@ -31,7 +32,7 @@ export async function askWhy(question: WhyQuestion, opener: HTMLElement | null):
   const answer = await requestOrShowError('Could not answer that', () => engine.request('why', { question }), 'info');
   const frame = latestSimFrame();
   if (answer === null || frame?.event !== answer.state.event) return;
-  const position = { event: frame.event, index: frame.board?.step?.index ?? 0 };
+  const position = { event: frame.event, index: displayedStepIndex(frame) ?? 0 };
   useWhyQuestion.setState({ open: { question, answer, position, isAway: false, opener, hasPausedClock } });
 }
 
@@ -47,6 +48,9 @@ const setAway = (isAway: boolean): void => useWhyQuestion.setState(({ open }) =>
 export async function visitCause({ event, index }: StepPosition): Promise<void> {
   setAway(true);
   await moveInSequence({ event, index });
+  // A story can omit or renumber the step of a cause.
+  const { step, recentStep } = latestSimFrame()?.board ?? {};
+  if (step === null && recentStep?.event === event) await moveInSequence({ event, index: recentStep.index });
 }
 
 export async function returnToQuestion({ position }: OpenQuestion): Promise<void> {
@@ -56,7 +60,7 @@ export async function returnToQuestion({ position }: OpenQuestion): Promise<void
 // The answer has the words of the earlier notation.
 onNotationChange(() => useWhyQuestion.setState({ open: null }));
 
-const positionKeyOf = ({ frame }: RunState): string => `${frame?.event} ${frame?.board?.step?.index ?? 0}`;
+const positionKeyOf = ({ frame }: RunState): string => `${frame?.event} ${displayedStepIndex(frame) ?? 0}`;
 
 useRunState.subscribe((now, before) => {
   const { open } = useWhyQuestion.getState();

@@ -25,6 +25,8 @@ export interface BoardFrame {
   readonly view: BoardView;
   /** The step that the frame shows, or null if the frame lies between two steps. */
   readonly step: Step | null;
+  /** The selected index, if the event has no such step. It tells apart the stops of one event whose steps no longer exist. */
+  readonly missingStepIndex?: number;
   /** Identifies a bookmark's title as the step's headline, even if the notation has changed since. */
   readonly headlineInOtherVocabulary?: string;
   /** The last step at or before the displayed position. Its caption stays while the clock runs on. Null in a frame without steps. */

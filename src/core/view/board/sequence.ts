@@ -6,7 +6,7 @@ import { compareStepPositions, type StepPosition } from './step.ts';
 /** A place in the sequence with a teacher's caption or question, such as a bookmark or a page of a lesson. */
 export interface Stop {
   readonly event: EventNumber;
-  /** Which of the event's steps has the stop. The default is the first, and an index beyond the last means the last. */
+  /** Which of the event's steps has the stop. The default is the first. */
   readonly step?: number;
   readonly title: string;
   readonly generatedTitle?: true | undefined;
@@ -17,19 +17,17 @@ export function captionOf(step: Pick<StepMarker, 'headline'> | null, stop: Pick<
   return step !== null && (stop === null || stop.generatedTitle) ? step.headline : verbatim(stop?.title ?? '');
 }
 
-/** A step, a stop, or both. A stop at an event without steps is a position of its own. */
+/** A step, a stop, or both. A stop whose step does not exist is a position of its own, which shows the event's state. */
 export interface SequenceItem<S extends Stop = Stop, T extends StepPosition = StepMarker> extends StepPosition {
   readonly step: T | null;
   readonly stop: S | null;
 }
 
-/** Merges steps and stops in order. If several stops share a position, the last one counts. */
+/** Merges steps and stops in order. A stop never moves to another step, where it could hide that step's own stop. */
 export function attachStops<S extends Stop, T extends StepPosition>(steps: readonly T[], stops: readonly S[]): SequenceItem<S, T>[] {
   const items = steps.map((step): SequenceItem<S, T> => ({ event: step.event, index: step.index, step, stop: null }));
   for (const stop of stops) {
-    const at = items.findLastIndex(
-      ({ event, index, step }) => event === stop.event && (step === null ? index === (stop.step ?? 0) : index <= (stop.step ?? 0)),
-    );
+    const at = items.findIndex(({ event, index }) => event === stop.event && index === (stop.step ?? 0));
     if (at >= 0) items[at] = { ...items[at]!, stop };
     else items.push({ event: stop.event, index: stop.step ?? 0, step: null, stop });
   }
@@ -46,15 +44,23 @@ export interface NearbySequence<S extends Stop = Stop> {
 export interface SequenceFrame {
   readonly event: EventNumber;
   /** Absent in All panels and on engine 3. The sequence then has only the stops. */
-  readonly board?: Pick<BoardFrame, 'earlier' | 'later'> & { readonly step: StepMarker | null };
+  readonly board?: Pick<BoardFrame, 'earlier' | 'later' | 'missingStepIndex'> & { readonly step: StepMarker | null };
 }
 
-export function sequenceAround<S extends Stop>({ event, board }: SequenceFrame, stops: readonly S[]): NearbySequence<S> {
-  const { earlier = [], step = null, later = [] } = board ?? {};
+/** Returns the playhead's index within its event, or undefined in a frame without steps. */
+export const displayedStepIndex = (frame: SequenceFrame | null): number | undefined =>
+  frame?.board?.step?.index ?? frame?.board?.missingStepIndex;
+
+/** Orders a position relative to the playhead. In a frame without steps, only the events count. */
+export const compareToPlayhead = ({ event, index }: StepPosition, frame: SequenceFrame): number =>
+  event - frame.event || index - (displayedStepIndex(frame) ?? index);
+
+export function sequenceAround<S extends Stop>(frame: SequenceFrame, stops: readonly S[]): NearbySequence<S> {
+  const { earlier = [], step = null, later = [] } = frame.board ?? {};
   // A frame lists only nearby steps. A stop beyond them is left out, because unlisted steps may lie in between.
   const isNearby = (stop: S): boolean => stop.event >= (earlier[0]?.event ?? 0) && stop.event <= (later.at(-1)?.event ?? Infinity);
   const items = attachStops([...earlier, ...(step === null ? [] : [step]), ...later], stops.filter(isNearby));
-  const order = (item: StepPosition): number => (step === null ? item.event - event : compareStepPositions(item, step));
+  const order = (item: StepPosition): number => compareToPlayhead(item, frame);
   return {
     earlier: items.filter((item) => order(item) < 0),
     current: items.find((item) => order(item) === 0) ?? null,

@@ -77,8 +77,12 @@ export function operationsOf(claim: Claim): readonly Operation[] {
   return slots.flatMap(({ entry }) => (entry?.type === 'commands' ? entry.commands.map((c) => c.operation) : []));
 }
 
-/** An index beyond an event's last step selects that step. */
-export const LAST_STEP_INDEX = 99;
+/** Selects an event's last step. It is above every index that a bookmark or a lesson can store. */
+export const LAST_STEP_INDEX = 100;
+
+/** Whether `position` selects `latest`, the last step at or before it. An index that the event does not have selects no step. */
+export const selectsStep = ({ event, index }: StepPosition, latest: StepPosition): boolean =>
+  event === latest.event && (index === latest.index || index === LAST_STEP_INDEX);
 
 export const compareStepPositions = (a: StepPosition, b: StepPosition): number => a.event - b.event || a.index - b.index;
 

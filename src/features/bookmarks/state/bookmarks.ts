@@ -54,9 +54,10 @@ export const findDisplayedBookmark = (run: RunViewModel, frame: Frame): Bookmark
 /** Returns an unedited bookmark for the displayed step or state. */
 export function makeDisplayedBookmark(run: RunViewModel, { event, board, sentence }: Frame): Bookmark {
   const branch = branchOfEvent(run, event);
+  const step = board?.missingStepIndex ?? 0;
   const bookmark = board?.step
     ? makeStepBookmark(branch, board.step)
-    : { branch, event, title: suggestBookmarkTitle(notate(sentence)), text: '' };
+    : { branch, event, title: suggestBookmarkTitle(notate(sentence)), text: '', ...(step > 0 && { step }) };
   return { ...bookmark, ...(board && board.view !== 'both' && { view: board.view }) };
 }
 

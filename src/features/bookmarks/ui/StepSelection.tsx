@@ -5,7 +5,7 @@ import { formatInteger, verbatim } from '../../../base/index.ts';
 import { bookmarkKeyOf, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
-import { attachStops, captionOf, type SequenceItem } from '../../../core/view/board/sequence.ts';
+import { displayedStepIndex, attachStops, captionOf, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
@@ -103,7 +103,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
 
 function StepRow({ item, readOnly }: { readonly item: SequenceItem<Bookmark>; readonly readOnly: boolean }): ReactNode {
   const { event, index, step, stop } = item;
-  const isCurrent = useRunState(({ frame }) => frame?.event === event && (frame.board?.step?.index ?? 0) === index);
+  const isCurrent = useRunState(({ frame }) => frame?.event === event && (displayedStepIndex(frame) ?? 0) === index);
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // Scrolling must not move the list under the pointer.

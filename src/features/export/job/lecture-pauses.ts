@@ -24,7 +24,12 @@ export function listPauses(source: LectureSource, cursor: RunCursor, audience: A
     'bookmarks' in source ? source.bookmarks : source.stops?.filter(({ event }) => event >= source.from && event <= source.to);
   const steps = 'bookmarks' in source ? readBookmarkedSteps(cursor, source.bookmarks) : readSteps(cursor, source.from, source.to);
   const pauses = listLecturePauses(steps, bookmarks ?? [], audience, 'bookmarks' in source);
-  if (pauses.length === 0) throw new UserFacingError('No step is selected.');
+  if (pauses.length === 0)
+    throw new UserFacingError(
+      'bookmarks' in source
+        ? 'No step is selected.'
+        : `There is no step from event ${source.from} to event ${source.to}. Choose more events.`,
+    );
   return pauses.map((pause) => ({
     ...pause,
     stepIndex: pause.stop === null ? pause.index : (pause.stop.step ?? null),
@@ -47,7 +52,6 @@ function readSteps(cursor: RunCursor, from: number, to: number): Step[] {
       throw new UserFacingError(
         `These events have more than ${MAX_EXPORTED_STEPS} steps. Choose a range that ends at event ${steps.at(-2)!.event - 1} or earlier.`,
       );
-  if (steps.length === 0) throw new UserFacingError(`There is no step from event ${from} to event ${to}. Choose more events.`);
   return steps;
 }
 

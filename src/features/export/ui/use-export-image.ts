@@ -13,6 +13,7 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useExportState, type ExportDialogOptions } from '../state/export-state.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
+import { displayedStepIndex } from '../../../core/view/board/sequence.ts';
 
 export interface ExportImage {
   /** Null until the data has loaded, and if the run's engine has no data for the view. */
@@ -61,7 +62,7 @@ async function loadBoard(frame: Frame, view: BoardView, slots: SlotRange | null,
   const log = slots && { firstSlot: slots.first, slots: slots.last - slots.first + 1 };
   // A frozen engine rejects this request, and only its plain frame can be drawn.
   const board = await engine
-    .request('frame-at', { event, view, stepIndex: frame.board?.step?.index ?? 0, ...(log && { log }) })
+    .request('frame-at', { event, view, stepIndex: displayedStepIndex(frame) ?? 0, ...(log && { log }) })
     .then((reply) => reply.board!)
     .catch((): BoardFrame => ({ view, step: null, recentStep: null, earlier: [], later: [], log: frame.log }));
   if (view !== 'space-time' || (span === null && board.spaceTime !== undefined)) return board;

@@ -16,6 +16,7 @@ import type { LessonResumePoint } from './lesson-lecture.ts';
 import { closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';
 import { pausePlayback } from '../../../ui/state/playback.ts';
 import { closeCaptionEditor } from '../../../ui/state/lecture-mode.ts';
+import { displayedStepIndex } from '../../../core/view/board/sequence.ts';
 
 /** A move that skipped steps or changed the branch or the run. Back reverses it as a whole. */
 interface Jump {
@@ -180,8 +181,8 @@ async function jumpToNextBookmark(): Promise<boolean> {
 }
 
 function locatePlayhead(): BookmarkLocation {
-  const { event, board } = latestSimFrame()!;
-  return { branch: currentBranchOf(useRunState.getState().run)!, event, step: board?.step?.index ?? 0 };
+  const frame = latestSimFrame()!;
+  return { branch: currentBranchOf(useRunState.getState().run)!, event: frame.event, step: displayedStepIndex(frame) ?? 0 };
 }
 
 async function goBack(): Promise<boolean> {

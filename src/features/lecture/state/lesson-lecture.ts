@@ -45,8 +45,11 @@ export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ re
   if (!opened.ok) return null;
   await requestOrShowError('Could not present the lesson', async () => {
     await loadSandboxIfNeeded(lessonRunScenarios(lesson));
-    const { bookmarks } = lessonToBookmarks(lesson, stop, await legacyLessonEventCounts(lesson));
-    const supported = useRunState.getState().earlierEngine === 3 ? bookmarks.map(withQuestionInSpeakerNotes) : bookmarks;
+    const isEngine3 = useRunState.getState().earlierEngine === 3;
+    // Engine 3 has no steps.
+    const stops = isEngine3 ? lesson.stops.map(({ boardStep: _boardStep, ...rest }) => rest) : lesson.stops;
+    const { bookmarks } = lessonToBookmarks({ ...lesson, stops }, stop, await legacyLessonEventCounts(lesson));
+    const supported = isEngine3 ? bookmarks.map(withQuestionInSpeakerNotes) : bookmarks;
     for (const bookmark of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });
   });
   return { further: continuationAfter(lesson, last) };

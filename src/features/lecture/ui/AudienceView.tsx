@@ -33,7 +33,7 @@ export function AudienceView() {
   const showsRule = useShownRule((s) => s.isShown) && current?.isOpen !== true && shown?.board !== undefined;
   const slide = shown === null || current === null ? null : composeSlide(shown.board?.step ?? null, current.bookmark, !current.isOpen);
   // A bookmark without a step marks the plain state.
-  const plain = current !== null && current.bookmark.step === undefined;
+  const plain = current !== null && (current.bookmark.step === undefined || !shown?.board?.step);
   return (
     <main className="hall" data-question-room={questionRoom} data-projects={isProjector || undefined}>
       <div className="hall-caption">

@@ -1,6 +1,11 @@
 // Converts each lesson stop to a bookmark. The title is shown to the class, the text becomes the speaker notes, and the question
 // becomes the bookmark's question.
-import { ANNOTATION_LIMITS, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import {
+  ANNOTATION_LIMITS,
+  compareBookmarkPositions,
+  type Bookmark,
+  type BookmarkQuestion,
+} from '../../../core/history/run-annotations.ts';
 import { rightAnswerOf, optionDisplayOrder, type Lesson } from './lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { firstLessonStopInRun, lastLessonStopInRun, visitLessonStops } from './stop-scenario.ts';
@@ -26,8 +31,9 @@ export function lessonToBookmarks(lesson: Lesson, stop: number, eventsAtStops?: 
   for (const [i, event] of events.entries()) {
     const bookmark = bookmarkAtStop(lesson, first + i, event);
     const before = bookmarks.at(-1);
-    // An event can have only one bookmark, so further lesson stops at that event go into the speaker notes.
-    if (before?.event === bookmark.event) bookmarks[bookmarks.length - 1] = withNotes(before, bookmark);
+    // A position can have only one bookmark, so further lesson stops there go into the speaker notes.
+    if (before !== undefined && compareBookmarkPositions(bookmark, before) <= 0)
+      bookmarks[bookmarks.length - 1] = withNotes(before, bookmark);
     else bookmarks.push(bookmark);
   }
   return { bookmarks, last };
@@ -48,7 +54,7 @@ const questionNotes = (question: BookmarkQuestion | undefined): string[] =>
   question === undefined ? [] : [`Ask: ${question.ask} ${question.answers.find((a) => a.right)!.text}. ${question.why}`];
 
 function bookmarkAtStop(lesson: Lesson, stop: number, event: number): StopBookmark {
-  const { title, prose, highlights, question: stopQuestion } = lesson.stops[stop]!;
+  const { title, prose, highlights, boardStep, question: stopQuestion } = lesson.stops[stop]!;
   const question = questionAtStop(lesson, stop);
   const show = highlights.map((l) => l.label).filter((l) => l !== '');
   const fullQuestionText = stopQuestion === null ? '' : inlineToPlainText(stopQuestion.ask);
@@ -63,6 +69,7 @@ function bookmarkAtStop(lesson: Lesson, stop: number, event: number): StopBookma
     event,
     title: truncateText(title, ANNOTATION_LIMITS.bookmarkTitle),
     text: joinNotes(notes),
+    ...(boardStep !== undefined && { step: boardStep }),
     ...(question === null ? {} : { question }),
     ...(highlights[0]?.view === undefined ? {} : { view: highlights[0].view }),
   };

@@ -27,8 +27,8 @@ interface ExportedBookmark extends Bookmark {
 export function convertRunToLessonText(run: Run, stepsAt: (event: EventNumber) => readonly Step[] = () => []): Result<string> {
   const bookmarks = bookmarksOf(run).map((bookmark) => {
     const hasStepText = bookmark.step !== undefined && (run.lecture !== undefined || bookmark.generatedTitle);
-    const step = (hasStepText && stepsAt(bookmark.event).findLast(({ index }) => index <= bookmark.step!)) || null;
-    return { ...withCaptionAsText(bookmark, step), boardStep: step?.index };
+    const step = (hasStepText && stepsAt(bookmark.event).find(({ index }) => index === bookmark.step)) || null;
+    return { ...withCaptionAsText(bookmark, step), boardStep: hasStepText ? bookmark.step : undefined };
   });
   if (bookmarks.length === 0) return errorResult('The run has no bookmarks. Each bookmark becomes a lesson step; press B to add one.');
   const written = tryParse('The run', () => segmentsTo(toFlattenedRun(run), bookmarks));

@@ -29,6 +29,7 @@ import { compareStepPositions, LAST_STEP_INDEX } from '../../../core/view/board/
 import { runTransition } from '../../../ui/state/transitions.ts';
 import { chooseSpeed, selectedSpeed, type SpeedChoice } from '../../../ui/state/speed.ts';
 import { playUntil } from '../../../ui/state/playback.ts';
+import { displayedStepIndex } from '../../../core/view/board/sequence.ts';
 
 /** The way from one stop to the next within a run. */
 interface Passage {
@@ -241,7 +242,7 @@ export async function playInLesson(lesson: Lesson): Promise<void> {
   if (latestSimFrame()!.event >= end.event) return completePassage(lesson, passage);
   const unsubscribe = frameSource.onFrame(({ frame, playing }) => {
     if (number !== transition.number || hasRunChangedSince(passage.start)) return unsubscribe();
-    const position = { event: frame.event, index: frame.board?.step?.index ?? 0 };
+    const position = { event: frame.event, index: displayedStepIndex(frame) ?? 0 };
     const step = passage.steps.filter((marker) => compareStepPositions(marker, position) <= 0).length;
     if (step !== useLesson.getState().step) useLesson.setState({ step });
     if (!playing && frame.event === end.event) void completePassage(lesson, passage);

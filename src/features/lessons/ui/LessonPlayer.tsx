@@ -244,6 +244,7 @@ function useLessonGuide(lesson: Lesson): boolean {
   const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
   const isOwnRun = useRunState(() => isOnOwnRun(state));
   const isLecture = useUiState((c) => c.lecture !== 'off');
+  const hasBoardStep = useRunState(({ frame }) => lesson.stops[state.stop]?.boardStep !== undefined && frame?.board?.step !== null);
   useLayoutEffect(() => {
     if (isLecture) return undefined;
     const isAsking = isAwaitingAnswer(lesson, progress, state.stop);
@@ -266,13 +267,13 @@ function useLessonGuide(lesson: Lesson): boolean {
           hasPrevious: state.stop > 0 || state.phase === 'running',
         };
     const removeGuide = setSequenceGuide(guide);
-    const hasPlainBoard = !isOwnRun && state.phase !== 'running' && lesson.stops[state.stop]?.boardStep === undefined;
+    const hasPlainBoard = !isOwnRun && state.phase !== 'running' && !hasBoardStep;
     useUiState.setState({ isViolationExpected: !isOwnRun, hasPlainBoard });
     return () => {
       removeGuide();
       useUiState.setState({ isViolationExpected: false, hasPlainBoard: false });
     };
-  }, [lesson, progress, state, isOwnRun, isLecture]);
+  }, [lesson, progress, state, isOwnRun, isLecture, hasBoardStep]);
   return isOwnRun;
 }
 

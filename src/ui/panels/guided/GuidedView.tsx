@@ -5,7 +5,7 @@ import { Button, ToolButton } from '../../kit/Button.tsx';
 import { Menu, type MenuAction, type MenuItem } from '../../kit/Menu.tsx';
 import { pausePlayback } from '../../state/playback.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
-import { findQuestionRoom, useIsHiddenByQuestion } from '../../state/open-question.ts';
+import { findCurrentBookmark, findQuestionRoom, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
 import { toggleRule, useShownRule } from '../../state/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -35,6 +35,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const isInLesson = useUiState((c) => c.lesson !== '' && !c.embed);
   const isAsking = useWhyQuestion((s) => s.open?.isAway === false);
   const hasPlainBoard = useUiState((c) => c.hasPlainBoard);
+  const isStepMissing = useRunState((s) => s.frame?.board?.step === null && findCurrentBookmark(s)?.step !== undefined);
   // The rules and the answers to "Why?" speak of ballots.
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const hasRule = !useIsHiddenByQuestion('explanation') && !hidesBallots && hasSteps;
@@ -52,7 +53,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   return (
     <div className="guided" data-short={isPhone || undefined} data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}>
       <section className="guided-board" aria-label={boardLabel} data-part="board">
-        <Board canAsk={!hidesBallots && !isReading} plain={hasPlainBoard} {...(showsRule && { view: 'both' })} />
+        <Board canAsk={!hidesBallots && !isReading} plain={hasPlainBoard || isStepMissing} {...(showsRule && { view: 'both' })} />
         {showsRule && (
           <div className="guided-rule">
             <ToolButton icon={X} label="Close the rule" onClick={toggleRule} />
