@@ -1,6 +1,6 @@
 // A published item keeps its address, and a student's work survives corrections, other courses and an upgrade.
 import { readFileSync } from 'node:fs';
-import type { BrowserContext } from '@playwright/test';
+import { recordPath } from '../compat/pins/releases.ts';
 import {
   answerLesson,
   CORRECTED_FILES,
@@ -17,6 +17,7 @@ import { expect, test as base } from './new-user.ts';
 import { ASSIGNMENT, COURSE_FIXTURES, saveDownload, synod, type CourseFixtures } from './sample-course.ts';
 import { buildFailoverLecture, FAILOVER_LECTURE, addBookmark } from './sample-lecture.ts';
 import { TestServer } from './test-server.ts';
+import { openReleasedProfile } from './released-work.ts';
 
 const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
 
@@ -128,18 +129,13 @@ test('corrections reach a student who has started, and no work is lost', async (
   });
 });
 
-const readRecord = (name: string): string =>
-  readFileSync(new URL(`../compat/pins/testdata/releases/4e22f16/${name}`, import.meta.url), 'utf8');
-
 test('a profile of release 4e22f16 opens whole, and shares nothing with another course', async ({ browser, server, publish }) => {
-  const releasedCourse = readRecord('course.json');
+  const releasedCourse = readFileSync(recordPath('4e22f16', 'course.json'), 'utf8');
   const lecture = (JSON.parse(releasedCourse) as { items: { id: string; text: string }[] }).items.find(({ id }) => id === 'lecture')!.text;
   await publish({ ...COURSE_FILES, 'lecture.synod.json': lecture });
   const files = [...server.files, ['course.json', Buffer.from(releasedCourse)] as const];
   server.files = new Map([...files, ...files.map(([name, file]) => [`/other/${name}`, file] as const)]);
-  const storageState = JSON.parse(readRecord('profile.json')) as Awaited<ReturnType<BrowserContext['storageState']>>;
-  storageState.origins[0]!.origin = new URL(server.address).origin;
-  const profile = await browser.newContext({ storageState });
+  const profile = await openReleasedProfile(browser, '4e22f16', server.address);
   const page = await profile.newPage();
   const [student, errors] = [new LabPage(page), watchErrors(page)];
 

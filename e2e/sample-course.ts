@@ -21,13 +21,17 @@ export const COURSE = {
   '03-homework-1.txt': ASSIGNMENT,
 };
 
-export const synod = async (...args: string[]): Promise<string> =>
-  (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], { cwd: ROOT })).stdout;
+const runSynodOf = async (checkout: string, args: readonly string[]): Promise<string> =>
+  (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], { cwd: checkout })).stdout;
+
+export const synod = (...args: string[]): Promise<string> => runSynodOf(ROOT, args);
 
 export interface CourseFixtures {
   /** Returns the path of a file in a temporary folder. */
   readonly at: (name: string) => string;
   readonly server: TestServer;
+  /** The checkout whose page `publish` serves. */
+  readonly checkout: string;
   /** Adds files to the course folder, writes the site and serves it. Returns the command's output. */
   readonly publish: (files: Readonly<Record<string, string>>) => Promise<string>;
 }
@@ -45,11 +49,12 @@ export const COURSE_FIXTURES: Fixtures<CourseFixtures> = {
     await use(server);
     await server.stop();
   },
-  publish: ({ at, server }, use) =>
+  checkout: ROOT,
+  publish: ({ at, server, checkout }, use) =>
     use(async (files) => {
       await mkdir(at('course'), { recursive: true });
       for (const [name, text] of Object.entries(files)) await writeFile(at(`course/${name}`), text);
-      const output = await synod('site', at('course'), '--out', at('site'));
+      const output = await runSynodOf(checkout, ['site', at('course'), '--out', at('site')]);
       const entries = (await readdir(at('site'), { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
       const paths = entries.map((entry) => join(entry.parentPath, entry.name));
       const read = async (path: string) => [relative(at('site'), path).replaceAll(sep, '/'), await readFile(path)] as const;

@@ -14,7 +14,7 @@ import { unwrapOrReject } from '../../src/runtime/host/rejected-error.ts';
 interface BackupJson {
   readonly preferences: object;
   readonly items: readonly { readonly data: unknown }[];
-  readonly runs: readonly { readonly data: { readonly id: string; readonly cut: StorageCommitPoint } }[];
+  readonly runs: readonly { readonly data: { readonly id: string; readonly about: object; readonly cut: StorageCommitPoint } }[];
 }
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -35,9 +35,10 @@ it.each(readRecords('backup.json'))('restores the backup of release $release', a
   const page = await HostTestPage.open(new FakeBrowserStorage(), { home: '/', fresh: true }, (deps) =>
     makeEngineRouter({ ...deps, openLibrary: openBrowserRunLibrary }),
   );
-  for (const { id, cut } of runs) {
+  for (const { id, about, cut } of runs) {
     await page.request('open-run', { run: id });
     expect(await page.request('digest')).toMatchObject({ event: cut.event, disksMatchStore: true });
     expect(page.frame.frame.at).toBe(cut.at);
+    expect(page.run).toMatchObject(about);
   }
 });

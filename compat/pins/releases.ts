@@ -1,16 +1,34 @@
 // The records of each release are in a folder that is named after its commit. The tests enforce the records of all releases.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 
 export const TEST_DATA_DIR = 'compat/pins/testdata';
 const RELEASES_DIR = `${TEST_DATA_DIR}/releases`;
 
-type RecordName = 'cli.jsonl' | 'claims.jsonl' | 'library.d.ts.txt' | 'seeds.jsonl' | 'guide.jsonl' | 'backup.json';
+type RecordName =
+  | 'cli.jsonl'
+  | 'claims.jsonl'
+  | 'library.d.ts.txt'
+  | 'seeds.jsonl'
+  | 'guide.jsonl'
+  | 'lectures.jsonl'
+  | 'backup.json'
+  | 'profile.json'
+  | 'course.json';
 
 export const recordPath = (release: string, name: RecordName): string => `${RELEASES_DIR}/${release}/${name}`;
 
 export const releaseNameOf = (checkout: string): string =>
   execFileSync('git', ['-C', checkout, 'rev-parse', 'HEAD'], { encoding: 'utf8' }).slice(0, 7);
+
+/** Returns the exports of these files in the checkout's `src` folder. */
+export async function importFromCheckout(checkout: string, paths: readonly string[]): Promise<object> {
+  const load = (path: string): Promise<object> => import(pathToFileURL(resolve(checkout, 'src', path)).href) as Promise<object>;
+  await load('api/index.ts'); // As an entry point, the library registers the checkout's protocols.
+  return Object.assign({}, ...(await Promise.all(paths.map(load)))) as object;
+}
 
 export function writeRecord(release: string, name: RecordName, text: string): void {
   mkdirSync(`${RELEASES_DIR}/${release}`, { recursive: true });

@@ -9,7 +9,7 @@ import { TEST_DATA_DIR } from './releases.ts';
 import type { SeedCase, SeedRequest } from './seeds.ts';
 
 const QUESTIONS = listQuestionKinds(1).map(formatQuestionKind);
-const SUBMISSIONS_DIR = 'compat/released/engine-6/assignments';
+const SUBMISSIONS_DIR = 'compat/released/engine-7/assignments';
 /** Runs of the built-in assignments with variants, and two assignments of a teacher. */
 const ASSIGNMENT_FILES = [
   ...readdirSync(SUBMISSIONS_DIR)

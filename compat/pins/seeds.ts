@@ -1,8 +1,6 @@
 // Reduces what a seed or a student ID generates to the facts that must never change. Prose is reduced to its numbers, nodes and values,
 // so it may be reworded.
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { jsonChecksum } from '../../src/base/json.ts';
 import type * as ExamOptions from '../../src/cli/exam-options.ts';
 import type * as Exam from '../../src/features/exam/model/exam.ts';
@@ -14,6 +12,7 @@ import type * as Decisions from '../../src/features/practice/model/decision.ts';
 import type * as Exercises from '../../src/features/practice/model/exercise.ts';
 import type { ExerciseEdition } from '../../src/features/practice/model/random-run.ts';
 import type * as Grading from '../../src/runtime/traces/grade.ts';
+import { importFromCheckout } from './releases.ts';
 
 export type SeedRequest =
   | { readonly kind: 'question'; readonly question: string; readonly seed: number; readonly edition?: QuestionEdition }
@@ -57,9 +56,7 @@ const GENERATOR_MODULES = [
 ];
 
 export async function loadGenerators(checkout: string): Promise<Generators> {
-  const load = (path: string): Promise<object> => import(pathToFileURL(resolve(checkout, 'src', path)).href) as Promise<object>;
-  await load('api/index.ts'); // As an entry point, the library registers the checkout's protocols.
-  return Object.assign({}, ...(await Promise.all(GENERATOR_MODULES.map(load)))) as Generators;
+  return (await importFromCheckout(checkout, GENERATOR_MODULES)) as Generators;
 }
 
 export function generateFacts(generators: Generators, request: SeedRequest): string[] {

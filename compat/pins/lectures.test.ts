@@ -1,0 +1,114 @@
+// @module-tag slow
+// A stored stop keeps its event, caption and question in every export, even if its step has changed. `src/app/stored-lectures.test.tsx`
+// checks the page.
+import { strFromU8, unzipSync } from 'fflate';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { listPauses, seekToPause } from '../../src/features/export/job/lecture-pauses.ts';
+import { traceToLessonText } from '../../src/features/export/job/lesson.ts';
+import { exportLectureSlides } from '../../src/features/export/job/slides-job.ts';
+import { lessonToBookmarks } from '../../src/features/lessons/model/lesson-to-bookmarks.ts';
+import { parseLesson } from '../../src/features/lessons/model/parse-lesson.ts';
+import { loadRuleSandbox } from '../../src/runtime/sandbox/load-sandbox.ts';
+import { readTraceOrThrow } from '../../src/runtime/traces/open-source.ts';
+import { makeRunCursor } from '../../src/runtime/traces/run-walker.ts';
+import { makeStaleLecture, RELEASED_LECTURES } from './lectures-testing.ts';
+import type { RecordedStep } from './lectures.ts';
+
+const STALE_LECTURE = makeStaleLecture();
+const ignoreProgress = (): void => undefined;
+
+beforeAll(loadRuleSandbox);
+
+describe.each([...RELEASED_LECTURES, STALE_LECTURE])('$name', ({ name, trace, lesson, lessonEvents, bookmarks: stored }) => {
+  const file = { name, text: trace };
+
+  it('has a slide for each stop and each answer', async () => {
+    const { bookmarks } = readTraceOrThrow(file).run;
+    const job = { kind: 'slides', as: 'svg', theme: 'light', source: { bookmarks }, audience: 'teacher' } as const;
+    const { file: zip } = await exportLectureSlides(job, '', makeRunCursor(file), ignoreProgress);
+    const slides = Object.values(unzipSync(new Uint8Array(await zip.arrayBuffer()))).map((bytes) => strFromU8(bytes));
+    const expected = stored.flatMap(({ generatedTitle, title, explanation, question }) =>
+      question === undefined ? [generatedTitle ? [] : [title, explanation!]] : [question.ask, question.why].map((text) => [title, text]),
+    );
+    expect(slides.map((slide, i) => expected[i]?.filter((text) => slide.includes(text)))).toEqual(expected);
+  });
+
+  it('pauses at each stop in slides or a video of all steps', () => {
+    const cursor = makeRunCursor(file);
+    const pauses = listPauses({ from: 0, to: cursor.end, stops: readTraceOrThrow(file).run.bookmarks }, cursor, 'teacher');
+    expect(pauses.flatMap(({ event, stop }) => (stop === null ? [] : { ...stop, event }))).toMatchObject(stored);
+  });
+
+  it('keeps its stops in the stored lesson and in a new one, also when they are presented', () => {
+    const expected = stored.map(({ event, step, title, generatedTitle, question }) => ({
+      event,
+      step,
+      ...(!generatedTitle && { title }),
+      ...(question && { question: { ask: question.ask } }),
+    }));
+    const present = (text: string): unknown => lessonToBookmarks(parseLesson(text).lesson!, 0).bookmarks;
+    expect(present(lesson)).toMatchObject(expected.map((stop, i) => ({ ...stop, event: lessonEvents[i] })));
+    expect(present(traceToLessonText(file))).toMatchObject(expected);
+  });
+});
+
+describe('a stop whose step is missing', () => {
+  const file = { name: STALE_LECTURE.name, text: STALE_LECTURE.trace };
+  const { bookmarks } = readTraceOrThrow(file).run;
+
+  it('shows the state of its event, and no other step', () => {
+    const cursor = makeRunCursor(file);
+    const frames = listPauses({ bookmarks }, cursor, 'teacher').map((pause) =>
+      seekToPause(cursor, pause, pause.stills[0]!.shown, ignoreProgress),
+    );
+    expect(frames.map(({ event, board }) => [event, board!.step !== null])).toEqual(bookmarks.map(({ event }, i) => [event, i === 2]));
+  });
+
+  it('is exported from a range that has no step', () => {
+    const { event } = bookmarks[0]!;
+    const pauses = listPauses({ from: event, to: event, stops: bookmarks }, makeRunCursor(file), 'teacher');
+    expect(pauses.map(({ stop }) => stop)).toEqual(bookmarks.slice(0, 2));
+  });
+});
+
+/** Lists the pairs of steps that one event has in both versions. A step may be added, removed, merged or moved to another event. */
+function listSurvivingPairs(released: readonly RecordedStep[], current: readonly RecordedStep[]): { name: string; isInOrder: boolean }[] {
+  const indexesOf = ({ event, claim }: RecordedStep): number[] =>
+    current.filter((step) => step.event === event && step.claim === claim).map(({ index }) => index);
+  const surviving = released.filter((step) => indexesOf(step).length > 0);
+  return surviving.flatMap((first) =>
+    surviving
+      .filter(({ event, index }) => event === first.event && index > first.index)
+      .map((second) => ({
+        name: `${first.claim} before ${second.claim} at event ${first.event}`,
+        isInOrder: indexesOf(first)[0]! <= indexesOf(second).at(-1)!,
+      })),
+  );
+}
+
+describe('the order of the steps within an event', () => {
+  it('is that of each release', () => {
+    const pairs = RELEASED_LECTURES.flatMap(({ name, trace, steps }) => {
+      const current = [...makeRunCursor({ name, text: trace }).steps!(0, Infinity)].map((step) => ({
+        ...step,
+        claim: step.claims[0]!.kind,
+      }));
+      return listSurvivingPairs(steps, current).map((pair) => ({ ...pair, lecture: name }));
+    });
+    expect(pairs).not.toEqual([]);
+    expect(
+      pairs.filter(({ isInOrder }) => !isInOrder),
+      'See docs/development/releasing.md#changing-steps.',
+    ).toEqual([]);
+  });
+
+  it.each([
+    ['a c', true],
+    ['a b new c', true],
+    ['a c b', false],
+    ['c a', false],
+  ])('“a b c” may become “%s”: %s', (changed, isAllowed) => {
+    const stepsOf = (claims: string): RecordedStep[] => claims.split(' ').map((claim, index) => ({ event: 1, index, claim }));
+    expect(listSurvivingPairs(stepsOf('a b c'), stepsOf(changed)).every(({ isInOrder }) => isInOrder)).toBe(isAllowed);
+  });
+});

@@ -1,0 +1,150 @@
+// @vitest-environment happy-dom
+// @module-tag slow
+// The page shows every stop of a stored lecture, even if the stop's step no longer exists.
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { makeStaleLecture, RELEASED_LECTURES, type StoredLecture } from '../../compat/pins/lectures-testing.ts';
+import { parseFragment } from '../base/url-fragment.ts';
+import { endLecture, startLecture } from '../features/lecture/state/lecture.ts';
+import { useUserLessons } from '../features/lessons/state/user-lessons.ts';
+import { startBoardRequests } from '../ui/state/board-request.ts';
+import { engine } from '../ui/state/engine-client.ts';
+import { openTraceFile } from '../ui/state/open-file.ts';
+import { getCurrentBookmark, useBookmarkResponses } from '../ui/state/open-question.ts';
+import { startPlayback } from '../ui/state/playback.ts';
+import { useRunState } from '../ui/state/run-state.ts';
+import { buildRunLink, buildTraceLink } from '../ui/state/share-link.ts';
+import { showStep } from '../ui/state/step-playback.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
+import { markRunSaved } from '../ui/state/unsaved-changes.ts';
+import { closePage, currentFrame, renderPage, settle } from './page-testing.tsx';
+import { navigate } from './router.ts';
+
+type Stops = StoredLecture['bookmarks'];
+
+async function perform(action: () => unknown): Promise<void> {
+  await act(async () => void (await action()));
+  await settle();
+}
+
+async function openFile(text: string, name = 'lecture.synod'): Promise<void> {
+  markRunSaved();
+  await perform(() => openTraceFile(new File([text], name), { offersPlayback: true }));
+}
+
+const caption = (): string => (document.querySelector('.hall-caption') ?? screen.getByRole('region', { name: 'Explanation' })).textContent;
+
+async function expectStop(stop: Stops[number]): Promise<void> {
+  await waitFor(
+    () => {
+      expect(currentFrame().event).toBe(stop.event);
+      expect(getCurrentBookmark()?.bookmark).toMatchObject(stop);
+      if (!stop.generatedTitle) expect(caption()).toContain(stop.title);
+      if (stop.question !== undefined) expect(caption()).toContain(stop.question.ask);
+    },
+    { interval: 5 },
+  );
+}
+
+/** Presses Next from the first stop to the last. */
+async function expectStops(stops: Stops): Promise<void> {
+  for (const [i, stop] of stops.entries()) {
+    if (i > 0) await act(() => showStep('next'));
+    await expectStop(stop);
+    if (stop.question === undefined) continue;
+    await act(() => showStep('next'));
+    expect(caption()).toContain(stop.question.why);
+  }
+}
+
+beforeAll(async () => {
+  await renderPage('cluster 3');
+  startBoardRequests();
+});
+afterAll(closePage);
+beforeEach(() =>
+  perform(() => {
+    endLecture();
+    useBookmarkResponses.setState({}, true);
+    useUiState.setState({ view: 'guided', drawer: null, lesson: '' });
+  }),
+);
+
+// CI has one lecture of each mode.
+for (const { name, trace, bookmarks } of RELEASED_LECTURES)
+  it(`shows each stop of ${name}`, { tags: /^(story|raft-failover|one-phase|code-log)/.test(name) ? [] : ['soak'] }, async () => {
+    await openFile(trace);
+    await expectStops(bookmarks);
+  });
+
+describe('a lecture whose steps are missing', () => {
+  const { trace, lesson, bookmarks } = makeStaleLecture();
+  const adjacent = bookmarks.slice(0, -1);
+  beforeEach(() => openFile(trace));
+
+  it.each([
+    ['bookmarks', bookmarks],
+    ['steps', adjacent],
+  ] as const)('shows each stop when Next and Back move by %s', async (lecture, stops) => {
+    await perform(() => engine.request('lecture', { lecture }));
+    await expectStops(stops);
+    for (const stop of stops.toReversed()) {
+      await expectStop(stop);
+      expect(currentFrame().board!.step !== null).toBe(stop === bookmarks[2]);
+      await act(() => showStep('previous'));
+    }
+  });
+
+  it('shows each stop to the audience', async () => {
+    await perform(() => startLecture('one', null));
+    await expectStops(bookmarks);
+  });
+
+  it.each([4, null])('pauses at each stop during playback at the tempo %s', async (tempo) => {
+    for (const stop of adjacent.slice(1)) {
+      act(() => useRunState.setState({ speed: 1, tempo }));
+      await act(startPlayback);
+      await expectStop(stop);
+      await waitFor(() => expect(useRunState.getState().playing).toBe(false));
+    }
+  });
+
+  it('opens a link at its start, or at the linked stop', async () => {
+    const { event, step } = bookmarks[4]!;
+    for (const [{ fragment }, stop] of [
+      [await buildTraceLink('', trace, event, `step-index=${step}`), bookmarks[4]!],
+      [await buildRunLink('students'), bookmarks[0]!],
+    ] as const) {
+      markRunSaved();
+      await perform(() => navigate(parseFragment(`#${fragment}`)));
+      await expectStop(stop);
+    }
+  });
+
+  it('saves the edit of each stop without changing another', async () => {
+    await perform(() => useUiState.setState({ drawer: 'notes' }));
+    const list = within(screen.getByRole('list', { name: 'Steps of the lecture' }));
+    for (const { title } of bookmarks) {
+      await perform(() => fireEvent.click(list.getByText(title)));
+      expect(list.getByText(title).getAttribute('aria-current')).toBe('true');
+      const field = screen.getByLabelText<HTMLTextAreaElement>('Caption');
+      fireEvent.change(field, { target: { value: `${field.value}, edited` } });
+      await perform(() => fireEvent.blur(field));
+    }
+    await openFile((await engine.request('save')).text);
+    expect(useRunState.getState().run!.bookmarks).toMatchObject(bookmarks.map((stop) => ({ ...stop, title: `${stop.title}, edited` })));
+  });
+
+  it('shows each stop as a lesson', async () => {
+    useUserLessons.setState({ loaded: true });
+    await openFile(lesson, 'lesson.md');
+    for (const [i, { event, title, question }] of bookmarks.entries()) {
+      await screen.findByText(new RegExp(`step ${i + 1} of 6`), {}, { timeout: 60_000 }); // The player loads on demand.
+      await settle();
+      expect([currentFrame().event, useUiState.getState().hasPlainBoard]).toEqual([event, i !== 2]);
+      expect(caption()).toContain(question?.ask ?? title);
+      if (question !== undefined) await perform(() => fireEvent.click(screen.getByText('Yes')));
+      await perform(() => showStep('next'));
+    }
+  });
+});
