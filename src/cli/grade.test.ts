@@ -1,5 +1,5 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { HostTestPage } from '../runtime/host/testing.ts';
 import { runCli, useTempFolder } from './testing.ts';
@@ -20,12 +20,15 @@ interface GradeOutput {
 const parseLastLine = (out: string): GradeOutput => JSON.parse(out.trimEnd().split('\n').at(-1)!) as GradeOutput;
 
 describe('grade', () => {
-  it('grades twenty traces, with a row, a verdict and a reason for each, and prints JSON', { tags: ['slow'] }, async () => {
+  beforeAll(async () => {
     writeFileSync(
       at('challenge'),
       'title Close the gap\nfrom world:leader-dies\n# somebody must fill it\ngoal no-op 8\ngoal applied 9 everywhere\nby 2s\n',
     );
     expect((await runCli(['run', 'world:leader-dies', '--until', '2s', '--out', at('full')])).code).toBe(0);
+  });
+
+  it('grades twenty traces, with a row, a verdict and a reason for each, and prints JSON', { tags: ['slow'] }, async () => {
     expect((await runCli(['run', 'world:leader-dies', '--out', at('early')])).code).toBe(0);
     expect((await runCli(['run', 'world:calm', '--out', at('other')])).code).toBe(0);
     writeFileSync(at('text'), 'Here is my homework.\n');
