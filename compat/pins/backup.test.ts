@@ -10,6 +10,7 @@ import { exportRuns, importRuns } from '../../src/runtime/storage/run-backup.ts'
 import type { StorageCommitPoint } from '../../src/runtime/storage/run-database.ts';
 import { readRecords } from './releases.ts';
 import { unwrapOrReject } from '../../src/runtime/host/rejected-error.ts';
+import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.ts';
 
 interface BackupJson {
   readonly preferences: object;
@@ -39,6 +40,7 @@ it.each(readRecords('backup.json'))('restores the backup of release $release', a
     await page.request('open-run', { run: id });
     expect(await page.request('digest')).toMatchObject({ event: cut.event, disksMatchStore: true });
     expect(page.frame.frame.at).toBe(cut.at);
+    expect(page.run.storyId).toBe(BUILT_IN_SCENARIOS.find(({ title }) => title === page.run.title)?.text.match(/^story (.*)/m)?.[1]);
     expect(page.run).toMatchObject(about);
   }
 });

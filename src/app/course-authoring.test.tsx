@@ -12,6 +12,10 @@ import { engine } from '../ui/state/engine-client.ts';
 import { chooseNotation } from '../ui/state/notation.ts';
 import { openTraceFile } from '../ui/state/open-file.ts';
 import { chooseMenuEntry, closePage, currentFrame, openScenario, renderPage, runUntil, settle } from './page-testing.tsx';
+import { LESSONS } from '../features/lessons/model/index.ts';
+import { lastLessonStopInRun } from '../features/lessons/model/stop-scenario.ts';
+import { findLessonResumePoint, openLessonAsLecture } from '../features/lecture/state/lesson-lecture.ts';
+import { useRunState } from '../ui/state/run-state.ts';
 
 vi.mock('../ui/state/download.ts');
 
@@ -67,4 +71,14 @@ it('the lesson editor saves the notation, and declares it when the author types 
   await waitFor(() => expect(field.value).toContain(`notation ${NOTATION}\ncluster 3`));
   expect(field.value.slice(0, field.selectionStart)).toMatch(/timeout S1$/);
   expect(field.getAttribute('aria-invalid')).toBe('false');
+});
+
+it('a presented lesson continues in the same lesson after its run is renamed', async () => {
+  const lesson = LESSONS.find((each) => lastLessonStopInRun(each, 0) < each.stops.length - 1)!;
+  await openScenario('cluster 3');
+  await act(() => openLessonAsLecture({ lesson, stop: 0 }));
+  const run = useRunState.getState().run!;
+  const expected = { lesson, stop: lastLessonStopInRun(lesson, 0) + 1 };
+  expect(findLessonResumePoint({ ...run, title: 'Week 3' })).toEqual(expected);
+  expect(findLessonResumePoint({ ...run, session: 'from a file' })).toEqual(expected);
 });

@@ -106,9 +106,7 @@ function eventAnnouncement(): string {
   if (current === null) return sentence;
   const { bookmark, isOpen } = current;
   if (isOpen) return `Question: ${verbatim(bookmark.question!.ask)}`;
-  // In an assignment, goals, options and hints follow the question. `parseAssignment` would add the engine to the first load.
-  const [text = '', ...goals] = bookmark.text.split(/^goal /m);
-  const shownText = goals.length > 0 ? text : verbatim(text);
+  const shownText = bookmark.assignment?.question ?? verbatim(bookmark.text);
   if (bookmark.explanation !== undefined)
     return `Bookmark: ${captionOf(latest.state!.frame?.board?.step ?? null, bookmark)} ${shownText.trim()} ${verbatim(bookmark.explanation)}`;
   return `Bookmark: ${bookmark.generatedTitle ? '' : `${verbatim(bookmark.title)}. `}${shownText.trim()} ${sentence}`;

@@ -86,11 +86,9 @@ export interface FaultClaims {
   };
 }
 
-export const SETTING_LABEL = 'Setting';
-
 const INPUT_LABELS: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
-  set: SETTING_LABEL,
-  'set-node-sync': SETTING_LABEL,
+  set: 'Setting',
+  'set-node-sync': 'Setting',
   'break-rule': 'Line removed',
   pause: 'Pause',
   resume: 'Resume',

@@ -25,6 +25,7 @@ import { initialDiagramRange } from '../view/space-time/layout.ts';
 import type { StepIndex, StepSource } from './step-index.ts';
 import { wordHeadlineInOtherVocabulary } from './render-step.ts';
 import { collectHistory } from '../view/one-value/project.ts';
+import { isSettingInput } from './story/chapters.ts';
 
 const MAX_NEIGHBORS = 40;
 /** Limits the search for neighboring steps, which is most of the cost of a frame. Under load, it ends with the first step found. */
@@ -110,8 +111,10 @@ function collectPast(moment: Moment, source: StepSource, view: BoardView): Pick<
 }
 
 export function toMarker({ event, index, at, kind, label, headline, episode, foldedInto, claims }: Step): StepMarker {
-  const [operation, ...others] = operationsOf(claims[0]!);
+  const claim = claims[0]!;
+  const [operation, ...others] = operationsOf(claim);
   const marker = { event, index, at, kind, label, headline, episode, ...(foldedInto !== undefined && { foldedInto }) };
+  if (claim.kind === 'input' && isSettingInput(claim.input)) return { ...marker, changesSetting: true };
   return operation === undefined || others.length > 0 ? marker : { ...marker, command: formatShortOperation(operation) };
 }
 

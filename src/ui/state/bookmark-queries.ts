@@ -53,6 +53,6 @@ export function findLectureStart(run: RunViewModel | null): BookmarkLocation | u
 export const listUnreachedSteps = (run: RunViewModel | null): readonly BookmarkViewModel[] =>
   run?.lecture === undefined ? [] : run.bookmarks.filter((bookmark) => !bookmark.skipped && !isOnCurrentBranchPath(run, bookmark));
 
-/** Returns the bookmark that appears to hold an assignment. Only `parseAssignment` can tell for certain. */
+/** Returns the bookmark that holds the run's assignment. */
 export const assignedBookmark = (run: RunViewModel | null): BookmarkViewModel | undefined =>
-  run?.bookmarks.find((b) => /^goal +\S/m.test(b.text));
+  run?.bookmarks.find((b) => b.assignment !== undefined);

@@ -2,7 +2,6 @@
 // is bounded during decompression, and it is validated like any file.
 import { formatFragment, errorResult, type Result } from '../../base/index.ts';
 import { deflateText, fromBase64url, inflateText, toBase64url } from '../../core/trace/compression.ts';
-import { parseAssignment } from '../../core/scenario/assignment.ts';
 import type { Audience } from '../../core/scenario/student-copy.ts';
 import { engine } from './engine-client.ts';
 import { showNotice } from './notices.ts';
@@ -12,7 +11,7 @@ import { useRunState } from './run-state.ts';
 import type { LinkContent } from './share.ts';
 import { traceFor } from './shared-copy.ts';
 import { useUrlParams } from './url-params.ts';
-import { findLectureStart } from './bookmark-queries.ts';
+import { findLectureStart, assignedBookmark } from './bookmark-queries.ts';
 import { revealsCode } from '../../core/syntax/has-rule-code.ts';
 import { displayedStepIndex } from '../../core/view/board/sequence.ts';
 
@@ -42,7 +41,7 @@ export async function buildRunLink(audience: Audience): Promise<LinkContent> {
   const stepIndex = lectureStart === undefined && frame?.event === event ? displayedStepIndex(frame) : 0;
   const fragment = formatFragment({ 'step-index': stepIndex || null, ...params });
   const link = await buildTraceLink(run?.title ?? '', shared, lectureStart?.event ?? event, fragment);
-  const isPlainRun = Object.values(params).every((value) => value === null) && !run?.bookmarks.some((b) => parseAssignment(b.text));
+  const isPlainRun = Object.values(params).every((value) => value === null) && assignedBookmark(run) === undefined;
   return { ...link, supportsEmbedMode: isPlainRun };
 }
 

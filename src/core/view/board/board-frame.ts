@@ -12,6 +12,8 @@ import type { OneValueHistory } from '../one-value/model.ts';
 export type StepMarker = Pick<Step, 'event' | 'index' | 'at' | 'kind' | 'label' | 'headline' | 'episode' | 'foldedInto'> & {
   /** The command that the step is about, such as `x=1`, if there is exactly one. It tells apart steps with the same label. */
   readonly command?: string;
+  /** Set if the step only changes a setting. */
+  readonly changesSetting?: true;
 };
 
 /** The nodes that stored a chosen value before the current leader was elected. */

@@ -9,11 +9,10 @@ import {
   type BookmarkLocation,
   type LectureContent,
 } from '../../../core/history/run-annotations.ts';
-import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { sequenceAround, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import type { StepPosition } from '../../../core/view/board/step.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import type { RunViewModel, BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
 import { bookmarksOnBranchPath, branchOfEvent, findAdjacentBookmark } from '../../../ui/state/bookmark-queries.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -48,7 +47,7 @@ export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
   });
 }
 
-export const findDisplayedBookmark = (run: RunViewModel, frame: Frame): Bookmark | null =>
+export const findDisplayedBookmark = (run: RunViewModel, frame: Frame): BookmarkViewModel | null =>
   sequenceAround(frame, bookmarksOnBranchPath(run, { includeSkipped: true })).current?.stop ?? null;
 
 /** Returns an unedited bookmark for the displayed step or state. */
@@ -61,7 +60,7 @@ export function makeDisplayedBookmark(run: RunViewModel, { event, board, sentenc
   return { ...bookmark, ...(board && board.view !== 'both' && { view: board.view }) };
 }
 
-const findStoredBookmark = (location: BookmarkLocation): Bookmark | undefined =>
+const findStoredBookmark = (location: BookmarkLocation): BookmarkViewModel | undefined =>
   useRunState.getState().run?.bookmarks.find((b) => bookmarkKeyOf(b) === bookmarkKeyOf(location));
 
 const putBookmark = async (bookmark: Bookmark): Promise<boolean> =>
@@ -127,15 +126,15 @@ export async function deselectStep(location: BookmarkLocation): Promise<void> {
   await pendingSave;
   const bookmark = findStoredBookmark(location);
   if (bookmark === undefined) return;
-  const canBeSkipped = !isOnFrozenEngine() && parseAssignment(bookmark.text) === null;
+  const canBeSkipped = !isOnFrozenEngine() && bookmark.assignment === undefined;
   await (canBeSkipped && hasTeacherContent(bookmark) ? putBookmark({ ...bookmark, skipped: true }) : removeBookmark(bookmark));
 }
 
-export async function removeBookmark({ branch, event, step, text }: Bookmark): Promise<void> {
-  // Without the bookmark, a solver would start unrecorded, and the submission would lack its assignment.
-  if (parseAssignment(text) !== null)
-    return showNotice({ id: 'bookmark', title: 'This bookmark cannot be removed', text: 'It holds the run’s assignment.' });
+export async function removeBookmark({ branch, event, step }: BookmarkLocation): Promise<void> {
   const location = { branch, event, ...(step !== undefined && { step }) };
+  // Without the bookmark, a solver would start unrecorded, and the submission would lack its assignment.
+  if (findStoredBookmark(location)?.assignment !== undefined)
+    return showNotice({ id: 'bookmark', title: 'This bookmark cannot be removed', text: 'It holds the run’s assignment.' });
   const removed = await requestOrShowError('Could not remove the bookmark', () => engine.request('remove-bookmark', location));
   if (removed === null || !hasTeacherContent(removed)) return;
   showNotice({

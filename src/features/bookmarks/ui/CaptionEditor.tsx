@@ -3,7 +3,6 @@ import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode, 
 import { ChevronDown, Lock, MessageCircleQuestionMark, Trash2 } from 'lucide-react';
 import { notate } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS, bookmarkKeyOf, type BoardView, type Bookmark } from '../../../core/history/run-annotations.ts';
-import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { composeSlide } from '../../../core/view/board/draw-slide.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
@@ -17,6 +16,7 @@ import { openDrawer, closeDrawer, useUiState } from '../../../ui/state/ui-state.
 import { applyBookmarkEdits, type BookmarkEdits } from '../model/edit-bookmark.ts';
 import { usePendingMoves, findDisplayedBookmark, makeDisplayedBookmark, removeBookmark, saveBookmarkEdits } from '../state/bookmarks.ts';
 import { NEW_QUESTION, QuestionFields } from './QuestionFields.tsx';
+import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import './caption-editor.css';
 
 export function CaptionEditor(): ReactNode {
@@ -31,7 +31,7 @@ export function CaptionEditor(): ReactNode {
 interface CaptionFormProps {
   readonly session: string;
   readonly blank: Bookmark;
-  readonly stored: Bookmark | null;
+  readonly stored: BookmarkViewModel | null;
   readonly step: Step | null;
 }
 
@@ -48,7 +48,7 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
   // Engine 3 stores only a title and a note.
   const isFrozen = useFrozenEngine() !== null;
   // The text of an assignment holds its hints, its rule for solvers and the record of their use.
-  const isAssignment = edits.text === undefined && parseAssignment(bookmark.text) !== null;
+  const isAssignment = edits.text === undefined && stored?.assignment !== undefined;
   const { sentence, reason = '' } = composeSlide(step, applyBookmarkEdits(bookmark, edits, blank), true);
   const { question = null, text, view = 'both' } = { ...bookmark, ...edits };
   // Without a stored explanation, the step's headline would move below the new caption.

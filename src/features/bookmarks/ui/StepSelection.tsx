@@ -3,10 +3,9 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Lock, MessageCircleQuestionMark } from 'lucide-react';
 import { formatInteger, verbatim } from '../../../base/index.ts';
 import { bookmarkKeyOf, type Bookmark } from '../../../core/history/run-annotations.ts';
-import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { displayedStepIndex, attachStops, captionOf, type SequenceItem } from '../../../core/view/board/sequence.ts';
-import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import type { RunViewModel, BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { closeDrawerOnPhone, isPhoneLayout } from '../../../ui/kit/layout-mode.ts';
@@ -101,7 +100,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
   );
 }
 
-function StepRow({ item, readOnly }: { readonly item: SequenceItem<Bookmark>; readonly readOnly: boolean }): ReactNode {
+function StepRow({ item, readOnly }: { readonly item: SequenceItem<BookmarkViewModel>; readonly readOnly: boolean }): ReactNode {
   const { event, index, step, stop } = item;
   const isCurrent = useRunState(({ frame }) => frame?.event === event && (displayedStepIndex(frame) ?? 0) === index);
   const ref = useRef<HTMLDivElement>(null);
@@ -139,7 +138,7 @@ function StepRow({ item, readOnly }: { readonly item: SequenceItem<Bookmark>; re
         {caption}
       </button>
       {stop?.question !== undefined && <MessageCircleQuestionMark className="kit-icon" role="img" aria-label="Has a question" />}
-      {stop !== null && stop.text !== '' && parseAssignment(stop.text) === null && (
+      {stop !== null && stop.text !== '' && stop.assignment === undefined && (
         <Lock className="kit-icon" role="img" aria-label="Has a private note" />
       )}
     </div>

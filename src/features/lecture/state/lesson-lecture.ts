@@ -1,4 +1,5 @@
 // Presents the open lesson as a lecture: each run is executed in full, and lesson stops become bookmarks. Loaded on demand.
+import * as v from 'valibot';
 import { openStoredRun } from '../../../ui/state/open-run.ts';
 import { lessonToBookmarks, withQuestionInSpeakerNotes } from '../../lessons/model/lesson-to-bookmarks.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
@@ -12,6 +13,7 @@ import { legacyLessonEventCounts, openLessonRun, parseUserLesson } from '../../l
 import { useUserLessons } from '../../lessons/state/user-lessons.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { loadSandboxIfNeeded } from '../../../runtime/sandbox/load-sandbox.ts';
+import { readLocalJson, writeLocalJson } from '../../../ui/state/local-storage.ts';
 
 /** The lesson stop at which a presented lesson continues in a new simulation run. */
 export interface LessonResumePoint {
@@ -19,14 +21,34 @@ export interface LessonResumePoint {
   readonly stop: number;
 }
 
+const findLesson = (id: string): Lesson | null => LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
+
+const PRESENTED_RUNS_KEY = 'synod presented lesson runs';
+const MAX_PRESENTED_RUNS = 100;
+const presentedRunsSchema = v.array(
+  v.object({ session: v.string(), lessonId: v.string(), stop: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
+);
+
+/** The latest runs that this browser has made from lessons, newest last. */
+const readPresentedRuns = (): v.InferOutput<typeof presentedRunsSchema> =>
+  v.parse(v.fallback(presentedRunsSchema, []), readLocalJson(PRESENTED_RUNS_KEY));
+
 export function getActiveLessonStop(): LessonResumePoint | null {
   const { lesson: id, lessonAt, lessons } = useUiState.getState();
-  const lesson = LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
+  const lesson = findLesson(id);
   return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
 }
 
-/** After a page reload, finds where a presented lesson continues by matching the run's title and bookmarks to a lesson's steps. */
-export function findLessonResumePoint({ title, bookmarks }: RunViewModel): LessonResumePoint | null {
+/** After a page reload, finds where a presented lesson continues. */
+export function findLessonResumePoint(run: RunViewModel): LessonResumePoint | null {
+  const presented = readPresentedRuns().find(({ session }) => session === run.session);
+  if (presented === undefined) return inferLessonResumePoint(run);
+  const lesson = findLesson(presented.lessonId);
+  return lesson?.stops[presented.stop] === undefined ? null : continuationAfter(lesson, lastLessonStopInRun(lesson, presented.stop));
+}
+
+/** A run from a file, or from release 0.3.0 or earlier, has only its title and bookmarks to identify its lesson. */
+function inferLessonResumePoint({ title, bookmarks }: RunViewModel): LessonResumePoint | null {
   const own = useUserLessons.getState().lessons.flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
   if (lesson === undefined) return null;
@@ -43,6 +65,8 @@ export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ re
   const last = lastLessonStopInRun(lesson, stop);
   const opened = await openLessonRun(lesson, last);
   if (!opened.ok) return null;
+  const presented = { session: useRunState.getState().run!.session, lessonId: lesson.id, stop };
+  writeLocalJson(PRESENTED_RUNS_KEY, [...readPresentedRuns(), presented].slice(-MAX_PRESENTED_RUNS));
   await requestOrShowError('Could not present the lesson', async () => {
     await loadSandboxIfNeeded(lessonRunScenarios(lesson));
     const isEngine3 = useRunState.getState().earlierEngine === 3;

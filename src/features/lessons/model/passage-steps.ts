@@ -1,6 +1,5 @@
 // Chooses the steps that a lesson shows between two stops. A run has many more steps than a lesson can afford.
 import type { ClaimKind } from '../../../core/claims/claim.ts';
-import { SETTING_LABEL } from '../../../core/claims/fault-claims.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { isRoutineStep } from '../../../core/view/board/step.ts';
 
@@ -39,8 +38,8 @@ const USUAL_STEPS = 3;
 const MAX_STEPS = 4;
 
 /** A fault or a repair is the cause of the steps after it, so it is never left out and does not count toward the limit. */
-const isFaultStep = ({ kind, label }: StepMarker): boolean =>
-  kind === 'crash' || kind === 'restart' || kind === 'dropped' || (kind === 'input' && label !== SETTING_LABEL);
+const isFaultStep = ({ kind, changesSetting }: StepMarker): boolean =>
+  kind === 'crash' || kind === 'restart' || kind === 'dropped' || (kind === 'input' && changesSetting !== true);
 
 /** Returns the first step of each kind of fault and of each of the most telling other kinds, in the order of the run. */
 export function choosePassageSteps(steps: readonly StepMarker[], isForBeginners: boolean): StepMarker[] {
