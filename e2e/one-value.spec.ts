@@ -122,7 +122,7 @@ test('a chapter keeps its captions after renaming and a reload', async ({ lab, p
   await expect(page).toHaveTitle(/Week 3/);
   await page.reload();
   await expect(page).toHaveTitle(/Week 3/);
-  await expect(lab.headline()).toContainText('Tea or milk?');
+  await expect(page.getByRole('checkbox', { name: 'Tea or milk?' })).toBeVisible();
 });
 
 test('a link made at the summary opens there, and its notice is readable', async ({ lab, page }) => {

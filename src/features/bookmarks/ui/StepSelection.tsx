@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Lock, MessageCircleQuestionMark } from 'lucide-react';
 import { formatInteger, verbatim } from '../../../base/index.ts';
-import { bookmarkKeyOf, type Bookmark } from '../../../core/history/run-annotations.ts';
+import { bookmarkKeyOf } from '../../../core/history/run-annotations.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { displayedStepIndex, attachStops, captionOf, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import type { RunViewModel, BookmarkViewModel } from '../../../runtime/host/protocol.ts';
@@ -47,7 +47,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
   // Engine 3 has no steps, and the steps ahead could answer a lesson's question.
   const listsSteps = useFrozenEngine() === null && !isInLesson && assignedBookmark(run) === undefined;
   const { steps, isPartial } = useListedSteps(run, listsSteps);
-  const items = attachStops<Bookmark, StepMarker>(steps, bookmarksOnBranchPath(run, { includeSkipped: true }));
+  const items = attachStops<BookmarkViewModel, StepMarker>(steps, bookmarksOnBranchPath(run, { includeSkipped: true }));
   const others = run.bookmarks.filter((bookmark) => !items.some(({ stop }) => stop === bookmark));
   const count = bookmarksOnBranchPath(run).length;
   return (
