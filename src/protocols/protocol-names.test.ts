@@ -3,9 +3,12 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
 const SRC = fileURLToPath(new URL('../', import.meta.url));
-/** Paths that may mention a specific protocol: the protocols, the default, tests, protocol-specific features, and the specifications and checkers of event lines, which must not use the engine. */
+/**
+ * Paths that may mention a specific protocol: the protocols, the default, tests, protocol-specific features, the table of the stories'
+ * clusters, and the specifications and checkers of event lines, which must not use the engine.
+ */
 const MAY_NAME_A_PROTOCOL =
-  /^(protocols|features.(practice|compare|exam.model))\b|^(cli.check.events|core.specification|core.sim.protocol-registry)\b|\.test\.|testing/;
+  /^(protocols|features.(practice|compare|exam.model))\b|^(cli.check.events|core.specification|core.sim.protocol-registry|core.trace.story-start)\b|\.test\.|testing/;
 
 it('shared code asks for capabilities and does not compare protocol names', () => {
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter(
