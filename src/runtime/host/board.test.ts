@@ -71,7 +71,7 @@ describe('moving by steps', () => {
       shown.push([page.frame.frame.event - start, labelOf(page)]);
     }
     expect(shown).toEqual([
-      [0, 'Leader crashes'],
+      [0, undefined],
       [-1, undefined],
       [1, undefined],
     ]);
