@@ -49,6 +49,7 @@ for (const { release, text: course } of readRecords('course.json').filter((recor
     const page = await profile.newPage();
     const [lab, errors] = [new LabPage(page), watchErrors(page)];
     await lab.open(server.address);
+    await page.getByText('Open the laboratory').click();
 
     await test.step('a new backup has everything that the release backed up', async () => {
       await lab.openDrawer('My runs');

@@ -29,11 +29,13 @@ it.each(readRecords('backup.json'))('restores the backup of release $release', a
   const backup = unwrapOrReject(await readBackup(new Blob([text])));
   expect(backup).toMatchObject({ damaged: 0, preferences: saved.preferences, items: saved.items.map(({ data }) => data) });
 
-  const library = openBrowserRunLibrary('/');
+  // A run's ID includes the folder of its site, and changes if the run is restored in another folder.
+  const home = decodeURIComponent(runs[0]!.id.split(' ')[1]!);
+  const library = openBrowserRunLibrary(home);
   expect(await importRuns(library, backup.runs)).toEqual({ added: runs.length, problems: [] });
   for (const run of runs) expect((await exportRuns(library, run.id)).records).toMatchObject([run]);
 
-  const page = await HostTestPage.open(new FakeBrowserStorage(), { home: '/', fresh: true }, (deps) =>
+  const page = await HostTestPage.open(new FakeBrowserStorage(), { home, fresh: true }, (deps) =>
     makeEngineRouter({ ...deps, openLibrary: openBrowserRunLibrary }),
   );
   for (const { id, about, cut } of runs) {
