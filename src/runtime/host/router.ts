@@ -145,8 +145,8 @@ class EngineRouter {
   /** Browsers write localStorage lazily, so after a crash the page's record of its last run can be older than the run list. */
   private async runToResume({ wanted = null, wantedAt }: Partial<Start>): Promise<string | null> {
     if (wantedAt === undefined) return wanted;
-    const runs = await this.deps.openLibrary(this.home).all();
-    return runs.some((run) => run.id !== wanted && run.begun > wantedAt) ? null : wanted;
+    const laterIds = await this.deps.openLibrary(this.home).idsCreatedAfter(wantedAt);
+    return laterIds.some((id) => id !== wanted) ? null : wanted;
   }
 
   /** Returns the engine version of a stored run, by default the most recently used. Null if there is none. */

@@ -44,6 +44,10 @@ export function openBrowserRunLibrary(home: string): RunLibrary {
     acceptsId: (id) => id.startsWith(libraryName) && /^ [\dT-]+ [0-9a-f]{16}$/.test(id.slice(libraryName.length)),
     // IDs sort by creation time, so the newest run can be found if the run list is lost.
     newId: () => `${libraryName} ${new Date().toISOString().slice(0, 23).replace(/[:.]/g, '')} ${makeRandomToken()}`,
+    createdAt: (id) => {
+      const time = / ([\d-]{10}T\d\d)(\d\d)(\d\d)(\d{3}) \w+$/.exec(id);
+      return time && Date.parse(`${time[1]}:${time[2]}:${time[3]}.${time[4]}Z`);
+    },
     now: () => Date.now(),
   });
 }

@@ -1,5 +1,6 @@
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
+import { deleteDB } from 'idb';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { openBrowserRunLibrary } from './browser.ts';
@@ -60,6 +61,16 @@ describe('run library', () => {
     const { id } = await createRun(library, 'First');
     indexedDB.deleteDatabase('synod %2Fa%2F');
     expect((await library.all()).map((r) => r.id)).toEqual([id]);
+  });
+
+  it('knows when a run was created although the run list is lost', async () => {
+    const library = openBrowserRunLibrary('/a/');
+    const before = Date.now() - 1;
+    const { id } = await createRun(library, 'A run', 10);
+    await deleteDB('synod %2Fa%2F');
+    expect(await library.all()).toMatchObject([{ id, title: '' }]);
+    expect(await library.idsCreatedAfter(before)).toEqual([id]);
+    expect(await library.idsCreatedAfter(Date.now())).toEqual([]);
   });
 
   it("reads a run's engine version when the browser cannot list databases", async () => {

@@ -34,6 +34,8 @@ interface RunLibraryBackend {
   /** Empties and deletes the store. */
   readonly drop: (id: string) => Promise<void>;
   readonly newId: () => string;
+  /** The time at which `newId` returned this ID, in ms since the Unix epoch. Null if the ID does not tell. */
+  readonly createdAt?: (id: string) => number | null;
   readonly now: () => number;
 }
 
@@ -61,6 +63,12 @@ export class RunLibrary {
     const listed = await tryOrDefault(() => list.all(), []);
     const found = (await tryOrDefault(stores, [])).filter((id) => !listed.some((e) => e.id === id));
     return [...[...listed].sort((a, b) => b.used - a.used), ...[...found].sort().reverse().map(unknownRun)];
+  }
+
+  /** Lists the IDs of the runs that were created after a time, even if the run list is lost. */
+  async idsCreatedAfter(epochMillis: number): Promise<readonly string[]> {
+    const runs = await this.all();
+    return runs.filter(({ id, begun }) => (begun || (this.platform.createdAt?.(id) ?? 0)) > epochMillis).map(({ id }) => id);
   }
 
   /** Returns the engine version that a run needs, or null if none is recorded. */
