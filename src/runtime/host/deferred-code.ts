@@ -1,4 +1,4 @@
-// The host's code for questions about the open run. The worker fetches it after the first picture. Use `loadDeferredCode` to import it.
+// The host's code for questions about the open run, which the story does not need. Use `loadDeferredCode` to import it.
 import { findConditionWarnings } from '../../core/scenario/warnings.ts';
 import { answerWhy } from '../../core/steps/why/answer-why.ts';
 import { beginBranchComparison } from './compare-branches.ts';

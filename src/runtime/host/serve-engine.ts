@@ -3,7 +3,6 @@ import type { RunLibrary } from '../storage/library.ts';
 import type { EngineWorkerMessage } from './protocol.ts';
 import { makeEngineRouter } from './router.ts';
 import { sleep } from './sleep.ts';
-import { loadDeferredCode } from './load-deferred-code.ts';
 
 const scope = self as unknown as {
   onmessage: ((event: MessageEvent<unknown>) => void) | null;
@@ -11,16 +10,9 @@ const scope = self as unknown as {
 };
 
 export function serveEngine(openLibrary: (home: string) => RunLibrary): void {
-  let hasStarted = false;
   const host = makeEngineRouter({
     openLibrary,
-    post: (message) => {
-      scope.postMessage(message);
-      if (hasStarted || message.type !== 'reply') return;
-      hasStarted = true;
-      // The first reply follows the first frame. If this download fails, the request that needs the code reports the error.
-      loadDeferredCode().catch(() => undefined);
-    },
+    post: (message) => scope.postMessage(message),
     now: () => performance.now(),
     sleep,
     failed: (error) => {
