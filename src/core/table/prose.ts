@@ -41,8 +41,11 @@ export const mentionsStatus = (text: string): boolean =>
 const LEAD_IN =
   /^[\s"*_`>•-]{0,12}(?:\(?(?:\d{1,2}|[a-z])[.)] )?(?:(?:note|remark|hint|question|q\d|exercise|step|lost|imagine|next|then|now|later|first|finally|suppose|assume|that|if|when|after)(?: \d{1,2})?[,:.*]{0,3} ){0,3}[*`]{0,2}/i;
 
-/** True for a line such as `Next, S3 -> S2: Prepare(2)`, which is a remark although it may begin with a node's name. */
-export const isMessageRemark = (text: string): boolean => startsWithMessage(text.replace(LEAD_IN, ''));
+/**
+ * True for a line such as `Next, S3 -> S2: Prepare(2)`, which is a remark although it may begin with a node's name. After a tab, the
+ * message is a cell beside an empty log, and that row must stay.
+ */
+export const isMessageRemark = (text: string): boolean => !text.startsWith('\t') && startsWithMessage(text.replace(LEAD_IN, ''));
 
 /** True for a line that is no part of the table, because its author has marked it or because it only quotes a message. */
 export const isComment = (text: string): boolean => /^\s*(#+ |\/\/|%|\\(caption|footnote)\b)/.test(text) || isMessageRemark(text);

@@ -119,6 +119,12 @@ it.each([
   expect(read).toMatchObject({ value: { cellError: null, reading: { notes: [expect.stringContaining(`Ignored columns: ${heading}.`)] } } });
 });
 
+it.each(['\t', ',', ';'])('keeps an unnamed empty log that has a remark, with the separator %j', (separator) => {
+  const text = '1|Remark\n1.1:x|\n|S1 -> S2: Accept was lost\n1.1:x|'.replaceAll('|', separator);
+  const cells = ['1.n1 x', '', '1.n1 x'].map((entry) => ['', entry]);
+  expect(readTableInput(text, 'multi-paxos')).toMatchObject({ value: { grid: { cells } } });
+});
+
 const TABLE = ['| Node | 1 |', '|---|---|', '| A1 | 1 X |', '| A2 | 1 X |', '| A3 | |'];
 
 it.each([
