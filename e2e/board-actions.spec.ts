@@ -71,7 +71,7 @@ class BoardUser {
 
 // Engine 3 is frozen. Engines 4 and 5 share their algorithms and offer the same actions.
 for (const engine of [3, 4, 5]) {
-  test(`the keyboard reaches each action on a run of engine ${engine}`, { tag: engine === 5 ? '@soak' : [] }, async ({ lab, page }) => {
+  test(`the keyboard reaches each action on a run of engine ${engine}`, async ({ lab, page }) => {
     await lab.open();
     await dropFiles(page, [['old.synod', readFileSync(new URL(`../compat/released/engine-${engine}/world-calm.synod`, import.meta.url))]]);
     await expect.poll(async () => (await lab.frame()).config.engine).toBe(engine);

@@ -13,7 +13,7 @@ const RELEASE_CHECKOUT = process.env['SYNOD_RELEASE'];
 const test = base.extend<CourseFixtures>({ ...COURSE_FIXTURES, checkout: RELEASE_CHECKOUT ?? ROOT });
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('records a profile and a backup', { tag: '@soak' }, async ({ lab, page, context, server, publish }) => {
+test('records a profile and a backup', async ({ lab, page, context, server, publish }) => {
   await publish(RECORDED_COURSE_FILES);
 
   const submission = await test.step('course work', async () => {

@@ -15,7 +15,7 @@ const FILES = {
     packages: { '': MANIFEST, 'node_modules/vite': { resolved: 'vite', link: true }, vite: { version: '1.0.0', dev: true } },
   }),
   'vite/package.json': JSON.stringify({ name: 'vite', version: '1.0.0' }),
-  'vite/bin/vite.js': 'require("node:fs").writeFileSync("built.js", "");',
+  'vite/bin/vite.js': 'require("node:fs").writeFileSync(process.argv.includes("--config") ? "built.js" : "page.html", "");',
 };
 
 let folder = '';
@@ -40,9 +40,9 @@ function runWithTemporaryPrefix(command: string, variables: NodeJS.ProcessEnv = 
   return spawnSync(command, { cwd: folder, env, shell: true, encoding: 'utf8' });
 }
 
-it('installs the build tools although npm is in global mode', () => {
+it('builds the page and the library although npm is in global mode', () => {
   const { status, stderr } = runWithTemporaryPrefix('node checkout/tools/build/package.mjs', { npm_config_global: 'true' });
-  expect([status, existsSync(join(checkout, 'built.js'))], stderr).toEqual([0, true]);
+  expect([status, ...['page.html', 'built.js'].map((name) => existsSync(join(checkout, name)))], stderr).toEqual([0, true, true]);
 });
 
 it('either completes a global installation from a git URL, or fails and names the alternative', () => {

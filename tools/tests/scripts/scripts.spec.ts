@@ -63,7 +63,7 @@ test.describe('benchmarks', () => {
     );
   });
 
-  testScript('bench', '--node @soak', async (script) => {
+  testJob('bench', '--node', async (script) => {
     const output = await script.run('--node', '--quick', ...SMALL);
     expect(output).toMatch(/^world, checks and history +[1-9]/m);
     expect(output).not.toMatch(/NaN|Chromium|first step/);
