@@ -96,7 +96,7 @@ export interface Terms {
   /** Raft: "appends". */
   readonly proposes: string;
   /** What a node does to a candidate that it does not support. Raft: "does not vote for". */
-  readonly refuses: string;
+  readonly rejectsCandidate: string;
   /** What an election's supporters did for `candidate`. Raft: "voted for n1 in term 2". */
   readonly supported: (candidate: string, ballot: string) => string;
   /** What a node has done that binds it to a ballot. Raft: "moved to term 2". */

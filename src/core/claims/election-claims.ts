@@ -216,7 +216,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   }),
   'vote-refused'(claim, t) {
     const { node, candidate } = claim;
-    const refuses = `n${node} ${claim.isPreVote ? 'says no to the pre-vote of' : t.refuses} n${candidate}`;
+    const refuses = `n${node} ${claim.isPreVote ? 'says no to the pre-vote of' : t.rejectsCandidate} n${candidate}`;
     const shown = { label: 'Refused', nodes: [node, candidate], messages: draw(claim.messages, 'sent') };
     if (claim.reason === 'higher-ballot') return { ...shown, text: `${refuses}, because it has ${t.bound(nameBallot(claim.ballot, t))}.` };
     if (claim.reason === 'voted')

@@ -20,7 +20,7 @@ export interface TimelineOptions {
   readonly about?: RunAnnotations;
   readonly observer?: TimelineObserver;
   /** Returns a label for an input, such as "crash n1". Used to name branches. */
-  readonly describeAction?: (input: SimulationInput, texts: Terms) => string;
+  readonly describeAction?: (input: SimulationInput, terms: Terms) => string;
   readonly maxKeyframes?: number;
   /** Persists the live state. Called periodically as a branch grows, and when leaving a branch. */
   readonly persist?: (t: Timeline, occasion: 'interval' | 'leaving') => void;

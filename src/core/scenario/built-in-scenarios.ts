@@ -64,7 +64,7 @@ const FILES = new Map([...FIRST_VISIT_FILES, ...OTHER_FILES]);
 export const BUILT_IN_SCENARIOS: readonly BuiltInScenario[] = orderTextFiles(FILES, ORDER).map(([id, text]) => toBuiltInScenario(id, text));
 
 /** Returns a scenario's prose in the current vocabulary, for display. Runs and files keep the default one. */
-export function wordScenario(scenario: BuiltInScenario): Pick<BuiltInScenario, 'title' | 'description' | 'suggestions'> {
+export function describeBuiltInScenario(scenario: BuiltInScenario): Pick<BuiltInScenario, 'title' | 'description' | 'suggestions'> {
   const file = FILES.get(scenario.id);
   return file === undefined ? scenario : toBuiltInScenario(scenario.id, file, currentNotation());
 }

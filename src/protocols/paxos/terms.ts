@@ -52,7 +52,7 @@ export const paxosTerms = perVocabulary((): Terms => ({
   diskEmptied: `its promises and ${phrase('votes')} are lost`,
   contact: 'a leader or a candidate',
   proposes: 'proposes',
-  refuses: 'rejects the Prepare of',
+  rejectsCandidate: 'rejects the Prepare of',
   supported: (_, ballot) => `promised ${ballot}`,
   bound: (ballot) => `promised ${ballot}`,
 }));

@@ -52,7 +52,7 @@ export const RAFT_TERMS: Terms = {
   diskEmptied: 'its term, its vote and its log are lost',
   contact: 'a leader',
   proposes: 'appends',
-  refuses: 'does not vote for',
+  rejectsCandidate: 'does not vote for',
   supported: (candidate, term) => `voted for ${candidate} in ${term}`,
   bound: (term) => `moved to ${term}`,
 };

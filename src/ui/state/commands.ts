@@ -10,9 +10,9 @@ import { currentMode } from './run-mode.ts';
 import type { Terms } from '../../base/index.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
-export type AppCommandText = string | ((texts: Terms) => string);
+export type AppCommandText = string | ((terms: Terms) => string);
 
-export const resolveAppCommandText = (text: AppCommandText, texts: Terms): string => (typeof text === 'string' ? text : text(texts));
+export const resolveAppCommandText = (text: AppCommandText, terms: Terms): string => (typeof text === 'string' ? text : text(terms));
 
 /** The header's task menus, in order. */
 export const TASK_MENUS = ['Learn', 'Scenarios', 'Experiment', 'Analyze', 'Teach'] as const;

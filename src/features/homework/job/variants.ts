@@ -23,7 +23,7 @@ import {
   type NodeOrder,
   renameProse,
   COMMAND,
-  type Renaming,
+  type VariantRenaming,
   parseNodeOrders,
   selectRenaming,
   renameGoal,
@@ -90,13 +90,13 @@ export function classifyGoalCommands(assignment: GradableAssignment, start: Chal
 }
 
 /** `start` and `assignment` may belong to the base assignment or to a variant, because a renaming keeps the keys and the settings. */
-export function makeRenaming(assignment: GradableAssignment, start: ChallengeStart, student: string, direction: 1 | -1): Renaming {
+export function makeRenaming(assignment: GradableAssignment, start: ChallengeStart, student: string, direction: 1 | -1): VariantRenaming {
   const orders = listNodeOrders(assignment, start);
   const keys = listRenamedKeys(assignment, start);
   return selectRenaming({ variants: assignment.variants, orders, isRenamedKey: (key) => keys.has(key) }, student, direction);
 }
 
-function renameTexts(assignment: GradableAssignment, renaming: Renaming): GradableAssignment {
+function renameTexts(assignment: GradableAssignment, renaming: VariantRenaming): GradableAssignment {
   const { title, question, goals, hints } = assignment;
   return {
     ...assignment,
@@ -107,7 +107,7 @@ function renameTexts(assignment: GradableAssignment, renaming: Renaming): Gradab
   };
 }
 
-const renameValues = (start: ChallengeStart, { command }: Renaming): ChallengeStart =>
+const renameValues = (start: ChallengeStart, { command }: VariantRenaming): ChallengeStart =>
   renameStartOperations(start, (operation) =>
     'value' in operation
       ? { ...operation, value: command(`${operation.key}=${operation.value}`).slice(operation.key.length + 1) }

@@ -29,7 +29,7 @@ export const BUILT_IN_ASSIGNMENTS: readonly BuiltInAssignment[] = orderTextFiles
   .map((assignment) => (assignment.isWarmUp ? assignment : withCreditOptions(assignment)));
 
 /** Returns a built-in assignment in the current vocabulary, for display. Runs and files keep the default one. */
-export const wordBuiltInAssignment = (id: string): BuiltInAssignment => toBuiltInAssignment(id, FILES.get(id)!, currentNotation());
+export const builtInAssignmentInNotation = (id: string): BuiltInAssignment => toBuiltInAssignment(id, FILES.get(id)!, currentNotation());
 
 export function toBuiltInAssignment(id: string, fileText: string, notation: Notation = {}): BuiltInAssignment {
   const text = withNotation(notation, () => fillPhrases(withoutLeadingComment(fileText)));

@@ -9,7 +9,7 @@ const VALUE_COUNT = 99;
 export const COMMAND = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;
 const COMMAND_IN_PROSE = /(?<![\w=-])[A-Za-z]\w{0,9}=[1-9]\d?(?![\w%]|\.\d)/g;
 
-export interface Renaming {
+export interface VariantRenaming {
   readonly order: NodeOrder;
   /** Renames the value of a command such as `x=4`. Returns any other word unchanged. */
   readonly command: (word: string) => string;
@@ -41,7 +41,7 @@ interface Variation {
 }
 
 /** Direction 1 leads from the base assignment to the student's variant, and -1 leads back. */
-export function selectRenaming({ variants, orders, isRenamedKey }: Variation, student: string, direction: 1 | -1): Renaming {
+export function selectRenaming({ variants, orders, isRenamedKey }: Variation, student: string, direction: 1 | -1): VariantRenaming {
   const hash = digestText(`${variants} ${student}`);
   const offset = direction * (1 + (hash % (VALUE_COUNT - 1)));
   const order = orders[Math.floor(hash / VALUE_COUNT) % orders.length]!;
@@ -54,7 +54,8 @@ export function selectRenaming({ variants, orders, isRenamedKey }: Variation, st
   };
 }
 
-export const renameProse = ({ order, command }: Renaming, text: string): string =>
+export const renameProse = ({ order, command }: VariantRenaming, text: string): string =>
   renameNodesInText(order, text).replace(COMMAND_IN_PROSE, command);
 
-export const renameGoal = ({ order, command }: Renaming, goal: string): string => renameNodesInText(order, goal).replace(/\S+/g, command);
+export const renameGoal = ({ order, command }: VariantRenaming, goal: string): string =>
+  renameNodesInText(order, goal).replace(/\S+/g, command);

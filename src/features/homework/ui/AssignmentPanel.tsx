@@ -31,7 +31,7 @@ import { useAssignmentCode } from '../state/assignment-code.ts';
 import { LevelChecklist } from './LevelChecklist.tsx';
 import { countReachedGoals, OFF_BRANCH, usePassedLevels, useReachedGoals, type ReachedGoals } from './reached-goals.ts';
 import { currentMode, useTerms } from '../../../ui/state/run-mode.ts';
-import { wordAssignment } from '../model/word-assignment.ts';
+import { assignmentProseInNotation } from '../model/assignment-prose.ts';
 import './homework.css';
 
 function SubmissionNavBar() {
@@ -160,7 +160,7 @@ function AssignmentForm(props: OpenAssignmentProps) {
   const [nameError, setNameError] = useState('');
   const isReviewing = useIsReviewing(run);
   const nodes = useRunState((s) => s.frame?.config.nodes ?? 1);
-  const { question, hints } = wordAssignment(assignment, run.student, nodes);
+  const { question, hints } = assignmentProseInNotation(assignment, run.student, nodes);
   const { author, notes } = values;
   const { answerPoints = 0 } = assignment;
   const readOnly = run.readOnly || isReviewing;

@@ -1,6 +1,6 @@
 // The learning path: a core of short lessons and Build Paxos, and then the other lessons, exercises and assignments by topic.
 import { assert } from '../../../base/index.ts';
-import { BUILT_IN_ASSIGNMENTS, wordBuiltInAssignment, type BuiltInAssignment } from '../../homework/model/assignments.ts';
+import { BUILT_IN_ASSIGNMENTS, builtInAssignmentInNotation, type BuiltInAssignment } from '../../homework/model/assignments.ts';
 import { COURSE_UNITS, type Lesson } from '../../lessons/model/index.ts';
 import { PRACTICE_LEVELS, type PracticeLevel } from '../../practice/model/exercise.ts';
 import { LADDER_ID } from '../../rule-editor/model/ladder/levels.ts';
@@ -74,7 +74,7 @@ const PRACTICE_ITEMS: readonly PathItem[] = [
       id: `assignment:${id}`,
       title,
       get description(): string {
-        return wordBuiltInAssignment(id).description;
+        return builtInAssignmentInNotation(id).description;
       },
       assignment,
     };

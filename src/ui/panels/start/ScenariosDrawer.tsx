@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { Play, RotateCcw, Table2 } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
-import { BUILT_IN_SCENARIOS, wordScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { BUILT_IN_SCENARIOS, describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { openScenarioPaused } from '../../state/open-run.ts';
 import { openDialog } from '../../state/ui-state.ts';
@@ -76,7 +76,7 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
     const opened = await openScenarioPaused(scenario.title, scenario.text);
     if (opened.ok) closeDrawerOnPhone();
   };
-  const { title, description } = wordScenario(scenario);
+  const { title, description } = describeBuiltInScenario(scenario);
   const display = (text: string): string => (current ? text : notateForOtherRun(text));
   return (
     <ListCard
@@ -99,7 +99,7 @@ function ScenarioSuggestions({ scenario, onRestart }: { readonly scenario: Built
       {scenario.suggestions.length > 0 && (
         <>
           <h4>Things to try</h4>
-          <TextList as="ol" items={wordScenario(scenario).suggestions} />
+          <TextList as="ol" items={describeBuiltInScenario(scenario).suggestions} />
         </>
       )}
       <div className="scenario-actions">

@@ -1,9 +1,9 @@
 import { groupBy } from '../../../base/index.ts';
-import { wordScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { rankMatches, type Searchable } from '../../../core/text-search/rank-matches.ts';
 
 export function toSearchableScenario(scenario: BuiltInScenario): Searchable {
-  const { title, description } = wordScenario(scenario);
+  const { title, description } = describeBuiltInScenario(scenario);
   return { title, keywords: scenario.id, description, details: [scenario.group, ...scenario.suggestions].join(' ') };
 }
 

@@ -3,15 +3,15 @@
 import { assert, perVocabulary, sameJson, currentNotation } from '../../../base/index.ts';
 import type { HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { parseChallenge, type ParsedChallenge } from '../../../core/scenario/challenge.ts';
-import { BUILT_IN_ASSIGNMENTS, wordBuiltInAssignment, type BuiltInAssignment } from './assignments.ts';
-import { renameProse, type Renaming, parseNodeOrders, selectRenaming, renameGoal, COMMAND } from './renaming.ts';
+import { BUILT_IN_ASSIGNMENTS, builtInAssignmentInNotation, type BuiltInAssignment } from './assignments.ts';
+import { renameProse, type VariantRenaming, parseNodeOrders, selectRenaming, renameGoal, COMMAND } from './renaming.ts';
 
 interface AssignmentProse {
   readonly question: string;
   readonly hints: readonly string[];
 }
 
-const NO_RENAMING: Renaming = { order: [], command: (word) => word };
+const NO_RENAMING: VariantRenaming = { order: [], command: (word) => word };
 
 function parseBuiltIn({ id, text }: BuiltInAssignment): ParsedChallenge {
   const parsed = parseChallenge(text, id);
@@ -20,7 +20,7 @@ function parseBuiltIn({ id, text }: BuiltInAssignment): ParsedChallenge {
 }
 
 const listSources = perVocabulary(() =>
-  BUILT_IN_ASSIGNMENTS.map((source) => ({ stored: parseBuiltIn(source), displayed: parseBuiltIn(wordBuiltInAssignment(source.id)) })),
+  BUILT_IN_ASSIGNMENTS.map((source) => ({ stored: parseBuiltIn(source), displayed: parseBuiltIn(builtInAssignmentInNotation(source.id)) })),
 );
 
 /** A variant renames the values of these keys. `createVariant` finds them by running the start, which would load the engine. */
@@ -29,11 +29,11 @@ const listWrittenKeys = ({ from }: ParsedChallenge, goals: readonly string[]): r
     .flatMap((text) => text.split(/[\s,]+/))
     .flatMap((word) => COMMAND.exec(word)?.[1] ?? []);
 
-const listParagraphs = ({ question, hints = [] }: HomeworkAssignment, renaming: Renaming): readonly string[] =>
+const listParagraphs = ({ question, hints = [] }: HomeworkAssignment, renaming: VariantRenaming): readonly string[] =>
   [...question.split('\n'), ...hints].map((paragraph) => renameProse(renaming, paragraph));
 
 /** Returns the prose of a run's assignment in the current vocabulary. A paragraph that a teacher wrote or edited stays as it is. */
-export function wordAssignment(assignment: HomeworkAssignment, student: string | undefined, nodes: number): AssignmentProse {
+export function assignmentProseInNotation(assignment: HomeworkAssignment, student: string | undefined, nodes: number): AssignmentProse {
   const { question, goals, hints = [], variants } = assignment;
   if (currentNotation().words !== 'proposal') return { question, hints };
   const stored: string[] = [];
