@@ -20,6 +20,11 @@ test('after one load, the run, lessons and export work without the server', asyn
   await lab.world(HEALTHY_SCENARIO);
   await page.getByRole('button', { name: 'Help' }).click();
   await expect(findPageText(page, 'this address opens without a network')).toBeVisible();
+  // The steps below load only some of the files, and the HTTP cache can hide a missing one.
+  const assets = [...site.files.keys()].filter((name) => name.startsWith('assets/'));
+  expect(assets.length).toBeGreaterThan(0);
+  const isCached = await page.evaluate((names) => Promise.all(names.map(async (name) => (await caches.match(name)) !== undefined)), assets);
+  expect(assets.filter((_, i) => !isCached[i])).toEqual([]);
   await site.stop();
   const beforeReload = await lab.digest();
   await page.reload();
