@@ -176,6 +176,16 @@ export function importOrShowError(text: string, readAs: TextReader | null = null
   else showTableMessage(`The text cannot be read as a table of logs. ${error}`, true);
 }
 
+/** Reads the current text with another reader. Returning to the table of an unchanged text restores the edits of its cells. */
+export function changeReader(readAs: TextReader): void {
+  const { messageText, tableText, undoStack } = useTableEditor.getState();
+  const text = messageText ?? tableText ?? '';
+  const earlierTable = undoStack.findLast((earlier) => earlier.messageText === null);
+  if (readAs === 'table' && text.trim() === '') clearTable();
+  else if (readAs === 'table' && earlierTable?.tableText === text) applyEdit(earlierTable);
+  else importOrShowError(text, readAs);
+}
+
 export function showTableInput(input: TableInput, readAs: TextReader | null = null): void {
   if ('messageText' in input) return applyEdit({ ...NO_TEXT, ...input, readAs, grid: makeEmptyGrid(DEFAULT_PROTOCOL) });
   const { reading, tableText, notation, cellError, fitsBothProtocols } = input;

@@ -110,13 +110,13 @@ export function MessageHint({ isSequence }: { readonly isSequence: boolean }) {
   return isSequence ? (
     <>
       Paste a Mermaid sequence diagram, or write lines such as <code>P1 -&gt; A2: Prepare(3)</code>, <code>P1 -x A2: Accept(3, X)</code> for
-      a lost message, <code>P2 wants Y</code> and <code>A2 crashes</code>. Replies are optional. Clear the messages to enter logs instead.
+      a lost message, <code>P2 wants Y</code> and <code>A2 crashes</code>. Replies are optional.
     </>
   ) : (
     <>
       Write <code>p1</code> for a Prepare with {phrase('ballot')} 1, and <code>a1A</code> for an Accept with {phrase('ballot')} 1 and the
       value A. Write <code>a1?</code> to ask for the value. A row may also have <code>dA</code> for a decision, <code>crash</code> and{' '}
-      <code>reboot</code>. Clear the messages to return to the grid of logs.
+      <code>reboot</code>.
     </>
   );
 }

@@ -1,32 +1,34 @@
 // The controls that turn a text into a table or into messages.
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextArea } from '../../../ui/kit/Field.tsx';
-import { ErrorMessage } from '../../../ui/kit/Status.tsx';
+import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
+import { isGridEmpty } from '../model/edit-grid.ts';
+import { readTableInput } from '../model/table-input.ts';
 import { TEXT_READER_TITLES, type TextReader } from '../model/text-reader.ts';
-import {
-  importOrShowError,
-  importTableText,
-  reviewRefusedText,
-  setPastedReadAs,
-  setPastedText,
-  useTableEditor,
-} from '../state/table-editor.ts';
+import { changeReader, importTableText, reviewRefusedText, setPastedReadAs, setPastedText, useTableEditor } from '../state/table-editor.ts';
 
 /** Names the reader of the current text, and reads the text again with another one. */
 export function ReaderSelect({ reader }: { readonly reader: TextReader }) {
-  const text = useTableEditor(({ messageText, tableText }) => messageText ?? tableText ?? '');
+  const messageText = useTableEditor((state) => state.messageText);
+  const suggestsTable = useMemo(() => messageText !== null && looksLikeTable(messageText), [messageText]);
   return (
     <div className="log-table-reader">
-      <Select
-        label="Read as"
-        value={reader}
-        options={TEXT_READER_TITLES}
-        disabled={text.trim() === ''}
-        onChange={(chosen) => importOrShowError(text, chosen)}
-      />
+      <Select label="Read as" value={reader} options={TEXT_READER_TITLES} onChange={changeReader} />
+      <Status className="kit-sentence" data-tone="bad">
+        {suggestsTable ? 'This text looks like a table of logs.' : ''}
+      </Status>
     </div>
+  );
+}
+
+/** One row is not enough, because a half-typed message can pass for it. */
+function looksLikeTable(text: string): boolean {
+  const read = readTableInput(text, DEFAULT_PROTOCOL);
+  return (
+    read.ok && 'grid' in read.value && read.value.cellError === null && read.value.rowLines.length > 1 && !isGridEmpty(read.value.grid)
   );
 }
 

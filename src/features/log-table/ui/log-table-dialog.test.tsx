@@ -208,6 +208,25 @@ it('names the reader, and keeps the user’s choice while the text is edited and
   expect(readerSelect().textContent).toBe('Rows of messages');
 });
 
+it('warns about a table that is read as messages, and returns to its edited cells', () => {
+  render(<LogTableDialog />);
+  paste(screen.getByRole('dialog'), 'S1 1 2\nS2 1\nS1 -> S2: Prepare(3)');
+  fireEvent.change(cell('S1, index 2'), { target: { value: '7' } });
+  selectReader('Sequence of messages');
+  expect(screen.getByRole('dialog').textContent).toContain('looks like a table of logs');
+  selectReader('Rows of messages');
+  selectReader('Table of logs');
+  expect(cell('S1, index 2').value).toBe('7');
+  expect(screen.getByRole('dialog').textContent).not.toContain('looks like a table of logs');
+});
+
+it('changes from an empty editor of messages to an empty table', () => {
+  useTableEditor.setState({ messageText: '' });
+  render(<LogTableDialog />);
+  selectReader('Table of logs');
+  expect(cell('n1, slot 1').value).toBe('');
+});
+
 it('offers another reader for a refused text', () => {
   render(<LogTableDialog />);
   paste(screen.getByRole('dialog'), 'A1: 1\nA1: 2\nP1 -> A1: Prepare(3)');
