@@ -1,4 +1,5 @@
 // Runs axe on every view in both themes, and checks reduced motion, forced colors and presenter font sizes.
+import '../src/protocols/register/all.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
 import { writeAnswersFile } from '../src/features/lessons/state/answers.ts';
 import { makeTestSubmission } from '../src/features/homework/job/submission-testing.ts';

@@ -1,4 +1,5 @@
 // Tests regions, leader placement and protocol comparisons, and links that repeat a measurement.
+import '../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import { prepareComparisonReport } from '../tools/benchmark/measure-protocols.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';

@@ -1,4 +1,5 @@
 // Lesson files: mistakes, Markdown, and generating one from a run's bookmarks. guides/teaching.spec.ts covers the editor.
+import '../src/protocols/register/all.ts';
 import { dropFiles } from './drop-files.ts';
 import { expect, test } from './lab.ts';
 import { stepUntilVisible } from './lesson-steps.ts';

@@ -1,5 +1,6 @@
 // Built-in scenarios must give identical digests in Node and in the browser, both when opened from text and when loaded from a trace that
 // Node saved thousands of events later.
+import '../src/protocols/register/all.ts';
 import { formatDigest } from '../src/base/digest.ts';
 import { makeRunAnnotations } from '../src/core/history/run-annotations.ts';
 import { Moment } from '../src/core/history/moment.ts';

@@ -1,4 +1,5 @@
 // Practice questions, and questions about custom tables. guides/exams.spec.ts covers generated exams.
+import '../src/protocols/register/all.ts';
 import { generatePracticeQuestion } from '../src/features/exam/model/generate-question.ts';
 import { describeWrongOption } from '../src/features/exam/model/question.ts';
 import { expect, test } from './lab.ts';

@@ -1,4 +1,5 @@
 // Exports a run in every format by keyboard and inspects each downloaded file.
+import '../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';

@@ -1,4 +1,5 @@
 // Violation search: disable a protocol rule, search for a safety violation, and play the run up to that violation.
+import '../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';

@@ -1,4 +1,5 @@
 // The browser's Back and Forward buttons, and addresses that are copied to another browser.
+import '../src/protocols/register/all.ts';
 import { titleToUrlSlug } from '../src/base/slug.ts';
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/built-in-scenarios.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';

@@ -1,4 +1,5 @@
 // A run from a legacy engine opens unchanged, and migrates to the current engine only on request.
+import '../src/protocols/register/all.ts';
 import { readFileSync } from 'node:fs';
 import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../src/runtime/engines/testing.ts';
 import { expect, test, type LabPage } from './lab.ts';

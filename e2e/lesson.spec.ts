@@ -1,5 +1,6 @@
 // Completes the first three lessons, "The leader dies" (with off-script actions), and "The phantom write", which violates an invariant on
 // purpose.
+import '../src/protocols/register/all.ts';
 import { getCourseLesson } from '../src/features/lessons/model/course-testing.ts';
 import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
 import { simulateToLessonStop } from '../src/features/lessons/model/testing.ts';

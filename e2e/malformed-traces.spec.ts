@@ -1,4 +1,5 @@
 // Opens a sample of the unit tests' malformed files in the app. Each must be rejected with a notice and leave the open run unchanged.
+import '../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import { invalidTraceFiles } from '../src/core/trace/hostile-testing.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';

@@ -1,4 +1,5 @@
 // The Measure dialog, by keyboard: preset and custom sweeps, stopping, and opening a data point as a run.
+import '../src/protocols/register/all.ts';
 import type { Locator } from '@playwright/test';
 import { drainGenerator } from '../src/core/history/searching.ts';
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';

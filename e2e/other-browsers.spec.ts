@@ -1,4 +1,5 @@
 // Core end-to-end tests for Firefox and WebKit. Rarely used and browser-independent features are tested only in Chromium.
+import '../src/protocols/register/all.ts';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,5 @@
 // The command palette and the user guide.
+import '../src/protocols/register/all.ts';
 import { getCourseLesson } from '../src/features/lessons/model/course-testing.ts';
 import { findAxeViolations } from '../tools/tests/axe.ts';
 import { waitForStablePage } from '../tools/tests/screenshots/settle.ts';

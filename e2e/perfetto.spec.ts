@@ -1,4 +1,5 @@
 // Opens exported runs in the Perfetto UI and checks the imported data with SQL queries.
+import '../src/protocols/register/all.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';

@@ -1,4 +1,5 @@
 // Touch interaction and layout on phones and tablets.
+import '../src/protocols/register/all.ts';
 import { findLayoutProblems } from './mobile-layout-checks.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText } from './lab.ts';
 import { stepUntilVisible } from './lesson-steps.ts';

@@ -1,5 +1,4 @@
 // End-to-end tests run against the built app, served statically under a subpath. The storage contract runs on the development server.
-import '../src/protocols/register/all.ts'; // Some tests run the engine in Node.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { BROWSER_ENV_VAR } from '../tools/setup/browser.mjs';

@@ -1,4 +1,5 @@
 // Generated exams and their keys, as pdfLaTeX and Poppler read them.
+import '../src/protocols/register/all.ts';
 import { expect, test } from '@playwright/test';
 import { createDocumentPdf } from '../src/cli/pdf.ts';
 import type { PrintDocument } from '../src/core/print/document.ts';

@@ -1,4 +1,5 @@
 // Print documents and figures, as pdfLaTeX and Poppler read them.
+import '../src/protocols/register/all.ts';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';

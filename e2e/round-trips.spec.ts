@@ -1,5 +1,6 @@
 // Save/load round trips must give the same digests in the browser as in Node. SYNOD_ROUND_TRIPS sets the number of random runs (1000 for
 // the full check).
+import '../src/protocols/register/all.ts';
 import { expect, test } from '@playwright/test';
 import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeededRunSaveLoad } from '../tools/search/round-trip.ts';
 import { DEV_PORT } from './playwright-config.ts';

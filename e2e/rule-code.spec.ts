@@ -1,4 +1,5 @@
 // A run with rule code in links, storage and standalone pages.
+import '../src/protocols/register/all.ts';
 import { writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { STANDALONE_HTML_FILENAME } from '../src/core/trace/standalone-page.ts';

@@ -1,4 +1,5 @@
 // Managing stored runs, and taking over a run from another tab, including over plain HTTP.
+import '../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import { chromium } from '@playwright/test';
 import { getCourseLesson } from '../src/features/lessons/model/course-testing.ts';

@@ -1,4 +1,5 @@
 // Screen reader support: roles, names, focus and announcements, by keyboard alone.
+import '../src/protocols/register/all.ts';
 import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
 import { turnOf } from '../src/features/lessons/model/lesson.ts';
 import { KeyboardPageDriver } from './keyboard-user.ts';

@@ -1,4 +1,5 @@
 // Opens CSV exports in LibreOffice Calc with German and English locales. Numbers must stay numbers, and text must stay text.
+import '../src/protocols/register/all.ts';
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';

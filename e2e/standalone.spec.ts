@@ -1,5 +1,6 @@
 // Opens standalone pages from disk, offline. They must reach the same digest as in Node.js, stay interactive, make no requests, and treat
 // trace content as text.
+import '../src/protocols/register/all.ts';
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { makeRunAnnotations, type RunAnnotations } from '../src/core/history/run-annotations.ts';

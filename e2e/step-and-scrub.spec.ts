@@ -1,4 +1,5 @@
 // Stepping and scrubbing in both directions. Returning to an event must give the same digest.
+import '../src/protocols/register/all.ts';
 import { makeRunAnnotations } from '../src/core/history/run-annotations.ts';
 import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';

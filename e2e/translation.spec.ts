@@ -1,4 +1,5 @@
 // Uses the page while an imitated browser translator replaces its text nodes. The imitation translates to uppercase.
+import '../src/protocols/register/all.ts';
 import { getCourseLesson } from '../src/features/lessons/model/course-testing.ts';
 import { inlineToPlainText } from '../src/features/lessons/model/index.ts';
 import { translatePage } from '../src/ui/jsx/translator-testing.ts';

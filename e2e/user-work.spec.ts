@@ -1,4 +1,5 @@
 // The user's work survives a second tab, a closed tab, dropped files and a move to another browser.
+import '../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { getCourseLesson } from '../src/features/lessons/model/course-testing.ts';

@@ -1,3 +1,4 @@
+import '../../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import { getCourseLesson } from '../../src/features/lessons/model/course-testing.ts';
 import { dropFiles } from '../drop-files.ts';

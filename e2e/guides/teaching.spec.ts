@@ -1,3 +1,4 @@
+import '../../src/protocols/register/all.ts';
 import type { Locator } from '@playwright/test';
 import { parseLesson } from '../../src/features/lessons/model/parse-lesson.ts';
 import { dropFiles } from '../drop-files.ts';
