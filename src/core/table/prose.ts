@@ -42,8 +42,8 @@ const LEAD_IN =
   /^[\s"*_`>•-]{0,12}(?:\(?(?:\d{1,2}|[a-z])[.)] )?(?:(?:note|remark|hint|question|q\d|exercise|step|lost|imagine|next|then|now|later|first|finally|suppose|assume|that|if|when|after)(?: \d{1,2})?[,:.*]{0,3} ){0,3}[*`]{0,2}/i;
 
 /**
- * True for a line such as `Next, S3 -> S2: Prepare(2)`, which is a remark although it may begin with a node's name. After a tab, the
- * message is a cell beside an empty log, and that row must stay.
+ * True for a line such as `Next, S3 -> S2: Prepare(2)`, which is a remark although it may begin with a node's name. False if the line
+ * starts with a tab, because it can then be a tab-separated row with an empty log.
  */
 export const isMessageRemark = (text: string): boolean => !text.startsWith('\t') && startsWithMessage(text.replace(LEAD_IN, ''));
 

@@ -34,7 +34,7 @@ interface RunLibraryBackend {
   /** Empties and deletes the store. */
   readonly drop: (id: string) => Promise<void>;
   readonly newId: () => string;
-  /** The time at which `newId` returned this ID, in ms since the Unix epoch. Null if the ID does not tell. */
+  /** The time at which `newId` returned this ID, in ms since the Unix epoch. Null if the ID contains no time. */
   readonly createdAt?: (id: string) => number | null;
   readonly now: () => number;
 }

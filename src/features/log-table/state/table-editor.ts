@@ -176,7 +176,7 @@ export function importOrShowError(text: string, readAs: TextReader | null = null
   else showTableMessage(`The text cannot be read as a table of logs. ${error}`, true);
 }
 
-/** Reads the current text with another reader. Returning to the table of an unchanged text restores the edits of its cells. */
+/** Reads the current text with another reader. If the text is unchanged, switching back to the table restores the edited cells. */
 export function changeReader(readAs: TextReader): void {
   const { messageText, tableText, undoStack } = useTableEditor.getState();
   const text = messageText ?? tableText ?? '';

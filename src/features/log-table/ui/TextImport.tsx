@@ -24,7 +24,7 @@ export function ReaderSelect({ reader }: { readonly reader: TextReader }) {
   );
 }
 
-/** One row is not enough, because a half-typed message can pass for it. */
+/** Requires two rows, because an incomplete message can parse as a table with one row. */
 function looksLikeTable(text: string): boolean {
   const read = readTableInput(text, DEFAULT_PROTOCOL);
   return (
