@@ -16,7 +16,7 @@ test('one drag of the slider replays the write, and a message that has arrived c
   await page.getByRole('slider', { name: 'fsync' }).hover();
   await page.mouse.down();
   await page.mouse.move(track.x + track.width + 20, track.y, { steps: 5 });
-  await expect(effect).toContainText(/This write 1\d\d ms \(was \d\d/);
+  await expect(effect).toContainText('Trial before 41 ms Trial now 140 ms');
   await page.mouse.up();
   await expect.poll(async () => (await lab.frame()).config.syncMicros).toBe(100_000);
   expect(await readStepKind()).toBe('vote');

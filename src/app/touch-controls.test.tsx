@@ -21,9 +21,8 @@ vi.mock('../ui/state/frame-source.ts', async (original) => ({
 }));
 
 const REPORT: WriteTimeReport = {
-  write: 'last',
+  outcome: 'last',
   time: { totalMicros: 137_200, parts: { networkMicros: 36_600, fsyncMicros: 100_600, otherMicros: 0 } },
-  previousMicros: 37_900,
 };
 
 let inputs: SimulationInput[] = [];
@@ -137,7 +136,7 @@ it('shows the range of the disks, and parts of a write that add up after roundin
   show({ nodeSyncMicros: [null, 40_000] });
   expect(screen.getByRole('slider').getAttribute('aria-valuetext')).toBe('1–40 ms');
   await screen.findByText('137 ms');
-  expect(document.querySelector('.fsync-effect')!.textContent).toBe('Last write 137 ms (was 37.9 ms)network 36fsync 101');
+  expect(document.querySelector('.fsync-effect')!.textContent).toBe('Last write 137 ms network 36fsync 101');
 });
 
 it('applies a burst of arrow keys as one input', async () => {
@@ -152,7 +151,7 @@ it('applies a burst of arrow keys as one input', async () => {
   expect(inputs).toEqual([{ kind: 'set', field: 'syncMicros', value: 1_300 }]);
 });
 
-it('measures the trial write again after each event of an election, but not after a heartbeat', async () => {
+it('measures the trial write again after an election, but not after a heartbeat', async () => {
   const countReports = () => vi.mocked(engine).request.mock.calls.filter(([type]) => type === 'write-time').length;
   const changeFrame = async (...changes: object[]) => {
     for (const change of changes) act(() => useRunState.setState(({ frame }) => ({ frame: { ...frame!, ...change } })));
@@ -161,11 +160,9 @@ it('measures the trial write again after each event of an election, but not afte
   show();
   await screen.findByText('137 ms');
   const initial = countReports();
-  await changeFrame({ event: 1 });
-  expect(countReports()).toBe(initial + 1);
   await changeFrame({ event: 2, leader: { node: 1 } });
   await changeFrame({ event: 3 });
-  expect(countReports()).toBe(initial + 2);
+  expect(countReports()).toBe(initial + 1);
   await changeFrame({ userCommandCount: 1 }, { userCommandCount: 2 });
-  expect(countReports(), 'changes in one task share a request').toBe(initial + 3);
+  expect(countReports(), 'changes in one task share a request').toBe(initial + 2);
 });

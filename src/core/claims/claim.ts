@@ -13,6 +13,7 @@ import { STATE_WORDINGS, type StateClaims } from './state-claims.ts';
 import { TAKEOVER_WORDINGS, type TakeoverClaims } from './takeover-claims.ts';
 import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
 import { DISK_WORDINGS, type DiskClaims } from './disk-claims.ts';
+import { TRIAL_WORDINGS, type TrialClaims } from './trial-claims.ts';
 import { LOSS_WORDINGS, type LossClaims } from './loss-claims.ts';
 import { CHECKPOINT_WORDINGS, type CheckpointClaims } from './checkpoint-claims.ts';
 import type { OneValueClaims } from './one-value-claims.ts';
@@ -22,6 +23,7 @@ export interface ClaimFields
   extends
     FaultClaims,
     DiskClaims,
+    TrialClaims,
     CheckpointClaims,
     LossClaims,
     ElectionClaims,
@@ -57,6 +59,7 @@ export interface RunVocabulary extends Vocabulary {
 const WORDINGS: ModeWordings = {
   ...FAULT_WORDINGS,
   ...DISK_WORDINGS,
+  ...TRIAL_WORDINGS,
   ...CHECKPOINT_WORDINGS,
   ...LOSS_WORDINGS,
   ...ELECTION_WORDINGS,

@@ -1,19 +1,13 @@
 // Steps for the user's actions. Each says what the action changes, or that it changes nothing.
-import type { Micros, NodeId } from '../../base/index.ts';
 import { compareBallots } from '../../consensus/index.ts';
 import type { ClaimKind } from '../claims/claim.ts';
-import { isQuorum, makeTally, membersOf } from '../claims/parts.ts';
-import {
-  isUnsafeConfig,
-  nodeStateReaderOf,
-  type AnyInFlightMessage,
-  type AnyProtocol,
-  type SimulationInput,
-  type WorldConfig,
-} from '../sim/index.ts';
+import { membersOf } from '../claims/parts.ts';
+import { nodeStateReaderOf, type AnyInFlightMessage, type AnyProtocol, type SimulationInput, type WorldConfig } from '../sim/index.ts';
 import type { StepContent } from '../view/board/step.ts';
 import { explainLostClientMessage, explainRequest } from './client-steps.ts';
-import { claimOutranked, explainConnectivity, explainLag, runningLeaders } from './connectivity.ts';
+import { claimOutranked, explainConnectivity, explainLag } from './connectivity.ts';
+import { changesDiskSpeed } from '../sim/disk-speeds.ts';
+import { explainDiskSpeed } from './disk-speed-steps.ts';
 import { explainNoCampaign } from './election-steps.ts';
 import { claim, deliveredMessages, idea, toMessageRef, type Claims, type StepContext } from './step-context.ts';
 import { isHandled, type FinishedMessage } from './step-memory.ts';
@@ -58,7 +52,7 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     }
     case 'set':
     case 'set-node-sync':
-      return input.kind === 'set' && input.field !== 'syncMicros' ? [action] : [action, ...explainDiskSpeed(c, before)];
+      return changesDiskSpeed(input) ? explainDiskSpeed(c, input, before) : [action];
     case 'checkpoint': {
       const { taking, appliedIndex } = world.node(input.node).node;
       memory.expect({ kind: 'checkpoint', node: input.node, slot: taking?.index ?? appliedIndex });
@@ -118,23 +112,6 @@ function isHeldByLease(c: StepContext): boolean {
   const { id, status, node } = c.world.node(c.record.actor);
   const mayLead = membersOf(c.protocol.electorates(c, id, 'phase1')).includes(id) && node.role !== 'leader';
   return c.protocol.choosesPrefix && c.world.config.leaseMicros > 0 && status === 'up' && c.record.worldNotes.length === 0 && mayLead;
-}
-
-function explainDiskSpeed(c: StepContext, before: WorldConfig): Claims {
-  const { world, memory } = c;
-  memory.expect({ kind: 'next-command' });
-  memory.expect({ kind: 'next-fsync' });
-  const electorates = c.protocol.electorates(c, runningLeaders(world)[0] ?? 1, 'phase2');
-  const running = membersOf(electorates).filter((id) => world.node(id).status === 'up');
-  const latencyOf = (config: WorldConfig, id: NodeId): Micros => config.nodeSyncMicros[id - 1] ?? config.syncMicros;
-  const within = (config: WorldConfig, micros: Micros) =>
-    makeTally(electorates, (id) => running.includes(id) && latencyOf(config, id) <= micros);
-  const fastest = (config: WorldConfig): Micros =>
-    Math.min(...running.map((id) => latencyOf(config, id)).filter((micros) => isQuorum(within(config, micros))));
-  const micros = fastest(world.config);
-  for (const id of running) if (latencyOf(world.config, id) > micros) memory.expect({ kind: 'slow-disk', node: id });
-  if (micros === Infinity || world.config.battery || isUnsafeConfig(world.config)) return [];
-  return [claim(c, 'quorum-fsync', { micros, before: fastest(before), tally: within(world.config, micros) })];
 }
 
 /** Says that an election request is not the first of its round to that node, if it is not. Later copies have no step. */

@@ -51,9 +51,7 @@ export const boardHandlers = {
 
   'write-time': async (context, { preview }) => {
     const { previewWriteTime, reportWriteTime } = await import('./measure-write.ts');
-    return queueQuery(context, (run) =>
-      preview === null ? reportWriteTime(run) : previewWriteTime(run, preview.syncMicros, preview.event),
-    );
+    return queueQuery(context, (run) => (preview === null ? reportWriteTime(run) : previewWriteTime(run, preview.syncMicros)));
   },
 } satisfies Partial<RequestHandlerMap>;
 

@@ -151,7 +151,7 @@ const requestSchema = v.variant('type', [
   // Starts the story's next chapter.
   withoutFields('continue-story'),
   // Times the last write. With `preview`, times the write that this fsync latency would change, as `input` with `rewindFrom` does.
-  withFields('write-time', { preview: v.nullable(v.object({ syncMicros: microsSchema, event: eventNumberSchema })) }),
+  withFields('write-time', { preview: v.nullable(v.object({ syncMicros: microsSchema })) }),
   // `at` is the playback position in virtual time, between this event and the next. Defaults to the event's time.
   withFields('seek', { event: eventNumberSchema, at: v.optional(microsSchema) }),
   // Seeks to just after the last event at or before virtual time `at`, and sets the playback position to `at`.

@@ -1,5 +1,5 @@
 // The open run: its timeline, its timeline markers and its persistence. Accessed only from the engine host's task queue.
-import { errorResult, ok, type Micros, type SessionId, type Result, type EventNumber } from '../../base/index.ts';
+import { errorResult, ok, type Result, type EventNumber } from '../../base/index.ts';
 import { findForkParent, type Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
@@ -77,8 +77,6 @@ export class LiveRun {
   readonly steps: StepCursor;
   /** The most recently removed branches, kept so that they can be restored. */
   pruned: DeletedBranches | null = null;
-  /** The last write that was replayed with another disk speed: the entry that sets the speed, and the write's time without it. */
-  replayedWrite: { readonly entry: InputJournalEntry; readonly session: SessionId; readonly originalMicros: Micros | null } | null = null;
   hasWarnedOfBranchLimit = false;
 
   constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunPersister) {

@@ -1,17 +1,14 @@
-// Finds and times the write that the fsync slider reports on. Only the events of that write are replayed.
+// Finds and times the writes that the fsync slider reports on.
 import { USER_CLIENT_ID, type EventNumber, type Micros, type SessionId } from '../../base/index.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { splitWriteTime, type WriteTime } from '../../core/metrics/write-time.ts';
-import {
-  nodeStateReaderOf,
-  type AnyEventRecord,
-  type InputJournalEntry,
-  type SimulationInput,
-  type WorldConfig,
-} from '../../core/sim/index.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type InputJournalEntry, type AnyWorld } from '../../core/sim/index.ts';
+import { countAppliedInputs } from '../../core/history/running-script.ts';
+import { compareDisks, mapComparison } from '../../core/metrics/write-trial.ts';
+import { changesDiskSpeed, type DiskSpeeds } from '../../core/sim/disk-speeds.ts';
 import type { LiveRun } from './live-run.ts';
-import { MAX_REPLAY_EVENTS, planReplay } from './plan-replay.ts';
+import { MAX_REPLAY_EVENTS } from './plan-replay.ts';
 import type { WriteTimeReport } from './protocol.ts';
 
 /** A write that waits longer is stuck, and replaying it would take the user too far back. */
@@ -23,8 +20,9 @@ interface WriteId {
   readonly session?: SessionId;
 }
 
-export interface PendingWrite extends Required<WriteId> {
-  /** The state just after the client sent the request. */
+interface PendingWrite {
+  readonly sentAt: Micros;
+  /** The state just after the client sent the request, and after the changes of disk speed that earlier replays have put there. */
   readonly start: Moment;
 }
 
@@ -43,9 +41,6 @@ function timeWrite(moment: Moment, journal: readonly InputJournalEntry[], write:
   return null;
 }
 
-export const timePendingWrite = (write: PendingWrite, journal: readonly InputJournalEntry[]): WriteTime | null =>
-  timeWrite(write.start.clone(), journal, write, write.sentAt + MAX_WRITE_MICROS);
-
 const momentBefore = (timeline: Timeline, at: Micros): Moment =>
   at === 0 ? timeline.momentAt(0) : timeline.momentOfTime(timeline.current, at - 1);
 
@@ -62,8 +57,12 @@ export function findPendingWrite(run: LiveRun, event: EventNumber): PendingWrite
   if (session === undefined) return null;
   const start = momentBefore(timeline, session.since);
   while (start.world.session(session.id)?.sequence !== session.sequence) start.step(current.journal);
+  for (const entry of current.journal.slice(countAppliedInputs(current.journal, start.event))) {
+    if (entry.event !== start.event || entry.event >= shown.event || entry.at !== session.since || !changesDiskSpeed(entry.input)) break;
+    start.step(current.journal);
+  }
   const canReplay = shown.event - start.event <= MAX_REPLAY_EVENTS && !run.isBeforeAssignment(start.event);
-  return canReplay ? { sentAt: session.since, session: session.id, start } : null;
+  return canReplay ? { sentAt: session.since, start } : null;
 }
 
 interface AnsweredWrite extends WriteId {
@@ -81,50 +80,27 @@ function findLastWrite({ world, counters }: Moment): AnsweredWrite | undefined {
   return [...sampled, ...own].sort((a, b) => a.sentAt + a.totalMicros - (b.sentAt + b.totalMicros)).at(-1);
 }
 
-/** Sends a write in a copy of the displayed state, after `changes`. */
-function timeTrialWrite({ shown, current }: Timeline, changes: readonly SimulationInput[]): WriteTime | null {
-  const inputs: SimulationInput[] = [...changes, { kind: 'command', operation: { op: 'put', key: 'x', value: '0' } }];
-  const trial = inputs.map((input, i) => ({ event: shown.event + i, at: shown.at, input }));
-  const journal = [...current.journal.filter(({ event }) => event < shown.event), ...trial];
-  return timeWrite(shown.clone(), journal, { sentAt: shown.at }, shown.at + MAX_WRITE_MICROS);
+const reportTrials = (world: AnyWorld, before: DiskSpeeds, after: DiskSpeeds): WriteTimeReport =>
+  mapComparison(compareDisks(world, before, after), ({ totalMicros, records }) => ({
+    totalMicros,
+    parts: splitWriteTime(records, nodeStateReaderOf(world)),
+  }));
+
+/** Reports what the slider would do if it were released with this latency. */
+export function previewWriteTime({ timeline }: LiveRun, syncMicros: Micros): WriteTimeReport {
+  const { world } = timeline.shown;
+  return reportTrials(world, world.config, { ...world.config, syncMicros });
 }
 
-const hasSameDiskSpeeds = (a: WorldConfig, b: WorldConfig): boolean =>
-  a.syncMicros === b.syncMicros &&
-  [...a.nodeSyncMicros.keys(), ...b.nodeSyncMicros.keys()].every((i) => (a.nodeSyncMicros[i] ?? null) === (b.nodeSyncMicros[i] ?? null));
-
-/** Reports what the slider would do if it were released with this latency. `event` is the position at which the user took hold of it. */
-export function previewWriteTime(run: LiveRun, syncMicros: Micros, event: EventNumber): WriteTimeReport {
-  const { timeline } = run;
-  const change: SimulationInput = { kind: 'set', field: 'syncMicros', value: syncMicros };
-  const write = findPendingWrite(run, event);
-  if (write === null)
-    return { write: 'next', time: timeTrialWrite(timeline, [change]), previousMicros: findLastWrite(timeline.shown)?.totalMicros ?? null };
-  return {
-    write: 'current',
-    time: timePendingWrite(write, planReplay(run, write.start, change, write.sentAt)),
-    previousMicros: timePendingWrite(write, timeline.current.journal)?.totalMicros ?? null,
-  };
-}
-
-/** Reports the last write. If the disks' speed has changed since, reports the current or the next write instead. */
-export function reportWriteTime(run: LiveRun): WriteTimeReport | null {
-  const { timeline, replayedWrite } = run;
+/** Reports the effect of the latest change of disk speed, until another input and a write have followed. Then reports the last write. */
+export function reportWriteTime({ timeline }: LiveRun): WriteTimeReport | null {
   const { shown, current } = timeline;
-  const replayed = replayedWrite !== null && current.journal.includes(replayedWrite.entry) ? replayedWrite : null;
-  const originalMicrosOf = ({ sentAt, session }: WriteId): Micros | null =>
-    replayed?.entry.at === sentAt && (session ?? replayed.session) === replayed.session ? replayed.originalMicros : null;
-  const isReplaying = shown.world.sessions.some(
-    (s) => s.operation !== null && originalMicrosOf({ sentAt: s.since, session: s.id }) !== null,
-  );
+  const applied = current.journal.slice(0, countAppliedInputs(current.journal, shown.event));
+  const change = applied.findLast(({ input }) => changesDiskSpeed(input));
   const last = findLastWrite(shown);
-  if (last === undefined && hasSameDiskSpeeds(timeline.header.config, shown.world.config) && !isReplaying) return null;
-  if (last !== undefined && !isReplaying) {
-    const moment = momentBefore(timeline, last.sentAt);
-    const time = timeWrite(moment, current.journal, last, shown.at) ?? { totalMicros: last.totalMicros, parts: null };
-    if (hasSameDiskSpeeds(moment.world.config, shown.world.config)) return { write: 'last', time, previousMicros: originalMicrosOf(last) };
-  }
-  const pending = findPendingWrite(run, shown.event);
-  if (pending === null) return { write: 'next', time: timeTrialWrite(timeline, []), previousMicros: last?.totalMicros ?? null };
-  return { write: 'current', time: timePendingWrite(pending, current.journal), previousMicros: originalMicrosOf(pending) };
+  if (change !== undefined && (change === applied.at(-1) || last === undefined || last.sentAt < change.at))
+    return reportTrials(shown.world, timeline.momentAt(change.event).world.config, shown.world.config);
+  if (last === undefined) return null;
+  const time = timeWrite(momentBefore(timeline, last.sentAt), current.journal, last, shown.at);
+  return { outcome: 'last', time: time ?? { totalMicros: last.totalMicros, parts: null } };
 }

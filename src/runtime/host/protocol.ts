@@ -18,6 +18,7 @@ import type { NonLinearizableWindow } from '../../core/checks/linearizability/ch
 import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
 import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
+import type { DiskComparison } from '../../core/metrics/write-trial.ts';
 import type { WriteTime } from '../../core/metrics/write-time.ts';
 import type { RuleFailure } from '../../consensus/rule-code.ts';
 import type { StoryId } from '../../core/sim/story-id.ts';
@@ -94,13 +95,8 @@ interface ReplyValues {
   digest: { readonly digest: string; readonly event: EventNumber; readonly disksMatchStore: boolean };
 }
 
-export interface WriteTimeReport {
-  readonly write: 'last' | 'current' | 'next';
-  /** Null if the write gets no reply soon. */
-  readonly time: WriteTime | null;
-  /** The time of the same write before it was replayed. For the next write, the time of the last one. */
-  readonly previousMicros: Micros | null;
-}
+/** The last real write, or two trial writes with the disks before and after a change. */
+export type WriteTimeReport = { readonly outcome: 'last'; readonly time: WriteTime } | DiskComparison<WriteTime>;
 
 /** Summary of a stored run, available without opening it. The run list stores these fields. */
 export interface StoredRunSummary {

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { assert } from '../../base/assert.ts';
+import type { WriteTime } from '../../core/metrics/write-time.ts';
 import { eachByTier } from '../../base/tier-testing.ts';
 import { GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
 import type { SimulationInput } from '../../core/sim/types.ts';
@@ -18,9 +20,19 @@ const act = (page: HostTestPage, input: SimulationInput): Promise<EngineReplies[
   page.request('input', { input, rewindFrom: page.frame.frame.event });
 const report = async (page: HostTestPage): Promise<WriteTimeReport> => (await page.request('write-time', { preview: null }))!;
 const preview = (page: HostTestPage, syncMicros: number): Promise<WriteTimeReport | null> =>
-  page.request('write-time', { preview: { syncMicros, event: page.frame.frame.event } });
+  page.request('write-time', { preview: { syncMicros } });
 const runUntil = (page: HostTestPage, condition: string): Promise<unknown> => page.request('run-until', { condition, speed: null });
 const stepOf = (page: HostTestPage): Step | null => page.frame.frame.board!.step;
+
+const trials = (before: number, after: number): object => ({ before: { totalMicros: before }, after: { totalMicros: after } });
+/** The story's disks also need a few microseconds to transfer a record. */
+const STORY_TRIALS = trials(expect.closeTo(41_000, -2) as number, expect.closeTo(140_000, -2) as number);
+
+async function lastWrite(page: HostTestPage): Promise<WriteTime> {
+  const last = await report(page);
+  assert(last.outcome === 'last', 'the report is about the last write');
+  return last.time;
+}
 
 async function nextUntil(page: HostTestPage, kind: Step['kind']): Promise<Step> {
   for (let i = 0; i < 20 && stepOf(page)?.kind !== kind; i++) await page.request('show-step', { to: 'next' });
@@ -40,20 +52,20 @@ describe.each([
   it('splits the last write into four messages and one fsync, ignoring a slow disk outside the quorum', { tags: ['slow'] }, async () => {
     const page = await openWrite('run 1s', 'sync.n3=40ms');
     const parts = { networkMicros: 40_000, fsyncMicros: 1_000, otherMicros: 0 };
-    expect(await report(page)).toEqual({ write: 'last', time: { totalMicros: 41_000, parts }, previousMicros: null });
+    expect(await report(page)).toEqual({ outcome: 'last', time: { totalMicros: 41_000, parts } });
   });
 
   it('counts a retry and an election as other time', async () => {
-    const { time } = await report(await openWrite('crash n1\nrun until acknowledged 1'));
-    expect(time!.parts).toEqual({ networkMicros: 40_000, fsyncMicros: 1_000, otherMicros: time!.totalMicros - 41_000 });
-    expect(time!.totalMicros).toBeGreaterThan(200_000);
+    const time = await lastWrite(await openWrite('crash n1\nrun until acknowledged 1'));
+    expect(time.parts).toEqual({ networkMicros: 40_000, fsyncMicros: 1_000, otherMicros: time.totalMicros - 41_000 });
+    expect(time.totalMicros).toBeGreaterThan(200_000);
   });
 
   it('finds no negative part under load and faults', { tags: ['slow'] }, async () => {
     const page = await open(`cluster 5 protocol=${protocol} clients=6 loss=5% sync=8ms\nrun until acknowledged 10\n`);
     for (let count = 11; count < 50; count++) {
       await runUntil(page, `acknowledged ${count}`);
-      const { networkMicros, fsyncMicros, otherMicros } = (await report(page)).time!.parts!;
+      const { networkMicros, fsyncMicros, otherMicros } = (await lastWrite(page)).parts!;
       expect([networkMicros > 0, fsyncMicros > 4_000, otherMicros >= 0]).toEqual([true, true, true]);
     }
   });
@@ -64,14 +76,11 @@ describe.each([
     const previewed = await preview(page, 100_000);
     expect(await act(page, setFsync(100_000))).toMatchObject({ keptBranch: 'First run' });
     expect(stepOf(page)!.claims[0]).toMatchObject({ kind: 'vote', micros: 100_000 });
-    expect(previewed).toMatchObject({
-      write: 'current',
-      time: { totalMicros: 140_000, parts: { fsyncMicros: 100_000 } },
-      previousMicros: 41_000,
-    });
+    expect(previewed).toMatchObject(trials(41_000, 140_000));
     expect(await report(page)).toEqual(previewed);
     await runUntil(page, 'acknowledged 1');
-    expect(await report(page)).toEqual({ ...previewed, write: 'last' });
+    expect(await report(page)).toEqual(previewed);
+    expect(page.frame.frame.at).toBe(340_000);
     await page.request('undo');
     expect(page.run.branches.map(({ current }) => current)).toEqual([true, false]);
   });
@@ -80,15 +89,17 @@ describe.each([
     const page = await openWrite('run 15ms');
     await act(page, setFsync(100_000));
     await act(page, setFsync(20_000));
-    expect(await report(page)).toMatchObject({ time: { totalMicros: 60_000 }, previousMicros: 140_000 });
+    expect(await report(page)).toMatchObject(trials(140_000, 60_000));
+    await runUntil(page, 'acknowledged 1');
+    expect(page.frame.frame.at).toBe(260_000);
   });
 
   it('keeps the later inputs, also those on messages', { tags: ['slow'] }, async () => {
     const page = await openWrite(`run 15ms\ndrop all ${accept} n1 -> n2\nrun 300ms\ncrash n2`, 'sync.n3=9ms');
     await page.request('seek-time', { at: 218_000 });
     await act(page, setFsync(2_000));
-    expect((await report(page)).time!.totalMicros).toBe(49_000);
     await runUntil(page, 'crashed n2');
+    expect((await lastWrite(page)).totalMicros).toBe(49_000);
     expect(page.frame.frame.at).toBe(515_000);
   });
 
@@ -96,7 +107,7 @@ describe.each([
     const page = await openWrite('run 1s');
     await page.request('seek-time', { at: 800_000 });
     expect((await act(page, setFsync(30_000))).keptBranch).toBeUndefined();
-    expect(await report(page)).toMatchObject({ write: 'next', time: { totalMicros: 70_000 }, previousMicros: 41_000 });
+    expect(await report(page)).toMatchObject(trials(41_000, 70_000));
   });
 
   it('drops a message that has arrived', async () => {
@@ -124,8 +135,7 @@ it('keeps the story on its fsync step, without a notice', { tags: ['slow'] }, as
   const { episode } = await nextUntil(page, 'vote');
   expect((await act(page, setFsync(100_000))).keptBranch).toBeUndefined();
   expect(stepOf(page)).toMatchObject({ kind: 'vote', episode });
-  const { time, previousMicros } = await report(page);
-  expect(time!.totalMicros - previousMicros!).toBeGreaterThan(80_000);
+  expect(await report(page)).toMatchObject(STORY_TRIALS);
   await nextUntil(page, 'crash');
 });
 
@@ -150,7 +160,7 @@ describe.each(['story', 'raft-story'])('the scenario %s', (id) => {
       if (arrived !== undefined) await act(page, { kind: 'drop', flight: arrived.id });
       const previewed = await preview(page, 100_000);
       await act(page, setFsync(100_000));
-      if (previewed!.write === 'current') expect((await report(page)).time, `step ${presses}`).toEqual(previewed!.time);
+      expect([previewed, await report(page)], `step ${presses}`).toMatchObject([STORY_TRIALS, STORY_TRIALS]);
       await pressNextUntil(page);
       expect([presses, storyOf(page).status, page.frame.frame.config.syncMicros]).toEqual([presses, 'finished', 100_000]);
     }

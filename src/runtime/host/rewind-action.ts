@@ -7,7 +7,7 @@ import type { InFlightMessageAction, SimulationInput } from '../../core/sim/type
 import type { Step } from '../../core/view/board/step.ts';
 import { applyInputs, type AppliedAction } from './apply-action.ts';
 import type { LiveRun } from './live-run.ts';
-import { findPendingWrite, timePendingWrite } from './measure-write.ts';
+import { findPendingWrite } from './measure-write.ts';
 import { MAX_REPLAY_EVENTS, planReplay } from './plan-replay.ts';
 import type { Playhead } from './playhead.ts';
 import { UserFacingError } from './rejected-error.ts';
@@ -35,15 +35,9 @@ export function applyWithRewind(run: LiveRun, playhead: Playhead, input: Simulat
     playhead.set(action.at);
     return action;
   }
-  const originalMicros = timePendingWrite(write, timeline.current.journal)?.totalMicros ?? null;
   const passed = playhead.playing ? [] : run.steps.passedSince(write.start.event + 1);
   const wasAtStep = passed.at(-1)?.event === timeline.shown.event;
   const action = replayWith(run, write.start, input, write.sentAt);
-  run.replayedWrite = {
-    entry: timeline.current.journal.findLast(({ event }) => event === write.start.event)!,
-    session: write.session,
-    originalMicros,
-  };
   if (playhead.playing || (wasAtStep && returnToStep(run, passed))) {
     playhead.set(timeline.shown.at);
   } else {

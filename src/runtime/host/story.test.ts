@@ -5,7 +5,7 @@ import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import type { Step } from '../../core/view/board/step.ts';
 import { finishStory, openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
 import type { HostTestPage } from './testing.ts';
-import { formatDuration, notate, setCurrentNotation } from '../../base/index.ts';
+import { notate, setCurrentNotation } from '../../base/index.ts';
 
 /** Each term, and the words that define it. */
 const DEFINITIONS = {
@@ -136,13 +136,11 @@ describe.each([
 
   it('says how long the first write takes with slow disks, as the slider then shows', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
-    const { event } = (await goTo(page, 'vote')).at(-1)!;
-    const { time, previousMicros } = (await page.request('write-time', { preview: { syncMicros: 100_000, event } }))!;
+    await goTo(page, 'vote');
     await goTo(page, 'summary');
-    expect(time!.totalMicros).toBeGreaterThan(previousMicros! + 50_000);
-    expect(textOf(stepOf(page))).toMatch(
-      new RegExp(`took ${formatDuration(previousMicros!)}.*would take ${formatDuration(time!.totalMicros)}`),
-    );
+    expect(textOf(stepOf(page))).toMatch(/about 41 ms.*would take 140 ms/);
+    await setSync(page, 100_000);
+    expect(stepOf(page).headline).toBe('With fsync at 100 ms, a trial write takes 140 ms instead of 41 ms.');
   });
 
   it('names the lost command that the client sent again', { tags: ['slow'] }, async () => {

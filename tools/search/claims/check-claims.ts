@@ -19,6 +19,7 @@ import { TAKEOVER_CHECKS } from './takeover-checks.ts';
 import { ROUND_CHECKS } from './round-checks.ts';
 import { RIVALRY_CHECKS } from './rivalry-checks.ts';
 import { DISK_CHECKS } from './disk-checks.ts';
+import { TRIAL_CHECK } from './trial-check.ts';
 import { LOSS_CHECKS } from './loss-checks.ts';
 import { CHECKPOINT_CHECKS } from './checkpoint-checks.ts';
 import { ONE_VALUE_EVENT_CHECKS } from './one-value-checks.ts';
@@ -28,6 +29,7 @@ import { RULE_CODE_CHECKS } from './rule-code-checks.ts';
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
   ...DISK_CHECKS,
+  ...TRIAL_CHECK,
   ...CHECKPOINT_CHECKS,
   ...LOSS_CHECKS,
   ...ELECTION_CHECKS,

@@ -97,7 +97,7 @@ class Narrator {
       // The command can lie beyond the branch's last executed event.
       const start = this.source.momentAt(entry.event);
       while (start.event <= entry.event) start.step(this.journal);
-      return compareWithSlowDisks(start, this.journal);
+      return compareWithSlowDisks(start);
     };
     return { command: entry.input.operation, compareWrite: entry === inputs.at(-1) ? compareWrite : undefined };
   }

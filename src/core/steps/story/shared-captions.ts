@@ -35,10 +35,10 @@ export const ANSWER = caption('answered', ({ message, operation }) => {
 });
 
 function describeSlowDisks(comparison: WriteComparison | null): string {
-  if (comparison === null) return `If all disks get slower, your reply comes later. A slow minority does not hold it up.`;
+  if (comparison === null) return 'The slowest disk of that majority decides when your reply can leave.';
   const { actual, slow } = comparison;
-  const change = `every fsync took about ${formatDuration(slow.syncMicros)} instead of ${formatDuration(actual.syncMicros)}`;
-  return `Your write took ${formatDuration(actual.totalMicros)}. If ${change}, it would take ${formatDuration(slow.totalMicros)}.`;
+  const change = `every fsync took ${formatDuration(slow.syncMicros)} instead of ${formatDuration(actual.syncMicros)}`;
+  return `Such a write takes about ${formatDuration(actual.totalMicros)}. If ${change}, it would take ${formatDuration(slow.totalMicros)}.`;
 }
 
 export const WRITE_END = caption('summary', (_claim, { compareWrite }) => ({

@@ -21,7 +21,7 @@ const WriteTimeBar = lazyComponent(async () => (await import('./WriteTimeBar.tsx
 
 const FSYNC_RANGE_MICROS = { min: 100, max: 100_000, step: 100 } as const;
 
-export interface FsyncDraft {
+interface FsyncDraft {
   readonly syncMicros: Micros;
   /** The position at which the gesture began. The write of that moment is replayed, even if it ends during the gesture. */
   readonly event: EventNumber;
@@ -88,7 +88,7 @@ export function FsyncControl() {
       />
       {hasClients && (
         <div className="fsync-effect">
-          <Suspense>{!isFrozen && <WriteTimeBar draft={draft} />}</Suspense>
+          <Suspense>{!isFrozen && <WriteTimeBar draftMicros={draft?.syncMicros ?? null} />}</Suspense>
         </div>
       )}
     </div>

@@ -1,23 +1,26 @@
-// The time of a write, and a bar of its parts.
+// The time of the last write, or of two trial writes, as bars on one scale.
 import { useEffect, useState } from 'react';
 import type { Micros } from '../../../base/units.ts';
-import type { WriteTimeParts } from '../../../core/metrics/write-time.ts';
+import type { WriteTime, WriteTimeParts } from '../../../core/metrics/write-time.ts';
+import type { TrialFailure } from '../../../core/metrics/write-trial.ts';
 import type { WriteTimeReport } from '../../../runtime/host/protocol.ts';
 import { engine } from '../../state/engine-client.ts';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { currentBranchKey, useRunState, type RunState } from '../../state/run-state.ts';
 import { coalesceCalls, makeThrottle } from '../../state/throttle.ts';
-import type { FsyncDraft } from './FsyncControl.tsx';
 import { Status } from '../../kit/Status.tsx';
 
 /** A busy cluster completes writes faster than anyone can read their times. */
 const PLAYBACK_REFRESH_MS = 700;
 
-const WRITE_TEXTS = {
-  last: { label: 'Last write', previous: 'was', description: 'The time from the client’s request to the reply.' },
-  current: { label: 'This write', previous: 'was', description: 'The time that the write in progress will take, unless you interfere.' },
-  next: { label: 'Trial write', previous: 'last', description: 'The time of a trial write in a copy of this cluster.' },
-} as const;
+const TRIAL_DESCRIPTION =
+  'Two trial writes in copies of this cluster, which differ only in the disks. Both leave out elections, other clients, and random delays and losses.';
+
+const FAILURE_MESSAGES: Readonly<Record<TrialFailure, string>> = {
+  'no-reply': 'A trial write gets no reply',
+  'by-hand': 'A write waits for delivery by hand',
+  'leader-changes': 'No stable leader for a trial write',
+};
 
 const PART_DESCRIPTIONS = {
   network: 'The request, the round trip to the node that completes the quorum, and the reply.',
@@ -29,17 +32,25 @@ const PART_DESCRIPTIONS = {
 function reportKeyOf({ run, frame }: RunState): string {
   if (frame === null) return '';
   const { counters, config, userCommandCount, leader, cuts, nodes } = frame;
-  const cluster = [config.syncMicros, config.nodeSyncMicros, leader?.node, cuts.length, nodes.map(({ status }) => status)];
-  // Without a leader, a write waits for the rest of the election, which gets shorter with every event.
-  const electionPosition = leader === null ? frame.event : null;
-  return [currentBranchKey(run), run?.acts, counters.acknowledged, userCommandCount, cluster, electionPosition].join();
+  const cluster = [
+    config.syncMicros,
+    config.nodeSyncMicros,
+    config.byHand,
+    leader?.node,
+    cuts,
+    frame.standingLosses?.length,
+    nodes.map(({ status }) => status),
+  ];
+  return [currentBranchKey(run), run?.acts, counters.acknowledged, userCommandCount, cluster].join();
 }
 
-function useWriteTimeReport(draft: FsyncDraft | null): WriteTimeReport | null {
+function useWriteTimeReport(draft: Micros | null): WriteTimeReport | null {
   const [report, setReport] = useState<WriteTimeReport | null>(null);
   const [request] = useState(() =>
     // The request fails while the engine restarts, which a notice already reports.
-    coalesceCalls((preview: FsyncDraft | null) => engine.request('write-time', { preview }).then(setReport, () => setReport(null))),
+    coalesceCalls((syncMicros: Micros | null) =>
+      engine.request('write-time', { preview: syncMicros === null ? null : { syncMicros } }).then(setReport, () => setReport(null)),
+    ),
   );
   useEffect(() => {
     void request(draft);
@@ -79,33 +90,59 @@ function roundParts(total: Micros, { networkMicros, fsyncMicros }: WriteTimePart
   ];
 }
 
-export function WriteTimeBar({ draft }: { readonly draft: FsyncDraft | null }) {
-  const report = useWriteTimeReport(draft);
-  const isHidden = useIsHiddenByQuestion('explanation');
-  if (report === null || isHidden) return null;
-  const { write, time, previousMicros } = report;
-  const { label, previous, description } = WRITE_TEXTS[write];
-  const parts = time?.parts ? roundParts(time.totalMicros, time.parts).filter(([name, micros]) => name !== 'other' || micros > 0) : [];
-  // Screen readers hear the effect of a change, but not every write of a busy cluster.
-  const Summary = write === 'last' ? 'p' : Status;
+const formatTotal = ({ totalMicros }: WriteTime): string => `${roundLike(totalMicros) / 1000} ms`;
+
+const listParts = ({ totalMicros, parts }: WriteTime): ReturnType<typeof roundParts> =>
+  parts === null ? [] : roundParts(totalMicros, parts).filter(([name, micros]) => name !== 'other' || micros > 0);
+
+/** `scaleMicros` is the time of a bar that fills the row. */
+function WriteRow({ label, time, scaleMicros }: { readonly label: string; readonly time: WriteTime; readonly scaleMicros: Micros }) {
   return (
-    <>
-      <Summary title={description}>
-        {label} <b>{time === null ? 'keeps waiting' : `${write === 'next' ? 'about ' : ''}${roundLike(time.totalMicros) / 1000} ms`}</b>
-        {previousMicros !== null && ` (${previous} ${roundLike(previousMicros) / 1000} ms)`}
-      </Summary>
-      <div className="write-bar" aria-hidden>
-        {parts.map(([name, micros]) => (
+    <p className="write-row">
+      <span>{`${label} `}</span>
+      <b>{`${formatTotal(time)} `}</b>
+      <span className="write-bar" style={{ width: `${(100 * time.totalMicros) / scaleMicros}%` }} aria-hidden>
+        {listParts(time).map(([name, micros]) => (
           <span key={name} data-time={name} style={{ flexGrow: micros }} />
         ))}
+      </span>
+    </p>
+  );
+}
+
+function WriteParts({ time }: { readonly time: WriteTime }) {
+  return (
+    <p className="write-parts">
+      {listParts(time).map(([name, micros]) => (
+        <span key={name} data-time={name} title={PART_DESCRIPTIONS[name]}>
+          {`${name === 'other' ? 'waiting' : name} ${micros / 1000}`}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+/** `draftMicros` is the slider's value while it is not applied yet. */
+export function WriteTimeBar({ draftMicros }: { readonly draftMicros: Micros | null }) {
+  const report = useWriteTimeReport(draftMicros);
+  const isHidden = useIsHiddenByQuestion('explanation');
+  if (report === null || isHidden) return null;
+  if (report.outcome === 'last')
+    return (
+      <div className="write-times" title="The time from the client’s request to the reply.">
+        <WriteRow label="Last write" time={report.time} scaleMicros={report.time.totalMicros} />
+        <WriteParts time={report.time} />
       </div>
-      <p className="write-parts">
-        {parts.map(([name, micros]) => (
-          <span key={name} data-time={name} title={PART_DESCRIPTIONS[name]}>
-            {`${name === 'other' ? 'waiting' : name} ${micros / 1000}`}
-          </span>
-        ))}
-      </p>
-    </>
+    );
+  // Screen readers hear the effect of a change, but not every write of a busy cluster.
+  if (report.outcome !== 'timed') return <Status>{FAILURE_MESSAGES[report.outcome]}</Status>;
+  const { before, after } = report;
+  const scaleMicros = Math.max(before.totalMicros, after.totalMicros);
+  return (
+    <Status as="div" className="write-times" title={TRIAL_DESCRIPTION}>
+      <WriteRow label="Trial before" time={before} scaleMicros={scaleMicros} />
+      <WriteRow label="Trial now" time={after} scaleMicros={scaleMicros} />
+      <WriteParts time={after} />
+    </Status>
   );
 }

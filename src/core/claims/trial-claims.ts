@@ -1,0 +1,39 @@
+// The claim about what a change of fsync latency does to a write.
+import { formatDuration, formatExactDuration, formatWordList, type Micros, type NodeId } from '../../base/index.ts';
+import type { DiskComparison, TrialFailure } from '../metrics/write-trial.ts';
+import type { Wordings } from './parts.ts';
+
+const OMISSIONS = {
+  election: 'the wait for a leader',
+  clients: 'other clients',
+  losses: 'random message loss',
+  stalls: 'random disk stalls',
+} as const;
+
+export type TrialOmission = keyof typeof OMISSIONS;
+
+export interface TrialClaims {
+  /**
+   * The event sets the fsync latency of `node`, or the default one (null), to `micros`. `result` is that of `compareDisks` for the
+   * latencies before and after the event. `omitted` is what delays a real write now, but not the trials.
+   */
+  'write-trial': { node: NodeId | null; micros: Micros; result: DiskComparison<Micros>; omitted: readonly TrialOmission[] };
+}
+
+const FAILURES: Readonly<Record<TrialFailure, string>> = {
+  'no-reply': 'The cluster cannot complete a trial write.',
+  'by-hand': 'No trial write completes while messages are delivered by hand.',
+  'leader-changes': 'No leader lasts long enough to compare two trial writes.',
+};
+
+export const TRIAL_WORDINGS: Wordings<TrialClaims> = {
+  'write-trial'({ node, micros, result, omitted }) {
+    const label = 'Setting';
+    const setting = `${node === null ? '' : `n${node}’s `}fsync at ${formatExactDuration(micros)}`;
+    if (result.outcome !== 'timed') return { label, text: [FAILURES[result.outcome], `The run continues with ${setting}.`] };
+    const [before, after] = [result.before, result.after].map((time) => formatDuration(time));
+    const headline = `With ${setting}, a trial write ${before === after ? `still takes ${after}` : `takes ${after} instead of ${before}`}.`;
+    const omissions = omitted.map((name) => OMISSIONS[name]);
+    return { label, text: omissions.length === 0 ? headline : [headline, `The trials leave out ${formatWordList(omissions)}.`] };
+  },
+};

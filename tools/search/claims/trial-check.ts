@@ -1,0 +1,31 @@
+// Checks the comparison of two disk speeds. The claim is defined by `compareDisks`, so this check shares that function with the detector.
+import { compareDisks, mapComparison } from '../../../src/core/metrics/write-trial.ts';
+import { ensure, ensureEqual } from './ensure.ts';
+import type { Checks, Scene } from './scene.ts';
+
+export const TRIAL_CHECK: Checks<'write-trial'> = {
+  'write-trial'(claim, scene) {
+    const { node, micros, result, omitted } = claim;
+    const now = scene.eventOf(claim);
+    const { input } = now.event;
+    const isChanged =
+      input?.kind === 'set-node-sync' ? input.node === node : input?.kind === 'set' && input.field === 'syncMicros' && node === null;
+    ensure(isChanged, 'the event does not set this latency');
+    const latencyIn = ({ config }: Scene): number => (node === null ? null : config.nodeSyncMicros[node - 1]) ?? config.syncMicros;
+    ensureEqual(micros, latencyIn(now), 'latency');
+    const before = now.previous.config;
+    ensureEqual(
+      result,
+      mapComparison(compareDisks(now.world, before, now.config), (trial) => trial.totalMicros),
+      'trials',
+    );
+    const { clients, lossPpm, stallPpm } = now.config;
+    ensureEqual(
+      (['clients', 'losses', 'stalls'] as const).map((name) => omitted.includes(name)),
+      [clients > 0, lossPpm > 0, stallPpm > 0],
+      'omissions',
+    );
+    if (result.outcome === 'timed')
+      ensure((result.after - result.before) * (micros - latencyIn(now.previous)) >= 0, 'the slower disk looks faster');
+  },
+};
