@@ -1,13 +1,11 @@
 // Application shell: header, drawer, main area and timeline.
 import { useEffect, useState } from 'react';
 import { verbatim } from '../../base/index.ts';
-import { useHasPainted } from '../../ui/kit/AfterPaint.tsx';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { useNotation } from '../../ui/state/notation.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { useMenu } from '../../ui/kit/Menu.tsx';
 import { useReplaceRunPrompt } from '../../ui/state/unsaved-changes.ts';
 import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
@@ -20,6 +18,7 @@ import './shell.css';
 import { StepBar } from '../../ui/panels/guided/StepBar.tsx';
 import { GuidedMain } from './GuidedMain.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
+import { Popups } from './Popups.tsx';
 import { StatusBanners, StatusRow } from './StatusBanners.tsx';
 import { NoticeArea, NoticeLine } from './PageNotices.tsx';
 import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
@@ -31,8 +30,6 @@ const Workspace = lazyComponent(async () => (await import('./Workspace.tsx')).Wo
 const TransportBar = lazyComponent(async () => (await import('../../ui/panels/transport/TransportBar.tsx')).TransportBar);
 const PhoneMain = lazyComponent(async () => (await import('./PhoneMain.tsx')).PhoneMain);
 const Timeline = lazyComponent(async () => (await import('../../ui/panels/timeline/Timeline.tsx')).Timeline);
-const MenuPopup = lazyComponent(async () => (await import('../../ui/kit/MenuPopup.tsx')).MenuPopup);
-const TooltipPopup = lazyComponent(async () => (await import('../../ui/kit/TooltipPopup.tsx')).TooltipPopup);
 const LazyReplaceRunDialog = lazyComponent(async () => (await import('./ReplaceRunDialog.tsx')).ReplaceRunDialog);
 
 export function Shell() {
@@ -151,19 +148,6 @@ function OpeningWatchdog() {
 function ReplaceRunPrompt() {
   const pending = useReplaceRunPrompt((a) => a.question !== null);
   return <NoticeBoundary>{pending && <LazyReplaceRunDialog />}</NoticeBoundary>;
-}
-
-/** Loads the menu and tooltip code once the simulation is first displayed, or when the first menu opens. */
-function Popups() {
-  const menuOpen = useMenu((m) => m.open);
-  const started = useHasPainted(useRunState((s) => s.frame !== null));
-  if (!started && !menuOpen) return null;
-  return (
-    <NoticeBoundary>
-      <MenuPopup />
-      <TooltipPopup />
-    </NoticeBoundary>
-  );
 }
 
 function SkipLinks() {

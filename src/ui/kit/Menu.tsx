@@ -1,5 +1,4 @@
-// The state of the single open menu, and triggers for dropdown and context menus. `MenuPopup` renders the items. It loads after the initial
-// render or on first use.
+// The state of the single open menu, and triggers for dropdown and context menus. `MenuPopup` renders the items. It loads on demand.
 import type { LucideIcon } from 'lucide-react';
 import { Slot } from 'radix-ui';
 import { useRef, type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactElement } from 'react';
