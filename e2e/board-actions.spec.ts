@@ -125,8 +125,11 @@ test('an early action says that it waits for a leader, and the key that a nodeâ€
   await expect(lab.notice('This needs a leader')).toBeVisible();
   await expect(lab.button('Back to the story')).toHaveAttribute('data-look', 'plain');
   await lab.card(2).click();
-  await page.getByRole('menu').press('k');
+  await page.locator('[role=menuitem][data-command=crash]').click();
   await expect(lab.card(2)).toHaveAttribute('data-status', 'crashed');
+  await lab.card(2).click();
+  await page.getByRole('menu').press('r');
+  await expect(lab.card(2)).not.toHaveAttribute('data-status', 'crashed');
 });
 
 test.describe('on a phone', () => {

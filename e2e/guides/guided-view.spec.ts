@@ -22,7 +22,7 @@ test('a first visit follows the story, experiments, asks why, switches to Raft, 
   });
 
   await test.step('a cell explains why it is chosen', async () => {
-    await lab.button('Why? slot 1, global view').click();
+    await page.getByRole('gridcell', { name: 'Global view, slot 1:' }).click();
     const answer = page.getByRole('region', { name: 'Why?' });
     await expect(answer.getByRole('heading')).toContainText('chosen');
     await expect(answer.getByRole('list', { name: 'What led to this' })).toContainText('n1');

@@ -270,7 +270,9 @@ describe('asking why', () => {
     act(() => useUiState.setState({ view: 'guided' }));
     await act(() => engine.request('board', { view: 'both' }));
     const asked = await waitForFrame();
-    await ask('Why? slot 1, n3');
+    await screen.findByRole('gridcell', { name: 'n1, slot 1: x=1, ballot 1.n1, chosen' });
+    expect(screen.getByRole('list', { name: 'The board in sentences' }).textContent).not.toContain('Log of n1');
+    fireEvent.click(screen.getByRole('gridcell', { name: 'n3, slot 1: empty' }));
     expect((await answer()).textContent).toContain('n3 has no entry in slot 1.');
     fireEvent.click(within(await answer()).getByRole('button', { name: /n3 crashes/ }));
     await waitFor(() => expect(currentFrame().board?.step?.headline).toBe('n3 crashes.'));

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { MessageViewModel } from '../core/view/frame.ts';
 import { findAdjacentMessageId } from './commands/view-commands.ts';
 import './features.ts';
-import { isKeyHandledByElement, matchShortcut, type KeyPress } from './keyboard.ts';
+import { listShortcuts } from '../ui/state/commands.ts';
+import { ignoresFaultKeys, isKeyHandledByElement, matchShortcut, type KeyPress } from './keyboard.ts';
 
 const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
   key,
@@ -80,6 +81,22 @@ describe('keys reserved by the focused element', () => {
     expect(isKeyHandledByElement(inside('button'), ' ', true)).toBe(false);
     expect(isKeyHandledByElement(inside('button'), 'ArrowLeft', false)).toBe(false);
     expect(isKeyHandledByElement(inside(), ' ', false)).toBe(false);
+  });
+});
+
+describe('keys that cause a fault', () => {
+  it('are all actions that neither repair nor send', () => {
+    const harmless = listShortcuts().filter(({ group, causesFault }) => group === 'Actions' && causesFault !== true);
+    expect(harmless.map(({ id }) => id)).toEqual(['restart', 'heal', 'deliver', 'command']);
+  });
+  it.each(['[data-card]', '[role=menu]', '[role=slider]', '[role=grid]'])('are ignored in %s', (selector) => {
+    for (const clicked of [false, true]) expect(ignoresFaultKeys(inside(selector), clicked)).toBe(true);
+  });
+  it('are ignored on a menu button, unless it was clicked or is the selected message', () => {
+    expect(ignoresFaultKeys(inside('[aria-haspopup=menu]'), false)).toBe(true);
+    expect(ignoresFaultKeys(inside('[aria-haspopup=menu]'), true)).toBe(false);
+    expect(ignoresFaultKeys(inside('[aria-haspopup=menu]', '[data-selected]'), false)).toBe(false);
+    expect(ignoresFaultKeys(inside('button'), false)).toBe(false);
   });
 });
 

@@ -2,9 +2,9 @@
 // their own keys.
 import { findShortcut, getCommand, listShortcuts, executeCommand } from '../ui/state/commands.ts';
 import type { CommandId } from '../ui/state/feature-registry.ts';
-import { dismissNotice } from '../ui/state/notices.ts';
+import { dismissNotice, showNotice } from '../ui/state/notices.ts';
 import { isPresentingToClass } from '../ui/state/open-run.ts';
-import { isCharacterKey } from '../ui/state/shortcut.ts';
+import { formatShortcutKey, isCharacterKey } from '../ui/state/shortcut.ts';
 import { closeDialog, closeDrawer, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
 
 export type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'repeat'>;
@@ -57,6 +57,24 @@ export function isKeyHandledByElement(target: Pick<Element, 'closest'>, key: str
   return lowerKey === ' ' && !clicked && target.closest(ACTIVATED_BY_SPACE) !== null;
 }
 
+/**
+ * Whether keys that cause a fault are ignored on the focused element. On these elements, a screen reader passes on the letters that it
+ * otherwise uses for navigation, such as X for the next checkbox. A selected message keeps its keys, and so does a clicked menu button.
+ */
+export function ignoresFaultKeys(target: Pick<Element, 'closest'>, clicked: boolean): boolean {
+  if (target.closest('[data-card], [role=menu], [role=slider], [role=grid]') !== null) return true;
+  return !clicked && target.closest('[aria-haspopup=menu]') !== null && target.closest('[data-selected]') === null;
+}
+
+function offerIgnoredShortcut(match: ShortcutMatch): void {
+  showNotice({
+    id: 'key',
+    title: `${formatShortcutKey(findShortcut(match.command)!.key)} does nothing here`,
+    text: 'A letter causes no fault while a node, menu, slider or grid has the focus.',
+    action: { label: getCommand(match.command).label, run: () => void runShortcut(match) },
+  });
+}
+
 /** Installs the global key handlers and returns a function that removes them. */
 export function installShortcuts(): () => void {
   const focus = { byPointer: false };
@@ -72,11 +90,12 @@ export function installShortcuts(): () => void {
     const target = event.target instanceof Element ? event.target : document.body;
     const match = matchShortcut(event);
     if (match === null) return;
-    const { key, group, inTextFields = false } = findShortcut(match.command)!;
+    const { key, group, inTextFields = false, causesFault = false } = findShortcut(match.command)!;
     if (!letterKeys && isCharacterKey(key)) return;
+    const isIgnored = causesFault && ignoresFaultKeys(target, clicked);
     // The key that a menu shows beside an action chooses that item, and so acts on the menu's node or message.
     const menuItem = target.closest('[role=menu]')?.querySelector<HTMLElement>(`[data-command="${match.command}"]`);
-    if (group === 'Actions' && menuItem) {
+    if (group === 'Actions' && menuItem && !isIgnored) {
       event.preventDefault();
       return menuItem.click();
     }
@@ -86,6 +105,7 @@ export function installShortcuts(): () => void {
       : !inTextFields && isKeyHandledByElement(target, event.key, clicked);
     if (isInPopup || isTaken) return;
     event.preventDefault();
+    if (isIgnored) return offerIgnoredShortcut(match);
     // Also cancel the keyup of Space, which would activate the focused button.
     if (event.key === ' ') held.add(' ');
     // A held key repeats faster than a slow engine replies. Queued repeats would keep the run moving after the key is released.

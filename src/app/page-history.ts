@@ -56,6 +56,8 @@ class PageHistory {
   /** Waits for the end of the current task, in which a feature may change several stores. */
   readonly recordSoon = makeThrottle(() => this.#record(), 0).schedule;
   readonly recordLater = makeThrottle(() => this.#record(), PLAYBACK_UPDATE_INTERVAL_MS).schedule;
+  /** Saves the playhead for a reload. An address that kept changing would flood a screen reader with events. */
+  readonly recordPlayback = makeThrottle(() => this.#record({ keepsAddress: true }), PLAYBACK_UPDATE_INTERVAL_MS).schedule;
 
   constructor(handlers: NavigationHandlers, entry: HistoryEntry) {
     this.#handlers = handlers;
@@ -89,7 +91,7 @@ class PageHistory {
     return true;
   }
 
-  #record(): void {
+  #record({ keepsAddress = false } = {}): void {
     // A timer can fire after the browser has changed its entry and before the event that reports the change.
     if (this.handleNavigation()) return;
     const isOpening = useRunState.getState().pendingOpens > 0 || usePendingLesson.getState().lesson !== null;
@@ -104,6 +106,7 @@ class PageHistory {
     const entry = { ...next, position, pageLoad: performance.timeOrigin };
     const address = formatPageAddress() ?? position;
     if (entry.index > this.#entry.index) history.pushState(entry, '', address);
+    else if (keepsAddress) history.replaceState(entry, '');
     else if (address !== location.hash || JSON.stringify(entry) !== JSON.stringify(this.#entry)) history.replaceState(entry, '', address);
     this.#entry = entry;
     this.#isArriving = false;
@@ -115,7 +118,7 @@ class PageHistory {
 export function startPageHistory(handlers: NavigationHandlers): Promise<boolean> {
   const [{ hash }, stored] = [location, parseHistoryEntry(history.state)];
   const pageHistory = new PageHistory(handlers, stored ?? adoptLink(0));
-  const { recordSoon, recordLater } = pageHistory;
+  const { recordSoon, recordLater, recordPlayback } = pageHistory;
   for (const event of ['popstate', 'hashchange']) window.addEventListener(event, () => pageHistory.handleNavigation());
   for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, usePendingLesson, useOpenCourseItem, useEditorPlace])
     store.subscribe(recordSoon);
@@ -125,13 +128,9 @@ export function startPageHistory(handlers: NavigationHandlers): Promise<boolean>
   });
   useRunState.subscribe((now, before) => {
     if (now.run?.id !== before.run?.id || now.pendingOpens !== before.pendingOpens) recordSoon();
-    else if (
-      now.frame?.event !== before.frame?.event ||
-      displayedStepIndex(now.frame) !== displayedStepIndex(before.frame) ||
-      now.live !== before.live ||
-      now.run?.title !== before.run?.title
-    )
-      recordLater();
+    else if (now.playing !== before.playing || now.live !== before.live || now.run?.title !== before.run?.title) recordLater();
+    else if (now.frame?.event !== before.frame?.event || displayedStepIndex(now.frame) !== displayedStepIndex(before.frame))
+      (now.playing ? recordPlayback : recordLater)();
   });
   return pageHistory.enqueue(() => handlers.load(hash, stored));
 }

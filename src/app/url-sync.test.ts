@@ -35,10 +35,13 @@ describe('address bar', () => {
 });
 
 describe('page title', () => {
-  it('contains the run title, time and event', () => {
+  it('contains the run title, and the time and event unless the run plays', () => {
     const frame = { at: 412_386, event: 1204 } as Frame;
     const run = { title: 'The leader dies' } as RunViewModel;
-    expect(formatPageTitle({ frame, run })).toBe('The leader dies · 412.386 ms, event 1,204 · Synod: a Multi-Paxos and Raft simulator');
-    expect(formatPageTitle({ frame: null, run: null })).toBe('Synod: a Multi-Paxos and Raft simulator');
+    expect(formatPageTitle({ frame, run, playing: false })).toBe(
+      'The leader dies · 412.386 ms, event 1,204 · Synod: a Multi-Paxos and Raft simulator',
+    );
+    expect(formatPageTitle({ frame, run, playing: true })).toBe('The leader dies · Synod: a Multi-Paxos and Raft simulator');
+    expect(formatPageTitle({ frame: null, run: null, playing: false })).toBe('Synod: a Multi-Paxos and Raft simulator');
   });
 });

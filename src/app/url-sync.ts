@@ -16,9 +16,10 @@ export const AUDIENCE_PAGE_TITLE = 'Synod, for the class';
 
 const PRODUCT_TITLE = 'Synod: a Multi-Paxos and Raft simulator';
 
-/** Example: `The leader dies · 412.386 ms, event 1,204 · Synod: a Multi-Paxos and Raft simulator`. */
-export function formatPageTitle({ frame, run }: Pick<RunState, 'frame' | 'run'>): string {
+/** Example: `The leader dies · 412.386 ms, event 1,204 · Synod: a Multi-Paxos and Raft simulator`. Playback omits the position. */
+export function formatPageTitle({ frame, run, playing }: Pick<RunState, 'frame' | 'run' | 'playing'>): string {
   if (run === null || frame === null) return PRODUCT_TITLE;
+  if (playing) return `${run.title} · ${PRODUCT_TITLE}`;
   return `${run.title} · ${formatTime(frame.at)} ms, event ${formatInteger(frame.event)} · ${PRODUCT_TITLE}`;
 }
 

@@ -41,7 +41,7 @@ export const CLUSTER_COMMANDS = {
     requires: 'hasLeader',
     icon: PowerOff,
     tooltip: 'Another node will start an election.',
-    shortcut: { key: 'X', group: 'Actions' },
+    shortcut: { key: 'X', group: 'Actions', causesFault: true },
     needs: 'crashes',
     run: onLeader('crashes', crashNode),
   },
@@ -110,7 +110,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Crash',
     icon: PowerOff,
     tooltip: 'The node loses its memory and unsynced writes.',
-    shortcut: { key: 'K', group: 'Actions', description: 'Crash the selected node' },
+    shortcut: { key: 'K', group: 'Actions', causesFault: true, description: 'Crash the selected node' },
     needs: 'crashes',
     run: onNode(crashNode),
   },
@@ -118,7 +118,12 @@ export const CLUSTER_COMMANDS = {
     label: 'Crash at its next write',
     icon: HardDriveUpload,
     tooltip: 'Runs until the node’s next write, and crashes the node before the fsync.',
-    shortcut: { key: 'Shift+K', group: 'Actions', description: 'Crash the selected node at its next write, before the fsync' },
+    shortcut: {
+      key: 'Shift+K',
+      group: 'Actions',
+      causesFault: true,
+      description: 'Crash the selected node at its next write, before the fsync',
+    },
     needs: 'crashes',
     run: onNode(crashAtNextWrite),
   },
@@ -166,7 +171,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Isolate',
     icon: Unlink,
     tooltip: 'Cuts all of the node’s links.',
-    shortcut: { key: 'I', group: 'Actions', description: 'Isolate the selected node' },
+    shortcut: { key: 'I', group: 'Actions', causesFault: true, description: 'Isolate the selected node' },
     needs: 'partitions',
     run: onNode(isolateNode),
   },
@@ -174,7 +179,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Pause',
     icon: Pause,
     tooltip: 'The node stops until you resume it, and loses no state.',
-    shortcut: { key: 'Z', group: 'Actions', description: 'Pause or resume the selected node' },
+    shortcut: { key: 'Z', group: 'Actions', causesFault: true, description: 'Pause or resume the selected node' },
     needs: 'crashes',
     run: onNode(toggleNodePause),
   },
@@ -191,7 +196,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Drop',
     icon: Trash2,
     tooltip: 'The message is never delivered.',
-    shortcut: { key: 'D', group: 'Actions', description: 'Drop the selected message' },
+    shortcut: { key: 'D', group: 'Actions', causesFault: true, description: 'Drop the selected message' },
     needs: 'messages',
     run: onMessage((flight) => sendSimInput({ kind: 'drop', flight })),
   },
@@ -199,7 +204,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Delay by 20 ms',
     icon: Hourglass,
     tooltip: 'The message arrives 20 ms later.',
-    shortcut: { key: 'Y', group: 'Actions', description: 'Delay the selected message by 20 ms' },
+    shortcut: { key: 'Y', group: 'Actions', causesFault: true, description: 'Delay the selected message by 20 ms' },
     needs: 'messages',
     run: onMessage((flight) => sendSimInput({ kind: 'delay', flight, byMicros: 20_000 })),
   },
@@ -207,7 +212,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Duplicate',
     icon: Copy,
     tooltip: 'Sends a copy of the message now.',
-    shortcut: { key: 'U', group: 'Actions', description: 'Duplicate the selected message' },
+    shortcut: { key: 'U', group: 'Actions', causesFault: true, description: 'Duplicate the selected message' },
     needs: 'messages',
     run: onMessage((flight) => sendSimInput({ kind: 'duplicate', flight })),
   },
@@ -223,7 +228,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Hold',
     icon: Hand,
     tooltip: 'The message waits until you deliver it.',
-    shortcut: { key: 'Shift+Y', group: 'Actions', description: 'Hold the selected message until you deliver it' },
+    shortcut: { key: 'Shift+Y', group: 'Actions', causesFault: true, description: 'Hold the selected message until you deliver it' },
     needs: 'messages',
     run: onMessage((flight) => sendSimInput({ kind: 'hold', flight })),
   },
@@ -261,7 +266,7 @@ function onNode(action: (node: number) => Promise<void>): AppCommand['run'] {
     const { selection } = useUiState.getState();
     const id = target ?? useRunState.getState().frame?.nodes.find((n) => selection?.kind === 'node' && n.id === selection.node)?.id;
     if (id !== undefined) return action(id);
-    showKeyHint('No node is selected', 'Click a node or press 1 to 9, then try again.');
+    showKeyHint('No node is selected', 'Press 1 to 9 to select a node, then try again.');
   };
 }
 

@@ -32,6 +32,7 @@ export function HelpDrawer(): ReactNode {
           <CommandButton command="legend" />
           <CommandButton command="palette" />
           <CommandButton command="appearance" />
+          <Button onClick={() => openUserGuide('accessibility')}>Accessibility</Button>
         </div>
       </Section>
       {!phone && (

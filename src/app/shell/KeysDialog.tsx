@@ -21,7 +21,7 @@ export function KeysDialog() {
     >
       <ToggleSwitch
         label="Single-key shortcuts"
-        sentence="Letters, digits and symbols are shortcuts outside text fields. Turn them off if you use speech input or press keys by accident. Every action is also available from a button, a menu or Search."
+        sentence="Letters, digits and symbols are shortcuts outside text fields. On a node, menu, slider or grid, they cause no fault. Turn them off if you use speech input or press keys by accident. Every action is also available from a button, a menu or Search."
         checked={letterKeys}
         onChange={(on) => useUiState.setState({ letterKeys: on })}
       />

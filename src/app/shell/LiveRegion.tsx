@@ -9,11 +9,14 @@ import { announceRunChange, announceSelection } from './announcements.ts';
 export function LiveRegion() {
   const announcements = useAnnouncements((s) => s.said);
   useEffect(listen, []);
+  // Orca would speak a label of the live region itself before every announcement.
   return (
-    <div className="unseen" role="log" aria-live="polite" aria-label="Recent announcements" data-testid="spoken">
-      {announcements.map(({ id, text }) => (
-        <p key={id}>{text}</p>
-      ))}
+    <div className="unseen" role="group" aria-label="Recent announcements">
+      <div role="log" aria-live="polite" data-testid="spoken">
+        {announcements.map(({ id, text }) => (
+          <p key={id}>{text}</p>
+        ))}
+      </div>
     </div>
   );
 }

@@ -1,6 +1,6 @@
 // Tests screen reader announcements with synthetic view data.
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { useAnnouncements } from '../../ui/state/announcements.ts';
+import { queueAnnouncement, useAnnouncements } from '../../ui/state/announcements.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { announceRunChange, announceSelection, type AnnouncedRunState } from './announcements.ts';
@@ -93,4 +93,59 @@ it('announces a step once, although its caption stays while the run plays on and
     vi.advanceTimersByTime(10_000);
   }
   expect(announcements()).toEqual(['Playing.', 'n2 leads. It has a quorum.', 'Paused. Event 12.']);
+});
+
+const SENTENCE = 'This sentence explains the step, and takes longer to speak than the caption stays on the screen.';
+
+/** Plays `count` steps, and returns their headlines. */
+function playSteps(count: number, stepMillis: number): string[] {
+  return Array.from({ length: count }, (_, i) => {
+    const step = { event: 11 + i, index: 0, claims: [], headline: `Headline ${i + 1}.`, sentences: [SENTENCE] };
+    updateState({
+      playing: true,
+      frame: { ...frame(step.event, 1, 2), config: {}, board: { recentStep: step, step } } as unknown as Frame,
+    });
+    vi.advanceTimersByTime(stepMillis);
+    return step.headline;
+  });
+}
+const spokenHeadlines = (): string[] =>
+  announcements()
+    .join(' ')
+    .match(/Headline \d+\./g) ?? [];
+
+it.each([50, 1_000, 3_000, 6_000, 9_000])('speaks each headline once and in order if a step lasts %i ms', (stepMillis) => {
+  const shown = playSteps(9, stepMillis);
+  vi.advanceTimersByTime(30_000);
+  expect(spokenHeadlines()).toEqual(shown);
+  expect(announcements().at(-1), 'the caption that stays is completed').toContain(SENTENCE);
+});
+
+it('speaks the remaining headlines when playback pauses', () => {
+  playSteps(3, 1_000);
+  updateState({ playing: false });
+  vi.advanceTimersByTime(30_000);
+  expect(announcements()).toEqual([`Playing. Headline 1. ${SENTENCE}`, `Paused. Headline 2. Headline 3. ${SENTENCE}`]);
+});
+
+it('counts the headlines that a very high speed leaves no time for', () => {
+  playSteps(20, 1);
+  vi.advanceTimersByTime(200);
+  expect(announcements()[0]).toMatch(/^Playing\. 8 other steps, then: Headline 9\..* Headline 20\.$/);
+});
+
+it('drops the headlines of a run that was closed', () => {
+  playSteps(3, 1_000);
+  updateState({ run: { ...run(), session: 'other' }, frame: frame(0, 1, 0), playing: false });
+  vi.advanceTimersByTime(30_000);
+  expect(spokenHeadlines()).toEqual(['Headline 1.']);
+});
+
+it('speaks a verdict after its run has opened, and before the run’s steps', () => {
+  updateState({ run: { ...run(), session: 'checked' } });
+  queueAnnouncement('status', 'Level passed.');
+  playSteps(1, 1_000);
+  expect(announcements()).toEqual([]);
+  vi.advanceTimersByTime(1_000);
+  expect(announcements()).toEqual([`Level passed. Playing. Headline 1. ${SENTENCE}`]);
 });

@@ -1,17 +1,18 @@
-// Screen reader announcements for a run. Each step is announced once, and between steps a paused run announces its last event. Playback
-// without steps is too fast for that, so only chosen slots, inputs, faults and leader changes are.
+// Screen reader announcements for a run. Each step is announced once, and between steps a paused run announces its last event. Speech is
+// slower than playback, so it catches up by reading only headlines. Playback without steps announces only chosen slots, inputs, faults and
+// leader changes.
 import { findCurrentBookmark, getCurrentBookmark, isHiddenByQuestion } from '../../ui/state/open-question.ts';
 import { useSequenceGuide } from '../../ui/state/sequence-guide.ts';
 import { useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
 import type { RunState } from '../../ui/state/run-state.ts';
-import { queueAnnouncement } from '../../ui/state/announcements.ts';
+import { postponeSpeech, queueAnnouncement } from '../../ui/state/announcements.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { sortByArrival } from '../../core/view/flight-motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
-import { captionKeyOf, explainFrame } from '../../ui/panels/guided/explain-frame.ts';
+import { captionKeyOf, explainFrame, type FrameExplanation } from '../../ui/panels/guided/explain-frame.ts';
 import { termsOf } from '../../core/sim/protocol-catalog.ts';
-import { capitalize, verbatim } from '../../base/index.ts';
+import { capitalize, pluralize, verbatim } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/speed.ts';
 import { displayedStepIndex, captionOf } from '../../core/view/board/sequence.ts';
 
@@ -21,27 +22,41 @@ export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'sp
 const CHOSEN_THROTTLE_MS = 8_000;
 /** Maximum timeline markers announced individually. Earlier ones are only counted. */
 const MAX_MARKERS_ANNOUNCED = 3;
+/** At a high speed, even headlines appear faster than they can be spoken. Those before this many are only counted. */
+const MAX_HEADLINES_ANNOUNCED = 12;
 
-/** State last announced to screen readers: run and branch, leader, highest chosen slot, last timeline marker's event, and step. */
-const announced = { branch: '', step: '', leader: '', chosen: 0, mark: -1 };
+/**
+ * State last announced to screen readers: run and branch, leader, highest chosen slot, and last timeline marker's event. `headline` is the
+ * key of the latest step whose headline is spoken or pending, and `step` that of the latest step whose sentences are spoken.
+ */
+const announced = { branch: '', headline: '', step: '', leader: '', chosen: 0, mark: -1 };
+/** The headlines that playback has shown and that are not yet spoken, by the key of their step, oldest first. */
+const pendingHeadlines = new Map<string, string>();
 const latest: { state: AnnouncedRunState | null } = { state: null };
 
 export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunState): void {
   latest.state = now;
   const { frame, run, playing } = now;
+  if (run?.session !== before.run?.session) {
+    pendingHeadlines.clear();
+    postponeSpeech();
+  }
   if (frame === null) return;
   const branchKey = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
   const moved = frame.event !== before.frame?.event || displayedStepIndex(frame) !== displayedStepIndex(before.frame);
   if (branchKey !== announced.branch || (moved && !playing && !before.playing))
-    Object.assign(announced, { branch: branchKey, step: '', mark: frame.event - 1 });
+    Object.assign(announced, { branch: branchKey, headline: '', step: '', mark: frame.event - 1 });
   if (formatSpeedChoice(now) !== formatSpeedChoice(before) && frame === before.frame)
     queueAnnouncement('act', `Speed ${formatSpeedChoice(now)}.`, { key: 'speed' });
   if (playing !== before.playing && before.frame !== null)
     queueAnnouncement('moment', playing ? 'Playing.' : () => `Paused. ${eventAnnouncement()}`);
   else if (!playing && moved) queueAnnouncement('moment', eventAnnouncement);
   if (captionKeyOf(frame) !== '') {
-    if (playing && captionKeyOf(frame) !== announced.step)
-      queueAnnouncement('moment', () => (latest.state!.playing ? stepAnnouncement() : ''), { key: 'step' });
+    if (playing && captionKeyOf(frame) !== announced.headline && !isHiddenByQuestion('explanation')) {
+      Object.assign(announced, { headline: captionKeyOf(frame), step: '' });
+      pendingHeadlines.set(announced.headline, currentCaption().headline);
+      queuePlaybackAnnouncement();
+    }
     // The captions already announce leaders, chosen slots and faults.
     Object.assign(announced, { leader: describeLeader(frame), chosen: frame.log.commitIndex, mark: frame.event - 1 });
     return;
@@ -86,21 +101,45 @@ function chosenAnnouncement(): string {
     : `${capitalize(t.slot.singular)} ${last} is ${t.choose.participle}${entryText === '' ? '' : `: ${entryText}`}.`;
 }
 
-/** Returns the caption, unless its step has just been announced. Between steps, a paused run describes its last event instead. */
-function stepAnnouncement(): string {
+function currentCaption(): FrameExplanation {
   const options = { caption: useSequenceGuide.getState().guide?.caption, hidesBallots: useUiState.getState().hidesBallots };
-  const { frame, playing } = latest.state!;
-  if (isHiddenByQuestion('explanation')) return '';
-  const { headline, sentences, lastEvent } = explainFrame(frame!, playing, options);
-  const key = captionKeyOf(frame);
-  // Without steps, the headline names the leader, which has its own announcement.
-  if (key === '') return sentences.join(' ');
-  const isRepeated = key === announced.step;
-  announced.step = key;
-  return lastEvent ?? (isRepeated ? '' : [headline, ...sentences].join(' '));
+  return explainFrame(latest.state!.frame!, latest.state!.playing, options);
 }
 
-function eventAnnouncement(): string {
+function takePendingHeadlines(): string {
+  // Playback may have stopped at a question, which the step's headline would answer.
+  if (isHiddenByQuestion('explanation')) pendingHeadlines.delete(captionKeyOf(latest.state!.frame));
+  const headlines = [...pendingHeadlines.values()];
+  pendingHeadlines.clear();
+  const omitted = headlines.length - MAX_HEADLINES_ANNOUNCED;
+  return `${omitted > 0 ? `${pluralize(omitted, 'other step')}, then: ` : ''}${headlines.slice(-MAX_HEADLINES_ANNOUNCED).join(' ')}`;
+}
+
+const queuePlaybackAnnouncement = (): void => queueAnnouncement('moment', playbackAnnouncement, { key: 'step' });
+
+function playbackAnnouncement(): string {
+  if (!latest.state!.playing) return '';
+  if (pendingHeadlines.size <= 1) return `${takePendingHeadlines()} ${stepAnnouncement()}`;
+  // The sentences follow if their step is still shown after the headlines.
+  queuePlaybackAnnouncement();
+  return takePendingHeadlines();
+}
+
+/** Returns the part of the caption that is not yet announced. Between steps, a paused run describes its last event instead. */
+function stepAnnouncement(): string {
+  if (isHiddenByQuestion('explanation')) return '';
+  const { headline, sentences, lastEvent } = currentCaption();
+  const key = captionKeyOf(latest.state!.frame);
+  // Without steps, the headline names the leader, which has its own announcement.
+  if (key === '') return sentences.join(' ');
+  const parts = [...(key === announced.headline ? [] : [headline]), ...(key === announced.step ? [] : sentences)];
+  Object.assign(announced, { headline: key, step: key });
+  return lastEvent ?? parts.join(' ');
+}
+
+const eventAnnouncement = (): string => `${takePendingHeadlines()} ${positionAnnouncement()}`.trim();
+
+function positionAnnouncement(): string {
   const sentence = stepAnnouncement();
   const current = getCurrentBookmark(findCurrentBookmark(latest.state!));
   if (current === null) return sentence;

@@ -21,6 +21,8 @@ interface Answer {
 
 interface AnswerListProps {
   readonly answers: readonly Answer[];
+  /** Names the list for screen readers. A list in a fieldset with a legend needs no name. */
+  readonly question?: string | undefined;
   /** Digit keys always choose an answer, and letter keys do if the labels are letters. Without labels, the list has no keys. */
   readonly labels: keyof typeof LABELS;
   /** Without it, the list only shows the answers, as on a projector. */
@@ -28,7 +30,7 @@ interface AnswerListProps {
   readonly isLocked?: boolean;
 }
 
-export function AnswerList({ answers, labels, onChoose, isLocked = false }: AnswerListProps) {
+export function AnswerList({ answers, question, labels, onChoose, isLocked = false }: AnswerListProps) {
   const list = useRef<HTMLOListElement>(null);
   const keysOf = (index: number): string[] =>
     labels === 'none' || index >= 9 ? [] : [...(labels === 'digits' ? [] : [answerOptionLetter(index)]), String(index + 1)];
@@ -46,7 +48,7 @@ export function AnswerList({ answers, labels, onChoose, isLocked = false }: Answ
   });
   const Item = onChoose === undefined ? 'div' : 'button';
   return (
-    <ol ref={list} className="answers">
+    <ol ref={list} className="answers" aria-label={question}>
       {answers.map(({ content, isChosen = false, wasTried = isChosen, isRight }, i) => {
         const verdict = isRight === undefined ? undefined : isRight ? 'right' : wasTried ? 'wrong' : 'other';
         return (

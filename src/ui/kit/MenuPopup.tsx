@@ -6,7 +6,7 @@ import { findLockReason } from '../state/locks.ts';
 import { focusChainOf, restoreFocus, type FocusChain } from './focus.ts';
 import { KeyHint } from './KeyHint.tsx';
 import { closeMenu, useMenu, type CommandMenuItem, type FocusableElement, type MenuAction, type MenuItem } from './Menu.tsx';
-import { getCommand, runCommand, isCommandOffered } from '../state/commands.ts';
+import { findShortcut, getCommand, runCommand, isCommandOffered } from '../state/commands.ts';
 import { useRunState } from '../state/run-state.ts';
 import './choose.css';
 
@@ -120,7 +120,7 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
           {checked === true && <span className="unseen"> (selected)</span>}
           {note !== undefined && <span className="kit-item-note">{note}</span>}
         </span>
-        {keys !== undefined && <KeyHint shortcut={keys} />}
+        {keys !== undefined && findShortcut(keys)?.causesFault !== true && <KeyHint shortcut={keys} />}
       </DropdownMenu.Item>
     );
   });

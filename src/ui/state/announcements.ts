@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 
 /** Announcement topics, highest priority first. */
-const TOPIC_PRIORITY = ['leader', 'chosen', 'act', 'notice', 'status', 'moment', 'selection'] as const;
+const TOPIC_PRIORITY = ['leader', 'chosen', 'act', 'notice', 'status', 'moment', 'question', 'selection'] as const;
 export type AnnouncementTopic = (typeof TOPIC_PRIORITY)[number];
 
 export interface Announcement {
@@ -19,6 +19,8 @@ const DEBOUNCE_MS = 180;
 /** Speaking time per character, at about 180 words per minute. */
 const MS_PER_CHARACTER = 60;
 const PAUSE_MS = 800;
+/** How long a screen reader may need to process a change of the whole page. */
+const SETTLE_MS = 1_500;
 const MAX_HISTORY = 12;
 
 interface QueuedAnnouncement {
@@ -27,13 +29,19 @@ interface QueuedAnnouncement {
 }
 
 const queue = new Map<string, QueuedAnnouncement>();
-const voice = {
-  timer: undefined as ReturnType<typeof setTimeout> | undefined,
-  due: Infinity,
-  saidAt: -Infinity,
-  freeAt: -Infinity,
-  said: 0,
-};
+
+/** The times are those of `performance.now()`. */
+interface SpeechState {
+  timer?: ReturnType<typeof setTimeout>;
+  /** When the timer fires, or Infinity without a timer. */
+  dueAt: number;
+  spokenAt: number;
+  /** The estimated end of the latest announcement. */
+  freeAt: number;
+  lastId: number;
+}
+
+const speech: SpeechState = { dueAt: Infinity, spokenAt: -Infinity, freeAt: -Infinity, lastId: 0 };
 
 /**
  * Queues an announcement. `content` is a text or a function called at speaking time; '' is skipped. It replaces a queued announcement with
@@ -45,7 +53,7 @@ export function queueAnnouncement(
   { key = topic as string, minGapMs = 0 } = {},
 ): void {
   queue.set(key, { topic, getText: typeof content === 'string' ? () => content : content });
-  scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, voice.freeAt, voice.saidAt + minGapMs));
+  scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, speech.freeAt, speech.spokenAt + minGapMs));
 }
 
 export function cancelAnnouncement(key: string): void {
@@ -54,21 +62,30 @@ export function cancelAnnouncement(key: string): void {
 
 /** Call on a key press. Any key interrupts a screen reader, so the queue need not wait for the previous announcement. */
 export function markSpeechInterrupted(): void {
-  voice.freeAt = -Infinity;
-  if (voice.due === Infinity) return;
-  voice.due = Infinity;
-  scheduleSpeech(performance.now() + DEBOUNCE_MS);
+  setSpeechFreeAt(-Infinity);
+}
+
+/** Call when most of the page changes. Orca discards an announcement that arrives among many other changes. */
+export function postponeSpeech(): void {
+  setSpeechFreeAt(Math.max(speech.freeAt, performance.now() + SETTLE_MS));
+}
+
+function setSpeechFreeAt(freeAt: number): void {
+  speech.freeAt = freeAt;
+  if (speech.dueAt === Infinity) return;
+  speech.dueAt = Infinity;
+  scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, freeAt));
 }
 
 function scheduleSpeech(due: number): void {
-  if (due >= voice.due) return;
-  clearTimeout(voice.timer);
-  voice.due = due;
-  voice.timer = setTimeout(speak, due - performance.now());
+  if (due >= speech.dueAt) return;
+  clearTimeout(speech.timer);
+  speech.dueAt = due;
+  speech.timer = setTimeout(speak, due - performance.now());
 }
 
 function speak(): void {
-  voice.due = Infinity;
+  speech.dueAt = Infinity;
   const inOrder = [...queue.values()].sort((a, b) => TOPIC_PRIORITY.indexOf(a.topic) - TOPIC_PRIORITY.indexOf(b.topic));
   queue.clear();
   const text = inOrder
@@ -76,8 +93,8 @@ function speak(): void {
     .filter((content) => content !== '')
     .join(' ');
   if (text === '') return;
-  voice.saidAt = performance.now();
-  voice.freeAt = voice.saidAt + PAUSE_MS + MS_PER_CHARACTER * text.length;
-  const announcement = { id: ++voice.said, text };
+  speech.spokenAt = performance.now();
+  setSpeechFreeAt(speech.spokenAt + PAUSE_MS + MS_PER_CHARACTER * text.length);
+  const announcement = { id: ++speech.lastId, text };
   useAnnouncements.setState(({ said }) => ({ said: [...said, announcement].slice(-MAX_HISTORY) }));
 }

@@ -19,6 +19,8 @@ export interface Shortcut {
   readonly description?: AppCommandText;
   /** Whether the command repeats while the key is held. */
   readonly repeats?: true;
+  /** Set if the command injects a fault. The key is then ignored on a node, menu, slider or grid. */
+  readonly causesFault?: true;
   /** Set if the key also works while a text field has focus. */
   readonly inTextFields?: true;
   /** Set if the command shows something that embed mode hides. */

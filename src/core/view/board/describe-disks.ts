@@ -2,7 +2,7 @@
 import { capitalize, formatDuration, type NodeId, type Slot, type Terms } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskCell, DiskContents, StoredPromise } from '../disk-contents.ts';
-import type { CheckpointContents, LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
+import type { CheckpointContents, Frame, LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
 import { formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
@@ -24,11 +24,24 @@ export function listCellDetails(cell: DiskCell, t: Terms): string[] {
   ].filter((detail) => typeof detail === 'string');
 }
 
+/** Returns a text such as `y=2, ballot 2.n2, chosen`, or '' for a cell without content. */
+function describeCellContent(cell: DiskCell, t: Terms): string {
+  const state = isKnownChosen(cell) ? t.choose.participle : cell.state === 'written' ? 'before fsync' : cell.state === 'gap' ? 'gap' : '';
+  return [nameEntry(cell, t), state, ...listCellDetails(cell, t)].filter(Boolean).join(', ');
+}
+
+/** Names a cell of the board's grid, as in `n1, slot 2: y=2, ballot 2.n2, chosen`. A `node` of null is the global view. */
+export function describeGridCell(frame: Frame, log: LogViewModel, node: NodeId | null, slot: Slot): string {
+  const t = termsOf(frame.config);
+  const cell = node === null ? chosenCellAt({ frame }, log, slot) : shownCellAt({ step: null }, log, node, slot);
+  const content = describeCellContent(cell, t) || (cell.state === 'folded' ? `in a ${t.checkpoint.singular}` : 'empty');
+  return `${node === null ? 'Global view' : `n${node}`}, ${t.slot.singular} ${slot}: ${content}`;
+}
+
 function describeCells(title: string, cells: readonly { readonly slot: Slot; readonly cell: DiskCell }[], t: Terms): string {
   const described = cells.flatMap(({ slot, cell }) => {
-    const state = isKnownChosen(cell) ? t.choose.participle : cell.state === 'written' ? 'before fsync' : cell.state === 'gap' ? 'gap' : '';
-    const facts = [nameEntry(cell, t), state, ...listCellDetails(cell, t)].filter(Boolean);
-    return facts.length === 0 ? [] : `${t.slot.singular} ${slot}: ${facts.join(', ')}`;
+    const content = describeCellContent(cell, t);
+    return content === '' ? [] : `${t.slot.singular} ${slot}: ${content}`;
   });
   return `${title}: ${described.join('; ') || 'nothing'}.`;
 }
@@ -59,15 +72,23 @@ function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: T
   return `Disk of n${node.id}: ${facts.join('; ') || t.promised.none}.${state === undefined ? '' : ` State in memory: ${state}.`}`;
 }
 
-export function describeBoardLog(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>, log: LogViewModel = boardLogOf(scene)): string[] {
+/** Leaves out the rows of a board that offers "Why?", because its grid names each cell. */
+export function describeBoardLog(
+  scene: Pick<BoardScene, 'frame' | 'step' | 'hidden' | 'canAsk'>,
+  log: LogViewModel = boardLogOf(scene),
+): string[] {
   const t = termsOf(scene.frame.config);
   const slots = log.truth.map((_, i) => log.first + i);
-  const describeRow = (title: string, cellIn: (slot: Slot) => DiskCell): string =>
-    describeCells(
-      title,
-      slots.map((slot) => ({ slot, cell: cellIn(slot) })),
-      t,
-    );
+  const describeRow = (title: string, cellIn: (slot: Slot) => DiskCell): string[] =>
+    scene.canAsk === true
+      ? []
+      : [
+          describeCells(
+            title,
+            slots.map((slot) => ({ slot, cell: cellIn(slot) })),
+            t,
+          ),
+        ];
   const takeover = scene.step?.takeover;
   const rows = scene.frame.nodes.flatMap((node) => {
     const contents = diskContentsOf(log, node);
@@ -75,15 +96,15 @@ export function describeBoardLog(scene: Pick<BoardScene, 'frame' | 'step' | 'hid
     return [
       describeDiskAndMemory(node, contents, t),
       ...(contents.checkpoint === null ? [] : [describeCheckpoint(node.id, contents.checkpoint, t)]),
-      report === undefined
+      ...(report === undefined
         ? describeRow(`Log of n${node.id}`, (slot) => shownCellAt(scene, log, node.id, slot))
-        : describeCells(`n${node.id} reported`, report.votes, t),
+        : [describeCells(`n${node.id} reported`, report.votes, t)]),
     ];
   });
   return [
     ...rows,
     ...(takeover?.proposals.map((proposal) => describeCells(`n${takeover.leader} proposes`, [proposal], t)) ?? []),
-    ...(hides(scene, 'chosen') ? [] : [describeRow('Global view', (slot) => chosenCellAt(scene, log, slot))]),
+    ...(hides(scene, 'chosen') ? [] : describeRow('Global view', (slot) => chosenCellAt(scene, log, slot))),
     ...findSlotMarks(scene, slots, log).map(({ text }) => text),
   ];
 }

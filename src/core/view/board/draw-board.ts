@@ -40,7 +40,7 @@ export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): 
 }
 
 /** Describes the board in sentences, for screen readers and as the alt text of images. */
-export function describeBoard(scene: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>, view: BoardView): string[] {
+export function describeBoard(scene: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers' | 'canAsk'>, view: BoardView): string[] {
   const { frame, step, hidesAnswers = false } = scene;
   const cluster = hidesAnswers
     ? [

@@ -11,7 +11,7 @@ import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import type { FrameSource } from '../../state/frame-source.ts';
 import { useBoardSize } from '../guided/use-board-size.ts';
 import { usePlayhead } from '../guided/Board.tsx';
-import { TextList } from '../../kit/Lists.tsx';
+import { BoardDescription } from '../guided/BoardDescription.tsx';
 import '../guided/board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import type { Conclusion } from '../../../core/history/question-conclusions.ts';
@@ -43,16 +43,17 @@ export function TrafficBoard(props: TrafficBoardProps) {
   const scene = { frame, t, step: null, progress: 1, highlight, traffic, colors: CSS_THEME_COLORS };
   const drawing = size && renderer.draw(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
   const sentences = useMemo(() => {
+    if (playing) return null;
     const still = { frame: published, t: published.at, step: null, progress: 1, colors: CSS_THEME_COLORS };
     return renderer.describe(hidden === null ? still : withoutAnswers(still, hidden), view);
-  }, [renderer, published, hidden, view]);
+  }, [renderer, published, hidden, view, playing]);
   return (
     <div ref={ref} className="board board-traffic">
       <svg className="board-picture notranslate" aria-hidden>
         {drawing && <SvgShapes shapes={drawing.shapes} />}
       </svg>
       {drawing?.cluster && props.targets?.(frame, drawing.cluster)}
-      <TextList className="unseen" aria-label="The board in sentences" items={sentences} />
+      <BoardDescription sentences={sentences} />
     </div>
   );
 }

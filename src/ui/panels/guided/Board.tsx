@@ -11,7 +11,6 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { KeepLast } from '../../kit/KeepLast.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { TextList } from '../../kit/Lists.tsx';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { frameSource, type FrameSource } from '../../state/frame-source.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
@@ -21,6 +20,7 @@ import { finishMotion, useStepMotion, type PlayingMotion } from '../../state/ste
 import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { useWhyQuestion, type OpenQuestion } from '../../state/why-question.ts';
 import { describeOpeningProgress } from '../start/describe-status.ts';
+import { BoardDescription } from './BoardDescription.tsx';
 import { BoardTargets } from './BoardTargets.tsx';
 import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
@@ -82,6 +82,7 @@ function BoardPicture(props: BoardPictureProps) {
   const selection = useUiState((c) => c.selection);
   const logFirst = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
+  const isPlaying = useRunState((s) => s.playing);
   const renderer = useBoardRenderer(view, modeOf(published.config));
   // After a delivery by hand, the focus moves to the next waiting message, which must be there by then.
   const isHeld = useIsStarting(motion) && motion!.origin.flights.every(({ waits }) => waits === undefined);
@@ -105,10 +106,8 @@ function BoardPicture(props: BoardPictureProps) {
       <MovingPicture published={published} sceneAt={sceneAt} draw={draw} motion={motion} canAsk={canAsk} isHeld={isHeld} />
       <KeepLast>
         {!isHeld && (
-          <TextList
-            className="unseen"
-            aria-label="The board in sentences"
-            items={renderer.describe(conceal(sceneAt({ frame: published, t: published.at })), view)}
+          <BoardDescription
+            sentences={isPlaying ? null : renderer.describe(conceal(sceneAt({ frame: published, t: published.at })), view)}
           />
         )}
       </KeepLast>
@@ -151,7 +150,7 @@ function MovingPicture({ published, sceneAt, draw, motion, canAsk, isHeld }: Mov
         {drawing && (
           <>
             {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
-            <AfterPaint>{drawing.log && <LogTargets layout={drawing.log} canAsk={canAsk} />}</AfterPaint>
+            <AfterPaint>{drawing.log && <LogTargets layout={drawing.log} frame={frame} canAsk={canAsk} />}</AfterPaint>
           </>
         )}
       </KeepLast>

@@ -120,6 +120,8 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
             isMoving={isPlaying}
             data-flight={id}
             aria-label={label}
+            // Messages that come and go would flood a screen reader with events.
+            aria-hidden={isPlaying && !isSelected}
             // A shortcut moves between the messages if they are many, or if they would vanish while they have the focus.
             tabIndex={(selects || isPlaying) && !isSelected ? -1 : 0}
           />

@@ -29,9 +29,17 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
     isChosen: i === response,
     isRight: isOpen ? undefined : right,
   }));
+  // A poll has no right answer.
+  const isCorrect = answers.some(({ isRight }) => isRight) ? answers.find(({ isChosen }) => isChosen)?.isRight : undefined;
   const choices =
     answers.length > 0 ? (
-      <AnswerList answers={answers} labels="letters" isLocked={!isOpen} onChoose={(i) => respondToBookmark(bookmark, i)} />
+      <AnswerList
+        answers={answers}
+        question={question?.ask}
+        labels="letters"
+        isLocked={!isOpen}
+        onChoose={(i) => respondToBookmark(bookmark, i)}
+      />
     ) : (
       <Button icon={Eye} aria-disabled={!isOpen || undefined} onClick={() => respondToBookmark(bookmark, 'revealed')}>
         Show the answer
@@ -50,7 +58,10 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
       {question !== undefined && (
         <>
           <b className="question-ask">{question.ask}</b>
-          <Status>{isOpen ? '' : question.why}</Status>
+          <Status>
+            {isCorrect !== undefined && <span className="unseen">{isCorrect ? 'Correct. ' : 'Incorrect. '}</span>}
+            {isOpen ? '' : question.why}
+          </Status>
         </>
       )}
       {assignment !== undefined && <p>{assignment.question}</p>}

@@ -1,5 +1,8 @@
-// The controls over the board's log: its rows, and a button on each cell that asks "Why?".
-import { memo, useLayoutEffect, useRef } from 'react';
+// The controls over the board's log: its rows, and a grid whose cells name their content and ask "Why?".
+import { memo, useLayoutEffect, useMemo, useRef } from 'react';
+import type { NodeId, Slot } from '../../../base/index.ts';
+import { describeGridCell } from '../../../core/view/board/describe-disks.ts';
+import type { Frame } from '../../../core/view/frame.ts';
 import type { PlacedLog } from '../../../core/view/board/draw-log.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -9,67 +12,91 @@ import { scrollLogTo } from '../log/log-scrolling.ts';
 import { RowTargets } from '../log/RowTargets.tsx';
 import { cellBounds, useCellFocus } from '../log/use-cell-focus.ts';
 import { useTerms } from '../../state/run-mode.ts';
+import { captionKeyOf } from './explain-frame.ts';
 
 interface LogTargetsProps {
   readonly layout: PlacedLog;
+  readonly frame: Frame;
   readonly canAsk: boolean;
 }
 
-/** The targets depend on the log's geometry, but not on its entries. */
-const geometryKeyOf = ({ layout: { log, disks, ...geometry }, canAsk }: LogTargetsProps): string =>
-  JSON.stringify([geometry, log.last, disks.length, canAsk]);
+interface GridRow {
+  /** Null for the global view. */
+  readonly node: NodeId | null;
+  readonly cells: readonly { readonly slot: Slot; readonly label: string }[];
+}
+
+interface GridProps {
+  readonly layout: PlacedLog;
+  /** Empty if the board does not offer "Why?". */
+  readonly rows: readonly GridRow[];
+}
+
+function listGridRows(frame: Frame, { log, slots }: PlacedLog): GridRow[] {
+  // Beyond the next free slot, a click on a row opens its disk.
+  const usedSlots = slots.filter((slot, column) => column === 0 || slot <= log.last + 1);
+  return [...log.rows.map(({ node }) => node), null].map((node) => ({
+    node,
+    cells: usedSlots.map((slot) => ({ slot, label: describeGridCell(frame, log, node, slot) })),
+  }));
+}
+
+/** Most frames change neither the log's geometry nor its cells. */
+const renderKeyOf = ({ layout: { log, disks, ...geometry }, rows }: GridProps): string =>
+  JSON.stringify([geometry, log.last, disks.length, rows]);
 
 const MemoizedTargets = memo(
-  function Targets({ layout, canAsk }: LogTargetsProps) {
+  function Targets({ layout, rows }: GridProps) {
     return (
       <RowTargets layout={layout} followsEnd={false}>
-        {canAsk && <WhyTargets layout={layout} />}
+        {rows.length > 0 && <CellGrid layout={layout} rows={rows} />}
       </RowTargets>
     );
   },
-  (a, b) => geometryKeyOf(a) === geometryKeyOf(b),
+  (a, b) => a.rows === b.rows || renderKeyOf(a) === renderKeyOf(b),
 );
 
-export function LogTargets(props: LogTargetsProps) {
+export function LogTargets({ layout, frame, canAsk }: LogTargetsProps) {
+  const rows = useMemo(() => (canAsk ? listGridRows(frame, layout) : []), [canAsk, frame, layout]);
   // Each step brings its own slots back into view.
-  const stepKey = useRunState(({ frame }) => `${frame?.board?.recentStep?.event} ${frame?.board?.recentStep?.index}`);
+  const stepKey = useRunState((state) => captionKeyOf(state.frame));
   useLayoutEffect(() => {
     scrollLogTo(null);
     return () => scrollLogTo(null);
   }, [stepKey]);
   // The projector's window has no engine that could supply other slots or stored rows.
-  return useUiState((c) => c.lecture === 'projector') ? null : <MemoizedTargets {...props} />;
+  return useUiState((c) => c.lecture === 'projector') ? null : <MemoizedTargets layout={layout} rows={rows} />;
 }
 
-function WhyTargets({ layout }: Pick<LogTargetsProps, 'layout'>) {
+function CellGrid({ layout, rows }: GridProps) {
   const t = useTerms();
   const asked = useWhyQuestion(({ open }) => (open?.isAway === false ? open.question : null));
   const ref = useRef<HTMLDivElement>(null);
-  const nodes = [...layout.log.rows.map(({ node }) => node), null];
-  // Beyond the next free slot, a click on a row opens its disk.
-  const slots = layout.slots.filter((slot, column) => column === 0 || slot <= layout.log.last + 1);
-  const { position, moveTo, onKeyDown } = useCellFocus(ref, { ...logWindowOf(layout), count: slots.length }, nodes.length);
+  const { position, moveTo, onKeyDown } = useCellFocus(ref, { ...logWindowOf(layout), count: rows[0]!.cells.length }, rows.length);
   return (
-    <div ref={ref} role="toolbar" aria-label="Ask about a cell of the log" data-own-keys>
-      {nodes.map((node, row) =>
-        slots.map((slot, column) => (
-          <button
-            key={`${row} ${column}`}
-            type="button"
-            className="board-target board-why"
-            aria-label={`Why? ${t.slot.singular} ${slot}, ${node === null ? 'global view' : `n${node}`}`}
-            data-row={node ?? 0}
-            data-selected={(asked?.kind === 'slot' && asked.slot === slot && asked.node === node) || undefined}
-            tabIndex={position.row === row && position.slot === slot ? 0 : -1}
-            style={cellBounds(layout, { row, slot })}
-            onKeyDown={onKeyDown}
-            onClick={(event) => {
-              moveTo({ row, slot });
-              void askWhy({ kind: 'slot', slot, node }, event.detail === 0 ? event.currentTarget : null);
-            }}
-          />
-        )),
-      )}
+    <div ref={ref} role="grid" aria-label={`Log: ${t.entry.plural} by nodes. Enter asks why.`} aria-readonly>
+      {rows.map(({ node, cells }, row) => (
+        <div key={row} role="row">
+          {cells.map(({ slot, label }, column) => (
+            <button
+              key={column}
+              type="button"
+              role="gridcell"
+              className="board-target board-why"
+              aria-label={label}
+              data-row={node ?? 0}
+              data-selected={(asked?.kind === 'slot' && asked.slot === slot && asked.node === node) || undefined}
+              tabIndex={position.row === row && position.slot === slot ? 0 : -1}
+              style={cellBounds(layout, { row, slot })}
+              onKeyDown={onKeyDown}
+              onClick={(event) => {
+                moveTo({ row, slot });
+                void askWhy({ kind: 'slot', slot, node }, event.detail === 0 ? event.currentTarget : null);
+              }}
+            />
+          ))}
+        </div>
+      ))}
     </div>
   );
 }

@@ -27,6 +27,8 @@ export function PlaybackControls({ hasPrevious, hasNext }: PlaybackControlsProps
   return (
     <div className="step-buttons" role="group" aria-label="Playback" onKeyDown={ignoreHeldEnter}>
       <Button
+        // A screen reader takes the arrow keys for itself, but passes on access keys.
+        accessKey="p"
         keys={hasArrowKeys ? 'back' : undefined}
         disabled={!ready}
         aria-disabled={!hasPrevious || undefined}
@@ -40,6 +42,7 @@ export function PlaybackControls({ hasPrevious, hasNext }: PlaybackControlsProps
       <Button
         className="step-next"
         variant="primary"
+        accessKey="n"
         keys={hasArrowKeys ? 'event' : undefined}
         disabled={!ready}
         aria-disabled={(!hasNext && !isAsking) || undefined}

@@ -19,7 +19,7 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
   'guided-gap': (t) => stepThrough(t, ...TO_THE_GAP),
   'guided-why': async (t) => {
     await stepThrough(t, ...TO_THE_GAP, 'sends Accept');
-    await t.page.getByRole('button', { name: 'Why? slot 4, n1' }).click();
+    await t.page.getByRole('gridcell', { name: 'n1, slot 4:' }).click();
     await expect(t.page.getByRole('region', { name: 'Why?' })).toContainText('no-op');
   },
   'guided-lesson': async (t) => {
