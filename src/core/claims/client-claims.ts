@@ -125,7 +125,8 @@ function wordRequests(commands: readonly SentCommand[], label: string, sentence:
 
 function describeResult(operation: Operation, { value, ok, version }: OperationResult): string {
   if (operation.op === 'get') return verbatim(`${operation.key} is ${value ?? 'absent'}`);
-  if (operation.op === 'cas' && ok === false) return `${nameOperation(operation)} failed, because the key is at version ${version}`;
+  if (operation.op === 'cas' && ok === false)
+    return `${nameOperation(operation)} failed, because the key ${version === 0 ? 'is absent' : operation.expect === 0 ? 'exists' : `has version ${version}`}`;
   return `${nameOperation(operation)} is done`;
 }
 

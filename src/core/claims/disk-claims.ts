@@ -1,6 +1,6 @@
 // Claims about what a disk has, loses and waits for: crashes, restarts, failed syncs, and the copies of an entry.
 import { formatDuration, formatWordList, groupBy, phrase, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
-import type { Ballot } from '../../consensus/index.ts';
+import { NO_BALLOT, sameBallot, sameEntry, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
   agree,
@@ -12,6 +12,8 @@ import {
   nameSlots,
   nodesAndVerb,
   slotsOf,
+  inBallot,
+  sentenceCase,
   type MessageRef,
   type SlotEntry,
   type SlotVote,
@@ -25,7 +27,14 @@ import {
  */
 export type ErasureCause = 'unsynced' | 'false-sync' | 'crash' | 'wipe' | 'damage';
 
-/** The contents of some disk records. */
+/** An entry that a disk has although it lacks a newer record of it. A ballot is null for a record that is no vote. */
+export interface KeptEntry extends SlotEntry {
+  readonly ballot: Ballot | null;
+  /** The ballot of the last such newer record. */
+  readonly lostBallot: Ballot | null;
+}
+
+/** The contents of some records that a disk lacks. */
 export interface RecordSummary {
   /** In slot order, each once. */
   readonly entries: readonly SlotEntry[];
@@ -33,6 +42,10 @@ export interface RecordSummary {
   readonly promised: Ballot | null;
   /** The slot of the newest checkpoint, or 0. */
   readonly checkpoint: Slot;
+  /** Those of `entries` that the disk still has in an older record, which no other record replaces. An empty list is left out. */
+  readonly keptEntries?: readonly KeptEntry[];
+  /** Set if the disk still has `promised`, in Raft with the same vote. */
+  readonly keepsPromise?: true;
 }
 
 /** The records that a crash erases. `includesSynced` if a sync had reported one of them as durable. */
@@ -50,7 +63,14 @@ export interface DiskClaims {
   crash: { node: NodeId; wasLeader: boolean; cause: 'crash' | 'disk-full' | 'sync-failed'; lostRecords: number; lost: LostRecords };
   /** The crash leaves this many records on the node's disk that no sync had covered. */
   'records-kept': { node: NodeId; records: number };
-  /** The event crashes all nodes, and these lose records. `lost` is their union. `isSameForAll` if each node loses all of that. */
+  /** The event erases a record of each entry. The entries are chosen, the run is safe, and exactly these nodes have them all in a log on disk. */
+  'still-chosen': { entries: readonly SlotEntry[]; nodes: readonly NodeId[] };
+  /** These nodes crash with a failed cache battery. Each loses a synced record if `losesSynced`, and otherwise none does. */
+  'battery-outcome': { nodes: readonly NodeId[]; losesSynced: boolean };
+  /**
+   * The event crashes all nodes, and these lose records. `lost` is their union. `isSameForAll` if each node loses all of that and keeps
+   * the same. Otherwise only `byNode` says what they keep.
+   */
   'records-lost': {
     nodes: readonly NodeId[];
     lost: LostRecords;
@@ -64,9 +84,9 @@ export interface DiskClaims {
   'sync-retried': { node: NodeId; records: RecordSummary };
   /**
    * The node starts from its disk, which has this promise or term, a checkpoint of that slot (or 0), and a log up to `lastSlot`. A damaged
-   * node takes no part.
+   * node takes no part. `wasProposer` if an earlier input has asked it to propose, in a run for one value.
    */
-  restart: { node: NodeId; ballot: Ballot; checkpoint: Slot; lastSlot: Slot; isDamaged: boolean; isWitness: boolean };
+  restart: { node: NodeId; ballot: Ballot; checkpoint: Slot; lastSlot: Slot; isDamaged: boolean; isWitness: boolean; wasProposer?: true };
   /** The event restarts all nodes. These are up and have a checkpoint. `slots` are the slots of those checkpoints, each once. */
   'checkpoints-loaded': { nodes: readonly NodeId[]; slots: readonly Slot[] };
   /** The node had the entry on its disk, and lost it in this way. It has not written it again. */
@@ -88,13 +108,38 @@ const isTerm = ({ node }: Ballot): boolean => node === 0;
 
 export const nameCheckpoint = (slot: Slot, t: Vocabulary): string => `the ${t.checkpoint.singular} of ${nameSlots([slot], t)}`;
 
-function nameRecords({ entries, promised, checkpoint }: RecordSummary, t: Vocabulary): string {
+/** The entries of which the disk has no record left. */
+export const listMissingEntries = ({ entries, keptEntries = [] }: RecordSummary): SlotEntry[] =>
+  entries.filter(({ slot, entry }) => !keptEntries.some((kept) => kept.slot === slot && sameEntry(kept.entry, entry)));
+
+/** Names the missing records without their entries, because the disk still has those. */
+function nameNewerRecords(kept: readonly KeptEntry[], t: Vocabulary): string {
+  const { lostBallot } = kept[0]!;
+  const slots = nameSlots(slotsOf(kept), t);
+  return lostBallot !== null && !isTerm(lostBallot) && kept.every((other) => sameBallot(other.lostBallot ?? NO_BALLOT, lostBallot))
+    ? `the ${agree(kept, phrase('vote:counted'), phrase('votes:counted'))} for ${slots} ${inBallot(lostBallot, t)}`
+    : `the newer ${agree(kept, 'record', 'records')} for ${slots}`;
+}
+
+function nameRecords(records: RecordSummary, t: Vocabulary): string {
+  const { promised, checkpoint, keptEntries, keepsPromise } = records;
+  const entries = listMissingEntries(records);
   const parts = [
-    ...(promised === null ? [] : [`the ${isTerm(promised) ? 'term and vote record' : 'promise'} for ${nameBallot(promised, t)}`]),
+    ...(promised === null
+      ? []
+      : [`${keepsPromise ? 'a repeated' : 'the'} ${isTerm(promised) ? 'term and vote record' : 'promise'} for ${nameBallot(promised, t)}`]),
     ...(checkpoint === 0 ? [] : [nameCheckpoint(checkpoint, t)]),
     ...(entries.length === 0 ? [] : [`${nameEntries(entries)} ${inSlots([...new Set(slotsOf(entries))], t)}`]),
+    ...(keptEntries === undefined ? [] : [nameNewerRecords(keptEntries, t)]),
   ];
   return parts.join(', and ');
+}
+
+/** Returns a clause such as `, but keeps z=3 from ballot 2.n2 on disk`, or '' if the disk has nothing of what the records had. */
+export function describeKept({ keptEntries = [], keepsPromise }: RecordSummary, verb: string, t: Vocabulary): string {
+  const byOrigin = groupBy(keptEntries, ({ ballot }) => (ballot === null ? '' : ` from ${nameBallot(ballot, t)}`));
+  const parts = [...(keepsPromise ? ['the original'] : []), ...[...byOrigin].map(([origin, entries]) => nameEntries(entries) + origin)];
+  return parts.length === 0 ? '' : `, but ${verb} ${parts.join(', and ')} on disk`;
 }
 
 const isSingleRecord = ({ entries, promised, checkpoint }: RecordSummary): boolean =>
@@ -115,7 +160,7 @@ function describeLossesByNode(losses: readonly NodeLoss[], t: Vocabulary): strin
     const { lost } = group[0]!;
     const nodes = group.map(({ node }) => node);
     const copies = `${lost.includesSynced ? '' : 'unsynced '}${nodes.length === 1 && isSingleRecord(lost) ? 'copy' : 'copies'}`;
-    return `${nodesAndVerb(nodes, 'loses its', 'lose their')} ${copies} of ${lost.includesSynced ? describeLostRecords(lost, t) : nameRecords(lost, t)}`;
+    return `${nodesAndVerb(nodes, 'loses its', 'lose their')} ${copies} of ${lost.includesSynced ? describeLostRecords(lost, t) : nameRecords(lost, t)}${describeKept(lost, agree(nodes, 'keeps', 'keep'), t)}`;
   });
   const others = groups.slice(MAX_NAMED_LOSSES).flatMap((group) => group.map(({ node }) => node));
   if (others.length > 0) clauses.push(`${nodesAndVerb(others, 'loses', 'lose')} records too`);
@@ -147,15 +192,25 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     label: cause === 'crash' && wasLeader ? 'Leader crashes' : STOPS[cause].label,
     text: [
       `${wasLeader ? 'The leader ' : ''}n${node} ${STOPS[cause].predicate}.`,
-      ...(lostRecords === 0 ? [] : [`It loses ${describeLostRecords(lost, t)}.`]),
+      ...(lostRecords === 0 ? [] : [`It loses ${describeLostRecords(lost, t)}${describeKept(lost, 'keeps', t)}.`]),
     ],
     nodes: [node],
     slots: slotsOf(lost.entries),
   }),
   'records-kept': ({ records }) => ({ text: `By chance, ${pluralize(records, 'record')} reached its disk without an fsync.` }),
+  'still-chosen': ({ entries, nodes }, t) => ({
+    text: sentenceCase(
+      `${nameEntries(entries)} ${agree(entries, 'stays', 'stay')} ${t.choose.participle}: ${nodesAndVerb(nodes, 'has', 'have')} ${agree(entries, 'it', 'them')} on disk.`,
+    ),
+  }),
+  'battery-outcome': ({ nodes, losesSynced }) => ({
+    text: `The cache battery had failed on ${formatNodeNames(nodes)}, ${losesSynced ? 'so fsync did not protect the newest records' : 'but by chance every synced record had reached the disk'}.`,
+  }),
   'records-lost': ({ nodes, lost, byNode }, t) => ({
     text:
-      byNode !== undefined ? describeLossesByNode(byNode, t) : `${nodesAndVerb(nodes, 'loses', 'lose')} ${describeLostRecords(lost, t)}.`,
+      byNode !== undefined
+        ? describeLossesByNode(byNode, t)
+        : `${nodesAndVerb(nodes, 'loses', 'lose')} ${describeLostRecords(lost, t)}${describeKept(lost, agree(nodes, 'keeps', 'keep'), t)}.`,
     nodes,
     slots: slotsOf(lost.entries),
   }),

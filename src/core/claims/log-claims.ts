@@ -60,7 +60,7 @@ export interface LogClaims {
   };
   /** The nodes of `tally` have synced this vote, and are a quorum for its slot. */
   'on-disk': SlotVote & SyncDoubts & { tally: Tally };
-  /** The entry becomes chosen in the slot in this event. */
+  /** The entry becomes chosen in the slot in this event. A leader has treated it as chosen before. */
   'chosen-late': SlotEntry;
   /** The entry is chosen in the slot. */
   chosen: SlotEntry;

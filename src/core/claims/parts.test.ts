@@ -5,7 +5,7 @@ import { joinClauses, nameOperation } from './parts.ts';
 describe('nameOperation', () => {
   it('keeps the condition of a compare-and-set whose value is shortened', () => {
     const name = notate(nameOperation({ op: 'cas', key: 'x', value: 'a'.repeat(40), expect: 12 }));
-    expect(name).toMatch(/^x=a+… \(if at version 12\)$/);
+    expect(name).toMatch(/^x=a+… \(if the key has version 12\)$/);
   });
 });
 

@@ -219,7 +219,7 @@ export function nameOperation(operation: Operation, determiner: 'a' | 'that' = '
   if (operation.op === 'get') return `${determiner} read of ${nameKey(operation)}`;
   if (operation.op !== 'cas') return keepKeyOfAmbiguousValue(operation);
   const { key, value, expect } = operation;
-  return `${keepKeyOfAmbiguousValue({ op: 'put', key, value })} (if at version ${expect})`;
+  return `${keepKeyOfAmbiguousValue({ op: 'put', key, value })} (if the key ${expect === 0 ? 'is absent' : `has version ${expect}`})`;
 }
 
 export function nameEntry(entry: Entry, determiner: 'a' | 'that' = 'a'): string {
@@ -318,7 +318,7 @@ const NODE_STATES = {
   cut: ['is cut off', 'are cut off', ''],
   refused: ['has refused the request', 'have refused the request', 'refused'],
   'refusal-lost': ['sent a refusal that was lost', 'sent refusals that were lost', 'refusal lost'],
-  erased: ['lost the entry in a crash', 'lost the entry in a crash', 'entry lost'],
+  erased: ['lost its new record in a crash', 'lost their new records in a crash', 'record lost'],
   lease: ['is bound by a lease', 'are bound by a lease', 'bound by a lease'],
 } as const;
 

@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/index.ts';
 import { compareBallots, type QuorumPhase } from '../../consensus/index.ts';
 import type { Goal } from '../claims/fault-claims.ts';
 import { isQuorum, makeTally, membersOf, type Tally } from '../claims/parts.ts';
-import { nodeStateReaderOf, type AnyWorld, configuredQuorumSize } from '../sim/index.ts';
+import { nodeStateReaderOf, configuredQuorumSize, type AnyWorld, type AnySimNode } from '../sim/index.ts';
 import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import { dropsEvery, messageTypesOf } from './waits.ts';
 
@@ -103,7 +103,9 @@ export function explainLag(c: StepContext, only?: NodeId): Claims {
   if (leader === undefined) return [];
   const { appliedIndex: upTo } = world.node(leader).node;
   // A follower that has the entries, and has merely not heard the latest commit index, is not worth naming.
-  const nodes = reachOf(c, leader).nodes.filter((id) => (only ?? id) === id && world.node(id).node.log.last() < upTo);
+  // An installed checkpoint advances the state before it replaces the log.
+  const lacksEntries = ({ node }: AnySimNode): boolean => Math.max(node.log.last(), node.appliedIndex) < upTo;
+  const nodes = reachOf(c, leader).nodes.filter((id) => (only ?? id) === id && lacksEntries(world.node(id)));
   return nodes.length === 0 ? [] : [claim(c, 'behind', { nodes, leader, upTo })];
 }
 

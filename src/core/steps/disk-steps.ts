@@ -1,38 +1,17 @@
 // Steps in which a node stops or restarts, and in which its disk fails or delays it.
 import type { NodeId, Slot } from '../../base/index.ts';
-import { compareBallots, NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
+import { NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
 import type { Claim, ClaimFields } from '../claims/claim.ts';
-import type { LostRecords, RecordSummary } from '../claims/disk-claims.ts';
-import { isQuorum, type SlotEntry } from '../claims/parts.ts';
+import { isQuorum } from '../claims/parts.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
-import { nodeStateReaderOf, type AnyWorld, type DiskRow } from '../sim/index.ts';
+import { nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
 import { factsOf } from './commands/facts.ts';
-import { contentsOf, type DiskLoss } from './commands/log-tracker.ts';
 import { claimUnawareOfRemoval, explainConnectivity, explainLag, reachOf } from './connectivity.ts';
 import { findFollowed } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, isKnownAsChosen, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 import { canLoseSyncedRows } from '../narration/durability.ts';
 import { claimInterruptedCheckpoints, claimTruncatedRecords } from './checkpoint-steps.ts';
-
-function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
-  const entries: SlotEntry[] = [];
-  let promised: RecordSummary['promised'] = null;
-  let checkpoint: Slot = 0;
-  for (const row of rows) {
-    const { stored, promise, checkpoint: saved } = contentsOf(world, row);
-    if (stored !== undefined) {
-      const { slot, entry } = stored;
-      if (!entries.some((known) => known.slot === slot && sameEntry(known.entry, entry))) entries.push({ slot, entry });
-    } else if (saved !== undefined) checkpoint = Math.max(checkpoint, saved.index);
-    else if (promise !== undefined && compareBallots(promise.ballot, promised ?? NO_BALLOT) >= 0) promised = promise.ballot;
-  }
-  return { entries: entries.sort((a, b) => a.slot - b.slot), promised, checkpoint };
-}
-
-function summarizeLosses(world: AnyWorld, losses: readonly DiskLoss[]): LostRecords {
-  const rows = losses.flatMap((loss) => loss.rows);
-  return { ...summarizeRecords(world, rows), includesSynced: losses.some(({ cause }) => cause === 'false-sync') };
-}
+import { claimBatteryOutcomes, claimLostRecords, claimStillChosen, summarizeLoss, summarizeMissingRows } from './lost-records.ts';
 
 const checkpointSlotOf = (world: AnyWorld, id: NodeId): Slot => nodeStateReaderOf(world).checkpoint(world.node(id).node)?.index ?? 0;
 
@@ -42,6 +21,7 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
   const wasLeader = memory.roleBefore(id)?.role === 'leader';
   const loss = history.diskLosses.find((candidate) => candidate.node === id)!;
   const lostRecords = loss.rows.length;
+  const lost = summarizeLoss(world, loss);
   const { node } = world.node(id);
   const reader = nodeStateReaderOf(world);
   const open = wasLeader && cause === 'crash' ? Math.max(0, node.log.last() - node.commitIndex) : 0;
@@ -67,7 +47,9 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
   const choiceEvents = votes.map(({ slot }) => c.checks.chosen(slot)!.event);
   const kept = world.config.battery ? 0 : loss.keptUnsynced;
   return [
-    claim(c, 'crash', { node: id, wasLeader, cause, lostRecords, lost: summarizeLosses(world, [loss]) }),
+    claim(c, 'crash', { node: id, wasLeader, cause, lostRecords, lost }),
+    ...(votes.length > 0 ? [] : claimStillChosen(c, lost)),
+    ...claimBatteryOutcomes(c),
     ...(kept > 0 && lostRecords === 0 ? [claim(c, 'records-kept', { node: id, records: kept })] : []),
     ...claimTruncatedRecords(c),
     ...claimInterruptedCheckpoints(c),
@@ -111,30 +93,12 @@ export function explainPowerFailure(c: StepContext): Claims {
   const hasOpenSlots = world.nodes.some((n) => n.node.commitIndex < n.node.log.last());
   return [
     ...claimLostRecords(c),
+    ...claimBatteryOutcomes(c),
     ...claimTruncatedRecords(c),
     ...claimInterruptedCheckpoints(c),
     ...(nodes.length === 0 ? [] : [claim(c, 'checkpoints-loaded', { nodes, slots })]),
     ...idea(c, 'lost-commit-index', hasOpenSlots),
   ];
-}
-
-function claimLostRecords(c: StepContext): Claims {
-  const losses = c.history.diskLosses.filter(({ rows }) => rows.length > 0);
-  if (losses.length === 0) return [];
-  const lost = summarizeLosses(c.world, losses);
-  const isSameForAll = losses.every(({ rows }) => {
-    const { entries, promised, checkpoint } = summarizeRecords(c.world, rows);
-    return (
-      entries.length === lost.entries.length &&
-      checkpoint === lost.checkpoint &&
-      sameBallot(promised ?? NO_BALLOT, lost.promised ?? NO_BALLOT)
-    );
-  });
-  const nodes = losses.map(({ node }) => node);
-  const onlyEntry =
-    nodes.length === 1 && lost.entries.length === 1 ? [claim(c, 'entry-lost', { node: nodes[0]!, ...lost.entries[0]! })] : [];
-  const byNode = losses.map((loss) => ({ node: loss.node, lost: summarizeLosses(c.world, [loss]) }));
-  return [claim(c, 'records-lost', { nodes, lost, isSameForAll, ...(!isSameForAll && { byNode }) }), ...onlyEntry];
 }
 
 /** Explains a sync that returns an error, if the event has one. */
@@ -145,7 +109,7 @@ export function explainFailedSync(c: StepContext): Claims {
   if (!isRetried) return explainCrash(c, node, 'sync-failed');
   const { disk } = c.world.node(node);
   const rows = diskRowsBetween(disk, disk.durable - lsns.length, disk.durable);
-  return [claim(c, 'sync-retried', { node, records: summarizeRecords(c.world, rows) })];
+  return [claim(c, 'sync-retried', { node, records: summarizeMissingRows(c.world, node, rows) })];
 }
 
 /** Explains that a proposal is delayed because every quorum includes a node whose disk is still syncing a checkpoint. */

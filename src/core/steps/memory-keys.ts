@@ -71,7 +71,8 @@ export type FollowUp = Readonly<
   // A message that waits at a paused node, or whose loss would need a step.
   | { kind: 'queued-message' | 'message-loss'; messageId: number }
   // The outcome of a problem that a step has shown.
-  | { kind: 'late-choice' | 'resend'; slot: Slot }
+  | { kind: 'resend'; slot: Slot }
+  | { kind: 'late-choice'; slot: Slot; entryJson: string }
   | { kind: 'catch-up'; node: NodeId }
   | { kind: 'repair'; node: NodeId; slot: Slot }
   // The reply to a command whose proposal a step has shown.

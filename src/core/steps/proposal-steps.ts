@@ -25,6 +25,7 @@ import type { FollowedProposal } from './step-memory.ts';
 import { claimMissing, electoratesOf, explainWait, findMissingReplies, findReplies, queuedAt, tallyOpenRound } from './waits.ts';
 import { explainReplaced } from './erasure-steps.ts';
 import { findSyncDoubts } from './sync-doubts.ts';
+import type { FollowUp } from './memory-keys.ts';
 
 /** Limits the steps of a burst of commands, which would otherwise interleave. */
 const MAX_FOLLOWED = 6;
@@ -147,9 +148,11 @@ const hasOnDisk = ({ world }: StepContext, node: NodeId, slot: Slot, ballot: Bal
     (v) => sameBallot(v.ballot, ballot) && (entry === undefined || sameEntry(v.entry, entry)),
   );
 
+const lateChoiceOf = ({ slot, entry }: SlotEntry): FollowUp => ({ kind: 'late-choice', slot, entryJson: JSON.stringify(entry) });
+
 /** Explains that the event's sync has chosen an entry which a step has shown to be treated as chosen too early. */
 export function explainLateChoice(c: StepContext): Claims {
-  const { slot, entry } = syncedChoices(c).find((vote) => c.memory.takeExpected({ kind: 'late-choice', slot: vote.slot }) !== null) ?? {};
+  const { slot, entry } = syncedChoices(c).find((vote) => c.memory.takeExpected(lateChoiceOf(vote)) !== null) ?? {};
   return slot === undefined ? [] : [claim(c, 'chosen-late', { slot, entry: entry! })];
 }
 
@@ -212,7 +215,7 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   );
   const entries = [...earlier, ...choices].sort((a, b) => a.slot - b.slot);
   const isChosen = entries.every((e) => isReallyChosen(c, { ...e, ballot }));
-  if (!isChosen) for (const { slot } of entries) memory.expect({ kind: 'late-choice', slot });
+  if (!isChosen) for (const entry of entries) memory.expect(lateChoiceOf(entry));
   const applied = slotsOf(record.notes.filter(isApplyNote));
   // The first full explanation belongs to a command, if one follows close behind a no-op.
   const isBrief = entries.every(({ entry }) => entry.type === 'noop') && awaitsCommand(c);

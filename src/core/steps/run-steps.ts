@@ -17,6 +17,7 @@ import { claimFenced, explainConnectivity, findNodeWithQuorum, runningLeaders } 
 import { claim, ballotOf, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 import { DEFAULT_PROTOCOL } from '../sim/protocol-registry.ts';
 import { claimHarm, claimPastViolation, explainNewLoss } from './loss-steps.ts';
+import { modeOf } from '../sim/protocol-catalog.ts';
 
 export function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claims {
   const causes = [
@@ -40,7 +41,8 @@ export function explainStart(world: AnyWorld, protocol: StepContext['protocol'])
   const { config, nodes } = world;
   const { isBasic } = protocol.modes(config);
   const { members } = nodes[0]!.node.settings;
-  const { lossPpm, duplicatePpm, clients } = config;
+  const { lossPpm, duplicatePpm } = config;
+  const clients = modeOf(config).hasClients ? config.clients : 0;
   const election = configuredQuorumSize(config, 'phase1', members.length);
   const write = configuredQuorumSize(config, 'phase2', members.length);
   const disks = nodes.flatMap(({ id: node }) => {

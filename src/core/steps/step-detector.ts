@@ -50,6 +50,8 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'reach',
   'behind',
   'records-kept',
+  'still-chosen',
+  'battery-outcome',
   'checkpoints-loaded',
   'checkpoint-interrupted',
   'truncated-records-lost',

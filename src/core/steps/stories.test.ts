@@ -121,7 +121,9 @@ const STORIES: Record<string, { tells: string[]; omits?: RegExp }> = {
   'raft-split-vote': { tells: ['The vote splits 2 to 2, so term 1 has no leader.'], omits: /lease/ },
   'reply-during-repair': { tells: ['x=2 in slot 2 is chosen', 'x=2 is done', 'in slots 3 and 4 are chosen', 'z=4 is done'] },
   'stale-read': { tells: ['that x is 1, after 19.6 ms. That is stale: your x=2 had been acknowledged'] },
-  'stored-reply': { tells: ['send r=4 (if at version 1) again', 'n2 has already applied your r=4', 'r=4 (if at version 1) is done'] },
+  'stored-reply': {
+    tells: ['send r=4 (if the key has version 1) again', 'n2 has already applied your r=4', 'r=4 (if the key has version 1) is done'],
+  },
   'two-proposals': { tells: ['n3 proposes y=2 in slot 1', 'x=1 in slot 2 is chosen'], omits: /n[23] writes x=1/ },
   'vote-before-fsync': {
     tells: ['At this moment, that entry is not chosen.', 'n1 counted its own vote', 'You were told that x=1 is done'],

@@ -20,10 +20,12 @@ import {
   syncedRecordsOf,
   termBallot,
   writtenRecordsOf,
+  repliesBeforeSync,
   type NodeView,
 } from './nodes.ts';
 import type { RunEvent } from './run-record.ts';
 import { ballotOf, entriesIn, includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
+import type { Ballot } from '../../../src/consensus/ballot.ts';
 
 type ErasedRow = DiskRow & { readonly cause: Exclude<ErasureCause, 'crash'> };
 
@@ -71,6 +73,33 @@ function isSummaryOf({ entries, promised, checkpoint }: RecordSummary, rows: rea
     isSameBallot(promised, highest) &&
     checkpoint === Math.max(0, ...rows.map(({ record }) => checkpointIn(record)?.index ?? 0))
   );
+}
+
+/** Replays the node's disk, and returns the last record of each slot. */
+function logOnDisk(node: NodeView): (SlotEntry & { readonly ballot: Ballot | null })[] {
+  let log: ReturnType<typeof logOnDisk> = [];
+  for (const record of writtenRecordsOf(node)) {
+    const stored = entryInRecord(record);
+    if (record.type === 'snapshot') log = log.filter(({ slot }) => slot <= record.last);
+    if (stored === null) continue;
+    log = log.filter(({ slot }) => (record.type === 'append' ? slot < stored.slot : slot !== stored.slot));
+    log.push({ slot: stored.slot, entry: stored.entry, ballot: voteInRecord(record)?.ballot ?? null });
+  }
+  return log.sort((a, b) => a.slot - b.slot);
+}
+
+/** A sentence calls everything in the summary lost that the summary does not list as kept. */
+function ensureKept({ keptEntries = [], keepsPromise, promised }: RecordSummary, rows: readonly DiskRow[], node: NodeView): void {
+  const kept = logOnDisk(node).flatMap((copy) => {
+    const lost = rows.findLast((row) => includesEntry(entriesInRows([row]), copy));
+    return lost === undefined ? [] : { ...copy, lostBallot: voteInRecord(lost.record)?.ballot ?? null };
+  });
+  ensureEqual(keptEntries, kept, 'entries that are still on disk');
+  const lostTerm = rows.map(({ record }) => record).findLast((record) => record.type === 'term');
+  const hasPromise = writtenRecordsOf(node).some((r) =>
+    'votedFor' in r ? r.term === lostTerm?.term && r.votedFor === lostTerm.votedFor : 'ballot' in r && isSameBallot(r.ballot, promised),
+  );
+  ensureEqual(keepsPromise === true, hasPromise, 'the promise is still on disk');
 }
 
 function ensureLostRecords(lost: DiskClaims['crash']['lost'], rows: readonly ErasedRow[]): void {
@@ -122,6 +151,30 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     const rows = rowsErasedIn(now.event, claim.node, now);
     ensureEqual(claim.lostRecords, rows.length, 'lost records');
     ensureLostRecords(claim.lost, rows);
+    ensureKept(claim.lost, rows, now.node(claim.node));
+  },
+  'still-chosen'(claim, scene) {
+    const now = scene.eventOf(claim);
+    const { config } = now;
+    const erased = entriesInRows(now.nodes.flatMap(({ id }) => rowsErasedIn(now.event, id, now)));
+    ensure(!config.rules && config.switches.length === 0 && !repliesBeforeSync(config), 'the run is not safe');
+    for (const entry of claim.entries)
+      ensure(includesEntry(erased, entry) && now.isChosen(entry), 'the entry is not erased, or not chosen');
+    const acceptors = now.nodes.filter(({ id }) => !config.oneValue || id <= config.nodes);
+    ensureList(claim.nodes, 'nodes');
+    ensureSameSet(claim.nodes, idsOf(acceptors.filter((n) => claim.entries.every((e) => includesEntry(logOnDisk(n), e)))), 'nodes');
+  },
+  'battery-outcome'(claim, scene) {
+    const now = scene.eventOf(claim);
+    const crashed = now.event.worldNotes.flatMap((note) => (note.kind === 'crashed' ? note.node : []));
+    const losesSynced = (id: NodeId): boolean => rowsErasedIn(now.event, id, now).some(({ cause }) => cause === 'false-sync');
+    const unprotected = crashed.filter((id) => now.config.battery && now.previous.node(id).sim.disk.batteryFailed);
+    ensureList(claim.nodes, 'nodes');
+    ensureSameSet(
+      claim.nodes,
+      unprotected.filter((id) => losesSynced(id) === claim.losesSynced),
+      'nodes',
+    );
   },
   'records-lost'(claim, scene) {
     const now = scene.eventOf(claim);
@@ -129,10 +182,14 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     ensureList(claim.nodes, 'nodes');
     ensureSameSet(claim.nodes, idsOf(now.nodes.filter(({ id }) => lostBy(id).length > 0)), 'nodes');
     ensureLostRecords(claim.lost, claim.nodes.flatMap(lostBy));
-    const isSameForAll = claim.nodes.every((id) => isSummaryOf(claim.lost, lostBy(id)));
+    const losses = claim.byNode ?? claim.nodes.map((node) => ({ node, lost: claim.lost }));
+    const isSameForAll = losses.every(({ lost }) => isEqual(lost, losses[0]!.lost));
     ensureEqual(claim.isSameForAll, isSameForAll, 'all lose the same');
     ensureSameSet(claim.byNode?.map(({ node }) => node) ?? [], isSameForAll ? [] : claim.nodes, 'nodes with their own losses');
-    for (const { node, lost } of claim.byNode ?? []) ensureLostRecords(lost, lostBy(node));
+    for (const { node, lost } of losses) {
+      ensureLostRecords(lost, lostBy(node));
+      ensureKept(lost, lostBy(node), now.node(node));
+    }
   },
   'entry-lost'(claim, scene) {
     const now = scene.eventOf(claim);
@@ -161,6 +218,8 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     ensureEqual([claim.ballot, claim.lastSlot], [node.promised, node.state.log.last()], 'ballot and last slot');
     ensureEqual(claim.checkpoint, checkpointOnDisk(node), 'checkpoint');
     ensureEqual(claim.isWitness, isWitness(node), 'is a witness');
+    const wasProposer = now.past.some(({ happening: h }) => h.kind === 'input' && h.input.kind === 'propose' && h.input.node === node.id);
+    ensureEqual(claim.wasProposer === true, wasProposer, 'was a proposer');
     ensure(claim.isDamaged || hasRole(node, 'follower'), 'the node is no follower');
   },
   'sync-retried'(claim, scene) {
@@ -168,6 +227,7 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     const [before, after] = [now.previous.node(claim.node), now.node(claim.node)];
     const rows = diskRowsOf(after).filter(({ lsn }) => after.sim.disk.unwritten.includes(lsn) && !before.sim.disk.unwritten.includes(lsn));
     ensure(rows.length > 0 && isSummaryOf(claim.records, rows), 'the sync does not skip these records');
+    ensureKept(claim.records, rows, after);
   },
   'checkpoints-loaded'(claim, scene) {
     const now = scene.eventOf(claim);

@@ -223,6 +223,10 @@ export const PROPOSAL_CHECKS: Checks<Exclude<keyof LogClaims, RepairKind>> = {
   'chosen-late'(claim, scene) {
     scene.ensureSupport(claim);
     ensure(scene.isChosen(claim) && !scene.previous.isChosen(claim), 'the entry does not become chosen in this event');
+    ensure(
+      scene.past.some(({ decided }) => includesEntry(decided, claim)),
+      '“only now”: no leader has treated the entry as chosen',
+    );
   },
   learned(claim, scene) {
     const { leader, entries, replies } = claim;

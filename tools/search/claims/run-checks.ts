@@ -14,6 +14,7 @@ import {
   type NodeView,
 } from './nodes.ts';
 import type { Checks, Scene } from './scene.ts';
+import { USER_CLIENT_ID } from '../../../src/base/units.ts';
 
 export function violationOf(claim: { readonly events: readonly number[] }, scene: Scene): Violation {
   const { number } = scene.eventOf(claim).event;
@@ -29,7 +30,8 @@ function isFenced(leader: NodeView, scene: Scene): boolean {
 
 export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
   conditions(claim, scene) {
-    const { lossPpm, duplicatePpm, clients, nodeSyncMicros } = scene.run.header.config;
+    const { lossPpm, duplicatePpm, nodeSyncMicros } = scene.run.header.config;
+    const clients = new Set(scene.world.sessions.map(({ client }) => client).filter((client) => client !== USER_CLIENT_ID)).size;
     scene.ensureSupport(claim);
     ensureEqual([claim.lossPpm, claim.duplicatePpm, claim.clients], [lossPpm, duplicatePpm, clients], 'rates and clients');
     ensureSameSet(

@@ -26,7 +26,7 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'lost-write': ['n1, n2 and n3 lose x=1 in slot 1', LOST, MISSED],
   'raft-lost-write': ['lose x=1 at index 2', LOST, MISSED],
   'lost-before-fsync': ['It loses x=1 in slot 1', 'n3 had written x=1 in slot 1, but went down before fsync and lost it.'],
-  'raft-lost-before-fsync': ['n3 lost the entry in a crash.', 'You have sent x=2 again, and it now reaches n1.\nn1 rejects'],
+  'raft-lost-before-fsync': ['n3 lost its new record in a crash.', 'You have sent x=2 again, and it now reaches n1.\nn1 rejects'],
   'checkpoint-delay': ['n2 writes b=2, but its disk is still syncing a checkpoint.', 'waits 30.3 ms', 'after 120 ms'],
   'second-execution': ['your k=5 takes effect a second time', 'run in slot 1. It runs again in slot 3, and overwrites k=6.'],
   'outdated-request': ['n1 discards an old request for your k=5, and sends no reply.'],

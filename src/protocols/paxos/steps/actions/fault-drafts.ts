@@ -64,10 +64,17 @@ function claimResultingState(c: EventContext, fault: Claim): Claims {
   }
 }
 
+/** A run for one value has proposers instead of a leader. */
+function adaptToOneValue({ journal, record }: EventContext, fault: Claim): Claim {
+  if (fault.kind === 'crash') return { ...fault, wasLeader: false };
+  if (fault.kind !== 'restart') return fault;
+  const wasProposer = journal.some(({ event, input }) => event < record.number && input.kind === 'propose' && input.node === fault.node);
+  return { ...fault, ...(wasProposer && { wasProposer }) };
+}
+
 function draftFault(c: EventContext, explanation: Claims): Draft {
   const draft = draftNeutral(c, explanation);
-  // A proposer of one value is not called a leader.
-  const claims = draft.claims.map((x) => (x.kind === 'crash' && c.world.config.oneValue ? { ...x, wasLeader: false } : x));
+  const claims = c.world.config.oneValue ? draft.claims.map((x) => adaptToOneValue(c, x)) : draft.claims;
   return { ...draft, claims: [...claims, ...claims.flatMap((x) => claimResultingState(c, x))], functions: ['restore'] };
 }
 

@@ -7,7 +7,7 @@ import type { EventContext } from './event-context.ts';
 
 const SETUP: readonly ClaimKind[] = ['start', 'conditions', 'initial-disks', 'unsafe'];
 const FAULTS: readonly ClaimKind[] = ['input', 'input-refused', 'crash', 'restart'];
-const DISKS: readonly ClaimKind[] = ['sync-retried', 'records-kept', 'records-lost', 'entry-erased'];
+const DISKS: readonly ClaimKind[] = ['sync-retried', 'records-kept', 'records-lost', 'still-chosen', 'battery-outcome', 'entry-erased'];
 const NETWORK: readonly ClaimKind[] = ['dropped', 'delivery-changed', 'message-lost', 'messages-held', 'losses-end'];
 const REQUESTS: readonly ClaimKind[] = ['request', 'retry', 'retry-at-leader', 'sent', 'not-leader', 'redirect', 'will-retry'];
 const REPLIES: readonly ClaimKind[] = ['answered', 'replied', 'pending', 'client-idle', 'missed-write', 'stale-read'];

@@ -1,22 +1,36 @@
 // Rewords the claims that Paxos for one value shares with Multi-Paxos, whose sentences mention a leader or a log.
 import { formatWordList, phrase, pluralize } from '../../../../base/index.ts';
 import type { ModeWordings } from '../../../../core/claims/claim.ts';
-import { DISK_WORDINGS, type LostRecords, type RecordSummary } from '../../../../core/claims/disk-claims.ts';
+import {
+  DISK_WORDINGS,
+  describeKept,
+  listMissingEntries,
+  type LostRecords,
+  type RecordSummary,
+} from '../../../../core/claims/disk-claims.ts';
 import { FAULT_WORDINGS } from '../../../../core/claims/fault-claims.ts';
-import { nameBallot, nameEntry, nodesAndVerb, type Vocabulary } from '../../../../core/claims/parts.ts';
+import { nameBallot, nameEntry, nodesAndVerb, inBallot, type Vocabulary } from '../../../../core/claims/parts.ts';
 import { RUN_WORDINGS } from '../../../../core/claims/run-claims.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 
-function nameRecords({ promised, entries }: RecordSummary, t: Vocabulary): string {
-  const promise = promised === null ? [] : [`its record of ${nameBallot(promised, t)}`];
-  return formatWordList([...promise, ...entries.map(({ entry }) => `its ${phrase('vote for:noun')} ${nameEntry(entry)}`)]);
+function nameRecords(records: RecordSummary, t: Vocabulary): string {
+  const { promised, keepsPromise, keptEntries = [] } = records;
+  return formatWordList([
+    ...(promised === null ? [] : [`its ${keepsPromise ? 'repeated ' : ''}record of ${nameBallot(promised, t)}`]),
+    ...listMissingEntries(records).map(({ entry }) => `its ${phrase('vote for:noun')} ${nameEntry(entry)}`),
+    ...keptEntries.map(({ lostBallot }) => `its ${phrase('vote:counted')} ${inBallot(lostBallot!, t)}`),
+  ]);
 }
 
 const SYNCED_LOSS_CLAUSE = 'including data that fsync had reported as durable';
 
 function describeLoss(subject: string, lost: LostRecords, t: Vocabulary): string[] {
   const records = nameRecords(lost, t);
-  return records === '' ? [] : [`${subject} loses ${records}, ${lost.includesSynced ? SYNCED_LOSS_CLAUSE : 'which it had not synced'}.`];
+  return records === ''
+    ? []
+    : [
+        `${subject} loses ${records}, ${lost.includesSynced ? SYNCED_LOSS_CLAUSE : 'which it had not synced'}${describeKept(lost, 'keeps', t)}.`,
+      ];
 }
 
 export const SHARED_CLAIM_WORDINGS: ModeWordings = {
@@ -56,11 +70,14 @@ export const SHARED_CLAIM_WORDINGS: ModeWordings = {
       `The second fsync reports success, but ${nameRecords(claim.records, t)} never reached the disk.`,
     ],
   }),
-  restart: ({ node, isDamaged }) => ({
+  restart: ({ node, isDamaged, wasProposer }) => ({
     label: 'Restart',
     text: isDamaged
       ? [`n${node} restarts, but cannot trust its disk.`, `It may have forgotten what it has sent, so it takes no part.`]
-      : [`n${node} restarts from its disk.`, 'It remembers no wanted value and no decision.'],
+      : [
+          `n${node} restarts from its disk.`,
+          `It does not know ${wasProposer ? 'which value it wanted, or ' : ''}whether a value is chosen.`,
+        ],
     nodes: [node],
   }),
 };

@@ -1,0 +1,103 @@
+// Runs in which the usual sentence would be false, or would leave out the cause. The checker confirms the claims of each run.
+import '../../../src/protocols/register/all.ts';
+import { expect, it } from 'vitest';
+import { eachByTier } from '../../../src/base/tier-testing.ts';
+import { removeGuards } from '../../../src/base/index.ts';
+import type { ClaimKind } from '../../../src/core/claims/claim.ts';
+import { findFault } from './check-claims.ts';
+import { checkRun, scenarioToRun } from './check-run.ts';
+
+interface Case {
+  /** The lines of a scenario, separated by semicolons. */
+  readonly script: string;
+  readonly tells: readonly string[];
+  readonly omits?: RegExp;
+  /** The checker must reject the last claim of this kind with these fields changed. */
+  readonly falsified?: readonly [ClaimKind, object];
+}
+
+const EVENTS_AFTER_INPUTS = 150;
+
+const withLeader = (options: string): string => `cluster ${options}; timeout n1; run until leader n1; run 100ms`;
+
+const REPEATED_VOTE = `${withLeader('3 exact')}; command x=1 to n1; run until synced 1 everywhere; crash n1; timeout n2; run until leader n2`;
+const ONE_VALUE = 'cluster 3 exact one-value=yes proposers=2';
+const SLOW_RAFT_VOTE =
+  'cluster 3 exact protocol=raft sync=100ms sync.n3=400ms timeout=1s; crash n1; timeout n2; run until sent Vote n3 -> n2';
+
+const CASES: Readonly<Record<string, Case>> = {
+  'a crash that loses the second vote for an entry': {
+    script: `${REPEATED_VOTE}; crash n2 keeping 0`,
+    tells: ['It loses the vote for slot 1 in ballot 2.n2, which was only in the write cache, but keeps x=1 from ballot 1.n1 on disk.'],
+    omits: /loses x=1/,
+  },
+  'a power failure that loses the second vote for an entry': {
+    script: `${REPEATED_VOTE}; power failure`,
+    tells: ['n2 loses the vote for slot 1 in ballot 2.n2', 'but keeps x=1 from ballot 1.n1'],
+  },
+  'a crash that loses the second vote for the one value': {
+    script: `${ONE_VALUE}; propose n4 tea; run until synced 1 on n3; crash n4; propose n5 milk; run 32500us; crash n1 keeping 0`,
+    tells: ['It loses its vote in ballot 1.n5, which it had not synced, but keeps v=tea from ballot 1.n4'],
+  },
+  'a crash that loses a repeated Raft vote': {
+    script: `${SLOW_RAFT_VOTE}; crash n3 keeping 0`,
+    tells: ['It loses a repeated term and vote record for term 1', 'but keeps the original on disk'],
+    falsified: ['crash', { lost: { entries: [], promised: { round: 1, node: 0 }, checkpoint: 0, includesSynced: false } }],
+  },
+  'an acknowledged write that one node loses': {
+    script: `${withLeader('3 exact')}; set sync.n1=150ms; command c=3; run until acknowledged 1; crash n1 keeping 0`,
+    tells: ['It loses c=3', 'c=3 stays chosen: n2 and n3 have it on disk.'],
+    falsified: ['still-chosen', { nodes: [1, 2] }],
+  },
+  'an acknowledged write that one Raft server loses': {
+    script: `${withLeader('3 exact protocol=raft')}; set sync.n3=150ms; command c=3; run until acknowledged 1; power failure`,
+    tells: ['c=3 stays committed: n1 and n2 have it on disk.'],
+  },
+  'a failed battery that costs nothing': {
+    script: `${withLeader('3 clients=0 seed=19 battery=yes')}; command x=1; run 100ms; battery-failure n2; command y=2; run 100ms; crash n2`,
+    tells: ['The cache battery had failed on n2, but by chance'],
+    falsified: ['battery-outcome', { losesSynced: true }],
+  },
+  'a run for one value, which has no clients': {
+    script: 'cluster 3 one-value=yes proposers=2 sync.n1=5ms; propose n4 tea',
+    tells: ['In this run, the fsync of n1', 'A ballot is a round and a node.'],
+    omits: /client/,
+    falsified: ['conditions', { clients: 2 }],
+  },
+  'the restarts of an acceptor and a proposer': {
+    script: `${ONE_VALUE}; propose n4 tea; run 15ms; crash n1; crash n4; restart n1; restart n4`,
+    tells: ['n1 restarts from its disk. It does not know whether', 'n4 restarts from its disk. It does not know which value it wanted'],
+    falsified: ['restart', { wasProposer: undefined }],
+  },
+  'two entries that are applied in one slot': {
+    script: `${withLeader('5 clients=0 seed=13 break=small-quorum; go on')}; partition n1 n2 | n3 n4 n5; command x=1 to n1; run 600ms; command x=2 to n4; run 300ms; heal`,
+    tells: ['n1 treats x=1 in slot 1 as chosen'],
+    omits: /only now/,
+  },
+  'a node that has just installed a checkpoint': {
+    script: `${withLeader('3 exact checkpoint=1')}; crash n3; command x=1; run 200ms; restart n3; run until applied 1 on n3; isolate n2; heal`,
+    tells: ['installs'],
+    omits: /healed.*behind/,
+  },
+  'a write on the condition that its key is absent': {
+    script: `${withLeader('3 exact')}; command x=1; run 100ms; command x=2 if absent`,
+    tells: ['x=2 (if the key is absent) failed, because the key exists'],
+  },
+};
+
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  Object.entries(CASES),
+)('explains %s', (_name, { script, tells, omits, falsified }) => {
+  const run = scenarioToRun(script.replaceAll('; ', '\n'));
+  const { record, explanations, rejected } = checkRun({ ...run, events: run.journal.at(-1)!.event + EVENTS_AFTER_INPUTS });
+  const text = removeGuards(explanations.map((explanation) => explanation.text).join('\n'));
+  expect(rejected.map(({ claim, reason }) => `${claim.kind}: ${reason}`)).toEqual([]);
+  for (const phrase of tells) expect(text).toContain(phrase);
+  if (omits !== undefined) expect(text).not.toMatch(omits);
+  if (falsified === undefined) return;
+  const [kind, change] = falsified;
+  const { event, claims } = explanations.findLast((explanation) => explanation.claims.some((claim) => claim.kind === kind))!;
+  expect(findFault(record, event, { ...claims.find((claim) => claim.kind === kind)!, ...change }, claims)).not.toBeNull();
+});
