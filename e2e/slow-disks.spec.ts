@@ -1,4 +1,4 @@
-// The experiment "one slow disk, then two".
+// The experiment "one slow disk, then two", and the fsync latency across protocols.
 import { expect, test } from './new-user.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -30,3 +30,19 @@ for (const story of ['story', 'raft-story'])
     await lab.until('acknowledged 1');
     await expect(effect).toContainText(/Last write [6-9]\d(\.\d)? ms/);
   });
+
+test('switching the protocol of a story keeps the nodes and the fsync latency', async ({ lab, page }) => {
+  await lab.open();
+  await lab.button('More nodes').click();
+  await expect(lab.notice('New cluster of 4 nodes')).toBeVisible();
+  await page.getByRole('slider', { name: 'fsync' }).press('End');
+  await expect(lab.headline()).toContainText('With fsync at 100 ms');
+  for (const [entry, mode] of [
+    ['Raft', { protocol: 'raft' }],
+    ['Paxos for one value', { oneValue: true }],
+    ['Multi-Paxos', { protocol: 'multi-paxos', oneValue: false }],
+  ] as const) {
+    await lab.choose('Protocol', entry);
+    await expect.poll(async () => (await lab.frame()).config).toMatchObject({ ...mode, nodes: 4, syncMicros: 100_000 });
+  }
+});

@@ -1,4 +1,5 @@
 // Commands that start a new run.
+import type { Mode } from '../../core/sim/mode.ts';
 import { modeOf, oneValueMode, termsOf } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
@@ -44,12 +45,16 @@ export const RUN_COMMANDS = {
     menu: { name: 'Protocol', order: 12 },
     isChecked: (state) => currentMode(state) === oneValueMode(),
     isEnabled: isRunReady,
-    run: () => runTransition(() => openBuiltInScenario(oneValueMode().storyId)),
+    run: () => runTransition(() => switchToStory(oneValueMode())),
   },
 } satisfies Record<string, AppCommand>;
 
 function startOver(): Promise<void> {
   return runTransition(async () => (await import('../../ui/state/one-value-runs.ts')).openEmptyCluster());
+}
+
+async function switchToStory(mode: Mode): Promise<void> {
+  await (await import('../../ui/state/open-story.ts')).openStory(mode);
 }
 
 async function openBuiltInScenario(id: string): Promise<void> {
@@ -77,13 +82,19 @@ async function rerun(nextSeed: (seed: number) => number): Promise<void> {
 
 const usesProtocol = ({ frame }: RunState, protocol: ProtocolName): boolean => modeOf(frame?.config) === modeOf({ protocol });
 
+/** Changing the protocol of a story tells the same story. */
+const switchesToStory = (state: RunState): boolean => !currentMode(state).hasProtocolChoice || state.run?.storyId !== undefined;
+
 function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
   const title = PROTOCOL_TITLES[protocol];
   return {
     label: title,
     tooltip: () => {
-      if (!currentMode().hasProtocolChoice) return `Starts the story of ${title}.`;
-      return usesProtocol(useRunState.getState(), protocol) ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`;
+      const state = useRunState.getState();
+      if (usesProtocol(state, protocol)) return 'The protocol of this run.';
+      return switchesToStory(state)
+        ? `Starts the story of ${title} with the same nodes and fsync.`
+        : `Starts a ${title} run with the same settings.`;
     },
     menu: { name: 'Protocol', order },
     isChecked: (state) => usesProtocol(state, protocol),
@@ -96,8 +107,7 @@ async function switchProtocol(protocol: ProtocolName): Promise<void> {
   const { applyDraftToConfig, formatRunTitleFromConfig } = await import('../../ui/panels/controls/world-draft.ts');
   const state = useRunState.getState();
   if (state.frame === null || usesProtocol(state, protocol)) return;
-  // Changing the protocol of an opening story tells the same story.
-  if (!currentMode(state).hasProtocolChoice || state.run?.storyId !== undefined) return openBuiltInScenario(modeOf({ protocol }).storyId);
+  if (switchesToStory(state)) return switchToStory(modeOf({ protocol }));
   // This also drops the broken rules that the other protocol does not have.
   const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
   await openNewCluster(formatRunTitleFromConfig(config), config);

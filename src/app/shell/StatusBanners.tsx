@@ -26,7 +26,7 @@ const TimeoutBanner = lazyComponent(async () => (await import('./TimeoutBanner.t
 export function StatusBanners({ guided = false }: { readonly guided?: boolean }) {
   const isUnsafe = useRunState((s) => s.frame !== null && isBrokenOnPurpose(s.frame.config));
   const hasCode = useRunState((s) => s.frame?.config.rules !== undefined);
-  const isTimeoutTooShort = useRunState((s) => s.frame !== null && isElectionTimeoutTooShort(s.frame.config));
+  const isTimeoutTooShort = useRunState((s) => s.frame !== null && isElectionTimeoutTooShort(s.frame));
   return (
     <div role="region" aria-label="Run status" data-part="bands">
       <NoticeBoundary>{isUnsafe && <BrokenWorldBanner />}</NoticeBoundary>

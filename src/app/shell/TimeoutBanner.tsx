@@ -8,8 +8,8 @@ import { useRunState } from '../../ui/state/run-state.ts';
 import { Banner } from './Banner.tsx';
 
 export function TimeoutBanner() {
-  const config = useRunState((s) => s.frame?.config);
-  const advice = config === undefined ? null : findTimeoutAdvice(config);
+  const frame = useRunState((s) => s.frame);
+  const advice = frame === null ? null : findTimeoutAdvice(frame);
   const longer = advice?.longerTimeouts ?? {};
   // The board shows the last change, which should be that of the election timeout.
   const others = (Object.keys(longer) as ConfigFieldName[]).filter((field) => field !== 'electionTimeoutMicros');

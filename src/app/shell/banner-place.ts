@@ -20,10 +20,7 @@ const useOpenedRun = create<OpenedRun>(() => ({ session: null, hadBanner: false 
 useRunState.subscribe(({ run, frame }, before) => {
   if (run === null || frame === null || frame === before.frame || run.session === useOpenedRun.getState().session) return;
   const hadBanner =
-    run.readOnly ||
-    isUnsafeConfig(frame.config) ||
-    isElectionTimeoutTooShort(frame.config) ||
-    run.marks.some(({ kind }) => kind === 'violation');
+    run.readOnly || isUnsafeConfig(frame.config) || isElectionTimeoutTooShort(frame) || run.marks.some(({ kind }) => kind === 'violation');
   useOpenedRun.setState({ session: run.session, hadBanner });
 });
 

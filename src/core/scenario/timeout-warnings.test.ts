@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { findScenarioWarnings } from './warnings.ts';
@@ -49,4 +50,44 @@ it('reports the cluster line once, and suggests nothing if no timeout is long en
   expect(warningsOf('cluster 3 sync=5s delay=5s\nrun 1s\nset loss=1%\nrun 1s')).toEqual([
     expect.stringMatching(/^Line 1: .* before they win\.$/),
   ]);
+});
+
+/** The offer is taken only after the stall, as in the page. */
+function expectCure(stalled: string, line: number, goal: string): void {
+  const [warning, ...others] = warningsOf(stalled);
+  expect([warning, others]).toEqual([expect.stringMatching(`^Line ${line}: .*too short for these disks`), []]);
+  const cured = [stalled, ...warning!.match(/(?<=“)set [^”]+/g)!, goal].join('\n');
+  expect(warningsOf(cured)).toEqual([warning]);
+  expect(loadAndSetUpScenario(cured)).toMatchObject({ ok: true });
+}
+
+describe.each(['multi-paxos', 'raft'])('with one slow disk in %s', (protocol) => {
+  const start = (nodes = 3, seed = 5): string =>
+    `cluster ${nodes} protocol=${protocol} seed=${seed} clients=0 pre-vote=no\ntimeout n1\nrun 200ms\nset sync=100ms\nset sync.n3=400ms`;
+
+  it.each(['crash n1', 'pause n1', 'isolate n1'])(
+    '“%s” causes a warning, whose timeouts let a write complete',
+    { tags: ['slow'] },
+    (fault) => {
+      for (const seed of propertySeeds(5))
+        for (const nodes of [3, 4])
+          expectCure(`${start(nodes, seed)}\n${fault}\nrun 5s`, 6, 'command x=1 to n2\nrun until acknowledged 1 within 20s');
+    },
+  );
+
+  it.each([
+    ['partition n1 | n2 n3', 1],
+    ['cut n1 -> n2', 1],
+    ['crash n3', 0],
+    ['crash n1\ncrash n2', 0],
+    ['crash n1\nrestart n1', 0],
+    ['isolate n1\nheal', 0],
+  ])('%j causes %i warnings', (faults, count) => {
+    expect(warningsOf(`${start()}\n${faults}\nrun 1s`)).toHaveLength(count);
+  });
+});
+
+it('warns about a proposer that times out before the promises arrive', () => {
+  const stalled = 'cluster 3 exact one-value=yes proposers=1 backoff=no sync=200ms\npropose n4 tea\nrun 5s';
+  expectCure(stalled, 1, 'run until chosen 1 in fact within 3s');
 });

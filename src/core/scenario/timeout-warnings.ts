@@ -1,7 +1,10 @@
 // Finds the lines of a scenario that make its election timeout too short. Nothing is executed.
-import { formatWordList } from '../../base/index.ts';
-import type { WorldConfig } from '../sim/config.ts';
-import { isElectionTimeoutTooShort } from '../sim/election-time.ts';
+import { formatWordList, type NodeId } from '../../base/index.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
+import { initialMembers, type WorldConfig } from '../sim/config.ts';
+import type { AnySimNode, SimulationInput } from '../sim/types.ts';
+import { MAX_TOTAL_NODES } from '../sim/node-limits.ts';
+import { isElectionTimeoutTooShort, type ElectionConditions } from '../sim/election-time.ts';
 import { findTimeoutAdvice, type TimeoutAdvice } from '../sim/timeout-advice.ts';
 import type { ScenarioDirective } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue } from './options.ts';
@@ -10,14 +13,20 @@ import type { ScenarioBlock } from './parse-scenario.ts';
 /** A line is not reported if a later line corrects the timeout before any time passes. */
 export function findTimeoutWarnings(steps: ScenarioBlock['steps'], start: WorldConfig): string[] {
   const warnings: string[] = [];
-  let config = start;
+  let conditions: ElectionConditions = {
+    config: start,
+    nodes: initialMembers(initialNodeCount(start)).map((id) => ({ id, status: 'up' })),
+    cuts: [],
+  };
   let cause: string | null = null;
   for (const [index, { where, directive }] of steps.entries()) {
-    const before = config;
-    config = configAfter(config, directive);
-    if (directive.kind === 'cluster' || (config !== before && !isElectionTimeoutTooShort(before))) cause = where;
+    const before = conditions;
+    if (directive.kind === 'crash-after-write') conditions = conditionsAfter(conditions, { kind: 'crash', node: directive.node });
+    if (directive.kind === 'input')
+      for (let i = 0; i < (directive.times ?? 1); i++) conditions = conditionsAfter(conditions, directive.input);
+    if (directive.kind === 'cluster' || (conditions !== before && !isElectionTimeoutTooShort(before))) cause = where;
     if (cause === null || !(advancesTime(directive) || index === steps.length - 1)) continue;
-    const advice = findTimeoutAdvice(config);
+    const advice = findTimeoutAdvice(conditions);
     if (advice !== null) warnings.push(`${cause}: ${formatAdvice(advice)}`);
     cause = null;
   }
@@ -27,13 +36,51 @@ export function findTimeoutWarnings(steps: ScenarioBlock['steps'], start: WorldC
 const advancesTime = ({ kind }: ScenarioDirective): boolean =>
   kind === 'run' || kind === 'run-until' || kind === 'step' || kind === 'crash-after-write';
 
-function configAfter(config: WorldConfig, directive: ScenarioDirective): WorldConfig {
-  if (directive.kind !== 'input') return config;
-  const { input } = directive;
-  if (input.kind === 'set') return { ...config, [input.field]: input.value };
-  if (input.kind !== 'set-node-sync') return config;
-  const latencyAt = (index: number): number | null => (index + 1 === input.node ? input.micros : (config.nodeSyncMicros[index] ?? null));
-  return { ...config, nodeSyncMicros: Array.from({ length: config.nodes }, (_, index) => latencyAt(index)) };
+/** Assumes that the input succeeds. */
+function conditionsAfter(conditions: ElectionConditions, input: SimulationInput): ElectionConditions {
+  const { config, nodes, cuts } = conditions;
+  const ids = nodes.map(({ id }) => id);
+  const withStatus = (changed: readonly NodeId[], status: AnySimNode['status']): ElectionConditions => ({
+    ...conditions,
+    nodes: nodes.map((node) => (changed.includes(node.id) ? { ...node, status } : node)),
+  });
+  const wasCut = (a: NodeId, b: NodeId): boolean => cuts.some(([from, to]) => from === a && to === b);
+  const withCuts = (isCut: (from: NodeId, to: NodeId) => boolean): ElectionConditions => ({
+    ...conditions,
+    cuts: ids.flatMap((a) => ids.filter((b) => a !== b && isCut(a, b)).map((b) => [a, b] as const)),
+  });
+  switch (input.kind) {
+    case 'set':
+      return { ...conditions, config: { ...config, [input.field]: input.value } };
+    case 'set-node-sync': {
+      const nodeSyncMicros = ids.map((id) => (id === input.node ? input.micros : (config.nodeSyncMicros[id - 1] ?? null)));
+      return { ...conditions, config: { ...config, nodeSyncMicros } };
+    }
+    case 'crash':
+      return withStatus([input.node], 'crashed');
+    case 'pause':
+      return withStatus([input.node], 'paused');
+    case 'restart':
+    case 'resume':
+      return withStatus([input.node], 'up');
+    case 'power-failure':
+      return withStatus(ids, 'up');
+    case 'partition':
+      return withCuts((a, b) => !input.groups.some((group) => group.includes(a) && group.includes(b)));
+    case 'isolate':
+      return withCuts((a, b) => a === input.node || b === input.node || wasCut(a, b));
+    case 'cut':
+    case 'mend':
+      return withCuts((a, b) => (a === input.from && b === input.to ? input.kind === 'cut' : wasCut(a, b)));
+    case 'heal':
+      return { ...conditions, cuts: [] };
+    case 'add-node':
+      return nodes.length < MAX_TOTAL_NODES ? { ...conditions, nodes: [...nodes, { id: nodes.length + 1, status: 'up' }] } : conditions;
+    case 'reconfigure':
+      return { ...conditions, members: input.members };
+    default:
+      return conditions;
+  }
 }
 
 function formatAdvice({ summary, reason, longerTimeouts }: TimeoutAdvice): string {

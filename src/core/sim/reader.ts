@@ -49,6 +49,8 @@ export interface NodeStateReader<P extends AnyProtocol> {
   explainRefusedProposerInput?(node: P['node'], input: ProposerInput): string | null;
   /** In Paxos for one value, the value that the node was last asked to propose. */
   wanted?(node: P['node']): Entry | null;
+  /** Whether the node is a proposer that should keep trying by itself, because it knows no decision and is not directed. */
+  seeksDecision?(node: P['node']): boolean;
   /** Whether the note reports that the node refused an operator's request, such as a transfer or a membership change. */
   isRefusal?(note: P['note']): boolean;
   /** The node's vote in the slot, whether or not it is chosen. */

@@ -3,7 +3,7 @@ import { findForkParent } from '../../core/history/branch.ts';
 import { restoreDeletedBranches } from '../../core/history/restore.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../core/narration/describe.ts';
-import { termsOf } from '../../core/sim/protocol-catalog.ts';
+import { modeOf, termsOf } from '../../core/sim/protocol-catalog.ts';
 import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { updateRunListEntry } from './open-run.ts';
@@ -11,7 +11,7 @@ import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import type { RunAnnotations } from '../../core/history/run-annotations.ts';
 import { applyInputs, resumeScript, advanceToChapterProposal } from './apply-action.ts';
 import { loadDeferredCode } from './load-deferred-code.ts';
-import { verbatim } from '../../base/index.ts';
+import { verbatim, type Micros } from '../../base/index.ts';
 import { settleInput } from './settle-input.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
@@ -24,6 +24,7 @@ export const actionHandlers = {
       if (rewindFrom !== undefined) {
         const { applyWithRewind } = await import('./rewind-action.ts');
         const { forked, keptBranch } = applyWithRewind(run, playhead, input, rewindFrom);
+        await retryProposers(run, playhead.at());
         await run.recorder.commitAtTip(run.timeline);
         return { forked, keptBranch };
       }
@@ -37,6 +38,7 @@ export const actionHandlers = {
       const { record, world } = run.timeline.shown;
       const refusal = record && describeNodeRefusal(record, world);
       if (refusal !== null) context.sender.notice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
+      await retryProposers(run, action.at);
       if (settles && !playhead.playing) await settleInput(run, playhead, input);
       return { forked: action.forked, keptBranch: action.keptBranch };
     }),
@@ -164,6 +166,10 @@ export const actionHandlers = {
   'remove-bookmark': (context, location) =>
     updateMetadata(context, ({ timeline }) => unwrapOrReject(timeline.annotations.remove(location))),
 } satisfies Partial<RequestHandlerMap>;
+
+async function retryProposers(run: LiveRun, at: Micros): Promise<void> {
+  if (modeOf(run.timeline.header.config).hasProposers) (await import('./stuck-proposers.ts')).retryStuckProposers(run, at);
+}
 
 // Saves a branch change and the current branch's last event, so that the run reopens on that branch.
 async function persistBranchChange({ recorder, timeline }: LiveRun): Promise<void> {

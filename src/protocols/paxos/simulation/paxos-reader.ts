@@ -35,6 +35,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   explainNoElection,
   explainRefusedProposerInput,
   wanted: (node) => node.oneValue?.wanted ?? null,
+  seeksDecision: ({ oneValue }) => oneValue?.decision === null && oneValue.wanted !== null && !oneValue.isDirected,
   isRefusal: (n) => (n.kind === 'transfer' || n.kind === 'membership') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
