@@ -42,6 +42,6 @@ test('a lesson announces its question, and begins the feedback with the verdict'
   await page.goto('./#lesson=one-log&step=2');
   const question = await page.locator('.question-ask').innerText();
   await expect(page.getByRole('log')).toContainText(`Question: ${question}`);
-  await page.getByRole('list', { name: question }).getByRole('button').first().press('Enter');
+  await page.getByRole('group', { name: question }).getByRole('button').first().press('Enter');
   await expect(page.getByRole('log').getByText(/^Incorrect\. .*Correct answer: /)).toBeAttached();
 });

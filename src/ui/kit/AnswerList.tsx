@@ -47,8 +47,8 @@ export function AnswerList({ answers, question, labels, onChoose, isLocked = fal
     return () => window.removeEventListener('keydown', onKey, true);
   });
   const Item = onChoose === undefined ? 'div' : 'button';
-  return (
-    <ol ref={list} className="answers" aria-label={question}>
+  const items = (
+    <ol ref={list} className="answers">
       {answers.map(({ content, isChosen = false, wasTried = isChosen, isRight }, i) => {
         const verdict = isRight === undefined ? undefined : isRight ? 'right' : wasTried ? 'wrong' : 'other';
         return (
@@ -77,6 +77,14 @@ export function AnswerList({ answers, question, labels, onChoose, isLocked = fal
         );
       })}
     </ol>
+  );
+  // Orca speaks the name of a group when the focus enters it, but not the name of a list.
+  return question === undefined ? (
+    items
+  ) : (
+    <div role="group" aria-label={question}>
+      {items}
+    </div>
   );
 }
 

@@ -27,8 +27,8 @@ export function PlaybackControls({ hasPrevious, hasNext }: PlaybackControlsProps
   return (
     <div className="step-buttons" role="group" aria-label="Playback" onKeyDown={ignoreHeldEnter}>
       <Button
-        // A screen reader takes the arrow keys for itself, but passes on access keys.
-        accessKey="p"
+        // A screen reader takes the arrow keys for itself, but passes on access keys. Orca also takes Alt+Shift with B and P.
+        accessKey="z"
         keys={hasArrowKeys ? 'back' : undefined}
         disabled={!ready}
         aria-disabled={!hasPrevious || undefined}
