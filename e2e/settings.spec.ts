@@ -144,6 +144,7 @@ test(
     expect((await lab.frame()).config.bandwidthKibPerSecond).toBeGreaterThan(0);
     await user.closeDrawer();
 
+    await lab.playButton().focus(); // On a menu's button, a letter causes no fault.
     await page.keyboard.press('3');
     await page.keyboard.press('z');
     await expect(lab.card(3)).toHaveAccessibleName(/n3, paused/);

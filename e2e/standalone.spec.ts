@@ -199,6 +199,7 @@ it('the page can be stepped and scrubbed by keyboard, and a fork saved from it r
   await lab.waitForFrame();
   const up = (await lab.frame()).nodes.find((n) => n.status === 'up')!.id;
   await page.keyboard.press('Escape');
+  await track.blur(); // On a slider, a letter causes no fault.
   await page.keyboard.press(String(up));
   await page.keyboard.press('k');
   await expect(lab.card(up)).toHaveAttribute('data-status', 'crashed');

@@ -82,7 +82,7 @@ export function AnswerList({ answers, question, labels, onChoose, isLocked = fal
   return question === undefined ? (
     items
   ) : (
-    <div role="group" aria-label={question}>
+    <div className="answer-group" role="group" aria-label={question}>
       {items}
     </div>
   );
