@@ -73,7 +73,8 @@ it('offers the stored example if the run does not use the line', async () => {
   await drawer.findByText('The line does not matter in this run: leases are off (lease=0).', {}, SEARCH_TIME);
   fireEvent.click(drawer.getByRole('button', { name: 'Show the example' }));
   await screen.findByRole('button', { name: 'Back to the original run' });
-  expect(currentFrame().config.switches).toEqual(['overwrite-lease']);
+  expect(currentFrame().event).toBe(0);
+  expect(useRunState.getState().run!.title).toContain('overwrite-lease');
 });
 
 it('counts as a solver during an assignment', async () => {

@@ -1,5 +1,14 @@
 // Claims about the run as a whole: routine, its end, and violations.
-import { formatDuration, formatWordList, pluralize, byVocabulary, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import {
+  formatDuration,
+  formatWordList,
+  pluralize,
+  byVocabulary,
+  formatAddress,
+  type Micros,
+  type NodeId,
+  type Slot,
+} from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 import { lowercaseFirst } from '../narration/describe-input.ts';
 import { describeRuleSwitch, type Violation } from '../sim/index.ts';
@@ -12,14 +21,34 @@ import {
   nodesAndVerb,
   sentenceCase,
   inBallot,
+  nameBallot,
+  nameEntries,
+  slotsOf,
   type ClientCommand,
   type MessageRef,
   type Wording,
   type Wordings,
+  type SlotEntry,
+  type Vocabulary,
 } from './parts.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../sim/protocol-registry.ts';
+import { nameCheckpoint } from './disk-claims.ts';
 
 const MAX_NAMED_CONDITIONS = 4;
+
+/** What a node does in the event in which it skips a rule. */
+export type UnsafeAction = Readonly<
+  | { type: 'restart' | 'retry-fsync' }
+  // It promises or votes for the sender of the received request. `isSecondVote` if it had voted for another server in that term.
+  | { type: 'support'; isSecondVote: boolean }
+  | { type: 'campaign' | 'lead'; ballot: Ballot }
+  | { type: 'checkpoint'; slot: Slot }
+  | { type: 'propose' | 'apply'; entries: readonly SlotEntry[] }
+  // It writes entries of the received message. `promised` is its promise afterward, if that is not the message's ballot.
+  | { type: 'store'; entries: readonly SlotEntry[]; promised?: Ballot }
+  | { type: 'reply'; command: ClientCommand }
+  | { type: 'send'; message: MessageRef }
+>;
 
 export interface RunClaims {
   /**
@@ -65,9 +94,14 @@ export interface RunClaims {
     received: MessageRef | null;
     unsent: readonly MessageRef[];
     wouldRefuse: boolean;
+    /** Absent if the node does none of these things. */
+    action?: UnsafeAction;
   };
-  /** The invariant checks report this violation in this event. If it is a second execution, `repeated` is that command. */
-  violation: { violation: Violation; repeated?: ClientCommand };
+  /**
+   * The invariant checks report this violation in this event. If it is a second execution, `repeated` is that command. If it is a reply to
+   * a command that is not chosen, `unchosen` is.
+   */
+  violation: { violation: Violation; repeated?: ClientCommand; unchosen?: ClientCommand };
   /** The event violates an invariant that the run's engine was released without, so the run does not stop. */
   'missed-violation': { violation: Violation };
 }
@@ -80,6 +114,42 @@ const UNSAFE_SETTINGS = {
 const describeViolation = ({ says, facts }: Violation): string[] => [`Invariant violated: ${says}`, ...facts];
 
 const highlightViolation = ({ nodes, slot }: Violation): Omit<Wording, 'text'> => ({ nodes, slots: slot === null ? [] : [slot] });
+
+/** Returns the predicate of a sentence about the node that skips a rule. */
+function describeUnsafeAction({ action, received }: RunClaims['rule-skipped'], t: Vocabulary): string {
+  const name = (entries: readonly SlotEntry[]): string => nameEntries(entries) + (t.oneValue ? '' : ` ${inSlots(slotsOf(entries), t)}`);
+  switch (action?.type) {
+    case 'restart':
+      return 'restarts from its disk';
+    case 'retry-fsync':
+      return 'trusts a second fsync after the first has failed';
+    case 'support': {
+      const { type, from, ballot } = received!;
+      if (type === 'Prepare') return `promises ${nameBallot(ballot!, t)}`;
+      return `votes ${action.isSecondVote ? `a second time ${inBallot(ballot!, t)}, now for n${from}` : `for n${from} ${inBallot(ballot!, t)}`}`;
+    }
+    case 'campaign':
+      return `starts ${t.oneValue ? 'an attempt' : 'an election'} ${inBallot(action.ballot, t)}`;
+    case 'lead':
+      return `${t.oneValue ? 'ends Phase 1' : 'becomes the leader'} ${inBallot(action.ballot, t)}`;
+    case 'checkpoint':
+      return `takes ${nameCheckpoint(action.slot, t)}`;
+    case 'propose':
+      return `${t.proposes} ${name(action.entries)}`;
+    case 'apply':
+      return `applies ${name(action.entries)}`;
+    case 'store': {
+      const promise = action.promised === undefined ? '' : `, but its promise stays at ${nameBallot(action.promised, t)}`;
+      return `accepts ${name(action.entries)} from n${received!.from} ${inBallot(received!.ballot!, t)}${promise}`;
+    }
+    case 'reply':
+      return `answers ${nameCommand(action.command)}`;
+    case 'send':
+      return `${received === null ? '' : `acts on ${nameReceivedMessage(received)}, and `}sends ${action.message.type} to ${formatAddress(action.message.to)}`;
+    case undefined:
+      return received === null ? 'skips a rule' : `acts on ${nameReceivedMessage(received)}`;
+  }
+}
 
 export const RUN_WORDINGS: Wordings<RunClaims> = {
   conditions({ lossPpm, duplicatePpm, clients, disks, witnesses, hasLeases }) {
@@ -134,28 +204,35 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       `${formatWordList(commands.map(nameCommand), MAX_NAMED_COMMANDS)} still ${commands.length === 1 ? 'has' : 'have'} no reply.`,
     ),
   }),
-  'rule-skipped'({ protocol, ruleSwitch, node, received, unsent, wouldRefuse }, { oneValue }) {
+  'rule-skipped'(claim, t) {
+    const { protocol, ruleSwitch, node, received, unsent, wouldRefuse } = claim;
     const what = received === null ? '' : nameReceivedMessage(received);
     const types = formatWordList([...new Set(unsent.map((m) => m.type))]);
     const difference = wouldRefuse ? `refuse ${what}` : types && `not send ${types} now`;
     return {
       label: 'Missing rule',
       text: [
-        'This event was the last chance for the missing rule to prevent the violation.',
-        `Without the rule, ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue }, ruleSwitch))}`,
+        `${node === null ? 'Each node' : `n${node}`} ${describeUnsafeAction(claim, t)}.`,
+        `One rule is missing here: ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, ruleSwitch))}`,
         ...(node === null || difference === '' ? [] : [`With the rule, n${node} would ${difference}.`]),
+        'This was the last chance to prevent the violation.',
       ],
       nodes: node === null ? [] : [node],
       messages: [...draw(received === null ? [] : [received], 'arrived'), ...draw(unsent, 'sent')],
       captions: node === null ? {} : { [node]: 'skips the rule' },
     };
   },
-  violation: ({ violation, repeated }) => ({
-    ...highlightViolation(violation),
-    label: 'Violation',
-    text:
-      repeated === undefined ? describeViolation(violation) : `Invariant violated: ${nameCommand(repeated)} takes effect a second time.`,
-  }),
+  violation({ violation, repeated, unchosen }, t) {
+    // The checks know a command only by its ID, such as `you#1`.
+    const fact =
+      (repeated && `${nameCommand(repeated)} takes effect a second time`) ??
+      (unchosen && `n${violation.nodes[0]} answers ${nameCommand(unchosen)}, which is not ${t.choose.participle}`);
+    return {
+      ...highlightViolation(violation),
+      label: 'Violation',
+      text: fact === undefined ? describeViolation(violation) : `Invariant violated: ${fact}.`,
+    };
+  },
   'missed-violation': ({ violation }) => ({
     ...highlightViolation(violation),
     label: 'Warning',

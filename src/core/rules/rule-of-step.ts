@@ -1,10 +1,10 @@
 // Finds the rule that a step shows. It sees only the step's claims and the configuration, and marks a line as executed only if a claim
 // establishes that. An unmarked line may or may not have been executed.
-import type { NodeId, Terms } from '../../base/index.ts';
+import { isClient, type NodeId, type Terms } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol-catalog.ts';
 import { formatBallot } from '../../consensus/index.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';
-import { nameEntries, nameEntry, nameOperation, nameSlots, slotsOf, type Tally } from '../claims/parts.ts';
+import { nameEntries, nameEntry, nameOperation, nameSlots, slotsOf, type Tally, type MessageRef } from '../claims/parts.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { lastEngineOf, repliesBeforeSync, type WorldConfig } from '../sim/index.ts';
 import type { RuleCatalog, RuleName, RuleUse } from './rule.ts';
@@ -42,7 +42,34 @@ const client = (executed: RuleUse['executed']): RuleUse => general('client', 'Th
 
 const nameQuorumSize = ({ electorates }: Tally): string => electorates.map((e) => `${e.needed} of ${e.members.length}`).join(' and ');
 
-const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) => RuleUse } = {
+/** The rule that handles each type of message. */
+const RECEIVING_RULES: Readonly<Partial<Record<MessageRef['type'], RuleName>>> = {
+  PreVote: 'pre-vote',
+  PreVoteReply: 'pre-vote',
+  Prepare: 'vote',
+  RequestVote: 'vote',
+  Promise: 'elect',
+  Vote: 'elect',
+  Reject: 'step-down',
+  Accept: 'accept',
+  AppendEntries: 'accept',
+  Accepted: 'commit',
+  AppendReply: 'commit',
+  Heartbeat: 'learn',
+  CatchUpRequest: 'learn',
+  CatchUpReply: 'learn',
+  InstallCheckpoint: 'install',
+  InstallSnapshot: 'install',
+  TimeoutNow: 'transfer',
+  Request: 'request',
+};
+
+function atReceiver({ to, type }: MessageRef, executed?: RuleUse['executed']): RuleUse | undefined {
+  const rule = RECEIVING_RULES[type];
+  return isClient(to) ? client({}) : rule && at(to, rule, executed);
+}
+
+const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) => RuleUse | undefined } = {
   ...ONE_VALUE_RULE_USES,
   'messages-lost': ({ losses }) => fault({ network: `${losses.length} lost` }),
   'deliveries-changed': ({ messages }) => fault({ network: messages[0]!.type }),
@@ -54,6 +81,13 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'message-lost': () => fault({ network: '1 lost' }),
   'delivery-changed': ({ message }) => fault({ network: message.type }),
   'no-quorum': () => fault({ quorum: '' }),
+  handled: ({ message, outcome }, t) =>
+    atReceiver(message, {
+      grant: outcome === 'promised' && (message.type === 'Prepare' ? formatBallot(message.ballot!) : `n${message.from}`),
+      write: outcome === 'voted' && (message.type === 'Accept' ? nameSlots([message.slot], t.terms) : ''),
+      wait: outcome === 'counted' && `n${message.from}`,
+    }),
+  follows: ({ message }) => atReceiver(message),
   restart: ({ node, ballot, isDamaged }) => at(node, 'restart', isDamaged ? { damaged: '' } : { read: formatBallot(ballot), follow: '' }),
   'vote-forgotten': ({ node }) => at(node, 'restart', { follow: '' }),
 
@@ -78,6 +112,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   elected: ({ leader, ballot, tally }) => at(leader, 'elect', { wait: formatNodeNames(tally.nodes), lead: formatBallot(ballot) }),
   'step-down': ({ node, why, ballot, seen }) =>
     at(node, 'step-down', { [why]: seen === null ? '' : `${formatBallot(seen)} > ${formatBallot(ballot)}` }),
+  abdicate: ({ node }) => at(node, 'step-down'),
   'two-leaders': ({ leader, old }) => general('accept', `The rule at n${leader}, if an entry from n${old} arrived now`),
   adopt: ({ leader, entries }, t) => at(leader, 'take-over', { highest: '', adopt: nameSlots(slotsOf(entries), t.terms) }),
   fill: ({ leader, slots }, t) => at(leader, 'take-over', { fill: nameSlots(slots, t.terms) }),
@@ -94,6 +129,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
       ? at(node, 'accept', { write: nameEntry(entry) })
       : at(node, 'learn'),
   'chosen-unknown': () => general('commit', 'The rule by which a leader finds out'),
+  'chosen-late': () => general('commit', 'The rule by which a leader finds out'),
   learned: ({ leader, entries }, t) => at(leader, 'commit', { chosen: nameSlots(slotsOf(entries), t.terms) }),
   acknowledged: ({ node, tally }) => at(node, 'commit', { quorum: nameQuorumSize(tally), wait: formatNodeNames(tally.nodes) }),
   routine: ({ slots }, t) => general('commit', 'The rule at the leader', { chosen: nameSlots(slots, t.terms) }),
@@ -117,6 +153,8 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   request: ({ commands }) => client({ send: `number ${commands[0]!.sequence}` }),
   retry: ({ commands }) => client({ retry: `number ${commands[0]!.sequence}` }),
   'retry-at-leader': ({ sequence }) => client({ retry: `number ${sequence}` }),
+  'retry-arrives': ({ message }) => atReceiver(message),
+  'late-reply': ({ node }) => at(node, 'apply', { reply: '' }),
   answered: ({ operation }) => client({ reply: nameOperation(operation) }),
   redirect: ({ node, leader }) => at(node, 'request', { redirect: leader === 0 ? '' : `n${leader}` }),
   queued: ({ node, operation }) => at(node, 'request', { queue: nameOperation(operation) }),

@@ -16,6 +16,16 @@ describe('the rule of a step', () => {
     expect(lines.filter((l) => l.values !== null)).toMatchObject([{ code: 'otherwise: propose a no-op', values: 'slot 4' }]);
   });
 
+  it.each([
+    ['multi-paxos', 'Prepare', '1.n1'],
+    ['raft', 'RequestVote', 'n1'],
+  ])('shows the handler of the message that a node receives in %s', { tags: ['slow'] }, (protocol, request, values) => {
+    const scenario = `cluster 3 exact protocol=${protocol}\ntimeout n1\nrun 2ms\ndeliver ${request} n1 -> n3`;
+    const { title, heading, lines } = rulesOf(scenario).find((r) => r.kind === 'handled')!;
+    expect(`${title}, ${heading}`).toContain(`The rule at n3, on ${request}`);
+    expect(lines.flatMap((l) => l.values ?? [])).toEqual([values]);
+  });
+
   it('shows the line of a rule switch as removed, and never as executed', () => {
     const { lines } = rulesOf('own-value').find((r) => r.kind === 'fill')!;
     expect(lines.filter((l) => l.isRemoved)).toMatchObject([{ ruleSwitch: 'own-value', values: null }]);

@@ -72,7 +72,13 @@ export function explainHarm(c: StepContext, violation: Violation | null): Claims
 function explainViolation(c: StepContext, violation: Violation): Claims {
   const harm = claimHarm(c, violation);
   const repeated = harm.kind === 'executed-again' ? c.history.command(harm)?.command : undefined;
-  return [claim(c, 'violation', { violation, ...(repeated && { repeated }) }), ...claimUnsafe(c.world.config, [c.record.number]), harm];
+  const isEarlyReply = violation.invariant === 'I9' && violation.slot === null && harm.kind === 'wrong-reply';
+  const unchosen = isEarlyReply ? c.history.command(harm)?.command : undefined;
+  return [
+    claim(c, 'violation', { violation, ...(repeated && { repeated }), ...(unchosen && { unchosen }) }),
+    ...claimUnsafe(c.world.config, [c.record.number]),
+    harm,
+  ];
 }
 
 export function summarizeRun(c: StepContext, violation: Violation | null, endsChapter = false): Claims {

@@ -1,12 +1,16 @@
 // Finds the moment at which a rule that is switched off would have prevented a violation, by replaying the run with the rule restored.
 import type { EventNumber, Micros } from '../../base/index.ts';
 import type { Claim } from '../claims/claim.ts';
-import type { MessageRef } from '../claims/parts.ts';
+import type { MessageRef, SlotEntry } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
-import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry } from '../sim/index.ts';
-import { deliveredMessages, onePerLink, toMessageRef } from './step-context.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry, type NodeEvent } from '../sim/index.ts';
+import { deliveredMessages, onePerLink, toMessageRef, isApplyNote, protocolStepsOf } from './step-context.ts';
 import type { StepSource } from './step-index.ts';
 import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
+import type { UnsafeAction } from '../claims/run-claims.ts';
+import { messageTypesOf } from './waits.ts';
+import { findPendingCommand } from './client-steps.ts';
+import { sameBallot } from '../../consensus/index.ts';
 
 /** A replay continues this many events past the violation, so that a mere delay of the violation does not count as preventing it. */
 const EXTRA_EVENTS = 64;
@@ -40,24 +44,68 @@ export function findSkippedRule(source: StepSource, first: EventNumber, violatio
       else tooLate = middle.event;
     }
     const withRule = replayWithRule(inTime, ruleSwitch, run).first!;
+    const before = inTime.world.clone();
     const record = inTime.step(run.journal)!;
-    return { claim: claimSkippedRule(inTime.world, ruleSwitch, record, withRule), event: inTime.event, at: inTime.at };
+    return { claim: claimSkippedRule(before, inTime.world, ruleSwitch, record, withRule), event: inTime.event, at: inTime.at };
   }
   return null;
 }
 
-function claimSkippedRule(world: AnyWorld, ruleSwitch: AnyRuleSwitch, record: AnyEventRecord, withRule: AnyEventRecord): Claim {
+/** Returns the event's most telling action. An event can have several, such as an election and the proposals that follow it. */
+function findUnsafeAction(before: AnyWorld, world: AnyWorld, record: AnyEventRecord, unsent: readonly MessageRef[]): UnsafeAction | null {
+  const reader = nodeStateReaderOf(world);
+  const { notes } = reader.common(record);
+  const [received] = deliveredMessages({ record });
+  const ballot = received?.ballot ?? null;
+  const has = (kind: NodeEvent['kind']): boolean => notes.some((note) => note.kind === kind);
+  const toEntries = (items: readonly SlotEntry[]): SlotEntry[] => items.map(({ slot, entry }) => ({ slot, entry }));
+  if (has('recovered')) return { type: 'restart' };
+  if (record.worldNotes.some(({ kind }) => kind === 'sync-failed')) return { type: 'retry-fsync' };
+  if (has('supported') && ballot !== null && received!.type === messageTypesOf(world, 'election').request) {
+    const round = { node: received!.from, ballot, slot: null };
+    return { type: 'support', isSecondVote: protocolStepsOf(world.config).refuses(before.node(record.actor).node, round) };
+  }
+  const votes = record.written.flatMap((row) => reader.voteIn(row.record) ?? []);
+  if (votes.length > 0 && ballot !== null && received!.type === messageTypesOf(world, 'replication').request) {
+    const promised = reader.promised(world.node(record.actor).node);
+    return { type: 'store', entries: toEntries(votes), ...(!sameBallot(promised, ballot) && { promised }) };
+  }
+  const checkpoint = notes.find((note) => note.kind === 'checkpoint');
+  if (checkpoint !== undefined) return { type: 'checkpoint', slot: checkpoint.index };
+  if (has('apply')) return { type: 'apply', entries: toEntries(notes.filter(isApplyNote)) };
+  for (const { id, message } of record.sent) {
+    const command = message.type === 'Reply' && unsent.some((m) => m.id === id) ? findPendingCommand(world, message) : null;
+    if (command !== null) return { type: 'reply', command };
+  }
+  if (has('propose')) return { type: 'propose', entries: toEntries(notes.filter((note) => note.kind === 'propose')) };
+  const election = notes.findLast((note) => note.kind === 'campaigned' || note.kind === 'elected');
+  if (election !== undefined) return { type: election.kind === 'elected' ? 'lead' : 'campaign', ballot: election.ballot };
+  const [message] = [...unsent, ...onePerLink(record.sent).map(toMessageRef)];
+  return message === undefined ? null : { type: 'send', message };
+}
+
+function claimSkippedRule(
+  before: AnyWorld,
+  world: AnyWorld,
+  ruleSwitch: AnyRuleSwitch,
+  record: AnyEventRecord,
+  withRule: AnyEventRecord,
+): Claim {
   const reader = nodeStateReaderOf(world);
   const refuses = (r: AnyEventRecord): boolean => reader.common(r).notes.some((n) => n.kind === 'rejected');
   const [received = null] = deliveredMessages({ record });
   const isUnsent = ({ type }: MessageRef): boolean => !withRule.sent.some((f) => toMessageRef(f).type === type);
+  const unsent = onePerLink(record.sent.map(toMessageRef).filter(isUnsent));
+  const node = world.nodes[record.actor - 1]?.id ?? null;
+  const action = findUnsafeAction(before, world, record, unsent);
   return {
     kind: 'rule-skipped',
     protocol: world.config.protocol,
     ruleSwitch,
-    node: world.nodes[record.actor - 1]?.id ?? null,
+    node,
     received,
-    unsent: onePerLink(record.sent.map(toMessageRef).filter(isUnsent)),
+    unsent,
+    ...(action && { action }),
     wouldRefuse: received !== null && refuses(withRule) && !refuses(record),
     events: [record.number],
   };

@@ -83,6 +83,16 @@ const CASES: Readonly<Record<string, Case>> = {
     script: `${withLeader('3 exact')}; command x=1; run 100ms; command x=2 if absent`,
     tells: ['x=2 (if the key is absent) failed, because the key exists'],
   },
+  'a second vote in one term': {
+    script: 'cluster 3 exact protocol=raft break=vote-twice; go on; cut n1 -> n3; cut n3 -> n1; timeout n1; timeout n3',
+    tells: ['n2 votes a second time in term 1, now for n3.'],
+    falsified: ['rule-skipped', { action: { type: 'support', isSecondVote: false } }],
+  },
+  'a reply before the entry is chosen': {
+    script: `${withLeader('3 exact break=reply-early; go on')}; partition n1 | n2 n3; command x=1 to n1`,
+    tells: ['Invariant violated: n1 answers your x=1, which is not chosen.'],
+    omits: /you#/,
+  },
 };
 
 eachByTier(

@@ -15,6 +15,7 @@ import {
 } from './nodes.ts';
 import type { Checks, Scene } from './scene.ts';
 import { USER_CLIENT_ID } from '../../../src/base/units.ts';
+import type { SlotEntry } from '../../../src/core/claims/parts.ts';
 
 export function violationOf(claim: { readonly events: readonly number[] }, scene: Scene): Violation {
   const { number } = scene.eventOf(claim).event;
@@ -136,6 +137,13 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
   },
   violation(claim, scene) {
     ensureEqual([claim.violation, claim.events], [scene.run.violation, [claim.violation.event]], 'violation');
+    if (claim.unchosen !== undefined) {
+      const command = scene.command(claim.unchosen);
+      const hasCommand = ({ entry }: SlotEntry): boolean =>
+        entry.type === 'commands' && entry.commands.some((x) => scene.run.command(x) === command);
+      ensure(scene.repliesTo(command) && scene.event.actor === claim.violation.nodes[0], 'the node does not answer that command');
+      ensure(!scene.run.choices.all().some((proposal) => hasCommand(proposal) && scene.isChosen(proposal)), 'the command is chosen');
+    }
     if (claim.repeated === undefined) return;
     const executedAgain = scene.siblings('executed-again').map((command) => scene.command(command));
     ensure(claim.violation.invariant === 'I8' && executedAgain.includes(scene.command(claim.repeated)), 'that command is not repeated');

@@ -239,6 +239,11 @@ export class Scene {
     return found;
   }
 
+  /** Whether the latest event sends a Reply for the command. */
+  repliesTo(command: CommandRecord): boolean {
+    return this.event.messages.some(({ message }) => message.type === 'Reply' && this.run.command(message) === command);
+  }
+
   isAnswered({ answer }: CommandRecord): boolean {
     return answer !== null && answer.event < this.count;
   }

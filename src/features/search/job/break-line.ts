@@ -35,7 +35,7 @@ interface BreakLineRequest {
 
 export interface BrokenRun {
   readonly trace: string;
-  /** The event count at which the line is removed. The run opens there. */
+  /** The event count at which the run opens: where the user's run loses the line, or 0 for an example, whose setup is new to the user. */
   readonly start: EventNumber;
   /** The number of steps after that, up to the harm. */
   readonly steps: number;
@@ -77,9 +77,8 @@ export function runRuleExample(text: string): BrokenRun {
   }
   const harmful = replayToHarm(Moment.first(header), makeHarmChecker(header.config), script.runner.journal);
   assert(harmful !== null, 'an example ends in harm');
-  const start = (harmful.journal.find(({ input }) => input.kind === 'break-rule')?.event ?? -1) + 1;
   const { title, notation } = scenario;
-  return toBrokenRun({ title, notation: printNotation(notation) }, harmful, Moment.first(header), start);
+  return toBrokenRun({ title, notation: printNotation(notation) }, harmful, Moment.first(header), 0);
 }
 
 const postpone = (entry: InputJournalEntry): InputJournalEntry => ({ ...entry, event: entry.event + 1 });

@@ -43,10 +43,16 @@ describe.each(PROTOCOL_NAMES)('the stored example in %s', (protocol) => {
     const example = runRuleExample(ruleExampleOf({ protocol, oneValue: false }, ruleSwitch));
     const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
     expect(steps).toHaveLength(example.steps);
-    expect(example.steps).toBeLessThanOrEqual(ruleSwitch === 'adopt-stale-stop' ? 45 : 35);
+    const removal = steps.findIndex(({ claims: [claim] }) => claim?.kind === 'input' && claim.input.kind === 'break-rule');
+    expect(steps.slice(removal + 1).length).toBeLessThanOrEqual(ruleSwitch === 'adopt-stale-stop' ? 46 : 36);
+    const claims = steps.flatMap((step) => step.claims);
+    expect(
+      claims.some((claim) => claim.kind === 'answered' && claim.operation.op === 'put'),
+      'shows the write',
+    ).toBe(true);
     expect(steps.map((step) => step.kind)).toContain('violation');
     expectHarmAtEnd(example);
-    expect(steps.filter((step) => step.kind === 'rule-skipped')).toMatchObject([{ claims: [{ ruleSwitch }] }]);
+    expect(steps.filter((step) => step.kind === 'rule-skipped')).toMatchObject([{ claims: [{ ruleSwitch, action: {} }] }]);
   });
 });
 
