@@ -12,6 +12,7 @@ import { coalesceCalls } from '../../state/throttle.ts';
 import {
   episodeStartOf,
   fitEpisodes,
+  foldFinishedStory,
   groupByEpisode,
   itemKeyOf,
   withChapters,
@@ -46,7 +47,7 @@ export function EpisodeBar({ sequence, chapters, isTimed }: EpisodeBarProps): Re
   const passed = [...sequence.earlier, ...(sequence.current === null ? [] : [sequence.current])];
   const current = passed.at(-1);
   const episodes = withChapters(groupByEpisode([...passed, ...sequence.later]), chapters);
-  const shown = dragged ?? fitEpisodes(episodes, current, width / rem);
+  const shown = dragged ?? fitEpisodes(foldFinishedStory(episodes, current), current, width / rem);
   const items = shown.flatMap((episode) => episode.items);
   const at = items.findIndex((item) => current !== undefined && itemKeyOf(item) === itemKeyOf(current));
   const drag = (event: PointerEvent<HTMLElement>): void => {

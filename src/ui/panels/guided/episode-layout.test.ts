@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { attachStops } from '../../../core/view/board/sequence.ts';
 import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
-import { fitEpisodes, groupByEpisode, withChapters } from './episode-layout.ts';
+import { fitEpisodes, foldFinishedStory, groupByEpisode, withChapters } from './episode-layout.ts';
 
 const STEPS = Array.from({ length: 30 }, (_, event) => {
   const episode = event < 4 ? 'Election' : event < 22 ? 'Failover' : 'Recovery';
@@ -58,4 +58,16 @@ it('ends with a sliver on each side that has more episodes', () => {
   expect(endsAt(0)).toEqual(['full', 'sliver']);
   expect(endsAt(15)).toEqual(['sliver', 'sliver']);
   expect(endsAt(29)).toEqual(['sliver', 'full']);
+});
+
+it('folds the story only after its last chapter', () => {
+  const finished = withChapters(groupByEpisode(ITEMS), CHAPTERS.slice(0, 2));
+  expect(foldFinishedStory(finished, ITEMS[23])).toEqual([{ title: 'The story', items: [], chapter: CHAPTERS[0] }, ...finished.slice(2)]);
+  expect(foldFinishedStory(finished, ITEMS[21])).toBe(finished);
+  expect(foldFinishedStory(EPISODES, ITEMS[29])).toBe(EPISODES);
+});
+
+it('names the user’s episodes before the chapters during a detour', () => {
+  const shown = fitEpisodes(withChapters(groupByEpisode(ITEMS), [CHAPTERS[0]!, CHAPTERS[3]!]), ITEMS[23], 17);
+  expect(shown.map(({ form }) => form === 'sliver')).toEqual([true, false, false, false, true]);
 });

@@ -13,6 +13,8 @@ const GAP = 0.125;
 const SLIVER_WIDTH = 0.3125 + GAP;
 /** Enough for the five chapters, and for one more episode on each side. */
 const MAX_SLIVERS = 7;
+/** This many of the user's episodes get their titles before the chapters do. */
+const MAIN_NEIGHBORS = 4;
 
 export interface Episode {
   readonly title: string;
@@ -71,9 +73,20 @@ export function withChapters(nearby: readonly Episode[], chapters: readonly Stor
   return [...earlierRuns, ...episodes.sort((a, b) => compareStepPositions(episodeStartOf(a)!, episodeStartOf(b)!)), ...upcoming];
 }
 
+/** Replaces the chapters with one episode once the playhead has left the last of them. That episode leads back to the first. */
+export function foldFinishedStory(episodes: readonly Episode[], current: SequenceItem | undefined): readonly Episode[] {
+  const chapters = episodes.flatMap(({ chapter }) => chapter ?? []);
+  const position = episodes.findIndex(({ items }) => current !== undefined && items.includes(current));
+  const isFinished =
+    position > episodes.findLastIndex(({ chapter }) => chapter !== undefined) && chapters.every(({ end }) => current!.event > (end ?? 0));
+  if (chapters.length === 0 || !isFinished) return episodes;
+  return [{ title: 'The story', items: [], chapter: chapters[0]! }, ...episodes.filter(({ chapter }) => chapter === undefined)];
+}
+
 /**
- * Gives room to the current episode's title, the chapters' titles, the current episode's steps, the other titles and the other steps, in
- * this order. Nearer episodes come first. The first episodes without room for a title become slivers, and the rest are left out.
+ * Gives room to the current episode's title, the main titles, the current episode's steps, the other titles and the other steps, in this
+ * order. The main titles are those of the chapters and, outside a chapter, first those of the nearest other episodes. Nearer episodes come
+ * first. The first episodes without room for a title become slivers, and the rest are left out.
  */
 export function fitEpisodes(episodes: readonly Episode[], current: SequenceItem | undefined, room: number): PlacedEpisode[] {
   const own = episodes.find(({ items }) => current !== undefined && items.includes(current)) ?? episodes[0];
@@ -85,6 +98,7 @@ export function fitEpisodes(episodes: readonly Episode[], current: SequenceItem 
 
   const budget = new WidthBudget(room, [own, ...chapters, ...others]);
   budget.growUpTo(own, titleWidthOf(own));
+  if (own.chapter === undefined && chapters.length > 0) budget.growWhileFitting(others.slice(0, MAIN_NEIGHBORS), titleWidthOf);
   budget.growWhileFitting(chapters, titleWidthOf);
   budget.growUpTo(own, itemsWidthOf(own));
   budget.growWhileFitting(others, titleWidthOf);
