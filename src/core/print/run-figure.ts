@@ -122,7 +122,7 @@ function drawClusterFigure(scene: BoardScene, drawCluster = drawBoardCluster): F
   );
   const unlabeled = tokens
     .filter(({ label }) => label === null)
-    .map(({ message }) => ({ ...message, name: buildMessageLabel(scene, layout, message).lines.join(', ') }));
+    .map(({ message, members }) => ({ ...message, name: buildMessageLabel(scene, layout, members, 'full').lines.join(', ') }));
   const note = drawFigureNote(listUnlabeledArrows(unlabeled), height, FIGURE_WIDTH);
   return {
     width: FIGURE_WIDTH,

@@ -151,6 +151,8 @@ export interface NodeViewModel {
   readonly clock?: string;
   /** Nodes that this node cannot send to because the network link is disconnected. */
   readonly cutTo: readonly NodeId[];
+  /** The latest messages that wait in the network for this paused node. */
+  readonly deferredMessages?: readonly MessageViewModel[];
 }
 
 /** Message category, which selects the shape: phase1 is a diamond, phase2 a circle, client a pill, catch-up a square, heartbeat a dot. */

@@ -81,7 +81,7 @@ function expectTrueDisks({ world, checks, event }: Moment, firstSlot: Slot | nul
       chosen: isCrashed && cells.map(({ slot }) => synced.isChosen(slot)),
     });
     const covered = disk.cells.filter((_, i) => log.first + i <= written.checkpoint);
-    expect(covered.filter(({ state, isDamaged }) => state === 'voted' && !isDamaged)).toEqual([]);
+    expect(covered.filter(({ state, isDamaged, wasKnownChosen }) => state === 'voted' && !wasKnownChosen && !isDamaged)).toEqual([]);
     return disk.cells;
   });
 }

@@ -80,7 +80,7 @@ export function projectDiskContents(world: AnyWorld, n: AnySimNode, first: Slot,
  */
 function withoutSupersededVotes(cells: readonly DiskCell[], lastCoveredColumn: number, isUnsynced: boolean): DiskCell[] {
   const isSuperseded = (cell: DiskCell, column: number): boolean =>
-    column <= lastCoveredColumn && cell.state === 'voted' && !cell.isDamaged;
+    column <= lastCoveredColumn && cell.state === 'voted' && !cell.isDamaged && !cell.wasKnownChosen;
   if (isUnsynced) return cells.map((cell, column) => (isSuperseded(cell, column) ? { ...CHECKPOINTED_CELL, replaced: cell } : cell));
   const last = cells.findLastIndex(isSuperseded);
   return cells.map((cell, column) => (column <= last ? CHECKPOINTED_CELL : cell));
@@ -119,8 +119,7 @@ function projectEntry(
   }
   // A received checkpoint can cover a vote for an entry that was not chosen, so the commit index proves nothing there.
   const isCovered = stored.slot <= (scan.checkpoint?.index ?? 0);
-  if (isCovered) return cell;
-  if (scan.learned.has(stored.slot) || stored.slot <= scan.commitIndex) return { ...cell, state: 'chosen' };
+  if (!isCovered && (scan.learned.has(stored.slot) || stored.slot <= scan.commitIndex)) return { ...cell, state: 'chosen' };
   const inMemory = nodeStateReaderOf(world).chosen(n.node, stored.slot);
   return inMemory !== undefined && sameEntry(inMemory, stored.entry) ? { ...cell, wasKnownChosen: true } : cell;
 }

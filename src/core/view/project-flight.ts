@@ -11,6 +11,7 @@ import {
   type AnyInFlightMessage,
   type AnyMessage,
   type AnyProtocol,
+  type AnySimNode,
   type AnyWorld,
   type MessageKind,
   type OutgoingMessage,
@@ -43,6 +44,21 @@ export function toMessageFrames(world: AnyWorld, flights: readonly AnyInFlightMe
   });
 }
 
+const MAX_DEFERRED = { scanned: 2048, listed: 30 } as const;
+
+/** Returns the latest messages that wait for a paused node. One heartbeat stands for all. */
+export function projectDeferredMessages(world: AnyWorld, { id, deferred }: AnySimNode): MessageViewModel[] {
+  const flights = deferred
+    .slice(-MAX_DEFERRED.scanned)
+    .flatMap(({ what }) => (what.kind === 'deliver' && what.flight.from !== id ? [what.flight] : []));
+  const heartbeat = flights.findLast((f) => shapeOf(world, f) === 'heartbeat');
+  const listed = flights.filter((f) => f === heartbeat || shapeOf(world, f) !== 'heartbeat');
+  return listed.slice(-MAX_DEFERRED.listed).map((f) => toMessageFrame(world, f));
+}
+
+const shapeOf = (world: AnyWorld, f: AnyInFlightMessage): MessageShape =>
+  frameBuilderOf(world).flightShape?.(world, f) ?? SHAPE_BY_KIND[messageKindOf(f.message)];
+
 /** Display fields common to in-flight and past messages. */
 export type MessageAppearance = Omit<MessageViewModel, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
 
@@ -53,7 +69,7 @@ export function toMessageAppearance(world: AnyWorld, f: AnyInFlightMessage): Mes
     from: f.from,
     to: f.to,
     type: m.type,
-    shape: frameBuilderOf(world).flightShape?.(world, f) ?? SHAPE_BY_KIND[messageKindOf(m)],
+    shape: shapeOf(world, f),
     answer: messageSpecOf(m).isReply === true,
     ballot: messageBallot(m),
     label: formatMessageLabel(m),

@@ -5,7 +5,7 @@ import { NO_BALLOT, formatStateItem } from '../../consensus/index.ts';
 import type { StateMachine } from '../../consensus/state-machine.ts';
 import { wordWait, type Wait } from '../claims/wait-claims.ts';
 import type { DiskRecordViewModel, DiskViewModel, Frame, NodeViewModel } from './frame.ts';
-import { toHeldMessageViewModel } from './project-flight.ts';
+import { projectDeferredMessages, toHeldMessageViewModel } from './project-flight.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import { toBallotViewModel } from './labels.ts';
 import {
@@ -51,6 +51,7 @@ export function buildNodeFrame(
     ...(world.config.cardKibPerSecond > 0 ? { cardBusyUntil: world.network.cardBusyUntil(n.id) } : {}),
     clock: clockText(world, n),
     cutTo,
+    ...(n.status === 'paused' && { deferredMessages: projectDeferredMessages(world, n) }),
   };
 }
 

@@ -54,7 +54,7 @@ describe('the board', () => {
       for (const step of [...busy.index.between(0, busy.start)].filter(({ kind }) => kind === 'propose' || kind === 'answered'))
         for (const scene of [sceneAt(busy, step), withoutAnswers(sceneAt(busy, step))]) {
           const texts = textsOf(drawClients(scene, drawBoard(scene, 'both', area).cluster!.layout).shapes);
-          expect(texts[0]).toBe('You: 5 sent');
+          expect(texts[0]).toMatch(scene.hidden === undefined ? /^You: 5 sent$|^[3-5] waiting$/ : /^You: 5 sent$/);
         }
     },
   );
@@ -65,7 +65,7 @@ describe('the board', () => {
     const all = [...busy.index.between(0, busy.start)];
     const [proposal, reply] = [all.find(({ kind }) => kind === 'propose')!, all.findLast(({ kind }) => kind === 'answered')!];
     const { layout, shapes } = drawBoard(sceneAt(busy, reply), 'cluster', PHONE).cluster!;
-    expect(textsOf(drawClients(sceneAt(busy, proposal), layout).shapes)).toContain('a=1');
+    expect(textsOf(drawClients(sceneAt(busy, proposal), layout).shapes).join()).toContain('a=1');
     expect(textsOf(shapes)).toContainEqual(expect.stringMatching(/d=4 e=5( \+\d)?$/));
   });
 
@@ -216,9 +216,10 @@ describe('the legend', () => {
     });
   const NETWORK_FAULTS = ['minority', 'one-way', 'slow-follower', 'disjoint-quorums'];
   const NOT_MARKS = [
+    /^cell \/ line-strong dashed$/, // Two marks combined: faded and unsynced.
     /^(cell|ok) \/ none$/, // A row's background, and the labeled bar of a replay.
     /^(none|surface|sunken) \/ (line|line-strong)$/, // Rules, links, and plain cards and disks.
-    /^sunken \/ none$|^none \/ on-node$/, // The clients' background, and the pause sign on a leader.
+    /^(sunken|surface) \/ none$|^none \/ on-node$/, // The clients' background and margin, and the pause sign on a leader.
   ];
 
   it.each([...NETWORK_FAULTS, 'failover', 'raft-intro', 'raft-figure-8', 'paused', 'members-window', 'damaged-record'])(

@@ -42,6 +42,7 @@ export const NO_CLIENTS: CenteredBox = { x: -1000, y: -1000, w: 0, h: 0 };
 
 /** Sizes in multiples of the text size. */
 export const NOTE_HEIGHT = 1.5;
+export const CLIENT_ROW_HEIGHT = 1.28;
 const CLIENTS_SIZE = { full: { w: 8.8, h: 6.5 }, narrow: { w: 7.2, h: 6.8 }, compact: { w: 7.2, h: 4.2 } } as const;
 const MAX_CLIENTS_HEIGHT = 7.7;
 const MIN_FULL_AREA = { width: 33, height: 20 } as const;
@@ -60,14 +61,25 @@ const MAX_RING_ASPECT = 2.4;
 const recentLayouts = new Map<string, ClusterLayout>();
 const MAX_RECENT_LAYOUTS = 8;
 
-/** The positions depend only on the area and the number of nodes, so they stay still from step to step. */
-export function layOutCluster(area: BoardArea, nodeCount: number): ClusterLayout {
-  const key = [area.width, area.height, area.text, area.minText, nodeCount].join();
+/**
+ * The positions depend only on the area and the number of nodes, so they stay still from step to step. The clients' box grows by up to
+ * `extraClientRows`, as far as the nodes leave room.
+ */
+export function layOutCluster(area: BoardArea, nodeCount: number, extraClientRows = 0): ClusterLayout {
+  const key = [area.width, area.height, area.text, area.minText, nodeCount, extraClientRows].join();
   if (!recentLayouts.has(key)) {
     if (recentLayouts.size >= MAX_RECENT_LAYOUTS) recentLayouts.clear();
-    recentLayouts.set(key, computeLayout(area, nodeCount));
+    recentLayouts.set(key, growClients(computeLayout(area, nodeCount), extraClientRows));
   }
   return recentLayouts.get(key)!;
+}
+
+function growClients(layout: ClusterLayout, rows: number): ClusterLayout {
+  const { text, radius, nodes, height } = layout;
+  const h = layout.clients.h + text * CLIENT_ROW_HEIGHT;
+  const clients = { ...layout.clients, y: h / 2, h };
+  const fits = h <= height / 2 && [...nodes.values()].every((node) => distanceToBox(node, clients) >= radius + text);
+  return rows > 0 && fits ? growClients({ ...layout, clients }, rows - 1) : layout;
 }
 
 function computeLayout(area: BoardArea, count: number): ClusterLayout {

@@ -12,7 +12,7 @@ import { drawMessages } from './draw-messages.ts';
 import { drawNode } from './draw-node.ts';
 import { drawNote } from './draw-notes.ts';
 import type { MessageToken } from './message-tokens.ts';
-import { DISC_SIZE, DOT_SIZE, trackThrough } from './message-track.ts';
+import { DOT_SIZE, HEARTBEAT_SIZE, trackThrough } from './message-track.ts';
 import type { NodeNote } from './node-notes.ts';
 
 export type Mark = readonly [sample: readonly ImageShape[], meaning: string];
@@ -45,6 +45,11 @@ export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
     size: '',
     quorums: { election: status, write: status },
   }));
+  const pair = {
+    ...layout,
+    radius: area.height * 0.3,
+    nodes: new Map([1, 2].map((id) => [id, { ...box, x: area.width * (id / 2 - 0.25) }])),
+  };
   const timeout = { setAt: 0, dueAt: 1.4 * frame.config.electionTimeoutMicros };
   const timed = { ...scene, frame: { ...frame, nodes: [] } };
   return [
@@ -58,11 +63,14 @@ export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
       `A candidate, with a dot for each ${terms.promise.singular} that it needs. Filled dots have arrived.`,
     ],
     [node({ membership: 'learner' }), 'A node that is not a member, such as a learner'],
-    [node({ status: 'paused' }), 'A paused node'],
+    [node({ status: 'paused' }), 'A paused node. Its messages wait in the network.'],
     [node({ status: 'crashed' }), 'A node that is down'],
     [[drawPerson((area.width - area.height) / 2, 0, area.height, c.ink2)], 'The clients and their latest commands'],
     [note('fsync', { kind: 'waiting' }), 'A message that waits for fsync'],
-    [drawPartition({ ...scene, frame: { ...frame, sides } }, layout), 'A partition. A side without a quorum is shaded.'],
+    [
+      drawPartition({ ...scene, frame: { ...frame, sides } }, pair),
+      'The sides of a partition: green with a quorum, and red without. The clients are on neither side.',
+    ],
     [
       [boxShape(box, box.h / 2, { fill: mixColors(color, QUORUM_TINT, c.surface) })],
       'At a takeover, the outer band marks the earlier quorum, and the inner band the new one',
@@ -73,21 +81,26 @@ export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
 export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
   const layout = layOutSample(area);
   const route = { id: 1, from: 1, to: 2, sentAt: 0, arrivesAt: 1, duplicate: false };
-  const content = { type: '', label: 'A', command: '', slot: 0, fields: [], ballot: SAMPLE_BALLOT };
+  const content = { type: '', label: '', command: '', slot: 0, fields: [], ballot: SAMPLE_BALLOT };
   const request: MessageViewModel = { ...route, ...content, shape: 'phase2', answer: false };
   const track = trackThrough(layout.nodes.get(1)!, layout.center, layout.nodes.get(2)!);
   const token = (flight: MessageViewModel, changes: Partial<MessageToken> = {}): ImageShape[] => {
-    const size = area.text * (flight.shape === 'heartbeat' ? DOT_SIZE : DISC_SIZE);
+    const size = area.text * (flight.shape === 'heartbeat' ? HEARTBEAT_SIZE : DOT_SIZE);
     const place = { track, box: { ...layout.center, w: size, h: size }, progress: 0, opacity: 1 };
-    const sample = { ...place, message: toStepMessage(flight), flight, isSubject: false, label: null, ...changes };
+    const sample = { ...place, message: toStepMessage(flight), flight, isSubject: false, label: null, members: [], ...changes };
     const { lines, tokens } = drawMessages(scene, layout, [sample]);
     return [...lines, ...tokens];
   };
   const withFrame = (changes: Partial<Frame>): BoardScene => ({ ...scene, frame: { ...scene.frame, ...changes } });
   const heartbeat: Mark = [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'];
+  const shared = { lines: ['×2'], memberLines: [0, 0], style: 'name', w: area.text * 2.2, h: area.text * 1.5 } as const;
   const counts = drawCounts(withFrame({ flights: [request, request, request] }), layout);
   return [
-    [token(request), 'A request, with a dashed line ahead of it. It shows only its initial if its label is repeated or has no room.'],
+    [token(request), 'A request, with a dashed line ahead of it. In a crowd, it has only its name or is a dot.'],
+    [
+      token(request, { label: shared, box: { ...layout.center, w: shared.w, h: shared.h } }),
+      'Messages that travel together share a label. ×2 counts two of them.',
+    ],
     [token({ ...request, answer: true }), 'A reply'],
     [
       token({ ...request, answer: true }, { opacity: 0.5 }),
@@ -98,7 +111,7 @@ export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
     [token({ ...request, waits: 0 }), 'A waiting message. Click to deliver it; right-click or hold to drop or duplicate it.'],
     [
       drawCuts(withFrame({ cuts: [[1, 2]] }), layout),
-      'A link that is cut in one direction. Without the arrowhead, both directions are cut.',
+      'A link that is cut in one direction. Without the arrowhead, both directions are cut, as in a partition.',
     ],
     [
       [makeGroupShape(0, -area.text / 2, [...counts.lines, ...counts.tokens])],

@@ -2,9 +2,9 @@
 import { pluralize } from '../../../base/index.ts';
 import type { DiskCell, StoredPromise } from '../disk-contents.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
-import { lineShape, makeGroupShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
+import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
-import type { BallotViewModel, CheckpointContents, LogCellViewModel } from '../frame.ts';
+import type { CheckpointContents, LogCellViewModel } from '../frame.ts';
 import { isKnownChosen, spellOutCell } from '../labels.ts';
 
 export interface CellBox {
@@ -26,6 +26,8 @@ export interface Label {
 /** The horizontal room that a cell keeps free of text, and the space between a value and its ballot, as multiples of the smallest text. */
 const PADDING = 0.5;
 const WORD_SPACE = 0.25;
+/** A stronger tint would leave the ballot with a contrast below 4.5:1. */
+const SYNCED_TINT = 0.13;
 
 export const hasTwoLines = ({ h, minText }: Pick<CellBox, 'h' | 'minText'>): boolean => h >= minText * 2.4;
 export const detailSize = ({ text, minText }: Pick<CellBox, 'text' | 'minText'>): number => Math.max(minText, text * 0.8);
@@ -97,8 +99,10 @@ function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string
 
 interface CellOptions {
   readonly hidesBallot?: boolean;
-  /** The ballot that first chose the cell's value. It colors a filled cell, so that a chosen value has one color in every row. */
-  readonly chosenIn?: BallotViewModel | null;
+  /** Set for a node that is down, which knows nothing. */
+  readonly hidesKnowledge?: boolean;
+  /** Set for an entry that no promise reported to the new leader. */
+  readonly isFaded?: boolean;
 }
 
 /** An empty cell has no shapes. */
@@ -119,20 +123,49 @@ export function drawPlaceholder(box: CellBox, wordings: readonly string[]): Imag
   ];
 }
 
-function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot = false, chosenIn }: CellOptions): ImageShape[] {
+/** Draws the check mark of an entry that its node knows to be chosen, around a point. */
+export const drawCheckMark = (c: ThemeColors, x: number, y: number, radius: number): ImageShape =>
+  makeGroupShape(
+    x,
+    y,
+    [
+      rectShape(-10, -10, 20, 20, 10, { fill: c.ink, stroke: c.surface, width: 2 }),
+      pathShape('M-4.5 0.5L-1.5 3.5L4.5 -3.5', { stroke: c.surface, width: 2.6, round: true }),
+    ],
+    { scale: radius / 10 },
+  );
+
+export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean): ImageShape =>
+  drawBox(box, {
+    ...outlineStyle(box, color, isUnsynced),
+    ...(!isUnsynced && { fill: mixColors(color, SYNCED_TINT, box.colors.surface) }),
+  });
+
+/** The box depends only on the disk. What the node knows is a separate mark on its corner. */
+function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot, hidesKnowledge, isFaded }: CellOptions): ImageShape[] {
   const { w, h, text, colors: c } = box;
   const isUnsynced = cell.isUnsynced === true || cell.state === 'written';
-  const ballot = hidesBallot ? '' : (cell.ballot?.text ?? '');
-  if (!isKnownChosen(cell)) {
-    const color = ballotColor(c, cell.ballot);
-    return [drawBox(box, outlineStyle(box, color, isUnsynced)), ...drawValueAndBallot(box, cell, ballot, c.ink, color)];
-  }
-  const fill = ballotColor(c, chosenIn ?? cell.ballot);
-  const inset = Math.min(text * 0.15, h * 0.1);
+  // A value that the node has learned from another node is not a vote, so it has no ballot.
+  const origin = cell.ballot?.text ?? (hasTwoLines(box) && fitsBox(box, 'learned') ? 'learned' : '');
+  const color = isFaded ? c.ink3 : ballotColor(c, cell.ballot);
+  const radius = Math.min(text * 0.5, Math.max(h * 0.2, box.minText * 0.4));
   return [
-    drawBox(box, { ...outlineStyle(box, fill, isUnsynced), ...(!isUnsynced && { fill }) }),
-    ...(isUnsynced ? [rectShape(inset, inset, w - 2 * inset, h - 2 * inset, cornerRadius(box) - inset, { fill })] : []),
-    ...drawValueAndBallot(box, cell, ballot, c.onNode, c.onNode),
+    isFaded
+      ? drawBox(box, { ...outlineStyle(box, c.lineStrong, isUnsynced), fill: c.cell, width: text * 0.05 })
+      : drawEntryBox(box, color, isUnsynced),
+    ...drawValueAndBallot(box, cell, hidesBallot ? '' : origin, isFaded ? color : c.ink, color),
+    ...(isKnownChosen(cell) && !hidesKnowledge ? [drawCheckMark(c, w - radius * 0.25, radius * 0.15, radius)] : []),
+  ];
+}
+
+/** Draws a cell of the global view, in which a chosen value is filled. */
+export function drawGlobalCell(box: CellBox, cell: LogCellViewModel, hidesBallot = false): ImageShape[] {
+  if (!isKnownChosen(cell)) return drawCell(box, cell, { hidesBallot });
+  const { colors: c } = box;
+  const fill = ballotColor(c, cell.ballot);
+  return [
+    drawBox(box, { ...outlineStyle(box, fill, false), fill }),
+    ...drawValueAndBallot(box, cell, hidesBallot ? '' : (cell.ballot?.text ?? ''), c.onNode, c.onNode),
   ];
 }
 

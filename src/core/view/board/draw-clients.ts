@@ -4,9 +4,9 @@ import { formatOperation } from '../../../consensus/index.ts';
 import { formatClientStatus } from '../describe-cluster.ts';
 import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
-import type { AnswerViewModel } from '../frame.ts';
+import type { AnswerViewModel, ClientViewModel } from '../frame.ts';
 import type { BoardScene } from './board-scene.ts';
-import { boxShape, circleShape, fittedText, type ClusterLayout } from './cluster-layout.ts';
+import { boxShape, circleShape, CLIENT_ROW_HEIGHT, fittedText, type ClusterLayout } from './cluster-layout.ts';
 import { hides } from './conclusions.ts';
 import { operationsOf, type Step } from './step.ts';
 
@@ -18,7 +18,6 @@ interface ClientsDrawing {
 
 /** Sizes in multiples of the text size. */
 const TITLE_HEIGHT = { full: 2.4, compact: 1.5 } as const;
-const ROW_HEIGHT = 1.28;
 /** The smallest button that WCAG 2.2 allows. */
 const MIN_TARGET_PIXELS = 24;
 
@@ -26,6 +25,8 @@ interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation' | 'sin
   /** Wordings of the status, longest first. The first one that fits is drawn. */
   readonly status: readonly string[];
   readonly tone: 'ok' | 'bad' | 'ink' | 'ink2';
+  /** Set for an unanswered command of the user. */
+  readonly isAwaited?: boolean;
 }
 
 /** A read is neutral, because a reply alone does not show that its value is right. */
@@ -40,8 +41,14 @@ function missesWrite({ client, operation, since, micros }: AnswerViewModel, step
   );
 }
 
+/** A question about outcomes must not show which commands are unanswered. */
+const isAwaited = (scene: BoardScene, { id, state }: ClientViewModel): boolean =>
+  id === USER_CLIENT_ID && state !== 'idle' && !hides(scene, 'outcomes');
+
 /** Returns the pending commands and then the answered ones, each from the latest. */
-function listCommands({ frame: { clients, answers }, step, t }: BoardScene): CommandRow[] {
+function listCommands(scene: BoardScene): CommandRow[] {
+  const { frame, step, t } = scene;
+  const { clients, answers } = frame;
   // Frames of engine 3 have no answers, only each session's last command.
   const sessions = clients.filter((c) => c.state !== 'idle' || (answers === undefined && c.last !== ''));
   const pending = sessions.map((c): CommandRow => {
@@ -50,7 +57,8 @@ function listCommands({ frame: { clients, answers }, step, t }: BoardScene): Com
       client: c.id,
       operation: c.operation,
       since: c.since,
-      status: [c.state === 'waiting' ? short : formatClientStatus(c, t), short],
+      status: [c.state === 'waiting' ? `waits for n${c.to}` : formatClientStatus(c, t), short],
+      isAwaited: isAwaited(scene, c),
       tone,
     };
   });
@@ -70,11 +78,12 @@ function listCommands({ frame: { clients, answers }, step, t }: BoardScene): Com
   return [pending, answered].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
 }
 
-/** Returns up to `count` commands in the order of their sending. The step's own command is always among them. */
+/** Returns up to `count` commands in the order of their sending. The user's unanswered commands and the step's own have priority. */
 function chooseCommands({ step, highlight }: BoardScene, commands: readonly CommandRow[], count: number): CommandRow[] {
   const ofStep = step?.claims.slice(0, 1).flatMap(operationsOf).map(formatOperation) ?? [];
   const latest = commands.filter((row) => row.client === USER_CLIENT_ID).sort((a, b) => b.since - a.since)[0];
   const rank = (row: CommandRow): number => {
+    if (row.isAwaited) return -2;
     if (ofStep.includes(row.operation)) return -1;
     if (row === latest) return 0;
     if (highlight?.clients.includes(row.client) === true) return 1;
@@ -110,32 +119,72 @@ function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox,
   ];
 }
 
+function measureRows(
+  { frame, traffic }: BoardScene,
+  { text, clients, isCompact }: ClusterLayout,
+): Record<'titleHeight' | 'pitch' | 'capacity', number> {
+  const hasOthers = frame.clients.some(({ id }) => id !== USER_CLIENT_ID);
+  const titleHeight = text * (isCompact || hasOthers ? TITLE_HEIGHT.compact : TITLE_HEIGHT.full);
+  // In All panels, each client's row is a button.
+  const pitch = Math.max(text * CLIENT_ROW_HEIGHT, traffic !== undefined && hasOthers ? MIN_TARGET_PIXELS : 0);
+  return { titleHeight, pitch, capacity: Math.max(1, Math.floor((clients.h - titleHeight) / pitch)) };
+}
+
+/** Returns how many rows the box lacks for the user's unanswered commands and one answer. */
+export function countExtraClientRows(scene: BoardScene, layout: ClusterLayout): number {
+  const { clients, answers = [] } = scene.frame;
+  return Math.max(
+    0,
+    clients.filter((client) => isAwaited(scene, client)).length + Math.min(1, answers.length) - measureRows(scene, layout).capacity,
+  );
+}
+
+/** Lists several commands in each line. The last line counts those that still have no room. */
+function packCommands({ minText }: ClusterLayout, commands: readonly CommandRow[], width: number, lineCount: number): string[] {
+  const fits = (words: readonly string[]): boolean => estimateTextWidth(words.join(', '), minText) <= width;
+  const rest = commands.map(({ operation }) => operation);
+  const lines: string[] = [];
+  while (rest.length > 0 && lines.length < lineCount) {
+    const take = (count: number): string[] => [
+      ...rest.slice(0, count),
+      ...(lines.length === lineCount - 1 && count < rest.length ? [`+${rest.length - count}`] : []),
+    ];
+    let count = 1;
+    while (count < rest.length && fits(take(count + 1))) count++;
+    lines.push(take(count).join(', '));
+    rest.splice(0, count);
+  }
+  return lines;
+}
+
 export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDrawing {
-  const { colors: c, frame, highlight, isPrinted, traffic } = scene;
+  const { colors: c, frame, highlight, isPrinted } = scene;
   const { text, clients: box } = layout;
   const commands = listCommands(scene);
   if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [] };
   const others = new Set(frame.clients.map(({ id }) => id).filter((id) => id !== USER_CLIENT_ID));
   const isUserOnly = others.size === 0;
-  // In All panels, each client's row is a button.
-  const hasButtons = traffic !== undefined && !isUserOnly;
-  const titleHeight = text * (layout.isCompact || !isUserOnly ? TITLE_HEIGHT.compact : TITLE_HEIGHT.full);
-  const pitch = Math.max(text * ROW_HEIGHT, hasButtons ? MIN_TARGET_PIXELS : 0);
-  const shown = chooseCommands(scene, commands, Math.max(1, Math.floor((box.h - titleHeight) / pitch)));
+  const { titleHeight, pitch, capacity } = measureRows(scene, layout);
+  const awaited = commands.filter((row) => row.isAwaited).reverse();
+  const isPacked = awaited.length > capacity;
+  const shown = isPacked ? [] : chooseCommands(scene, commands, capacity);
   const sent = frame.userCommandCount ?? commands.length;
   const unlisted = [...others].filter((id) => !shown.some((row) => row.client === id)).length;
   const ownTitles = sent > shown.length ? [`You: ${sent} sent`, `${sent} sent`, 'You'] : ['You'];
-  const titles = isUserOnly ? ownTitles : unlisted === 0 ? ['Clients'] : [`${others.size} clients`, 'Clients'];
+  const sharedTitles = unlisted === 0 ? ['Clients'] : [`${others.size} clients`, 'Clients'];
+  const titles = isPacked ? [`You: ${awaited.length} waiting`, `${awaited.length} waiting`] : isUserOnly ? ownTitles : sharedTitles;
   const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - text * 0.7, h: pitch });
-  const rows = isUserOnly ? [[USER_CLIENT_ID, box] as const] : shown.map(({ client }, i) => [client, rowBox(i)] as const);
+  const packed = isPacked ? packCommands(layout, awaited, rowBox(0).w, capacity) : [];
+  const rows = isUserOnly || isPacked ? [[USER_CLIENT_ID, box] as const] : shown.map(({ client }, i) => [client, rowBox(i)] as const);
   const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - text * 0.2 };
   const title = titles.find((wording) => estimateTextWidth(wording, layout.minText) * BOLD_WIDTH_FACTOR <= titleBox.w) ?? titles.at(-1)!;
   const shapes = [
-    // The background hides the ends of lines, and a partition, which does not apply to clients.
+    // The background hides the ends of lines.
     boxShape(box, text * 0.5, { fill: c.sunken }),
     ...rows.filter(([client]) => highlight?.clients.includes(client)).map(([, row]) => boxShape(row, text * 0.4, { fill: c.highlight })),
     drawPerson(0, 0, titleHeight, c.ink2),
     fittedText(layout, titleBox, title, text * 1.08, c.ink, { weight: 700, anchor: 'start' }),
+    ...packed.map((line, i) => fittedText(layout, rowBox(i), line, layout.minText, c.ink, { anchor: 'start' })),
     ...shown.flatMap((row, i) =>
       drawCommand(scene, layout, rowBox(i), isUserOnly ? row.operation : `${formatAddress(row.client)} ${row.operation}`, row),
     ),

@@ -3,14 +3,15 @@ import type { Address, NodeId } from '../../../base/index.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { boxesOf, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
-import { drawClients } from './draw-clients.ts';
-import { drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
+import { countExtraClientRows, drawClients } from './draw-clients.ts';
+import { drawClientLinks, drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
 import { drawGroupCaption, drawPartition, drawQuorums, listGroupNotes, placeGroupCaptions } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawHalos, drawNode } from './draw-node.ts';
 import { drawNote, placeNotes, uncoverNotes } from './draw-notes.ts';
-import { fadeDotsNear, isDot, placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
+import { fadeHeartbeatsNear, placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
 import { listNodeNotes } from './node-notes.ts';
+import { isRoutineHeartbeat } from './visible-messages.ts';
 
 export interface BoardCluster {
   readonly shapes: readonly ImageShape[];
@@ -25,7 +26,7 @@ export interface BoardCluster {
 /** `isAlone` is set if no log is drawn beside the cluster. */
 export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = false): BoardCluster {
   const { frame } = scene;
-  const layout = layOutCluster(area, frame.nodes.length);
+  const layout = layOutCluster(area, frame.nodes.length, countExtraClientRows(scene, layOutCluster(area, frame.nodes.length)));
   const showsCounts = scene.traffic?.showsCounts ?? (frame.flightCount > MAX_TOKENS && scene.isPrinted !== true);
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
   const tokens = placeTokens(scene, layout, showsCounts);
@@ -33,15 +34,15 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
   // Texts are placed around the tokens that stay still, and move only while another token would cover them.
   const still = boxesOf(tokens.filter(({ flight }) => flight === undefined || scene.isPrinted === true));
   const placed = placeNotes(layout, [...notes, ...listGroupNotes(scene)], still);
-  const passing = boxesOf(tokens.filter((token) => !isDot(token)));
+  const passing = boxesOf(tokens.filter((token) => !isRoutineHeartbeat(token)));
   const visibleNotes = uncoverNotes(layout, placed, passing);
   const captions = placeGroupCaptions(scene, layout, [...still, ...boxesOf([...placed, ...visibleNotes])], passing);
-  const visibleTokens = fadeDotsNear(layout, tokens, boxesOf([...visibleNotes, ...captions]));
+  const visibleTokens = fadeHeartbeatsNear(layout, tokens, boxesOf([...visibleNotes, ...captions]));
   const messages = drawMessages(scene, layout, visibleTokens);
   const clients = drawClients(scene, layout);
   const layers = [
     [...drawPartition(scene, layout), ...drawHalos(scene, layout), ...drawQuorums(scene, layout)],
-    [...drawLinks(scene, layout), ...drawCuts(scene, layout)],
+    [...drawLinks(scene, layout), ...drawClientLinks(scene, layout), ...drawCuts(scene, layout)],
     [...counts.lines, ...messages.lines],
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     clients.shapes,

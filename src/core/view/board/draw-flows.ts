@@ -1,5 +1,5 @@
 // Draws the links between the nodes, and one count per link direction when messages are too fast or too many to follow.
-import { groupBy, type Address } from '../../../base/index.ts';
+import { groupBy, USER_CLIENT_ID, type Address } from '../../../base/index.ts';
 import { maxLinkDelay } from '../../sim/regions.ts';
 import { ballotColor } from '../drawing/colors.ts';
 import { pathShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
@@ -12,6 +12,7 @@ import {
   crossPath,
   directionOf,
   fittedText,
+  NO_CLIENTS,
   overlapsAny,
   pointBetween,
   toPath,
@@ -25,6 +26,8 @@ const MIN_CROSSING_MS = 60;
 export const MAX_TOKENS = 60;
 /** The links of a larger cluster would be a gray mesh. */
 const MAX_NODES_WITH_LINKS = 7;
+/** Between the sides of a larger cluster, only the cut links of neighbors are drawn. */
+const MAX_NODES_WITH_ALL_CUTS = 5;
 
 /** Explains why the board shows message counts per link, or returns '' if it shows each message. */
 export function explainMessageCounts(frame: Frame, playing: boolean, speed: number): string {
@@ -70,12 +73,24 @@ export function drawLinks({ frame, colors, traffic, isPrinted }: BoardScene, lay
   return paths.length === 0 ? [] : [pathShape(paths.join(''), { stroke: colors.line, opacity: 0.75 })];
 }
 
-/** The border of a partition already shows the cuts between its sides. */
-export function drawCuts({ frame, colors }: BoardScene, layout: ClusterLayout): ImageShape[] {
-  const { text, nodes } = layout;
+/** During a partition, draws the links on which the user's client still reaches the nodes. */
+export function drawClientLinks({ frame, colors, isPrinted }: BoardScene, layout: ClusterLayout): ImageShape[] {
+  // The client joins the network with its first command, and has no cuts until then.
+  if (frame.sides === undefined || isPrinted === true || !frame.clients.some(({ id }) => id === USER_CLIENT_ID)) return [];
+  const reached = frame.nodes.filter(({ id }) => !frame.cuts.some((cut) => cut.includes(id) && cut.includes(USER_CLIENT_ID)));
+  return reached.map(({ id }) =>
+    pathShape(toPath(...lineBetween(layout, USER_CLIENT_ID, id)), { stroke: colors.lineStrong, opacity: 0.5 }),
+  );
+}
+
+export function drawCuts({ frame, colors, isPrinted }: BoardScene, layout: ClusterLayout): ImageShape[] {
+  const { text, nodes, clients } = layout;
+  const isDrawn = (end: Address): boolean => nodes.has(end) || (end === USER_CLIENT_ID && clients !== NO_CLIENTS && isPrinted !== true);
   const sideOf = (node: Address): number | undefined => frame.sides?.findIndex((side) => side.nodes.includes(node));
   return frame.cuts.flatMap(([from, to]) => {
-    if (!nodes.has(from) || !nodes.has(to) || sideOf(from) !== sideOf(to)) return [];
+    if (!isDrawn(from) || !isDrawn(to)) return [];
+    const isDiagonal = nodes.has(from) && nodes.has(to) && ![1, nodes.size - 1].includes(Math.abs(from - to));
+    if (nodes.size > MAX_NODES_WITH_ALL_CUTS && isDiagonal && sideOf(from) !== sideOf(to)) return [];
     const isBothWays = frame.cuts.some(([a, b]) => a === to && b === from);
     if (isBothWays && from > to) return [];
     const [start, end] = lineBetween(layout, from, to);
@@ -87,7 +102,7 @@ export function drawCuts({ frame, colors }: BoardScene, layout: ClusterLayout): 
       x: at.x - (d.x * back + d.y * side) * text,
       y: at.y - (d.y * back - d.x * side) * text,
     });
-    const marks = crossPath(at, text * 0.3) + (isBothWays ? '' : toPath(behind(1.2, 0.4), behind(0.65, 0), behind(1.2, -0.4)));
+    const marks = crossPath(at, text * 0.42) + (isBothWays ? '' : toPath(behind(1.2, 0.4), behind(0.65, 0), behind(1.2, -0.4)));
     return [
       pathShape(toPath(start, end), { ...style, width: text * 0.11, dash: [text * 0.2, text * 0.45], opacity: 0.5 }),
       pathShape(marks, style),

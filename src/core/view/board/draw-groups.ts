@@ -2,8 +2,8 @@
 import { formatNodeList, memoizeByObject, type NodeId } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import { describeSideQuorums, describeStandingLosses } from '../describe-cluster.ts';
-import { ballotColor, mixColors } from '../drawing/colors.ts';
-import { pathShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
+import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
+import { pathShape, rectShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../drawing/text-width.ts';
 import type { BallotViewModel, Frame, SideViewModel } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';
@@ -11,6 +11,7 @@ import type { BoardScene } from './board-scene.ts';
 import {
   circleShape,
   directionOf,
+  distanceBetween,
   findFreeBox,
   meanPoint,
   overlapsAny,
@@ -28,6 +29,9 @@ const MAX_NAMED_SIDES = 3;
 const MAX_NOTED_OVERLAP = 2;
 const CAPTION_LINE_HEIGHT = 1.25;
 export const QUORUM_TINT = 0.2;
+const ISLAND_TINT = 0.15;
+/** In multiples of a node's radius. */
+const ISLAND_RADIUS = 1.55;
 
 const listNodes = (nodes: readonly NodeId[]): string => nodes.map((id) => `n${id}`).join(' ');
 
@@ -116,22 +120,24 @@ const listCorners = ({ x, y, w, h }: CenteredBox): Point[] => [
 const lacksQuorum = ({ quorums }: SideViewModel): boolean =>
   quorums !== null && (quorums.election !== 'reached' || quorums.write !== 'reached');
 
-/** A dashed line separates the sectors of different sides, and those without a quorum are shaded. */
-export function drawPartition({ frame, colors: c }: BoardScene, layout: ClusterLayout): ImageShape[] {
+const sideColor = (c: ThemeColors, side: SideViewModel): string => (side.quorums === null ? c.ink2 : lacksQuorum(side) ? c.bad : c.ok);
+
+/** Draws an island under each run of neighbors on one side. A wall across the board would put the clients on a side too. */
+export function drawPartition({ frame, colors: c }: BoardScene, { nodes, radius, clients, text }: ClusterLayout): ImageShape[] {
   if (frame.sides === undefined) return [];
-  const { center, width, height, text } = layout;
-  const corners = listCorners({ x: width / 2, y: height / 2, w: width, h: height });
-  const sectorOf = (id: NodeId): string => {
-    const { from, to } = sectorsOf(layout).get(id)!;
-    const inside = corners.filter((corner) => isInSector(layout, id, corner)).sort((a, b) => turnAround(center, b, a));
-    return `${toPath(center, from, ...inside, to)}Z`;
-  };
-  const shaded = frame.sides.filter(lacksQuorum).flatMap((side) => side.nodes);
-  const borders = listBorderNodes(frame).map((id) => toPath(center, sectorsOf(layout).get(id)!.to));
-  return [
-    ...(shaded.length === 0 ? [] : [pathShape(shaded.map(sectorOf).join(''), { fill: c.badSoft, opacity: 0.65 })]),
-    pathShape(borders.join(''), { stroke: c.bad, width: text * 0.15, dash: [text * 0.55, text * 0.4] }),
-  ];
+  const borders = listBorderNodes(frame);
+  const nodeAfter = (id: NodeId, steps: number): Point => nodes.get(((id + steps - 1) % nodes.size) + 1)!;
+  const width = Math.min(2 * radius * ISLAND_RADIUS, ...borders.map((id) => distanceBetween(nodes.get(id)!, nodeAfter(id, 1)) * 0.9));
+  const islands = borders.flatMap((last, i) => {
+    const [previous, side] = [borders.at(i - 1)!, sideOf(frame, last)];
+    if (side === undefined) return [];
+    const points = Array.from({ length: (last - previous + nodes.size) % nodes.size }, (_, step) => nodeAfter(previous, step + 1));
+    const fill = mixColors(sideColor(c, side), ISLAND_TINT, c.surface);
+    const style = { fill, stroke: fill, round: true };
+    return points.length === 1 ? circleShape(points[0]!, width / 2, style) : pathShape(`${toPath(...points)}Z`, { ...style, width });
+  });
+  const margin = rectShape(0, 0, clients.w + text * 0.6, clients.h + text * 0.6, text, { fill: c.surface });
+  return clients.w === 0 ? islands : [...islands, margin];
 }
 
 export function listGroupNotes(scene: BoardScene): (readonly [NodeId, NodeNote])[] {
@@ -152,7 +158,7 @@ interface GroupCaption {
   readonly near: Point;
   /** Set if the caption is left out unless it fits outside the ring. */
   readonly isOptional?: boolean;
-  /** The caption stays within this side, because across the line it would seem to describe another. */
+  /** The caption stays within the sectors of this side, because elsewhere it would seem to describe another. */
   readonly side?: SideViewModel;
 }
 
@@ -170,10 +176,9 @@ function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCapti
   const ofSides = sides.flatMap((side, i): GroupCaption[] => {
     if (sides.length > MAX_NAMED_SIDES && (side.quorums === null || lacksQuorum(side))) return [];
     const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...describeSideQuorums(side).flatMap(wrapInSector)];
-    const color = side.quorums === null ? c.ink2 : lacksQuorum(side) ? c.bad : c.ok;
-    // Next to one node, the caption would seem to describe that node.
+    // Of two equally near places, the caption takes the one away from the clients.
     const middle = meanPoint(side.nodes.map((id) => nodes.get(id)!));
-    return [{ lines, color, side, near: projectToEdge(layout, middle) }];
+    return [{ lines, color: sideColor(c, side), side, near: { ...middle, x: middle.x + layout.text } }];
   });
   const quorums = findQuorumOverlap(scene)?.quorums ?? [];
   const losses = describeStandingLosses(frame);

@@ -14,6 +14,7 @@ import {
   drawCell,
   drawCheckpointBand,
   drawCheckpointBlock,
+  drawGlobalCell,
   drawLabel,
   drawLabels,
   drawPlaceholder,
@@ -21,12 +22,9 @@ import {
   type CellBox,
 } from './draw-cell.ts';
 import { drawFsync, drawMemory } from './draw-disk-status.ts';
-import { cellAt, chosenCellAt, shownCellAt } from './log-content.ts';
+import { chosenCellAt, shownCellAt } from './log-content.ts';
 import { slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { isRoutineStep, type Takeover } from './step.ts';
-
-/** The opacity of the entries that no promise reported to a new leader. */
-export const UNREPORTED_OPACITY = 0.6;
 
 export const cellBoxOf = ({ colors }: BoardScene, { text, minText, cellHeight }: LogLayout, w: number): CellBox => ({
   w,
@@ -100,13 +98,11 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
 
   const entries = slots.flatMap((slot, i) =>
     place(slotColumn(layout, slot), (box) => {
-      const [cell, chosen] = [cells[i]!, cellAt(log, null, slot)];
+      const cell = cells[i]!;
       if (hasReported && cell.state === 'empty' && isInReportedRange(takeover, slot))
         return drawPlaceholder(box, [`no ${terms.vote.singular}`, 'none']);
-      const chosenIn = chosen.text === cell.text && !hides(scene, 'chosen') ? chosen.ballot : null;
-      const shapes = drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, chosenIn });
-      const isUnreported = takeover !== undefined && (!hasReported || slot < takeover.firstSlot);
-      return isUnreported && shapes.length > 0 ? [makeGroupShape(0, 0, shapes, { opacity: UNREPORTED_OPACITY })] : shapes;
+      const isFaded = takeover !== undefined && (!hasReported || slot < takeover.firstSlot);
+      return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, hidesKnowledge: isNodeDown(node), isFaded });
     }),
   );
   const endsEarlier = (disk.firstSlot ?? Infinity) < slots[0]! && entries.length === 0 && cells[0]!.state === 'empty';
@@ -157,9 +153,7 @@ export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[
   const titles = [nameRange(terms.slot, 1, truncated), truncated === 1 ? '1' : `1–${truncated}`, `≤${truncated}`];
   return [
     drawLastRowTitle(scene, layout, title, c.ink, 'global view'),
-    ...slots.flatMap((slot, i) =>
-      inColumn(scene, layout, slotColumn(layout, slot), (box) => drawCell(box, cells[i]!, { hidesBallot: hidesBallots })),
-    ),
+    ...slots.flatMap((slot, i) => inColumn(scene, layout, slotColumn(layout, slot), (box) => drawGlobalCell(box, cells[i]!, hidesBallots))),
     ...(truncated === 0 ? [] : inColumn(scene, layout, checkpointSpan(layout, cells), (box) => drawCheckpointBlock(box, titles, null))),
   ];
 }

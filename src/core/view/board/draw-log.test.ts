@@ -3,18 +3,18 @@ import { eachByTier } from '../../../base/tier-testing.ts';
 import { notate, withNotation } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
-import { ballotColor } from '../drawing/colors.ts';
+import { ballotColor, THEME_COLORS } from '../drawing/colors.ts';
 import type { ImageShape } from '../drawing/shapes.ts';
 import type { DiskViewModel } from '../frame.ts';
+import { EMPTY_CELL } from '../labels.ts';
 import { firstBoardSlot, slotsToShow } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { openFailover, scenesOfSteps } from './cluster-testing.ts';
+import { openFailover, sceneAtEnd, scenesOfSteps } from './cluster-testing.ts';
 import { describeBoardLog } from './describe-disks.ts';
-import { cellValueOf } from './draw-cell.ts';
+import { cellValueOf, drawCell } from './draw-cell.ts';
 import { drawBoardLog } from './draw-log.ts';
 import { shownCellAt } from './log-content.ts';
 import { countHiddenSlots } from './log-layout.ts';
-import { explainNewMark } from './log-note.ts';
 import { withoutAnswers } from './without-answers.ts';
 
 const LAPTOP = { width: 740, height: 400, text: 14 };
@@ -110,15 +110,17 @@ describe('a row', () => {
   it('shows a synced vote with the unsynced one that replaces it', () => {
     const scene = { ...scenes.findLast(({ step }) => step!.kind === 'elected')!, step: null };
     expect(describeBoardLog(scene).join(' ')).toMatch(/y=2, ballot 2\.n\d, before fsync, fsync will replace y=2, ballot 1\.n1/);
-    expect(textsOf(scene)).toContainEqual(expect.stringContaining('keeps y=2 (1.n1) on disk'));
   });
 
-  it('fills a chosen value with one color, whatever its ballot', () => {
+  it('gives each cell the color of the ballot in it', () => {
     const scene = scenes.at(-1)!;
     const { shapes, log } = drawBoardLog(scene, LAPTOP);
-    const fills = flatten(shapes).flatMap((s) => (s.kind === 'rect' && s.h === log.cellHeight && s.fill === s.stroke ? s.fill : []));
+    const strokes = flatten(shapes).flatMap((s) =>
+      s.kind === 'rect' && s.h === log.cellHeight && s.fill !== s.stroke ? (s.stroke ?? []) : [],
+    );
+    const ballots = [1, 2, 3].flatMap((node) => [1, 2].flatMap((slot) => shownCellAt(scene, log.log, node, slot).ballot ?? []));
     expect(shownCellAt(scene, log.log, 2, 2)).toMatchObject({ state: 'applied', ballot: { round: 2 } });
-    expect(new Set(fills)).toEqual(new Set([ballotColor(scene.colors, { node: 1 })]));
+    expect(strokes).toEqual(ballots.map((ballot) => ballotColor(scene.colors, ballot)));
   });
 
   it.each<[Partial<DiskViewModel>, string]>([
@@ -133,18 +135,6 @@ describe('a row', () => {
     const nodes = scene.frame.nodes.map((node) => (node.id === 2 ? { ...node, disk: { ...node.disk, ...change } } : node));
     expect(textsOf({ ...scene, frame: { ...scene.frame, nodes } })).toContain(text);
   });
-
-  it.each([/could return n\d to 1\.n1/, /y=2 was first chosen in 1\.n1/])('explains a mark of a failover with %s', (note) => {
-    expect(scenes.flatMap((scene) => textsOf(scene))).toContainEqual(expect.stringMatching(note));
-  });
-
-  it('explains the common marks during the first write, and not again', () => {
-    const marksOf = (shown: BoardScene[]): string[] =>
-      shown.flatMap((scene) => explainNewMark(scene, drawBoardLog(scene, LAPTOP).log)[0]?.split(':')[0] ?? []);
-    const common = ['Dashed', 'Solid outline', 'Filled'];
-    expect(marksOf(scenes.filter(({ frame }) => frame.log.last <= 1))).toEqual(expect.arrayContaining(common));
-    expect(marksOf(scenes.filter(({ frame }) => frame.log.last > 1)).filter((mark) => common.includes(mark))).toEqual([]);
-  });
 });
 
 it('returns from the table of promises to the disks once the new leader’s messages can arrive', () => {
@@ -158,17 +148,43 @@ it.each(['multi-paxos', 'raft'] as const)('strikes out no entry that a checkpoin
   const scene = scenesOfSteps(openFailover(protocol, 3)).find(({ step }) => step!.kind === 'checkpoint-installed')!;
   expect(describeBoardLog(scene).join(' ')).toMatch(/the (checkpoint|snapshot) will replace z=3/);
   expect(flatten(drawBoardLog(scene, LAPTOP).shapes).filter((s) => s.kind === 'path' && s.stroke === scene.colors.bad)).toEqual([]);
-  expect(textsOf(scene)).toContainEqual(expect.stringMatching(/^The dashed (checkpoint|snapshot) holds the result of/));
+  expect(textsOf(scene)).toContainEqual(expect.stringMatching(/^(Checkpoint|Snapshot): the state after/));
 });
 
-it.each([
-  ['', /^No longer filled: n1 knew only in memory that x=1 is chosen/],
-  ['command y=2 to n1\nrun until in flight 2 Accept 2\nrun 3ms', /^Still filled: n1 had saved on disk that x=1 is chosen\.$/],
-  [
-    'command y=2 to n1\nrun until in flight 2 Accept 2\ndrop all Accept 2\ncommand z=3 to n1\nrun 35ms',
-    /saved on disk that x=1 is chosen\. For z=3, it knew this only in memory/,
-  ],
-])('explains which cells stay filled in a crash, case %#', (more, note) => {
-  const scenes = scenesOf(`cluster 3 exact clients=0\ntimeout n1\nrun until leader\n${writes(['x=1'])}\n${more}\ncrash n1\nrun 10ms`);
-  expect(textsOf(scenes.find(({ step }) => step!.kind === 'crash')!)).toContainEqual(expect.stringMatching(note));
+it.each(['', 'protocol=raft', 'checkpoint=2', 'checkpoint=4 protocol=raft'])(
+  'removes only the check marks of synced cells in a crash: %s',
+  (options) => {
+    const start = `cluster 3 exact clients=0 ${options}\ntimeout n1\nrun until leader\n${writes(['x=1', 'y=2', 'z=3', 'x=4', 'y=5'])}`;
+    const [before, after] = [start, `${start}\ncrash n1`].map((scenario) => {
+      const scene = sceneAtEnd(scenario);
+      const { shapes, log } = drawBoardLog(scene, LAPTOP);
+      const boxes = flatten(shapes).filter((s) => s.kind === 'rect');
+      return { cells: boxes.filter(({ h }) => h === log.cellHeight), marks: boxes.filter(({ fill }) => fill === scene.colors.ink).length };
+    });
+    expect(after!.cells).toEqual(before!.cells);
+    expect(after!.marks).toBeLessThan(before!.marks);
+  },
+);
+
+it('names the ballot of a lost vote, because an older vote for its value can remain', () => {
+  const scene = sceneAtEnd(
+    'cluster 3 exact\ntimeout n1\nrun until leader n1\ncommand x=1 to n1\nrun until synced 1 everywhere\ncrash n1\ntimeout n2\nrun until leader n2\ncrash n2 keeping 0',
+  );
+  expect(textsOf(scene)).toContain('Lost: n2 had not synced x=1 in ballot 2.n2.');
+  expect(textsOf({ ...scene, hidesBallots: true })).toContain('Lost: n2 had not synced its latest record of x=1.');
+});
+
+it.each(['light', 'dark'] as const)('gives the text of every cell a contrast of 4.5:1 in the %s theme', (theme) => {
+  const luminanceOf = (hex: string): number =>
+    [0.2126, 0.7152, 0.0722].reduce((sum, weight, i) => {
+      const channel = parseInt(hex.slice(1 + 2 * i, 3 + 2 * i), 16) / 255;
+      return sum + weight * (channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4);
+    }, 0);
+  const box = { w: 70, h: 50, text: 14, minText: 11, colors: THEME_COLORS[theme] };
+  for (let node = 1; node <= 9; node++)
+    for (const isFaded of [false, true]) {
+      const shapes = drawCell(box, { ...EMPTY_CELL, state: 'voted', text: 'x=1', ballot: { round: 1, node, text: '1' } }, { isFaded });
+      const [background, ...texts] = shapes.flatMap((s) => (s.kind === 'group' ? [] : luminanceOf(s.fill!) + 0.05));
+      expect(texts.map((text) => Math.max(text / background!, background! / text) >= 4.5)).toEqual([true, true]);
+    }
 });

@@ -19,7 +19,7 @@ import { detailSize, drawLabel, type CellBox, type Label } from './draw-cell.ts'
 import { cellBoxOf, drawChosenRow, drawNodeRow, drawProposalRow, drawRowBackground, drawRowFsync } from './draw-log-rows.ts';
 import { findSlotMarks, type SlotMark } from './log-content.ts';
 import { countHiddenSlots, layOutLog, rowTop, slotColumn, type Column, type LogLayout } from './log-layout.ts';
-import { explainNewMark } from './log-note.ts';
+import { drawLogKey, wordLogNote } from './log-note.ts';
 
 /** The layout of a drawn log, and the position of its top left corner on the board. */
 export type PlacedLog = LogLayout & Point;
@@ -160,12 +160,14 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
   ];
 }
 
-/** The line below the rows names a conflict or a membership change, or else explains a mark. */
+/** The line below the rows names a conflict or a membership change, or else has a note or the key. */
 function drawNote(scene: BoardScene, layout: LogLayout, mark: SlotMark | undefined): ImageShape[] {
   const { colors: c } = scene;
   const middle = layout.height - layout.noteHeight * 0.45;
   if (mark === undefined) {
-    const label = { wordings: explainNewMark(scene, layout), color: c.ink2 };
+    const wordings = wordLogNote(scene, layout);
+    if (wordings === null) return drawLogKey(scene, layout, middle);
+    const label = { wordings, color: c.ink2 };
     return drawLabel(cellBoxOf(scene, layout, layout.width), middle, layout.text * 0.85, label, 'start');
   }
   const size = Math.min(detailSize(layout), layout.width / estimateTextWidth(mark.text, BOLD_WIDTH_FACTOR));

@@ -1,4 +1,4 @@
-// Draws each message as one token on a line from its sender to its receiver. A request is filled, and a reply is outlined. The line is
+// Draws each token on a line from its sender to its receiver. A request is filled, and a reply is outlined. The line is
 // solid behind the token, and dashed where the message has yet to travel.
 import { ballotColor } from '../drawing/colors.ts';
 import { makeGroupShape, pathShape, textShape, type ImageShape, type Point } from '../drawing/shapes.ts';
@@ -16,9 +16,10 @@ import {
   type ClusterLayout,
 } from './cluster-layout.ts';
 import { LABEL_LINE_HEIGHT } from './message-label.ts';
-import { isDot, type MessageToken } from './message-tokens.ts';
-import { indexOnTrack } from './message-track.ts';
+import type { MessageToken } from './message-tokens.ts';
+import { boxOnTrack, indexOnTrack } from './message-track.ts';
 import type { StepMessage } from './step.ts';
+import { isRoutineHeartbeat } from './visible-messages.ts';
 import { modeOf } from '../../sim/protocol-catalog.ts';
 
 export interface MessageDrawing {
@@ -37,8 +38,10 @@ export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: r
     token.opacity * ((scene.traffic?.pointedFlight ?? null) === null || isEmphasized(scene, token) ? 1 : DIMMED);
   return {
     lines: tokens
-      .filter((token) => !isDot(token))
-      .map((token) => makeGroupShape(0, 0, drawLine(scene, layout, token), { opacity: opacityOf(token) })),
+      .filter((token) => !isRoutineHeartbeat(token))
+      .map((token) =>
+        makeGroupShape(0, 0, [...drawLine(scene, layout, token), ...drawStem(scene, layout, token)], { opacity: opacityOf(token) }),
+      ),
     // On paper, a message without a label is only an arrow, which the figure's note names.
     tokens: tokens
       .filter(({ label }) => label !== null || scene.isPrinted !== true)
@@ -46,8 +49,11 @@ export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: r
   };
 }
 
-const isEmphasized = ({ traffic }: BoardScene, { isSubject, message, flight }: MessageToken): boolean =>
-  isSubject || message.id === traffic?.pointedFlight || (Boolean(traffic?.command) && flight?.command === traffic?.command);
+const isEmphasized = ({ traffic }: BoardScene, { isSubject, members }: MessageToken): boolean =>
+  isSubject ||
+  members.some(
+    ({ message, flight }) => message.id === traffic?.pointedFlight || (Boolean(traffic?.command) && flight?.command === traffic?.command),
+  );
 
 /** In Paxos for one value, a Reject is red. Only a Reject names a higher promise. */
 export const messageColor = ({ colors, frame }: BoardScene, { detail, ballot }: StepMessage): string =>
@@ -67,6 +73,14 @@ function drawArrowhead(points: readonly Point[], measure: (point: Point) => numb
   return [pathShape(`${toPath(tip, wing(0.55), wing(-0.55))}Z`, { fill })];
 }
 
+/** Ties a token that has left its line to the message's place on that line. */
+function drawStem(scene: BoardScene, layout: ClusterLayout, token: MessageToken): ImageShape[] {
+  const anchor = boxOnTrack(layout, token.track, { w: 0, h: 0 }, token.progress);
+  if (distanceToBox(anchor, token.box) === 0 || (token.label === null && scene.isPrinted === true)) return [];
+  const color = colorOf(scene, token);
+  return [pathShape(toPath(anchor, token.box), { stroke: color, width: layout.text * 0.11, round: true })];
+}
+
 function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken): ImageShape[] {
   const { text, radius, clients } = layout;
   const { track, box, flight, message, label } = token;
@@ -84,7 +98,8 @@ function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken)
   const receiver = boxOfAddress(layout, message.to);
   const pastReceiver = (point: Point): number =>
     receiver === clients ? 1 - distanceToBox(point, clients) : radius - distanceBetween(point, receiver);
-  const pastToken = (point: Point): number => Math.max(distanceToBox(point, box) - length * 1.1, pastReceiver(point));
+  const pastToken = (point: Point): number =>
+    Math.max(Math.min(distanceToBox(point, box), distanceBetween(point, ahead[0]!)) - length * 1.1, pastReceiver(point));
   const isWaiting = flight?.waits !== undefined && scene.isPrinted !== true;
   const hasArrowhead = label !== null || isWaiting || scene.isPrinted === true;
   const arrowhead = hasArrowhead
@@ -102,7 +117,7 @@ function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken)
 }
 
 /** Draws a token around the origin. */
-function drawToken(scene: BoardScene, { text, smallText, minText }: ClusterLayout, token: MessageToken): ImageShape[] {
+function drawToken(scene: BoardScene, { text, smallText: size }: ClusterLayout, token: MessageToken): ImageShape[] {
   const { colors: c } = scene;
   const { message, label, flight } = token;
   const box = { ...token.box, x: 0, y: 0 };
@@ -116,8 +131,7 @@ function drawToken(scene: BoardScene, { text, smallText, minText }: ClusterLayou
   ];
   if (flight?.waits !== undefined)
     shapes.push(boxShape(padBox(box, text * 0.25), corner + text * 0.25, { stroke: c.warn, width: text * 0.11, dash }));
-  const lines = label?.lines ?? (isDot(token) ? [] : [message.name.charAt(0)]);
-  const size = label === null ? Math.max(minText, text * 0.8) : smallText;
+  const lines = label?.lines ?? [];
   for (const [row, line] of lines.entries()) {
     const y = (row - (lines.length - 1) / 2) * text * LABEL_LINE_HEIGHT + size * 0.35;
     const fill = isFilled ? c.onNode : row === 0 ? color : c.ink;

@@ -77,7 +77,8 @@ function drawTimer(scene: BoardScene, node: NodeViewModel, radius: number): Imag
   const { colors: c, frame, t } = scene;
   const width = radius * RING_WIDTH;
   const r = roundCoordinate(radius - width / 2);
-  const emptyRing = circleShape(ORIGIN, r, { fill: c.surface, stroke: c.line, width });
+  // In forced colors, only the width tells the empty part from the rest.
+  const emptyRing = circleShape(ORIGIN, r, { fill: c.surface, stroke: c.line, width: width * 0.35 });
   if (node.timeout === null || hasTimedOut(scene, node)) return [emptyRing];
   const { setAt, dueAt } = node.timeout;
   const longest = Math.max(2 * frame.config.electionTimeoutMicros, ...frame.nodes.map((n) => (n.timeout?.dueAt ?? 0) - t));

@@ -104,7 +104,7 @@ export function uncoverNotes(layout: ClusterLayout, placed: readonly PlacedNote[
   return [...essential, ...placed.filter((item) => !isEssential(item) && !isCovered(item) && !overlapsAny(item.box, boxesOf(essential)))];
 }
 
-/** A halo keeps the text readable where the line of a partition crosses it. */
+/** A halo keeps the text readable where a link or the edge of a partition's side crosses it. */
 export function drawNote(
   c: ThemeColors,
   { text, smallText }: ClusterLayout,

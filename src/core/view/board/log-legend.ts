@@ -6,9 +6,8 @@ import { ballotColor } from '../drawing/colors.ts';
 import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import { EMPTY_CELL, LOG_GAP_CELL, toBallotViewModel } from '../labels.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { drawCell, drawCheckpointBand, drawCheckpointBlock, drawPromise } from './draw-cell.ts';
+import { drawCell, drawCheckpointBand, drawCheckpointBlock, drawGlobalCell, drawPromise } from './draw-cell.ts';
 import { drawProgress } from './draw-disk-status.ts';
-import { UNREPORTED_OPACITY } from './draw-log-rows.ts';
 import { drawColumnMark } from './draw-log.ts';
 
 type LogMark = readonly [sample: readonly ImageShape[], meaning: string];
@@ -27,17 +26,16 @@ export function listLogMarks({ frame, colors }: BoardScene, { width, height, tex
   const protocolMarks: LogMark[] = protocolInfoOf(frame.config).supportsLogGaps
     ? [
         [drawCell(box, LOG_GAP_CELL), 'No entry, although the log continues'],
-        [[makeGroupShape(0, 0, drawCell(box, vote), { opacity: UNREPORTED_OPACITY })], 'Not reported to the new leader'],
+        [drawCell(box, vote, { isFaded: true }), 'Faded: not reported to the new leader'],
+        [drawCell(box, { ...vote, ballot: null }), `A ${chosen} value that the node learned from another node`],
       ]
     : [];
   return [
     [drawPromise(box, { ballot: ballot!, ...(hasTerms && { votedFor: 1 }) }, null), promise],
     [drawCell(box, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
     [drawCell(box, vote), `Solid outline: synced. ${protocolHelpOf(frame.config).colors}`],
-    [
-      drawCell(box, { ...vote, state: 'chosen' }),
-      `Filled: known to be ${chosen}, perhaps only in memory. It has the color of the last row.`,
-    ],
+    [drawCell(box, { ...vote, state: 'chosen' }), `Check mark: the running node knows that the value is ${chosen}`],
+    [drawGlobalCell(box, { ...vote, state: 'chosen' }), `Filled, in the last row: ${chosen}, even if no node knows it yet`],
     [
       drawCell(box, { ...vote, state: 'written', ballot: laterBallot!, replaced: vote }),
       'An unsynced entry, and the synced one that it replaces',

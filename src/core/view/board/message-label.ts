@@ -5,11 +5,17 @@ import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawin
 import type { BoardScene } from './board-scene.ts';
 import type { ClusterLayout } from './cluster-layout.ts';
 import { hides } from './conclusions.ts';
-import type { StepMessage } from './step.ts';
+import type { VisibleMessage } from './visible-messages.ts';
+
+/** A `title` has the message's name and its ballot. */
+export type LabelStyle = 'full' | 'title' | 'name';
 
 export interface MessageLabel {
   /** The type and the ballot, and then the details. */
   readonly lines: readonly string[];
+  /** For each message, the index of the line that stands for it. */
+  readonly memberLines: readonly number[];
+  readonly style: LabelStyle;
   readonly w: number;
   readonly h: number;
 }
@@ -17,29 +23,84 @@ export interface MessageLabel {
 /** Sizes in multiples of the text size. */
 export const LABEL_LINE_HEIGHT = 1.15;
 const PADDING = { x: 0.45, y: 0.28 } as const;
+const NAME_PADDING = { x: 0.3, y: 0.12 } as const;
 const ROOM = { full: { width: 12.5, lines: 3 }, compact: { width: 9.5, lines: 2 } } as const;
 /** The shortest wording may exceed the room by this factor before a long value is truncated. */
 const MAX_OVERFLOW = 1.3;
 
-/** The label depends only on the message and the layout, so it is the same from the sender to the receiver. */
-export function buildMessageLabel(scene: BoardScene, layout: ClusterLayout, { name, ballot, detail, fate }: StepMessage): MessageLabel {
-  const { text, smallText } = layout;
-  const room = layout.isCompact ? ROOM.compact : ROOM.full;
-  const title = [name, scene.hidesBallots !== true && ballot?.text, fate === 'lost' && 'lost'].filter(Boolean).join(' ');
-  const widthOf = (lines: Wording): number => Math.max(0, ...lines.map((line) => estimateTextWidth(line, smallText)));
+const MAX_SHARED_LINES = { full: 4, compact: 3 } as const;
+
+const widthOf = ({ smallText }: ClusterLayout, lines: Wording): number =>
+  Math.max(0, ...lines.map((line) => estimateTextWidth(line, smallText)));
+const withCount = (text: string, count: number): string => (count > 1 ? `${text} ×${count}` : text);
+
+function fitWording(layout: ClusterLayout, wordings: readonly Wording[]): Wording {
+  const { text, smallText, isCompact, channel } = layout;
+  const room = isCompact ? ROOM.compact : ROOM.full;
+  const allowed = channel !== undefined && isCompact ? wordings.slice(-1) : wordings;
+  return (
+    allowed.find((lines) => lines.length <= room.lines && widthOf(layout, lines) <= room.width * text) ??
+    allowed.at(-1)!.map((line) => truncateToWidth(line, smallText, room.width * text * MAX_OVERFLOW))
+  );
+}
+
+type LabelText = Pick<MessageLabel, 'lines' | 'memberLines'>;
+
+/** Gives each different detail one line below the title. If there are too many, those of the step stay and the last line counts the rest. */
+function shareLabel(layout: ClusterLayout, title: string, members: readonly VisibleMessage[], details: readonly string[]): LabelText {
+  const limit = MAX_SHARED_LINES[layout.isCompact ? 'compact' : 'full'];
+  const all = [...new Set(details)];
+  const byPriority = [...new Set([...details.filter((_, i) => members[i]!.isSubject), ...all])];
+  const listed = all.filter((detail) => all.length <= limit || byPriority.indexOf(detail) < limit - 1);
+  const others = details.filter((detail) => !listed.includes(detail)).length;
+  const lines = listed.map((line) => withCount(line, details.filter((detail) => detail === line).length));
+  return {
+    lines: [title, ...lines, ...(others > 0 ? [`+${others} more`] : [])],
+    memberLines: details.map((detail) => 1 + (listed.includes(detail) ? listed.indexOf(detail) : listed.length)),
+  };
+}
+
+function wordLabel(scene: BoardScene, layout: ClusterLayout, members: readonly VisibleMessage[], style: LabelStyle): LabelText {
+  const { name, ballot, detail, fate } = members[0]!.message;
+  const title = [name, style !== 'name' && scene.hidesBallots !== true && ballot?.text, fate === 'lost' && 'lost']
+    .filter(Boolean)
+    .join(' ');
   const hidden = { ballots: scene.hidesBallots === true, state: hides(scene, 'state'), outcomes: hides(scene, 'outcomes') };
-  const allWordings = listWordings(detail, termsOf(scene.frame.config), hidden);
-  const wordings = layout.channel !== undefined && layout.isCompact ? allWordings.slice(-1) : allWordings;
-  const details =
-    wordings.find((lines) => lines.length <= room.lines && widthOf(lines) <= room.width * text) ??
-    wordings.at(-1)!.map((line) => truncateToWidth(line, smallText, room.width * text * MAX_OVERFLOW));
-  const inline = `${title}: ${details.join()}`;
+  const wordings = members.map(({ message }) =>
+    listWordings(style === 'full' ? message.detail : null, termsOf(scene.frame.config), hidden),
+  );
+  if (new Set(wordings.map(([complete]) => complete!.join())).size > 1) {
+    const toLine = (own: readonly Wording[]): string =>
+      fitWording(
+        layout,
+        own.map((lines) => [lines.join(', ')]),
+      )[0]!;
+    return shareLabel(layout, title, members, wordings.map(toLine));
+  }
+  const [counted, details] = [withCount(title, members.length), fitWording(layout, wordings[0]!)];
+  const inline = [[counted, ...details].join(': ')];
   // Between two columns, low labels fit above each other.
-  const isInline = detail?.kind === 'value' && detail.ballot === undefined && widthOf([inline]) < (layout.channel?.w ?? 0) / 2;
-  const lines = isInline ? [inline] : [title, ...details];
+  const isInline = detail?.kind === 'value' && detail.ballot === undefined && widthOf(layout, inline) < (layout.channel?.w ?? 0) / 2;
+  return { lines: isInline ? inline : [counted, ...details], memberLines: members.map(() => 0) };
+}
+
+/** The members have one name and one ballot. The label does not depend on their progress, so it is the same all the way. */
+export function buildMessageLabel(
+  scene: BoardScene,
+  layout: ClusterLayout,
+  members: readonly VisibleMessage[],
+  style: LabelStyle,
+): MessageLabel {
+  const { text } = layout;
+  const { isDeferred, message } = members[0]!;
+  const { lines: content, memberLines } = wordLabel(scene, layout, members, style);
+  const lines = isDeferred === true && style === 'full' ? [...content, `waits for n${message.to}`] : content;
+  const padding = style === 'name' ? NAME_PADDING : PADDING;
   return {
     lines,
-    w: Math.ceil(Math.max(widthOf([lines[0]!]) * BOLD_WIDTH_FACTOR, widthOf(details)) + 2 * PADDING.x * text),
-    h: Math.ceil(text * (LABEL_LINE_HEIGHT * lines.length + 2 * PADDING.y)),
+    memberLines,
+    style,
+    w: Math.ceil(Math.max(widthOf(layout, [lines[0]!]) * BOLD_WIDTH_FACTOR, widthOf(layout, lines.slice(1))) + 2 * padding.x * text),
+    h: Math.ceil(text * (LABEL_LINE_HEIGHT * lines.length + 2 * padding.y)),
   };
 }

@@ -5,15 +5,16 @@ import { openSteppedScenario } from '../../steps/testing.ts';
 import type { MessageViewModel } from '../frame.ts';
 import type { BoardScene, BoardTraffic } from './board-scene.ts';
 import { distanceBetween, distanceToBox, layOutCluster } from './cluster-layout.ts';
-import { openFailover, sceneAtPosition, scenesOfSteps } from './cluster-testing.ts';
+import { listTexts, openFailover, sceneAtEnd, sceneAtPosition, scenesOfSteps } from './cluster-testing.ts';
 import { drawBoardCluster } from './draw-cluster.ts';
 import { drawCounts, explainMessageCounts } from './draw-flows.ts';
 import { drawHalos } from './draw-node.ts';
-import { placeTooltip, type MessageToken } from './message-tokens.ts';
+import { listMessageTargets, placeTooltip, type MessageToken } from './message-tokens.ts';
 
 const AREA = { width: 575, height: 390, text: 14 };
 const tokensOf = (scene: BoardScene): readonly MessageToken[] => drawBoardCluster(scene, AREA).tokens;
-const labelsOf = (scene: BoardScene): string[] => tokensOf(scene).flatMap(({ label }) => label?.lines.join(' / ') ?? []);
+const labelsOf = (scene: BoardScene): string[] =>
+  tokensOf(scene).flatMap(({ label }) => (label?.style === 'full' ? label.lines.join(' / ') : []));
 
 describe('the token of a message', () => {
   const run = openFailover('multi-paxos', 3);
@@ -51,6 +52,34 @@ describe('the token of a message', () => {
   });
 });
 
+const afterElection = (script: string): BoardScene => sceneAtEnd(`cluster 3 exact clients=0\ntimeout n1\nrun 100ms\n${script}`);
+
+describe('messages that travel together', () => {
+  it('share a label, in which each has its line as a target', () => {
+    const scene = afterElection('command x=1 to n1\ncommand y=2 to n1\nrun 15ms');
+    expect(labelsOf(scene)).toEqual(Array(2).fill('Accept 1.n1 / slot 1: x=1 / slot 2: y=2'));
+    const texts = listTexts(drawBoardCluster(scene, AREA).shapes);
+    const targets = listMessageTargets(tokensOf(scene)).filter(({ message }) => message.name === 'Accept' && message.to === 2);
+    const contents = targets.map(({ flight, box }) => [flight!.slot, texts.findLast((text) => distanceToBox(text, box) === 0)?.text]);
+    expect(contents).toEqual([
+      [1, 'slot 1: x=1'],
+      [2, 'slot 2: y=2'],
+    ]);
+  });
+
+  it('are counted if they are identical', () => {
+    const scene = sceneAtEnd('cluster 3 exact sync=100ms\ncrash n1\ntimeout n2\nrun until sent Promise n3 -> n2');
+    expect(labelsOf(scene)).toContain('Promise 1.n2 ×2 / nothing to report');
+  });
+});
+
+it('keeps a message for a paused node in the network, before the place where a partition cuts its link', () => {
+  const paused = 'pause n3\ncommand x=1 to n1\nrun 2s';
+  expect(labelsOf(afterElection(paused))).toEqual(['Accept 1.n1 / slot 1: x=1 / waits for n3']);
+  expect(tokensOf(afterElection(paused)).find(({ label }) => label !== null)!.progress).toBeLessThan(0.5);
+  expect(labelsOf(afterElection(`${paused}\npartition n1 n2 | n3\nresume n3\nrun 5ms`))).toEqual([]);
+});
+
 describe('the traffic of nine nodes', () => {
   const idle = sceneAtPosition(openSteppedScenario('cluster 9 clients=0'), { event: 0, index: 0 });
   /** Like a message of engine 3, it has no typed content. */
@@ -79,7 +108,7 @@ describe('the traffic of nine nodes', () => {
     expect(tokens.map(({ opacity }) => opacity)).toEqual([1, 0, 0]);
   });
 
-  it('has one label for a broadcast, and a box for every message and heartbeat', () => {
+  it('has one full label for a broadcast, and a box for every message and heartbeat', () => {
     const flights = [...[2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' })), accept(7, { shape: 'heartbeat' })];
     expect(labelsOf(sceneWith(flights, 50))).toEqual(['Accept 1']);
     expect(
@@ -92,7 +121,7 @@ describe('the traffic of nine nodes', () => {
   it.each([3, 6])('gives the label of a broadcast to the message for the highlighted node %i', (node) => {
     const flights = [2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' }));
     const tokens = tokensOf({ ...sceneWith(flights, 50), highlight: { nodes: [node], slots: [], clients: [] } });
-    expect(tokens.filter(({ label }) => label !== null)).toMatchObject([{ message: { to: node } }]);
+    expect(tokens.filter(({ label }) => label?.style === 'full')).toMatchObject([{ message: { to: node } }]);
   });
 
   it.each([2, 3, 4, 5, 6])('marks the ends of the pointed message to node %i, and moves no token of its broadcast', (node) => {
@@ -103,13 +132,21 @@ describe('the traffic of nine nodes', () => {
     expect(drawHalos(pointing, layout)).toEqual(drawHalos({ ...resting, highlight: { nodes: [1, node], slots: [], clients: [] } }, layout));
   });
 
-  it('keeps the messages of one link apart, and labels the one that the user points at', () => {
-    const flights = [accept(1), accept(2), accept(3)];
+  it('keeps the messages of a crowded link apart, and labels the dot that the user points at', () => {
+    const flights = Array.from({ length: 10 }, (_, i) => accept(i + 1));
     const boxes = tokensOf(sceneWith(flights, 50)).map(({ box }) => box);
     for (const box of boxes) expect(boxes.filter((other) => distanceToBox(box, other) === 0)).toEqual([box]);
-    const pointing = sceneWith(flights, 50, { pointedFlight: 3 });
+    const pointing = sceneWith(flights, 50, { pointedFlight: 10 });
     expect(tokensOf(pointing).map(({ box }) => box)).toEqual(boxes);
-    expect(placeTooltip(pointing, layOutCluster(AREA, 9), tokensOf(pointing))).toMatchObject([{ label: { lines: ['Accept 3'] } }]);
+    expect(placeTooltip(pointing, layOutCluster(AREA, 9), tokensOf(pointing))).toMatchObject([{ label: { lines: ['Accept 10'] } }]);
+  });
+
+  it('has a lane for each direction, in which oncoming messages pass with their labels', () => {
+    for (let t = 0; t <= 100; t += 5) {
+      const [down, up] = tokensOf(sceneWith([accept(1), accept(2, { from: 6, to: 1 })], t));
+      expect([down!.label?.style, up!.label?.style]).toEqual(['full', 'full']);
+      expect(distanceBetween(down!.track.points[0]!, up!.track.points.at(-1)!)).toBeGreaterThanOrEqual(AREA.text);
+    }
   });
 
   it('becomes a count for each direction of a link when it is too fast or too much', () => {

@@ -1,124 +1,66 @@
-// Decides where each message is at the scene's time, and whether its token is a full label, a disc with an initial, or a dot.
-import { isClient, memoizeByObject } from '../../../base/index.ts';
-import type { CenteredBox, Point } from '../drawing/shapes.ts';
-import { elapsedFraction, messageOpacity, messageProgress, snapMessageProgress } from '../flight-motion.ts';
-import type { MessageViewModel } from '../frame.ts';
-import { isNodeDown, toStepMessage, type BoardScene } from './board-scene.ts';
+// Places a token for each group of messages: a label or, in a crowd, a dot.
+import { memoizeByObject } from '../../../base/index.ts';
+import type { CenteredBox } from '../drawing/shapes.ts';
+import { isNodeDown, type BoardScene } from './board-scene.ts';
 import {
   boxesOf,
+  boxOfAddress,
   coversNodeOrClients,
   directionOf,
   distanceBetween,
   distanceToBox,
+  findFreeBox,
   keepInArea,
   overlapsAny,
   padBox,
-  pointBetween,
   type ClusterLayout,
 } from './cluster-layout.ts';
-import { hides } from './conclusions.ts';
-import { buildMessageLabel, type MessageLabel } from './message-label.ts';
-import { boxOnTrack, DISC_SIZE, DOT_SIZE, indexOnTrack, trackBetween, type Track } from './message-track.ts';
-import type { Step, StepMessage } from './step.ts';
-import { maxLinkDelay } from '../../sim/regions.ts';
+import { buildMessageLabel, type LabelStyle, type MessageLabel } from './message-label.ts';
+import { boxOnTrack, DOT_SIZE, HEARTBEAT_SIZE, indexOnTrack, LANE_OFFSET, trackBetween, type Track } from './message-track.ts';
+import {
+  groupMessages,
+  hasFaded,
+  isResting,
+  isRoutineHeartbeat,
+  listVisibleMessages,
+  toGroup,
+  UNCOUNTED_OPACITY,
+  type MessageGroup,
+  type VisibleMessage,
+} from './visible-messages.ts';
 import { placeWaitingTokens } from './waiting-tokens.ts';
 
-export interface VisibleMessage {
-  readonly message: StepMessage;
-  /** Set while the message is in flight. */
-  readonly flight: MessageViewModel | undefined;
-  /** Whether the step is about the message. */
-  readonly isSubject: boolean;
-  /** From 0 at the sender to 1 at the receiver. */
-  readonly progress: number;
-  readonly opacity: number;
-}
-
-export interface MessageToken extends VisibleMessage {
+export interface MessageToken extends MessageGroup {
   readonly track: Track;
+  /** On the track, unless the token makes way for another. */
   readonly box: CenteredBox;
-  /** Null for a disc or a dot. */
+  /** Null for a dot. */
   readonly label: MessageLabel | null;
 }
 
 type LabeledToken = MessageToken & { readonly label: MessageLabel };
 
-/** More labels than this would hide the cluster. */
-const MAX_LABELS = 6;
-/** In a larger cluster, messages that say the same share one label. */
+/** With fewer tokens, each has the same claim to a label as the step's own. */
+const MIN_CROWD = 5;
+/** With this many labels, the messages that the step is not about become dots. */
+const MAX_LABELS = { full: 8, compact: 5 } as const;
+/** In a larger cluster, a label that repeats another has only the message's name. */
 const MAX_NODES_WITH_REPEATED_LABELS = { promises: 5, others: 3, columns: 6 } as const;
-/** In multiples of the text size. */
+/** In a larger cluster, the names of a broadcast would hide its sender. A copy without room on its own line is a dot. */
+const MAX_NODES_WITH_NAMED_COPIES = 5;
+/** Sizes in multiples of the text size. */
 const TOKEN_GAP = 0.2;
-const LOST_PROGRESS = 0.5;
-/** For a message that the step's decision did not wait for. */
-const UNCOUNTED_OPACITY = 0.5;
+const MAX_DETOUR = { main: 6, other: 3.5, copy: 1 } as const;
+/** Oncoming labels start to move apart at this distance. */
+const PASSING_DISTANCE = 2;
+/** Limits the search for a free place, which runs on every animation frame. */
+const MAX_OBSTACLES = 5;
 
-export const isDot = ({ flight, isSubject }: VisibleMessage): boolean =>
-  flight?.shape === 'heartbeat' && flight.waits === undefined && !isSubject;
-
-/** Once time passes, a message at a node makes way for that node's next message, or else fades before such a message could arrive. */
-function restingOpacity({ frame, t }: BoardScene, step: Step, { to, fate, arrivesAt }: StepMessage): number {
-  if (t <= step.at) return 1;
-  const since = fate === 'sent' ? Math.max(step.at, arrivesAt) : step.at;
-  const isAnswered = frame.flights.some((flight) => flight.from === to && flight.sentAt >= since && flight.shape !== 'heartbeat');
-  if (isAnswered && fate !== 'lost' && !isClient(to)) return 0;
-  const lifetime = isClient(to) ? frame.config.heartbeatMicros : maxLinkDelay(frame.config) * (fate === 'lost' ? 1 : 0.5);
-  return 1 - elapsedFraction(since + lifetime / 2, since + lifetime, t);
+function toLabeledToken(scene: BoardScene, layout: ClusterLayout, group: MessageGroup, style: LabelStyle): LabeledToken {
+  const label = buildMessageLabel(scene, layout, group.members, style);
+  const track = trackBetween(layout, group.message.from, group.message.to, label);
+  return { ...group, label, track, box: boxOnTrack(layout, track, label, group.progress) };
 }
-
-const hasFaded = ({ flight, opacity }: VisibleMessage): boolean => flight === undefined && opacity === 0;
-
-/** Returns the messages in flight, and those of the step that have ended. */
-function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
-  const { frame, step, t, traffic } = scene;
-  const subjects = new Map(step?.messages?.map((message) => [message.id, message]));
-  const isAtStep = step?.event === frame.event && t === frame.at;
-  // The messages of the last event wait if one of its later steps may be about them, or if they could answer a question.
-  const hidesNewest = isAtStep && (hides(scene, 'decisions') || frame.board?.later[0]?.event === frame.event);
-  const isCut = (m: StepMessage): boolean => m.isDropped === true || frame.cuts.some(([from, to]) => from === m.from && to === m.to);
-  const visible: VisibleMessage[] = [];
-  for (const flight of frame.flights) {
-    const subject = subjects.get(flight.id);
-    subjects.delete(flight.id);
-    const isClickable = flight.waits !== undefined && !hides(scene, 'decisions');
-    const isWithheld = !isClickable && flight.sentBy === frame.event - 1 && (hidesNewest || (isAtStep && flight.shape === 'heartbeat'));
-    const isLeftOutOfPrint = scene.isPrinted === true && (step !== null || flight.shape === 'heartbeat');
-    if (subject === undefined && (isLeftOutOfPrint || isWithheld)) continue;
-    const isUncounted =
-      subject === undefined ? step?.takeover !== undefined && flight.content?.detail?.kind === 'votes' : subject.fate === 'late';
-    // Paper cannot show the loss when it happens.
-    const isDoomed = scene.isPrinted === true && subject !== undefined && isCut(subject);
-    const progress = scene.isPrinted === true ? 0.5 : messageProgress(flight, t);
-    visible.push({
-      message: isDoomed ? { ...subject, fate: 'lost' } : (subject ?? toStepMessage(flight)),
-      flight,
-      isSubject: subject !== undefined && subject.fate !== 'late',
-      progress: traffic?.isMotionReduced === true ? snapMessageProgress(progress) : progress,
-      opacity: messageOpacity(flight, t) * (isAtStep && isUncounted ? UNCOUNTED_OPACITY : 1),
-    });
-  }
-  const isRecent = step !== null && t - step.at < frame.config.heartbeatMicros + 2 * maxLinkDelay(frame.config);
-  // Once a new leader's proposals are on their way, they take the place of the promises, which the log still lists.
-  const hasProposed = (step?.takeover?.proposals.length ?? 0) > 0 && !hidesNewest && scene.isPrinted !== true;
-  for (const message of isRecent ? subjects.values() : []) {
-    const isReceiverDown = frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
-    const mayBeMissing = message.isLostInTransit === true || isReceiverDown || isCut(message) || frame.flightCount > frame.flights.length;
-    if (message.fate === 'arrived' && hasProposed) continue;
-    if (message.fate === 'late' || (message.fate === 'sent' && mayBeMissing)) continue;
-    const progress = message.fate === 'lost' && !isReceiverDown ? LOST_PROGRESS : 1;
-    visible.push({ message, flight: undefined, isSubject: true, progress, opacity: restingOpacity(scene, step!, message) });
-  }
-  return visible.filter(({ message, flight }) => message.from !== message.to || traffic !== undefined || flight?.waits !== undefined);
-}
-
-function toLabeledToken(scene: BoardScene, layout: ClusterLayout, visible: VisibleMessage): LabeledToken {
-  const label = buildMessageLabel(scene, layout, visible.message);
-  const track = trackBetween(layout, visible.message.from, visible.message.to, label);
-  return { ...visible, label, track, box: boxOnTrack(layout, track, label, visible.progress) };
-}
-
-/** Whether the message had already ended at its step. Such a token does not move. */
-const isResting = ({ flight, message }: VisibleMessage): boolean => flight === undefined && message.fate !== 'sent';
 
 /**
  * Sorts the tokens by their claim to a label: those that the step sends, those that rest, those about its slots, and the others. Of a
@@ -149,151 +91,184 @@ function sortByPriority({ frame, step, traffic, highlight }: BoardScene, tokens:
 }
 
 /** Finds a free place for a token that does not travel. It stays on its own line, because on another it would seem to have another sender. */
-function findPlaceOnLine<T extends MessageToken>(layout: ClusterLayout, token: T, taken: readonly CenteredBox[]): T {
+function findPlaceOnLine(layout: ClusterLayout, token: MessageToken, taken: readonly CenteredBox[]): MessageToken {
   const wanted = indexOnTrack(token.track, token.progress);
   const indexes = [wanted, ...token.track.points.keys()].sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
   for (const index of indexes) {
     const track = { ...token.track, first: index, last: index };
     const box = boxOnTrack(layout, track, token.box, 0);
-    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box)) return { ...token, track, box };
+    if (!overlapsAny(padBox(box, layout.text * TOKEN_GAP), taken) && !coversNodeOrClients(layout, box)) return { ...token, track, box };
   }
   return token;
 }
 
-function grantLabels(scene: BoardScene, layout: ClusterLayout, candidates: readonly LabeledToken[]): LabeledToken[] {
-  const granted: LabeledToken[] = [];
+/** Moves a label to the right of its lane while it passes an oncoming label, which does the same. */
+function keepRight(layout: ClusterLayout, { message, box }: MessageToken, others: readonly MessageToken[]): CenteredBox {
+  const gaps = others
+    .filter((other) => other.message.from === message.to && other.message.to === message.from && message.from !== message.to)
+    .map((other) => distanceToBox(box, { ...other.box, w: other.box.w + box.w, h: other.box.h + box.h }));
+  const share = 1 - Math.min(...gaps) / (layout.text * PASSING_DISTANCE);
+  if (share <= 0) return box;
+  const { x, y } = directionOf(boxOfAddress(layout, message.from), boxOfAddress(layout, message.to));
+  const shift = share * ((Math.abs(y) * box.w + Math.abs(x) * box.h) / 2 + layout.text * (TOKEN_GAP - LANE_OFFSET));
+  return keepInArea({ ...box, x: box.x - y * shift, y: box.y + x * shift }, layout);
+}
+
+/** Returns the nearest free place within `reach`, or null. The place touches an obstacle, so a token slides around it without jitter. */
+function findPlaceNear(layout: ClusterLayout, wanted: CenteredBox, taken: readonly CenteredBox[], reach: number): CenteredBox | null {
+  const gap = layout.text * TOKEN_GAP;
+  const isFree = (box: CenteredBox): boolean => !overlapsAny(padBox(box, gap * 0.9), taken) && !coversNodeOrClients(layout, box);
+  if (isFree(wanted)) return wanted;
+  const obstacles = [...taken, ...layout.nodes.values(), layout.clients]
+    .map((box) => ({ box, distance: distanceToBox(wanted, box) }))
+    .sort((a, b) => a.distance - b.distance)
+    .slice(0, MAX_OBSTACLES);
+  const listStops = (axis: 'x' | 'y', size: 'w' | 'h'): number[] => [
+    wanted[axis],
+    ...obstacles.flatMap(({ box }) => [-1, 1].map((side) => box[axis] + side * ((box[size] + wanted[size]) / 2 + gap))),
+  ];
+  const ys = listStops('y', 'h');
+  let best: CenteredBox | null = null;
+  let bestDistance = reach * layout.text;
+  for (const x of listStops('x', 'w'))
+    for (const y of ys) {
+      const box = keepInArea({ x, y, w: wanted.w, h: wanted.h }, layout);
+      const distance = distanceBetween(box, wanted);
+      if (distance < bestDistance && isFree(box)) [best, bestDistance] = [box, distance];
+    }
+  return best;
+}
+
+interface LabelRequest {
+  readonly token: LabeledToken;
+  /** Whether an earlier label has the same text. */
+  readonly isRepeated: boolean;
+}
+
+/** The step's messages come first. Among them and among the others, each text comes before any repetition. */
+function listLabelRequests(scene: BoardScene, layout: ClusterLayout, groups: readonly MessageGroup[]): LabelRequest[] {
   const texts = new Set<string>();
-  /** Resting labels make room only for each other, so that passing traffic does not move them. */
-  const resting: CenteredBox[] = [];
-  /** Other traffic has no label here, because the cross of a lost message would seem to belong to it. */
-  const losses = boxesOf(candidates.filter((token) => token.message.fate === 'lost' && !hasFaded(token)));
-  for (const candidate of candidates) {
-    const text = candidate.label.lines.join('\n');
-    const limit = MAX_NODES_WITH_REPEATED_LABELS[candidate.message.detail?.kind === 'votes' ? 'promises' : 'others'];
-    const isRepeated =
-      texts.has(text) && layout.nodes.size > (layout.channel === undefined ? limit : MAX_NODES_WITH_REPEATED_LABELS.columns);
-    // A label that has faded or is blocked does not pass to another message of its broadcast.
+  const requests = sortByPriority(
+    scene,
+    groups.map((group) => toLabeledToken(scene, layout, group, 'full')),
+  ).map((token) => {
+    const text = token.label.lines.join('\n');
+    const isRepeated = texts.has(text);
+    // A label that has faded does not pass to another message of its broadcast.
     texts.add(text);
-    if (isRepeated || hasFaded(candidate) || granted.length === MAX_LABELS) continue;
-    const isStill = isResting(candidate) || scene.isPrinted === true;
-    const token = isStill ? findPlaceOnLine(layout, candidate, resting) : candidate;
-    if (isStill) resting.push(padBox(token.box, layout.text * 0.15));
-    const taken = [...boxesOf(granted), ...(token.isSubject ? [] : losses)];
-    if (!overlapsAny(token.box, taken) && !coversNodeOrClients(layout, token.box)) granted.push(token);
+    const kind = layout.channel !== undefined ? 'columns' : token.message.detail?.kind === 'votes' ? 'promises' : 'others';
+    const isShortened = isRepeated && layout.nodes.size > MAX_NODES_WITH_REPEATED_LABELS[kind];
+    return { token: isShortened ? toLabeledToken(scene, layout, token, 'name') : token, isRepeated };
+  });
+  const rankOf = ({ token, isRepeated }: LabelRequest): number => (token.isSubject ? 0 : 2) + Number(isRepeated);
+  return requests.filter(({ token }) => !hasFaded(token)).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function placeLabels(
+  scene: BoardScene,
+  layout: ClusterLayout,
+  groups: readonly MessageGroup[],
+  occupied: readonly CenteredBox[],
+): MessageToken[] {
+  const requests = listLabelRequests(scene, layout, groups);
+  const moving = requests.map(({ token }) => token).filter((token) => !isResting(token));
+  const placed: MessageToken[] = [];
+  const taken = [...occupied];
+  const place = (token: LabeledToken, reach: number, isEssential: boolean): MessageToken | null => {
+    const isStill = isResting(token) || scene.isPrinted === true;
+    // A resting label chooses its place on the line among the resting ones, so that passing traffic only nudges it.
+    const wanted = isStill
+      ? findPlaceOnLine(layout, token, scene.isPrinted === true ? taken : boxesOf(placed.filter(isResting)))
+      : { ...token, box: keepRight(layout, token, moving) };
+    const near = findPlaceNear(layout, wanted.box, taken, reach);
+    const box = near ?? (isEssential ? findFreeBox(layout, wanted.box, taken) : null);
+    return box && { ...wanted, box };
+  };
+  for (const { token, isRepeated } of requests) {
+    if (!token.isSubject && placed.length >= MAX_LABELS[layout.isCompact ? 'compact' : 'full']) break;
+    const isCopy = isRepeated && layout.nodes.size > MAX_NODES_WITH_NAMED_COPIES;
+    const role = isCopy ? 'copy' : token.isSubject || requests.length < MIN_CROWD ? 'main' : 'other';
+    const found =
+      place(token, MAX_DETOUR[role], role === 'main' && !isRepeated) ??
+      place(toLabeledToken(scene, layout, token, 'name'), MAX_DETOUR[role], role === 'main');
+    // On paper, the figure's note has the full text of each arrow without a label.
+    if (found === null || (scene.isPrinted === true && found.label?.style === 'name')) continue;
+    placed.push(found);
+    taken.push(found.box);
   }
-  return granted;
+  return placed;
 }
 
-/** If the resting labels do not all fit in their order of priority, those with the shortest lines choose first. */
-function chooseLabels(scene: BoardScene, layout: ClusterLayout, candidates: readonly LabeledToken[]): LabeledToken[] {
-  const sorted = sortByPriority(scene, candidates);
-  const preferred = grantLabels(scene, layout, sorted);
-  const countTexts = (tokens: readonly LabeledToken[]): number =>
-    new Set(tokens.filter(isResting).map(({ label }) => label.lines.join())).size;
-  if (countTexts(preferred) === countTexts(sorted)) return preferred;
-  const lengthOf = ({ track }: LabeledToken): number => distanceBetween(track.points[0]!, track.points.at(-1)!);
-  const resting = sorted.filter(isResting).sort((a, b) => lengthOf(a) - lengthOf(b));
-  const alternative = grantLabels(scene, layout, sorted.toSpliced(sorted.findIndex(isResting), resting.length, ...resting));
-  return countTexts(alternative) > countTexts(preferred) ? alternative : preferred;
-}
-
-/** Returns the unit vector across a link that points out of the ring, where there is less traffic. */
-function outwardDirection({ center }: ClusterLayout, { points }: Track): Point {
-  const [from, to] = [points[0]!, points.at(-1)!];
-  const { x, y } = directionOf(from, to);
-  const isCenterOnRight = x * (center.y - from.y) > y * (center.x - from.x);
-  return isCenterOnRight ? { x: y, y: -x } : { x: -y, y: x };
-}
-
-/** A disc follows the track of a label that goes its way. It moves aside by as much as it takes to pass the other tokens on its link. */
-function toSmallToken(layout: ClusterLayout, visible: VisibleMessage, others: readonly MessageToken[]): MessageToken {
-  const { from, to } = visible.message;
-  const diameter = layout.text * (isDot(visible) ? DOT_SIZE : DISC_SIZE);
+/** The dot goes around `taken`, so that it can be selected. */
+function placeDot(layout: ClusterLayout, item: MessageGroup, taken: readonly CenteredBox[]): MessageToken {
+  const diameter = layout.text * (isRoutineHeartbeat(item) ? HEARTBEAT_SIZE : DOT_SIZE);
   const size = { w: diameter, h: diameter };
-  // In a larger ring, a disc that evaded an oncoming label would land on the link of another node.
-  const isOnLink = ({ message }: MessageToken): boolean =>
-    (message.from === from && message.to === to) || (layout.nodes.size <= 3 && message.from === to && message.to === from);
-  const labels = isDot(visible) ? [] : others.filter((other) => other.label !== null && isOnLink(other));
-  const track = trackBetween(layout, from, to, labels.find(({ message }) => message.from === from)?.label ?? size);
-  const box = boxOnTrack(layout, track, size, visible.progress);
-  const aside = outwardDirection(layout, track);
-  let [pastDiscs, pastLabel] = [0, 0];
-  for (const disc of others.filter((other) => other.label === null && other.track === track))
-    pastDiscs += Math.max(0, diameter - distanceBetween(box, boxOnTrack(layout, track, size, disc.progress)));
-  for (const label of labels) {
-    const { w, h } = padBox(label.box, diameter / 2 + layout.text * TOKEN_GAP);
-    const reach = Math.min(w / (Math.abs(aside.x) + 0.001), h / (Math.abs(aside.y) + 0.001)) / 2;
-    pastLabel = Math.max(pastLabel, reach * Math.min(1, 2 - distanceToBox(box, label.box) / (diameter / 2)));
-  }
-  const shift = pastLabel + Math.min(2 * diameter, pastDiscs);
-  const shifted = { ...box, x: box.x + aside.x * shift, y: box.y + aside.y * shift };
-  return { ...visible, label: null, track, box: moveOffNodes(layout, shifted) };
-}
-
-/** Moves a box toward the center of the ring until it covers neither a node nor the clients. */
-function moveOffNodes(layout: ClusterLayout, wanted: CenteredBox): CenteredBox {
-  const start = keepInArea(wanted, layout);
-  const distance = distanceBetween(start, layout.center);
-  for (let moved = 0; moved < distance; moved++) {
-    const box = { ...start, ...pointBetween(start, layout.center, moved / distance) };
-    if (!coversNodeOrClients(layout, box)) return box;
-  }
-  return start;
+  const track = trackBetween(layout, item.message.from, item.message.to, size);
+  const box = boxOnTrack(layout, track, size, item.progress);
+  return { ...item, label: null, track, box: findPlaceNear(layout, box, taken, Infinity) ?? findFreeBox(layout, box, taken) ?? box };
 }
 
 /** A heartbeat fades while it passes a text. If the text made way instead, it would flicker with every beat. */
-export function fadeDotsNear({ text }: ClusterLayout, tokens: readonly MessageToken[], texts: readonly CenteredBox[]): MessageToken[] {
+export function fadeHeartbeatsNear(
+  { text }: ClusterLayout,
+  tokens: readonly MessageToken[],
+  texts: readonly CenteredBox[],
+): MessageToken[] {
   return tokens.map((token) => {
-    if (!isDot(token)) return token;
+    if (!isRoutineHeartbeat(token)) return token;
     const gap = Math.min(...texts.map((box) => distanceToBox(token.box, box))) - token.box.w / 2;
     return { ...token, opacity: token.opacity * Math.max(0, Math.min(1, gap / (text * TOKEN_GAP))) };
   });
 }
 
-/** Returns one token for each visible message, in the order in which to draw them. `isCrowded` omits passing traffic. */
+/** Returns the tokens of the visible messages, in the order in which to draw them. `isCrowded` omits passing traffic. */
 export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded: boolean): MessageToken[] {
   const visible = listVisibleMessages(scene);
   const isWaiting = ({ flight }: VisibleMessage): boolean => flight?.waits !== undefined && scene.isPrinted !== true;
   const waiting = placeWaitingTokens(scene, layout, visible.filter(isWaiting));
-  const others = placeOtherTokens(
-    scene,
-    layout,
-    visible.filter((item) => !isWaiting(item) && (item.isSubject || !isCrowded)),
-  );
-  if (waiting.length === 0) return others;
-  // Among messages that wait for a click, one that has ended fades, so that it does not look undelivered.
-  const ended = others.filter(({ flight, box }) => flight === undefined && !overlapsAny(box, boxesOf(waiting)));
-  const faded = ended.map((token) => ({ ...token, opacity: token.opacity * UNCOUNTED_OPACITY }));
-  return [...faded, ...others.filter(({ flight }) => flight !== undefined), ...waiting];
+  const others = visible
+    .filter((item) => !isWaiting(item) && (item.isSubject || !isCrowded))
+    // Among messages that wait for a click, one that has ended fades, so that it does not look undelivered.
+    .map((item) => (waiting.length > 0 && item.flight === undefined ? { ...item, opacity: item.opacity * UNCOUNTED_OPACITY } : item));
+  const groups = groupMessages(others.filter((item) => !isRoutineHeartbeat(item)));
+  const occupied = waiting.map(({ box }) => padBox(box, layout.text * TOKEN_GAP));
+  const tokens = placeLabels(scene, layout, groups, occupied);
+  const labeled = new Set(tokens.map(({ members }) => members));
+  for (const group of groups)
+    if (!labeled.has(group.members) && !hasFaded(group)) tokens.unshift(placeDot(layout, group, [...occupied, ...boxesOf(tokens)]));
+  return [...others.filter(isRoutineHeartbeat).map((item) => placeDot(layout, toGroup([item]), [])), ...tokens, ...waiting];
 }
 
-function placeOtherTokens(scene: BoardScene, layout: ClusterLayout, visible: readonly VisibleMessage[]): MessageToken[] {
-  const candidates = visible.filter((item) => !isDot(item)).map((item) => toLabeledToken(scene, layout, item));
-  const labeled = chooseLabels(scene, layout, candidates);
-  const unlabeled = visible.filter((item) => !hasFaded(item) && !labeled.some(({ message }) => message === item.message));
-  const small: MessageToken[] = [];
-  for (const item of unlabeled) if (!isResting(item)) small.push(toSmallToken(layout, item, [...labeled, ...small]));
-  // A resting disc avoids the places that the other tokens had at the step, so that passing traffic does not move it.
-  const taken = [...labeled, ...small].flatMap((token) => boxAtStep(scene, layout, token) ?? []);
-  for (const item of unlabeled.filter(isResting)) {
-    const token = findPlaceOnLine(layout, toSmallToken(layout, item, []), taken);
-    small.push(token);
-    taken.push(token.box);
-  }
-  return [...small.filter(isDot), ...small.filter((token) => !isDot(token)), ...labeled];
+/** The part of a token that selects one message. */
+export interface MessageTarget extends VisibleMessage {
+  readonly box: CenteredBox;
+  /** The other messages of the token. */
+  readonly companions: readonly VisibleMessage[];
 }
 
-/** Returns where a resting token is, or where a message that was sent at the step started. Returns null for any other token. */
-function boxAtStep({ step }: BoardScene, layout: ClusterLayout, token: MessageToken): CenteredBox | null {
-  if (isResting(token)) return token.box;
-  return step !== null && token.flight?.sentAt === step.at && !isDot(token) ? boxOnTrack(layout, token.track, token.box, 0) : null;
-}
+/** Each message of a shared label gets its line, and the first also the title. Messages in one line divide its width. */
+export const listMessageTargets = (tokens: readonly MessageToken[]): MessageTarget[] =>
+  tokens.flatMap(({ members, box, label }) => {
+    const lines = label?.memberLines ?? members.map(() => 0);
+    const pitch = box.h / (label?.lines.length ?? 1);
+    return members.map((member, i) => {
+      const line = lines[i]!;
+      const top = line === Math.min(...lines) ? 0 : line * pitch;
+      const bottom = line === Math.max(...lines) ? box.h : (line + 1) * pitch;
+      const inLine = members.filter((_, other) => lines[other] === line);
+      const w = box.w / inLine.length;
+      const part = { x: box.x - box.w / 2 + (inLine.indexOf(member) + 0.5) * w, y: box.y + (top + bottom - box.h) / 2, w, h: bottom - top };
+      return { ...member, box: part, companions: members.filter((other) => other !== member) };
+    });
+  });
 
-/** Returns a label beside the disc or dot that the user points at. It moves no token. */
+/** Returns a full label beside the dot or the name that the user points at. It moves no token. */
 export function placeTooltip(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): MessageToken[] {
-  const pointed = tokens.find(({ message, label }) => message.id === scene.traffic?.pointedFlight && label === null);
+  const pointed = tokens.find(
+    ({ members, label }) => label?.style !== 'full' && members.some(({ message }) => message.id === scene.traffic?.pointedFlight),
+  );
   if (pointed === undefined) return [];
-  const label = buildMessageLabel(scene, layout, pointed.message);
+  const label = buildMessageLabel(scene, layout, pointed.members, 'full');
   const { x, y, h } = padBox(pointed.box, layout.text * 0.2);
   const offset = ((y < layout.center.y ? 1 : -1) * (h + label.h)) / 2;
   return [{ ...pointed, label, box: keepInArea({ x, y: y + offset, w: label.w, h: label.h }, layout) }];

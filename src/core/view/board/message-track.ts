@@ -5,6 +5,7 @@ import type { CenteredBox, Point } from '../drawing/shapes.ts';
 import {
   boxOfAddress,
   coversNodeOrClients,
+  directionOf,
   distanceBetween,
   distanceToBox,
   findFreeBox,
@@ -16,7 +17,7 @@ import {
 } from './cluster-layout.ts';
 
 export interface Track {
-  /** Points of a curve from the center of the sender to the center of the receiver. */
+  /** Points of a curve that starts inside the sender and ends inside the receiver. */
   readonly points: readonly Point[];
   /** The indexes of the points at which the token starts and ends. */
   readonly first: number;
@@ -31,8 +32,10 @@ const SEGMENTS = 48;
 /** How far the middle of a curve moves toward the center of the ring. */
 const BENDS = [0, 0.12, 0.25, 0.4, 0.55, 0.7, 0.85, 1, 1.2];
 /** Sizes in multiples of the text size. */
-export const DISC_SIZE = 1.35;
-export const DOT_SIZE = 0.75;
+export const DOT_SIZE = 1.1;
+export const HEARTBEAT_SIZE = 0.7;
+/** Each direction of a link has its own lane, this far to the right of the link. */
+export const LANE_OFFSET = 0.5;
 const ARROWHEAD_ROOM = 0.9;
 const MIN_CLEARANCE = 0.3;
 const MIN_HEIGHT_FOR_NOTES = 20;
@@ -69,30 +72,32 @@ function listReservedBoxes({ nodes, center, radius, text, height }: ClusterLayou
   return upper.map(({ x, y }) => ({ x, y: y - radius - h / 2, w: text * 9, h }));
 }
 
-/** Returns the distances that a token tries to keep from its ends, best first. A label leaves room for its arrowhead and for discs. */
+/** Returns the distances that a token tries to keep from its ends, best first. A label leaves room for its arrowhead and for dots. */
 function listClearances({ nodes, radius, text, channel }: ClusterLayout, isLabel: boolean, hasClient: boolean): number[] {
   if (channel !== undefined) return [isLabel ? MAX_FAN : ARROWHEAD_ROOM, ARROWHEAD_ROOM, MIN_CLEARANCE];
   if (hasClient || nodes.size <= 3) return isLabel ? [ARROWHEAD_ROOM, MIN_CLEARANCE] : [0];
-  // At this distance, the discs of a broadcast fit side by side.
-  const fan = Math.max(0, Math.min(MAX_FAN, (DISC_SIZE * nodes.size) / Math.PI - radius / text - DISC_SIZE / 2));
-  return isLabel ? [fan + DISC_SIZE + MIN_CLEARANCE, ARROWHEAD_ROOM, MIN_CLEARANCE] : [fan, 0];
+  // At this distance, the dots of a broadcast fit side by side.
+  const fan = Math.max(0, Math.min(MAX_FAN, (DOT_SIZE * nodes.size) / Math.PI - radius / text - DOT_SIZE / 2));
+  return isLabel ? [fan + DOT_SIZE + MIN_CLEARANCE, ARROWHEAD_ROOM, MIN_CLEARANCE] : [fan, 0];
 }
 
 function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, size: TokenSize): Track {
   const { text, radius, center } = layout;
   // A node's message to itself stays at its edge.
   if (from === to) return { points: [{ x: from.x + radius, y: from.y - radius * 0.7 }], first: 0, last: 0, isDirect: false };
-  const isLabel = size.w > text * DISC_SIZE;
+  const isLabel = size.w > text * DOT_SIZE;
   const ends = [from, to].filter((end) => end !== layout.clients);
   const reserved = isLabel && layout.channel === undefined ? listReservedBoxes(layout, ends) : [];
   const middle = pointBetween(from, to, 0.5);
-  const clearances = size.w < text * DISC_SIZE ? [0] : listClearances(layout, isLabel, ends.length < 2);
+  const clearances = size.w < text * DOT_SIZE ? [0] : listClearances(layout, isLabel, ends.length < 2);
+  const ahead = directionOf(from, to);
+  const toLane = ({ x, y }: Point): Point => ({ x: x - ahead.y * text * LANE_OFFSET, y: y + ahead.x * text * LANE_OFFSET });
   let best: { readonly track: Track; readonly cost: number } | null = null;
   for (const [rank, clearance] of clearances.entries())
     for (const bend of BENDS) {
       const baseCost = rank * PENALTIES.lessClearance + bend;
       if (best !== null && best.cost <= baseCost) break;
-      const points = curveThrough(from, pointBetween(middle, center, bend), to);
+      const points = curveThrough(toLane(from), toLane(pointBetween(middle, center, bend)), toLane(to));
       const free = points.map((point) => {
         const box = keepInArea({ ...point, ...size }, layout);
         const isNearEnd = ends.some((end) => distanceToBox(end, box) < radius + text * clearance);

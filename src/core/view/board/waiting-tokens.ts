@@ -12,31 +12,28 @@ import {
   type ClusterLayout,
 } from './cluster-layout.ts';
 import { MAX_TOKENS } from './draw-flows.ts';
-import { buildMessageLabel, type MessageLabel } from './message-label.ts';
-import type { MessageToken, VisibleMessage } from './message-tokens.ts';
-import { boxOnTrack, DISC_SIZE, indexOnTrack, trackBetween, trackWithCorner } from './message-track.ts';
+import { buildMessageLabel, type LabelStyle, type MessageLabel } from './message-label.ts';
+import type { MessageToken } from './message-tokens.ts';
+import { boxOnTrack, indexOnTrack, trackBetween, trackWithCorner } from './message-track.ts';
+import { toGroup, type VisibleMessage } from './visible-messages.ts';
 
 /** Sizes in multiples of the text size. The gap has room for two dashed outlines. */
 const GAP = 0.55;
 const MAX_LABEL_DETOUR = 3.5;
-const LARGE_DISC_SIZE = 1.7;
+const WAITING_DOT_SIZE = 1.35;
 /** A request waits near its receiver and a reply near its sender, where the lines of a broadcast are far apart. */
 const PREFERRED_PROGRESS = { request: 0.9, reply: 0.1 } as const;
 
-/** The tokens have the first style in which all of them fit. */
-const STYLES = ['label', 'title', 'name', 'large-disc', 'disc'] as const;
-type TokenStyle = (typeof STYLES)[number];
+type TokenStyle = LabelStyle | 'dot';
 type Place = Pick<MessageToken, 'track' | 'box' | 'label'>;
 
-function labelOf(scene: BoardScene, layout: ClusterLayout, { message, flight }: VisibleMessage, style: TokenStyle): MessageLabel | null {
-  if (style === 'disc' || style === 'large-disc' || flight?.shape === 'heartbeat') return null;
+function labelOf(scene: BoardScene, layout: ClusterLayout, item: VisibleMessage, style: TokenStyle): MessageLabel | null {
+  if (style === 'dot') return null;
+  const { message, flight } = item;
+  if (flight?.shape === 'heartbeat') return buildMessageLabel(scene, layout, [item], 'name');
   // Between two columns, the second line of an empty promise would move the other messages and cost them their values.
   const isEmptyPromise = layout.channel !== undefined && message.detail?.kind === 'votes' && message.detail.count === 0;
-  return buildMessageLabel(
-    scene,
-    layout,
-    style === 'label' && !isEmptyPromise ? message : { ...message, detail: null, ...(style === 'name' && { ballot: null }) },
-  );
+  return buildMessageLabel(scene, layout, [item], style === 'full' && isEmptyPromise ? 'title' : style);
 }
 
 /** Between two columns, a message waits beside its acceptor, if possible in the row of its other end. Returns null within a column. */
@@ -69,13 +66,14 @@ function findPlace(
 ): Place | null {
   const { from, to, isReply } = item.message;
   const label = labelOf(scene, layout, item, style);
-  const diameter = layout.text * (style === 'disc' ? DISC_SIZE : LARGE_DISC_SIZE);
+  const diameter = layout.text * WAITING_DOT_SIZE;
   const size = label ?? { w: diameter, h: diameter };
   const [sender, receiver] = [boxOfAddress(layout, from), boxOfAddress(layout, to)];
   const beside = listPlacesBesideAcceptor(layout, [sender, receiver], size);
   const free = beside?.find((box) => !overlapsAny(box, taken) && !coversNodeOrClients(layout, box));
   if (free !== undefined) return { track: trackWithCorner(sender, free, receiver), box: free, label };
-  if (beside !== null && style !== 'disc') return null;
+  const mayBeAnywhere = style === 'name' || style === 'dot';
+  if (beside !== null && !mayBeAnywhere) return null;
   const line = trackBetween(layout, from, to, size);
   const progress = PREFERRED_PROGRESS[isReply ? 'reply' : 'request'];
   const preferred = indexOnTrack(line, progress);
@@ -87,18 +85,31 @@ function findPlace(
   }
   const middle = boxOnTrack(layout, line, size, 0.5);
   const box = findFreeBox(layout, middle, taken);
-  if (box === null || (label !== null && distanceBetween(box, middle) > layout.text * MAX_LABEL_DETOUR + label.h)) return null;
+  if (box === null || (!mayBeAnywhere && distanceBetween(box, middle) > layout.text * MAX_LABEL_DETOUR + size.h)) return null;
   return { track: trackWithCorner(sender, box, receiver), box, label };
 }
 
-/** If even discs do not all fit, returns the places of the oldest messages. */
+/** Returns ever smaller styles for the messages. In a crowd, only the first message of each name and ballot keeps its label. */
+function listStyles(items: readonly VisibleMessage[]): TokenStyle[][] {
+  const titles = items.map(({ message }) => `${message.name} ${message.ballot?.text}`);
+  const pairs = [
+    ['full', 'full'],
+    ['title', 'title'],
+    ['name', 'name'],
+    ['name', 'dot'],
+    ['dot', 'dot'],
+  ] as const;
+  return pairs.map(([first, repeated]) => titles.map((title, i) => (titles.indexOf(title) === i ? first : repeated)));
+}
+
+/** If even dots do not all fit, returns the places of the oldest messages. */
 function findPlaces(scene: BoardScene, layout: ClusterLayout, items: readonly VisibleMessage[]): Place[] {
   let places: Place[] = [];
-  for (const style of STYLES) {
+  for (const styles of listStyles(items)) {
     places = [];
-    for (const item of items) {
+    for (const [i, item] of items.entries()) {
       const taken = places.map(({ box }) => padBox(box, layout.text * GAP));
-      const place = findPlace(scene, layout, item, style, taken);
+      const place = findPlace(scene, layout, item, styles[i]!, taken);
       if (place === null) break;
       places.push(place);
     }
@@ -114,11 +125,11 @@ export function placeWaitingTokens(scene: BoardScene, layout: ClusterLayout, wai
   const items = waiting.slice(0, MAX_TOKENS);
   const last = lastPlacesOf(layout);
   const key = JSON.stringify(
-    items.map((item) => [item.message.from, item.message.to, item.message.isReply, labelOf(scene, layout, item, 'label')]),
+    items.map((item) => [item.message.from, item.message.to, item.message.isReply, labelOf(scene, layout, item, 'full')]),
   );
   if (last.key !== key) Object.assign(last, { key, places: findPlaces(scene, layout, items) });
   return last.places.map((place, i) => {
-    const token = { ...items[i]!, ...place, progress: 0, opacity: 1 };
+    const token = { ...toGroup([items[i]!]), ...place, progress: 0, opacity: 1 };
     if (scene.delivery?.flight !== token.message.id) return token;
     const { share } = scene.delivery;
     const track = { ...place.track, last: place.track.points.length - 1 };

@@ -1,5 +1,5 @@
 // Draws the nodes of Paxos for one value, with their notes, their messages and the acceptors' table.
-import { phrase, type NodeId } from '../../../base/index.ts';
+import { phrase, pluralize, type NodeId } from '../../../base/index.ts';
 import { isNodeDown, type BoardArea, type BoardScene } from '../board/board-scene.ts';
 import { boxesOf, fittedText, type ClusterLayout } from '../board/cluster-layout.ts';
 import type { BoardCluster } from '../board/draw-cluster.ts';
@@ -21,23 +21,24 @@ import { layOutOneValue, NOTE_PITCH, type OneValueLayout } from './layout.ts';
 /** In multiples of the text size. */
 const MAX_RING_NOTE_WIDTH = 11;
 
-/** Returns the ballot of the node's latest attempt, with a dot for each reply that the current phase needs. */
+/** Returns the ballot of the node's latest attempt. */
 function describeAttempt({ colors: c, hidesBallots }: BoardScene, node: NodeViewModel): NodeNote[] {
-  const { id, role, promises } = node;
-  const { ballot, votes, decision } = node.oneValue!;
+  const { id, role } = node;
+  const { ballot, decision } = node.oneValue!;
   if (ballot === null || hidesBallots === true) return [];
   const wordings = [`${phrase('ballot:attempt')} ${ballot.text}`, ballot.text];
   if (role === 'follower')
     return [{ kind: 'property', color: c.ink2, wordings: wordings.map((name) => (decision === null ? `${name} ended` : name)) }];
-  const replies = promises === null ? votes : { count: promises.from.length, needed: promises.needed };
-  return [
-    {
-      kind: 'promise',
-      color: nodeColor(c, id),
-      wordings,
-      ...(replies && { dots: { filled: replies.count, count: replies.needed ?? replies.count } }),
-    },
-  ];
+  return [{ kind: 'promise', color: nodeColor(c, id), wordings }];
+}
+
+/** Says how many replies have yet to reach the proposer in its current phase. Rule code has no fixed quorum, so the note then counts up. */
+function describeReplies({ colors }: BoardScene, { role, promises, oneValue, disk }: NodeViewModel): NodeNote[] {
+  const replies = promises === null ? oneValue!.votes : { count: promises.from.length, needed: promises.needed };
+  if (replies === null || role === 'follower' || oneValue!.decision !== null || disk.heldCount > 0) return [];
+  const [verb, count] = replies.needed === null ? ['has', replies.count] : ['awaits', replies.needed - replies.count];
+  const nouns = [pluralize(count, promises === null ? phrase('vote:counted') : 'promise'), pluralize(count, 'reply', 'replies')];
+  return count > 0 ? [{ kind: 'activity', color: colors.ink2, wordings: nouns.map((noun) => `${verb} ${noun}`) }] : [];
 }
 
 /** An acceptor's row of the table shows its disk and its decision, so its notes leave them out. */
@@ -53,23 +54,24 @@ function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
     notes.push({ kind: 'activity', color: c.ink2, wordings: ['waits for fsync', 'fsync'] });
   else if (proposed !== null)
     notes.push({ kind: proposed === wanted ? 'property' : 'role', color: c.ink, wordings: [`proposes ${proposed}`] });
-  return notes;
+  return [...notes, ...describeReplies(scene, node)];
 }
 
-/** Draws a note in one line of a column. If it is too wide, it loses its dots, and then shrinks. */
+/** Draws a note in one line of a column. If it is too wide, it shrinks. */
 function drawColumnNote({ colors }: BoardScene, layout: ClusterLayout, note: NodeNote, line: CenteredBox): ImageShape[] {
-  const wording = note.wordings.find((candidate) => measureNote(layout, note, candidate) <= line.w);
-  if (wording !== undefined)
+  const smallest = { ...layout, smallText: layout.minText };
+  const wording = note.wordings.find((candidate) => measureNote(smallest, note, candidate) <= line.w) ?? note.wordings.at(-1)!;
+  if (measureNote(layout, note, wording) <= line.w)
     return drawNote(colors, layout, { node: line, note, wording, box: { ...line, w: measureNote(layout, note, wording) } }, true);
-  return [fittedText(layout, line, note.wordings.at(-1)!, layout.smallText, note.color, { weight: note.kind === 'role' ? 700 : 500 })];
+  return [fittedText(layout, line, wording, layout.smallText, note.color, { weight: note.kind === 'role' ? 700 : 500 })];
 }
 
 function drawColumnNotes(scene: BoardScene, { cluster, notes }: OneValueLayout): ImageShape[] {
   const h = cluster.text * NOTE_PITCH;
   return [...notes].flatMap(([id, room]) =>
-    listNotes(scene, scene.frame.nodes[id - 1]!).flatMap((note, i) =>
-      drawColumnNote(scene, cluster, note, { ...room, h, y: room.y - room.h / 2 + (i + 0.5) * h }),
-    ),
+    listNotes(scene, scene.frame.nodes[id - 1]!)
+      .filter((note, i) => note.kind !== 'activity' || i < Math.round(room.h / h))
+      .flatMap((note, i) => drawColumnNote(scene, cluster, note, { ...room, h, y: room.y - room.h / 2 + (i + 0.5) * h })),
   );
 }
 

@@ -145,10 +145,12 @@ function layOutColumns(area: BoardArea, config: OneValueCluster, needsStatus: bo
     headings.push(heading(role === 'proposer' ? 'Proposers' : 'Learners', x, top));
     top += text * HEADING_HEIGHT;
     const [h, notesHeight] = [heightOf(NOTE_LINES[role]), text * NOTE_PITCH * NOTE_LINES[role]];
+    // The replies that a proposer awaits get a line of their own if there is room.
+    const extraLine = spare >= text * NOTE_PITCH ? text * NOTE_PITCH : 0;
     for (const id of ids) {
-      const y = top + spare / 2 + (isCompact ? radius : h / 2);
+      const y = top + Math.min(spare / 2, spare - extraLine) + (isCompact ? radius : h / 2);
       nodes.set(id, { x, y, w: nodeWidth(others), h: 2 * radius });
-      notes.set(id, boxAt(margin, isCompact ? y + radius + text * 0.25 : y - notesHeight / 2, noteWidth, notesHeight));
+      notes.set(id, boxAt(margin, isCompact ? y + radius + text * 0.25 : y - notesHeight / 2, noteWidth, notesHeight + extraLine));
       top += h + spare;
     }
   }

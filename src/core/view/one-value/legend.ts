@@ -4,7 +4,6 @@ import type { BoardArea, BoardScene } from '../board/board-scene.ts';
 import { layOutSample, listMessageMarks, type Mark } from '../board/cluster-legend.ts';
 import { drawCell, drawPromise } from '../board/draw-cell.ts';
 import { drawProgress } from '../board/draw-disk-status.ts';
-import { drawNote } from '../board/draw-notes.ts';
 import type { StepMessage } from '../board/step.ts';
 import { ballotColor } from '../drawing/colors.ts';
 import type { ImageShape } from '../drawing/shapes.ts';
@@ -26,12 +25,6 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
   const node = (changes: Partial<NodeViewModel>): ImageShape[] => [
     drawOneValueNode(scene, layout, { ...frame.nodes[0]!, ballot, timeout: null, ...changes }),
   ];
-  const dots = drawNote(colors, layout, {
-    node: box,
-    box,
-    wording: '',
-    note: { kind: 'promise', color, wordings: [], dots: { filled: 1, count: 2 } },
-  });
   const request: StepMessage = { id: 1, from: 1, to: 2, ballot, arrivesAt: 0, fate: 'arrived', name: '', isReply: false, detail: null };
   const lanes = new Map([0, width, width / 2].map((x, i) => [i + 1, x]));
   const arrow = (changes: Partial<StepMessage>): ImageShape[] => drawArrow(scene, { lanes, text }, { ...request, ...changes }, height / 2);
@@ -40,11 +33,10 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
       [drawPromise(cell, { ballot }, null), `The highest ${phrase('ballot')} that the acceptor has promised, in its proposer’s color`],
       [drawCell(cell, vote), `Its latest ${phrase('vote')}, synced to its disk`],
       [drawCell(cell, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
-      [drawCell(cell, { ...vote, state: 'chosen' }), 'Filled: the acceptor has learned that this value is chosen'],
+      [drawCell(cell, { ...vote, state: 'chosen' }), 'Check mark: the acceptor has learned that this value is chosen'],
       [drawProgress(cell, { wordings: ['fsync'], color: colors.ink }, 0.6, color), 'A running fsync'],
     ],
     Nodes: [
-      [dots, 'A dot for each reply that the proposer’s current phase needs. Filled dots have arrived.'],
       [
         node({ timeout: { setAt: 0, dueAt: 1.4 * frame.config.electionTimeoutMicros } }),
         'The ring is the time until a proposer ends its attempt or tries again',

@@ -122,7 +122,9 @@ const healItem = (frame: Frame): MenuItem =>
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
-  if (f === undefined) return [{ heading: 'This message has arrived.' }, ...(isOnFrozenEngine() ? [] : getArrivedMessageActions(id))];
+  const paused = frame.nodes.find((node) => node.deferredMessages?.some((message) => message.id === id));
+  const heading = paused === undefined ? 'This message has arrived.' : `This message waits in the network until n${paused.id} resumes.`;
+  if (f === undefined) return [{ heading }, ...(isOnFrozenEngine() ? [] : getArrivedMessageActions(id))];
   const { common, other } = getMessageActions(f, frame);
   return [{ heading: describeInFlightMessage(f) }, ...common, ...(other.length > 1 ? [{ more: other }] : other)];
 }

@@ -3,14 +3,19 @@ import { Suspense, type ComponentProps, type CSSProperties, type MouseEvent } fr
 import { CircleQuestionMark } from 'lucide-react';
 import { formatAddress, isClient, phrase } from '../../../base/index.ts';
 import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
+import { listWordings } from '../../../core/sim/messages/label.ts';
+import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { toPath } from '../../../core/view/board/cluster-layout.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { listLinks } from '../../../core/view/board/draw-flows.ts';
+import { listMessageTargets } from '../../../core/view/board/message-tokens.ts';
+import type { StepMessage } from '../../../core/view/board/step.ts';
+import type { VisibleMessage } from '../../../core/view/board/visible-messages.ts';
 import { describeClientFrame, describeInFlightMessage, describeNodeFrame, summarizeNode } from '../../../core/view/describe-cluster.ts';
 import type { CenteredBox } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
-import { openMenu, useMenu } from '../../kit/Menu.tsx';
+import { openMenu, useMenu, type MenuItem } from '../../kit/Menu.tsx';
 import { selectItem } from '../../state/actions.ts';
 import { latestSimFrame } from '../../state/frame-source.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
@@ -19,6 +24,7 @@ import { pointingHandlers, usePointedNode } from '../../state/pointed-node.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { askWhy } from '../../state/why-question.ts';
+import { clusterActionForCommand } from '../cluster/cluster-actions.ts';
 import { buildClusterContextMenu, type ClusterClickTarget } from '../cluster/cluster-menu.ts';
 
 const PartitionSurface = lazyComponent(async () => (await import('./PartitionSurface.tsx')).PartitionSurface);
@@ -97,7 +103,8 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
           ),
         )}
       {canAsk && <VoteTargets votes={cluster.votes} />}
-      {cluster.tokens.map(({ message: { id, name, from, to, fate }, flight, box }) => {
+      {listMessageTargets(cluster.tokens).map(({ message, flight, box, isDeferred, companions }) => {
+        const { id, from, to, fate } = message;
         if (flight === undefined && fate === 'lost') return null;
         const isSelected = selection?.kind === 'flight' && selection.flight === id;
         if (flight?.waits !== undefined) {
@@ -109,7 +116,9 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
           );
         }
         const label =
-          flight === undefined ? `${name} from ${formatAddress(from)} to ${formatAddress(to)}, arrived` : describeInFlightMessage(flight);
+          flight === undefined
+            ? `${companions.length > 0 ? nameMessage(message, frame) : message.name} from ${formatAddress(from)} to ${formatAddress(to)}, arrived`
+            : describeInFlightMessage(flight);
         return (
           <Target
             key={id}
@@ -119,7 +128,9 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
             isSelected={isSelected}
             isMoving={isPlaying}
             data-flight={id}
-            aria-label={label}
+            data-shared={companions.length > 0 || undefined}
+            companions={companions}
+            aria-label={isDeferred ? `${label}, waiting for n${to} to resume` : label}
             // Messages that come and go would flood a screen reader with events.
             aria-hidden={isPlaying && !isSelected}
             // A shortcut moves between the messages if they are many, or if they would vanish while they have the focus.
@@ -150,13 +161,14 @@ interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTarge
   readonly isSelected: boolean;
   /** A moving target reacts to the press, because it has left the pointer before the click is complete. */
   readonly isMoving?: boolean;
+  readonly companions?: readonly VisibleMessage[];
 }
 
-function Target({ item, box, isSelected, isMoving = false, canAsk, selects, ...rest }: TargetProps) {
+function Target({ item, box, isSelected, isMoving = false, companions, canAsk, selects, ...rest }: TargetProps) {
   const activate = (event: MouseEvent<HTMLElement>): void => {
     if (selects) return selectItem(item);
     event.preventDefault();
-    openItemMenu(event.currentTarget, item, canAsk);
+    openItemMenu(event.currentTarget, item, canAsk, companions);
   };
   return (
     <button
@@ -182,11 +194,26 @@ function describeSessions({ clients, at }: Frame, client: number, isBrief: boole
   return sessions.map((c) => describeClientFrame(c, isBrief ? null : at)).join(' ') || formatAddress(client);
 }
 
-function openItemMenu(from: HTMLElement, target: Item, canAsk: boolean): void {
+const nameMessage = ({ name, detail }: StepMessage, { config }: Frame): string =>
+  [name, ...listWordings(detail, termsOf(config), { state: true, outcomes: true })[0]!].join(' ');
+
+/** A line of a shared label is a small target for a finger, so the menu of each message can also drop the others. */
+function listCompanionItems(companions: readonly VisibleMessage[], frame: Frame | null): MenuItem[] {
+  if (companions.length === 0 || frame === null) return [];
+  const items = companions.map(({ message }) => {
+    const { keys: _, ...drop } = clusterActionForCommand('drop', message.id, 'danger');
+    return { ...drop, label: `Drop ${nameMessage(message, frame)}` };
+  });
+  // Identical messages need only one item.
+  return [{ heading: 'Traveling with it' }, ...new Map(items.map((item) => [item.label, item])).values()];
+}
+
+function openItemMenu(from: HTMLElement, target: Item, canAsk: boolean, companions: readonly VisibleMessage[] = []): void {
   const { open, menu } = useMenu.getState();
   if (open && menu?.from === from) return;
   const { left, top, width, height } = from.getBoundingClientRect();
-  const items = buildClusterContextMenu(target, latestSimFrame());
+  const frame = latestSimFrame();
+  const items = [...buildClusterContextMenu(target, frame), ...listCompanionItems(companions, frame)];
   const sentence = 'Explains its state, and what it is waiting for.';
   const why =
     canAsk && target.kind === 'node' ? [{ label: 'Why?', sentence, icon: CircleQuestionMark, run: () => void askWhy(target, null) }] : [];
