@@ -52,7 +52,7 @@ export const CLUSTER_COMMANDS = {
   },
   failover: {
     label: 'Cause a failover',
-    tooltip: 'The leader crashes, and another node takes over.',
+    tooltip: 'Another node takes over, if a majority can still elect one.',
     ...runsScript('crash-leader'),
   },
   makeGap: {

@@ -7,13 +7,16 @@ import { closeDialog, useUiState } from '../../ui/state/ui-state.ts';
 import { featureRegistry } from '../../ui/state/feature-registry.ts';
 import { useLinkDialog } from '../../ui/state/share.ts';
 import { closeAudiencePrompt, useAudiencePrompt } from '../../ui/state/audience-prompt.ts';
+import { closeRepairPrompt, useRepairPrompt } from '../../ui/state/scripts.ts';
 
+const RepairDialog = lazyComponent(async () => (await import('./RepairDialog.tsx')).RepairDialog);
 const AudienceDialog = lazyComponent(async () => (await import('./AudienceDialog.tsx')).AudienceDialog);
 const LinkDialog = lazyComponent(async () => (await import('./LinkDialog.tsx')).LinkDialog);
 
 export function Dialogs(): ReactNode {
   const link = useLinkDialog((state) => state.link);
   const prompt = useAudiencePrompt((state) => state.prompt);
+  const repairPrompt = useRepairPrompt((state) => state.prompt);
   const name = useUiState((c) => c.dialog);
   return (
     <>
@@ -30,6 +33,11 @@ export function Dialogs(): ReactNode {
       {prompt !== null && (
         <NoticeBoundary onError={() => (closeAudiencePrompt(), prompt.onError?.())}>
           <AudienceDialog prompt={prompt} />
+        </NoticeBoundary>
+      )}
+      {repairPrompt !== null && (
+        <NoticeBoundary onError={closeRepairPrompt}>
+          <RepairDialog {...repairPrompt} />
         </NoticeBoundary>
       )}
       <FeatureSlot slot="Overlay" />

@@ -9,7 +9,7 @@ import {
   describeShortfall,
   draw,
   nameBallot,
-  nameQuorum,
+  nameQuorumBriefly,
   nodesAndVerb,
   inBallot,
   joinClauses,
@@ -271,7 +271,10 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
       ? { label: 'No Phase 1', text: `n${leader} leads ${inBallot(ballot, t)} without promises from a quorum.`, nodes: [leader] }
       : {
           label: replies[0]?.type ?? 'Elected',
-          text: `n${leader} becomes the leader: ${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}, ${t.supported(`n${leader}`, `${nameBallot(ballot, t)}${countsOldPromise ? ' or an earlier one' : ''}`)}.`,
+          text: [
+            `n${leader} has ${t.promise.plural} from ${nameQuorumBriefly(tally.electorates)}, and becomes the leader.`,
+            `${formatNodeNames(tally.nodes)} ${t.supported(`n${leader}`, `${nameBallot(ballot, t)}${countsOldPromise ? ' or an earlier one' : ''}`)}.`,
+          ],
           nodes: [leader],
           messages: [...draw(replies, 'arrived'), ...draw(late, 'late')],
           captions: { [leader]: captionQuorum(tally) },

@@ -1,4 +1,5 @@
 // General statements. Each is a claim too: it may appear only where its condition holds, and only once in a stretch of a run.
+// The story's captions use the same sentences, so they need the story's plain words.
 // A "safe run" has no rule switch, replies only after syncs, and quorums that intersect.
 import type { Vocabulary } from './parts.ts';
 import { phrase, byVocabulary, articleAOr, explainSingleNumberBallots } from '../../base/index.ts';
@@ -7,6 +8,11 @@ const describeBallotParts = (): string =>
   explainSingleNumberBallots() ?? `${articleAOr('Each')} ${phrase('ballot')} is a round and a node.`;
 
 const nameProposer = (t: Vocabulary): string => (t.oneValue ? 'proposer' : 'leader');
+
+export const explainPrepare = (t: Vocabulary): string =>
+  `Prepare asks each node for a promise to reject all lower ${t.ballot.plural} from now on.`;
+
+export const explainAccept = (t: Vocabulary): string => `Accept asks each node to ${t.voteFor.base} the command there.`;
 
 export const IDEAS = {
   /** The run is in Basic Paxos mode. */
@@ -32,7 +38,7 @@ export const IDEAS = {
   'no-pre-vote': (t) =>
     `Pre-vote is off in this run. With it, a node that times out raises its ${t.ballot.singular} only if a quorum would elect it.`,
   /** A follower's election timer fires, and it starts an election. No running leader reaches a quorum. */
-  timeout: () => 'Each node waits a random time for a leader, so one usually starts before the others.',
+  timeout: () => 'Each timer has a random length, so one usually runs out first.',
   /** A Paxos node starts a ballot, whose round it picks itself. */
   ballot: () => `${describeBallotParts()} The round is higher than any that the node has seen.`,
   /** A Paxos node starts a ballot with any round. */
@@ -41,11 +47,13 @@ export const IDEAS = {
   term: () => `${articleAOr('The')} candidate moves to a new term and votes for itself.`,
   /** A candidate sends Prepare. For one value, the run is safe. */
   prepare: (t) =>
-    `This is Phase 1: each ${t.oneValue ? 'of them' : 'node'} is asked to promise to reject lower ${phrase('ballots')}, and to report its ${phrase(t.oneValue ? 'vote' : 'votes')}.`,
+    t.oneValue
+      ? `This is Phase 1: each of them is asked to promise to reject lower ${phrase('ballots')}, and to report its ${phrase('vote')}.`
+      : `${explainPrepare(t)} This is called Phase 1.`,
   /** A candidate sends RequestVote or is refused for its log, in a run in which voters compare logs as rule RE4 says. */
-  'log-check': () => `${articleAOr('Each')} server votes only for a log that is at least as up to date as its own.`,
+  'log-check': () => `${articleAOr('Each')} node votes only for a candidate whose log is at least as up to date as its own.`,
   /** A Raft server is elected in a safe run. */
-  'complete-log': () => 'No voter’s log was more up to date, so the leader has every committed entry and fetches none.',
+  'complete-log': () => 'Any two majorities share a node, and no voter’s log was more up to date. So the leader has every committed entry.',
   /** Another candidate or proposer is up, in a safe run. */
   rivals: (t) =>
     `Competing ${t.oneValue ? 'proposers' : 'candidates'} can delay progress, but cannot get two different ${t.oneValue ? 'values chosen' : `entries ${t.choose.participle} ${t.slotPreposition} ${t.slot.withArticle}`}.`,
@@ -54,23 +62,23 @@ export const IDEAS = {
   /** A Raft vote has split, and some node reaches a quorum. */
   'split-vote': () => 'The next term starts when a random timeout ends, which makes another split unlikely.',
   /** A leader adopts an entry that was reported in the promises that elected it, and every adopted entry has the highest reported ballot of its slot. */
-  adopt: () => `${articleAOr('The')} leader cannot rule out that a reported value is chosen, so it must propose that value.`,
+  adopt: () => `${articleAOr('The')} reported command may already be chosen, so the leader proposes it again in the same slot.`,
   /** A leader or proposer prefers a reported vote to one for another entry with a lower ballot, in a safe run. */
   'highest-ballot': (t) =>
     `The highest ${phrase('ballot')} wins, because its ${nameProposer(t)} had already taken all lower ${phrase('ballots')} into account.`,
   /** A leader fills a slot for which no promise reported a vote, in a safe run. */
   'empty-slot': () =>
-    `Quorums overlap, so no earlier ${phrase('ballot:attempt')} has chosen a value there, and the no-op lets later slots be applied.`,
+    `${articleAOr('The')} no-op is a command that does nothing. It is safe here: a chosen command would be in at least one promise.`,
   /** A Multi-Paxos leader proposes adopted entries or no-ops after Phase 1, or an acceptor votes in a safe run for one value. */
-  'phase-2': () =>
-    `This is Phase 2: a node ${byVocabulary('votes', 'accepts the value')} unless it has promised a higher ${phrase('ballot')}.`,
+  'phase-2': (t) =>
+    `${t.oneValue ? 'This is Phase 2' : 'Sending Accept is called Phase 2'}: a node ${byVocabulary('votes', 'accepts the value')} unless it has promised a higher ${phrase('ballot')}.`,
   /** A Multi-Paxos leader that ran Phase 1 proposes a new entry, outside Basic Paxos mode. */
-  'one-phase': () =>
-    `Phase 1 covered all later slots, so the leader needs only Phase 2: it asks the nodes to ${byVocabulary('vote', 'accept the value')}.`,
+  'one-phase': (t) => `${explainAccept(t)} The promises cover all later slots, so no new Prepare is needed.`,
   /** A Raft leader appends a new entry, in a run with the consistency check. */
   'log-matching': () => `${articleAOr('Each')} follower accepts an entry only if its log matches the leader’s log just before that entry.`,
   /** A new Raft leader appends its no-op, in a run without the switch `commit-earlier-terms`. */
-  'own-term': () => `${articleAOr('The')} new leader must first commit one entry of its own term. The no-op is that entry.`,
+  'own-term': () =>
+    `${articleAOr('The')} new leader must first commit an entry of its own term. It uses a no-op, a log entry that does nothing.`,
   /** A Raft entry of an earlier term is committed together with a later entry of the leader's term, in a safe run. */
   'commit-prefix': () => 'Committing an entry of the leader’s own term also commits all entries before it.',
   /** A Raft leader appends a configuration that is not joint and follows one that is not joint, in a safe run. */
@@ -88,9 +96,9 @@ export const IDEAS = {
   /** A node stops because its fsync fails. */
   'failed-fsync': () => 'Trying again would be unsafe: a second fsync can report success for data that the first has discarded.',
   /** A reply is held until a sync, without rule code. For one value, the run is safe. */
-  fsync: () => 'Until fsync returns, a crash could erase the record, so the acknowledgment must wait.',
+  fsync: () => 'fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.',
   /** A reply is held until a sync. The run may break that rule elsewhere. */
-  unsynced: () => 'Until fsync returns, a crash could erase the record.',
+  unsynced: () => 'Until fsync ends, a crash could erase the write.',
   /** An acknowledgment is sent before its record is synced. */
   'no-fsync': (t) =>
     `The record is only in the write cache, so a crash could erase ${t.oneValue ? phrase('a vote') : 'an entry'} that the ${nameProposer(t)} has counted.`,
@@ -100,7 +108,8 @@ export const IDEAS = {
   /** A node applies entries, in a safe run. */
   'apply-order': (t) => `Every node applies ${t.choose.participle} entries in log order, so all reach the same state.`,
   /** A leader applies entries, and another node that is up has not applied them. */
-  'commit-index': () => 'The followers learn the commit index from a later message.',
+  'commit-index': (t) =>
+    `Only the leader counts the replies. Its later messages tell the other nodes how far the log is ${t.choose.participle}.`,
   /** A Multi-Paxos node copies chosen entries, in a safe run. */
   'catch-up': () =>
     `${articleAOr('The')} chosen value never changes, so a node can copy it without ${byVocabulary('another vote', 'another Phase 2')}.`,
@@ -110,9 +119,9 @@ export const IDEAS = {
   checkpoint: (t) =>
     `${articleAOr('Each')} ${t.checkpoint.singular} also holds each client’s last reply, so that a retry is not executed twice.`,
   /** A checkpoint is installed. */
-  install: () => 'It need not execute the commands that led there.',
+  install: () => 'It copies the variables, so it need not apply the commands that it missed.',
   /** The user sends a command that uses the log to a running leader. */
-  'leader-orders': () => 'The leader decides the order of all commands.',
+  'leader-orders': () => 'The leader puts all commands in order.',
   /** A client retries a command that uses the log, in a run without the switch `no-dedup`. */
   retry: () => 'The retry has the same sequence number, so the cluster can tell if it has already executed the command.',
   /** A leader holds a read for a quorum. */

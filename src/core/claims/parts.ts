@@ -285,6 +285,10 @@ export const nameQuorum = (electorates: readonly Electorate[]): string =>
     ? nameQuorumOf(electorates[0]!)
     : electorates.map((e) => `a ${quorumNoun(e)} of ${formatNodeNames(e.members)}`).join(', and ');
 
+/** `a majority`, if that is all that a decision needs. */
+export const nameQuorumBriefly = (electorates: readonly Electorate[]): string =>
+  electorates.length === 1 && quorumNoun(electorates[0]!) === 'majority' ? 'a majority' : nameQuorum(electorates);
+
 /** A clause such as `n1 and n3 are a majority of the 3 members`, with one part for each electorate. */
 export function describeQuorum({ nodes, electorates }: Tally): string {
   const part = (e: Electorate): string => {

@@ -12,6 +12,7 @@ import {
   slotsOf,
   type MessageRef,
   type Round,
+  type SlotEntry,
   type SlotVote,
   type Tally,
   type Vocabulary,
@@ -34,6 +35,10 @@ export interface RoundClaims {
   'promise-excludes': { node: NodeId; ballot: Ballot };
   /** The members in `tally` have rejected the round's request and have granted no copy of it. The other members are no quorum. */
   'round-rejected': Round & { tally: Tally };
+  /** The sender's sync ends, and it sends this acknowledgment of an entry to the leader. */
+  'acknowledgment-sent': { message: MessageRef };
+  /** The receiver does not lead. It handles this message, and thereby learns that the entry is chosen and applies it. */
+  'follower-learned': SlotEntry & { message: MessageRef };
   /** The receiver handles this reply, which changes nothing. */
   'reply-unneeded': { message: MessageRef; reason: UnneededReason };
 }
@@ -64,6 +69,20 @@ function describeUnneeded({ message: { from, to, ballot, slot }, reason }: Round
 }
 
 export const ROUND_WORDINGS: Wordings<RoundClaims> = {
+  'acknowledgment-sent': ({ message }) => ({
+    label: message.type,
+    text: `n${message.from} has finished its fsync, and replies with ${message.type}.`,
+    nodes: [message.from],
+    slots: [message.slot],
+    messages: draw([message], 'sent'),
+  }),
+  'follower-learned': ({ slot, entry, message }, t) => ({
+    label: 'Follower learns',
+    text: `n${message.to} learns from the ${message.type} of n${message.from} that ${nameEntries([{ slot, entry }])} is ${t.choose.participle}, and applies it.`,
+    nodes: [message.to],
+    slots: [slot],
+    messages: draw([message], 'arrived'),
+  }),
   promise(claim, t) {
     const { from, to, ballot } = claim.message;
     return {

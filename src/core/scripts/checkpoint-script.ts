@@ -1,17 +1,21 @@
 // The leader takes a checkpoint while a node is down, and sends it to that node after its restart.
 import { isConfiguredWitness, nodeStateReaderOf } from '../sim/index.ts';
 import { validateInput } from '../sim/validate-input.ts';
-import { currentMembers } from './cluster-state.ts';
+import { currentMembers, findElectableNodes } from './cluster-state.ts';
 import { setUpCluster, waitForQuiet } from './setup.ts';
 import { crashNode, isNodeDown, restartNode, withLeader, type Script, type Stage } from './stages.ts';
+import { isCrashedByDemonstration } from './user-faults.ts';
 
-/** Uses a node that is already down, if there is one. */
+/** Uses a node that is already down, unless the user has crashed it and the cluster can spare another. */
 const crashFollower = withLeader((rehearsal, leader) => {
   const { world } = rehearsal;
   const followers = currentMembers(world)
     .filter((id) => id !== leader && !isConfiguredWitness(world.config, id) && !world.isCut(leader, id))
     .map((id) => world.node(id));
-  const follower = followers.find(({ status }) => status === 'crashed') ?? followers.findLast(({ status }) => status === 'up');
+  const canSpareNode = findElectableNodes(world, 1).includes(leader);
+  const follower =
+    followers.find(({ id, status }) => status === 'crashed' && (!canSpareNode || isCrashedByDemonstration(rehearsal.earlierInputs, id))) ??
+    followers.findLast(({ status }) => status === 'up');
   if (follower === undefined) return false;
   rehearsal.node = follower.id;
   return crashNode(rehearsal);

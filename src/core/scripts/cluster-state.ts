@@ -1,7 +1,7 @@
 // The questions that scripts ask about a cluster.
 import { USER_CLIENT_ID, type NodeId } from '../../base/index.ts';
 import { configuredQuorumSize, isConfiguredWitness, nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
-import { findWorkingLeader, reaches } from '../steps/connectivity.ts';
+import { reaches } from '../steps/connectivity.ts';
 
 /** Returns the members according to the node that knows the most of the log. */
 export function currentMembers(world: AnyWorld): readonly NodeId[] {
@@ -30,9 +30,18 @@ export function findElectableNodes(world: AnyWorld, spareNodes = 0): NodeId[] {
 
 export const isUserWaiting = (world: AnyWorld): boolean => world.sessions.some((s) => s.client === USER_CLIENT_ID && s.state !== 'idle');
 
-export function isLeaderCutOffFromUser(world: AnyWorld): boolean {
-  const leader = findWorkingLeader(world);
-  return leader !== undefined && (world.isCut(USER_CLIENT_ID, leader) || world.isCut(leader, USER_CLIENT_ID));
+/** Says why a cluster without a leader elects none. */
+export function explainMissingLeader(world: AnyWorld): string {
+  const members = currentMembers(world);
+  const running = members.filter((id) => world.node(id).status === 'up').length;
+  const needed = configuredQuorumSize(world.config, 'phase1', members.length);
+  const start = `There is no leader, and an election needs ${needed} of the ${members.length} nodes.`;
+  if (running < needed) return `${start} ${running === 0 ? 'None' : `Only ${running}`} ${running > 1 ? 'are' : 'is'} running.`;
+  const canWin = (id: NodeId): boolean =>
+    world.node(id).status === 'up' && members.filter((m) => reaches(world, id, m, 'election')).length >= needed;
+  return members.some(canWin)
+    ? 'There is no leader. In a trial with these disks, links and timeouts, no election succeeded.'
+    : `${start} No running node can reach that many.`;
 }
 
 /** Returns a partition that leaves the leader with as many nodes as the other side can spare. They are its neighbors on the board. */

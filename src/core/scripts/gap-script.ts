@@ -71,15 +71,13 @@ const knowsNextSlotChosen: Stage = ({ world, node, slot }) =>
 const waitUntilSlotApplied: Stage = (rehearsal) =>
   rehearsal.waitFor(() => rehearsal.world.nodes.some(({ node }) => node.appliedIndex >= rehearsal.slot));
 
-const waitForNoOp: Stage = (rehearsal) => {
-  let isNoOp = false;
+/** If the old leader's vote reaches the new one, the slot gets that command instead. */
+const waitForNoOp: Stage = (rehearsal) =>
   rehearsal.waitFor((events) => {
     const applied = events.filter((event) => event.kind === 'apply').find(({ slot }) => slot === rehearsal.slot);
-    isNoOp = applied?.entry.type === 'noop';
+    rehearsal.hasOtherOutcome = applied?.entry.type !== 'noop';
     return applied !== undefined;
   });
-  return isNoOp;
-};
 
 export const GAP_SCRIPT: Script = {
   setUp: (rehearsal) => setUp(rehearsal) && writePastOldVotes(rehearsal),

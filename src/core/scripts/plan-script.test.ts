@@ -1,11 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { assert, makeRandomStream, pickRandom, randomBelow } from '../../base/index.ts';
+import { assert, makeRandomStream, ok, pickRandom, randomBelow } from '../../base/index.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import { nodeStateReaderOf, type InputJournalEntry, type NodeEvent, type SimulationInput } from '../sim/index.ts';
-import { SCRIPT_IDS, scriptEndOf, type ScriptId } from '../sim/script-mark.ts';
+import { scriptEndOf, type ScriptId } from '../sim/script-mark.ts';
 import { makeSteppedRun, openSteppedScenario } from '../steps/testing.ts';
 import { planScript, type ScriptPlan } from './plan-script.ts';
 import type { ScriptOrigin } from './rehearsal.ts';
+import { findSingleAction } from './single-action.ts';
+
+const DEMONSTRATIONS = ['send', 'crash-leader', 'gap', 'checkpoint'] as const;
+
+/** A write and a failover are demonstrations only as chapters. */
+const planDemonstration = (script: ScriptId, origin: ScriptOrigin) =>
+  planScript(script, origin, script === 'send' || script === 'crash-leader');
 
 function originOf(scenario: string): ScriptOrigin {
   const { source, start } = openSteppedScenario(scenario);
@@ -13,7 +20,7 @@ function originOf(scenario: string): ScriptOrigin {
 }
 
 function planOf(script: ScriptId, origin: ScriptOrigin): ScriptPlan {
-  const plan = planScript(script, origin);
+  const plan = planDemonstration(script, origin);
   assert(plan.ok, `${script} can be planned`, plan);
   return plan.value;
 }
@@ -72,17 +79,14 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
     it(`make their point from random states, with ${label}`, { tags }, () => {
       for (const seed of seeds) {
         const origin = makeRandomOrigin(seed, protocol);
-        for (const script of SCRIPT_IDS) {
-          const plan = planScript(script, origin);
+        for (const script of DEMONSTRATIONS) {
+          const plan = planDemonstration(script, origin);
           expect.soft(plan.ok || plan.error, `${script} with seed ${seed}`).toBe(true);
           if (!plan.ok) continue;
           const { node, slot } = plan.value[0]!.script!;
-          // A user who fills a disk and then presses Send wants to see that node stop.
-          if (script === 'send' && origin.world.nodes.some(({ disk }) => disk.full)) continue;
           const point = {
             send: { kind: 'apply' },
             'crash-leader': { kind: 'elected' },
-            partition: { kind: 'elected' },
             gap: protocol === 'raft' ? { kind: 'vote', slot, actor: node } : { kind: 'propose', why: 'filled', slot },
             checkpoint: { kind: 'installed', actor: node },
           }[script];
@@ -108,7 +112,6 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
     expect(inputKinds('send', cluster(3, `${LED}crash n2\ncrash n3`))).toEqual(['restart', 'command']);
     expect(inputKinds('crash-leader', cluster(3, `${LED}pause n3`))).toEqual(['resume', 'crash']);
     expect(inputKinds('crash-leader', cluster(5, `${LED}crash n3`))).toEqual(['crash']);
-    expect(inputKinds('partition', cluster(3, `${LED}isolate n1`))).toEqual(['heal', 'partition']);
   });
 
   it('reconnect the user to a leader that only the nodes can reach', () => {
@@ -118,20 +121,28 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
   });
 
   it('partition the leader together with its neighbor', () => {
-    const [{ input }] = planOf('partition', cluster(5, '\ntimeout n3\nrun 100ms\n')) as [InputJournalEntry];
-    expect(input).toEqual({
-      kind: 'partition',
-      groups: [
-        [3, 4],
-        [1, 2, 5],
-      ],
-    });
+    expect(findSingleAction('partition', cluster(5, '\ntimeout n3\nrun 100ms\n'))).toEqual(
+      ok([
+        {
+          kind: 'partition',
+          groups: [
+            [3, 4],
+            [1, 2, 5],
+          ],
+        },
+      ]),
+    );
   });
 
-  it('let a write meet the disks that the user has filled', () => {
-    const origin = cluster(3, LED);
-    for (const node of [2, 3]) origin.world.apply({ kind: 'fill-disk', node }, origin.world.now);
-    expect(inputKinds('send', origin)).toEqual(['command']);
+  it.each(['isolate n5', 'cut n4 -> n5', 'partition n1 n3 n4 | n2 n5'])('heal no link in a partition after “%s”', (fault) => {
+    const origin = cluster(5, `${LED}${fault}`);
+    const inputs = findSingleAction('partition', origin);
+    assert(inputs.ok, 'the leader can be cut off');
+    const world = origin.world.clone();
+    for (const input of inputs.value) world.apply(input, world.now);
+    for (const { id: a } of world.nodes)
+      for (const { id: b } of world.nodes) expect(world.isCut(a, b)).toBe(origin.world.isCut(a, b) || a <= 2 !== b <= 2);
+    expect(findSingleAction('partition', { ...origin, world })).toMatchObject({ error: expect.stringContaining('already cut off') });
   });
 
   it('show the lost proposal as a step, and let no unsynced record survive', () => {
@@ -144,16 +155,16 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
 
   it.each([1, 2])('do what is possible with %i nodes, and otherwise say why', (nodes) => {
     expect(inputKinds('send', cluster(nodes))).toEqual(['command']);
-    expect(inputKinds('crash-leader', cluster(nodes))).toEqual(['crash']);
+    expect(planScript('crash-leader', cluster(nodes))).toMatchObject({ value: [{ input: { kind: 'crash' } }] });
     expect(inputKinds('checkpoint', cluster(nodes)).at(-1)).toBe('checkpoint');
-    expect(planScript('gap', cluster(nodes))).toMatchObject({ error: expect.stringContaining('too few nodes') });
-    expect(planScript('partition', cluster(nodes)).ok).toBe(nodes > 1);
+    expect(planDemonstration('gap', cluster(nodes))).toMatchObject({ error: expect.stringContaining('too few nodes') });
+    expect(findSingleAction('partition', cluster(nodes)).ok).toBe(nodes > 1);
   });
 
   it.each([4, 5])('run on engine %i, except for the checkpoint', (engine) => {
     const origin = originOf(`engine ${engine}\ncluster 3 clients=0 protocol=${protocol}`);
-    expect(SCRIPT_IDS.filter((script) => !planScript(script, origin).ok)).toEqual(['checkpoint']);
-    expect(planScript('checkpoint', origin)).toMatchObject({ error: expect.stringMatching(/engine/i) });
+    expect(DEMONSTRATIONS.filter((script) => !planDemonstration(script, origin).ok)).toEqual(['checkpoint']);
+    expect(planDemonstration('checkpoint', origin)).toMatchObject({ error: expect.stringMatching(/engine/i) });
   });
 });
 
@@ -164,5 +175,5 @@ it.each([
     'cluster 3 clients=0 client-timeout=60s election=lazy\ncrash n1\ncommand x=1 to n1\nrun 50ms',
   ],
 ])('plans every script despite %s', (_name, scenario) => {
-  expect(SCRIPT_IDS.filter((script) => !planScript(script, originOf(scenario)).ok)).toEqual([]);
+  expect(DEMONSTRATIONS.filter((script) => !planDemonstration(script, originOf(scenario)).ok)).toEqual([]);
 });

@@ -1,15 +1,17 @@
-// Plans a script as ordinary inputs. A plan is returned only if the script has made its point on a copy of the world.
-import { errorResult, ok, type EventNumber, type Result } from '../../base/index.ts';
+// Plans a script as ordinary inputs. A plan is returned only if the script has reached its end or a violation on a copy of the world.
+import { errorResult, ok, sameJson, type EventNumber, type Result } from '../../base/index.ts';
 import { findRunningScript } from '../history/running-script.ts';
 import { isUnsafeConfig, type AnyWorld, type InputJournalEntry, type SimulationInput } from '../sim/index.ts';
 import type { ScriptMark, ScriptName } from '../sim/script-mark.ts';
-import { Rehearsal, type RehearsalOptions, type ScriptOrigin } from './rehearsal.ts';
+import { appliedInputsOf, Rehearsal, type RehearsalOptions, type ScriptOrigin } from './rehearsal.ts';
 import { selectScript } from './scripts.ts';
 import { waitForQuiet } from './setup.ts';
 import type { Script, Stage } from './stages.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import type { RunHeader } from '../sim/inputs.ts';
+import { runningLeaders } from '../steps/connectivity.ts';
 import { storyNamedBy } from '../steps/story/stories.ts';
+import { findLastCrash, listRepairs } from './user-faults.ts';
 
 export type ScriptPlan = readonly InputJournalEntry[];
 
@@ -19,7 +21,6 @@ interface PlanningTask extends Pick<ScriptMark, 'name' | 'isChapter' | 'start'> 
   readonly origin: ScriptOrigin;
   /** The user's inputs, which precede the script's. */
   readonly touches: readonly SimulationInput[];
-  readonly commandCount: number;
 }
 
 type Progress = Pick<ScriptMark, 'stageEnds' | 'node' | 'slot'>;
@@ -38,8 +39,8 @@ function describeSetupFailure({ world }: Rehearsal): string {
 
 interface RehearsedPlan {
   readonly plan: ScriptPlan;
-  /** True if more than one election started, which distracts from the script's point. */
-  readonly isContested: boolean;
+  /** False if the script has another outcome than it is meant to show, or if a second election distracts from a chapter's point. */
+  readonly isClear: boolean;
 }
 
 function rehearse(
@@ -48,8 +49,8 @@ function rehearse(
   attempt: number,
   progress = NO_PROGRESS,
 ): Result<RehearsedPlan> {
-  const { script, name, isChapter, start, commandCount } = task;
-  const rehearsal = new Rehearsal(task.origin, { isChapter, repairs, attempt, commandCount });
+  const { script, name, isChapter, start } = task;
+  const rehearsal = new Rehearsal(task.origin, { isChapter, repairs, attempt });
   rehearsal.node = progress.node;
   rehearsal.slot = progress.slot;
   rehearsal.role = 'touch';
@@ -59,55 +60,71 @@ function rehearse(
   for (const stage of [script.setUp, ...script.stages, settle].slice(stageEnds.length)) {
     const isSetup = stageEnds.length === 0;
     rehearsal.role = isSetup ? 'setup' : 'main';
-    if (!stage(rehearsal)) return errorResult(isSetup ? describeSetupFailure(rehearsal) : script.failureMessage);
+    const isComplete = rehearsal.isViolated || stage(rehearsal);
+    if (!isComplete && !rehearsal.isViolated) return errorResult(isSetup ? describeSetupFailure(rehearsal) : script.failureMessage);
     stageEnds.push(rehearsal.world.events);
   }
   const { node, slot, inputs } = rehearsal;
+  if (rehearsal.isViolated && inputs.length === 0)
+    return errorResult('The run violates an invariant before this can begin. Press Play to see how.');
   const plan = inputs.map(({ role, ...entry }, i) => ({
     ...entry,
     script: { name, isChapter, role, start, stageEnds, nextInput: inputs[i + 1]?.event ?? null, node, slot },
   }));
-  return ok({ plan, isContested: rehearsal.campaigns > 1 });
+  return ok({ plan, isClear: !rehearsal.hasOtherOutcome && !(isChapter && rehearsal.campaigns > 1) });
 }
 
-const MAX_ATTEMPTS_WITHOUT_CONTEST = 4;
+const MAX_ATTEMPTS = 4;
 
-/** Repairs as little as possible. A chapter prefers a start after which only one node campaigns. */
+/** Repairs as little as possible, and prefers a start after which the script's point is clear. */
 function planFromBeginning(task: PlanningTask): Result<ScriptPlan> {
   let result = rehearse(task, 'needed', 0);
-  for (let attempt = 1; attempt < MAX_ATTEMPTS_WITHOUT_CONTEST && task.isChapter && result.ok && result.value.isContested; attempt++) {
+  for (let attempt = 1; attempt < MAX_ATTEMPTS && result.ok && !result.value.isClear; attempt++) {
     const later = rehearse(task, 'needed', attempt);
-    if (later.ok && !later.value.isContested) result = later;
+    if (later.ok && later.value.isClear) result = later;
   }
   if (!result.ok) result = rehearse(task, 'faults', 1);
   if (!result.ok) result = rehearse(task, 'settings', 2);
   return result.ok ? ok(result.value.plan) : result;
 }
 
-/** Counts the commands of earlier presses of Send that still wait for a leader. */
-function countUnsentCommands({ world, journal }: ScriptOrigin): number {
-  const running = findRunningScript(journal, world.events);
-  if (running?.name !== 'send') return 0;
-  return journal.filter(({ event, script }) => event >= world.events && script?.start === running.start && script.role === 'main').length;
+function makeTask(name: ScriptName, origin: ScriptOrigin, isChapter: boolean): Result<PlanningTask> {
+  const script = selectScript(name, origin.world, isChapter);
+  return script.ok ? ok({ script: script.value, name, isChapter, start: origin.world.events, origin, touches: [] }) : script;
 }
 
+/** The plan can undo faults of the user's. The caller must get consent for what `listRepairs` finds in it. */
 export function planScript(name: ScriptName, origin: ScriptOrigin, isChapter = false): Result<ScriptPlan> {
-  const script = selectScript(name, origin.world);
-  if (!script.ok) return script;
-  const commandCount = countUnsentCommands(origin) + 1;
-  return planFromBeginning({ script: script.value, name, isChapter, start: origin.world.events, origin, touches: [], commandCount });
+  const task = makeTask(name, origin, isChapter);
+  return task.ok ? planFromBeginning(task.value) : task;
 }
 
-/** What a script does before the action that its button names. `end` is the event at which the preparation ends. */
+/** Plans the chapter that a press of Send or Crash the leader opens. Returns null if the chapter would need any preparation. */
+export function planChapterFromAction(name: ScriptName, origin: ScriptOrigin): ScriptPlan | null {
+  const task = makeTask(name, origin, true);
+  const result = task.ok ? rehearse(task.value, 'needed', 0, { ...NO_PROGRESS, stageEnds: [origin.world.events] }) : task;
+  if (!result.ok) return null;
+  // The crash is the user's, so a later chapter must ask before it restarts that node.
+  return result.value.plan.map((entry) =>
+    entry.input.kind === 'crash' ? { ...entry, script: { ...entry.script!, role: 'touch' } } : entry,
+  );
+}
+
+/** What happens before the action that a button names. `end` is the event at which the preparation ends. */
 export interface ScriptPreparation {
-  readonly kind: 'repair' | 'crash-follower';
+  readonly kind: 'election' | 'crash-follower' | 'repeated-chapter';
   readonly end: EventNumber;
 }
 
-export function findPreparation(plan: ScriptPlan): ScriptPreparation | undefined {
-  const { name, role, stageEnds } = plan[0]!.script!;
-  if (role === 'setup') return { kind: 'repair', end: stageEnds[0]! };
-  if (name !== 'checkpoint' || plan[0]!.input.kind !== 'crash') return undefined;
+export function findPreparation(plan: ScriptPlan, origin: ScriptOrigin): ScriptPreparation | undefined {
+  const { name, isChapter, stageEnds } = plan[0]!.script!;
+  const main = plan.find(({ script }) => script!.role === 'main') ?? plan[0]!;
+  if (isChapter) {
+    const isRepeated = appliedInputsOf(origin).some(({ script }) => script?.isChapter === true && script.name === name);
+    return isRepeated ? { kind: 'repeated-chapter', end: stageEnds.at(-1)! } : undefined;
+  }
+  if (runningLeaders(origin.world).length === 0) return { kind: 'election', end: main.event };
+  if (name !== 'checkpoint' || main.input.kind !== 'crash') return undefined;
   return { kind: 'crash-follower', end: (plan.find(({ input }) => input.kind === 'checkpoint') ?? plan.at(-1)!).event };
 }
 
@@ -127,24 +144,35 @@ export function setUpStory(header: RunHeader): { readonly header: RunHeader; rea
 const endsScript = (input: SimulationInput): boolean =>
   input.kind === 'break-rule' || (input.kind === 'set' && input.field === 'byHand' && input.value === true);
 
+/** Whether the user agreed to the repair when the script began. No fault since then can be part of that consent. */
+function wasApproved(repair: SimulationInput, mark: ScriptMark, origin: ScriptOrigin, plan: ScriptPlan): boolean {
+  const inputs = [...appliedInputsOf(origin), ...plan.filter(({ script }) => script!.role === 'touch')];
+  if (repair.kind === 'restart' && repair.node === mark.node) return (findLastCrash(inputs, mark.node)?.event ?? -1) < mark.start;
+  const isTouched = inputs.some(({ event, script, input }) => event >= mark.start && script?.role === 'touch' && input.kind !== 'command');
+  const pending = origin.journal.filter(({ event, script }) => event >= origin.world.events && script?.start === mark.start);
+  return !isTouched && pending.some(({ input }) => sameJson(input, repair));
+}
+
 /**
- * Plans the user's valid inputs, followed by the rest of the script that they interrupt. If they defeat a chapter, it begins again.
- * Returns null if no script is running, or if it cannot continue.
+ * Plans the user's valid inputs, followed by the rest of the script that they interrupt. Returns null if no script is running, if the
+ * inputs defeat it, or if it would have to undo them. The script then ends, and the run shows the user's experiment.
  */
 export function planContinuation(origin: ScriptOrigin, touches: readonly SimulationInput[]): ScriptPlan | null {
   const { world, journal } = origin;
   const mark = findRunningScript(journal, world.events);
   if (mark === undefined || touches.some(endsScript)) return null;
-  const script = selectScript(mark.name, world);
+  const script = selectScript(mark.name, world, mark.isChapter);
   if (!script.ok) return null;
-  const task = { ...mark, script: script.value, origin, touches, commandCount: Math.max(1, countUnsentCommands(origin)) };
   const stageEnds = mark.stageEnds.filter((end) => end <= world.events);
-  // A change of members can select another form of the script, whose stages differ.
-  const canResume = stageEnds.length > 0 && mark.node <= world.nodes.length && mark.stageEnds.length === script.value.stages.length + 2;
-  const resumed = canResume ? rehearse(task, 'needed', 0, { ...mark, stageEnds }) : null;
-  if (resumed?.ok === true) return resumed.value.plan;
-  // Outside the story, a fault that defeats a script is the user's experiment, and is not repaired.
-  if (!mark.isChapter && stageEnds.length > 1) return null;
-  const repeated = planFromBeginning(task);
-  return repeated.ok ? repeated.value : null;
+  // A change of members or a release can select another form of the script, whose stages differ.
+  const hasSameStages = mark.node <= world.nodes.length && mark.stageEnds.length === script.value.stages.length + 2;
+  if (stageEnds.length > 0 && !hasSameStages) return null;
+  const task = { ...mark, script: script.value, origin, touches };
+  const resumed = rehearse(task, 'needed', 0, stageEnds.length > 0 ? { ...mark, stageEnds } : NO_PROGRESS);
+  if (!resumed.ok) return null;
+  const { plan } = resumed.value;
+  const hasAllTouches = plan.filter((entry) => entry.script!.role === 'touch').length === touches.length;
+  return hasAllTouches && listRepairs(plan, appliedInputsOf(origin)).every((repair) => wasApproved(repair, mark, origin, plan))
+    ? plan
+    : null;
 }

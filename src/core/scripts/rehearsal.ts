@@ -1,6 +1,15 @@
 // A private copy of the world, on which a script tries its inputs and waits for their effects.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/index.ts';
-import { nodeStateReaderOf, type AnyWorld, type InputJournalEntry, type NodeEvent, type SimulationInput } from '../sim/index.ts';
+import {
+  nodeStateReaderOf,
+  type AnyWorld,
+  type AnyEventRecord,
+  type InputJournalEntry,
+  type InvariantChecks,
+  isUnsafeConfig,
+  type NodeEvent,
+  type SimulationInput,
+} from '../sim/index.ts';
 import type { ScriptMark } from '../sim/script-mark.ts';
 import { validateInput } from '../sim/validate-input.ts';
 import { makeDistinctWrite } from './distinct-write.ts';
@@ -15,7 +24,12 @@ export interface ScriptOrigin {
   readonly journal: readonly InputJournalEntry[];
   /** The playhead's time, which can lie between two events. */
   readonly at: Micros;
+  /** With these checks of the world, a script in an unsafe run ends at the first violation. */
+  readonly checks?: InvariantChecks | undefined;
 }
+
+export const appliedInputsOf = ({ world, journal }: ScriptOrigin): InputJournalEntry[] =>
+  journal.filter(({ event }) => event < world.events);
 
 export interface RehearsalOptions {
   readonly isChapter: boolean;
@@ -23,8 +37,6 @@ export interface RehearsalOptions {
   readonly repairs: 'needed' | 'faults' | 'settings';
   /** Counts from 0. Each attempt starts a little later, so that it does not repeat the bad luck of the last. */
   readonly attempt: number;
-  /** The number of commands that the script `send` sends. */
-  readonly commandCount: number;
 }
 
 /** Receives the node events of the last event, or none before the first. */
@@ -41,14 +53,21 @@ export class Rehearsal {
   slot: Slot = 0;
   /** The number of elections that have started since the setup. */
   campaigns = 0;
-  private readonly earlierInputs: readonly InputJournalEntry[];
+  /** Set by a stage that completes with another result than the one that the script is meant to show. */
+  hasOtherOutcome = false;
+  /** After a violation, no further event is executed. */
+  isViolated = false;
+  readonly earlierInputs: readonly InputJournalEntry[];
+  private readonly checks: InvariantChecks | undefined;
   private readonly lastEvent: EventNumber;
   private earliestInputAt: Micros;
 
-  constructor({ world, journal, at }: ScriptOrigin, options: RehearsalOptions) {
+  constructor(origin: ScriptOrigin, options: RehearsalOptions) {
+    const { world, at, checks } = origin;
+    this.checks = isUnsafeConfig(world.config) ? checks?.clone() : undefined;
     this.world = world.clone();
     this.options = options;
-    this.earlierInputs = journal.filter(({ event }) => event < world.events);
+    this.earlierInputs = appliedInputsOf(origin);
     this.lastEvent = world.events + MAX_EVENTS;
     this.earliestInputAt = Math.min(at, world.nextAt() ?? at);
   }
@@ -66,16 +85,19 @@ export class Rehearsal {
 
   /** Applies the input, unless it is invalid. `at` must not lie after the next event. */
   apply(input: SimulationInput, at: Micros = this.now): boolean {
-    if (validateInput(this.world, input) !== null) return false;
+    if (this.isViolated || validateInput(this.world, input) !== null) return false;
     const entry = { event: this.world.events, at: Math.max(at, this.now), input, role: this.role };
     this.inputs.push(entry);
     const record = this.world.apply(input, entry.at);
-    this.countCampaign(nodeStateReaderOf(this.world).common(record).notes);
+    this.observe(record);
     return record.worldNotes.every(({ kind }) => kind !== 'refused');
   }
 
-  private countCampaign(events: readonly NodeEvent[]): void {
-    if (this.role === 'main' && events.some(({ kind }) => kind === 'campaigned')) this.campaigns++;
+  private observe(record: AnyEventRecord): readonly NodeEvent[] {
+    const { notes } = nodeStateReaderOf(this.world).common(record);
+    if (this.role === 'main' && notes.some(({ kind }) => kind === 'campaigned')) this.campaigns++;
+    if (this.checks?.observe(record, this.world)) this.isViolated = true;
+    return notes;
   }
 
   sendCommand(to: NodeId): boolean {
@@ -85,13 +107,11 @@ export class Rehearsal {
   /** Executes events until the condition holds. Returns false if it does not hold in time. */
   waitFor(condition: Condition, micros: Micros = this.patienceMicros): boolean {
     const { world } = this;
-    const reader = nodeStateReaderOf(world);
     const deadline = this.now + micros;
     if (condition([], 0)) return true;
-    while (world.events < this.lastEvent && (world.nextAt() ?? Infinity) <= deadline) {
-      const { notes, actor } = reader.common(world.step()!);
-      this.countCampaign(notes);
-      if (condition(notes, actor)) return true;
+    while (!this.isViolated && world.events < this.lastEvent && (world.nextAt() ?? Infinity) <= deadline) {
+      const record = world.step()!;
+      if (condition(this.observe(record), record.actor)) return true;
     }
     return false;
   }

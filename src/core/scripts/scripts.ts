@@ -4,9 +4,9 @@ import { findCheckpointEngineError, type AnyWorld } from '../sim/index.ts';
 import type { ScriptName } from '../sim/script-mark.ts';
 import { protocolStepsOf } from '../steps/step-context.ts';
 import { CHECKPOINT_SCRIPT, LOCAL_CHECKPOINT_SCRIPT } from './checkpoint-script.ts';
-import { isLeaderCutOffFromUser, isUserWaiting, splitOffLeader, toleratesCrash } from './cluster-state.ts';
+import { explainMissingLeader, isUserWaiting, toleratesCrash } from './cluster-state.ts';
 import { GAP_SCRIPT, OVERWRITE_SCRIPT } from './gap-script.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import { runningLeaders } from '../steps/connectivity.ts';
 import { setUpCluster, waitForLeader } from './setup.ts';
 import { crashNode, withLeader, type Script, type Stage } from './stages.ts';
 
@@ -32,50 +32,35 @@ const ELECTION_SCRIPT: Script = {
   failureMessage: NO_ELECTION_MESSAGE,
 };
 
-const sendCommands = withLeader((rehearsal, leader) => {
-  for (let i = 0; i < rehearsal.options.commandCount; i++) if (!rehearsal.sendCommand(leader)) return false;
-  return true;
-});
-
-/** Outside the story, a write that takes very long or stops a node with a full disk is a result too. */
-const waitForReplies: Stage = (rehearsal) =>
-  rehearsal.waitFor(() => !isUserWaiting(rehearsal.world)) || (!rehearsal.options.isChapter && !isLeaderCutOffFromUser(rehearsal.world));
-
 const SEND_SCRIPT: Script = {
   setUp: (rehearsal) => setUpCluster(rehearsal, 0),
-  stages: [sendCommands, waitForReplies],
+  stages: [
+    withLeader((rehearsal, leader) => rehearsal.sendCommand(leader)),
+    (rehearsal) => rehearsal.waitFor(() => !isUserWaiting(rehearsal.world)),
+  ],
   failureMessage: 'Too many of your commands are still waiting for a reply.',
 };
 
-const setUpFailover = (rehearsal: Rehearsal): boolean => setUpCluster(rehearsal, toleratesCrash(rehearsal.world) ? 1 : 0);
+const crashLeader: Stage = (rehearsal) => {
+  rehearsal.node = runningLeaders(rehearsal.world)[0] ?? 0;
+  return rehearsal.node !== 0 && crashNode(rehearsal);
+};
 
-/** If a quorum needs every node, the cluster makes no more progress, and the steps explain why. */
-const waitForSuccessor: Stage = (rehearsal) => !toleratesCrash(rehearsal.world) || waitForLeader(rehearsal);
-
-const crashLeader = withLeader((rehearsal, leader) => {
-  rehearsal.node = leader;
-  return crashNode(rehearsal);
-});
-
-const CRASH_LEADER_SCRIPT: Script = { setUp: setUpFailover, stages: [crashLeader, waitForSuccessor], failureMessage: NO_ELECTION_MESSAGE };
-
-const partitionLeader = withLeader((rehearsal, leader) =>
-  rehearsal.apply({ kind: 'partition', groups: splitOffLeader(rehearsal.world, leader) }),
-);
-
-const PARTITION_SCRIPT: Script = {
-  setUp(rehearsal) {
-    if (rehearsal.world.network.hasFaults) rehearsal.apply({ kind: 'heal' });
-    return setUpFailover(rehearsal);
-  },
-  stages: [partitionLeader, waitForSuccessor],
+const FAILOVER_SCRIPT: Script = {
+  setUp: (rehearsal) => setUpCluster(rehearsal, 1),
+  stages: [crashLeader, waitForLeader],
   failureMessage: NO_ELECTION_MESSAGE,
 };
 
-export const ONE_NODE_MESSAGE = 'A partition needs at least two nodes.';
+/** What Crash the leader does while there is none. */
+const makeWaitingCrashScript = (world: AnyWorld): Script => ({
+  setUp: () => true,
+  stages: [(rehearsal) => waitForLeader(rehearsal) && crashLeader(rehearsal)],
+  failureMessage: explainMissingLeader(world),
+});
 
 /** Returns the script, or the reason why no state of this cluster allows it. */
-export function selectScript(name: ScriptName, world: AnyWorld): Result<Script> {
+export function selectScript(name: ScriptName, world: AnyWorld, isChapter: boolean): Result<Script> {
   if (world.config.oneValue) return errorResult('This needs a log, and this run decides only one value.');
   const protocol = protocolStepsOf(world.config);
   if (protocol.modes(world.config).isBasic) return errorResult('This needs a lasting leader, and Basic Paxos has none.');
@@ -85,9 +70,9 @@ export function selectScript(name: ScriptName, world: AnyWorld): Result<Script> 
     case 'send':
       return ok(SEND_SCRIPT);
     case 'crash-leader':
-      return ok(CRASH_LEADER_SCRIPT);
+      return ok(isChapter ? FAILOVER_SCRIPT : makeWaitingCrashScript(world));
     case 'partition':
-      return world.nodes.length > 1 ? ok(PARTITION_SCRIPT) : errorResult(ONE_NODE_MESSAGE);
+      return errorResult('A partition is a single action.'); // Stored runs can have this mark.
     case 'gap':
       if (!toleratesCrash(world))
         return errorResult('This needs a new leader, but without the old one there are too few nodes for a quorum.');

@@ -1,9 +1,10 @@
-// Brings a cluster into the state that a script needs. Every repair is an ordinary input, and so becomes a visible step.
+// Brings a cluster into the state that a demonstration needs. Every repair is an ordinary input, and so becomes a visible step.
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, DEFAULT_CONFIG, isConfiguredWitness, isHeartbeat } from '../sim/index.ts';
 import type { AnySimNode, AnyWorld, SimulationInput } from '../sim/types.ts';
 import { reaches, findWorkingLeader } from '../steps/connectivity.ts';
 import { currentMembers, findElectableNodes, isUserWaiting } from './cluster-state.ts';
 import type { Rehearsal } from './rehearsal.ts';
+import { isCrashedByDemonstration } from './user-faults.ts';
 
 /** An election timer runs for at most two timeouts. A third leaves time for the election itself. */
 const TIMEOUTS_PER_ELECTION = 3;
@@ -29,6 +30,7 @@ function listSettingRepairs({ config, header }: AnyWorld, isChapter: boolean): S
   ];
 }
 
+/** Undoes the crashes of earlier demonstrations first, because that may leave the user's faults in place. */
 function repairCluster(rehearsal: Rehearsal, spareNodes: number): void {
   const { world, options } = rehearsal;
   const needsRepair = (): boolean => {
@@ -37,6 +39,9 @@ function repairCluster(rehearsal: Rehearsal, spareNodes: number): void {
   };
   if (world.config.byHand) rehearsal.apply({ kind: 'set', field: 'byHand', value: false });
   if (options.repairs === 'settings') for (const input of listSettingRepairs(world, options.isChapter)) rehearsal.apply(input);
+  for (const node of currentMembers(world)) {
+    if (isCrashedByDemonstration(rehearsal.earlierInputs, node) && needsRepair()) rehearsal.apply({ kind: 'restart', node });
+  }
   if (world.network.hasFaults && needsRepair()) rehearsal.apply({ kind: 'heal' });
   for (const id of currentMembers(world)) {
     if (needsRepair()) for (const input of listNodeRepairs(world.node(id))) rehearsal.apply(input);
@@ -76,8 +81,6 @@ export function waitForQuiet(rehearsal: Rehearsal): void {
 /** Makes sure that the cluster has a leader, and `spareNodes` more running nodes than a quorum. */
 export function setUpCluster(rehearsal: Rehearsal, spareNodes: number): boolean {
   const { world, inputs, options } = rehearsal;
-  // The user sees the effect of a touch before the script reverts it.
-  if (inputs.some(({ role }) => role === 'touch')) rehearsal.wait(world.config.electionTimeoutMicros);
   repairCluster(rehearsal, spareNodes);
   if (spareNodes > 0 && findElectableNodes(world, spareNodes).length === 0) return false;
   if (options.attempt > 0) rehearsal.wait(options.attempt * world.config.heartbeatMicros);

@@ -9,7 +9,7 @@ export type ScriptId = (typeof SCRIPT_IDS)[number];
 export const SCRIPT_NAMES = ['election', ...SCRIPT_IDS] as const;
 export type ScriptName = (typeof SCRIPT_NAMES)[number];
 
-/** A `setup` input repairs the cluster for the script. A `touch` is the user's own input, after which the script continues. */
+/** A `setup` input repairs the cluster for the script. A `touch` is the user's own input, which opens the script or after which it continues. */
 export const SCRIPT_ROLES = ['setup', 'main', 'touch'] as const;
 
 /** The plan of a script, as it was when the marked input was recorded. The mark of a later input replaces it. */

@@ -2,6 +2,8 @@
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../base/index.ts';
 import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../consensus/index.ts';
 import type { QueueReason, SentCommand } from '../claims/client-claims.ts';
+import type { ClaimKind } from '../claims/claim.ts';
+import { operationsOf } from '../view/board/step.ts';
 import { isQuorum, type ClientCommand } from '../claims/parts.ts';
 import {
   isHeartbeat,
@@ -12,7 +14,7 @@ import {
   type AnyWorld,
   type Violation,
 } from '../sim/index.ts';
-import { claimOutranked, claimReach, reachOf, runningLeaders } from './connectivity.ts';
+import { claimOutranked, claimReach, explainConnectivity, findNodeWithQuorum, reachOf, runningLeaders } from './connectivity.ts';
 import {
   claim,
   idea,
@@ -100,6 +102,17 @@ export function explainRequest(c: StepContext): Claims {
   const outranked = claimOutranked(c, flight.to);
   if (mode !== 'log' || outranked.length > 0) return [request, ...outranked];
   return [request, ...(isQuorum(reachOf(c, flight.to)) ? idea(c, 'leader-orders') : claimReachFor(c, command, flight.to))];
+}
+
+const COMMAND_STEPS: ReadonlySet<ClaimKind> = new Set(['request', 'propose', 'queued', 'redirect', 'retry']);
+const QUORUM_REASONS: ReadonlySet<ClaimKind> = new Set(['reach', 'short', 'no-quorum']);
+
+/** While no node reaches a quorum, each step of a write says so, because that is why the write waits. */
+export function withMissingQuorum(c: StepContext, claims: Claims): Claims {
+  const headline = claims[0]!;
+  if (!COMMAND_STEPS.has(headline.kind) || claims.some(({ kind }) => QUORUM_REASONS.has(kind))) return claims;
+  const isStuck = operationsOf(headline).some(({ op }) => op !== 'get') && findNodeWithQuorum(c) === null;
+  return isStuck ? [...claims, ...explainConnectivity(c)] : claims;
 }
 
 export function claimRetry(c: StepContext, command: ClientCommand): Claims {

@@ -68,6 +68,9 @@ export type FollowUp = Readonly<
   | { kind: 'slow-disk'; node: NodeId }
   | { kind: 'resumed'; node: NodeId; at: Micros }
   | { kind: 'checkpoint'; node: NodeId; slot: Slot }
+  // The parts of the story's write.
+  | { kind: 'next-acknowledgment' }
+  | { kind: 'follower-learns'; slot: Slot }
   // A message that waits at a paused node, or whose loss would need a step.
   | { kind: 'queued-message' | 'message-loss'; messageId: number }
   // The outcome of a problem that a step has shown.

@@ -1,9 +1,10 @@
 // The automatic speed. It decides how long each state between two steps stays on screen: slow near the steps, fast through quiet time, and
-// long enough in total to read the first step's caption.
+// long enough to read the first step's caption while it describes the picture.
 import type { Moment } from '../history/moment.ts';
 import { isHeartbeat } from '../sim/messages/table.ts';
 import { busySeconds, type ScreenTime, type Span } from '../view/board/motion.ts';
 import { stepSeconds, type Step } from '../view/board/step.ts';
+import { captionHolds } from './caption-lifetime.ts';
 import type { StepSource } from './step-index.ts';
 
 /** The screen time of one heartbeat interval in an idle cluster. */
@@ -42,14 +43,18 @@ export const idleSeconds = (moment: Moment, source: StepSource): number => unhur
 
 /**
  * Returns the screen time of each state from `step` up to `next`, starting with the step's own. Two steps of one event have one state. The
- * clock stands still only if no virtual time passes between the two.
+ * clock stands still only if no virtual time passes while the caption holds.
  */
 export function planPassage(source: StepSource, step: Step, next: Step): number[] {
   const reading = READING_SHARE * stepSeconds(step);
   if (next.at === step.at) return [reading];
   const moment = source.momentAt(step.event);
   const needs = [measureState(moment, source)];
-  while (moment.event < next.event - 1 && moment.step(source.journal) !== null) needs.push(measureState(moment, source));
+  let holdingStates = Number(captionHolds(step, moment, source));
+  while (moment.event < next.event - 1 && moment.step(source.journal) !== null) {
+    if (holdingStates === needs.length && captionHolds(step, moment, source)) holdingStates++;
+    needs.push(measureState(moment, source));
+  }
   const early = sharesNearStart(needs);
   const late = sharesNearStart(needs.toReversed()).reverse();
   const busyScale = Math.max(MIN_BUSY_SCALE, Math.min(1, MAX_SECONDS.busy / sum(needs.map(({ busy }) => busy))));
@@ -58,8 +63,12 @@ export function planPassage(source: StepSource, step: Step, next: Step): number[
     const near = Math.min(1, early[i]! + late[i]!);
     return near * unhurried(need) + (1 - near) * Math.max(need.busy * busyScale, need.waiting * waitingScale);
   });
-  if (sum(seconds) === 0) return [reading];
-  const earlySeconds = needs.map((need, i) => unhurried(need) * early[i]!);
+  const earlySeconds = needs.slice(0, holdingStates).map((need, i) => unhurried(need) * early[i]!);
+  return [...stretchForReading(seconds.slice(0, holdingStates), earlySeconds, reading), ...seconds.slice(holdingStates)];
+}
+
+function stretchForReading(seconds: readonly number[], earlySeconds: readonly number[], reading: number): number[] {
+  if (sum(seconds) === 0) return seconds.with(0, reading);
   const earlyStretch = Math.max(1, (EARLY_SHARE * reading) / sum(earlySeconds));
   const slowed = seconds.map((value, i) => value + (earlyStretch - 1) * earlySeconds[i]!);
   const stretch = Math.max(1, reading / sum(slowed));

@@ -25,6 +25,7 @@ import { initialDiagramRange } from '../view/space-time/layout.ts';
 import type { StepIndex, StepSource } from './step-index.ts';
 import { wordHeadlineInOtherVocabulary } from './render-step.ts';
 import { collectHistory } from '../view/one-value/project.ts';
+import { captionHolds } from './caption-lifetime.ts';
 import { isSettingInput } from './story/chapters.ts';
 
 const MAX_NEIGHBORS = 40;
@@ -83,6 +84,7 @@ export function buildBoardFrame(
     ...(steps !== null && step === null && { missingStepIndex: stepIndex === LAST_STEP_INDEX ? 0 : stepIndex }),
     ...(step && { headlineInOtherVocabulary: wordHeadlineInOtherVocabulary(step.claims, world.config) }),
     recentStep,
+    ...(recentStep !== null && !captionHolds(recentStep, moment, source) && { isCaptionPast: true }),
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
     ...(partial && { isPartial: true }),

@@ -14,7 +14,7 @@ import {
   type WorldConfig,
 } from '../sim/index.ts';
 import type { Step, StepContent } from '../view/board/step.ts';
-import { explainRetryArrival, findClientSteps } from './client-steps.ts';
+import { explainRetryArrival, findClientSteps, withMissingQuorum } from './client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './connectivity.ts';
 import { explainFirstPromise, explainFollowing } from './election-steps.ts';
 import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './input-steps.ts';
@@ -24,6 +24,7 @@ import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
 import { StepMemory } from './step-memory.ts';
 import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
+import { expectWriteDetails, explainAcknowledgment, explainFollowerLearning, isChapterWrite } from './story/write-steps.ts';
 import { CommandHistory } from './commands/command-history.ts';
 import { explainCheckpointDelay, explainCrash, explainFailedSync } from './disk-steps.ts';
 import { explainSkippedEntry, recordLostCheckpoints } from './checkpoint-steps.ts';
@@ -80,6 +81,7 @@ export class StepDetector implements Detector {
   readonly vocabulary: Vocabulary;
   private readonly moment: Moment;
   private readonly chapterEnds: readonly EventNumber[];
+  private readonly chapterWrites: readonly EventNumber[];
   /** The run cannot settle before its last input or the end of its last chapter. */
   private lastPlannedEvent: EventNumber;
   private readonly base: Omit<StepContext, 'record'>;
@@ -99,6 +101,7 @@ export class StepDetector implements Detector {
     const protocol = protocolStepsOf(world.config);
     this.moment = moment;
     this.chapterEnds = listChapterEnds(journal);
+    this.chapterWrites = journal.filter(isChapterWrite).map(({ event }) => event);
     this.lastPlannedEvent = Math.max(journal.at(-1)?.event ?? -1, ...this.chapterEnds);
     this.base = {
       world,
@@ -127,7 +130,9 @@ export class StepDetector implements Detector {
     const { violation } = this.moment;
     memory.isPastViolation = (violation ?? checks.missed ?? null) !== null;
     recordLostCheckpoints(c);
-    const found = this.findSteps(c).filter((claims) => claims.length > 0);
+    const found = [...this.findSteps(c), ...this.findChapterSteps(c, events)]
+      .filter((claims) => claims.length > 0)
+      .map((claims) => withMissingQuorum(c, claims));
     const harm = explainHarm(c, violation);
     if (harm.length > 0) found.push(harm);
     if (violation?.event !== record.number && this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
@@ -181,6 +186,14 @@ export class StepDetector implements Detector {
     const watched = explainWatchedMessage(c, first >= 0);
     if (first >= 0 && watched.length === 0) steps.unshift(explainRetryArrival(c));
     return [watched.length > 0 ? watched : explainFirstPromise(c), ...steps];
+  }
+
+  private findChapterSteps(c: StepContext, events: readonly NodeEvent[]): Claims[] {
+    if (this.chapterWrites.length === 0) return [];
+    if (this.chapterWrites.includes(c.record.number)) expectWriteDetails(c);
+    const steps = [explainAcknowledgment(c), explainFollowerLearning(c, events)];
+    // A stored stop at a chapter's last event means its closing step.
+    return this.chapterEnds.includes(c.world.events) || isUnsafeConfig(c.world.config) ? [] : steps;
   }
 
   // Messages that are dropped one after another share one step.

@@ -26,10 +26,11 @@ export interface AppliedAction {
   readonly at: Micros;
 }
 
-export const scriptOriginOf = ({ timeline }: LiveRun, at: Micros): ScriptOrigin => ({
-  world: timeline.shown.world,
+export const scriptOriginOf = ({ timeline }: LiveRun, at: Micros, { world, checks, violation } = timeline.shown): ScriptOrigin => ({
+  world,
   journal: timeline.current.journal,
   at,
+  checks: violation === null ? checks : undefined,
 });
 
 /** Records and executes the inputs as one action. If they are rejected, throws and leaves the run as it was. */
@@ -68,9 +69,8 @@ export function advanceToChapterProposal(run: LiveRun, input: SimulationInput): 
 /** Plans the inputs that the script at the branch's tip still needs. They are missing after an undo, and in a run from a file. */
 export function resumeScript(run: LiveRun): void {
   const { timeline } = run;
-  const { journal } = timeline.current;
   if (run.isAssignment || pendingInputs(timeline.current).length > 0) return;
-  const origin = { world: timeline.live.world, journal, at: timeline.live.at };
+  const origin = scriptOriginOf(run, timeline.live.at, timeline.live);
   const plan = timeline.tipEvent === 0 ? planStoryOpening(timeline.header, origin.world) : planContinuation(origin, []);
   if (plan === null || plan.length === 0) return;
   const shownEvent = timeline.shown.event;

@@ -36,8 +36,9 @@ export const boardHandlers = {
         const { shown, current } = timeline;
         const startsChapter =
           to === 'next' && run.isStory && shown.violation === null && findStoryProgress(current.journal, shown).next !== null;
-        if (startsChapter) await continueStory(context, run);
-        return { moved: startsChapter };
+        if (!startsChapter) return { moved: false };
+        const chapter = await continueStory(context, run);
+        return { moved: chapter.unapproved === undefined, chapter };
       }
       if (target.event > timeline.tipEvent + MAX_EVENTS_AHEAD) throw new UserFacingError('That step lies too far ahead.');
       if (target.event > timeline.tipEvent) assertRunWritable(run);

@@ -38,6 +38,7 @@ const tempo = v.optional(v.nullable(v.pipe(v.number(), v.minValue(0.1), v.maxVal
 const slot: v.GenericSchema<number, Slot> = integer(1, 1_000_000_000);
 const branch = integer(0, 1_000_000_000);
 const count = integer(1, REQUEST_LIMITS.count);
+const repairsSchema = v.optional(v.array(v.union([v.object({ kind: v.literal('rewind') }), simInputSchema])));
 const withoutFields = <T extends string>(type: T): v.ObjectSchema<{ readonly type: v.LiteralSchema<T, undefined> }, undefined> =>
   v.object({ type: v.literal(type) });
 const withFields = <T extends string, Fields extends v.ObjectEntries>(
@@ -145,11 +146,16 @@ const requestSchema = v.variant('type', [
   }),
   // Lists the steps from event `from` through event `to`, up to a limit.
   withFields('steps-between', { from: eventNumberSchema, to: eventNumberSchema }),
-  // Plans a script (src/core/scripts) from the displayed state, and records its inputs as one user action. With
-  // `asChapter`, a story skips to that script's chapter.
-  withFields('run-script', { script: v.picklist(SCRIPT_IDS), asChapter: v.optional(v.boolean()) }),
+  // Does what an action button does (src/core/scripts), as one user action. With `asChapter`, a story skips to that script's chapter.
+  // `command` directs `send` at a node. `approved` are the repairs to which the user has agreed.
+  withFields('run-script', {
+    script: v.picklist(SCRIPT_IDS),
+    asChapter: v.optional(v.boolean()),
+    command: v.optional(v.object({ to: nodeIdSchema, kind: v.picklist(['write', 'read']) })),
+    approved: repairsSchema,
+  }),
   // Starts the story's next chapter.
-  withoutFields('continue-story'),
+  withFields('continue-story', { approved: repairsSchema }),
   // Times the last write. With `preview`, times the write that this fsync latency would change, as `input` with `rewindFrom` does.
   withFields('write-time', { preview: v.nullable(v.object({ syncMicros: microsSchema })) }),
   // `at` is the playback position in virtual time, between this event and the next. Defaults to the event's time.

@@ -20,7 +20,7 @@ describe.each(ONE_VALUE_CHAPTERS)('the chapter $title', (chapter) => {
     expect(stepOf(page)).toMatchObject(chapter.introduce());
     expect(storyOf(page).status).toBe('playing');
     const steps = await pressNextUntil(page);
-    expect(steps.at(-1)).toMatchObject(chapter.conclude());
+    expect(steps.at(-1)).toMatchObject(chapter.conclude(steps.flatMap(({ claims }) => claims))!);
     expect(storyOf(page).status).toBe(chapter === ONE_VALUE_CHAPTERS.at(-1) ? 'finished' : 'waiting');
     expect(steps.flatMap(({ headline, sentences }) => [headline, ...sentences]).join(' ')).not.toMatch(
       /leader|heartbeat|client|no-op|slot/i,
@@ -38,7 +38,7 @@ describe.each(ONE_VALUE_CHAPTERS)('the chapter $title', (chapter) => {
     const page = await openStory(chapter.scenario);
     await page.request('input', { input: { kind: 'propose', node: 5, value: 'milk' } });
     const steps = await pressNextUntil(page);
-    expect(steps.map(({ headline }) => headline)).not.toContain(chapter.conclude().headline);
+    expect(steps.filter(({ asserts }) => asserts !== undefined)).toEqual([]);
     expect(storyOf(page)).toMatchObject({ status: 'detour', next: ONE_VALUE_CHAPTERS.indexOf(chapter) });
   });
 });
@@ -63,4 +63,17 @@ describe('a run without further events', () => {
     expect(page.frame.playing).toBe(false);
     expect(page.frame.frame.nodes.every(({ oneValue }) => oneValue!.decision !== null)).toBe(!pauses);
   });
+});
+
+it('does not say that tea stays chosen if it had only one vote', async () => {
+  const page = await openStory('late-proposer');
+  await pressNextUntil(page, ({ kind }) => kind === 'value-selected');
+  for (const { id, type, to } of page.frame.frame.flights)
+    if (type === 'Accept' && to > 1) await page.request('input', { input: { kind: 'drop', flight: id } });
+  await page.request('input', { input: { kind: 'crash', node: 4 } });
+  await pressNextUntil(page);
+  await page.request('input', { input: { kind: 'propose', node: 5, value: 'milk' } });
+  const headlines = (await pressNextUntil(page)).map(({ headline }) => headline).join(' ');
+  expect(headlines).toContain('in case v=tea is already chosen');
+  expect(headlines).not.toContain('stays chosen');
 });

@@ -2,6 +2,7 @@
 // imports only the types in this file from the worker. The requests are declared in check-request.ts.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Bookmark, LectureContent } from '../../core/history/run-annotations.ts';
+import type { Repair } from '../../core/scripts/user-faults.ts';
 import type { ScriptPreparation } from '../../core/scripts/plan-script.ts';
 import type { TrendSeries } from '../../core/metrics/trend.ts';
 import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
@@ -52,10 +53,11 @@ interface ReplyValues {
   step: { readonly event: EventNumber; readonly at: Micros } | null;
   'frame-at': Frame;
   'steps-between': readonly StepMarker[];
-  /** `moved` is false if there is no such step. */
-  'show-step': { readonly moved: boolean };
-  'run-script': ReplyValues['input'] & { readonly preparation?: ScriptPreparation | undefined };
-  'continue-story': ReplyValues['input'];
+  /** `moved` is false if there is no such step. `chapter` is set if Next has tried to start the story's next chapter. */
+  'show-step': { readonly moved: boolean; readonly chapter?: ReplyValues['run-script'] };
+  /** If `unapproved` is set, nothing has happened, because these repairs need the user's consent. */
+  'run-script': ReplyValues['input'] & { readonly preparation?: ScriptPreparation | undefined; readonly unapproved?: Repair[] };
+  'continue-story': ReplyValues['run-script'];
   /** Null before the first write, unless a disk speed has changed. */
   'write-time': WriteTimeReport | null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };

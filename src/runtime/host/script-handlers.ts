@@ -1,10 +1,12 @@
-// Handlers that start a script or the story's next chapter. Neither pauses nor starts playback.
-import { errorResult, type EventNumber, type Micros, type Result } from '../../base/index.ts';
+// Handlers for the action buttons and the story's next chapter. Neither pauses nor starts playback.
+import { errorResult, ok, sameJson, type EventNumber, type Micros, type Result } from '../../base/index.ts';
 import { countAppliedInputs, findRunningScript } from '../../core/history/running-script.ts';
-import { findElectableNodes } from '../../core/scripts/cluster-state.ts';
-import { findPreparation, planScript, type ScriptPlan } from '../../core/scripts/plan-script.ts';
+import { findPreparation, planChapterFromAction, planScript, type ScriptPlan } from '../../core/scripts/plan-script.ts';
+import { appliedInputsOf, type ScriptOrigin } from '../../core/scripts/rehearsal.ts';
 import { findSingleAction } from '../../core/scripts/single-action.ts';
-import type { ScriptId } from '../../core/sim/script-mark.ts';
+import { listRepairs, type Repair } from '../../core/scripts/user-faults.ts';
+import { isUnsafeConfig } from '../../core/sim/index.ts';
+import { scriptGoalOf } from '../../core/sim/script-mark.ts';
 import { protocolStepsOf } from '../../core/steps/step-context.ts';
 import { findStoryProgress, listChapterEnds, listUnfinishedChapters } from '../../core/steps/story/progress.ts';
 import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
@@ -13,45 +15,61 @@ import { queueMutation, type HandlerContext, type RequestHandlerMap } from './ha
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { MIN_STORY_NODES } from '../../core/view/board/story-frame.ts';
-import { runningLeaders, findWorkingLeader } from '../../core/steps/connectivity.ts';
-import type { EngineReplies } from './protocol.ts';
+import type { EngineReplies, EngineRequest } from './protocol.ts';
 
+type ScriptRequest = Extract<EngineRequest, { type: 'run-script' }>;
 type ScriptReply = EngineReplies['run-script'];
 
 export const scriptHandlers = {
-  'run-script': (context, { script, asChapter = false }) => queueMutation(context, (run) => runScript(context, run, script, asChapter)),
-  'continue-story': (context) => queueMutation(context, (run) => continueStory(context, run)),
+  'run-script': (context, request) => queueMutation(context, (run) => runScript(context, run, request)),
+  'continue-story': (context, { approved }) => queueMutation(context, (run) => continueStory(context, run, approved)),
 } satisfies Partial<RequestHandlerMap>;
 
-async function runScript(context: HandlerContext, run: LiveRun, script: ScriptId, asChapter: boolean): Promise<ScriptReply> {
+async function runScript(context: HandlerContext, run: LiveRun, request: ScriptRequest): Promise<ScriptReply> {
+  const { script, command, asChapter = false, approved = [] } = request;
   const { timeline } = run;
   assertRunWritable(run);
   run.assertNotBeforeAssignment(timeline.shown.event);
-  const at = context.playhead.at();
-  const { journal } = timeline.current;
-  const isChapter = run.isStory && (asChapter || listUnfinishedChapters(journal, timeline.shown.event)[0] === script);
-  if (!(isChapter && asChapter) && needsSingleAction(run, script)) {
-    const action = applyInputs(run, [unwrapOrReject(findSingleAction(script, scriptOriginOf(run, at)))], { at });
-    context.playhead.set(action.at);
-    return { forked: action.forked, keptBranch: action.keptBranch };
-  }
-  const { world } = timeline.momentAt(findScriptStart(run));
-  const plan = unwrapOrReject(planScript(script, { world, journal, at }, isChapter));
-  // A chapter's captions explain its preparation.
-  return { ...(await startPlan(context, run, plan)), preparation: isChapter ? undefined : findPreparation(plan) };
+  // An action before the story's first input would replace its first chapter.
+  if (run.isStory && timeline.shown.event === 0) run.advanceTo(1);
+  const origin = scriptOriginOf(run, context.playhead.at(), timeline.momentAt(findScriptStart(run)));
+  const { journal, world, at } = origin;
+  const isNextChapter = run.isStory && !isUnsafeConfig(world.config) && listUnfinishedChapters(journal, world.events)[0] === script;
+  const demonstrate = (isChapter: boolean): Promise<ScriptReply> =>
+    startWithConsent(context, run, { origin, plan: unwrapOrReject(planScript(script, origin, isChapter)) }, approved);
+  if (asChapter && run.isStory) return demonstrate(true);
+
+  const isManual = run.isAssignment || world.config.byHand || protocolStepsOf(world.config).modes(world.config).isBasic;
+  if (script === 'gap' ? !run.isAssignment : script === 'checkpoint' && !isManual) return demonstrate(isNextChapter);
+  const inputs = findSingleAction(script, origin, command);
+  if (script === 'crash-leader' && !inputs.ok && !isManual) return demonstrate(false);
+
+  const running = findRunningScript(journal, world.events);
+  const interruptsScript = running !== undefined && world.events < scriptGoalOf(running);
+  const chapter = isNextChapter && !isManual && !interruptsScript && command === undefined ? planChapterFromAction(script, origin) : null;
+  if (chapter !== null) return startPlan(context, run, chapter);
+  const action = applyInputs(run, unwrapOrReject(inputs), { at, event: world.events });
+  run.steps.select({ event: timeline.shown.event, index: 0 });
+  context.playhead.set(action.at);
+  return { forked: action.forked, keptBranch: action.keptBranch };
 }
 
-function needsSingleAction(run: LiveRun, script: ScriptId): boolean {
-  if (run.isAssignment) return true;
-  const { world, event } = run.timeline.shown;
-  const isManual = world.config.byHand || protocolStepsOf(world.config).modes(world.config).isBasic;
-  if (isManual) return findSingleAction(script, scriptOriginOf(run, world.now)).ok;
-  if (script !== 'send') return false;
-  // A leader in a minority gets the command at once, so that the user sees the write fail there and succeed at the next leader.
-  if (findWorkingLeader(world) === undefined) return runningLeaders(world).length > 0 && findElectableNodes(world).length > 0;
-  // One more command does not replace a running script. After the story's election, it is the next chapter.
-  const running = findRunningScript(run.timeline.current.journal, event);
-  return running !== undefined && running.name !== 'election';
+interface Demonstration {
+  readonly origin: ScriptOrigin;
+  readonly plan: ScriptPlan;
+}
+
+/** Starts the plan if the user has approved all that it undoes. Otherwise changes nothing, and replies with the repairs. */
+async function startWithConsent(
+  context: HandlerContext,
+  run: LiveRun,
+  { origin, plan }: Demonstration,
+  approved: readonly Repair[],
+): Promise<ScriptReply> {
+  const rewind: Repair[] = origin.world.events < run.timeline.shown.event ? [{ kind: 'rewind' }] : [];
+  const repairs = [...rewind, ...listRepairs(plan, appliedInputsOf(origin))];
+  if (!repairs.every((repair) => approved.some((other) => sameJson(repair, other)))) return { forked: null, unapproved: repairs };
+  return { ...(await startPlan(context, run, plan)), preparation: findPreparation(plan, origin) };
 }
 
 /** Returns the displayed event, or the tip if the cluster only idles until then. Heartbeats are not worth a branch. */
@@ -86,15 +104,16 @@ async function showCause(context: HandlerContext, run: LiveRun): Promise<void> {
   await run.recorder.commitAtTip(timeline);
 }
 
-function planChapterAt({ timeline }: LiveRun, event: EventNumber, at: Micros): Result<ScriptPlan> {
-  const { world, violation } = timeline.momentAt(event);
-  if (violation !== null) return errorResult('The story cannot continue after a violation.');
-  const { journal } = timeline.current;
-  return planScript(listUnfinishedChapters(journal, event)[0]!, { world, journal, at }, true);
+function planChapterAt(run: LiveRun, event: EventNumber, at: Micros): Result<Demonstration> {
+  const moment = run.timeline.momentAt(event);
+  if (moment.violation !== null) return errorResult('The story cannot continue after a violation.');
+  const origin = scriptOriginOf(run, at, moment);
+  const plan = planScript(listUnfinishedChapters(origin.journal, event)[0]!, origin, true);
+  return plan.ok ? ok({ origin, plan: plan.value }) : plan;
 }
 
 /** Starts the next chapter. If the cluster is beyond repair, the story continues on a new branch from the end of an earlier chapter. */
-export async function continueStory(context: HandlerContext, run: LiveRun): Promise<ScriptReply> {
+export async function continueStory(context: HandlerContext, run: LiveRun, approved: readonly Repair[] = []): Promise<ScriptReply> {
   const { timeline } = run;
   const { journal } = timeline.current;
   const { event } = timeline.shown;
@@ -109,11 +128,11 @@ export async function continueStory(context: HandlerContext, run: LiveRun): Prom
   }
   assertRunWritable(run);
   const plan = planChapterAt(run, findScriptStart(run), context.playhead.at());
-  if (plan.ok) return startPlan(context, run, plan.value);
+  if (plan.ok) return startWithConsent(context, run, plan.value, approved);
   const earlierStarts = [0, ...listChapterEnds(journal)].filter((end) => end < event);
   for (const start of timeline.header.config.nodes < MIN_STORY_NODES ? [] : earlierStarts.reverse()) {
     const earlierPlan = planChapterAt(run, start, 0);
-    if (earlierPlan.ok) return startPlan(context, run, earlierPlan.value);
+    if (earlierPlan.ok) return startWithConsent(context, run, earlierPlan.value, approved);
   }
   throw new UserFacingError(plan.error);
 }

@@ -1,6 +1,7 @@
 import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import type { Step } from '../../core/view/board/step.ts';
 import type { StoryFrame } from '../../core/view/board/story-frame.ts';
+import type { EngineReplies } from './protocol.ts';
 import { HostTestPage, type FakeBrowserStorage } from './testing.ts';
 
 const MAX_PRESSES = 1000;
@@ -27,13 +28,18 @@ export async function pressNextUntil(page: HostTestPage, matches: (step: Step) =
   return steps;
 }
 
-/** Presses Next. If the cluster does not settle between two chapters, as with endless elections, presses the story's button. */
+/** Presses the story's button, and agrees to the repairs that it asks for. */
+export async function continueWithConsent(page: HostTestPage): Promise<EngineReplies['continue-story']> {
+  const reply = await page.request('continue-story');
+  return reply.unapproved === undefined ? reply : page.request('continue-story', { approved: reply.unapproved });
+}
+
+/** Presses Next. If that needs consent, or if the cluster does not settle, as with endless elections, presses the story's button. */
 export async function finishStory(page: HostTestPage): Promise<void> {
   const isFinished = (): boolean => storyOf(page).status === 'finished';
   for (let attempts = storyOf(page).chapters.length; attempts > 0 && !isFinished(); attempts--) {
     let presses = 0;
     await pressNextUntil(page, () => storyOf(page).status !== 'playing' && ++presses === MAX_PRESSES_BETWEEN_CHAPTERS);
-    if (presses < MAX_PRESSES_BETWEEN_CHAPTERS || isFinished()) return;
-    await page.request('continue-story');
+    if (!isFinished()) await continueWithConsent(page);
   }
 }

@@ -3,7 +3,7 @@ import { eachByTier } from '../../base/tier-testing.ts';
 import { MAX_BRANCHES } from '../../core/history/branch.ts';
 import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import type { Step } from '../../core/view/board/step.ts';
-import { finishStory, openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
+import { continueWithConsent, finishStory, openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
 import type { HostTestPage } from './testing.ts';
 import { notate, setCurrentNotation } from '../../base/index.ts';
 
@@ -20,6 +20,8 @@ const DEFINITIONS = {
   Accept: 'Accept asks',
   AppendEntries: 'AppendEntries asks',
   fsync: 'fsync makes',
+  Accepted: 'Accepted tells',
+  AppendReply: 'AppendReply tells',
   chosen: 'chosen, which means',
   committed: 'committed, which means',
   applied: 'has applied the command: ',
@@ -50,10 +52,12 @@ describe.each([
     expect([...new Set(steps.map(({ episode }) => episode))]).toEqual(chapters.map(({ title }) => title));
     for (const { title, first, end } of chapters) {
       const own = steps.filter(({ episode }) => episode === title);
-      expect(own.length).toBeLessThanOrEqual(10);
+      expect(own.length).toBeLessThanOrEqual(12);
       expect([own[0], own.at(-1)]).toMatchObject([first, { kind: 'summary', event: end }]);
     }
-    expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['handled', 'dropped', repairKind, 'checkpoint-installed']));
+    expect(steps.map(({ kind }) => kind)).toEqual(
+      expect.arrayContaining(['handled', 'acknowledgment-sent', 'follower-learned', 'dropped', repairKind, 'checkpoint-installed']),
+    );
     for (const step of steps) expect(step.sentences.join(' ').length, textOf(step)).toBeLessThanOrEqual(130);
   });
 
@@ -121,7 +125,7 @@ describe.each([
     await goTo(page, 'dropped');
     await page.request('run-script', { script: 'partition' });
     expect(storyOf(page)).toMatchObject({ status: 'detour', next: 3 });
-    await page.request('continue-story');
+    expect((await continueWithConsent(page)).preparation?.kind).toBe('repeated-chapter');
     expect((await goTo(page, 'summary')).map(({ kind }) => kind)).toContain(repairKind);
   });
 
@@ -146,8 +150,8 @@ describe.each([
   it('names the lost command that the client sent again', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await goTo(page, repairKind);
-    await goTo(page, 'summary');
-    expect(textOf(stepOf(page))).toContain('no reply to y=2');
+    await goTo(page, 'retry');
+    expect(textOf(stepOf(page))).toContain('send y=2 again');
   });
 
   it('skips to a later chapter, and then offers the ones that it has skipped', { tags: ['slow'] }, async () => {
@@ -178,7 +182,8 @@ describe.each([
     await goTo(page, 'vote');
     for (const node of [2, 3]) for (const kind of ['crash', 'lose-disk'] as const) await page.request('input', { input: { kind, node } });
     expect(storyOf(page).status).toBe('detour');
-    expect((await page.request('continue-story')).forked).not.toBeNull();
+    expect((await page.request('continue-story')).unapproved).toEqual([{ kind: 'rewind' }]);
+    expect((await continueWithConsent(page)).forked).not.toBeNull();
     await pressNextUntil(page);
     expect(storyOf(page).status).toBe('finished');
   });
@@ -240,13 +245,11 @@ it.each(['intro', 'raft-intro'])(
   },
 );
 
-it('explains a command that a slow disk puts into the log twice, and a restart before a partition', { tags: ['slow'] }, async () => {
+it('explains a command that a slow disk puts into the log twice', { tags: ['slow'] }, async () => {
   const page = await openStory('story');
   await pressNextUntil(page, ({ episode, kind }) => episode === 'The leader crashes' && kind === 'summary');
   await page.request('input', { input: { kind: 'set', field: 'syncMicros', value: 100_000 } });
   const steps = await pressNextUntil(page, ({ headline }) => headline === 'The no-op has unblocked the log.');
   expect(page.frame.frame.log.truth.filter((cell) => cell?.text === 'z=3')).toHaveLength(2);
   expect(steps.flatMap(({ claims }) => claims.map(({ kind }) => kind))).toContain('duplicate-skipped');
-  await page.request('run-script', { script: 'partition' });
-  expect(stepOf(page).headline).toMatch(/^First, n\d restarts/);
 });

@@ -14,7 +14,13 @@ function fitText(box: HTMLElement): void {
   box.tabIndex = 0;
 }
 
-export function FittedText({ className = '', children }: { readonly className?: string; readonly children: ReactNode }) {
+interface FittedTextProps {
+  readonly className?: string;
+  readonly isDimmed?: boolean;
+  readonly children: ReactNode;
+}
+
+export function FittedText({ className = '', isDimmed = false, children }: FittedTextProps) {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const box = ref.current!;
@@ -29,7 +35,7 @@ export function FittedText({ className = '', children }: { readonly className?: 
     };
   }, []);
   return (
-    <div ref={ref} className={`fitted-text ${className}`}>
+    <div ref={ref} className={`fitted-text ${className}`} data-dimmed={isDimmed || undefined}>
       {children}
     </div>
   );

@@ -31,6 +31,10 @@ const BACKWARD_TOLERANCE_MS = 120;
 
 const rateOf = ({ automatic, speed }: ViewUpdateMessage): number => automatic?.rate ?? speed;
 
+/** A caption must change together with the picture. */
+const hasOtherCaption = ({ board: a }: Frame, { board: b }: Frame): boolean =>
+  a?.recentStep?.event !== b?.recentStep?.event || a?.isCaptionPast !== b?.isCaptionPast;
+
 export class FrameSource {
   #host: RenderLoopDeps | null = null;
   #painters = new Set<PaintCallback>();
@@ -172,7 +176,8 @@ export class FrameSource {
       last.playing !== message.playing ||
       last.speed !== message.speed ||
       last.automatic?.tempo !== message.automatic?.tempo ||
-      last.live !== message.live;
+      last.live !== message.live ||
+      (message.automatic !== undefined && hasOtherCaption(last.frame, message.frame));
     const due = !message.playing || changed || host.now() - this.#publishedAt >= publishIntervalMs(message.speed);
     if (!due) return;
     this.#published = message;

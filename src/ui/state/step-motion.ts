@@ -11,7 +11,19 @@ export interface PlayingMotion extends MotionSchedule {
   readonly startedAt: number;
 }
 
-export const useStepMotion = create<{ readonly motion: PlayingMotion | null }>()(() => ({ motion: null }));
+interface StepMotionState {
+  readonly motion: PlayingMotion | null;
+  /** True until the picture has reached the state that the caption describes. */
+  readonly isCaptionEarly: boolean;
+}
+
+export const useStepMotion = create<StepMotionState>()(() => ({ motion: null, isCaptionEarly: false }));
+
+let arrivalTimer: ReturnType<typeof setTimeout> | undefined;
+
+/** Whether the caption describes another state than the picture shows. */
+export const useIsCaptionDimmed = (frame: Frame | null): boolean =>
+  useStepMotion((s) => s.isCaptionEarly) || frame?.board?.isCaptionPast === true;
 
 /** Starts, continues or ends the motion when `frame` replaces `origin` on screen. During playback, `origin` may be a few events behind. */
 export function updateMotion(origin: Frame | null, frame: Frame, motion: Motion | undefined, wasPlaying = false): void {
@@ -20,10 +32,13 @@ export function updateMotion(origin: Frame | null, frame: Frame, motion: Motion 
     if (motion !== undefined || frame.event !== origin?.event || frame.at !== origin.at || frame.board === undefined) finishMotion();
     return;
   }
-  useStepMotion.setState({ motion: { ...scheduleMotion(motion, frame), origin, startedAt: performance.now() } });
+  const schedule = scheduleMotion(motion, frame);
+  useStepMotion.setState({ motion: { ...schedule, origin, startedAt: performance.now() }, isCaptionEarly: schedule.seconds > 0 });
+  clearTimeout(arrivalTimer);
+  arrivalTimer = setTimeout(() => useStepMotion.setState({ isCaptionEarly: false }), 1000 * schedule.seconds);
 }
 
 /** Shows the destination at once. */
 export function finishMotion(): void {
-  if (useStepMotion.getState().motion !== null) useStepMotion.setState({ motion: null });
+  if (useStepMotion.getState().motion !== null) useStepMotion.setState({ motion: null, isCaptionEarly: false });
 }

@@ -10,6 +10,7 @@ import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { showNotice, dismissNotice } from './notices.ts';
 import { revealAnswer } from './open-question.ts';
+import { continueStory, showScriptReply } from './scripts.ts';
 import { scopeToRun } from './run-scope.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { useSequenceGuide, type StepTarget } from './sequence-guide.ts';
@@ -76,6 +77,7 @@ async function moveTo(to: StepTarget): Promise<boolean> {
     return latestSimFrame()?.event !== before;
   }
   const reply = await requestOrShowError('Could not show that step', () => engine.request('show-step', { to }), 'info');
+  if (reply?.chapter !== undefined) showScriptReply(reply.chapter, continueStory);
   const chapter = to === 'next' && reply?.moved === false ? findFollowingChapter() : undefined;
   return chapter === undefined ? reply?.moved === true : openChapterScenario(chapter, { paused: true });
 }

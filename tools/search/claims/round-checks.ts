@@ -1,7 +1,8 @@
 // Checks of the claims about an acceptor's promises and rejections, and about replies that change nothing.
 import type { RoundClaims, UnneededReason } from '../../../src/core/claims/round-claims.ts';
+import { voteInRecord } from './choices.ts';
 import { ensure, ensureEqual } from './ensure.ts';
-import { hasRole, hasSwitch, isAbove, isQuorum, isSameBallot, knowsChosen, membersOf } from './nodes.ts';
+import { hasRole, hasSwitch, isAbove, isQuorum, isSameBallot, knowsChosen, membersOf, syncedRecordsOf } from './nodes.ts';
 import { electoratesOfRound, exchangeOf, handlingsOf, refusesRequest } from './rounds.ts';
 import type { Message } from './run-record.ts';
 import { ballotOf, ensureElectorates, slotOf, type Checks, type Scene } from './scene.ts';
@@ -26,6 +27,26 @@ function isUnneeded(reason: UnneededReason, { from, to, message }: Message, scen
 }
 
 export const ROUND_CHECKS: Checks<keyof RoundClaims> = {
+  'acknowledgment-sent'(claim, scene) {
+    const { from, to, ballot, slot } = claim.message;
+    const now = scene.eventOf(claim, from);
+    ensure(now.event.happening.kind === 'sync' && ballot !== null, 'no sync ends');
+    const { isReply } = exchangeOf({ node: to, ballot, slot }, now);
+    now.ensureSent([claim.message], (m) => isReply(m.message));
+    ensure(
+      syncedRecordsOf(now.node(from)).some((record) => voteInRecord(record)?.slot === slot),
+      'the entry is not on disk',
+    );
+  },
+  'follower-learned'(claim, scene) {
+    const now = scene.eventOf(claim);
+    const { to } = now.ensureHandled([claim.message]);
+    ensure(now.node(to).role !== 'leader' && now.isChosen(claim), 'the node leads, or the entry is not chosen');
+    ensure(
+      !knowsChosen(now.previous.node(to), claim.slot) && now.node(to).appliedIndex >= claim.slot,
+      'the node does not learn and apply the slot',
+    );
+  },
   promise(claim, scene) {
     const now = scene.eventOf(claim);
     const { from, to, message } = now.ensureHandled([claim.message]);

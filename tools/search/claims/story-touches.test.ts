@@ -1,17 +1,19 @@
-// Touches both stories at every step. Each story must still reach its end, and the checker must confirm every claim on the way.
+// Touches both stories at every step. No fault may be undone without consent, each story must still reach its end, and the checker must
+// confirm every caption at the states under which it is shown.
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../src/base/tier-testing.ts';
 import { assert, makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../src/base/index.ts';
 import { propertySeeds } from '../../../src/base/seed-testing.ts';
 import { collectBranchInputs } from '../../../src/core/history/run.ts';
-import { SCRIPT_IDS } from '../../../src/core/sim/script-mark.ts';
+import { SCRIPT_IDS, type ScriptId } from '../../../src/core/sim/script-mark.ts';
 import type { SimulationInput } from '../../../src/core/sim/types.ts';
 import { readTrace } from '../../../src/core/trace/trace-file.ts';
 import type { Frame } from '../../../src/core/view/frame.ts';
 import { finishStory, openStory, pressNextUntil, stepOf, storyOf } from '../../../src/runtime/host/story-testing.ts';
 import type { HostTestPage } from '../../../src/runtime/host/testing.ts';
-import { checkRun } from './check-run.ts';
+import { checkRun, type RunResult } from './check-run.ts';
+import { listFalseCaptions } from './check-shown-captions.ts';
 
 function drawInput(stream: RandomStream, { nodes, flights }: Frame): SimulationInput {
   const { id: node, status } = pickRandom(stream, nodes);
@@ -40,33 +42,123 @@ async function touchWithRewind(page: HostTestPage, stream: RandomStream): Promis
   await page.request('input', { input: pickRandom(stream, inputs), rewindFrom: event });
 }
 
-async function touch(page: HostTestPage, stream: RandomStream): Promise<void> {
-  const choice = randomBelow(stream, 13);
-  if (choice === 0) await page.request('undo');
-  else if (choice === 1) await page.request('show-step', { to: 'previous' });
-  else if (choice < 4) await page.request('run-script', { script: pickRandom(stream, SCRIPT_IDS) });
-  else if (choice === 12)
-    await page.request('run-script', {
-      script: pickRandom(stream, ['send', 'crash-leader', 'gap', 'checkpoint'] as const),
-      asChapter: true,
-    });
-  else if (choice < 6) await touchWithRewind(page, stream);
-  else {
+const listFaults = ({ nodes, cuts, config }: Frame): string[] => [
+  ...nodes.flatMap(({ id, status }) => (status === 'up' ? [] : [`n${id} ${status}`])),
+  ...cuts.map((cut) => `cut ${cut.join()}`),
+  ...config.nodeSyncMicros.flatMap((micros, i) => (micros === null ? [] : [`fsync n${i + 1} ${micros}`])),
+  `fsync ${config.syncMicros}`,
+];
+
+/** A user who knows their faults only from the picture, and never agrees to a repair. */
+class Student {
+  private faults: string[] = [];
+  private readonly page: HostTestPage;
+  private readonly stream: RandomStream;
+
+  constructor(page: HostTestPage, stream: RandomStream) {
+    this.page = page;
+    this.stream = stream;
+  }
+
+  pressNext(): Promise<void> {
+    return this.act(() => this.page.request('show-step', { to: 'next' }));
+  }
+
+  touch(): Promise<void> {
+    const { page, stream } = this;
+    const choice = randomBelow(stream, 16);
+    if (choice === 0) return this.act(() => page.request('undo'), { mayRepair: true });
+    if (choice === 1) return this.act(() => page.request('show-step', { to: 'previous' }), { mayRepair: true });
+    if (choice === 2)
+      return this.act(() =>
+        page.request('run-script', { script: pickRandom(stream, ['send', 'crash-leader', 'gap', 'checkpoint'] as const), asChapter: true }),
+      );
+    if (choice === 3) {
+      const command = { to: 1 + randomBelow(stream, 3), kind: pickRandom(stream, ['write', 'read'] as const) };
+      return this.act(() => page.request('run-script', { script: 'send', command }));
+    }
+    if (choice < 8) return this.pressButton(pickRandom(stream, SCRIPT_IDS));
+    if (choice < 10) return this.act(() => touchWithRewind(page, stream), { mayRepair: true });
     const input = drawInput(stream, page.frame.frame);
-    await page.request('input', { input }).then(
-      () => expect(stepOf(page), `the step of ${JSON.stringify(input)}`).not.toBeNull(),
-      (error: Error) => expect(error.message).toContain('cannot take a'),
-    );
+    const apply = (): Promise<void> =>
+      page.request('input', { input }).then(
+        () => expect(stepOf(page), `the step of ${JSON.stringify(input)}`).not.toBeNull(),
+        (error: Error) => expect(error.message).toContain('cannot take a'),
+      );
+    return this.act(apply, { mayRepair: true, causesFaults: true });
+  }
+
+  private async pressButton(script: ScriptId): Promise<void> {
+    const { page } = this;
+    const hasLeader = page.frame.frame.nodes.some(({ role, status }) => role === 'leader' && status === 'up');
+    const press = (): Promise<unknown> =>
+      page.request('run-script', { script }).catch((error: Error) => expect(error.message).toMatch(/^There is no leader|already cut off/));
+    // A paused leader that is crashed is no longer paused.
+    await this.act(press, {
+      causesFaults: script === 'crash-leader' || script === 'partition',
+      mayRepair: script === 'crash-leader' && page.frame.frame.nodes.some(({ role, status }) => role === 'leader' && status === 'paused'),
+    });
+    if (script === 'send') expect(stepOf(page).kind).toBe('request');
+    if (script === 'crash-leader' && hasLeader) expect(stepOf(page).kind).toBe('crash');
+  }
+
+  private async act(action: () => Promise<unknown>, { mayRepair = false, causesFaults = false } = {}): Promise<void> {
+    const before = listFaults(this.page.frame.frame);
+    await action();
+    const after = listFaults(this.page.frame.frame);
+    if (!mayRepair) expect(after, stepOf(this.page)?.headline).toEqual(expect.arrayContaining(this.faults));
+    this.faults = after.filter((fault) => this.faults.includes(fault) || (causesFaults && !before.includes(fault)));
   }
 }
 
-async function listRejectedClaims(page: HostTestPage): Promise<string[]> {
+async function checkPage(page: HostTestPage): Promise<RunResult> {
   const file = readTrace((await page.request('save')).text);
   assert(file.ok, 'the saved story opens', file);
   const { run } = file.value;
-  const { rejected } = checkRun({ header: run.header, journal: collectBranchInputs(run, run.current), events: page.run.tipEvent });
-  return rejected.map(({ explanation, ...rejection }) => `${explanation.text} ${JSON.stringify(rejection)}`);
+  return checkRun({ header: run.header, journal: collectBranchInputs(run, run.current), events: page.run.tipEvent });
 }
+
+async function listRejectedClaims(page: HostTestPage): Promise<string[]> {
+  const { rejected, record } = await checkPage(page);
+  return [
+    ...rejected.map(({ explanation, ...rejection }) => `${explanation.text} ${JSON.stringify(rejection)}`),
+    ...listFalseCaptions(record),
+  ];
+}
+
+it.each(['story', 'raft-story', 'late-proposer'])('finds false captions in %s if none is ever dimmed', async (id) => {
+  const page = await openStory(id);
+  await pressNextUntil(page);
+  const { record } = await checkPage(page);
+  expect(listFalseCaptions(record)).toEqual([]);
+  expect(listFalseCaptions(record, () => true)).not.toEqual([]);
+});
+
+describe.each(['one-phase', 'late-proposer', 'livelock'])('random touches in %s', (id) => {
+  eachByTier(
+    it,
+    { slow: 1 },
+    propertySeeds(8),
+  )('leave only true captions: seed %i', async (seed) => {
+    const { length } = await pressNextUntil(await openStory(id));
+    for (let position = 0; position <= length; position++) {
+      const stream = makeRandomStream(seed, `touches ${position}`);
+      const page = await openStory(id);
+      for (let i = 0; i < position; i++) await page.request('show-step', { to: 'next' });
+      const inputs: SimulationInput[] = [
+        ...page.frame.frame.flights.map(({ id: flight }) => ({ kind: 'drop', flight }) as const),
+        { kind: 'crash', node: 1 + randomBelow(stream, 4) },
+        { kind: 'set', field: 'backoff', value: true },
+      ];
+      // The run refuses some of these, such as any input after a violation.
+      for (const input of [...inputs.filter(() => randomBelow(stream, 2) === 0), { kind: 'propose', node: 5, value: 'milk' } as const])
+        await page.request('input', { input }).catch(() => undefined);
+      let presses = 0;
+      await pressNextUntil(page, () => ++presses === 40);
+      expect.soft(await listRejectedClaims(page), `touched at step ${position}`).toEqual([]);
+    }
+  });
+});
 
 describe.each(['story', 'raft-story'])('random touches in %s', (id) => {
   const cases = propertySeeds(6).flatMap((seed) => [1, 2, 3].map((first) => ({ seed, first })));
@@ -80,12 +172,13 @@ describe.each(['story', 'raft-story'])('random touches in %s', (id) => {
       const stream = makeRandomStream(seed, `touches ${position}`);
       const page = await openStory(id);
       for (let i = 0; i < position; i++) await page.request('show-step', { to: 'next' });
+      const student = new Student(page, stream);
       for (let touches = 1 + randomBelow(stream, 4); touches > 0; touches--) {
-        await touch(page, stream);
-        for (let presses = randomBelow(stream, 3); presses > 0; presses--) await page.request('show-step', { to: 'next' });
+        await student.touch();
+        for (let presses = touches === 1 ? 30 : randomBelow(stream, 3); presses > 0; presses--) await student.pressNext();
       }
       await finishStory(page);
-      expect([storyOf(page).status, await listRejectedClaims(page)], `touched at step ${position}`).toEqual(['finished', []]);
+      expect.soft([storyOf(page).status, await listRejectedClaims(page)], `touched at step ${position}`).toEqual(['finished', []]);
     }
   });
 });

@@ -1,27 +1,33 @@
 // The form of the story's captions. A caption is chosen by the kind of a step's headline claim. It may state only what the step's claims
-// establish, what the script has verified, and rules of the protocol.
-import type { Terms } from '../../../base/notation/terms.ts';
+// establish, what the script has verified, and rules of the protocol. Otherwise the step keeps its own sentences.
+import type { Vocabulary } from '../../claims/parts.ts';
 import type { Claim, ClaimKind } from '../../claims/claim.ts';
 import type { ScriptMark, ScriptName } from '../../sim/script-mark.ts';
-import type { Operation } from '../../../consensus/index.ts';
+import type { CaptionAssertion } from '../../view/board/step.ts';
 import type { WriteComparison } from './slow-write.ts';
 
 export interface CaptionContext extends Pick<ScriptMark, 'node' | 'slot'> {
-  readonly terms: Terms;
+  readonly terms: Vocabulary;
   readonly claims: readonly Claim[];
   /** Set for the closing step of the last unfinished chapter. */
   readonly endsStory?: boolean;
-  /** The first command that the script has sent after its setup. */
-  readonly command?: Operation | undefined;
-  /** Times that command with slow disks. It is absent if another input has followed the command. */
+  /** The claims of the script's earlier steps, shown or not. */
+  readonly earlier: readonly Claim[];
+  /** Times the script's first command with slow disks. It is absent if another input has followed the command. */
   readonly compareWrite?: (() => WriteComparison | null) | undefined;
 }
 
 export interface CaptionText {
   /** Replaces the step's headline. */
   readonly headline?: string;
-  readonly text: string;
+  /** Replaces the step's other sentences. */
+  readonly text?: string;
+  /** Required if the caption says more about the run than the step's claims do. */
+  readonly asserts?: CaptionAssertion;
 }
+
+/** Shows the step with its own sentences. */
+export const OWN_SENTENCES: CaptionText = {};
 
 /** Returns null if the caption does not suit the step. A script uses each of its captions once. */
 export type Caption = (context: CaptionContext) => CaptionText | null;
@@ -42,3 +48,6 @@ export function caption<K extends ClaimKind>(
 }
 
 export const hasClaim = ({ claims }: CaptionContext, kind: ClaimKind): boolean => claims.some((claim) => claim.kind === kind);
+
+export const findClaim = <K extends ClaimKind>(claims: readonly Claim[], kind: K): Claim<K> | undefined =>
+  claims.findLast((claim) => isOfKind(claim, kind));

@@ -1,9 +1,10 @@
 // Turns the steps of a run into those of the story: gives captions to the steps that make a script's point, and leaves out its details.
+import type { EventNumber } from '../../../base/index.ts';
 import type { ClaimKind } from '../../claims/claim.ts';
 import { countAppliedInputs, findScriptAt } from '../../history/running-script.ts';
-import { termsOf } from '../../sim/protocol-catalog.ts';
+import { vocabularyOf } from '../render-step.ts';
 import type { ScriptMark } from '../../sim/script-mark.ts';
-import type { InputJournalEntry, WorldConfig } from '../../sim/types.ts';
+import type { InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/types.ts';
 import type { Step } from '../../view/board/step.ts';
 import { protocolStepsOf } from '../step-context.ts';
 import type { Caption, CaptionContext } from './caption.ts';
@@ -34,7 +35,14 @@ const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
 /** These steps are left out even after the user has interfered. */
 const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['chosen-unknown', 'applied', 'stored-reply']);
 
-type ScriptContext = Pick<CaptionContext, 'command' | 'compareWrite' | 'endsStory'>;
+const changesRules = (input: SimulationInput): boolean =>
+  input.kind === 'break-rule' || (input.kind === 'set' && (input.field === 'syncPolicy' || input.field === 'battery'));
+
+/** A touch at a script's start is the press that has opened it. */
+const isInterference = ({ event, script }: InputJournalEntry): boolean =>
+  script?.role === 'touch' && (event > script.start || script.name === 'election');
+
+type ScriptContext = Pick<CaptionContext, 'compareWrite' | 'endsStory'>;
 
 class Narrator {
   private readonly source: StepSource;
@@ -43,7 +51,13 @@ class Narrator {
   /** The captions that have been used, by the event at which an attempt at a script finished its setup. */
   private readonly usedCaptions = new Map<number, Set<Caption>>();
 
-  constructor(source: StepSource, config: WorldConfig) {
+  private readonly steps: readonly Step[];
+  /** From this event on, the rules that the captions state may not hold. */
+  private readonly rulesEnd: EventNumber;
+
+  constructor(steps: readonly Step[], source: StepSource, config: WorldConfig) {
+    this.steps = steps;
+    this.rulesEnd = source.journal.find(({ input }) => changesRules(input))?.event ?? Infinity;
     this.source = source;
     this.journal = source.journal;
     this.config = config;
@@ -68,15 +82,19 @@ class Narrator {
       return this.narrateScriptStep({ ...step, episode }, mark);
     }
     // Out of order, only the two long scripts need to be shortened.
-    const isSetupRestart = step.kind === 'restart' && step.event <= mark.stageEnds[0]!;
-    return mark.name === 'gap' || mark.name === 'checkpoint' || isSetupRestart ? this.narrateScriptStep(step, mark) : step;
+    return mark.name === 'gap' || mark.name === 'checkpoint' ? this.narrateScriptStep(step, mark) : step;
   }
 
   private narrateScriptStep(step: Step, mark: ScriptMark): Step | null {
     const { journal } = this;
     const inputs = journal.slice(countAppliedInputs(journal, mark.start), countAppliedInputs(journal, step.event));
-    const touches = inputs.filter(({ script }) => script?.role === 'touch');
+    const touches = inputs.filter(isInterference);
     if (touches.at(-1)?.event === step.event - 1 && step.kind !== 'summary') return step;
+    // The captions rest on what the script has verified, which is not what happens after the user's own action.
+    const isDisturbed = touches.some(({ input }) => !isSettingInput(input)) || step.event > this.rulesEnd;
+    // A command that is in the log twice would look as if it had run twice.
+    const explainsDuplicate = step.claims.some(({ kind }) => kind === 'proposed-again' || kind === 'duplicate-skipped');
+    if (isDisturbed) return explainsDuplicate || !MINOR_KINDS.has(step.kind) ? step : null;
     const isSetup = step.event <= mark.stageEnds[0]! && step.kind !== 'start' && step.kind !== 'summary';
     const captions = mark.name === 'partition' ? [] : (protocolStepsOf(this.config).captions?.[mark.name] ?? []);
     const endsStory = step.kind === 'summary' && listUnfinishedChapters(journal, step.event).length === 0;
@@ -84,10 +102,7 @@ class Narrator {
       ...this.describeCommand(inputs, mark),
       endsStory,
     });
-    const isDisturbed = touches.some(({ input }) => !isSettingInput(input));
-    // A command that is in the log twice would look as if it had run twice.
-    const explainsDuplicate = step.claims.some(({ kind }) => kind === 'proposed-again' || kind === 'duplicate-skipped');
-    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || explainsDuplicate || (isDisturbed && !MINOR_KINDS.has(step.kind)) ? step : null);
+    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || explainsDuplicate ? step : null);
   }
 
   private describeCommand(inputs: readonly InputJournalEntry[], { stageEnds }: ScriptMark): ScriptContext {
@@ -99,7 +114,7 @@ class Narrator {
       while (start.event <= entry.event) start.step(this.journal);
       return compareWithSlowDisks(start);
     };
-    return { command: entry.input.operation, compareWrite: entry === inputs.at(-1) ? compareWrite : undefined };
+    return { compareWrite: entry === inputs.at(-1) ? compareWrite : undefined };
   }
 
   private addCaption(
@@ -110,24 +125,31 @@ class Narrator {
   ): Step | null {
     const used = this.usedCaptions.get(stageEnds[0]!) ?? new Set();
     this.usedCaptions.set(stageEnds[0]!, used);
-    const context = { ...scriptContext, node, slot, claims: step.claims, terms: termsOf(this.config) };
+    const earlier = this.steps
+      .slice(
+        0,
+        this.steps.findIndex(({ claims }) => claims === step.claims),
+      )
+      .flatMap(({ event, claims }) => (event > stageEnds[0]! ? claims : []));
+    const context = { ...scriptContext, earlier, node, slot, claims: step.claims, terms: vocabularyOf(this.config) };
     for (const caption of captions) {
       const written = used.has(caption) ? null : caption(context);
       if (written === null) continue;
       used.add(caption);
-      return { ...step, headline: written.headline ?? step.headline, sentences: [written.text] };
+      const { headline = step.headline, text, asserts = 'rules' } = written;
+      return text === undefined ? step : { ...step, headline, sentences: [text], asserts };
     }
     return null;
   }
 }
 
 export function narrateIntro(steps: readonly Step[], source: StepSource, config: WorldConfig): Step[] {
-  const narrator = new Narrator(source, config);
+  const narrator = new Narrator(steps, source, config);
   return narrateSteps(steps, (step) => narrator.narrateIntroStep(step));
 }
 
 export function narrateScripts(steps: readonly Step[], source: StepSource, config: WorldConfig): Step[] {
-  const narrator = new Narrator(source, config);
+  const narrator = new Narrator(steps, source, config);
   return narrateSteps(steps, (step, previous) => narrator.narrateStep(step, previous));
 }
 

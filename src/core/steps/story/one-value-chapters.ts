@@ -1,20 +1,22 @@
 // The story of Paxos for one value. A cluster decides only once, so each chapter is a built-in scenario with a cluster of its own.
 import { phrase } from '../../../base/index.ts';
 import { nodesWithRole, ONE_VALUE_SLOT, valueOfEntry } from '../../../consensus/index.ts';
+import type { Claim } from '../../claims/claim.ts';
 import type { Moment } from '../../history/moment.ts';
 import { isUnsafeConfig, nodeStateReaderOf } from '../../sim/index.ts';
 import type { Step } from '../../view/board/step.ts';
 import type { StoryChapter } from '../../view/board/story-frame.ts';
 
-type ChapterText = Pick<Step, 'headline' | 'sentences'>;
+type ChapterText = Pick<Step, 'headline' | 'sentences' | 'asserts'>;
 
 export interface OneValueChapter extends Required<Pick<StoryChapter, 'title' | 'action' | 'scenario'>> {
   readonly introduce: () => ChapterText;
   /** Replaces the text of a step that makes the chapter's point. It may state only what these steps establish. */
   readonly caption: (step: Step, earlier: readonly Step[]) => Partial<ChapterText> | null;
-  /** Whether the conclusion is true of this state. The user may have interfered. */
+  /** Whether the chapter is over in this state. */
   readonly hasReachedGoal: (moment: Moment) => boolean;
-  readonly conclude: () => ChapterText;
+  /** Returns null unless the claims of the earlier steps establish the conclusion. The user may have reached the goal in another way. */
+  readonly conclude: (earlier: readonly Claim[]) => ChapterText | null;
 }
 
 interface ProposerState {
@@ -37,6 +39,27 @@ function readProposers({ world }: Moment): ProposerState[] {
 }
 
 const countSteps = (steps: readonly Step[], kind: Step['kind']): number => steps.filter((step) => step.kind === kind).length;
+
+/** Returns the claims that precede the choice of a value. */
+const beforeChoice = (claims: readonly Claim[]): Claim[] =>
+  claims.slice(
+    0,
+    Math.max(
+      0,
+      claims.findIndex(({ kind }) => kind === 'value-chosen'),
+    ),
+  );
+
+const wantsMilk = (claim: Claim): boolean => claim.kind === 'attempt' && valueOfEntry(claim.wanted) === 'milk';
+
+const isTeaChosenFirst = (claims: readonly Claim[]): boolean => beforeChoice(claims).length > 0 && !beforeChoice(claims).some(wantsMilk);
+
+/** Whether the last proposer to give up before the choice has backed off, in a run without a fault that could explain the choice instead. */
+function hasBackoffHelped(claims: readonly Claim[]): boolean {
+  const before = beforeChoice(claims);
+  const hasFault = before.some((c) => c.kind === 'crash' || c.kind === 'messages-lost' || (c.kind === 'input' && c.input.kind !== 'set'));
+  return !hasFault && before.findLast((claim) => claim.kind === 'attempt-ended')?.retry?.isBackoff === true;
+}
 
 export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   {
@@ -66,6 +89,7 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
       return first !== undefined && valueOfEntry(first.entry) === 'tea' && readProposers(moment)[1]?.decision === 'milk';
     },
     conclude: () => ({
+      asserts: 'two-values-chosen',
       headline: 'Two values were chosen, so one phase is not enough.',
       sentences: ['The second proposer could not know of the first value.', 'A proposer must first ask the acceptors. That is Phase 1.'],
     }),
@@ -84,10 +108,14 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
         : null,
     hasReachedGoal: (moment) =>
       !isUnsafeConfig(moment.world.config) && readProposers(moment).some(({ wanted, decision }) => wanted === 'milk' && decision === 'tea'),
-    conclude: () => ({
-      headline: 'The late proposer wanted milk, but tea stays chosen.',
-      sentences: ['Any two majorities share an acceptor, so Phase 1 always finds a chosen value, and the proposer must adopt it.'],
-    }),
+    conclude: (earlier) =>
+      !isTeaChosenFirst(earlier)
+        ? null
+        : {
+            asserts: 'chosen-before-proposal',
+            headline: 'The late proposer wanted milk, but tea stays chosen.',
+            sentences: ['Any two majorities share an acceptor, so Phase 1 always finds a chosen value, and the proposer must adopt it.'],
+          },
   },
   {
     scenario: 'livelock',
@@ -108,9 +136,13 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
     },
     hasReachedGoal: (moment) =>
       moment.world.config.backoff && readProposers(moment).some(({ decision, round }) => decision !== null && round > 1),
-    conclude: () => ({
-      headline: 'With backoff, one proposer had time to finish.',
-      sentences: ['A real service needs a log of many values.', 'Multi-Paxos lets one proposer run Phase 1 once for all of them.'],
-    }),
+    conclude: (earlier) =>
+      !hasBackoffHelped(earlier)
+        ? null
+        : {
+            asserts: 'backoff-helped',
+            headline: 'With backoff, one proposer had time to finish.',
+            sentences: ['A real service needs a log of many values.', 'Multi-Paxos lets one proposer run Phase 1 once for all of them.'],
+          },
   },
 ];

@@ -35,7 +35,7 @@ export function narrateOneValueChapter(chapter: OneValueChapter, steps: readonly
       episode: chapter.title,
       ...chapter.caption(step, shown.slice(0, i)),
       ...(compareStepPositions(step, START) === 0 && chapter.introduce()),
-      ...(isClosingStep(chapter, step, source) && chapter.conclude()),
+      ...(isClosingStep(chapter, step, source) && chapter.conclude(shown.slice(0, i).flatMap(({ claims }) => claims))),
     }));
 }
 

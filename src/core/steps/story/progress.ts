@@ -5,7 +5,7 @@ import { hasScriptBegun } from '../../history/running-script.ts';
 import { scriptEndOf, scriptGoalOf, type ScriptMark, type ScriptName } from '../../sim/script-mark.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { StoryFrame } from '../../view/board/story-frame.ts';
-import { CHAPTER_SCRIPTS } from './chapters.ts';
+import { CHAPTER_SCRIPTS, isSettingInput } from './chapters.ts';
 
 /** One execution of a script on a branch. */
 export interface ScriptSpan {
@@ -48,6 +48,9 @@ export function findStoryProgress(journal: readonly InputJournalEntry[], { event
     return { current, status: 'playing', next: chapterIndexOf(unfinished.find((name) => name !== chapter.mark.name)) };
   if (next === null) return { current, status: 'finished', next };
   const hasOtherScript = begun.some(({ mark }) => mark.start > chapter.mark.start && mark.name !== 'send');
-  const isDetour = !hasReachedGoal(chapter, event) || hasOtherScript || violation !== null;
+  const hasLaterFault = journal.some(
+    ({ input, event: at }) => at >= chapter.end && at < event && input.kind !== 'command' && !isSettingInput(input),
+  );
+  const isDetour = !hasReachedGoal(chapter, event) || hasOtherScript || hasLaterFault || violation !== null;
   return { current, status: isDetour ? 'detour' : 'waiting', next };
 }

@@ -1,6 +1,8 @@
 // The captions that both protocols use.
-import { nameEntries, nameOperation } from '../../claims/parts.ts';
-import { caption, hasClaim, type Caption, type CaptionContext } from './caption.ts';
+import { IDEAS } from '../../claims/ideas.ts';
+import { nameEntries } from '../../claims/parts.ts';
+import { caption, findClaim, hasClaim, OWN_SENTENCES, type Caption } from './caption.ts';
+import { commandsOf, isSameCommand } from '../step-context.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { WriteComparison } from './slow-write.ts';
 import { articleAOr, verbatim } from '../../../base/index.ts';
@@ -11,27 +13,36 @@ export const START = caption(
   () => `${articleAOr('Each')} node is a server. The nodes must agree on one log, a numbered list of commands.`,
 );
 
-export const ELECTION_END = caption('summary', ({ leader }) =>
-  leader === null
+export const ELECTION_END = caption('summary', ({ leader }, context) =>
+  leader === null || hasClaim(context, 'not-current') || findClaim(context.claims, 'agreed')?.nodes.length === 1
     ? null
     : {
         headline: `n${leader.node} leads, and waits for commands.`,
         text: 'It sends heartbeats, small messages that reset the other nodes’ timers, so that they start no election.',
+        asserts: 'all-follow',
       },
 );
 
 export const REQUEST = caption('request', (_claim, context) =>
-  hasClaim(context, 'unanswered') ? null : 'You are the client, the program that uses these nodes. Your command sets a variable.',
+  hasClaim(context, 'unanswered') ? OWN_SENTENCES : 'You are the client, the program that uses these nodes. Your command sets a variable.',
 );
 
-export const FSYNC = caption('vote', ({ node, waits }) =>
-  waits ? `fsync makes a write safe on disk. Until it ends, a crash could erase the write, so n${node} does not reply yet.` : null,
+export const FSYNC = caption('vote', ({ waits }) => (waits ? IDEAS.fsync() : OWN_SENTENCES));
+
+export const ACKNOWLEDGMENT = caption(
+  'acknowledgment-sent',
+  ({ message: { type, from } }) => `${type} tells the leader that n${from} has the command on its disk.`,
 );
+
+export const FOLLOWER_LEARNS = caption('follower-learned', (_claim, { terms }) => IDEAS['commit-index'](terms));
 
 export const ANSWER = caption('answered', ({ message, operation }) => {
   if (operation.op !== 'put') return null;
   const variable = operation.key === BARE_VALUE_KEY ? 'variable' : verbatim(operation.key);
-  return `n${message.from} has applied the command: it has set its own ${variable} to ${verbatim(operation.value)}.`;
+  return {
+    asserts: 'command-applied',
+    text: `n${message.from} has applied the command: it has set its own ${variable} to ${verbatim(operation.value)}.`,
+  };
 });
 
 function describeSlowDisks(comparison: WriteComparison | null): string {
@@ -46,16 +57,12 @@ export const WRITE_END = caption('summary', (_claim, { compareWrite }) => ({
   text: `${describeSlowDisks(compareWrite?.() ?? null)} Try the fsync slider.`,
 }));
 
-export const LEADER_CRASH = caption('crash', ({ wasLeader }, context) =>
-  wasLeader && !hasClaim(context, 'no-quorum')
-    ? 'It loses its memory, but keeps its disk. Nobody tells the other nodes, but it sends no more heartbeats.'
-    : null,
+export const LEADER_CRASH = caption('crash', ({ wasLeader, lostRecords }, context) =>
+  wasLeader && lostRecords === 0 && !hasClaim(context, 'no-quorum') ? `${IDEAS.crash()} ${IDEAS['silent-leader']()}` : null,
 );
 
 export const TIMEOUT = caption('campaign', ({ trigger }, { terms }) =>
-  trigger === 'timeout'
-    ? `Each timer has a random length, so one usually runs out first. The node picks a higher ${terms.ballot.singular}.`
-    : null,
+  trigger === 'timeout' ? `${IDEAS.timeout()} The node picks a higher ${terms.ballot.singular}.` : OWN_SENTENCES,
 );
 
 export const FAILOVER_END = caption('summary', ({ leader }, { terms }) =>
@@ -64,6 +71,7 @@ export const FAILOVER_END = caption('summary', ({ leader }, { terms }) =>
     : {
         headline: `n${leader.node} has taken over, and nothing ${terms.choose.participle} is lost.`,
         text: 'The cluster keeps working as long as a majority of its nodes run and can reach each other.',
+        asserts: 'nothing-lost',
       },
 );
 
@@ -86,17 +94,30 @@ export const DOOMED_PROPOSAL = caption('propose', ({ entries, isRecovery }, { sl
   !isRecovery && entries.some((entry) => entry.slot === slot) ? 'You have sent a new command. Watch its messages.' : null,
 );
 
-/** Ends the closing caption of a chapter in which a command was lost. */
-export const describeRetry = (context: CaptionContext): string =>
-  context.command === undefined || hasClaim(context, 'pending')
-    ? ''
-    : ` You got no reply to ${nameOperation(context.command)}, so you sent it again.`;
+const RETRY = caption(
+  'retry',
+  () => `${articleAOr('The')} client cannot tell whether its command was lost or only the reply. It tries another node.`,
+);
+
+/** After a failover, the client finds the new leader. Each part of that search has a step, because its messages are on the board. */
+export const RETRY_CAPTIONS: readonly Caption[] = [
+  RETRY,
+  caption('redirect', () => OWN_SENTENCES),
+  caption('propose', ({ isRecovery, entries }, context) => {
+    const repeated = context.earlier.flatMap((claim) => (claim.kind === 'retry' ? claim.commands : []));
+    const isRepeated = !isRecovery && commandsOf(entries).some((command) => repeated.some((other) => isSameCommand(command, other)));
+    if (!isRepeated) return null;
+    return hasClaim(context, 'proposed-again') ? OWN_SENTENCES : 'The command that you sent again goes to the end of the log.';
+  }),
+];
 
 export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
-  caption('crash', (claim, { node }) => (claim.node === node ? 'While it is down, it misses every new command.' : null)),
+  caption('crash', (claim, { node }) =>
+    claim.node === node && claim.lostRecords === 0 ? 'While it is down, it misses every new command.' : null,
+  ),
   caption('learned', ({ entries }, { node, slot }) =>
     node !== 0 && entries.some((entry) => entry.slot === slot)
-      ? `${articleAOr('Any')} majority is enough, so ${nameEntries(entries)} does not need n${node}.`
+      ? { text: `${articleAOr('Any')} majority is enough, so ${nameEntries(entries)} does not need n${node}.`, asserts: 'node-down' }
       : null,
   ),
   caption('input', ({ input }, { terms }) =>
@@ -107,7 +128,7 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
   caption('checkpoint', ({ node, slot, isTruncated }, { terms }) =>
     isTruncated
       ? `The ${terms.checkpoint.singular} replaces the log up to ${terms.slot.singular} ${slot}, so n${node} deletes those entries.`
-      : null,
+      : OWN_SENTENCES,
   ),
   caption('restart', ({ node }, context) =>
     hasClaim(context, 'behind')
@@ -115,18 +136,19 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
       : null,
   ),
   caption('checkpoint-sent', ({ node, to }) => `n${to} needs entries that n${node} has deleted, so it gets their result instead.`),
-  caption('checkpoint-installed', () => 'It copies the variables, so it needs neither its old entries nor the commands that it missed.'),
+  caption('checkpoint-installed', IDEAS.install),
   caption('summary', (_claim, { terms, endsStory }) =>
     endsStory === true
       ? {
           headline: 'That is the whole story. Now the cluster is yours.',
           text: `Nodes crashed and messages were lost, but no ${terms.choose.participle} command ever changed. Click a node or a message to interfere.`,
+          asserts: 'nothing-lost',
         }
       : null,
   ),
 ];
 
 export const INTRO_RETRY_CAPTIONS: readonly Caption[] = [
-  caption('retry', () => `${articleAOr('The')} client cannot tell whether its command was lost or only the reply. It tries another node.`),
+  RETRY,
   caption('answered', ({ timeouts }) => (timeouts > 0 ? 'The nodes recognize a repeated command, and apply it only once.' : null)),
 ];

@@ -33,6 +33,8 @@ export interface BoardFrame {
   readonly headlineInOtherVocabulary?: string;
   /** The last step at or before the displayed position. Its caption stays while the clock runs on. Null in a frame without steps. */
   readonly recentStep: Step | null;
+  /** Set if the state has changed since `recentStep`, so that its caption no longer describes the picture. */
+  readonly isCaptionPast?: true;
   /** The steps before and after the displayed position, in order. Neither list includes `step`. */
   readonly earlier: readonly StepMarker[];
   readonly later: readonly StepMarker[];

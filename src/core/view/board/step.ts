@@ -58,7 +58,26 @@ export interface StepPosition {
   readonly index: number;
 }
 
+/**
+ * What a story's caption says beyond its step's claims, about the node and the slot of its script. `tools/search/claims` defines and checks
+ * each. `rules` are those of the protocol, with majorities.
+ */
+export type CaptionAssertion =
+  | 'rules'
+  | 'all-follow'
+  | 'command-applied'
+  | 'nothing-lost'
+  | 'only-leader-has-entry'
+  | 'no-op-unblocked'
+  | 'other-entry-committed'
+  | 'node-down'
+  | 'two-values-chosen'
+  | 'chosen-before-proposal'
+  | 'backoff-helped';
+
 export interface Step extends StepContent, StepPosition {
+  /** Set if a story has replaced the step's text. */
+  readonly asserts?: CaptionAssertion;
   readonly at: Micros;
   /** The name of the part of the run to which the step belongs, such as `Failover`. */
   readonly episode: string;

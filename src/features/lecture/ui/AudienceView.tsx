@@ -7,6 +7,7 @@ import { useShownRule, toggleRule } from '../../../ui/state/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { endLecture, skipToNextBookmark } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
+import { useIsCaptionDimmed } from '../../../ui/state/step-motion.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { Board } from '../../../ui/panels/guided/Board.tsx';
@@ -54,12 +55,13 @@ export function AudienceView() {
 
 function Caption({ frame, slide }: { readonly frame: Frame; readonly slide: LectureSlideContent | null }) {
   const playing = useRunState((s) => s.playing);
+  const isDimmed = useIsCaptionDimmed(frame) && slide === null;
   const { headline: stepHeadline, sentences, lastEvent, colors } = explainFrame(frame, playing);
   const stepReason = lastEvent === undefined ? sentences : [...sentences, `Latest event: ${lastEvent}`];
   const { headline, reason } = slide === null ? { headline: stepHeadline, reason: stepReason.join(' ') } : slideTexts(slide, frame);
   if (slide?.question) return <AudienceQuestion {...{ headline, reason }} question={slide.question} revealed={slide.revealed} />;
   return (
-    <FittedText>
+    <FittedText isDimmed={isDimmed}>
       <p className="hall-sentence">
         <ColoredText text={headline} colors={colors} />
       </p>

@@ -1,10 +1,13 @@
 // The story's captions for Multi-Paxos.
 import { formatBallot } from '../../../consensus/index.ts';
-import { caption, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
+import { explainAccept, explainPrepare, IDEAS } from '../../../core/claims/ideas.ts';
+import { caption, OWN_SENTENCES, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {
   ANSWER,
   CHECKPOINT_CAPTIONS,
-  describeRetry,
+  ACKNOWLEDGMENT,
+  FOLLOWER_LEARNS,
+  RETRY_CAPTIONS,
   DOOMED_PROPOSAL,
   ELECTION_END,
   FAILOVER_END,
@@ -26,7 +29,7 @@ const ELECTION: readonly Caption[] = [
   })),
   caption('election-request', ({ node }, { terms }) => ({
     headline: `n${node} sends Prepare.`,
-    text: `Prepare asks each node for a promise to reject all lower ${terms.ballot.plural} from now on.`,
+    text: explainPrepare(terms),
   })),
   caption('handled', ({ message: { to, ballot }, outcome }, { terms }) =>
     outcome === 'promised' && ballot !== null
@@ -36,26 +39,27 @@ const ELECTION: readonly Caption[] = [
         }
       : null,
   ),
-  caption('elected', ({ leader, tally }, { terms }) => ({
-    headline: `n${leader} has promises from a majority, and becomes the leader.`,
-    text: `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}The leader puts all commands in order. ${articleAOr('Each')} Promise also lists ${terms.vote.plural}: commands that its node stores.`,
-  })),
+  caption(
+    'elected',
+    ({ leader, tally }, { terms }) =>
+      `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}${IDEAS['leader-orders']()} ${articleAOr('Each')} Promise also lists ${terms.vote.plural}: commands that its node stores.`,
+  ),
 ];
 
 const WRITE: readonly Caption[] = [
   REQUEST,
   caption('propose', ({ isRecovery }, { terms }) =>
-    isRecovery
-      ? null
-      : `${articleAOr('Each')} ${terms.slot.singular} is one position in the log. Accept asks each node to ${terms.voteFor.base} the command there.`,
+    isRecovery ? null : `${articleAOr('Each')} ${terms.slot.singular} is one position in the log. ${explainAccept(terms)}`,
   ),
   FSYNC,
+  ACKNOWLEDGMENT,
   caption(
     'learned',
     (_claim, { terms }) =>
       `${articleAOr('Each')} command is chosen, which means final, once a majority has ${terms.voteFor.participle} it.`,
   ),
   ANSWER,
+  FOLLOWER_LEARNS,
 ];
 
 const FAILOVER: readonly Caption[] = [
@@ -66,15 +70,18 @@ const FAILOVER: readonly Caption[] = [
     (_claim, { terms }) =>
       `It skips the ${terms.slot.plural} that it knows to be chosen. For later ones, a Promise lists its node’s ${terms.vote.plural}, the commands stored there.`,
   ),
-  caption('elected', ({ leader }) => ({
-    headline: `n${leader} has promises from a majority, and becomes the leader.`,
-    text: `Any two majorities share a node. So if a command was chosen and n${leader} does not know it, a Promise reports it.`,
-  })),
+  caption(
+    'elected',
+    ({ leader }) => `Any two majorities share a node. So if a command was chosen and n${leader} does not know it, a Promise reports it.`,
+  ),
 ];
 
 const GAP: readonly Caption[] = [
   DOOMED_PROPOSAL,
-  caption('dropped', (_claim, { slot }) => `Without them, the other nodes know nothing about slot ${slot}, and it cannot be chosen.`),
+  caption('dropped', (_claim, { slot }) => ({
+    text: `Without them, the other nodes know nothing about slot ${slot}, and it cannot be chosen.`,
+    asserts: 'only-leader-has-entry',
+  })),
   caption('propose', ({ entries, isRecovery }, { slot }) =>
     !isRecovery && entries.some((entry) => entry.slot === slot + 1)
       ? `You have sent another command. ${articleAOr('The')} leader works on several slots at once, so it does not wait for slot ${slot}.`
@@ -86,25 +93,27 @@ const GAP: readonly Caption[] = [
       : `The earlier loss has left slot ${open} open. Nodes apply the log in order, so it is a gap that blocks all later slots.`,
   ),
   caption('crash', (claim, { node, slot }) =>
-    claim.node === node ? `It would have sent slot ${slot} again. Now the next leader must close the gap.` : null,
+    claim.node === node && claim.lostRecords === 0
+      ? { text: `It would have sent slot ${slot} again. Now the next leader must close the gap.`, asserts: 'only-leader-has-entry' }
+      : null,
   ),
   caption('elected', ({ leader }, { terms }) => ({
-    headline: `n${leader} wins the next election, and reads the promises.`,
+    headline: `n${leader} wins an election, and reads the promises.`,
     text: `Where they report ${terms.vote.withArticle}, that command may already be chosen, so n${leader} proposes it again.`,
   })),
-  caption(
-    'fill',
-    () => `${articleAOr('The')} no-op is a command that does nothing. It is safe here: a chosen command would be in at least one promise.`,
-  ),
+  caption('adopt', ({ entries }, { slot }) => (entries.some((entry) => entry.slot === slot) ? OWN_SENTENCES : null)),
+  caption('fill', IDEAS['empty-slot']),
   caption('learned', ({ entries }, { slot }) =>
     entries.some((e) => e.slot === slot && e.entry.type === 'noop')
       ? `Slot ${slot} is no longer a gap, so it no longer blocks the commands after it.`
       : null,
   ),
-  caption('summary', (_claim, context) => ({
-    headline: 'The no-op has unblocked the log.',
-    text: `While slot ${context.slot} was empty, no node could apply slot ${context.slot + 1}.${describeRetry(context)}`,
-  })),
+  ...RETRY_CAPTIONS,
+  caption('summary', (_claim, { slot, earlier }) => {
+    const isNoOp = earlier.some((c) => c.kind === 'learned' && c.entries.some((e) => e.slot === slot && e.entry.type === 'noop'));
+    const text = `While slot ${slot} was empty, no node could apply slot ${slot + 1}.`;
+    return isNoOp ? { headline: 'The no-op has unblocked the log.', text, asserts: 'no-op-unblocked' } : null;
+  }),
 ];
 
 export const PAXOS_CAPTIONS: StoryCaptions = {
@@ -118,10 +127,7 @@ export const PAXOS_CAPTIONS: StoryCaptions = {
     ...WRITE,
     caption('propose', ({ isRecovery }) => (isRecovery ? null : 'The second command starts in the same way.')),
     ...FAILOVER,
-    caption(
-      'adopt',
-      ({ leader }) => `${articleAOr('The')} reported command may already be chosen, so n${leader} proposes it again in the same slot.`,
-    ),
+    caption('adopt', IDEAS.adopt),
     caption('learned', () => `${articleAOr('Any')} majority is enough, so the log can grow while a node is down.`),
     ...INTRO_RETRY_CAPTIONS,
   ],

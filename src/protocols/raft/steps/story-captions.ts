@@ -1,10 +1,13 @@
 // The story's captions for Raft.
 import { nameEntry } from '../../../core/claims/parts.ts';
-import { caption, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
+import { IDEAS } from '../../../core/claims/ideas.ts';
+import { caption, OWN_SENTENCES, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {
   ANSWER,
   CHECKPOINT_CAPTIONS,
-  describeRetry,
+  ACKNOWLEDGMENT,
+  FOLLOWER_LEARNS,
+  RETRY_CAPTIONS,
   DOOMED_PROPOSAL,
   ELECTION_END,
   FAILOVER_END,
@@ -36,10 +39,7 @@ const ELECTION: readonly Caption[] = [
         }
       : null,
   ),
-  caption('elected', ({ leader }) => ({
-    headline: `n${leader} has votes from a majority, and becomes the leader.`,
-    text: 'The leader puts all commands in order. It begins its term with a no-op, a log entry that does nothing.',
-  })),
+  caption('elected', () => `${IDEAS['leader-orders']()} It begins its term with a no-op, a log entry that does nothing.`),
 ];
 
 const WRITE: readonly Caption[] = [
@@ -48,35 +48,36 @@ const WRITE: readonly Caption[] = [
     isRecovery ? null : 'An index is one position in the log. AppendEntries asks each node to store the command there.',
   ),
   FSYNC,
+  ACKNOWLEDGMENT,
   caption('learned', ({ entries }) =>
     entries.some(({ entry }) => entry.type === 'commands')
       ? 'An entry of the leader’s term is committed, which means final, once a majority has stored it.'
       : null,
   ),
   ANSWER,
+  FOLLOWER_LEARNS,
 ];
 
 const FAILOVER: readonly Caption[] = [
   LEADER_CRASH,
   TIMEOUT,
-  caption(
-    'election-request',
-    ({ node }) => `${articleAOr('Each')} node votes for n${node} only if the log of n${node} is at least as up to date as its own.`,
-  ),
-  caption('elected', ({ leader }) => ({
-    headline: `n${leader} has votes from a majority, and becomes the leader.`,
-    text: 'Any two majorities share a node, so a new leader has every committed entry.',
-  })),
+  caption('election-request', IDEAS['log-check']),
+  caption('elected', IDEAS['complete-log']),
 ];
 
 const OVERWRITE: readonly Caption[] = [
   DOOMED_PROPOSAL,
-  caption('dropped', (_claim, { slot }) => `The entry at index ${slot} cannot be committed while only the leader has it.`),
+  caption('dropped', (_claim, { slot }) => ({
+    text: `The entry at index ${slot} cannot be committed while only the leader has it.`,
+    asserts: 'only-leader-has-entry',
+  })),
   caption('crash', (claim, { node, slot }) =>
-    claim.node === node ? `It would have sent index ${slot} again. The other nodes have never seen that entry.` : null,
+    claim.node === node && claim.lostRecords === 0
+      ? { text: `It would have sent index ${slot} again. The other nodes have never seen that entry.`, asserts: 'only-leader-has-entry' }
+      : null,
   ),
   caption('elected', ({ leader }) => ({
-    headline: `n${leader} wins the next election, and appends its no-op.`,
+    headline: `n${leader} wins an election, and appends its no-op.`,
     text: `${articleAOr('The')} new leader does not ask for the entries of other nodes. Its own log is the one that counts.`,
   })),
   caption('restart', ({ node, lastSlot }, context) =>
@@ -84,17 +85,19 @@ const OVERWRITE: readonly Caption[] = [
       ? {
           headline: `n${node} restarts with its old entry at index ${context.slot}.`,
           text: 'The new leader has committed a different entry there.',
+          asserts: 'other-entry-committed',
         }
       : null,
   ),
   caption('replaced', ({ old }, context) =>
     hasClaim(context, 'not-chosen')
       ? `The leader’s log wins. That is safe, because ${nameEntry(old.entry)} was never committed there.`
-      : null,
+      : OWN_SENTENCES,
   ),
-  caption('summary', (_claim, context) => ({
+  ...RETRY_CAPTIONS,
+  caption('summary', () => ({
     headline: 'Only an uncommitted entry can be overwritten.',
-    text: `That is why a leader replies only after the commit.${describeRetry(context)}`,
+    text: 'That is why a leader replies only after the commit.',
   })),
 ];
 
@@ -109,9 +112,7 @@ export const RAFT_CAPTIONS: StoryCaptions = {
     ...WRITE,
     caption('propose', ({ isRecovery }) => (isRecovery ? null : 'The second command starts in the same way.')),
     ...FAILOVER,
-    caption('learned', ({ entries }) =>
-      entries.length > 1 ? 'Committing an entry of the leader’s own term also commits all entries before it.' : null,
-    ),
+    caption('learned', ({ entries }) => (entries.length > 1 ? IDEAS['commit-prefix']() : null)),
     ...INTRO_RETRY_CAPTIONS,
   ],
 };

@@ -1,6 +1,20 @@
 // Actions on a node, its disk or a message, for the inspector's buttons and the cluster diagram's context menu. An action that does not
 // apply is omitted, or disabled with a reason.
-import { BatteryWarning, DatabaseZap, Eraser, FunnelX, Gauge, HardDriveDownload, Play, SaveOff, Scissors, Snail, Vote } from 'lucide-react';
+import {
+  BatteryWarning,
+  DatabaseZap,
+  Eraser,
+  Eye,
+  PenLine,
+  FunnelX,
+  Gauge,
+  HardDriveDownload,
+  Play,
+  SaveOff,
+  Scissors,
+  Snail,
+  Vote,
+} from 'lucide-react';
 import type { MenuAction } from '../../kit/Menu.tsx';
 import { requestElection, sendRewindingInput, sendSimInput } from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
@@ -15,6 +29,7 @@ import { findCheckpointEngineError } from '../../../core/sim/engines.ts';
 import { DISK_FIELDS } from '../../../core/sim/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
 import { isOnFrozenEngine } from '../../state/run-state.ts';
+import { sendToNode } from '../../state/scripts.ts';
 import { currentTerms } from '../../state/run-mode.ts';
 
 export function clusterActionForCommand(command: CommandId, target?: number, look?: MenuAction['look']): MenuAction {
@@ -64,6 +79,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
       status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
       ...(status === 'damaged' && node.disk.full === true ? [fillOrFreeDisk(node)] : []),
       ...(status === 'paused' ? [{ ...sleep, ...RESUME_TEXTS }] : []),
+      ...(hasLog ? getCommandActions(node) : []),
       ...(hasLeader ? [election(node)] : []),
       ...(hasLog ? [checkpoint(node, frame)] : []),
       diskSpeed(node, frame),
@@ -71,11 +87,27 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
     ],
     other: [
       ...(frame.nodes.length > 1 ? [changeSide(node, frame)] : []),
-      clusterActionForCommand('isolate', id),
       ...(status === 'up' ? [sleep, clusterActionForCommand('crashWrite', id, 'danger')] : []),
     ],
   };
 }
+
+const getCommandActions = ({ id: to }: NodeViewModel): MenuAction[] => [
+  {
+    label: 'Send it a write',
+    icon: PenLine,
+    sentence: 'Without a reply, you try the next node.',
+    needs: 'commands',
+    run: () => sendToNode({ to, kind: 'write' }),
+  },
+  {
+    label: 'Send it a read',
+    icon: Eye,
+    sentence: 'Reads the variable that you wrote last.',
+    needs: 'commands',
+    run: () => sendToNode({ to, kind: 'read' }),
+  },
+];
 
 function propose({ id, status }: NodeViewModel): MenuAction {
   const action = clusterActionForCommand('propose', id);
@@ -107,12 +139,14 @@ function diskSpeed({ id }: NodeViewModel, { config }: Frame): MenuAction {
 function changeSide({ id }: NodeViewModel, { cuts, nodes, config }: Frame): MenuAction {
   const ids = nodes.map((node) => node.id);
   const sides = findPartitionSides(cuts, ids);
+  // A partition sets every link, and would heal these cuts.
+  if (cuts.length > 0 && sides?.length !== 2) return clusterActionForCommand('isolate', id);
   const opposite = sides?.length === 2 ? sides.find((side) => !side.includes(id))! : [];
   const joined = ids.filter((node) => node === id || opposite.includes(node));
   const whenAlone = modeOf(config).hasClients ? 'Clients can still reach it.' : 'Its messages are dropped.';
   const left = ids.filter((node) => !joined.includes(node));
   return {
-    label: opposite.length === 0 ? 'Partition it from the others' : 'Move it to the other side',
+    label: opposite.length === 0 ? 'Isolate it from the other nodes' : 'Move it to the other side',
     icon: Scissors,
     sentence: opposite.length === 0 ? whenAlone : `It joins ${formatNodeList(opposite)}.`,
     needs: 'partitions',

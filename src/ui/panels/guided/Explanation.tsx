@@ -8,6 +8,7 @@ import { lazyComponent } from '../../state/lazy-component.ts';
 import { HIDDEN_EXPLANATION, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
+import { useIsCaptionDimmed } from '../../state/step-motion.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { returnToQuestion, useWhyQuestion } from '../../state/why-question.ts';
 import { explainFrame } from './explain-frame.ts';
@@ -75,10 +76,11 @@ function StepCaption() {
   const hasFixedSpeed = useRunState((s) => s.tempo === null);
   const suggestsAutoSpeed = useFrozenEngine() === null && hasFixedSpeed;
   const caption = useSequenceGuide(({ guide }) => guide?.caption);
+  const isDimmed = useIsCaptionDimmed(frame);
   if (frame === null || isHidden) return <p className="explanation-text">{isHidden ? HIDDEN_EXPLANATION : ''}</p>;
   const { headline, sentences, colors, lastEvent } = explainFrame(frame, playing, { caption, hidesBallots, suggestsAutoSpeed });
   return (
-    <FittedText className="explanation-text">
+    <FittedText className="explanation-text" isDimmed={isDimmed && headline !== ''}>
       {headline !== '' && (
         <h2>
           <GlossaryText text={headline} linkedElsewhere={sentences.join(' ')} colors={colors} />

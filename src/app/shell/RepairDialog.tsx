@@ -1,0 +1,37 @@
+// Lists the faults and settings of the user's that a demonstration must undo, and asks for consent.
+import { describeInput } from '../../core/narration/describe-input.ts';
+import type { Repair } from '../../core/scripts/user-faults.ts';
+import { Button } from '../../ui/kit/Button.tsx';
+import { Dialog } from '../../ui/kit/Dialog.tsx';
+import { TextList } from '../../ui/kit/Lists.tsx';
+import { currentTerms } from '../../ui/state/run-mode.ts';
+import { closeRepairPrompt, type RepairPrompt } from '../../ui/state/scripts.ts';
+
+const describeRepair = (repair: Repair): string =>
+  repair.kind === 'rewind'
+    ? 'Go back to an earlier point of the story. Your experiment stays on its own branch.'
+    : `${describeInput(repair, currentTerms())}.`;
+
+export function RepairDialog({ repairs, approve }: RepairPrompt) {
+  const confirm = (): void => {
+    closeRepairPrompt();
+    void approve(repairs);
+  };
+  return (
+    <Dialog
+      title="Repair the cluster?"
+      text="This demonstration has to undo some of your changes. It will do the following:"
+      onClose={closeRepairPrompt}
+      actions={
+        <>
+          <Button onClick={closeRepairPrompt}>Keep my changes</Button>
+          <Button variant="primary" onClick={confirm}>
+            Repair and continue
+          </Button>
+        </>
+      }
+    >
+      <TextList items={repairs.map(describeRepair)} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,34 @@
+// Tells which inputs of a plan would undo a fault or a setting of the user's. A demonstration needs consent for those.
+import type { NodeId } from '../../base/index.ts';
+import type { InputJournalEntry, SimulationInput } from '../sim/index.ts';
+
+/** `rewind` leaves the user's actions on their branch, and continues from the end of an earlier chapter. */
+export type Repair = SimulationInput | { readonly kind: 'rewind' };
+
+export const findLastCrash = (inputs: readonly InputJournalEntry[], node: NodeId): InputJournalEntry | undefined => {
+  const last = inputs.findLast(
+    ({ input }) => input.kind === 'power-failure' || ((input.kind === 'crash' || input.kind === 'restart') && input.node === node),
+  );
+  return last?.input.kind === 'crash' ? last : undefined;
+};
+
+/** Outside the story, the script `crash-leader` only waits for a leader, and its crash is the user's. */
+export function isCrashedByDemonstration(inputs: readonly InputJournalEntry[], node: NodeId): boolean {
+  const mark = findLastCrash(inputs, node)?.script;
+  return mark?.role === 'main' && (mark.isChapter || mark.name !== 'crash-leader');
+}
+
+/** No demonstration causes what these inputs undo. */
+const REPAIR_KINDS: ReadonlySet<SimulationInput['kind']> = new Set(['resume', 'heal', 'free-disk', 'set', 'set-node-sync']);
+
+/** `earlier` are the inputs before the plan. */
+export function listRepairs(plan: readonly InputJournalEntry[], earlier: readonly InputJournalEntry[]): SimulationInput[] {
+  return plan
+    .filter(({ input, script }, i) => {
+      if (script?.role === 'touch') return false;
+      return input.kind === 'restart'
+        ? !isCrashedByDemonstration([...earlier, ...plan.slice(0, i)], input.node)
+        : REPAIR_KINDS.has(input.kind);
+    })
+    .map(({ input }) => input);
+}

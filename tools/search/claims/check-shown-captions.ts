@@ -1,0 +1,98 @@
+// Checks each caption at every state under which the page shows it undimmed: that of its step, and later ones during playback.
+import type { Claim, ClaimKind } from '../../../src/core/claims/claim.ts';
+import { findScriptAt } from '../../../src/core/history/running-script.ts';
+import { captionHolds } from '../../../src/core/steps/caption-lifetime.ts';
+import { StepIndex } from '../../../src/core/steps/step-index.ts';
+import { findBranchStory } from '../../../src/core/steps/story/stories.ts';
+import { makeSteppedRun } from '../../../src/core/steps/testing.ts';
+import type { Step } from '../../../src/core/view/board/step.ts';
+import { CAPTION_CHECKS } from './caption-checks.ts';
+import { findFault } from './check-claims.ts';
+import { ensure, Rejection } from './ensure.ts';
+import { hasRole, knowsChosen } from './nodes.ts';
+import type { RunRecord } from './run-record.ts';
+import { Scene, type Checks } from './scene.ts';
+
+const holdsReply = (scene: Scene, node: number): boolean => scene.node(node).sim.disk.held.length > 0;
+
+/** These claims are about an event, but their words also describe a state that follows from it. */
+const CONTINUING_CHECKS: Partial<Checks<ClaimKind>> = {
+  vote: ({ node, waits }, scene) => ensure(!waits || holdsReply(scene, node), 'the node has replied'),
+  'reply-sync': ({ writers, waits }, scene) => ensure(!waits || writers.every(({ node }) => holdsReply(scene, node)), 'a node has replied'),
+  gap: ({ leader, open }, scene) => ensure(!knowsChosen(scene.node(leader), open), 'the gap is closed'),
+  campaign: ({ node, events }, scene) =>
+    ensure(scene.node(node).role === scene.after(events.at(-1)!).node(node).role, 'the election is over'),
+  elected: ({ leader, events }, scene) =>
+    ensure(scene.node(leader).role === scene.after(events.at(-1)!).node(leader).role, 'the node no longer leads'),
+  crash: ({ node }, scene) => ensure(scene.node(node).status !== 'up', 'the node is running'),
+  summary: ({ leader }, scene) =>
+    ensure(leader === null || hasRole(scene.node(leader.node), 'leader', leader.ballot), 'the node no longer leads'),
+  queued: (command, scene) => ensure(!scene.isAnswered(scene.command(command)), 'the command is answered'),
+};
+
+/** These claims state a rule, or tell of an instant, and their checks apply only at that instant. All others are checked again. */
+const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
+  'idea',
+  'reports',
+  'acknowledged',
+  'adopt',
+  'fill',
+  'will-retry',
+  'was-queued',
+  'unreported-vote',
+  'too-few-copies',
+  'disrupted',
+  'summary',
+]);
+
+function findRejection(check: () => void): string | null {
+  try {
+    check();
+    return null;
+  } catch (error) {
+    if (error instanceof Rejection) return error.reason;
+    throw error;
+  }
+}
+
+function findLaterFault<K extends ClaimKind>(claim: Claim<K> & Claim, step: Step, scene: Scene): string | null {
+  const { run, count } = scene;
+  const continuing = findRejection(() => CONTINUING_CHECKS[claim.kind as K]?.(claim, scene));
+  if (continuing !== null || INSTANT_KINDS.has(claim.kind) || findFault(run, count, claim, step.claims) === null) return continuing;
+  // A claim about a state cites the event that has led to it.
+  const events = [...claim.events.filter((event) => event !== step.event - 1), count - 1];
+  return findFault(run, count, { ...claim, events }, step.claims);
+}
+
+function listFaults(step: Step, scene: Scene): string[] {
+  const { asserts, claims } = step;
+  const subject = findScriptAt(scene.run.journal, step.event) ?? { node: 0, slot: 0 };
+  const faults = claims
+    .filter(({ isImplied }) => isImplied !== true)
+    .map((claim) => [
+      claim.kind,
+      scene.count === step.event ? findFault(scene.run, step.event, claim, claims) : findLaterFault(claim, step, scene),
+    ]);
+  if (asserts !== undefined) faults.push([asserts, findRejection(() => CAPTION_CHECKS[asserts](scene, subject))]);
+  return faults.flatMap(([name, reason]) => (reason === null ? [] : [`${name}: ${reason}`]));
+}
+
+/** Returns a line for each false caption. `holds` decides which states have an undimmed caption. */
+export function listFalseCaptions(record: RunRecord, holds = captionHolds): string[] {
+  const { header, journal, events } = record;
+  const { source } = makeSteppedRun(header, journal);
+  const steps = [...new StepIndex(source, findBranchStory(header, journal)).between(0, events.length, 'all')];
+  const moment = source.momentAt(0);
+  return steps.flatMap((step, i) => {
+    while (moment.event < step.event) moment.step(journal);
+    const last = (steps[i + 1]?.event ?? events.length + 1) - 1;
+    for (; ; moment.step(journal)) {
+      const isShown = moment.event === step.event || moment.nextAt(journal) !== moment.at;
+      const faults = isShown && holds(step, moment, source) ? listFaults(step, new Scene(record, moment.event, step.claims)) : [];
+      if (faults.length > 0 || moment.event >= last)
+        return faults.map(
+          (fault) => `${fault}, at event ${moment.event} under step ${step.event}: ${[step.headline, ...step.sentences].join(' ')}`,
+        );
+    }
+  });
+}
