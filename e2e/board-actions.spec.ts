@@ -16,9 +16,10 @@ const NODE_ACTIONS = [
   'Slow down its disk',
   'Reset its disk speed',
   'Start an election',
-  'More > Partition it',
-  'Heal all links',
+  'Send it a write',
+  'Send it a read',
   'More > Isolate',
+  'Heal all links',
   'More > Stall fsync',
   'More > Pause',
   'Resume',
@@ -83,7 +84,10 @@ for (const engine of [3, 4, 5]) {
     await user.tryMenus();
     await user.press('Partition');
     await user.apply('fsync', () => page.getByRole('slider', { name: 'fsync' }).press('PageUp'));
-    if (engine > 3) await user.press('Make a gap');
+    if (engine > 3) {
+      await pressEnter(lab.button('Make a gap'));
+      await user.press('Repair and continue');
+    }
     for (const name of engine > 3 ? ['Checkpoint'] : ['Checkpoint', 'Make a gap', 'Show the rule']) {
       await pressEnter(lab.button(name));
       await pressEnter(lab.button(`Dismiss: This run’s engine ${engine} cannot do that`));
@@ -101,11 +105,6 @@ test('an action says why it starts with another event, until it comes to its poi
   await lab.nextUntil('asked to take a checkpoint');
   expect((await lab.frame()).board!.step!.episode).toBe('Checkpoint');
   await expect(lab.notice('A follower crashes first')).toBeHidden();
-  await lab.button('Partition').click();
-  await expect(lab.headline()).toContainText('restarts');
-  await expect(lab.notice('The cluster is set up first')).toBeVisible();
-  await lab.button('Back').click();
-  await expect(lab.notice('The cluster is set up first')).toBeHidden();
 });
 
 test('the clock waits while a disk is open', async ({ lab, page }) => {
@@ -121,8 +120,8 @@ test('the clock waits while a disk is open', async ({ lab, page }) => {
 
 test('an early action says that it waits for a leader, and the key that a node’s menu shows acts on that node', async ({ lab, page }) => {
   await lab.open();
-  await lab.button('Partition').click();
-  await expect(lab.notice('This needs a leader')).toBeVisible();
+  await lab.button('Crash the leader').click();
+  await expect(lab.notice('There is no leader yet')).toBeVisible();
   await expect(lab.button('Back to the story')).toHaveAttribute('data-look', 'plain');
   await lab.card(2).click();
   await page.locator('[role=menuitem][data-command=crash]').click();

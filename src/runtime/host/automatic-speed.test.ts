@@ -25,27 +25,34 @@ async function playToSummary(page: HostTestPage, tempo = 1) {
   const samples = [];
   await page.request('play', { ...AUTOMATIC, tempo });
   while (captionOf(page).kind !== 'summary' && samples.length < 3000) {
-    samples.push({ step: captionOf(page), rate: page.frame.automatic!.rate });
+    samples.push({ step: captionOf(page), rate: page.frame.automatic!.rate, isDimmed: page.frame.frame.board!.isCaptionPast === true });
     await page.advance(SAMPLE_MS);
   }
   return samples;
 }
 
 describe('the automatic speed', () => {
-  it('shows every step long enough to read it, and stops the clock only between steps of one instant', { tags: ['slow'] }, async () => {
-    const page = await open();
-    const steps = await page.request('steps-between', { from: 0, to: 2000 });
-    const samples = await playToSummary(page);
-    for (const [i, { event, index, at }] of steps.slice(0, -1).entries()) {
-      const own = samples.filter(({ step }) => step.event === event && step.index === index);
-      expect((own.length * SAMPLE_MS) / 1000).toBeGreaterThan(0.7 * stepSeconds(own[0]!.step));
-      expect((own.length * SAMPLE_MS) / 1000).toBeLessThan(12);
-      expect(own.every(({ rate }) => rate > 0)).toBe(steps[i + 1]!.at > at);
-    }
-    const rates = samples.map(({ rate }) => rate).filter((rate) => rate > 0);
-    expect(Math.max(...rates) / Math.min(...rates)).toBeGreaterThan(20);
-    expect(samples.length / (await playToSummary(await open(), 4)).length).toBeCloseTo(4, 0);
-  });
+  it(
+    'shows every step undimmed long enough to read it, and stops the clock only between steps of one instant',
+    { tags: ['slow'] },
+    async () => {
+      const page = await open();
+      const steps = await page.request('steps-between', { from: 0, to: 2000 });
+      const samples = await playToSummary(page);
+      for (const [i, { event, index, at }] of steps.slice(0, -1).entries()) {
+        const own = samples.filter(({ step }) => step.event === event && step.index === index);
+        const undimmed = own.filter(({ isDimmed }) => !isDimmed);
+        expect(own.slice(0, undimmed.length)).toEqual(undimmed);
+        expect((undimmed.length * SAMPLE_MS) / 1000).toBeGreaterThan(0.7 * stepSeconds(own[0]!.step));
+        expect((own.length * SAMPLE_MS) / 1000).toBeLessThan(12);
+        expect(own.every(({ rate }) => rate > 0)).toBe(steps[i + 1]!.at > at);
+      }
+      expect(samples.some(({ isDimmed }) => isDimmed)).toBe(true);
+      const rates = samples.map(({ rate }) => rate).filter((rate) => rate > 0);
+      expect(Math.max(...rates) / Math.min(...rates)).toBeGreaterThan(20);
+      expect(samples.length / (await playToSummary(await open(), 4)).length).toBeCloseTo(4, 0);
+    },
+  );
 
   it('keeps an idle cluster beating, executes the same events as Next, and shows an action at once', { tags: ['slow'] }, async () => {
     const page = await open();

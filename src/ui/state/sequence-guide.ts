@@ -2,6 +2,8 @@
 import { create } from 'zustand';
 import type { NearbySequence } from '../../core/view/board/sequence.ts';
 import type { StepPosition } from '../../core/view/board/step.ts';
+import { assignedBookmark } from './bookmark-queries.ts';
+import { useRunState } from './run-state.ts';
 
 export type StepTarget = 'next' | 'previous' | StepPosition;
 
@@ -31,3 +33,7 @@ export function setSequenceGuide(guide: SequenceGuide): () => void {
   useSequenceGuide.setState({ guide });
   return () => useSequenceGuide.setState((now) => (now.guide === guide ? { guide: null } : now));
 }
+
+/** Whether neither a lesson nor an assignment tells the user what to do. */
+export const isFreePlay = (): boolean =>
+  useSequenceGuide.getState().guide === null && assignedBookmark(useRunState.getState().run) === undefined;

@@ -1,5 +1,6 @@
 // Checks each caption at every state under which the page shows it undimmed: that of its step, and later ones during playback.
 import type { Claim, ClaimKind } from '../../../src/core/claims/claim.ts';
+import type { MissingReply } from '../../../src/core/claims/parts.ts';
 import { findScriptAt } from '../../../src/core/history/running-script.ts';
 import { captionHolds } from '../../../src/core/steps/caption-lifetime.ts';
 import { StepIndex } from '../../../src/core/steps/step-index.ts';
@@ -27,6 +28,11 @@ const CONTINUING_CHECKS: Partial<Checks<ClaimKind>> = {
   crash: ({ node }, scene) => ensure(scene.node(node).status !== 'up', 'the node is running'),
   summary: ({ leader }, scene) =>
     ensure(leader === null || hasRole(scene.node(leader.node), 'leader', leader.ballot), 'the node no longer leads'),
+  rival: ({ rivals }, scene) =>
+    ensure(
+      rivals.every(({ node, ballot }) => hasRole(scene.node(node), 'candidate', ballot)),
+      'a rival has stopped',
+    ),
   queued: (command, scene) => ensure(!scene.isAnswered(scene.command(command)), 'the command is answered'),
 };
 
@@ -42,6 +48,16 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'unreported-vote',
   'too-few-copies',
   'disrupted',
+  'on-disk',
+  'start',
+  'missed-write',
+  'stale-read',
+  'chosen-late',
+  'rule-skipped',
+  'follows',
+  'lease-over',
+  'rival',
+  'adopted-vote',
   'summary',
 ]);
 
@@ -53,6 +69,14 @@ function findRejection(check: () => void): string | null {
     if (error instanceof Rejection) return error.reason;
     throw error;
   }
+}
+
+/** “The Accept was lost” stays true while another copy is in flight. */
+function withoutPastReasons(claim: Claim): Claim[] {
+  const isCurrent = ({ reason }: MissingReply): boolean => !['lost', 'was-down', 'refused', 'refusal-lost', 'erased'].includes(reason);
+  if (claim.kind === 'unanswered') return isCurrent(claim.missing) ? [claim] : [];
+  if (claim.kind !== 'missing' && claim.kind !== 'not-awaited') return [claim];
+  return claim.missing.some(isCurrent) ? [{ ...claim, missing: claim.missing.filter(isCurrent) }] : [];
 }
 
 function findLaterFault<K extends ClaimKind>(claim: Claim<K> & Claim, step: Step, scene: Scene): string | null {
@@ -69,6 +93,7 @@ function listFaults(step: Step, scene: Scene): string[] {
   const subject = findScriptAt(scene.run.journal, step.event) ?? { node: 0, slot: 0 };
   const faults = claims
     .filter(({ isImplied }) => isImplied !== true)
+    .flatMap((claim) => (scene.count === step.event ? claim : withoutPastReasons(claim)))
     .map((claim) => [
       claim.kind,
       scene.count === step.event ? findFault(scene.run, step.event, claim, claims) : findLaterFault(claim, step, scene),

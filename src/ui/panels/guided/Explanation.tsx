@@ -7,7 +7,7 @@ import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { HIDDEN_EXPLANATION, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
-import { useSequenceGuide } from '../../state/sequence-guide.ts';
+import { isFreePlay, useSequenceGuide } from '../../state/sequence-guide.ts';
 import { useIsCaptionDimmed } from '../../state/step-motion.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { returnToQuestion, useWhyQuestion } from '../../state/why-question.ts';
@@ -78,7 +78,12 @@ function StepCaption() {
   const caption = useSequenceGuide(({ guide }) => guide?.caption);
   const isDimmed = useIsCaptionDimmed(frame);
   if (frame === null || isHidden) return <p className="explanation-text">{isHidden ? HIDDEN_EXPLANATION : ''}</p>;
-  const { headline, sentences, colors, lastEvent } = explainFrame(frame, playing, { caption, hidesBallots, suggestsAutoSpeed });
+  const { headline, sentences, colors, lastEvent } = explainFrame(frame, playing, {
+    caption,
+    hidesBallots,
+    suggestsAutoSpeed,
+    suggestsExperiment: isFreePlay(),
+  });
   return (
     <FittedText className="explanation-text" isDimmed={isDimmed && headline !== ''}>
       {headline !== '' && (

@@ -1,3 +1,4 @@
+import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
@@ -12,12 +13,21 @@ interface ExplanationOptions {
   readonly hidesBallots?: boolean;
   /** Says how to get the steps back, if playback is too fast for them. */
   readonly suggestsAutoSpeed?: boolean;
+  /** Adds the experiment that the step invites. */
+  readonly suggestsExperiment?: boolean;
 }
 
 export interface FrameExplanation extends Pick<Step, 'headline' | 'sentences'> {
   readonly colors?: NameColors;
   /** Set while the run is paused after the step that the caption describes. */
   readonly lastEvent?: string;
+}
+
+const EACH_SIDE_SUGGESTION = 'Try a write on each side: click a node, and choose “Send it a write”.';
+
+function invitesWriteToEachSide({ claims: [claim] }: Step, { config, cuts }: Frame): boolean {
+  const isAboutPartition = claim?.kind === 'two-leaders' || (claim?.kind === 'input' && claim.input.kind === 'partition');
+  return isAboutPartition && cuts.length > 0 && modeOf(config).hasLog;
 }
 
 /** Identifies the step that the caption describes. Returns '' if there is none. */
@@ -30,7 +40,7 @@ export function captionKeyOf(frame: Frame | null): string {
 export function explainFrame(
   frame: Frame,
   playing: boolean,
-  { caption, hidesBallots = false, suggestsAutoSpeed = false }: ExplanationOptions = {},
+  { caption, hidesBallots = false, suggestsAutoSpeed = false, suggestsExperiment = false }: ExplanationOptions = {},
 ): FrameExplanation {
   const step = frame.board?.recentStep ?? null;
   const isAtStep = (frame.board?.step ?? null) !== null;
@@ -46,6 +56,7 @@ export function explainFrame(
   }
   const colors = findNameColors(step.claims, frame, CSS_THEME_COLORS);
   if (hidesBallots) return { headline: step.headlineWithoutBallots, sentences: [], colors };
-  const { headline, sentences } = step;
+  const { headline } = step;
+  const sentences = suggestsExperiment && invitesWriteToEachSide(step, frame) ? [...step.sentences, EACH_SIDE_SUGGESTION] : step.sentences;
   return { headline, sentences, colors, ...(!playing && frame.event > step.event && { lastEvent: formatSimulationStatus(frame, false) }) };
 }

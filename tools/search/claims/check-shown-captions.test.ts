@@ -1,0 +1,17 @@
+// @module-tag slow
+import { expect, it } from 'vitest';
+import { eachByTier } from '../../../src/base/tier-testing.ts';
+import { listScenarios, scenarioToRun } from './check-run.ts';
+import { listFalseCaptions } from './check-shown-captions.ts';
+import { RunRecord } from './run-record.ts';
+
+const EVENTS = 600;
+
+eachByTier(
+  it,
+  { slow: 4 },
+  listScenarios().map(([name, text]) => ({ name, text })),
+)('the captions of $name are true while they are undimmed', ({ text }) => {
+  const { header, journal } = scenarioToRun(text);
+  expect(listFalseCaptions(new RunRecord(header, journal, EVENTS))).toEqual([]);
+});
