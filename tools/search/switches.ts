@@ -3,8 +3,7 @@
 import '../../src/protocols/register/all.ts';
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { DEFAULT_FUZZ_OPTIONS } from '../../src/core/search/run-seed.ts';
-import type { FailingRun } from '../../src/core/search/shrink.ts';
+import { DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../src/core/search/run-seed.ts';
 import { shrinkFailingRun } from './fuzz-runs.ts';
 import { allRuleSwitches, ruleSwitchesOf } from '../../src/core/sim/switches.ts';
 import { parseChoiceOption, parseCountOption, parseArguments } from '../../src/cli/arguments.ts';
@@ -43,7 +42,7 @@ interface Options {
 }
 
 interface SwitchResult extends ProtocolSwitch {
-  /** For each invariant, the number of searches in which it was violated first. */
+  /** For each invariant, the number of searches in which it was violated first. Stalls are counted as `stuck`. */
   readonly caughtBy: Readonly<Record<string, number>>;
   /** Number of seeds that each search needed to find a violation, sorted. Null means that the search found none. */
   readonly seeds: readonly (number | null)[];
@@ -121,10 +120,11 @@ function measure(rule: ProtocolSwitch, searches: number): SwitchResult {
     const found = searchFrom(first, rule);
     seeds.push(found === null ? null : found.seed - first + 1);
     if (found === null) continue;
-    const { invariant } = found.run.violation;
+    const { header, journal, violation } = found;
+    const invariant = violation?.invariant ?? found.kind;
     caughtBy[invariant] = (caughtBy[invariant] ?? 0) + 1;
-    if (search >= SHRUNK_SEARCHES) continue;
-    const small = shrinkFailingRun(found.run);
+    if (search >= SHRUNK_SEARCHES || violation === null) continue;
+    const small = shrinkFailingRun({ header, journal, violation });
     const candidate = {
       invariant,
       events: small.violation.event + 1,
@@ -143,10 +143,10 @@ function measure(rule: ProtocolSwitch, searches: number): SwitchResult {
   };
 }
 
-function searchFrom(first: number, { protocol, name }: ProtocolSwitch): { readonly seed: number; readonly run: FailingRun } | null {
+function searchFrom(first: number, { protocol, name }: ProtocolSwitch): FuzzSeedOutcome | null {
   for (let seed = first; seed < first + MAX_SEEDS; seed++) {
     const { worst } = searchSeedWithExplorer(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, switches: [name] });
-    if (worst?.violation) return { seed, run: { header: worst.header, journal: worst.journal, violation: worst.violation } };
+    if (worst !== null) return { ...worst, seed };
   }
   return null;
 }

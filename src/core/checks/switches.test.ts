@@ -1,6 +1,7 @@
 // Disables each protocol rule in turn. Every invariant listed for that rule must detect the resulting bug on its own.
 import { describe, expect, it } from 'vitest';
 import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
+import { breaksSafety } from '../sim/switches.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
 import type { SimulationInput } from '../sim/inputs.ts';
@@ -11,8 +12,12 @@ import { paxosCheckTitles } from '../../protocols/paxos/checks/titles.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
-describe('every rule switch causes a detected violation', () => {
-  for (const name of PAXOS_RULE_SWITCH_NAMES)
+it('[L3] skip-no-op causes a stall, and no violation', { tags: ['slow'] }, () => {
+  expect(failingRunOf(18, { switches: ['skip-no-op'] })).toMatchObject({ kind: 'stuck', violation: null, illegalAction: null });
+});
+
+describe('every switch of a safety rule causes a detected violation', () => {
+  for (const name of PAXOS_RULE_SWITCH_NAMES.filter(breaksSafety))
     for (const [id, seed] of Object.entries(PAXOS_VIOLATION_SEEDS[name].byInvariant))
       it(`${name}: detected by ${id} on its own, in seed ${seed}`, { tags: hasLongSearch(seed) ? ['slow'] : [] }, () => {
         expect(failingRunOf(seed, { switches: [name], only: [id] }).violation?.invariant).toBe(id);
@@ -25,7 +30,7 @@ describe('every rule switch causes a detected violation', () => {
   });
 
   it('the first violation names its nodes and two facts in complete sentences', { tags: ['slow'] }, () => {
-    for (const name of PAXOS_RULE_SWITCH_NAMES) {
+    for (const name of PAXOS_RULE_SWITCH_NAMES.filter(breaksSafety)) {
       const seed = PAXOS_VIOLATION_SEEDS[name].any[0];
       const v = failingRunOf(seed, { switches: [name] }).violation!;
       expect(Object.keys(paxosCheckTitles())).toContain(v.invariant);

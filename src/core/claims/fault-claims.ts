@@ -186,7 +186,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     text:
       micros === before
         ? `${articleAOr('Each')} write waits only for the fastest quorum, whose disks are as fast as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
-        : `${articleAOr('Each')} write waits for the fsync of a quorum, which now takes about ${formatDuration(micros)} instead of ${formatDuration(before)}.`,
+        : `${articleAOr('Each')} write waits for the fsync of a quorum, now about ${formatDuration(micros)}.`,
   }),
   dropped({ messages }) {
     const first = messages[0]!;

@@ -1,5 +1,5 @@
 // Claims about what a new Multi-Paxos leader takes over.
-import { phrase, byVocabulary, type NodeId, type Slot } from '../../base/index.ts';
+import { capitalize, phrase, byVocabulary, type NodeId, type Slot } from '../../base/index.ts';
 import { compareBallots, formatBallot, sameEntry } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -33,6 +33,11 @@ export interface TakeoverClaims {
   'never-seen': SlotEntry & { leader: NodeId };
   /** The leader proposes no-ops in `slots`, after the `adopted` entries. */
   fill: Phase1 & { slots: readonly Slot[]; adopted: readonly SlotEntry[] };
+  /**
+   * Because of the switch `skip-no-op`, the leader has passed `slots` without a proposal, and does not know them to be chosen. `blocked` are
+   * the chosen slots after the first of them that it knows of and has not applied.
+   */
+  'gap-skipped': { leader: NodeId; slots: readonly Slot[]; blocked: readonly Slot[] };
   /** These nodes, whose promises the leader did not count, have this vote. Nothing is chosen in the slot. */
   'unreported-vote': SlotVote & { nodes: readonly NodeId[] };
 }
@@ -107,6 +112,18 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
   }),
   'never-seen': ({ leader, slot, entry }) => ({
     text: `n${leader} had ${byVocabulary('no vote for', 'not accepted')} ${nameEntry(entry)}, which is already chosen in slot ${slot}: only the promises keep n${leader} from overwriting it.`,
+  }),
+  'gap-skipped': ({ leader, slots, blocked }, t) => ({
+    label: blocked.length === 0 ? 'Gap left open' : 'Stalled',
+    text:
+      blocked.length === 0
+        ? [
+            `n${leader} proposes nothing ${inSlots(slots, t)}, and so leaves a gap.`,
+            'With the missing rule, it would propose a no-op there.',
+          ]
+        : `${capitalize(nameSlots(blocked, t))} ${agree(blocked, 'is', 'are')} chosen, but n${leader} cannot apply ${agree(blocked, 'it', 'them')}, because it never fills the gap ${inSlots(slots, t)}.`,
+    nodes: [leader],
+    slots,
   }),
   fill(claim, t) {
     const { leader, slots, adopted } = claim;

@@ -21,16 +21,20 @@ export interface TrialClaims {
 }
 
 const FAILURES: Readonly<Record<TrialFailure, string>> = {
-  'no-reply': 'The cluster cannot complete a trial write.',
-  'by-hand': 'No trial write completes while messages are delivered by hand.',
-  'leader-changes': 'No leader lasts long enough to compare two trial writes.',
+  'no-reply': 'a trial write gets no reply',
+  'by-hand': 'a trial write gets no reply while messages are delivered by hand',
+  'leader-changes': 'no leader lasts long enough to compare two trial writes',
 };
 
 export const TRIAL_WORDINGS: Wordings<TrialClaims> = {
   'write-trial'({ node, micros, result, omitted }) {
     const label = 'Setting';
     const setting = `${node === null ? '' : `n${node}’s `}fsync at ${formatExactDuration(micros)}`;
-    if (result.outcome !== 'timed') return { label, text: [FAILURES[result.outcome], `The run continues with ${setting}.`] };
+    if (result.outcome !== 'timed')
+      return {
+        label,
+        text: `${node === null ? 'The' : `n${node}’s`} fsync now takes ${formatExactDuration(micros)}, but ${FAILURES[result.outcome]}.`,
+      };
     const [before, after] = [result.before, result.after].map((time) => formatDuration(time));
     const headline = `With ${setting}, a trial write ${before === after ? `still takes ${after}` : `takes ${after} instead of ${before}`}.`;
     const omissions = omitted.map((name) => OMISSIONS[name]);

@@ -1,5 +1,6 @@
 // A violating run from the search, once shrunk and written as a scenario, must reproduce the same violation.
 import { describe, expect, it } from 'vitest';
+import { breaksSafety } from '../sim/switches.ts';
 import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
 import { failingRunOf, PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import type { FailingRun } from '../search/shrink.ts';
@@ -16,7 +17,7 @@ function violatingRun(name: PaxosRuleSwitch, seed: number): FailingRun {
 }
 
 describe('writing a violating run as a scenario', () => {
-  for (const name of PAXOS_RULE_SWITCH_NAMES)
+  for (const name of PAXOS_RULE_SWITCH_NAMES.filter(breaksSafety))
     for (const [i, seed] of PAXOS_VIOLATION_SEEDS[name].any.entries())
       it(`${name}, seed ${seed}: the scenario reproduces the violation`, { tags: [i === 0 ? 'slow' : 'soak'] }, () => {
         const shrunk = shrinkFailingRun(violatingRun(name, seed), SHRINK_ATTEMPTS);

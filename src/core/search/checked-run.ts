@@ -11,6 +11,7 @@ import {
   type AnyProtocol,
   type AnyWorld,
 } from '../sim/index.ts';
+import { breaksSafety } from '../sim/switches.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { bugSearchAdapterOf, type CoverageCounter } from './protocol-search.ts';
 import { LeaderProgressCheck } from './liveness/leader-progress.ts';
@@ -63,9 +64,9 @@ export class CheckedRun {
     return copy;
   }
 
-  /** A cluster with a disabled rule may stall, so only its violations are failures. */
+  /** A cluster with a disabled safety rule may stall, so only its violations are failures. */
   get mustMakeProgress(): boolean {
-    return this.world.config.switches.length === 0;
+    return !this.world.config.switches.some(breaksSafety);
   }
 
   /** Runs a progress check on a copy, so that this run keeps its course. A check that fails is repeated here, to become this run's end. */

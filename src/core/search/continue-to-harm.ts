@@ -12,6 +12,9 @@ import {
 } from '../../base/index.ts';
 import type { AnyEventRecord, AnyWorld, InputJournalEntry, SimulationInput, Violation, WorldConfig } from '../sim/types.ts';
 import { randomStepMix, runRandomStep, type StepMix } from './guided/random-step.ts';
+import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
+import { breaksSafety } from '../sim/switches.ts';
+import { BlockedWriteChecker } from './blocked-write-checker.ts';
 import { MissedWriteChecker } from './missed-write-checker.ts';
 import { bugSearchAdapterOf } from './protocol-search.ts';
 import { Replay, type FailingRun, type RunChecks, type RunStart } from './shrink.ts';
@@ -26,8 +29,14 @@ const EVENTS_PER_INPUT = 15;
 /** Each added write has a key and a value of its own, so that no write hides the loss of another. */
 const FRESH_KEYS = [...'abdefghkmpqrstuw'];
 
-/** Creates the checks that `continueToHarm` needs. In Paxos for one value, the harm is that two different values are learned. */
-export const makeHarmChecker = ({ oneValue }: WorldConfig): RunChecks => (oneValue ? new DisagreementChecker() : new MissedWriteChecker());
+/**
+ * Creates the checks that `continueToHarm` needs. In Paxos for one value, the harm is that two different values are learned. Without a rule
+ * that only ensures progress, it is a stall.
+ */
+export function makeHarmChecker({ oneValue }: WorldConfig, ruleSwitch?: AnyRuleSwitch): RunChecks {
+  if (oneValue) return new DisagreementChecker();
+  return ruleSwitch === undefined || breaksSafety(ruleSwitch) ? new MissedWriteChecker() : new BlockedWriteChecker();
+}
 
 const lengthOf = ({ violation, journal }: FailingRun): number => violation.event + EVENTS_PER_INPUT * journal.length;
 

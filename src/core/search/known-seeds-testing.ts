@@ -3,6 +3,7 @@
 import { assert } from '../../base/assert.ts';
 import { DEFAULT_FUZZ_OPTIONS, type FuzzOptions, type FuzzSeedOutcome } from './run-seed.ts';
 import { searchSeed } from './search-seed.ts';
+import type { LivenessSwitch } from '../sim/switches.ts';
 import type { RuleSwitchesByProtocol } from '../sim/protocol-registry.ts';
 
 /** Returns the failing run of a seed, whichever part of the search finds it. */
@@ -19,7 +20,7 @@ export interface ViolatingSeeds {
   readonly byInvariant: Readonly<Record<string, number>>;
 }
 
-export const PAXOS_VIOLATION_SEEDS: Readonly<Record<RuleSwitchesByProtocol['multi-paxos'], ViolatingSeeds>> = {
+export const PAXOS_VIOLATION_SEEDS: Readonly<Record<Exclude<RuleSwitchesByProtocol['multi-paxos'], LivenessSwitch>, ViolatingSeeds>> = {
   'adopt-stale-stop': { any: [10_060], byInvariant: { I5: 10_060 } },
   'keep-read-confirmed': { any: [140], byInvariant: { I10: 140 } },
   'overwrite-lease': { any: [10], byInvariant: { I10: 10 } },

@@ -28,7 +28,7 @@ const lastAcknowledgedBefore = (requests: readonly SentRequest[], event: EventNu
 export class MissedWriteChecker {
   /** For each key, the unanswered requests and the writes whose value a read may still return, in the order in which they were sent. */
   private requests = new Map<string, readonly SentRequest[]>();
-  private found: Violation | null = null;
+  protected found: Violation | null = null;
 
   observe({ number: event, worldNotes }: AnyEventRecord): Violation | null {
     this.found = null;

@@ -1,3 +1,4 @@
+import { breaksSafety } from '../sim/switches.ts';
 import { termsOf } from '../sim/protocol-catalog.ts';
 import type { CheckedRun } from './checked-run.ts';
 import { SHARED_COVERAGE } from './shared-coverage.ts';
@@ -122,9 +123,9 @@ export function addOptionPairs(t: FuzzTotals, pairs: readonly string[]): void {
   for (const pair of pairs) t.optionPairs[pair] = (t.optionPairs[pair] ?? 0) + 1;
 }
 
-/** A cluster with a disabled rule may stall, so only its violations are failures. */
+/** A cluster with a disabled safety rule may stall, so only its violations are failures. */
 function addFailure(t: FuzzTotals, o: FuzzSeedOutcome): void {
-  if (o.kind === 'held' || (o.kind !== 'violation' && o.header.config.switches.length > 0)) return;
+  if (o.kind === 'held' || (o.kind !== 'violation' && o.header.config.switches.some(breaksSafety))) return;
   addTotals(t, { ...emptyFuzzTotals(), found: { [o.violation?.invariant ?? o.kind]: { count: 1, seed: o.seed } }, worst: o });
 }
 

@@ -101,12 +101,12 @@ const RAFT_REJECTIONS: Rejections<RaftPrecondition> = {
   'change-before-commit': ['own-term-committed', golden('raft-change-before-commit')],
 };
 
-/** These switches break rules of reads, leases, replies or sessions. The specification of Raft also has no failed fsync. */
+/** These switches break rules of reads, leases, replies, sessions or progress. The specification of Raft also has no failed fsync. */
 const OUT_OF_SCOPE: Readonly<Record<ProtocolName, readonly string[]>> = {
   'multi-paxos': [
     ...['read-without-quorum', 'keep-read-confirmed'],
     ...['no-drift-bound', 'lease-below-gap', 'forget-lease-holders', 'follow-old-leader', 'overwrite-lease'],
-    ...['reply-early', 'forget-sessions', 'no-dedup'],
+    ...['reply-early', 'forget-sessions', 'no-dedup', 'skip-no-op'],
   ],
   raft: ['read-without-quorum', 'lease-after-transfer', 'retry-fsync'],
 };

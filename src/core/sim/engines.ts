@@ -25,6 +25,7 @@ const ENGINES_BY_SWITCH: Readonly<Record<string, { readonly first?: number; read
   'count-old-promise': { first: 6 },
   'trust-heartbeat-commit': { first: 6 },
   'retry-fsync': { first: 7 },
+  'skip-no-op': { first: 7 },
 };
 
 export const firstEngineOf = (name: string): number => ENGINES_BY_SWITCH[name]?.first ?? 0;

@@ -63,6 +63,8 @@ export interface NodeStateReader<P extends AnyProtocol> {
   findChosenAsReleased?(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
   /** The vote stored in a disk record, or null for other record types. */
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
+  /** The open slots that the leader has passed without a proposal, in order. Only a rule switch causes them. */
+  skippedSlots?(node: P['node']): readonly Slot[];
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */
   open(node: P['node']): number;
   /** On a leader, the last slot that it must get chosen to complete the log of earlier leaders. */

@@ -14,6 +14,11 @@ const descriptionsOf = (source: SwitchSource): Readonly<Partial<Record<AnyRuleSw
 export const ruleSwitchesOf = (source: SwitchSource, engine?: number): readonly AnyRuleSwitch[] =>
   (Object.keys(descriptionsOf(source)) as AnyRuleSwitch[]).filter((name) => engine === undefined || hasRuleSwitch(engine, name));
 
+/** The switches that stall a cluster, but violate no invariant. */
+export type LivenessSwitch = 'skip-no-op';
+
+export const breaksSafety = <Name extends AnyRuleSwitch>(name: Name): name is Exclude<Name, LivenessSwitch> => name !== 'skip-no-op';
+
 /** Describes the bug that a rule switch introduces, in one sentence. Two protocols may use the same switch name. */
 export const describeRuleSwitch = (source: SwitchSource, name: AnyRuleSwitch): string => descriptionsOf(source)[name] ?? '';
 

@@ -19,8 +19,8 @@ describe.each(['multi-paxos', 'raft'])('a change of disk speed in %s', (protocol
     ['isolate n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms\. The leader n1 can get acknowledgments from n2,/],
     ['crash n1; set sync=10ms', /takes 50 ms instead of 41 ms\. The trials leave out the wait for a leader\./],
     ['set loss=20%; set clients=3; run 50ms; set sync=10ms', /takes 50 ms instead of 41 ms\. .*other clients and random message loss/],
-    ['crash n2; pause n3; set sync=10ms', /^The cluster cannot complete a trial write\. .*Too few nodes/],
-    ['drop every Reply; set sync=10ms', /^The cluster cannot complete/],
+    ['crash n2; pause n3; set sync=10ms', /^The fsync now takes 10 ms, but a trial write gets no reply\. Too few nodes/],
+    ['drop every Reply; set sync=10ms', /gets no reply/],
     ['set by-hand=yes; set sync=10ms', /delivered by hand/],
   ])('has its result as the headline after “%s”', (lines, expected) => {
     const { index, source } = open('3 clients=0', lines);

@@ -28,7 +28,8 @@ export function explainDiskSpeed(c: StepContext, input: SimulationInput, before:
   // The fastest disks do not decide if they are cut off or far away, or if a thrifty leader does not use them.
   const explainsResult = (reason: Claim): boolean =>
     reason.kind === 'quorum-fsync' && Math.sign(reason.micros - reason.before) === Math.sign(result.after - result.before);
-  return [...headline, ...(quorumFsync.some(explainsResult) ? quorumFsync : explainConnectivity(c))];
+  if (quorumFsync.some(explainsResult)) return [...headline, ...quorumFsync];
+  return [...headline, ...(world.network.hasFaults ? explainConnectivity(c) : [])];
 }
 
 function listOmissions({ world, protocol }: StepContext): TrialOmission[] {

@@ -1,5 +1,5 @@
 // The steps about a run as a whole: its start, a violation, and the summary of a run that has settled.
-import { USER_CLIENT_ID, type EventNumber } from '../../base/index.ts';
+import type { EventNumber } from '../../base/index.ts';
 import { membersOf } from '../claims/parts.ts';
 import {
   configuredQuorumSize,
@@ -11,7 +11,7 @@ import {
   type Violation,
   type WorldConfig,
 } from '../sim/index.ts';
-import { findPendingCommand } from './client-steps.ts';
+import { claimPendingCommands, claimSkippedGap } from './skipped-gap.ts';
 import { shownValues } from './common-note-steps.ts';
 import { claimFenced, explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
 import { claim, ballotOf, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
@@ -93,9 +93,6 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
   const stopped = members.filter((n) => n.status !== 'up').map((n) => n.id);
   const digests = new Set(current.map((n) => n.node.machine.digest()));
   const values = digests.size === 1 ? shownValues(current[0]!.node.machine.contents()) : null;
-  const commands = world.sessions.flatMap((s) =>
-    s.client === USER_CLIENT_ID ? (findPendingCommand(world, { ...s, session: s.id }) ?? []) : [],
-  );
   return [
     claim(c, 'summary', {
       leader: leader === undefined || fenced.length > 0 ? null : { node: leader, ballot: ballotOf(world, leader) },
@@ -105,7 +102,8 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
     ...(violation === null ? [] : [claimPastViolation(c, violation)]),
     ...(behind.length + stopped.length === 0 ? [] : [claim(c, 'not-current', { behind, stopped })]),
-    ...(commands.length === 0 ? [] : [claim(c, 'pending', { commands })]),
+    ...(leader === undefined ? [] : claimSkippedGap(c, leader)),
+    ...claimPendingCommands(c),
     ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : []),
   ];
 }

@@ -83,6 +83,14 @@ const CASES: Readonly<Record<string, Case>> = {
     script: `${withLeader('3 exact')}; command x=1; run 100ms; command x=2 if absent`,
     tells: ['x=2 (if the key is absent) failed, because the key exists'],
   },
+  'a gap that the new leader does not fill': {
+    script: 'cluster 3 exact break=skip-no-op; holds n2 voted 2 1 k=2; holds n3 voted 2 1 k=2; timeout n2; run 1s; command x=1 to n2',
+    tells: [
+      'n2 proposes nothing in slot 1',
+      'but n2 cannot apply them, because it never fills the gap in slot 1. Your x=1 still has no reply.',
+    ],
+    falsified: ['gap-skipped', { slots: [2] }],
+  },
   'a second vote in one term': {
     script: 'cluster 3 exact protocol=raft break=vote-twice; go on; cut n1 -> n3; cut n3 -> n1; timeout n1; timeout n3',
     tells: ['n2 votes a second time in term 1, now for n3.'],

@@ -5,7 +5,7 @@ import { Moment } from '../../../src/core/history/moment.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../src/core/sim/config.ts';
 import type { InputJournalEntry, SimulationInput } from '../../../src/core/sim/inputs.ts';
 import type { ProtocolName } from '../../../src/core/sim/protocol-registry.ts';
-import { ruleSwitchesOf } from '../../../src/core/sim/switches.ts';
+import { breaksSafety, ruleSwitchesOf } from '../../../src/core/sim/switches.ts';
 import type { RunToCheck } from './random-runs.ts';
 
 const NODES: readonly NodeId[] = [1, 2, 3];
@@ -36,7 +36,10 @@ function listHazards(seed: number, s: RandomStream, protocol: ProtocolName): Haz
     { config: { switches: isPaxos ? ['amnesia'] : [] }, fault: [...each('crash'), ...each('lose-disk'), ...each('restart')] },
     { config: { switches: ['retry-fsync'] }, preparation: each('fail-sync'), fault: outage },
     { config: { syncMicros: 60_000, ...(isPaxos ? { switches: ['vote-before-sync'] } : { syncPolicy: 'early' }) }, fault: outage },
-    { config: { switches: [pickRandom(s, ruleSwitchesOf(protocol, DEFAULT_CONFIG.engine))], lossPpm: 100_000 }, fault: outage },
+    {
+      config: { switches: [pickRandom(s, ruleSwitchesOf(protocol, DEFAULT_CONFIG.engine).filter(breaksSafety))], lossPpm: 100_000 },
+      fault: outage,
+    },
   ];
 }
 

@@ -9,7 +9,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../../../src/core/sim/config.t
 import { ENGINE_VERSION } from '../../../src/core/sim/engines.ts';
 import type { InputJournalEntry, RunHeader, SimulationInput } from '../../../src/core/sim/inputs.ts';
 import { networkMessageTypesOf } from '../../../src/core/sim/messages/table.ts';
-import { ruleSwitchesOf } from '../../../src/core/sim/switches.ts';
+import { breaksSafety, ruleSwitchesOf } from '../../../src/core/sim/switches.ts';
 import type { AnyWorld } from '../../../src/core/sim/world.ts';
 import type { Operation } from '../../../src/consensus/entry.ts';
 import { bugSearchAdapterOf } from '../../../src/core/search/protocol-search.ts';
@@ -172,7 +172,7 @@ function randomUserActions(s: RandomStream, world: AnyWorld): SimulationInput[] 
 export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck {
   const s = makeRandomStream(seed, `claims ${protocol}`);
   const engine = seed % 11 === 0 ? pickRandom(s, [4, 5]) : ENGINE_VERSION;
-  const switches = seed % 3 === 0 ? [pickRandom(s, ruleSwitchesOf(protocol, engine))] : [];
+  const switches = seed % 3 === 0 ? [pickRandom(s, ruleSwitchesOf(protocol, engine).filter(breaksSafety))] : [];
   const { inputsUntil, events } = seed % 17 === 0 ? LONG_RUN : SHORT_RUN;
   const base = baseConfigOf(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, engine, switches });
   const isHarsh = seed % 2 === 1;
@@ -189,7 +189,7 @@ export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck 
       plan === null ? (acts ? randomUserActions(s, moment.world) : []) : record === null ? null : plan.faults.after(record, moment.world);
     if (inputs === null || (record === null && journal.length > 100)) break;
     if (seed % 19 === 0 && record?.number === BREAK_RULE_AFTER)
-      inputs = [{ kind: 'break-rule', name: pickRandom(s, ruleSwitchesOf(protocol, engine)) }, ...inputs];
+      inputs = [{ kind: 'break-rule', name: pickRandom(s, ruleSwitchesOf(protocol, engine).filter(breaksSafety)) }, ...inputs];
     for (const input of inputs) {
       if (moment.violation !== null) break;
       journal.push({ event: moment.event, at: moment.at, input });

@@ -138,6 +138,21 @@ export const TAKEOVER_CHECKS: Checks<keyof TakeoverClaims> = {
       ensure(slot <= recoverTo && !claim.adopted.some((e) => e.slot === slot), `slot ${slot} is no gap`);
     }
   },
+  'gap-skipped'(claim, scene) {
+    const { slots, blocked } = claim;
+    const { leadership, log, appliedIndex } = scene.node(claim.leader).paxos!;
+    scene.ensureSupport(claim);
+    ensure(leadership !== null && scene.config.switches.includes('skip-no-op'), 'the node is no leader that skips no-ops');
+    ensureList(slots, 'slots');
+    for (const slot of slots) {
+      ensure(appliedIndex < slot && slot < leadership.nextSlot, `slot ${slot} is applied, or has not been passed`);
+      ensure(!leadership.proposals.has(slot) && log.chosen(slot) === undefined, `slot ${slot} is no gap`);
+    }
+    for (const slot of blocked) {
+      ensure(slot > slots[0]! && log.chosen(slot) !== undefined, `the leader does not wait to apply slot ${slot}`);
+      ensure(scene.run.choices.chosen(slot, scene.count).length > 0, `slot ${slot} is not chosen`);
+    }
+  },
   'unreported-vote'(claim, scene) {
     const { slot, ballot, entry, nodes } = claim;
     const promises = promisesOfActor(scene);

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
+import { breaksSafety } from '../../../core/sim/switches.ts';
 import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
@@ -165,10 +166,10 @@ describe('a lease with a disabled rule', () => {
     }
   });
 
-  it('this file covers every rule switch', () => {
+  it('this file covers every switch of a safety rule', () => {
     expect(
       [...[...EXPECTED_VIOLATIONS, ...SCRIPTED_VIOLATIONS].map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort(),
-    ).toEqual([...PAXOS_RULE_SWITCH_NAMES].sort());
+    ).toEqual(PAXOS_RULE_SWITCH_NAMES.filter(breaksSafety).sort());
   });
 });
 

@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
-import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
+import { breaksSafety, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { exploreStates, REDUCTIONS, type Reduction } from './explore.ts';
 import { RAFT_DISABLED_RULE_CASES, raftScenario } from './raft-testing.ts';
@@ -91,7 +91,7 @@ function expectSameViolation({ scenario, bounds }: Start): void {
 }
 
 describe('with and without each reduction, a search finds a violation after equally many actions', () => {
-  it.each(ruleSwitchesOf('multi-paxos') as readonly PaxosRuleSwitch[])('Multi-Paxos: %s', (name) => {
+  it.each(ruleSwitchesOf('multi-paxos').filter(breaksSafety) as readonly PaxosRuleSwitch[])('Multi-Paxos: %s', (name) => {
     const { scenario, bounds } = (PAXOS_STARTS[name] ?? DISABLED_RULE_TEST_CASES[name])!;
     expectSameViolation({ scenario: scenario.replace(/^cluster .*/m, `$& break=${name}`), bounds });
   });

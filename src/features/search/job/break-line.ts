@@ -1,6 +1,7 @@
 // "Break this line": turns a rule switch on at an event of a run, and searches for a short continuation that ends in harm.
 import { assert, printNotation, type EventNumber } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
+import { STALL_ID } from '../../../core/search/blocked-write-checker.ts';
 import { continueToHarm, makeHarmChecker } from '../../../core/search/continue-to-harm.ts';
 import type { FailingRun, RunChecks } from '../../../core/search/shrink.ts';
 import type { InputJournalEntry, Violation } from '../../../core/sim/types.ts';
@@ -50,7 +51,7 @@ export async function breakLine(request: BreakLineRequest, context: JobContext<n
   const { event, ruleSwitch } = request;
   const { run } = unwrapOrReject(readTrace(request.trace));
   const { header, journal } = toFlattenedRun(run, request.branch);
-  const checks = makeHarmChecker(header.config);
+  const checks = makeHarmChecker(header.config, ruleSwitch);
   // Steps are detected from an earlier state on, so a copy of that state saves a second replay of a long run.
   const earlier = await context.drive(advance(Moment.first(header), checks, journal, event - 2 * BLOCK_EVENTS));
   const start = await context.drive(advance(earlier.clone(), checks, journal, event));
@@ -75,7 +76,8 @@ export function runRuleExample(text: string): BrokenRun {
     const error = runScenarioBlock(script, block);
     assert(error === null, 'an example runs to its end', { error });
   }
-  const harmful = replayToHarm(Moment.first(header), makeHarmChecker(header.config), script.runner.journal);
+  const [ruleSwitch] = script.runner.world.config.switches;
+  const harmful = replayToHarm(Moment.first(header), makeHarmChecker(header.config, ruleSwitch), script.runner.journal);
   assert(harmful !== null, 'an example ends in harm');
   const { title, notation } = scenario;
   return toBrokenRun({ title, notation: printNotation(notation) }, harmful, Moment.first(header), 0);
@@ -85,7 +87,7 @@ const postpone = (entry: InputJournalEntry): InputJournalEntry => ({ ...entry, e
 
 /**
  * Advances `moment` until the checks find harm, and returns that run. An invariant is violated earlier, so the run gets an input that continues
- * past it. Returns null unless both happen.
+ * past it. Returns null unless both happen, except for a stall, which needs no violation.
  */
 function replayToHarm(moment: Moment, checks: RunChecks, inputs: readonly InputJournalEntry[]): FailingRun | null {
   const lastEvent = inputs.at(-1)!.event + MAX_EVENTS_AFTER_INPUTS;
@@ -101,7 +103,7 @@ function replayToHarm(moment: Moment, checks: RunChecks, inputs: readonly InputJ
     if (record === null || record.number > lastEvent) return null;
     harm = checks.observe(record, moment.world);
   }
-  if (moment.violation === null) return null;
+  if (moment.violation === null && harm.invariant !== STALL_ID) return null;
   journal = journal.filter((entry) => entry.event < moment.event);
   return { header: { ...moment.world.header, scripted: journal.length }, journal, violation: harm };
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { ruleOfStep } from '../../../core/rules/rule-of-step.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
+import { breaksSafety, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { makeSteppedRun, openSteppedScenario } from '../../../core/steps/testing.ts';
 import { replayFlattenedRun, toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
@@ -34,11 +34,25 @@ function expectHarmAtEnd({ trace }: BrokenRun): void {
   expect(values).toEqual([...new Set(values)]);
 }
 
+function expectStallAtEnd(run: BrokenRun): void {
+  const steps = stepsOfTrace(run);
+  expect(steps.filter(({ kind }) => kind === 'gap-skipped' || kind === 'violation').map(({ label }) => label)).toEqual([
+    'Gap left open',
+    'Stalled',
+  ]);
+  expect(steps.at(-1)!.claims.map(({ kind }) => kind)).toEqual(['gap-skipped', 'pending']);
+  expect(run.harm).toMatch(/^y=2 is chosen in slot 2, but cannot be applied, because slot 1 stays open\. You wait/);
+}
+
+it('the stored example of skip-no-op ends in a stall', () => {
+  expectStallAtEnd(runRuleExample(ruleExampleOf({ protocol: 'multi-paxos' }, 'skip-no-op')));
+});
+
 describe.each(PROTOCOL_NAMES)('the stored example in %s', (protocol) => {
   eachByTier(
     it,
     { quick: 1, slow: 'all' },
-    ruleSwitchesOf(protocol),
+    ruleSwitchesOf(protocol).filter(breaksSafety),
   )('of %s points out the missing line, violates an invariant, and ends with a read that misses a write', (ruleSwitch) => {
     const example = runRuleExample(ruleExampleOf({ protocol, oneValue: false }, ruleSwitch));
     const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
@@ -86,7 +100,10 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   const script = ['run 500ms', 'timeout n1', ...actions].map((action) => `${action}\nrun 300ms`).join('\n');
   const scenarios = [`cluster 3 exact protocol=${protocol} timeout=10s heartbeat=50ms checkpoint=1 ${leases}\n${script}`];
   if (protocol === 'multi-paxos')
-    scenarios.push('engine 5\ncluster 3 exact\nholds n1 promised 1.n1, voted 1 1.n1 x=1\ntimeout n1\nrun 50ms');
+    scenarios.push(
+      'engine 5\ncluster 3 exact\nholds n1 promised 1.n1, voted 1 1.n1 x=1\ntimeout n1\nrun 50ms',
+      'cluster 3 exact\nholds n1 promised 1.n1, voted 2 1.n1 x=1\ntimeout n1\nrun 50ms',
+    );
   const shown = scenarios.flatMap((scenario) => {
     const { index, source, start } = openSteppedScenario(scenario);
     const { config } = source.momentAt(0).world;
@@ -158,6 +175,11 @@ describe('breaking a line of a run', () => {
       expect(learned.at(-1)!.entry).not.toEqual(learned[0]!.entry);
     },
   );
+
+  it('ends in a stall without the no-op', { tags: ['slow'] }, async () => {
+    const intact = ruleExampleOf({ protocol: 'multi-paxos' }, 'skip-no-op').replace('set break=skip-no-op', '');
+    expectStallAtEnd((await breakAt(`${intact}\nrun 100ms`, 'fill', 'skip-no-op')).found!);
+  });
 
   it('gives up if the line never matters', { tags: ['slow'] }, async () => {
     expect((await breakAt(`cluster 1 exact\n${WRITE}`, 'learned', 'overwrite-lease')).found).toBeNull();

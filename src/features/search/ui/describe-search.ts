@@ -34,7 +34,7 @@ export const describeNoViolationCaveat = ({ switchName }: ViolationSearchRequest
     ? 'The remaining seeds were not tested.'
     : switchName === null
       ? 'This is the expected result, but it proves nothing about other seeds.'
-      : 'Turning off this rule rarely causes a violation. Try more seeds.';
+      : 'Turning off this rule rarely causes a failure. Try more seeds.';
 
 /** Formats events per second of wall-clock time. Returns '' until enough time has passed to measure it. */
 export function formatEventsPerSecond({ events, millis }: RandomSearchProgress): string {

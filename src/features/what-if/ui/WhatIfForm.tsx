@@ -99,7 +99,7 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
   };
   const sentence =
     value === UNCHANGED || value === ALL_RULES
-      ? 'Disables one rule that keeps the protocol safe.'
+      ? 'Disables one rule of the protocol.'
       : describeRuleSwitch(protocol, value as AnyRuleSwitch);
   return <Select label="Rule turned off" value={value} options={options} sentence={sentence} disabled={busy} onChange={choose} />;
 }

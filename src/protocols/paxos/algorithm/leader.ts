@@ -56,13 +56,14 @@ export function mergePromise(node: PaxosNode, l: LeaderState, by: NodeId, promis
   }
 }
 
-const needsProposal = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =>
+export const needsProposal = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =>
   slot > node.commitIndex && node.log.chosen(slot) === undefined && !l.proposals.has(slot);
 
 /** Proposes the adopted entries again in this ballot, and a no-op in each gap between them (rule L3). */
 export function proposeAdoptedEntries(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   while (l.nextSlot <= l.recoverTo && mayPropose(node, l, l.nextSlot)) {
     const slot = l.nextSlot++;
+    if (node.settings.broken.has('skip-no-op') && !l.reported.has(slot)) continue;
     if (needsProposal(node, l, slot)) proposeFromReports(node, l, slot, NOOP, out);
   }
 }

@@ -1,4 +1,4 @@
-// Rule switches: each disables one Paxos safety rule. Correct Paxos has all switches off.
+// Rule switches: each disables one Paxos rule. Correct Paxos has all switches off.
 import { phrase, byVocabulary, perVocabulary } from '../../../base/index.ts';
 
 /** Maps each switch name to a one-sentence description of the broken rule. */
@@ -33,6 +33,7 @@ export const paxosRuleSwitches = perVocabulary(() => ({
   'vote-keeps-promise': `${byVocabulary('A vote', 'Accepting a value')} ${phrase('in:ballot')} a higher ${phrase('ballot')} does not raise the acceptor’s promise (rule A3 off).`,
   'count-old-promise': `A candidate counts a promise that answers one of its earlier ${phrase('ballots')} (rule L1 off).`,
   'retry-fsync': 'A node retries a failed fsync and trusts the result, although its records were never written (rule D9 off).',
+  'skip-no-op': 'A new leader leaves a gap open instead of proposing a no-op, so later slots cannot be applied (rule L3 off).',
 }));
 
 export type PaxosRuleSwitch = keyof ReturnType<typeof paxosRuleSwitches>;

@@ -150,6 +150,8 @@ const paxosRealWorldBugs = perVocabulary((): Readonly<Record<PaxosRuleSwitch, st
   'adopt-any-vote': `Any implementation can have this bug if it takes the first report that it receives. Tests find it only if two ${phrase('ballots:attempt')} have left different ${phrase('votes')} in one slot.`,
   'forget-vote-ballot': `Any implementation can have this bug if it stores one ${phrase('ballot')} per acceptor, for both its promise and its ${phrase('votes')}. A later promise then makes an old ${phrase('vote')} look new.`,
   'vote-keeps-promise': `Any implementation can have this bug if it assumes that every Accept follows a Prepare for the same ${phrase('ballot')}. That Prepare may have been lost.`,
+  'skip-no-op':
+    'Any implementation can have this bug if a new leader loops over the reported entries instead of over the slots. Tests with one command at a time leave no gap.',
   'retry-fsync':
     'Until 2019, PostgreSQL retried a failed fsync of its data files. Linux had marked the unwritten pages as clean, so the retry reported success. PostgreSQL now stops instead, unless data_sync_retry is on.',
   'count-old-promise': `Any implementation can have this bug if a reply does not name the ${phrase('ballot')} that it answers, or if the candidate does not compare it with its own.`,

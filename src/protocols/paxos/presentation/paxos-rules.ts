@@ -57,7 +57,7 @@ const electionRules = (): Pick<RuleCatalog, 'pre-vote' | 'campaign' | 'vote' | '
       highest: [`prefer the reported ${phrase('vote:short')} with the highest ${phrase('ballot')}`, 'adopt-any-vote'],
       stop: [`drop a stop-the-world entry that a higher ${phrase('ballot:attempt')} has passed`, 'adopt-stale-stop'],
       adopt: [`if there is ${byVocabulary('a vote', 'an accepted proposal')}: propose its value`, 'own-value'],
-      fill: 'otherwise: propose a no-op',
+      fill: ['otherwise: propose a no-op', 'skip-no-op'],
     },
   },
 });

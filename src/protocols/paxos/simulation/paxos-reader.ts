@@ -8,6 +8,7 @@ import {
   type Vote,
 } from '../../../consensus/index.ts';
 import { isObsoleteVote } from '../checks/choice-tracker.ts';
+import { needsProposal } from '../algorithm/leader.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from './multi-paxos.ts';
 import type { MembershipStatus, NodeStateReader, World, ChosenValueLookup } from '../../../core/sim/types.ts';
@@ -36,6 +37,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   explainRefusedProposerInput,
   wanted: (node) => node.oneValue?.wanted ?? null,
   seeksDecision: ({ oneValue }) => oneValue?.decision === null && oneValue.wanted !== null && !oneValue.isDirected,
+  skippedSlots,
   isRefusal: (n) => (n.kind === 'transfer' || n.kind === 'membership') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
@@ -180,3 +182,12 @@ function mapNote(n: PaxosDecision): NodeEventOrList {
 
 const isReportedStage = (s: PaxosDecisionOfKind<'membership'>['stage']): s is Extract<NodeEvent, { kind: 'membership' }>['stage'] =>
   s === 'holding' || s === 'proposed' || s === 'resumed' || s === 'promises' || s === 'removed' || s === 'handed-over';
+
+function skippedSlots(node: PaxosNode): Slot[] {
+  const { leadership, settings, commitIndex } = node;
+  if (leadership === null || !settings.broken.has('skip-no-op')) return [];
+  const slots: Slot[] = [];
+  for (let slot = Math.max(commitIndex, leadership.chosenUpTo) + 1; slot < leadership.nextSlot; slot++)
+    if (needsProposal(node, leadership, slot)) slots.push(slot);
+  return slots;
+}

@@ -24,6 +24,7 @@ import {
 } from '../../../core/steps/step-context.ts';
 import { claimMissed, explainWait, findMissingReplies, tallyOpenRound } from '../../../core/steps/waits.ts';
 import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
+import { claimPendingCommands, claimSkippedGap } from '../../../core/steps/skipped-gap.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { toSlotEntry } from './takeover-steps.ts';
 import type { Topic } from '../../../core/steps/memory-keys.ts';
@@ -54,6 +55,9 @@ export function explainQuorumChoices(c: Context, choices: readonly Note<'chosen'
   const steps = explainLearned(c, choices.at(-1)!.ballot, choices.map(toSlotEntry));
   const { happening, actor: leader } = c.record;
   if (happening.kind === 'timer' && happening.timer === 'lease') steps[0]?.splice(1, 0, claim(c, 'lease-expired', { leader }));
+  const skipped = claimSkippedGap(c, leader);
+  const isStalled = skipped.some((s) => s.kind === 'gap-skipped' && s.blocked.includes(choices.at(-1)!.slot));
+  if (isStalled) return [...steps, [...skipped, ...claimPendingCommands(c)]];
   const gap = explainGap(c, choices.at(-1)!);
   const open = c.world.node(leader).node.commitIndex + 1;
   if (gap.length === 0 && open < choices.at(-1)!.slot) steps.at(-1)?.push(claim(c, 'blocked', { node: leader, open }));

@@ -32,6 +32,7 @@ import { compareBallots, configurationForSlot, sameBallot, type Ballot } from '.
 import { activeConfigurations, requiredVotes, isQuorum } from '../algorithm/configuration.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';
 import { collectConfigurations } from '../presentation/paxos-extent.ts';
+import { claimSkippedGap } from '../../../core/steps/skipped-gap.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import {
   explainAcceptResend,
@@ -67,7 +68,11 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
     case 'ignore':
       return [note.what === 'CatchUpRequest' && note.why === 'repeated' ? explainWithheldCheckpoint(c) : explainOldPromise(c, false)];
     case 'lead':
-      return [explainLead(c, note), explainTwoLeaders(c, note.ballot)];
+      return [
+        explainLead(c, note),
+        explainTwoLeaders(c, note.ballot),
+        notes.some((n) => n.kind === 'propose' && purposeOf(n) === 'recovery') ? [] : claimSkippedGap(c, c.record.actor),
+      ];
     case 'step-down':
       return [explainDeposed(c, note)];
     case 'abdicate':

@@ -14,6 +14,7 @@ import {
   type StepContext,
 } from '../../../core/steps/step-context.ts';
 import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot, type Entry } from '../../../consensus/index.ts';
+import { claimSkippedGap } from '../../../core/steps/skipped-gap.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { isOfKind } from '../../../core/steps/memory-keys.ts';
 
@@ -88,7 +89,7 @@ export function explainRecovery(c: Context, proposals: readonly Proposal[]): Cla
       steps.push([claim(c, 'fill', { ...phase1, slots: slotsOf(filled), adopted: entries }, events), ...explainGap(c, phase1, filled[0]!)]);
   }
   const accept = explainProposal(c, ballot, proposals.map(toSlotEntry), true);
-  return [...steps, accept.length === 1 ? [...accept, ...idea(c, 'phase-2')] : accept];
+  return [...steps, claimSkippedGap(c, c.record.actor), accept.length === 1 ? [...accept, ...idea(c, 'phase-2')] : accept];
 }
 
 interface VoteReport {
