@@ -6,7 +6,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, hasTouch: true });
 test('the mouse, a finger and the keyboard each drop one message of a shared label', async ({ lab, page }) => {
   await lab.open();
   const commands = ['a', 'b', 'c', 'd'].map((key) => `command ${key}=1 to n1`).join('\n');
-  await lab.world(`cluster 3 exact clients=0\ntimeout n1\nrun 100ms\n${commands}\nrun 13ms`);
+  await lab.world(`title Four writes\ncluster 3 exact clients=0\ntimeout n1\nrun 100ms\n${commands}\nrun 13ms`);
   const accept = (slot: number) => lab.button(new RegExp(`^Accept .*slot ${slot}: .*from n1 to n2`));
   const drop = page.getByRole('menuitem', { name: /^Drop(?! every| Accept)/ });
   const readSlots = async (): Promise<number[]> =>

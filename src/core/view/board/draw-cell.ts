@@ -26,7 +26,7 @@ export interface Label {
 /** The horizontal room that a cell keeps free of text, and the space between a value and its ballot, as multiples of the smallest text. */
 const PADDING = 0.5;
 const WORD_SPACE = 0.25;
-/** A stronger tint would leave the ballot with a contrast below 4.5:1. */
+/** The ballot needs a contrast of 4.5:1 on this tint of its own color. */
 const SYNCED_TINT = 0.13;
 
 export const hasTwoLines = ({ h, minText }: Pick<CellBox, 'h' | 'minText'>): boolean => h >= minText * 2.4;

@@ -47,7 +47,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     clients.shapes,
     visibleNotes.flatMap((note) => drawNote(scene.colors, layout, note, frame.sides !== undefined)),
-    captions.flatMap((caption) => drawGroupCaption(layout, caption)),
+    captions.flatMap((caption) => drawGroupCaption(scene.colors, layout, caption)),
     [...counts.tokens, ...messages.tokens],
     drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,
   ];

@@ -176,9 +176,9 @@ function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCapti
   const ofSides = sides.flatMap((side, i): GroupCaption[] => {
     if (sides.length > MAX_NAMED_SIDES && (side.quorums === null || lacksQuorum(side))) return [];
     const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...describeSideQuorums(side).flatMap(wrapInSector)];
-    // Of two equally near places, the caption takes the one away from the clients.
+    // Between the nodes, the caption would have to make way for every message.
     const middle = meanPoint(side.nodes.map((id) => nodes.get(id)!));
-    return [{ lines, color: sideColor(c, side), side, near: { ...middle, x: middle.x + layout.text } }];
+    return [{ lines, color: sideColor(c, side), side, near: pointBetween(middle, projectToEdge(layout, middle), 0.7) }];
   });
   const quorums = findQuorumOverlap(scene)?.quorums ?? [];
   const losses = describeStandingLosses(frame);
@@ -216,7 +216,11 @@ export function placeGroupCaptions(
   });
 }
 
-export const drawGroupCaption = ({ smallText: size }: ClusterLayout, { lines, color, box }: PlacedCaption): ImageShape[] =>
+export const drawGroupCaption = (c: ThemeColors, { smallText: size }: ClusterLayout, { lines, color, box }: PlacedCaption): ImageShape[] =>
   lines.map((line, i) =>
-    textShape(box.x, box.y - box.h / 2 + size * (1 + i * CAPTION_LINE_HEIGHT), line, size, color, { weight: 600, anchor: 'middle' }),
+    textShape(box.x, box.y - box.h / 2 + size * (1 + i * CAPTION_LINE_HEIGHT), line, size, color, {
+      weight: 600,
+      anchor: 'middle',
+      halo: c.surface,
+    }),
   );

@@ -47,8 +47,7 @@ function fitWording(layout: ClusterLayout, wordings: readonly Wording[]): Wordin
 type LabelText = Pick<MessageLabel, 'lines' | 'memberLines'>;
 
 /** Gives each different detail one line below the title. If there are too many, those of the step stay and the last line counts the rest. */
-function shareLabel(layout: ClusterLayout, title: string, members: readonly VisibleMessage[], details: readonly string[]): LabelText {
-  const limit = MAX_SHARED_LINES[layout.isCompact ? 'compact' : 'full'];
+function shareLabel(limit: number, title: string, members: readonly VisibleMessage[], details: readonly string[]): LabelText {
   const all = [...new Set(details)];
   const byPriority = [...new Set([...details.filter((_, i) => members[i]!.isSubject), ...all])];
   const listed = all.filter((detail) => all.length <= limit || byPriority.indexOf(detail) < limit - 1);
@@ -75,7 +74,8 @@ function wordLabel(scene: BoardScene, layout: ClusterLayout, members: readonly V
         layout,
         own.map((lines) => [lines.join(', ')]),
       )[0]!;
-    return shareLabel(layout, title, members, wordings.map(toLine));
+    const limit = scene.isPrinted === true ? Infinity : MAX_SHARED_LINES[layout.isCompact ? 'compact' : 'full'];
+    return shareLabel(limit, title, members, wordings.map(toLine));
   }
   const [counted, details] = [withCount(title, members.length), fitWording(layout, wordings[0]!)];
   const inline = [[counted, ...details].join(': ')];

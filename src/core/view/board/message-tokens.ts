@@ -42,7 +42,7 @@ type LabeledToken = MessageToken & { readonly label: MessageLabel };
 
 /** With fewer tokens, each has the same claim to a label as the step's own. */
 const MIN_CROWD = 5;
-/** With this many labels, the messages that the step is not about become dots. */
+/** With this many labels, the messages that the step is not about become dots. On paper, the limit applies to all. */
 const MAX_LABELS = { full: 8, compact: 5 } as const;
 /** In a larger cluster, a label that repeats another has only the message's name. */
 const MAX_NODES_WITH_REPEATED_LABELS = { promises: 5, others: 3, columns: 6 } as const;
@@ -185,7 +185,7 @@ function placeLabels(
     return box && { ...wanted, box };
   };
   for (const { token, isRepeated } of requests) {
-    if (!token.isSubject && placed.length >= MAX_LABELS[layout.isCompact ? 'compact' : 'full']) break;
+    if ((!token.isSubject || scene.isPrinted === true) && placed.length >= MAX_LABELS[layout.isCompact ? 'compact' : 'full']) break;
     const isCopy = isRepeated && layout.nodes.size > MAX_NODES_WITH_NAMED_COPIES;
     const role = isCopy ? 'copy' : token.isSubject || requests.length < MIN_CROWD ? 'main' : 'other';
     const found =

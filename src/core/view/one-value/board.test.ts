@@ -126,3 +126,11 @@ it.each([1, 3, 9])('gives the first colors to the proposers of %i acceptors', (n
   const colors = imageColorsOf('light', { oneValue: true, nodes, proposers: 2, learners: 0 });
   expect([nodeColor(colors, nodes + 1), nodeColor(colors, nodes + 2)]).toEqual(THEME_COLORS.light.nodes.slice(0, 2));
 });
+
+it('says which replies have yet to reach a proposer', () => {
+  const start = 'cluster 3 exact one-value=yes proposers=2\npropose n4 tea\n';
+  expect(allTextOf(sceneAtEnd(`${start}run 15ms`))).toContain('awaits 2 promises');
+  expect(allTextOf(sceneAtEnd(`${start}run 30ms`))).toContain('awaits 2 votes');
+  expect(allTextOf(sceneAtEnd(`${start}crash n1\ncrash n2\nrun 30ms`))).toContain('awaits 1 promise');
+  expect(allTextOf(sceneAtEnd(`${start}run 100ms`))).not.toContain('awaits');
+});

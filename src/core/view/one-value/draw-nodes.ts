@@ -124,7 +124,7 @@ export function drawOneValueCluster(scene: BoardScene, area: BoardArea): BoardCl
     parts.headings.map((heading) => fittedText(layout, heading, heading.title, layout.text, colors.ink, { weight: 700 })),
     drawTable(scene, table),
     [...drawColumnNotes(scene, parts), ...ringNotes.flatMap((note) => drawNote(colors, layout, note, true))],
-    captions.flatMap((caption) => drawGroupCaption(layout, caption)),
+    captions.flatMap((caption) => drawGroupCaption(colors, layout, caption)),
     [...counts.tokens, ...messages.tokens],
     drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,
   ];
