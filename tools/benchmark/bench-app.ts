@@ -30,7 +30,11 @@ export async function benchmarkApp(options: BenchOptions): Promise<Partial<Recor
       const baseline = await benchmarkPlayback(options.baseline);
       figures.push(...baseline.map(({ name, value, unit }) => ({ name: `baseline: ${name}`, value, unit })));
     }
-    const board = await withServedPage(executablePath, serveFolder(folder), (page) => benchmarkBoard(page, options));
+    const benchmarkBoardBeside = (baseline?: Page): Promise<BenchMetric[]> =>
+      withServedPage(executablePath, serveFolder(folder), (page) => benchmarkBoard(page, options, baseline));
+    const board = await (options.baseline === null
+      ? benchmarkBoardBeside()
+      : withServedPage(executablePath, serveFolder(options.baseline), benchmarkBoardBeside));
     return {
       firstStep,
       board: { name: 'The guided view', figures: board },

@@ -12,58 +12,83 @@ const PAUSE_MS = 250;
 const STORY_PRESSES = 24;
 const ACTIONS = ['Send', 'Crash the leader', 'Make a gap', 'Checkpoint', 'Partition'];
 
-/** `page` shows the first visit. */
-export async function benchmarkBoard(page: Page, params: BenchParams): Promise<BenchMetric[]> {
-  await page.waitForFunction(() => window.synod?.ready() && window.synod.playing());
+/** The milliseconds until the first new text and the first new picture are painted. A refusal moves nothing. */
+interface Response {
+  readonly text: number;
+  readonly picture?: number | undefined;
+}
+
+type Gesture<T> = (page: Page, sample: number) => Promise<T>;
+
+const click =
+  (buttons: readonly string[]): Gesture<Response> =>
+  async (page, i) => {
+    const button = page.getByRole('button').filter({ hasText: new RegExp(`^${buttons[i % buttons.length]}$`) });
+    const response = await button.first().evaluate(timeClick);
+    if (await page.getByRole('dialog').isVisible()) await page.keyboard.press('Escape');
+    return response;
+  };
+
+const moveSlider: Gesture<Response> = async (page) => {
+  const slider = page.getByRole('slider', { name: 'fsync' });
+  await slider.focus();
+  const text = await slider.evaluate(timeSlider);
+  await slider.blur();
+  return { text };
+};
+
+/** Each position is earlier than the last, so it also lies on the branch that an action has forked. */
+const seekBefore =
+  (tip: number): Gesture<void> =>
+  (page, i) =>
+    page.evaluate((event) => window.synod.seek(event), Math.floor(tip * 0.99 ** (i + 1)));
+
+/** Ends the previous motion, which would count as the next one's first movement. */
+const finishMotion: Gesture<void> = (page) => page.locator('.board').dispatchEvent('pointerdown');
+
+function summarize(name: string, [own, baseline]: readonly (readonly Response[])[]): BenchMetric[] {
+  return (['text', 'picture'] as const).flatMap((part) => {
+    const [value, before] = [own, baseline].map((responses) => quantile(responses ?? [], 0.95, (response) => response[part]));
+    if (value === undefined) return [];
+    const label = `${name}${part === 'picture' ? ', first movement' : ''}, p95`;
+    const ratio = before === undefined ? [] : [{ name: `${label} : baseline`, value: value / before, unit: '×' }];
+    return [metricWithUpperLimit(RESPONSE_TARGET_MS, label, value, 'ms'), ...ratio];
+  });
+}
+
+/** The pages show the first visit. They take turns, so that a slow stretch of the machine affects both. */
+export async function benchmarkBoard(page: Page, params: BenchParams, baseline?: Page): Promise<BenchMetric[]> {
+  const pages = baseline === undefined ? [page] : [page, baseline];
+  for (const each of pages) await each.waitForFunction(() => window.synod?.ready() && window.synod.playing());
+  await baseline?.evaluate(() => window.synod.seek(0));
   const { frames, changed } = await page.evaluate(sampleFrames, params.rounds * ROUND_MS);
   await page.evaluate(() => window.synod.seek(0));
-  const measure = async (
-    name: string,
-    timeResponse: (i: number) => Promise<number>,
-    count: number,
-    prepare?: (i: number) => Promise<void>,
-  ): Promise<BenchMetric> => {
-    const durations: number[] = [];
+  const measure = async (name: string, respond: Gesture<Response>, count: number, prepare: Gesture<void>): Promise<BenchMetric[]> => {
+    const responses = pages.map((): Response[] => []);
     for (let i = 0; i < limitSamples(count, params); i++) {
-      await prepare?.(i);
-      await sleep(PAUSE_MS);
-      durations.push(await timeResponse(i));
+      for (const [n, each] of pages.entries()) {
+        await prepare(each, i);
+        await sleep(PAUSE_MS);
+        responses[n]!.push(await respond(each, i));
+        await finishMotion(each, i);
+      }
     }
-    return metricWithUpperLimit(RESPONSE_TARGET_MS, `${name}, p95`, quantile(durations, 0.95)!, 'ms');
-  };
-  const click =
-    (buttons: readonly string[]) =>
-    (i: number): Promise<number> =>
-      page
-        .getByRole('button')
-        .filter({ hasText: new RegExp(`^${buttons[i % buttons.length]}$`) })
-        .first()
-        .evaluate(timeClick);
-  const moveSlider = async (): Promise<number> => {
-    const slider = page.getByRole('slider', { name: 'fsync' });
-    await slider.focus();
-    const duration = await slider.evaluate(timeSlider);
-    await slider.blur();
-    return duration;
-  };
-  const seekWithin = async (): Promise<(i: number) => Promise<void>> => {
-    const tip = await page.evaluate(() => window.synod.run()!.tipEvent);
-    // Each position is earlier than the last, so it also lies on the branch that an action has forked.
-    return (i) => page.evaluate((event) => window.synod.seek(event), Math.floor(tip * 0.99 ** (i + 1)));
+    return summarize(name, responses);
   };
   const inStory = [
-    await measure('Next in the story', click(['Next']), STORY_PRESSES),
-    await measure('an action in the story', click(ACTIONS), 40, await seekWithin()),
+    ...(await measure('Next in the story', click(['Next']), STORY_PRESSES, finishMotion)),
+    ...(await measure('an action in the story', click(ACTIONS), 40, seekBefore(await page.evaluate(() => window.synod.run()!.tipEvent)))),
   ];
-  const length = `${((await openLongRun(page, 10 * params.events)) / 1e6).toFixed(1)} million events`;
-  const seek = await seekWithin();
+  const [tip] = await Promise.all(pages.map((each) => openLongRun(each, 10 * params.events)));
+  const length = `${(tip! / 1e6).toFixed(1)} million events`;
+  const seek = seekBefore(tip!);
   return [
     { name: 'animation frames during normal play', value: frames, unit: 'a second', aim: 'at least 55', holds: frames >= 55 },
     { name: 'frames in which the picture moves', value: changed, unit: 'a second' },
     ...inStory,
-    await measure(`Next in ${length}`, click(['Next']), 60, seek),
-    await measure(`an action in ${length}`, click(ACTIONS), 40, seek),
-    await measure(`the fsync slider in ${length}`, moveSlider, 20, seek),
+    ...(await measure(`Next in ${length}`, click(['Next']), 60, seek)),
+    ...(await measure(`an action in ${length}`, click(ACTIONS), 40, seek)),
+    ...(await measure(`the fsync slider in ${length}`, moveSlider, 20, seek)),
   ];
 }
 
@@ -90,21 +115,26 @@ async function sampleFrames(millis: number): Promise<Record<'frames' | 'changed'
   return { frames: (1000 * frames) / millis, changed: (1000 * changedFrames.size) / millis };
 }
 
-/** Runs in the browser. Returns the time until a frame with another caption or notice has been painted. */
-async function timeClick(button: HTMLElement): Promise<number> {
+/** Runs in the browser. The text is a caption, a notice or a question. */
+async function timeClick(button: HTMLElement): Promise<Response> {
   const texts = new Set<string>();
+  const painted: Partial<Record<keyof Response, Promise<number>>> = {};
+  const changed = { text: false, picture: false };
+  const observer = new MutationObserver(() => (changed.picture = true));
+  for (const shape of document.querySelectorAll('.board-picture > *'))
+    observer.observe(shape, { attributes: true, characterData: true, childList: true, subtree: true });
   const startedAt = performance.now();
   button.click();
   await Promise.resolve(); // A click may dismiss an old notice, which is not its result.
-  while (performance.now() - startedAt < 10_000) {
-    const shown = [...document.querySelectorAll('[aria-label=Explanation] h2, [aria-label=Notices] article')].map(
-      (part) => part.textContent,
-    );
-    if (texts.add(shown.join()).size > 1) break;
+  while (!(painted.text && painted.picture) && performance.now() - startedAt < (painted.text ? 1_000 : 10_000)) {
+    const shown = document.querySelectorAll('[aria-label=Explanation] h2, [aria-label=Notices] article, [role=dialog] h2');
+    changed.text = texts.add([...shown].map((part) => part.textContent).join()).size > 1;
+    for (const part of ['text', 'picture'] as const)
+      if (changed[part]) painted[part] ??= new Promise((resolve) => setTimeout(() => resolve(performance.now() - startedAt)));
     await new Promise(requestAnimationFrame);
   }
-  await new Promise((painted) => setTimeout(painted));
-  return performance.now() - startedAt;
+  observer.disconnect();
+  return { text: (await painted.text) ?? performance.now() - startedAt, picture: await painted.picture };
 }
 
 /** Runs in the browser. Returns the time until the write's time at the next latency has been painted. */
