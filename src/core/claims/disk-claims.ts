@@ -260,7 +260,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     const copies =
       nodes.length === 0
         ? 'No node had it on disk yet'
-        : `Only ${names} had ${isSyncDoubtful ? 'completed an fsync for it' : 'it on disk'}, which is not a quorum`;
+        : `Only ${names} had ${isSyncDoubtful ? 'completed an fsync for it' : 'it on disk'}, which is too few`;
     const rejection = `; ${formatNodeNames(rejectedBy)} rejected it because ${agree(rejectedBy, 'it', 'they')} had ${t.bound(`a higher ${t.ballot.singular}`)}`;
     return { text: `${copies}${rejectedBy.length === 0 ? '' : rejection}.` };
   },

@@ -158,7 +158,7 @@ const describeLease = ({ isLeaseAssumed }: LeaseKnowledge): string =>
   isLeaseAssumed === true ? 'it may have granted a lease before its restart' : 'it has granted a lease that has not expired';
 
 const stepDownReasons = perVocabulary(() => ({
-  'no-quorum': 'it has not heard from a quorum in time',
+  'no-quorum': 'it has not heard from enough nodes in time',
   overtaken: `another ${phrase('ballot:attempt')} has chosen a slot that it needs`,
   'cannot-learn': 'it cannot get the chosen entries that it lacks',
   'higher-ballot': 'it is outranked',
@@ -287,11 +287,11 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     captions: { [node]: 'stepped down' },
   }),
   disrupted: ({ node, leader }, t) => ({
-    text: `n${node} raised its ${t.ballot.singular} while it was cut off, and now deposes n${leader}, which can still reach a quorum.`,
+    text: `n${node} raised its ${t.ballot.singular} while it was cut off, and now deposes n${leader}, which can still reach enough nodes.`,
     nodes: [node],
   }),
   'just-resumed': ({ node }) => ({ text: `n${node} sent and handled nothing during its pause, and its timer is now overdue.` }),
-  reconnected: ({ node }) => ({ text: `n${node} can reach a quorum at this moment, but has not heard from one yet.` }),
+  reconnected: ({ node }) => ({ text: `n${node} can reach enough nodes at this moment, but has not heard from them yet.` }),
   'asked-again': ({ message: { from, type } }) => ({ text: `n${from} had to send its ${type} more than once.` }),
   'lease-over': ({ node }) => ({ text: `The lease that held n${node} back has ended.` }),
   abdicate: ({ node, ballot }, t) => ({

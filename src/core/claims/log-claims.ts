@@ -241,7 +241,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   missing: ({ missing }) => wordMissingReplies(missing),
   'not-awaited'({ missing }) {
-    const ending = `, but the quorum is complete without ${agree(missing, `n${missing[0]!.node}`, 'them')}`;
+    const ending = `, but the leader has enough replies without ${agree(missing, `n${missing[0]!.node}`, 'them')}`;
     const { captions = {}, text } = wordMissingReplies(missing, ending);
     return { captions, text };
   },

@@ -7,6 +7,7 @@ import {
   inSlots,
   nameBallot,
   nameEntries,
+  nameQuorumBriefly,
   nameSlots,
   nodesAndVerb,
   slotsOf,
@@ -100,7 +101,7 @@ export const ROUND_WORDINGS: Wordings<RoundClaims> = {
     text: `From now on, n${node} must reject what n${ballot.node} sends ${phrase('in ballot')} ${formatBallot(ballot)}.`,
   }),
   'round-rejected': ({ node, slot, tally }) => ({
-    text: `${nodesAndVerb(tally.nodes, 'has', 'have')} now rejected this ${slot === null ? 'Prepare' : 'Accept'}, so too few members are left for a quorum.`,
+    text: `${nodesAndVerb(tally.nodes, 'has', 'have')} now rejected this ${slot === null ? 'Prepare' : 'Accept'}, so too few members are left for ${nameQuorumBriefly(tally.electorates)}.`,
     captions: captionAll(tally.nodes, `rejects n${node}`),
   }),
   'reply-unneeded': (claim, t) => ({ text: describeUnneeded(claim, t) }),

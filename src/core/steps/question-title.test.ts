@@ -7,8 +7,8 @@ import { openSteppedScenario } from './testing.ts';
 
 const QUESTION = { ask: 'Who wins?', answers: [], why: '' };
 
-function electionFrame(): Frame {
-  const { source, index, start } = openSteppedScenario('cluster 3 exact\ntimeout n1\nrun until leader n1');
+function electionFrame(rest = ''): Frame {
+  const { source, index, start } = openSteppedScenario(`cluster 3 exact\ntimeout n1\n${rest}`);
   return { sentence: '', board: buildBoardFrame(source.momentAt(start), source, index, { view: 'both', stepIndex: 0 }) } as Frame;
 }
 
@@ -22,4 +22,9 @@ it.each<[Notation, Notation]>([
     expect(frame.board!.step!.headline).not.toBe(title);
     expect(slideTexts({ sentence: title, question: QUESTION, revealed: false }, frame).headline).toBe('Question');
   });
+});
+
+it('an open question hides the title that an earlier release gave to an election', () => {
+  const sentence = 'n1 becomes the leader: n1 and n2, a majority of the 3 members, promised ballot 1.n1.';
+  expect(slideTexts({ sentence, question: QUESTION, revealed: false }, electionFrame('run until leader n1')).headline).toBe('Question');
 });

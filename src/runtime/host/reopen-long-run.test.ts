@@ -68,14 +68,14 @@ it('a script continues if the tab closed after its fork was stored, but before i
   await page.request('run-until', { condition: 'event 5000', speed: null });
   await page.request('seek', { event: 2000 });
   commitsLeft = 1;
-  page.request('run-script', { script: 'crash-leader' }).catch(() => undefined);
+  page.request('run-script', { script: 'gap' }).catch(() => undefined);
   await vi.waitFor(() => expect(commitsLeft).toBe(-1), { timeout: 60_000 });
   page.kill();
 
   commitsLeft = Infinity;
   const again = await HostTestPage.open(page.device);
   expect([again.notices, again.run.branches.map(({ tipEvent }) => tipEvent)]).toEqual([[], [5000, 2000]]);
-  await again.request('run-until', { condition: 'event 2010', speed: null });
+  await again.request('run-until', { condition: 'event 6000', speed: null });
   expect(again.frame.frame.nodes.filter(({ status }) => status === 'crashed')).toHaveLength(1);
   expect(await again.request('digest')).toMatchObject({ disksMatchStore: true });
 });

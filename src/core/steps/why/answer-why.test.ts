@@ -59,7 +59,7 @@ describe('a node', () => {
     expect(ask(`${led()}; crash n1`, { kind: 'node', node: 2 })).toEqual([
       'n2 follows n1, and has promised ballot 1.n1. n1 is down until it is restarted.',
       'n2 receives the Prepare from n1, and has now promised ballot 1.n1.',
-      expect.stringMatching(/^n1 becomes the leader/),
+      expect.stringMatching(/^n1 .* becomes the leader/),
       'The leader n1 crashes.',
     ]);
   });

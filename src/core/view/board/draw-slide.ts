@@ -161,6 +161,8 @@ const MIN_CAPTION_PREFIX = 20;
  * trace version 7 do not record who wrote their titles, so only the text can tell.
  */
 function isGeneratedCaption(title: string, { board, sentence }: Frame): boolean {
+  // Those releases had another headline for an election.
+  if (board?.step?.kind === 'elected' && /^\S+ (becomes the leader: |wins the next election, )/.test(title)) return true;
   const start = title.replace(/…$/, '');
   return [board?.step?.headline ?? sentence, board?.headlineInOtherVocabulary ?? sentence, sentence]
     .flatMap((caption) => [caption, notate(caption)])

@@ -81,10 +81,10 @@ it('has a caption for each message that is delivered by hand, and no summary whi
   });
   expect(captions.map(textOf)).toMatchInlineSnapshot(`
     [
-      "n1 promises to reject anything below ballot 1.n4. It reports no vote. n1 waits 929 µs for fsync before sending Promise. Until fsync returns, a crash could erase the record, so the acknowledgment must wait.",
+      "n1 promises to reject anything below ballot 1.n4. It reports no vote. n1 waits 929 µs for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
       "n4 counts the Promise from n1. It has counted 1 promise for ballot 1.n4, and it needs 2.",
-      "n1 and n2 promise to reject anything below ballot 1.n4. They report no vote. n1 and n2 wait 929 µs to 1.08 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record, so the acknowledgment must wait.",
-      "n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote. n1, n2 and n3 wait 929 µs to 1.08 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record, so the acknowledgment must wait.",
+      "n1 and n2 promise to reject anything below ballot 1.n4. They report no vote. n1 and n2 wait 929 µs to 1.08 ms for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
+      "n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote. n1, n2 and n3 wait 929 µs to 1.08 ms for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
       "n4 is free to propose its own value, tea. It has promises from n1 and n2, and none of them reports a vote. n4 sends Accept for tea in ballot 1.n4 to n1, n2 and n3.",
       "n4 ignores the Promise from n3. It is no longer collecting promises for ballot 1.n4.",
     ]
@@ -107,7 +107,7 @@ it('explains a rejection, the backoff and the retry', () => {
     [
       "Start: 5 nodes use Paxos to choose one value. That takes promises and then votes from a quorum: 2 of 3 acceptors. n4 and n5 are the proposers, and n1, n2 and n3 are the acceptors.",
       "n4 prepares: n4 wants tea, and starts an attempt with ballot 1.n4. n4 sends Prepare for ballot 1.n4 to n1, n2 and n3. A ballot is a round and a node. The round is higher than any that the node has seen.",
-      "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote. n1, n2 and n3 wait 1 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record, so the acknowledgment must wait.",
+      "n4 prepares: n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote. n1, n2 and n3 wait 1 ms for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
       "n5 prepares: n5 wants milk, and starts an attempt with ballot 1.n5. n5 sends Prepare for ballot 1.n5 to n1, n2 and n3. This is Phase 1: each of them is asked to promise to reject lower ballots, and to report its vote.",
       "n4 proposes: n4 is free to propose its own value, tea. It has promises from n1 and n2, and none of them reports a vote. n4 sends Accept for tea in ballot 1.n4 to n1, n2 and n3.",
       "n4 proposes: n1, n2 and n3 promise to reject anything below ballot 1.n5. They report no vote.",

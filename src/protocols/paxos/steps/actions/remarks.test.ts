@@ -28,7 +28,7 @@ it.each([
 ])('explains ballot 11 and each wait for fsync once, for %s', { tags: ['slow'] }, (_name, scenario) => {
   expect(textsOf(scenario).filter((text) => /last digit|for fsync/.test(text))).toEqual([
     expect.stringMatching(/ballot 11.* The last digit of a ballot is its node/),
-    expect.stringContaining('n2 and n3 wait 40 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record'),
+    expect.stringMatching(/n2 and n3 wait 40 ms for fsync before sending Promise.*ends, a crash could erase the write/),
     expect.stringContaining('n2 and n3 wait 40 ms for fsync before sending Accepted.'),
   ]);
 });

@@ -32,12 +32,12 @@ it('tells a write by the calls of the code', () => {
     [
       "3 nodes start without a leader. Every node runs your code.",
       "n1 starts an election with ballot 1.n1. n1 sends Prepare for ballot 1.n1 to n2 and n3. A ballot is a round and a node. The round is higher than any that the node has seen.",
-      "n2 and n3 promise ballot 1.n1, and report no vote. n2 and n3 wait 1 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record.",
+      "n2 and n3 promise ballot 1.n1, and report no vote. n2 and n3 wait 1 ms for fsync before sending Promise. Until fsync ends, a crash could erase the write.",
       "n1 becomes the leader in ballot 1.n1. It uses the promises of n1 and n2.",
       "You send x=1 to n1.",
       "n1 proposes x=1 in slot 1, and sends Accept to n2 and n3.",
       "n2 and n3 vote for x=1 in slot 1 (ballot 1.n1). n2 and n3 wait 1 ms for fsync before sending Accepted. x=1 is now chosen in slot 1: n1 and n2 have synced it to disk.",
-      "n1 treats x=1 as chosen in slot 1. Your isChosen receives Accepted from n1 and n2, and returns true. n1 applies slot 1 and replies to you. The followers learn the commit index from a later message.",
+      "n1 treats x=1 as chosen in slot 1. Your isChosen receives Accepted from n1 and n2, and returns true. n1 applies slot 1 and replies to you. Only the leader counts the replies. Its later messages tell the other nodes how far the log is chosen.",
       "You hear from n1 that x=1 is done, after 41 ms.",
       "The run has settled without violating an invariant. n1, n2 and n3 have applied the log up to slot 1, and the state is x=1.",
     ]
@@ -51,7 +51,7 @@ it('tells how a second value is chosen', () => {
       "3 nodes try to choose one value. Every node runs your onPrepare. The other rules are built in. n1, n2 and n3 are the acceptors, and an acceptor can also propose.",
       "n3 is isolated.",
       "n1 wants v=tea, and starts an attempt with ballot 1.n1. n1 sends Prepare for ballot 1.n1 to n2 and n3. A ballot is a round and a node. The round is higher than any that the node has seen.",
-      "n2 promises ballot 1.n1, and reports no vote. n2 waits 1 ms for fsync before sending Promise. Until fsync returns, a crash could erase the record.",
+      "n2 promises ballot 1.n1, and reports no vote. n2 waits 1 ms for fsync before sending Promise. Until fsync ends, a crash could erase the write.",
       "n1 moves on to Phase 2 in ballot 1.n1. It uses the promises of n1 and n2.",
       "n1 proposes v=tea, and sends Accept to n2 and n3.",
       "n2 votes for v=tea (ballot 1.n1). n2 waits 1 ms for fsync before sending Accepted. v=tea is now chosen: n1 and n2 have synced it to disk.",
