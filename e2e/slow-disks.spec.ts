@@ -1,4 +1,4 @@
-// The experiment "one slow disk, then two", and the fsync latency across protocols.
+// Experiments with slow disks.
 import { expect, test } from './new-user.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -45,4 +45,20 @@ test('switching the protocol of a story keeps the nodes and the fsync latency', 
     await lab.choose('Protocol', entry);
     await expect.poll(async () => (await lab.frame()).config).toMatchObject({ ...mode, nodes: 4, syncMicros: 100_000 });
   }
+});
+
+test('a failover that needs a slow disk shows a warning, whose offer ends the stall', async ({ lab, page }) => {
+  await lab.open('#world=raft-story');
+  await lab.nextUntil('waits for commands');
+  await page.getByRole('slider', { name: 'fsync' }).press('End');
+  await expect(lab.headline()).toContainText('With fsync at 100 ms');
+  await page.evaluate(() => window.synod.input({ kind: 'set-node-sync', node: 3, micros: 400_000 }));
+  await expect(lab.button('Increase timeouts')).toHaveCount(0);
+  await page.evaluate(() => window.synod.input({ kind: 'crash', node: 1 }));
+  await lab.until('event 200');
+  expect((await lab.frame()).leader).toBeNull();
+  await lab.button('Increase timeouts').click();
+  await expect(lab.button('Increase timeouts')).toHaveCount(0);
+  await lab.until('leader');
+  expect((await lab.frame()).leader).not.toBeNull();
 });

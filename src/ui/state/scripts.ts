@@ -9,7 +9,6 @@ import { notifyForked, refuseBeforeAssignment, requestOrShowError, sendCommand, 
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { dismissNotice, showNotice } from './notices.ts';
-import { openAndPlayScenario } from './open-run.ts';
 import { scopeToRun } from './run-scope.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { afterTransitions } from './transitions.ts';
@@ -125,10 +124,7 @@ export function continueStory(approved: Repair[] = []): Promise<void> {
 export async function restartStory(nodes: number): Promise<boolean> {
   const scenario = findChapterScenario('current');
   if (scenario !== undefined) return openChapterScenario(scenario, { nodes });
-  const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
+  const { openStory } = await import('./open-story.ts');
   const frame = latestSimFrame();
-  if (frame === null) return false;
-  const { title, text } = findBuiltInScenario(modeOf({ protocol: frame.config.protocol }).storyId)!;
-  const opened = await openAndPlayScenario(title, text.replace(/^cluster \d+/m, `cluster ${nodes} sync=${frame.config.syncMicros}us`));
-  return opened.ok;
+  return frame !== null && openStory(modeOf({ protocol: frame.config.protocol }), nodes);
 }
