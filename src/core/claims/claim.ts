@@ -18,11 +18,13 @@ import { LOSS_WORDINGS, type LossClaims } from './loss-claims.ts';
 import { CHECKPOINT_WORDINGS, type CheckpointClaims } from './checkpoint-claims.ts';
 import type { OneValueClaims } from './one-value-claims.ts';
 import type { RuleCodeClaims } from './rule-code-claims.ts';
+import { DELAY_WORDINGS, type DelayClaims } from './delay-claims.ts';
 
 export interface ClaimFields
   extends
     FaultClaims,
     DiskClaims,
+    DelayClaims,
     TrialClaims,
     CheckpointClaims,
     LossClaims,
@@ -59,6 +61,7 @@ export interface RunVocabulary extends Vocabulary {
 const WORDINGS: ModeWordings = {
   ...FAULT_WORDINGS,
   ...DISK_WORDINGS,
+  ...DELAY_WORDINGS,
   ...TRIAL_WORDINGS,
   ...CHECKPOINT_WORDINGS,
   ...LOSS_WORDINGS,

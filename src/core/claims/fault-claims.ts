@@ -46,15 +46,16 @@ export interface FaultClaims {
    * `tally` has the members that are up and with which `node` can exchange messages, itself included: neither direction is cut, and no
    * standing loss drops the requests or replies that `goal` needs. An election needs those of Phase 1, a write those of replication, and
    * a read counts no standing loss. `isLogRead` if the step is about a read through the log, which needs the same as a write.
+   * `repliesEarly` if the switch `reply-early` lets a leader answer without a quorum.
    */
-  reach: { node: NodeId; isLeader: boolean; goal: Goal; tally: Tally; isLogRead?: true };
+  reach: { node: NodeId; isLeader: boolean; goal: Goal; tally: Tally; isLogRead?: true; repliesEarly?: true };
   /** The nodes of `tally` are a quorum, and each reaches all the others, for an election and for a write. */
   connected: { tally: Tally };
   /**
    * No leader reaches a quorum for a write, and no other node for both an election and a write.
-   * `tally` has the members that are up. `hasLeader` if a leader is up.
+   * `tally` has the members that are up. `hasLeader` if a leader is up. `repliesEarly` is as in `reach`.
    */
-  'no-quorum': { tally: Tally; hasLeader: boolean };
+  'no-quorum': { tally: Tally; hasLeader: boolean; repliesEarly?: true };
   /** The event's input ends at least one standing loss. */
   'losses-end': object;
   /** The node is paused and has the role of leader. */
@@ -118,6 +119,8 @@ const LOSS_REASONS = {
   down: 'is lost, because its receiver is down',
 } as const;
 
+const EARLY_REPLY_CLAUSE = ', although the broken rule lets a leader reply anyway';
+
 const DELIVERIES = { delay: 'delayed', hold: 'held', duplicate: 'duplicated', deliver: '', drop: '' } as const;
 
 const OUTCOMES = {
@@ -147,7 +150,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     text: `n${node} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,
     slots,
   }),
-  reach({ node, isLeader, goal, tally, isLogRead }, t) {
+  reach({ node, isLeader, goal, tally, isLogRead, repliesEarly }, t) {
     const others = tally.nodes.filter((n) => n !== node);
     const subject = `${isLeader ? 'The leader ' : ''}n${node}`;
     if (isQuorum(tally)) {
@@ -157,6 +160,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     const replies = { election: t.promise.plural, write: 'acknowledgments', read: 'confirmations' }[goal];
     const sources = formatWordList([...(tally.nodes.includes(node) ? ['itself'] : []), ...others.map(formatAddress)]);
     const offer = sources === '' ? `no ${replies}` : `${replies} only from ${sources}, ${describeShortfall(tally, '')}`;
+    if (repliesEarly) return { text: `${subject} can get ${offer}, so it cannot get an entry chosen${EARLY_REPLY_CLAUSE}.` };
     return {
       text: `${subject} can get ${offer}, so it cannot ${goal === 'election' ? 'win for now' : `complete a ${isLogRead ? 'read through the log' : goal}`}.`,
     };
@@ -164,13 +168,15 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   connected: ({ tally }) => ({
     text: `${formatNodeNames(tally.nodes)} can ${tally.nodes.length > 2 ? 'all ' : ''}exchange messages, and they are ${nameQuorum(tally.electorates)}.`,
   }),
-  'no-quorum': ({ tally, hasLeader }) => ({
+  'no-quorum': ({ tally, hasLeader, repliesEarly }) => ({
     label: 'No quorum',
-    text: isQuorum(tally)
-      ? hasLeader
-        ? 'No node can get the replies that it needs to complete a new write.'
-        : 'No possible leader can reach a quorum, so no new write can complete.'
-      : `Too few nodes are available for ${nameQuorum(tally.electorates)}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`,
+    text: repliesEarly
+      ? `No node reaches a quorum, so no new entry can be chosen${EARLY_REPLY_CLAUSE}.`
+      : isQuorum(tally)
+        ? hasLeader
+          ? 'No node can get the replies that it needs to complete a new write.'
+          : 'No possible leader can reach a quorum, so no new write can complete.'
+        : `Too few nodes are available for ${nameQuorum(tally.electorates)}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`,
   }),
   'losses-end': () => ({ text: 'The network also stops dropping messages by their type.' }),
   'leader-paused': ({ node }) => ({ text: `n${node} is the leader, so its heartbeats stop.` }),

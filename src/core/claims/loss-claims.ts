@@ -1,7 +1,7 @@
 // Claims about what the clients have lost. A write is acknowledged if its client has received a reply, other than that a compare-and-set
 // failed. A disk has a write if an intact record has it, synced or not: an entry that no later record replaces, or a checkpoint.
 import { formatWordList, pluralize, type NodeId, type Slot } from '../../base/index.ts';
-import type { Operation } from '../../consensus/index.ts';
+import { formatCommandId, type Operation } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
 import { agree, inSlots, nameOperation, sentenceCase, type ClientCommand, type Wordings } from './parts.ts';
@@ -20,8 +20,8 @@ export interface LossClaims {
   'acknowledged-at-risk': ClientCommand;
   /** As `acknowledged-at-risk`, but the first reply is still in flight. */
   'reply-at-risk': ClientCommand;
-  /** The event of the violation sends the reply to this command, and the violated invariant is about replies. */
-  'wrong-reply': ClientCommand;
+  /** The event of the violation sends the reply to this command, and the violated invariant is about replies. `showsId` if the violation's text names it by its ID. */
+  'wrong-reply': ClientCommand & { showsId?: true };
   /**
    * The node executes this write in `slot`, on a state that includes it from `earlierSlot`. `overwritten` is the last write to its key.
    * Null leaves either open.
@@ -67,7 +67,9 @@ export const LOSS_WORDINGS: Wordings<LossClaims> = {
   'reply-at-risk': (write) => ({
     text: `The reply that ${nameCommand(write)} is done is already on its way, and is no longer guaranteed to be true.`,
   }),
-  'wrong-reply': (command) => ({ text: `The reply to ${nameCommand(command)} cannot be trusted.` }),
+  'wrong-reply': (command) => ({
+    text: `The reply to ${nameCommand(command)}${command.showsId ? `, called ${formatCommandId(command.session, command.sequence)} here,` : ''} cannot be trusted.`,
+  }),
   'executed-again': ({ slot, earlierSlot, overwritten, ...command }, t) => ({
     text: [
       sentenceCase(`${nameCommand(command)} has already run${earlierSlot === null ? '' : ` ${inSlots([earlierSlot], t)}`}.`),

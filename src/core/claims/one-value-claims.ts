@@ -36,6 +36,8 @@ export interface OneValueEventClaims {
    * once. `micros` is the time until the running sync ends, or null if that sync releases no such reply. Runs with rule code use it too.
    */
   'reply-sync': {
+    /** The writers that waited, and hold no such reply any more at the end of the step. An empty list is left out. */
+    released?: readonly NodeId[];
     reply: 'Promise' | 'Accepted';
     waits: boolean;
     writers: readonly { readonly node: NodeId; readonly micros: Micros | null }[];

@@ -24,6 +24,11 @@ import {
   nameBallot,
   nameEntries,
   slotsOf,
+  joinClauses,
+  nameEntry,
+  nameKey,
+  nameOperation,
+  nameSlots,
   type ClientCommand,
   type MessageRef,
   type Wording,
@@ -76,6 +81,10 @@ export interface RunClaims {
   summary: { leader: { readonly node: NodeId; readonly ballot: Ballot } | null; endsChapter?: true };
   /** These nodes are up, are no witnesses, and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
   agreed: { nodes: readonly NodeId[]; slot: Slot; values: readonly (readonly [string, string])[] | null };
+  /** The nodes are up, and have applied exactly the log up to `slot`. Each group has another value for the key, or none (null). */
+  diverged: { slot: Slot; key: string; groups: readonly { readonly nodes: readonly NodeId[]; readonly value: string | null }[] };
+  /** The node treats the entry as chosen, and has applied a later slot. It has executed no command of this slot. */
+  'passed-over': SlotEntry & { node: NodeId };
   /** The members in `behind` are up and have applied less than another node that is up. Those in `stopped` are not up. */
   'not-current': { behind: readonly NodeId[]; stopped: readonly NodeId[] };
   /** The run has continued past this violation. */
@@ -188,6 +197,21 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     const state = describeValues(values, ', and the state is');
     return { text: `${nodesAndVerb(nodes, 'has', 'have')} applied the log up to ${t.slot.singular} ${slot}${state}.` };
   },
+  diverged({ slot, key, groups }, t) {
+    const states = groups.map(
+      ({ nodes, value }) =>
+        `${nodesAndVerb(nodes, 'has', 'have')} ${value === null ? `no ${nameKey({ op: 'get', key })}` : nameOperation({ op: 'put', key, value })}`,
+    );
+    return {
+      label: 'Disagreement',
+      text: `The replicas disagree after ${nameSlots([slot], t)}: ${joinClauses(states)}.`,
+      nodes: groups.flatMap(({ nodes }) => nodes),
+    };
+  },
+  'passed-over': ({ node, slot, entry }) => ({
+    text: `n${node} has skipped slot ${slot}, and does not go back to apply ${nameEntry(entry)}.`,
+    slots: [slot],
+  }),
   'not-current'({ behind, stopped }) {
     const parts = [
       behind.length > 0 && `${nodesAndVerb(behind, 'is', 'are')} behind`,

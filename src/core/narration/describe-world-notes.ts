@@ -89,7 +89,9 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
     return { weight: 20, text: (s) => `${s.own} ${what}`, rules: [], topics: ['disk'], interest: 'routine' };
   },
   deferred(n, c) {
-    const text = `n${n.node} is paused, so ${describeQueuedEvent(c)} is queued until the node resumes.`;
+    const wait =
+      c.record.happening.kind === 'deliver' ? 'waits in the network, where it can still be lost' : 'is queued until the node resumes';
+    const text = `n${n.node} is paused, so ${describeQueuedEvent(c)} ${wait}.`;
     return makeRoutineDescription(text, ['fault'], [], { weight: 60 });
   },
   // The node's own `truncate` note already describes the log truncation.

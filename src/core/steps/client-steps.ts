@@ -31,6 +31,8 @@ import { explainWait, findMissingReply, tallyOpenRound, type Exchange } from './
 import { factsOf, hasAcknowledgment, type CommandRecord } from './commands/facts.ts';
 import { findMissedWrite } from './commands/missed-writes.ts';
 import { claimMissedWrite, claimPastViolation } from './loss-steps.ts';
+import { claimOrphanedRequest } from './delay-steps.ts';
+import { claimPassedOver } from './divergence.ts';
 
 /** Returns the command, if its client still waits for it. */
 export function findPendingCommand(world: AnyWorld, { session, sequence }: CommandId): ClientCommand | null {
@@ -73,7 +75,9 @@ export function explainUnanswered(c: StepContext, command: ClientCommand, node: 
   if (finding !== null && finding.missing.reason !== 'lease')
     return [claim(c, 'unanswered', { ...command, missing: finding.missing }, [finding.event ?? c.record.number])];
   const state = c.world.node(node).node;
-  if (state.role !== 'leader' || c.world.node(node).status !== 'up') return [];
+  if (c.world.node(node).status !== 'up') return [];
+  const causes = [...claimOrphanedRequest(c, command, node), ...claimPassedOver(c, node, c.history.command(command)!.entries)];
+  if (causes.length > 0 || state.role !== 'leader') return causes.slice(0, 1);
   const slot = c.protocol.choosesPrefix ? findDecidingSlot(c, node, command) : state.commitIndex + 1;
   const round = { node, ballot: ballotOf(c.world, node), slot };
   const tally = tallyOpenRound(c, round);

@@ -27,8 +27,17 @@ const isLeader = (c: StepContext, node: NodeId): boolean => c.world.node(node).n
 export const reachOf = (c: StepContext, node: NodeId, goal: Goal = isLeader(c, node) ? 'write' : 'election'): Tally =>
   makeTally(c.protocol.electorates(c, node, goal === 'election' ? 'phase1' : 'phase2'), (member) => reaches(c.world, node, member, goal));
 
+const markEarlyReplies = ({ config }: AnyWorld): { repliesEarly?: true } =>
+  config.switches.includes('reply-early') ? { repliesEarly: true } : {};
+
 export const claimReach = (c: StepContext, node: NodeId, goal: Goal = isLeader(c, node) ? 'write' : 'election'): Claims => [
-  claim(c, 'reach', { node, isLeader: isLeader(c, node), goal, tally: reachOf(c, node, goal) }),
+  claim(c, 'reach', {
+    node,
+    isLeader: isLeader(c, node),
+    goal,
+    tally: reachOf(c, node, goal),
+    ...(goal === 'write' && markEarlyReplies(c.world)),
+  }),
 ];
 
 /** Says that the node, which leads, has been replaced. */
@@ -84,7 +93,11 @@ export function explainConnectivity(c: StepContext): Claims {
   const tallyFor = (phase: QuorumPhase): Tally => makeTally(c.protocol.electorates(c, leader ?? newest.id, phase), isUp);
   const tally = tallyFor('phase2');
   return [
-    claim(c, 'no-quorum', { tally: isQuorum(tally) && leader === undefined ? tallyFor('phase1') : tally, hasLeader: leader !== undefined }),
+    claim(c, 'no-quorum', {
+      tally: isQuorum(tally) && leader === undefined ? tallyFor('phase1') : tally,
+      hasLeader: leader !== undefined,
+      ...(leader !== undefined && markEarlyReplies(world)),
+    }),
   ];
 }
 

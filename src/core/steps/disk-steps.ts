@@ -64,7 +64,6 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
 export function explainRestart(c: StepContext, id: NodeId): Claims {
   const { node } = c.world.node(id);
   const ballot = nodeStateReaderOf(c.world).promised(node);
-  c.memory.restarts.set(id, c.record.number);
   const restart = claim(c, 'restart', {
     node: id,
     ballot,
@@ -86,8 +85,7 @@ export function explainRestart(c: StepContext, id: NodeId): Claims {
 }
 
 export function explainPowerFailure(c: StepContext): Claims {
-  const { world, memory, record } = c;
-  for (const { id } of world.nodes) memory.restarts.set(id, record.number);
+  const { world } = c;
   const nodes = world.nodes.filter(({ id, status }) => status === 'up' && checkpointSlotOf(world, id) > 0).map(({ id }) => id);
   const slots = [...new Set(nodes.map((id) => checkpointSlotOf(world, id)))].sort((a, b) => a - b);
   const hasOpenSlots = world.nodes.some((n) => n.node.commitIndex < n.node.log.last());

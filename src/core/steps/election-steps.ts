@@ -20,6 +20,7 @@ import {
 import { claimMissing, electoratesOf, findMissingReplies, findReplies, messageTypesOf } from './waits.ts';
 import { isCatchUpOf, isCommandTopic, isElectionTopic } from './memory-keys.ts';
 import { explainDisruption, findRivals, forgetIsolatedCampaigns, rememberIsolatedCampaign } from './rivalry.ts';
+import { claimUnheardLeader, claimUnsentElection } from './delay-steps.ts';
 
 function occasionOf({ record: { happening } }: StepContext): Occasion {
   if (happening.kind === 'timer') return 'timeout';
@@ -67,7 +68,11 @@ export function explainPreVote(c: StepContext): Claims {
   election.wasPreVoteRefused = false;
   election.showsRefusal = true;
   const situation = explainSituation(c, node);
-  return [claim(c, 'pre-vote', { node, occasion: occasionOf(c), messages }), ...(situation.length > 0 ? situation : idea(c, 'pre-vote'))];
+  const unheard = claimUnheardLeader(c, node);
+  return [
+    claim(c, 'pre-vote', { node, occasion: occasionOf(c), messages }),
+    ...(situation.length > 0 ? situation : [...unheard, ...idea(c, 'pre-vote', unheard.length === 0)]),
+  ];
 }
 
 /** `basics` is the idea that explains the protocol's ballots. */
@@ -101,7 +106,8 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   // Random timeouts do not explain a node that campaigns again, or against a running leader.
   const isFirstAttempt = !isFutile && memory.roleBefore(node) === undefined;
   const isTimeout = trigger === 'timeout' && occasionOf(c) === 'timeout' && (isBasicRun || isFirstAttempt);
-  if (rivals.length === 0) return [campaign, ...idea(c, isBasicRun ? 'basic-timeout' : 'timeout', isTimeout), ...idea(c, basics)];
+  if (rivals.length === 0)
+    return [campaign, ...claimUnheardLeader(c, node), ...idea(c, isBasicRun ? 'basic-timeout' : 'timeout', isTimeout), ...idea(c, basics)];
   return [campaign, claim(c, 'rival', { rivals }), ...idea(c, 'rivals', !isUnsafeConfig(world.config))];
 }
 
@@ -149,11 +155,19 @@ export function explainFirstPromise(c: StepContext): Claims {
   return isFirst ? [claim(c, 'handled', { message: toMessageRef(flight), outcome: 'promised' })] : [];
 }
 
+/** Whether the request of another node's election is on its way to the node, and will end its pre-vote. */
+const isAboutToBeOvertaken = ({ world, protocol }: StepContext, node: NodeId): boolean =>
+  world.flights().some((flight) => {
+    const round = flight.to === node && flight.fate === 'arrive' && flight.waits !== true ? protocol.roundOf(flight) : null;
+    return round?.slot === null && round.node !== node && !protocol.refuses(world.node(node).node, round);
+  });
+
 /** Only the first refusal that will reach a waiting candidate gets a step. */
 export function explainRefusal(c: StepContext, candidate: NodeId, isPreVote: boolean, refusal: VoteRefusal): Claims {
   const arrives = c.record.sent.some((f) => f.to === candidate && f.fate === 'arrive');
   const { node: asker, status } = c.world.node(candidate);
-  const isWaiting = status === 'up' && (isPreVote ? asker.leader === 0 : asker.role === 'candidate');
+  const isWaiting =
+    status === 'up' && (isPreVote ? c.protocol.isPreVoting(asker) && !isAboutToBeOvertaken(c, candidate) : asker.role === 'candidate');
   const election = c.memory.electionOf(candidate);
   if (!arrives || !isWaiting || !election.showsRefusal) return [];
   election.showsRefusal = false;
@@ -233,6 +247,7 @@ export function explainFailedElection(c: StepContext): Claims {
   const { tally, events } = findReplies(c, round);
   return [
     claim(c, 'election-failed', { node, ballot: before.ballot, tally }, [...events, c.record.number]),
+    ...claimUnsentElection(c, node),
     ...claimMissing(c, 'missing', round, findMissingReplies(c, round, tally)),
   ];
 }

@@ -2,7 +2,14 @@
 import { compareBallots } from '../../consensus/index.ts';
 import type { ClaimKind } from '../claims/claim.ts';
 import { membersOf } from '../claims/parts.ts';
-import { nodeStateReaderOf, type AnyInFlightMessage, type AnyProtocol, type SimulationInput, type WorldConfig } from '../sim/index.ts';
+import {
+  nodeStateReaderOf,
+  isHeartbeat,
+  type AnyInFlightMessage,
+  type AnyProtocol,
+  type SimulationInput,
+  type WorldConfig,
+} from '../sim/index.ts';
 import type { StepContent } from '../view/board/step.ts';
 import { explainLostClientMessage, explainRequest } from './client-steps.ts';
 import { claimOutranked, explainConnectivity, explainLag } from './connectivity.ts';
@@ -15,6 +22,7 @@ import { messageTypesOf, tallyOpenRound, withExpectedReplies } from './waits.ts'
 import { isOfKind } from './memory-keys.ts';
 import { claimUnneededReply } from './unneeded-reply.ts';
 import { explainCrash, explainPowerFailure, explainRestart } from './disk-steps.ts';
+import { claimCopiesUnderWay } from './delay-steps.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
 export function explainInput(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {
@@ -83,6 +91,8 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     }
     case 'resume': {
       memory.expect({ kind: 'resumed', node: input.node, at: record.at });
+      const [lag] = explainLag(c, input.node);
+      if (lag?.kind === 'behind') memory.lagsAtResume.set(input.node, { slot: lag.upTo, event: record.number });
       const outranked = claimOutranked(c, input.node);
       return [action, ...(outranked.length > 0 ? outranked : [...explainConnectivity(c), ...explainLag(c)])];
     }
@@ -146,6 +156,7 @@ export function explainDropped(
   return [
     claim(c, 'dropped', { messages: flights.map(toMessageRef) }, events),
     ...(flights.length === 1 ? claimResentCopy(c, flights[0]!) : []),
+    ...claimCopiesUnderWay(c, flights.at(-1)!),
     ...(known.length > 0 ? known : idea(c, areHeartbeats ? 'lost-heartbeat' : 'lost-message')),
   ];
 }
@@ -181,6 +192,12 @@ export function watchSentMessage({ memory }: Pick<StepContext, 'memory'>, { kind
   if (sent.length === 1 && SINGLE_MESSAGE_STEPS.has(kind) && !isForetold) memory.expect({ kind: 'message-loss', messageId: sent[0]!.id });
 }
 
+/** A message that is queued for a paused node is still in the network, so a blocked link loses it when the node resumes. */
+const isFirstQueuedLoss = ({ memory }: StepContext, { id, message }: AnyInFlightMessage): boolean =>
+  memory.takeExpected({ kind: 'queued-message', messageId: id }) !== null &&
+  !isHeartbeat(message) &&
+  memory.takeTopic({ kind: 'queued-loss' });
+
 /** Follows a message whose delivery the user has changed or that a step has shown, and the first victim of a standing loss. */
 export function explainWatchedMessage(c: StepContext, isExplained: boolean): Claims {
   const { record, memory, world } = c;
@@ -189,6 +206,7 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
     const isWatched =
       memory.watched.delete(happening.flight.id) ||
       memory.takeExpected({ kind: 'message-loss', messageId: happening.flight.id }) !== null ||
+      isFirstQueuedLoss(c, happening.flight) ||
       (happening.why === 'standing-loss' && memory.takeExpected({ kind: 'standing-loss' }) !== null);
     // The request for missing entries is repeated, which then needs a step too, unless it will fail in the same way.
     if (isWatched && (happening.why === 'loss' || happening.why === 'hand'))

@@ -13,7 +13,7 @@ export type Topic = Readonly<
   | { kind: 'rejection'; request: 'Prepare' | 'Accept'; ballot: Ballot }
   | { kind: 'recovery'; node: NodeId; ballot: Ballot }
   // Replication.
-  | { kind: 'gap' | 'lease-wait' }
+  | { kind: 'gap' | 'lease-wait' | 'queued-loss' }
   | { kind: 'resend'; node: NodeId }
   | { kind: 'absent-member'; node: NodeId; reason: MissingReply['reason'] }
   | { kind: 'replaced-vote' | 'accepted-without-vote'; node: NodeId; ballot: Ballot }
@@ -22,7 +22,7 @@ export type Topic = Readonly<
   | { kind: 'catch-up-after-loss' | 'checkpoint' | 'checkpoint-delay' | 'checkpoint-round' }
   | { kind: 'checkpoint-round-ended'; isComplete: boolean }
   | { kind: 'checkpoint-withheld'; node: NodeId }
-  | { kind: 'catch-up-by-checkpoint' | 'checkpoint-offer' | 'checkpoint-install'; node: NodeId; slot: Slot }
+  | { kind: 'futile-catch-up' | 'catch-up-by-checkpoint' | 'checkpoint-offer' | 'checkpoint-install'; node: NodeId; slot: Slot }
   | { kind: 'mismatch'; node: NodeId; isLogShort: boolean }
   // Membership.
   | { kind: 'change-stage'; node: NodeId; stage: ClaimFields['change']['stage'] }
@@ -49,7 +49,7 @@ export const isCatchUpOf = (topic: Topic, node: NodeId): boolean =>
 
 /** Something that gets a step only the first time. */
 export type Milestone = Readonly<
-  | { kind: 'first-vote' | 'first-choice' | 'first-apply' | 'first-commit-index' }
+  | { kind: 'first-vote' | 'first-choice' | 'first-apply' | 'first-commit-index' | 'divergence' }
   | { kind: 'quorum'; electorates: readonly Electorate[] }
   | { kind: 'configuration-chosen' | 'configuration-applied' | 'configuration-in-effect'; slot: Slot }
   | { kind: 'round-rejected'; ballot: Ballot }

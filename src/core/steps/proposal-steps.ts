@@ -26,6 +26,7 @@ import { claimMissing, electoratesOf, explainWait, findMissingReplies, findRepli
 import { explainReplaced } from './erasure-steps.ts';
 import { findSyncDoubts } from './sync-doubts.ts';
 import type { FollowUp } from './memory-keys.ts';
+import { claimPassedOver } from './divergence.ts';
 
 /** Limits the steps of a burst of commands, which would otherwise interleave. */
 const MAX_FOLLOWED = 6;
@@ -231,6 +232,7 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   const round = { node: leader, ballot, slot: slots.at(-1)! };
   const learned = [
     claim(c, 'learned', { leader, entries, isChosen, replies: isMerged ? sentReplies(c) : null }, events),
+    ...claimPassedOver(c, leader, entries),
     ...claimConflict(c, entries),
     ...(isChosen ? explainQuorum(c, round, isBrief) : explainFalseQuorum(c, round)),
     ...idea(

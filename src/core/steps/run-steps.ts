@@ -18,6 +18,7 @@ import { claim, ballotOf, isWitnessNode, type Claims, type StepContext } from '.
 import { DEFAULT_PROTOCOL } from '../sim/protocol-registry.ts';
 import { claimHarm, claimPastViolation, explainNewLoss } from './loss-steps.ts';
 import { modeOf } from '../sim/protocol-catalog.ts';
+import { claimDivergence } from './divergence.ts';
 
 export function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claims {
   const causes = [
@@ -77,7 +78,7 @@ function explainViolation(c: StepContext, violation: Violation): Claims {
   return [
     claim(c, 'violation', { violation, ...(repeated && { repeated }), ...(unchosen && { unchosen }) }),
     ...claimUnsafe(c.world.config, [c.record.number]),
-    harm,
+    harm.kind === 'wrong-reply' && !isEarlyReply ? { ...harm, showsId: true } : harm,
   ];
 }
 
@@ -100,6 +101,7 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
     }),
     ...fenced,
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
+    ...claimDivergence(c, slot),
     ...(violation === null ? [] : [claimPastViolation(c, violation)]),
     ...(behind.length + stopped.length === 0 ? [] : [claim(c, 'not-current', { behind, stopped })]),
     ...(leader === undefined ? [] : claimSkippedGap(c, leader)),

@@ -71,6 +71,7 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   modes(config: WorldConfig): { readonly isBasic: boolean; readonly isThrifty: boolean; readonly hasWitnesses: boolean };
   /** The engine reports `batch` and `window` for some waits that have other causes. Returns the real cause, or null if it is unknown. */
   queueReason(node: P['node'], reported: QueueReason): QueueReason | null;
+  isPreVoting(node: P['node']): boolean;
   /** Whether the node is bound to another ballot or candidate, and so would refuse a request of the round. */
   refuses(node: P['node'], round: Round): boolean;
   /** Returns whose replies the round has counted, or null if its node no longer runs it. */

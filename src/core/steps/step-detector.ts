@@ -30,6 +30,8 @@ import { explainCheckpointDelay, explainCrash, explainFailedSync } from './disk-
 import { explainSkippedEntry, recordLostCheckpoints } from './checkpoint-steps.ts';
 import type { Detector } from './detector.ts';
 import { hasChapters } from '../history/running-script.ts';
+import { explainCatchUpAfterPause } from './delay-steps.ts';
+import { explainDivergence } from './divergence.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -52,6 +54,9 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'behind',
   'records-kept',
   'still-chosen',
+  'copies-under-way',
+  'election-unsent',
+  'leader-unheard',
   'battery-outcome',
   'checkpoints-loaded',
   'checkpoint-interrupted',
@@ -135,6 +140,8 @@ export class StepDetector implements Detector {
       .map((claims) => withMissingQuorum(c, claims));
     const harm = explainHarm(c, violation);
     if (harm.length > 0) found.push(harm);
+    if (violation?.event !== record.number)
+      for (const claims of [explainCatchUpAfterPause(c, found), explainDivergence(c)]) if (claims.length > 0) found.push(claims);
     if (violation?.event !== record.number && this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
     memory.finishEvent(record);
     this.config = world.config;

@@ -110,6 +110,10 @@ export class StepMemory<P extends AnyProtocol> {
   readonly restarts = new Map<NodeId, EventNumber>();
   /** The last message with a commit index that each node has handled, which can be a heartbeat. */
   readonly commitAnnouncements = new Map<NodeId, FinishedMessage<P>>();
+  /** The last such message that each node has missed, unless it has handled one since. */
+  readonly lostAnnouncements = new Map<NodeId, FinishedMessage<P>>();
+  /** For each node that resumed behind the leader and has not caught up, the leader's applied index at that event. */
+  readonly lagsAtResume = new Map<NodeId, { readonly slot: Slot; readonly event: EventNumber }>();
   /** Each node's role before the current event, with the ballot of a candidate or leader. */
   private readonly roles = new Map<NodeId, { readonly role: 'candidate' | 'leader'; readonly ballot: Ballot }>();
   private readonly checkpointsInProgress = new Map<NodeId, Slot | undefined>();
@@ -134,6 +138,9 @@ export class StepMemory<P extends AnyProtocol> {
     if (happening.kind === 'input' && happening.input.kind === 'command')
       this.forgetTopics(isOfKind('resend', 'gap', 'lease-wait', 'rejection'));
     else if (happening.kind === 'input') this.topics.clear();
+    if (events.some(({ kind }) => kind === 'recovered')) this.restarts.set(actor, event);
+    if (happening.kind === 'input' && happening.input.kind === 'power-failure')
+      for (const { id } of this.world.nodes) this.restarts.set(id, event);
     const stops = worldNotes.some((n) => n.kind === 'disk-full');
     const isIgnored = happening.kind === 'deliver' && this.isStopped(actor) && !stops;
     // A message to a stopped node has no effect, whatever else happens to it.
@@ -219,7 +226,11 @@ export class StepMemory<P extends AnyProtocol> {
 
   private addMessage(message: FinishedMessage<P>): void {
     if (!isHeartbeat(message.flight.message)) this.messages.push(message);
-    if (message.fate === 'handled' && 'commitIndex' in message.flight.message) this.commitAnnouncements.set(message.flight.to, message);
+    if (!('commitIndex' in message.flight.message)) return;
+    const { to } = message.flight;
+    if (message.fate === 'handled') this.commitAnnouncements.set(to, message);
+    if (message.fate === 'lost') this.lostAnnouncements.set(to, message);
+    else this.lostAnnouncements.delete(to);
   }
 
   private rereadNode(id: NodeId): void {

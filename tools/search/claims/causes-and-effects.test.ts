@@ -6,6 +6,7 @@ import { removeGuards } from '../../../src/base/index.ts';
 import type { ClaimKind } from '../../../src/core/claims/claim.ts';
 import { findFault } from './check-claims.ts';
 import { checkRun, scenarioToRun } from './check-run.ts';
+import { describeEvent } from '../../../src/core/narration/describe.ts';
 
 interface Case {
   /** The lines of a scenario, separated by semicolons. */
@@ -71,12 +72,13 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'two entries that are applied in one slot': {
     script: `${withLeader('5 clients=0 seed=13 break=small-quorum; go on')}; partition n1 n2 | n3 n4 n5; command x=1 to n1; run 600ms; command x=2 to n4; run 300ms; heal`,
-    tells: ['n1 treats x=1 in slot 1 as chosen'],
+    tells: ['The replicas disagree after slot 1: n1 and n2 have x=1, and n5 has x=2.', 'and n3, n4 and n5 have x=2.'],
+    falsified: ['diverged', { key: 'y' }],
     omits: /only now/,
   },
   'a node that has just installed a checkpoint': {
-    script: `${withLeader('3 exact checkpoint=1')}; crash n3; command x=1; run 200ms; restart n3; run until applied 1 on n3; isolate n2; heal`,
-    tells: ['installs'],
+    script: `${withLeader('3 exact checkpoint=1')}; crash n3; command x=1; run 200ms; restart n3; run until applied 1 on n3; isolate n2; heal; run 50ms; power failure`,
+    tells: ['installs', 'load their checkpoints of slot 1'],
     omits: /healed.*behind/,
   },
   'a write on the condition that its key is absent': {
@@ -98,8 +100,76 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'a reply before the entry is chosen': {
     script: `${withLeader('3 exact break=reply-early; go on')}; partition n1 | n2 n3; command x=1 to n1`,
-    tells: ['Invariant violated: n1 answers your x=1, which is not chosen.'],
-    omits: /you#/,
+    tells: ['Invariant violated: n1 answers your x=1, which is not chosen.', 'although the broken rule lets a leader reply anyway'],
+    omits: /you#|cannot complete/,
+  },
+  'a dropped Promise that has a copy': {
+    script: 'cluster 3 exact sync=100ms; crash n1; timeout n2; run until sent Promise n3 -> n2; drop Promise n3 -> n2',
+    tells: ['But 1 more copy of the Promise from n3 to n2 is still under way.'],
+    falsified: ['copies-under-way', { copies: 2 }],
+  },
+  'a dropped Vote whose copies wait for fsync': {
+    script: `${SLOW_RAFT_VOTE}; drop Vote n3 -> n2`,
+    tells: ['more copies of the Vote from n3 to n2 are still under way.'],
+  },
+  'a dropped duplicate in a run for one value': {
+    script: `${ONE_VALUE}; propose n4 tea; run 15ms; duplicate Promise n1 -> n4; drop Promise n1 -> n4`,
+    tells: ['But 1 more copy of the Promise'],
+  },
+  'a message that a paused node loses to a partition': {
+    script: `${withLeader('3 exact')}; pause n3; command x=1; run 40ms; partition n1 n2 | n3; resume n3`,
+    tells: ['messages to it wait in the network', 'The Accept from n1 to n3 is lost on the cut link.'],
+    omits: /catches up/,
+  },
+  'a resumed node that catches up': {
+    script: `${withLeader('3 exact')}; pause n3; command x=1; run 100ms; resume n3`,
+    tells: ['n3 catches up on what it missed during its pause, up to slot 1.'],
+    falsified: ['caught-up-after-pause', { slot: 2 }],
+  },
+  'an fsync that ends within its step': {
+    script: 'cluster 3 one-value=yes proposers=2 sync=100us; propose n4 tea',
+    tells: [' waited '],
+    falsified: ['reply-sync', { released: [1, 2, 3] }],
+  },
+  'an entry that is chosen and never applied': {
+    script: `${withLeader('3 exact break=apply-past-gap; go on')}; command x=1; run until proposal 1; drop all Accept 1; command x=2`,
+    tells: ['is chosen. n1 has skipped slot 1, and does not go back to apply x=1.', 'again, to n2. n1 has skipped slot 1'],
+    falsified: ['passed-over', { slot: 2 }],
+  },
+  'an election that a slow disk loses': {
+    script: 'cluster 3 exact sync.n1=150ms; timeout n1; timeout n3',
+    tells: ['The disk of n1 has held up its election: n1 must sync ballot 1.n1'],
+    omits: /rejects the Prepare/,
+    falsified: ['election-unsent', { node: 3 }],
+  },
+  'a Raft election that a slow disk loses': {
+    script: 'cluster 3 exact protocol=raft sync.n1=150ms; timeout n1; timeout n3',
+    tells: ['n1 must sync term 1 before it can ask for votes'],
+  },
+  'a timeout after a power failure': {
+    script: `${withLeader('3 exact protocol=raft')}; command x=1; run 15ms; power failure`,
+    tells: ['n1 has restarted since you sent it the request'],
+    falsified: ['request-orphaned', { cause: 'stepped-down' }],
+  },
+  'a timeout at a deposed leader': {
+    script: `${withLeader('3 exact protocol=raft')}; partition n1 | n2 n3; command x=1 to n1; timeout n2; run 100ms; heal`,
+    tells: ['n1 had added the command to its log, but then lost its leadership.'],
+    falsified: ['request-orphaned', { cause: 'restarted' }],
+  },
+  'an election timeout although a leader runs': {
+    script: `${withLeader('3 exact')}; drop every Heartbeat n1 -> n3`,
+    tells: ['n1 is the leader, but its Heartbeat to n3 was lost.'],
+    falsified: ['leader-unheard', { isLost: false }],
+  },
+  'pre-votes that an election overtakes': {
+    script: `${withLeader('5 clients=0 seed=22 protocol=raft')}; crash n5; command a=1; run 100ms; command b=2; run until committed 3 in fact; crash n1; restart n5; timeout n5`,
+    tells: ['voted for n4 in term 3'],
+    omits: /says no to the pre-vote/,
+  },
+  'a request for entries to a crashed node': {
+    script: `${withLeader('3 clients=0 seed=14 sync=5ms break=retry-fsync; go on')}; crash n3; fail-sync n2; command x=1; run 100ms; crash n2; crash n1; restart n2; restart n3`,
+    tells: ['n3 is behind, and asks n1'],
+    omits: /(n3 is behind, and asks n1[^]*){2}/,
   },
 };
 
@@ -118,4 +188,12 @@ eachByTier(
   const [kind, change] = falsified;
   const { event, claims } = explanations.findLast((explanation) => explanation.claims.some((claim) => claim.kind === kind))!;
   expect(findFault(record, event, { ...claims.find((claim) => claim.kind === kind)!, ...change }, claims)).not.toBeNull();
+});
+
+it('describes a repeated Raft vote as a repetition', { tags: ['slow'] }, () => {
+  const { record } = checkRun({ ...scenarioToRun(SLOW_RAFT_VOTE.replaceAll('; ', '\n')), events: 15 });
+  const votes = record.events.filter(({ actor, written }) => actor === 3 && written.length > 0);
+  const [first, second] = votes.map((event) => describeEvent(event, record.stateAfter(event.number + 1)).text);
+  expect(first).toContain('votes for n2 in term 1');
+  expect(second).toContain('repeats its vote for n2 in term 1, and writes the same record again');
 });

@@ -25,10 +25,12 @@ import { CHECKPOINT_CHECKS } from './checkpoint-checks.ts';
 import { ONE_VALUE_EVENT_CHECKS } from './one-value-checks.ts';
 import { ONE_VALUE_STATE_CHECKS } from './one-value-state-checks.ts';
 import { RULE_CODE_CHECKS } from './rule-code-checks.ts';
+import { DELAY_CHECKS } from './delay-checks.ts';
 
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
   ...DISK_CHECKS,
+  ...DELAY_CHECKS,
   ...TRIAL_CHECK,
   ...CHECKPOINT_CHECKS,
   ...LOSS_CHECKS,

@@ -155,6 +155,7 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
     ensureElectorates(tally.electorates, ...electoratesFor(node, goal));
     ensureTally(tally, (m) => reaches(node.id, m, [goal], scene));
     ensure(isLeader === (goal !== 'election'), `a ${node.role} has no such goal`);
+    ensureEqual(claim.repliesEarly === true, goal === 'write' && hasSwitch(scene.config, 'reply-early'), 'early replies');
     if (claim.isLogRead) ensure(goal === 'write' && isAboutLogRead(scene), 'the step is not about a read through the log');
     if (!isQuorum(tally) && goal === 'write') ensureNoWriteCompletes(scene, node.id);
   },
@@ -168,6 +169,7 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
       scene.nodes.some((n) => n.status === 'up' && hasRole(n, 'leader')),
       'has a leader',
     );
+    ensureEqual(claim.repliesEarly === true, claim.hasLeader && hasSwitch(scene.config, 'reply-early'), 'early replies');
     for (const node of scene.nodes.filter((n) => n.status === 'up' && !isWitness(n))) {
       const goals: Goal[] = hasRole(node, 'leader') ? ['write'] : ['election', 'write'];
       const isMember = membersOf(electoratesOf(node, 'election')).includes(node.id);

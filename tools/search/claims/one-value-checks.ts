@@ -128,6 +128,10 @@ export const ONE_VALUE_EVENT_CHECKS: Checks<keyof OneValueEventClaims> = {
   },
   'reply-sync'(claim, scene) {
     const { reply, waits } = claim;
+    const holdsReply = (node: number): boolean =>
+      scene.nodes.some(({ id }) => scene.awaitingSync(node, id).some(({ type }) => type === reply));
+    const released = claim.writers.flatMap(({ node }) => (waits && !holdsReply(node) ? node : []));
+    ensureSameSet(claim.released ?? [], released, 'nodes that no longer wait');
     forEachAction(claim, claim.writers, scene, ({ node, micros }, then) => {
       const { from, to, message } = then.ensureHandled();
       const { written, messages, at } = then.event;

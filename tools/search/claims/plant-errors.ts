@@ -51,6 +51,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   by: 'quorum lease nothing',
   needs: 'quorum lease',
   cause: 'crash disk-full sync-failed',
+  'request-orphaned cause': 'restarted stepped-down',
   'entry-erased cause': 'unsynced false-sync wipe damage',
   action: 'delay hold duplicate',
   role: 'leader candidate follower',
@@ -61,7 +62,7 @@ const CAUSES: Readonly<Record<string, string>> = {
 };
 
 /** These fields choose a wording, or are the kind itself. */
-const UNCHANGED_FIELDS = ['kind', 'isImplied', 'isBrief'];
+const UNCHANGED_FIELDS = ['kind', 'isImplied', 'isBrief', 'showsId'];
 
 function typeOfNumber(path: readonly string[], claim: Claim): ErrorType {
   const name = path.at(-1)!;

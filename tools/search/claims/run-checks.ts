@@ -11,6 +11,7 @@ import {
   quorumsIntersect,
   repliesBeforeSync,
   valuesOf,
+  knownEntryOf,
   type NodeView,
 } from './nodes.ts';
 import type { Checks, Scene } from './scene.ts';
@@ -113,6 +114,26 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
       ensure(!isWitness(node), `n${node.id} is a witness`);
       if (values !== null) ensureEqual(values, valuesOf(node), `values of n${node.id}`);
     }
+  },
+  diverged(claim, scene) {
+    const { slot, key, groups } = claim;
+    scene.ensureSupport(claim);
+    const replicas = scene.nodes.filter((n) => n.status === 'up' && !isWitness(n) && n.appliedIndex === slot);
+    ensureSameSet(
+      groups.flatMap(({ nodes }) => nodes),
+      replicas.map(({ id }) => id),
+      'nodes',
+    );
+    ensure(new Set(groups.map(({ value }) => value)).size > 1, 'the nodes agree');
+    for (const { nodes, value } of groups)
+      for (const id of nodes) ensureEqual(value, new Map(valuesOf(scene.node(id))).get(key) ?? null, `value on n${id}`);
+  },
+  'passed-over'(claim, scene) {
+    const node = scene.node(claim.node);
+    scene.ensureSupport(claim);
+    ensureEqual(claim.entry, knownEntryOf(node, claim.slot), 'entry');
+    const isExecuted = scene.run.executions.onNode(node.id, scene.count).some(({ slot }) => slot === claim.slot);
+    ensure(node.appliedIndex > claim.slot && !isExecuted, 'the node has not skipped the slot');
   },
   'not-current'(claim, scene) {
     const { behind, stopped } = claim;

@@ -81,7 +81,8 @@ export const STATE_CHECKS: Checks<keyof StateClaims> = {
     ensureEqual(claim.entry, knownEntryOf(isCovered ? scene.node(claim.node) : node, claim.slot), 'entry');
     if (claim.isChosen || claim.isUncertain !== true) ensureEqual(claim.isChosen, scene.isChosen(claim), 'really chosen');
     // A crashed node has lost its state machine, and applies its chosen entries again when it restarts.
-    if (!hasLostMemory(node)) ensureEqual(claim.isApplied, node.appliedIndex >= claim.slot && !isWitness(node), 'applied');
+    const isApplied = node.appliedIndex >= claim.slot && !isWitness(node) && scene.siblings('passed-over').length === 0;
+    if (!hasLostMemory(node)) ensureEqual(claim.isApplied, isApplied, 'applied');
   },
   outcome(claim, scene) {
     const { slot, entry } = claim;

@@ -58,7 +58,7 @@ function explainCommand(inquiry: Inquiry, { since, micros, ...command }: RecentC
   // A read that a node answers from its own state may need no leader.
   const needsLeader = command.operation.op !== 'get' || session.mode === 'log';
   const leadership = needsLeader && (runningLeaders(c.world).length === 0 || reasons.length === 0) ? explainLeadership(c) : [];
-  const isHopeless = reasons.some((r) => r.kind === 'unanswered' && !isOnItsWay(r.missing));
+  const isHopeless = reasons.some((r) => r.kind === 'request-orphaned' || (r.kind === 'unanswered' && !isOnItsWay(r.missing)));
   return {
     claims: [
       claim(c, 'pending', { commands: [command] }),

@@ -23,6 +23,7 @@ import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry 
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
 import { claimErased, isKnownAsNotChosen } from '../erasure-steps.ts';
 import { findSyncDoubts } from '../sync-doubts.ts';
+import { claimPassedOver } from '../divergence.ts';
 
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
   const chosen = inquiry.moment.checks.chosen(slot);
@@ -55,7 +56,11 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
     const { appliedIndex, commitIndex } = c.world.node(cell.node).node;
     const hasGap = stopped.length === 0 && appliedIndex < slot && commitIndex < slot;
     const gap = hasGap ? [claim(c, 'waiting', { node: cell.node, wait: { reason: 'gap', slot: commitIndex + 1 } })] : [];
-    return { claims: [cell, ...stopped, ...gap], causes: [origin, choice, last('told', 'learned'), stop] };
+    const skipped = claimPassedOver(c, cell.node, [cell]);
+    return {
+      claims: [{ ...cell, isApplied: cell.isApplied && skipped.length === 0 }, ...stopped, ...gap, ...skipped],
+      causes: [origin, choice, last('told', 'learned'), stop],
+    };
   }
   if (cell.kind === 'no-entry' && cell.isTruncated) return { claims: [cell], causes: [last('checkpoint', 'checkpoint-installed')] };
   const isVote = ({ claims: [h] }: Cause): boolean => h?.kind === 'handled' && h.outcome === 'voted';

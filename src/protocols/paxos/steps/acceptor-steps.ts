@@ -14,6 +14,7 @@ import {
 import { electoratesOf, findHandledRequests } from '../../../core/steps/waits.ts';
 import { buildPromiseMessage } from '../algorithm/acceptor.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { runningLeaders } from '../../../core/steps/connectivity.ts';
 
 type Context = StepContext<MultiPaxos>;
 
@@ -76,6 +77,10 @@ export function explainRejection(c: Context, { what, ballot, promised, slot }: N
   if (message === undefined || (what !== 'Prepare' && what !== 'Accept') || compareBallots(promised, ballot) <= 0) return [];
   if (what === 'Prepare' && !isCampaignShown(c, ballot)) return [];
   const { from: candidate, to: node } = message;
+  // A candidate that already follows the winner learns nothing from a rejection.
+  const { role, leader } = c.world.node(candidate).node;
+  const isSettled = role === 'follower' && runningLeaders(c.world).includes(leader);
+  if (what === 'Prepare' && isSettled && !c.memory.watched.has(message.id)) return [];
   const isFirst = c.memory.takeTopic({ kind: 'rejection', request: what, ballot });
   const outcome = claimRoundRejected(c, { node: candidate, ballot, slot: slot ?? null });
   if (!isFirst && outcome.length === 0) return [];

@@ -121,6 +121,7 @@ export function explainCatchUpRequest(c: Context, { from, fromSlot: first, upTo:
   const state = c.world.node(node).node;
   const vote = state.log.vote(first);
   if (first === last && vote !== undefined && sameBallot(vote.ballot, newestBallotOf(state))) return [];
+  if (c.world.node(from).status === 'crashed' && !c.memory.takeTopic({ kind: 'futile-catch-up', node, slot: first })) return [];
   // The answer will be a checkpoint, which gets a step.
   const { floor } = c.world.node(from).node.log;
   const needsCheckpoint = floor >= first && c.memory.takeTopic({ kind: 'catch-up-by-checkpoint', node, slot: floor });

@@ -50,6 +50,7 @@ import { claimPromise, explainPromise, explainRejection } from './acceptor-steps
 import { claimLearnerProgress } from '../../../core/steps/learner-progress.ts';
 import { explainWithheldCheckpoint } from '../../../core/steps/checkpoint-steps.ts';
 import { explainCheckpointRound, explainTruncation } from './checkpoint-round-steps.ts';
+import { claimUnsentElection } from '../../../core/steps/delay-steps.ts';
 
 type Context = StepContext<MultiPaxos>;
 type Note<K extends PaxosDecision['kind']> = NoteOfKind<MultiPaxos, K>;
@@ -181,7 +182,7 @@ function explainDeposed(c: Context, { ballot, seen, was, why }: Note<'step-down'
     seen: isOutranked ? seen : null,
   });
   if (!isOutranked || claims.length === 0) return claims;
-  const withPromise = claims.length === 1 ? [...claims, ...claimPromise(c)] : claims;
+  const withPromise = claims.length === 1 ? [...claims, ...claimUnsentElection(c, record.actor), ...claimPromise(c)] : claims;
   if (was === 'leader') return withPromise;
   memory.electionOf(record.actor).displacedBy.set(seen.node, record.number);
   const { displacedBy } = memory.electionOf(seen.node);
@@ -304,6 +305,7 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
     if (!belongs || !('ballot' in m) || !sameBallot(m.ballot, ballot)) return null;
     return m.type === 'Prepare' || m.type === 'Accept' ? 'request' : 'reply';
   },
+  isPreVoting: ({ preVote }) => preVote !== null,
   refuses: ({ promised }, { ballot }) => compareBallots(promised, ballot) > 0,
   counted(world, { node: id, ballot, slot }) {
     const { status, node } = world.node(id);

@@ -64,6 +64,13 @@ export const ELECTION_DESCRIBERS = {
 
   ballot({ term, pre, candidate, why }, { world, record }) {
     const { log, votedFor, term: own } = world.node(record.actor).node;
+    if (why === 'granted' && !pre && repeatsVoteRecord(record, world))
+      return electionSentence(
+        65,
+        'routine',
+        ['RE4', 'RP1'],
+        `repeats its vote for n${candidate} in term ${term}, and writes the same record again`,
+      );
     const comparison = logComparisonOf(world.config);
     const grantedReason = {
       'up-to-date': `n${candidate}’s log is at least as up to date as its own`,
@@ -159,6 +166,16 @@ export const ELECTION_DESCRIBERS = {
     return membershipSentence(rule, phrase);
   },
 } satisfies SingleNoteDescribers;
+
+/** A server writes its vote for every copy of a request that it grants. */
+function repeatsVoteRecord({ actor, written }: EventRecord<Raft>, world: World<Raft>): boolean {
+  const { disk, node } = world.node(actor);
+  for (let i = disk.rows.length - written.length - 1; i >= 0; i--) {
+    const { record } = disk.rows.get(i)!;
+    if ('votedFor' in record) return record.term === node.term && record.votedFor === node.votedFor;
+  }
+  return false;
+}
 
 function describeConfiguration({ members, old, reverted }: RaftDecisionOfKind<'use-configuration'>): EventDescriptionPart {
   if (old !== null)

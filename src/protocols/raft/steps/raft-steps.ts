@@ -36,6 +36,7 @@ import {
 } from './log-steps.ts';
 import { RAFT_CAPTIONS } from './story-captions.ts';
 import { claimLearnerProgress } from '../../../core/steps/learner-progress.ts';
+import { claimUnsentElection } from '../../../core/steps/delay-steps.ts';
 
 type Context = StepContext<Raft>;
 type Note<K extends RaftDecision['kind']> = NoteOfKind<Raft, K>;
@@ -57,7 +58,9 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
     case 'lead': {
       const ballot = raftTermToBallot(note.term);
       const isComplete = !isUnsafeConfig(c.world.config) && c.world.node(node).node.leadership?.first !== 1;
-      return [[...explainElected(c, ballot, note.quorum), ...idea(c, 'complete-log', isComplete)], explainTwoLeaders(c, ballot)];
+      const losers = c.world.nodes.filter((n) => n.id !== node && n.node.term <= note.term);
+      const unsent = losers.flatMap(({ id }) => claimUnsentElection(c, id)).slice(0, 1);
+      return [[...explainElected(c, ballot, note.quorum), ...unsent, ...idea(c, 'complete-log', isComplete)], explainTwoLeaders(c, ballot)];
     }
     case 'resign':
       return [explainResignation(c, note)];
@@ -138,6 +141,7 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
     if (m.type === 'AppendEntries') return m.prevIndex < slot && slot <= m.prevIndex + m.entries.length ? 'request' : null;
     return (m.type === 'AppendReply' && m.match >= slot) || (m.type === 'Appended' && m.index >= slot) ? 'reply' : null;
   },
+  isPreVoting: ({ candidacy }) => candidacy?.pre === true,
   refuses: ({ term, votedFor }, { node, ballot, slot }) =>
     term > ballot.round || (slot === null && term === ballot.round && votedFor !== 0 && votedFor !== node),
   counted(world, { node: id, ballot, slot }) {

@@ -47,7 +47,11 @@ export function clusterActionForCommand(command: CommandId, target?: number, loo
 
 export const disableAction = (action: MenuAction, reason: string): MenuAction => ({ ...action, disabled: true, sentence: reason });
 
-const RESUME_TEXTS = { label: 'Resume', icon: Play, sentence: 'The node continues and handles its queued events in order.' };
+const RESUME_TEXTS = {
+  label: 'Resume',
+  icon: Play,
+  sentence: 'The node continues, and handles the waiting messages that can still reach it.',
+};
 
 const STALL_MICROS = 100_000;
 /** A slow disk takes longer than a round trip at the default network delay, so that its vote is visibly late. */

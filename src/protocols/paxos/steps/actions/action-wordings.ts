@@ -44,11 +44,16 @@ export const describeHigherBallot = (seen: Ballot, message: MessageRef | null, t
 export const describeVotes = (nodes: readonly NodeId[], proposal: string): string =>
   `${nodesAndVerb(nodes, phrase('votes for'), phrase('vote for'))} ${proposal}.`;
 
-export function wordReplySync({ reply, waits, writers }: ClaimFields['reply-sync']): Wording {
+export function wordReplySync({ reply, waits, writers, released = [] }: ClaimFields['reply-sync']): Wording {
   const nodes = [...new Set(writers.map(({ node }) => node))];
   if (!waits) return { text: `${nodesAndVerb(nodes, 'sends', 'send')} ${reply} before fsync.` };
-  const times = writers.flatMap(({ micros }) => micros ?? []);
-  const bounds =
-    times.length < writers.length ? [] : [Math.min(...times), Math.max(...times)].map((micros) => ` ${formatDuration(micros)}`);
-  return { text: `${nodesAndVerb(nodes, 'waits', 'wait')}${[...new Set(bounds)].join(' to')} for fsync before sending ${reply}.` };
+  const describeWait = (isOver: boolean): string[] => {
+    const group = nodes.filter((node) => released.includes(node) === isOver);
+    if (group.length === 0) return [];
+    const times = writers.flatMap(({ node, micros }) => (group.includes(node) ? [micros] : []));
+    const bounds = times.every((micros) => micros !== null) ? [Math.min(...times), Math.max(...times)] : [];
+    const duration = [...new Set(bounds.map((micros) => ` ${formatDuration(micros)}`))].join(' to');
+    return [`${isOver ? nodesAndVerb(group, 'has waited', 'have waited') : nodesAndVerb(group, 'waits', 'wait')}${duration}`];
+  };
+  return { text: `${[true, false].flatMap(describeWait).join(', and ')} for fsync before sending ${reply}.` };
 }

@@ -110,7 +110,7 @@ function describeUnusedMessage({ message, reason }: OneValueEventClaims['message
   const name = nameReceivedMessage(message);
   const ballot = nameBallot(message.ballot!, t);
   const ignores = `n${to} ignores ${name}.`;
-  if (reason === 'queued') return [`n${to} is paused, so ${name} waits in its queue.`];
+  if (reason === 'queued') return [`n${to} is paused, so ${name} waits in the network, where it can still be lost.`];
   if (reason === 'directed') return [`n${to} receives ${name}.`, `In this example, it continues with ${ballot}.`];
   if (reason === 'damaged') return [ignores, 'It takes no part, because of its disk.'];
   if (reason === 'stale') return [ignores, `It is no longer ${type === 'Promise' ? 'collecting promises for' : 'using'} ${ballot}.`];

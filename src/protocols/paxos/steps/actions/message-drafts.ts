@@ -11,15 +11,17 @@ import { groupOfMessage, type Draft } from './draft.ts';
 import { notesOf, roundKey, type EventContext } from './event-context.ts';
 import { claimBroadcasts } from './proposer-drafts.ts';
 import { claimProgressOf } from './state-claims.ts';
+import { claimCopiesUnderWay } from '../../../../core/steps/delay-steps.ts';
 
 export function draftLoss(c: EventContext, flight: Flight<MultiPaxos>, why: LossReason): Draft[] {
   const message = toMessageRef(flight);
+  const copies = why === 'hand' ? claimCopiesUnderWay(c, flight) : [];
   if (!c.hasCode) {
     if (flight.from === flight.to) return [];
     const lost = claim(c, 'messages-lost', { losses: [{ message, why }] });
-    return [{ claims: [lost], state: claimProgressOf(c, flight.message), group: groupOfMessage(flight) }];
+    return [{ claims: [lost], state: [...copies, ...claimProgressOf(c, flight.message)], group: groupOfMessage(flight) }];
   }
-  if (why === 'hand') return [{ claims: [claim(c, 'dropped', { messages: [message] })], group: `drop ${c.record.at}` }];
+  if (why === 'hand') return [{ claims: [claim(c, 'dropped', { messages: [message] })], state: copies, group: `drop ${c.record.at}` }];
   const claims = [claim(c, 'message-lost', { message, why })];
   if (c.delivery !== undefined) return [{ claims }];
   const round = c.protocol.roundOf(flight);

@@ -12,7 +12,7 @@ const NETWORK: readonly ClaimKind[] = ['dropped', 'delivery-changed', 'message-l
 const REQUESTS: readonly ClaimKind[] = ['request', 'retry', 'retry-at-leader', 'sent', 'not-leader', 'redirect', 'will-retry'];
 const REPLIES: readonly ClaimKind[] = ['answered', 'replied', 'pending', 'client-idle', 'missed-write', 'stale-read'];
 const VIOLATIONS: readonly ClaimKind[] = ['violation', 'went-on', 'wrong-reply', 'executed-again', 'conflicting', 'conflicting-choice'];
-const LOSSES: readonly ClaimKind[] = ['write-lost', 'acknowledged-at-risk', 'reply-at-risk'];
+const LOSSES: readonly ClaimKind[] = ['write-lost', 'diverged', 'acknowledged-at-risk', 'reply-at-risk'];
 const LOG: readonly ClaimKind[] = ['no-entry', 'stored', 'known', 'outcome', 'unused', 'role', 'leaderless', 'agreed', 'not-current'];
 const ONE_VALUE: readonly ClaimKind[] = ['node-status', 'acceptor-state', 'node-decision', 'value-outcome', 'decisions-known'];
 

@@ -9,6 +9,7 @@ import type { Step } from '../../../../core/view/board/step.ts';
 import { actionsOf, isAnswer } from './action.ts';
 import { listClaims, mergeDrafts, type Draft } from './draft.ts';
 import type { EventContext } from './event-context.ts';
+import type { Claim } from '../../../../core/claims/claim.ts';
 
 /** An idea waits for a later step if this one already has an idea, or would have more sentences than this after its headline. */
 const MAX_SENTENCES_WITH_IDEA = 3;
@@ -75,13 +76,22 @@ export class StepList {
   private push(whole: Draft, isManual: boolean): void {
     this.foldLastDetail();
     const draft = this.deferIdeas(whole);
-    const added = { draft, isManual, step: this.makeStep(listClaims(draft)) };
+    const added = { draft, isManual, step: this.makeStep(listClaims(draft).map((x) => this.markReleased(x))) };
     this.steps.push(added.step);
     this.episode = added.step.episode;
     if (draft.claims.flatMap(actionsOf).some(({ type }) => type === 'start' || type === 'propose')) this.attemptEpisode = this.episode;
     if (draft.isDetail === true) this.lastDetail = added;
     else this.lastMain = added;
     this.recordAttempt(added);
+  }
+
+  /** A merged step can end after the fsync of its first writers. */
+  private markReleased(stated: Claim): Claim {
+    if (stated.kind !== 'reply-sync' || !stated.waits) return stated;
+    const holdsReply = (node: NodeId): boolean =>
+      this.run.world.node(node).disk.held.some(({ sends }) => sends.some(({ message }) => message.type === stated.reply));
+    const released = [...new Set(stated.writers.map(({ node }) => node))].filter((node) => !holdsReply(node));
+    return released.length === 0 ? stated : { ...stated, released };
   }
 
   private deferIdeas(draft: Draft): Draft {

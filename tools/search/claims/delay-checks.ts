@@ -1,0 +1,82 @@
+// Checks of the claims about timeouts, and about messages that can still arrive.
+import type { DelayClaims } from '../../../src/core/claims/delay-claims.ts';
+import type { AnyMessage } from '../../../src/core/sim/events.ts';
+import { ensure, ensureEqual, isEqual } from './ensure.ts';
+import { hasRole } from './nodes.ts';
+import { exchangeOf, restarts, startOf } from './rounds.ts';
+import { ballotOf, entriesIn, slotOf, typeOf, votesWrittenIn, type Checks } from './scene.ts';
+
+const isPositiveReply = (m: AnyMessage): boolean =>
+  m.type === 'Promise' || m.type === 'Accepted' || (m.type === 'Vote' && m.granted && !m.pre) || (m.type === 'AppendReply' && m.match > 0);
+
+/** Two positive replies have the same effect if they acknowledge the same thing. */
+const effectOf = (m: AnyMessage): unknown => (isPositiveReply(m) ? [m.type, ballotOf(m), slotOf(m)] : m);
+
+export const DELAY_CHECKS: Checks<keyof DelayClaims> = {
+  'copies-under-way'(claim, scene) {
+    const { world } = scene;
+    const dropped = scene.message(claim.message);
+    const { from, to, message } = dropped;
+    scene.ensureSupport(claim);
+    ensureEqual(scene.fateOf(dropped), 'lost', 'fate');
+    ensure(
+      !world.isCut(from, to) && !scene.drops(typeOf(message), from, to) && world.nodes[to - 1]?.status !== 'crashed',
+      'no copy can arrive',
+    );
+    const inFlight = world.flights().filter((f) => f.from === from && f.to === to && f.fate === 'arrive');
+    const others = [...inFlight.map((f) => f.message), ...(from <= world.nodes.length ? scene.awaitingSync(from, to) : [])];
+    ensureEqual(claim.copies, others.filter((other) => isEqual(effectOf(other), effectOf(message))).length, 'copies');
+  },
+  'request-orphaned'(claim, scene) {
+    const command = scene.command(claim);
+    const node = scene.node(claim.node);
+    const { event } = scene.eventOf(claim);
+    const requests = command.requests.filter(({ to }) => to === node.id);
+    ensure(node.status === 'up' && !scene.isAnswered(command), 'the node is not up, or the command is answered');
+    if (claim.cause === 'restarted') {
+      ensure(restarts(event.input, node.id) && requests.some(({ sentIn }) => sentIn < event.number), 'no restart follows a request');
+      return ensure(!requests.some((m) => scene.fateOf(m) === 'handled' && m.handledIn! > event.number), 'the node has the request again');
+    }
+    const proposed = [...votesWrittenIn(event), ...event.messages.flatMap(({ message }) => entriesIn(message))];
+    const hasCommand = proposed.some(
+      ({ entry }) => entry.type === 'commands' && entry.commands.some((x) => scene.run.command(x) === command),
+    );
+    ensure(event.actor === node.id && hasCommand, 'the node does not propose the command in that event');
+    ensure(!hasRole(node, 'leader', event.after[node.id - 1]!.ballot), 'the node still leads in that ballot');
+  },
+  'leader-unheard'(claim, scene) {
+    const message = scene.message(claim.message);
+    const { from, to, loss } = message;
+    ensure(scene.event.actor === to && scene.event.timer === 'election', 'the receiver does not time out');
+    ensure(scene.node(from).status === 'up' && hasRole(scene.node(from), 'leader'), 'the sender is no running leader');
+    ensure('commitIndex' in message.message, 'the message has no commit index');
+    scene.ensureSupport(claim, ({ number }) => number === loss?.event);
+    ensure((claim.isLost ? ['lost'] : ['in-flight', 'held']).includes(scene.fateOf(message)), 'the message has another fate');
+    const heard = scene.sent(from, to).filter((m) => 'commitIndex' in m.message && scene.fateOf(m) === 'handled');
+    ensure(!claim.isLost || heard.every((m) => m.handledIn! < claim.events[0]!), 'the receiver has heard from the leader since');
+  },
+  'election-unsent'(claim, scene) {
+    const { isRequest } = exchangeOf({ ...claim, slot: null }, scene);
+    const others = scene.nodes.filter(({ id }) => id !== claim.node);
+    const start = startOf(claim, scene);
+    scene.ensureSupport(claim);
+    ensure(
+      others.some(({ id }) => scene.awaitingSync(claim.node, id).some(isRequest)),
+      'no request waits for fsync',
+    );
+    ensure(
+      !others.some(({ id }) => scene.sent(claim.node, id).some((m) => m.sentIn >= start && isRequest(m.message))),
+      'a request has left',
+    );
+  },
+  'caught-up-after-pause'({ node, slot, events }, scene) {
+    const then = scene.after(events[0]!);
+    scene.ensureSupport({ events: events.slice(1) });
+    ensureEqual(then.event.input, { kind: 'resume', node }, 'input');
+    ensure(
+      then.nodes.some((n) => hasRole(n, 'leader') && n.appliedIndex === slot),
+      'no leader had that applied index',
+    );
+    ensure(scene.previous.node(node).appliedIndex < slot && scene.node(node).appliedIndex >= slot, 'the node does not reach the slot now');
+  },
+};
