@@ -33,9 +33,11 @@ function describeAttempt({ colors: c, hidesBallots }: BoardScene, node: NodeView
 }
 
 /** Says how many replies have yet to reach the proposer in its current phase. Rule code has no fixed quorum, so the note then counts up. */
-function describeReplies({ colors }: BoardScene, { role, promises, oneValue, disk }: NodeViewModel): NodeNote[] {
-  const replies = promises === null ? oneValue!.votes : { count: promises.from.length, needed: promises.needed };
-  if (replies === null || role === 'follower' || oneValue!.decision !== null || disk.heldCount > 0) return [];
+function describeReplies({ colors }: BoardScene, node: NodeViewModel): NodeNote[] {
+  const { role, promises, disk } = node;
+  const { votes, decision } = node.oneValue!;
+  const replies = promises === null ? votes : { count: promises.from.length, needed: promises.needed };
+  if (replies === null || role === 'follower' || decision !== null || disk.heldCount > 0) return [];
   const [verb, count] = replies.needed === null ? ['has', replies.count] : ['awaits', replies.needed - replies.count];
   const nouns = [pluralize(count, promises === null ? phrase('vote:counted') : 'promise'), pluralize(count, 'reply', 'replies')];
   return count > 0 ? [{ kind: 'activity', color: colors.ink2, wordings: nouns.map((noun) => `${verb} ${noun}`) }] : [];
