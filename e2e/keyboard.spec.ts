@@ -50,7 +50,7 @@ test(
         await lab.waitForFrame();
         expect((await lab.frame()).leader?.node ?? 0).toBeGreaterThan(1);
       }).toPass();
-      await expect(page.getByRole('group', { name: 'Recent announcements' })).toContainText((await lab.frame()).sentence);
+      await expect(page.getByRole('region', { name: 'Recent announcements' })).toContainText((await lab.frame()).sentence);
     });
 
     await test.step('1 selects the crashed node and R restarts it', async () => {

@@ -7,7 +7,7 @@ import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import { stepUntilVisible } from './lesson-steps.ts';
 import type { Locator, Page } from '@playwright/test';
 
-const liveRegionOf = (page: Page): Locator => page.getByRole('group', { name: 'Recent announcements' });
+const liveRegionOf = (page: Page): Locator => page.getByRole('region', { name: 'Recent announcements' });
 
 test('a blind student finishes the first three lessons', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();

@@ -1,3 +1,4 @@
+import { findAxeViolations } from '../../tools/tests/axe.ts';
 import { expect, test } from '../new-user.ts';
 
 test('a listener hears every headline of Play, reads the log, and causes no fault by accident', async ({ lab, page }) => {
@@ -22,6 +23,7 @@ test('a listener hears every headline of Play, reads the log, and causes no faul
     await lab.nextUntil('chosen');
     await page.getByRole('gridcell', { name: 'n1, slot 1: x=1, ballot 1.n1' }).press('ArrowDown');
     await expect(page.getByRole('gridcell', { name: 'n2, slot 1: x=1, ballot 1.n1' })).toBeFocused();
+    expect(await findAxeViolations(page, '[role=grid]')).toEqual([]);
   });
 
   await test.step('a letter causes no fault on a grid, slider, node or menu', async () => {
@@ -36,12 +38,12 @@ test('a listener hears every headline of Play, reads the log, and causes no faul
     await lab.playButton().press('x');
     await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   });
-});
 
-test('a lesson announces its question, and begins the feedback with the verdict', async ({ page }) => {
-  await page.goto('./#lesson=one-log&step=2');
-  const question = await page.locator('.question-ask').innerText();
-  await expect(page.getByRole('log')).toContainText(`Question: ${question}`);
-  await page.getByRole('group', { name: question }).getByRole('button').first().press('Enter');
-  await expect(page.getByRole('log').getByText(/^Incorrect\. .*Correct answer: /)).toBeAttached();
+  await test.step('a lesson announces its question, and begins the feedback with the verdict', async () => {
+    await page.goto('./#lesson=one-log&step=2');
+    const question = await page.locator('.question-ask').innerText();
+    await expect(spoken).toContainText(`Question: ${question}`);
+    await page.getByRole('group', { name: question }).getByRole('button').first().press('Enter');
+    await expect(spoken.getByText(/^Incorrect\. .*Correct answer: /)).toBeAttached();
+  });
 });

@@ -11,13 +11,13 @@ export function LiveRegion() {
   useEffect(listen, []);
   // Orca would speak a label of the live region itself before every announcement.
   return (
-    <div className="unseen" role="group" aria-label="Recent announcements">
+    <section className="unseen" aria-label="Recent announcements">
       <div role="log" aria-live="polite" data-testid="spoken">
         {announcements.map(({ id, text }) => (
           <p key={id}>{text}</p>
         ))}
       </div>
-    </div>
+    </section>
   );
 }
 
