@@ -24,6 +24,7 @@ import {
   nameQuorum,
   nameSlots,
   nodesAndVerb,
+  quorumNoun,
   sentenceCase,
   type LossReason,
   type MessageRef,
@@ -175,7 +176,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
       : isQuorum(tally)
         ? hasLeader
           ? 'No node can get the replies that it needs to complete a new write.'
-          : 'No possible leader can reach a quorum, so no new write can complete.'
+          : 'No possible leader can reach enough nodes, so no new write can complete.'
         : `Too few nodes are available for ${nameQuorum(tally.electorates)}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`,
   }),
   'losses-end': () => ({ text: 'The network also stops dropping messages by their type.' }),
@@ -191,8 +192,8 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   'quorum-fsync': ({ micros, before, tally }) => ({
     text:
       micros === before
-        ? `${articleAOr('Each')} write waits only for the fastest quorum, whose disks are as fast as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
-        : `${articleAOr('Each')} write waits for the fsync of a quorum, now about ${formatDuration(micros)}.`,
+        ? `${articleAOr('Each')} write waits only for the fastest ${quorumNoun(tally.electorates[0]!)}, whose disks are as fast as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
+        : `${articleAOr('Each')} write waits for the fsync of a ${quorumNoun(tally.electorates[0]!)}, now about ${formatDuration(micros)}.`,
   }),
   dropped({ messages }) {
     const first = messages[0]!;

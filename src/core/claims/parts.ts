@@ -267,7 +267,7 @@ export function describeValues(values: readonly (readonly [string, string])[] | 
   return `${lead} ${items.length === 1 ? items[0]! : verbatim(formatWordList(items))}`;
 }
 
-const quorumNoun = ({ members, needed, phase }: Electorate): string =>
+export const quorumNoun = ({ members, needed, phase }: Electorate): string =>
   phase !== undefined ? `Phase ${phase} quorum` : needed === majorityOf(members.length) ? 'majority' : 'quorum';
 
 /** `a majority of the 5 members`. The members are listed unless they are the first nodes. */

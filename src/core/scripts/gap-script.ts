@@ -71,12 +71,14 @@ const knowsNextSlotChosen: Stage = ({ world, node, slot }) =>
 const waitUntilSlotApplied: Stage = (rehearsal) =>
   rehearsal.waitFor(() => rehearsal.world.nodes.some(({ node }) => node.appliedIndex >= rehearsal.slot));
 
-/** If the old leader's vote reaches the new one, the slot gets that command instead. */
+/** If the old leader's vote reaches the new one, the slot gets that command instead. A leader that breaks the rule leaves it open. */
 const waitForNoOp: Stage = (rehearsal) =>
   rehearsal.waitFor((events) => {
+    const { world } = rehearsal;
+    const isSkipped = world.nodes.some(({ node }) => nodeStateReaderOf(world).skippedSlots?.(node).includes(rehearsal.slot));
     const applied = events.filter((event) => event.kind === 'apply').find(({ slot }) => slot === rehearsal.slot);
     rehearsal.hasOtherOutcome = applied?.entry.type !== 'noop';
-    return applied !== undefined;
+    return applied !== undefined || isSkipped;
   });
 
 export const GAP_SCRIPT: Script = {

@@ -12,7 +12,7 @@ describe.each(['multi-paxos', 'raft'])('a change of disk speed in %s', (protocol
   it.each([
     ['set sync=98ms', /^With fsync at 98 ms, a trial write takes 138 ms instead of 41 ms\./],
     ['set sync=5s', /takes 5\.04 s instead of 41 ms/],
-    ['set sync.n2=40ms', /^With n2’s fsync at 40 ms, a trial write still takes 41 ms\. .*fastest quorum.*n1 and n3 sync/],
+    ['set sync.n2=40ms', /^With n2’s fsync at 40 ms, a trial write still takes 41 ms\. .*fastest majority.*n1 and n3 sync/],
     ['set sync.n1=40ms', /still takes 41 ms/],
     ['set sync.n2=40ms; set sync.n3=40ms', /takes 80 ms instead of 41 ms/],
     ['crash n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms/],

@@ -107,6 +107,13 @@ describe('Make a gap', () => {
     expect(storyOf(page)).toMatchObject({ status: 'waiting', next: 4 });
   });
 
+  it('leaves the client waiting if the new leader skips the no-op', async () => {
+    const page = await openWith('story', { kind: 'break-rule', name: 'skip-no-op' });
+    await page.request('run-script', { script: 'gap' });
+    expect(kindsOf(await goTo(page, 'summary'))).not.toContain('answered');
+    expect(stepOf(page).sentences.join(' ')).toContain('no reply');
+  });
+
   it('ends in a violation if nodes apply past a gap', async () => {
     const page = await openWith('story', { kind: 'break-rule', name: 'apply-past-gap' });
     await page.request('run-script', { script: 'gap' });
