@@ -29,7 +29,7 @@ export function BrokenWorldBanner() {
       action={goBack && { label: 'Back to the original run', run: goBack }}
       broken
     >
-      {warnings.join(' ')}
+      {warnings.length > 0 ? warnings.join(' ') : 'Every rule holds so far. A later step removes one.'}
     </Banner>
   );
 }

@@ -7,7 +7,7 @@ import { migrateToCurrentEngine } from '../../ui/state/open-run.ts';
 import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
 import { saveRunAsFile } from '../../ui/state/save-run.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
-import { useRunState } from '../../ui/state/run-state.ts';
+import { useRunState, selectOriginalRun } from '../../ui/state/run-state.ts';
 import { formatEventNumber } from '../../base/index.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { isBrokenOnPurpose } from '../../core/sim/unsafe-config.ts';
@@ -24,12 +24,13 @@ const RuleCodeBanner = lazyComponent(async () => (await import('./RuleCodeBanner
 const TimeoutBanner = lazyComponent(async () => (await import('./TimeoutBanner.tsx')).TimeoutBanner);
 
 export function StatusBanners({ guided = false }: { readonly guided?: boolean }) {
+  const hasOriginalRun = useRunState((s) => selectOriginalRun(s)?.open !== undefined);
   const isUnsafe = useRunState((s) => s.frame !== null && isBrokenOnPurpose(s.frame.config));
   const hasCode = useRunState((s) => s.frame?.config.rules !== undefined);
   const isTimeoutTooShort = useRunState((s) => s.frame !== null && isElectionTimeoutTooShort(s.frame));
   return (
     <div role="region" aria-label="Run status" data-part="bands">
-      <NoticeBoundary>{isUnsafe && <BrokenWorldBanner />}</NoticeBoundary>
+      <NoticeBoundary>{(isUnsafe || hasOriginalRun) && <BrokenWorldBanner />}</NoticeBoundary>
       <NoticeBoundary>{isTimeoutTooShort && <TimeoutBanner />}</NoticeBoundary>
       <NoticeBoundary>{hasCode && <RuleCodeBanner />}</NoticeBoundary>
       <HaltedBanner />

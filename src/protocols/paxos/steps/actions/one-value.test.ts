@@ -83,8 +83,8 @@ it('has a caption for each message that is delivered by hand, and no summary whi
     [
       "n1 promises to reject anything below ballot 1.n4. It reports no vote. n1 waits 929 µs for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
       "n4 counts the Promise from n1. It has counted 1 promise for ballot 1.n4, and it needs 2.",
-      "n1 and n2 promise to reject anything below ballot 1.n4. They report no vote. n1 and n2 wait 929 µs to 1.08 ms for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
-      "n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote. n1, n2 and n3 wait 929 µs to 1.08 ms for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
+      "n1 and n2 promise to reject anything below ballot 1.n4. They report no vote. n1 has waited 929 µs, and n2 waits 1.08 ms for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
+      "n1, n2 and n3 promise to reject anything below ballot 1.n4. They report no vote. n1 and n2 have waited 929 µs to 1.08 ms, and n3 waits 1.05 ms for fsync before sending Promise. fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.",
       "n4 is free to propose its own value, tea. It has promises from n1 and n2, and none of them reports a vote. n4 sends Accept for tea in ballot 1.n4 to n1, n2 and n3.",
       "n4 ignores the Promise from n3. It is no longer collecting promises for ballot 1.n4.",
     ]

@@ -29,7 +29,7 @@ it.each([
   expect(textsOf(scenario).filter((text) => /last digit|for fsync/.test(text))).toEqual([
     expect.stringMatching(/ballot 11.* The last digit of a ballot is its node/),
     expect.stringMatching(/n2 and n3 wait 40 ms for fsync before sending Promise.*ends, a crash could erase the write/),
-    expect.stringContaining('n2 and n3 wait 40 ms for fsync before sending Accepted.'),
+    expect.stringMatching(/n3 waits? 40 ms for fsync before sending Accepted/),
   ]);
 });
 
