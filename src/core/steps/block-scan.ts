@@ -39,6 +39,8 @@ export class BlockScan {
   /** Null if the run ends before the warm-up. */
   private readonly detector: Detector | null;
   private hasRunEnded = false;
+  /** The last result of `scanPast`. One frame asks for it several times. */
+  private prefix: { readonly scanned: EventNumber; readonly steps: readonly Step[] } = { scanned: 0, steps: [] };
 
   constructor(source: StepSource, n: number) {
     const start = Math.max(0, n * BLOCK_EVENTS - WARM_UP_EVENTS);
@@ -71,17 +73,19 @@ export class BlockScan {
   }
 
   /**
-   * Scans only until the first main step after `event` is certain, and returns a prefix of the block's unnarrated steps that includes it.
+   * Scans only until the first main step after `event` is certain, and returns a prefix of the block's steps that includes it.
    * Returns null if that takes the whole block.
    */
-  scanPast(event: EventNumber): readonly Step[] | null {
+  scanPast(event: EventNumber, story?: Story): readonly Step[] | null {
     const { detector, moment, n } = this;
     // A violation can add an earlier step, for the rule that was skipped.
     if (detector?.finalSteps === undefined || moment.world.config.switches.length > 0) return null;
     const end = (n + 1) * BLOCK_EVENTS;
     while (this.event < end) {
-      const steps = this.toBlockSteps(withoutUnfinishedWrite(detector.finalSteps()), detector);
-      if (steps.some((step) => step.event > event)) return steps;
+      const detected = detector.finalSteps();
+      if ((detected.at(-1)?.event ?? 0) > event && this.prefix.scanned !== this.event)
+        this.prefix = { scanned: this.event, steps: this.toBlockSteps(withoutUnfinishedWrite(this.narrate(detected, story)), detector) };
+      if (this.prefix.steps.some((step) => step.event > event)) return this.prefix.steps;
       if (!this.advanceTo(Math.min(end, this.event + EVENTS_PER_CHECK))) break;
     }
     return null;
@@ -102,10 +106,13 @@ export class BlockScan {
     const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && story === undefined;
     if (hasBrokenRule) addSkippedRule(source, detector, moment, n);
     const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
+    return { steps: this.toBlockSteps(this.narrate(detected, story), detector), isLast, isSettled, isFinal };
+  }
+
+  private narrate(steps: readonly Step[], story: Story | undefined): readonly Step[] {
+    const { config } = this.moment.world;
     // A story's captions state the built-in rules.
-    const steps =
-      story === undefined || moment.world.config.rules !== undefined ? detected : story.narrate(detected, source, moment.world.config);
-    return { steps: this.toBlockSteps(steps, detector), isLast, isSettled, isFinal };
+    return story === undefined || config.rules !== undefined ? steps : story.narrate(steps, this.source, config);
   }
 
   private toBlockSteps(steps: readonly Step[], { vocabulary }: Detector): Step[] {

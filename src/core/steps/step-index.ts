@@ -146,7 +146,9 @@ export class StepIndex {
   }
 
   private scanPast(n: number, event: EventNumber): readonly Step[] | null {
-    return this.story === undefined ? (this.scans.get(n)?.scanPast(event) ?? null) : null;
+    // Each action changes a story's steps, so it has no scan to reuse. A new one at least need not go on to the end of the block.
+    if (this.story?.usesScripts === true && !this.blocks.has(n) && !this.scans.has(n)) this.scans.set(n, new BlockScan(this.source, n));
+    return this.scans.get(n)?.scanPast(event, this.story) ?? null;
   }
 
   private block(n: number): StepBlock {

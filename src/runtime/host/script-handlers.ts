@@ -51,6 +51,8 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   const action = applyInputs(run, unwrapOrReject(inputs), { at, event: world.events });
   run.steps.select({ event: timeline.shown.event, index: 0 });
   context.playhead.set(action.at);
+  // The database stores the action while this thread builds the frame, which is sent only afterwards.
+  run.recorder.commit(timeline).catch(context.deps.failed);
   return { forked: action.forked, keptBranch: action.keptBranch };
 }
 

@@ -253,3 +253,14 @@ it('explains a command that a slow disk puts into the log twice', { tags: ['slow
   expect(page.frame.frame.log.truth.filter((cell) => cell?.text === 'z=3')).toHaveLength(2);
   expect(steps.flatMap(({ claims }) => claims.map(({ kind }) => kind))).toContain('duplicate-skipped');
 });
+
+it.each(['story', 'raft-story'])('shows the same steps of %s whether or not it has scanned to the end', { tags: ['slow'] }, async (id) => {
+  const page = await openStory(id);
+  const shown = await readAll(page);
+  for (const script of ['partition', 'send'] as const) {
+    await page.request('run-script', { script });
+    shown.push(stepOf(page));
+  }
+  const markers = await page.request('steps-between', { from: 0, to: shown.at(-1)!.event });
+  expect(markers).toMatchObject(shown.map(({ event, index, headline }) => ({ event, index, headline })));
+});

@@ -44,6 +44,9 @@ const isInterference = ({ event, script }: InputJournalEntry): boolean =>
 
 type ScriptContext = Pick<CaptionContext, 'compareWrite' | 'endsStory'>;
 
+/** Every action narrates the story again. Branches that share an input also share the state before it. */
+const writeComparisons = new WeakMap<InputJournalEntry, WriteComparison | null>();
+
 class Narrator {
   private readonly source: StepSource;
   private readonly journal: readonly InputJournalEntry[];
@@ -109,10 +112,13 @@ class Narrator {
     const entry = inputs.find(({ event, script }) => event >= stageEnds[0]! && script?.role === 'main');
     if (entry?.input.kind !== 'command') return {};
     const compareWrite = (): WriteComparison | null => {
+      if (writeComparisons.has(entry)) return writeComparisons.get(entry)!;
       // The command can lie beyond the branch's last executed event.
       const start = this.source.momentAt(entry.event);
       while (start.event <= entry.event) start.step(this.journal);
-      return compareWithSlowDisks(start);
+      const comparison = compareWithSlowDisks(start);
+      writeComparisons.set(entry, comparison);
+      return comparison;
     };
     return { compareWrite: entry === inputs.at(-1) ? compareWrite : undefined };
   }

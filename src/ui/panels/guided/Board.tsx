@@ -115,7 +115,7 @@ function BoardPicture(props: BoardPictureProps) {
   );
 }
 
-/** True during a motion's first animation frame. The board keeps its old picture then, so that drawing it does not delay the caption. */
+/** True during a motion's first animation frame. The board keeps its old buttons and description then, so that they do not delay the picture. */
 function useIsStarting(motion: PlayingMotion | null): boolean {
   const [started, setStarted] = useState(motion);
   useEffect(() => {
@@ -140,14 +140,14 @@ function MovingPicture({ published, sceneAt, draw, motion, canAsk, isHeld }: Mov
   const isTooFast = useRunState((s) => s.playing && s.speed > 1);
   const scene = sceneAt(usePlayhead(published, isTooFast ? null : frameSource));
   const { frame } = scene;
-  const drawing = !isHeld && draw(scene);
+  const drawing = isHeld ? null : draw(scene);
   return (
     <>
       <svg className="board-picture notranslate" data-moving={motion !== null || undefined} aria-hidden>
-        <KeepLast>{drawing && <MotionShapes motion={motion} destination={scene} restingShapes={drawing.shapes} draw={draw} />}</KeepLast>
+        <MotionShapes motion={motion} destination={scene} resting={drawing} draw={draw} />
       </svg>
       <KeepLast>
-        {drawing && (
+        {drawing !== null && (
           <>
             {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
             <AfterPaint>{drawing.log && <LogTargets layout={drawing.log} frame={frame} canAsk={canAsk} />}</AfterPaint>
@@ -170,10 +170,14 @@ export function highlightOf({ lessonHighlight, selection }: Pick<UiState, 'lesso
   return selection?.kind === 'slot' ? { nodes: [], slots: [selection.slot], clients: [] } : lessonHighlight;
 }
 
+/** A motion's first picture is this far along, because its start is already on screen. */
+const FRAME_MS = 16;
+
 interface MotionShapesProps {
   readonly motion: PlayingMotion | null;
   readonly destination: BoardScene;
-  readonly restingShapes: BoardDrawing['shapes'];
+  /** The drawing of the destination, if there is one yet. */
+  readonly resting: BoardDrawing | null;
   readonly draw: (scene: BoardScene) => BoardDrawing;
 }
 
@@ -181,7 +185,7 @@ interface MotionShapesProps {
  * Redraws only the picture on each animation frame. The board's buttons and description are already those of the destination. It stays
  * mounted between motions, because creating the picture's elements again would delay every step.
  */
-function MotionShapes({ motion, destination, restingShapes, draw }: MotionShapesProps) {
+function MotionShapes({ motion, destination, resting, draw }: MotionShapesProps) {
   const [tickAt, setTickAt] = useState(0);
   useEffect(() => {
     if (motion === null) return undefined;
@@ -194,10 +198,11 @@ function MotionShapes({ motion, destination, restingShapes, draw }: MotionShapes
     });
     return () => cancelAnimationFrame(request);
   }, [motion]);
-  if (motion === null) return <SvgShapes shapes={restingShapes} />;
-  const elapsed = Math.max(0, tickAt - motion.startedAt) / 1000;
-  const scene = sceneDuringMotion(motion, motion.origin, destination, elapsed);
-  return <SvgShapes shapes={scene === destination ? restingShapes : draw(scene).shapes} />;
+  const scene =
+    motion === null
+      ? destination
+      : sceneDuringMotion(motion, motion.origin, destination, Math.max(FRAME_MS, tickAt - motion.startedAt) / 1000);
+  return <SvgShapes shapes={(scene === destination && resting !== null ? resting : draw(scene)).shapes} />;
 }
 
 interface Playhead {
