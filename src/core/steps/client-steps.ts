@@ -85,6 +85,15 @@ export function explainUnanswered(c: StepContext, command: ClientCommand, node: 
   return isQuorum(reachOf(c, node)) ? [] : claimReachFor(c, command, node);
 }
 
+/** A node that knows no leader can queue a request instead of redirecting it. */
+function explainTimeout(c: StepContext, command: ClientCommand, id: NodeId): Claims {
+  const reasons = explainUnanswered({ ...c, ignoresSent: true }, command, id);
+  const { status, node } = c.world.node(id);
+  const needsLeader = command.mode !== 'stale' && command.mode !== 'follower-lease' && !c.protocol.modes(c.world.config).isBasic;
+  if (reasons.length > 0 || status !== 'up' || node.role === 'leader' || !needsLeader) return reasons;
+  return [claim(c, 'not-leader', { node: id, role: node.role })];
+}
+
 function claimReachFor(c: StepContext, { operation, mode = 'log' }: ClientCommand, leader: NodeId): Claims {
   const isLogRead = operation.op === 'get' && mode === 'log';
   return claimReach(c, leader).map((reach) => ({ ...reach, ...(isLogRead && { isLogRead }) }));
@@ -181,7 +190,7 @@ export function findClientSteps(c: StepContext, violation: Violation | null): Cl
     if (happening.kind === 'client' && happening.what === 'timeout' && memory.takeTopic({ kind: 'retry', command })) {
       const reply = world.flights().find((f) => f.message.type === 'Reply' && isFor(f.message, command));
       const target = reply?.from ?? c.history.command(command)!.sent.at(-2)!.to;
-      const reason = [...claimUnshownRetry(c, command, target), ...explainUnanswered({ ...c, ignoresSent: true }, command, target)];
+      const reason = [...claimUnshownRetry(c, command, target), ...explainTimeout(c, command, target)];
       const isDeduplicated = (m.mode === 'log' || m.operation.op !== 'get') && !world.config.switches.includes('no-dedup');
       steps.push([
         claim(c, 'retry', { commands: [{ ...command, message }] }),

@@ -151,6 +151,10 @@ const CASES: Readonly<Record<string, Case>> = {
     tells: ['n1 has restarted since you sent it the request'],
     falsified: ['request-orphaned', { cause: 'stepped-down' }],
   },
+  'a timeout at a candidate': {
+    script: 'cluster 3 exact timeout=2s; partition n1 | n2 n3; timeout n1; command x=1 to n1',
+    tells: ['again, to n2. n1 is a candidate, not the leader.'],
+  },
   'a timeout at a deposed leader': {
     script: `${withLeader('3 exact protocol=raft')}; partition n1 | n2 n3; command x=1 to n1; timeout n2; run 100ms; heal`,
     tells: ['n1 had added the command to its log, but then lost its leadership.'],

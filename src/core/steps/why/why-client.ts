@@ -65,7 +65,7 @@ function explainCommand(inquiry: Inquiry, { since, micros, ...command }: RecentC
       ...reasons,
       ...leadership,
       ...(isLeading ? claimOutranked(c, to) : []),
-      ...(isHopeless ? claimRetry(c, command) : []),
+      ...(isHopeless || reasons.length + leadership.length === 0 ? claimRetry(c, command) : []),
     ],
     causes: [last('sent'), last('propose'), last('redirect', 'queued', 'stored-reply')],
   };
