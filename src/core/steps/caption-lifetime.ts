@@ -38,10 +38,8 @@ function knowsChosen({ world }: Moment, id: NodeId, slot: Slot): boolean {
   return node.commitIndex >= slot || nodeStateReaderOf(world).chosen(node, slot) !== undefined;
 }
 
-function readRoundMessages({ world }: Moment, round: Round): Facts {
-  const protocol = protocolStepsOf(world.config);
-  return world.flights().flatMap(({ id, message }) => (protocol.roleIn(round, message) === null ? [] : [id]));
-}
+const readMessagesOf = ({ world }: Moment, node: NodeId): Facts =>
+  world.flights().flatMap(({ id, from, to }) => (from === node || to === node ? [id] : []));
 
 function readObstacle(moment: Moment, missing: MissingReply): Facts {
   if (missing.reason === 'in-flight' || missing.reason === 'held') return isInFlight(moment, missing.message.id);
@@ -59,7 +57,10 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   outranked: ({ node, leader }, m) => [readRole(m, node), readRole(m, leader)],
   fenced: ({ old }, m) => [readRole(m, old), readAll(m, readPromise)],
   'no-quorum': (_claim, m) => readLeaders(m),
+  'leader-unheard': ({ message }, m) => [isInFlight(m, message.id), readRole(m, message.from)],
+  'election-unsent': ({ node }, m) => readSynced(m, node),
   // Replication.
+  'copies-under-way': ({ message }, m) => readMessagesOf(m, message.from),
   vote: ({ node }, m) => readSynced(m, node),
   'not-on-disk': ({ nodes }, m) => nodes.map((id) => readSynced(m, id)),
   'chosen-unknown': ({ votes }, m) => votes.map(({ slot }) => isKnownAsChosen(m.world, slot)),
@@ -68,7 +69,7 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
     [...open, ...chosen].map(({ slot }) => [isChosen(m, slot), knowsChosen(m, leader, slot)]),
   'unreported-vote': ({ slot }, m) => isChosen(m, slot),
   short: (round, m) => readCounted(m, round),
-  prospect: (round, m) => [readCounted(m, round), readRoundMessages(m, round)],
+  prospect: (round, m) => [readCounted(m, round), readMessagesOf(m, round.node)],
   missing: (round, m) => [readCounted(m, round), round.missing.map((missing) => readObstacle(m, missing))],
   'not-awaited': (round, m) => round.missing.map((missing) => readObstacle(m, missing)),
   'lease-wait': ({ leader, slot }, m) => knowsChosen(m, leader, slot),
@@ -83,12 +84,14 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   'needs-checkpoint': ({ node }, m) => readApplied(m, node),
   'checkpoint-withheld': ({ to }, m) => readApplied(m, to),
   'unapplied-write': ({ node }, m) => readApplied(m, node),
+  diverged: (_claim, m) => readAll(m, readApplied),
   agreed: (_claim, m) => readAll(m, readApplied),
   // Clients.
   unanswered: (command, m) => [isPending(m, command), readObstacle(m, command.missing)],
   'will-retry': (command, m) => [isPending(m, command), m.world.session(command.session)?.attempt],
   queued: (command, m) => [isPending(m, command), readLogEnd(m, command.node)],
   'read-check': (command, m) => isPending(m, command),
+  'request-orphaned': (command, m) => [isPending(m, command), readRole(m, command.node)],
   pending: ({ commands }, m) => commands.map((command) => isPending(m, command)),
   // One value.
   'reply-sync': ({ writers }, m) => writers.map(({ node }) => readSynced(m, node)),

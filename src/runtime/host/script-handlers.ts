@@ -49,6 +49,9 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   const chapter = isNextChapter && !isManual && !interruptsScript && command === undefined ? planChapterFromAction(script, origin) : null;
   if (chapter !== null) return startPlan(context, run, chapter);
   const action = applyInputs(run, unwrapOrReject(inputs), { at, event: world.events });
+  // A command that the script sends at the same instant shares a step with the user's.
+  if (interruptsScript && script === 'send')
+    run.advanceTo(run.steps.index.after({ event: world.events, index: LAST_STEP_INDEX }, 1, 0, 'all')[0]!.event);
   run.steps.select({ event: timeline.shown.event, index: 0 });
   context.playhead.set(action.at);
   // The database stores the action while this thread builds the frame, which is sent only afterwards.

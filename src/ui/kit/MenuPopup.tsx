@@ -21,7 +21,7 @@ export function MenuPopup() {
     window.addEventListener('resize', closeMenu);
     return () => window.removeEventListener('resize', closeMenu);
   }, [open]);
-  const { items = [], align = 'start', at, from = null } = menu ?? {};
+  const { items = [], align = 'start', side = 'bottom', at, from = null } = menu ?? {};
   return (
     <DropdownMenu.Root modal={false} open={open} onOpenChange={(isOpen) => !isOpen && closeMenu()}>
       <DropdownMenu.Trigger asChild>
@@ -32,6 +32,7 @@ export function MenuPopup() {
           key={at === undefined ? '' : `${at.left} ${at.top}`}
           className="kit-popup"
           align={align}
+          side={side}
           sideOffset={4}
           collisionPadding={8}
           loop

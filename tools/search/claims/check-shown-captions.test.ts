@@ -15,3 +15,8 @@ eachByTier(
   const { header, journal } = scenarioToRun(text);
   expect(listFalseCaptions(new RunRecord(header, journal, EVENTS))).toEqual([]);
 });
+
+it('finds the caption about fsync false if it is never dimmed', () => {
+  const { header, journal } = scenarioToRun('cluster 5 clients=0\ntimeout n1\nrun 100ms\ncommand x=1 to n1');
+  expect(listFalseCaptions(new RunRecord(header, journal, EVENTS), () => true).join()).toContain('vote: the node has replied');
+});

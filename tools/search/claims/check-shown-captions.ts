@@ -33,6 +33,7 @@ const CONTINUING_CHECKS: Partial<Checks<ClaimKind>> = {
       rivals.every(({ node, ballot }) => hasRole(scene.node(node), 'candidate', ballot)),
       'a rival has stopped',
     ),
+  'leader-unheard': ({ message }, scene) => ensure(scene.fateOf(scene.message(message)) !== 'handled', 'the message has arrived'),
   queued: (command, scene) => ensure(!scene.isAnswered(scene.command(command)), 'the command is answered'),
 };
 
@@ -48,6 +49,9 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'unreported-vote',
   'too-few-copies',
   'disrupted',
+  'asked-again',
+  'leader-unheard',
+  'caught-up-after-pause',
   'on-disk',
   'start',
   'missed-write',

@@ -126,12 +126,11 @@ async function listRejectedClaims(page: HostTestPage): Promise<string[]> {
   ];
 }
 
-it.each(['story', 'raft-story', 'late-proposer'])('finds false captions in %s if none is ever dimmed', async (id) => {
+it.each(['story', 'raft-story', 'late-proposer'])('the undisturbed %s has only true captions', async (id) => {
   const page = await openStory(id);
   await pressNextUntil(page);
   const { record } = await checkPage(page);
   expect(listFalseCaptions(record)).toEqual([]);
-  expect(listFalseCaptions(record, () => true)).not.toEqual([]);
 });
 
 describe.each(['one-phase', 'late-proposer', 'livelock'])('random touches in %s', (id) => {

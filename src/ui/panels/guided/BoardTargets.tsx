@@ -15,6 +15,7 @@ import { describeClientFrame, describeInFlightMessage, describeNodeFrame, summar
 import type { CenteredBox } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
+import { isPhoneLayout } from '../../kit/layout-mode.ts';
 import { openMenu, useMenu, type MenuItem } from '../../kit/Menu.tsx';
 import { selectItem } from '../../state/actions.ts';
 import { latestSimFrame } from '../../state/frame-source.ts';
@@ -217,5 +218,6 @@ function openItemMenu(from: HTMLElement, target: Item, canAsk: boolean, companio
   const sentence = 'Explains its state, and what it is waiting for.';
   const why =
     canAsk && target.kind === 'node' ? [{ label: 'Why?', sentence, icon: CircleQuestionMark, run: () => void askWhy(target, null) }] : [];
-  openMenu({ items: items.toSpliced(-1, 0, ...why), align: 'start', from, at: { left, top, width, height } });
+  const side = target.kind === 'node' && !isPhoneLayout() && window.innerWidth > window.innerHeight ? 'right' : 'bottom';
+  openMenu({ items: items.toSpliced(-1, 0, ...why), align: 'start', side, from, at: { left, top, width, height } });
 }

@@ -23,7 +23,7 @@ export interface FrameExplanation extends Pick<Step, 'headline' | 'sentences'> {
   readonly lastEvent?: string;
 }
 
-const EACH_SIDE_SUGGESTION = 'Try a write on each side: click a node, and choose “Send it a write”.';
+const EACH_SIDE_SUGGESTION = 'Try a write on each side: click a node.';
 
 function invitesWriteToEachSide({ claims: [claim] }: Step, { config, cuts }: Frame): boolean {
   const isAboutPartition = claim?.kind === 'two-leaders' || (claim?.kind === 'input' && claim.input.kind === 'partition');
