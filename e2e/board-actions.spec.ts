@@ -53,7 +53,8 @@ class BoardUser {
   choose(target: Locator, path: string): Promise<void> {
     return this.apply(path, async () => {
       await this.activate(target);
-      for (const name of path.split(' > ')) await this.activate(this.lab.page.getByRole('menuitem', { name: new RegExp(`^${name}`) }));
+      for (const name of path.split(' > '))
+        await this.activate(this.lab.page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).first());
       await expect(this.lab.page.getByRole('menu')).toBeHidden();
     });
   }
@@ -152,9 +153,9 @@ test.describe('on a phone', () => {
     await lab.open();
     await lab.world(`${HEALTHY_SCENARIO}run until acknowledged 30`);
     await page.evaluate(() => window.synod.toTip());
-    const cell = lab.button(/^Why\? slot \d+, n2/).first();
+    const cell = page.getByRole('gridcell', { name: /^n2, slot/ }).first();
     await lab.button('Stored rows of n2').press('Home');
-    const readSlot = async (): Promise<number> => Number(/\d+/.exec((await cell.getAttribute('aria-label'))!)![0]);
+    const readSlot = async (): Promise<number> => Number(/(?<=slot )\d+/.exec((await cell.getAttribute('aria-label'))!)![0]);
     await expect.poll(readSlot).toBe(1);
     const y = (await cell.boundingBox())!.y + 10;
     const browser = await page.context().newCDPSession(page);

@@ -114,7 +114,11 @@ export class LabPage {
 
   /** Opens the page with the test's own scenario, paused at the scenario's end. */
   async openWorld(scenario: string): Promise<void> {
-    if (this.sharedPage !== null && !isBlank(this.page)) return this.world(scenario);
+    if (this.sharedPage !== null && !isBlank(this.page)) {
+      await this.world(scenario);
+      // A closing menu can return the focus to its button after the previous test has ended, and some keys do nothing there.
+      return this.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+    }
     await this.openWithoutPlaying();
     await this.world(scenario);
     await this.sharedPage?.recordInitialState();

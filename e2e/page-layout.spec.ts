@@ -42,8 +42,8 @@ for (const viewport of [
       await expect(lab.button(/^Show (me how|the example)$/)).toBeInViewport();
       expect(await board.boundingBox()).toEqual(box);
       // A trial click fails if the rule covers the cell.
-      await lab
-        .button(/^Why\? slot \d+, n1/)
+      await lab.page
+        .getByRole('gridcell', { name: /^n1, slot/ })
         .first()
         .click({ trial: true });
     });

@@ -10,6 +10,7 @@ test('the chapters play from their buttons, and the story survives a detour and 
   await expect(lab.button('Chapter 4: Make a gap')).toBeVisible();
   await lab.button('Partition').click();
   await lab.button('Back to the story').click();
+  await lab.waitUntilPaused();
   await lab.button('Repair and continue').click();
   await expect(lab.headline()).toHaveText('The no-op has unblocked the log.');
   await lab.button('Chapter 5: Take a checkpoint').click();

@@ -20,7 +20,7 @@ test('the guide’s table and its rows of messages are pasted, answered and play
     await expect(dialog.getByRole('button', { name: /^Play: Can be elected/ })).toHaveCount(2);
     await dialog.getByRole('button', { name: 'Play: Can be elected, S3' }).click();
     await expect(dialog).toBeHidden();
-    await lab.nextUntil('S3 becomes the leader');
+    await lab.nextUntil('S3 has votes from a majority');
   });
 
   await test.step('a run starts from the table', async () => {
@@ -30,7 +30,7 @@ test('the guide’s table and its rows of messages are pasted, answered and play
     await lab.card(1).click();
     await page.getByRole('menuitem', { name: /^Start an election/ }).click();
     await expect(lab.card(1)).toHaveAccessibleName(/candidate/);
-    await lab.nextUntil('S1 becomes the leader');
+    await lab.nextUntil('S1 has votes from a majority');
   });
 
   await test.step('the third proposer hears only of A, which is then chosen', async () => {

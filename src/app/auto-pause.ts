@@ -1,4 +1,4 @@
-// Pauses the clock while a menu or a disk is open, and when nobody watches, so that a forgotten tab uses no storage or battery.
+// Pauses the clock while a menu, a disk or a request for consent is open, and when nobody watches, so that a forgotten tab uses no storage or battery.
 import { isRoutineStep } from '../core/view/board/step.ts';
 import type { EngineRequest } from '../runtime/host/protocol.ts';
 import { useMenu } from '../ui/kit/Menu.tsx';
@@ -6,6 +6,7 @@ import { engine } from '../ui/state/engine-client.ts';
 import { dismissNotice, showNotice } from '../ui/state/notices.ts';
 import { isPlayingForProgram, pausePlayback, startPlayback, togglePlay } from '../ui/state/playback.ts';
 import { DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
+import { useRepairPrompt } from '../ui/state/scripts.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 
 /** How long the clock runs without input. A busy cluster has a limit too, because one without a quorum can produce steps forever. */
@@ -15,7 +16,7 @@ const ACTION_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set(['input', 'r
 
 export function installAutoPause(): void {
   pauseForMenus();
-  pauseForDiskDialog();
+  pauseForDialogs();
   pauseWhileHidden();
   pauseWithoutInput();
 }
@@ -41,15 +42,18 @@ function pauseForMenus(): void {
   });
 }
 
-/** Pauses playback while the disk dialog covers the board, and resumes it when the dialog closes. */
-function pauseForDiskDialog(): void {
+/** Pauses playback while a dialog about the displayed state covers the board, and resumes it when the dialog closes. */
+function pauseForDialogs(): void {
   let isInterrupted = false;
-  useUiState.subscribe(({ dialog }, before) => {
-    if (dialog === before.dialog) return;
-    if (dialog === null && isInterrupted) resume();
-    isInterrupted = dialog === 'disk' && useRunState.getState().playing;
+  const update = (isClosed: boolean, pauses: boolean): void => {
+    if (isClosed && isInterrupted) void startPlayback();
+    isInterrupted = pauses && useRunState.getState().playing;
     if (isInterrupted) void pausePlayback();
-  });
+  };
+  useUiState.subscribe(({ dialog }, before) => dialog !== before.dialog && update(dialog === null, dialog === 'disk'));
+  useRepairPrompt.subscribe(
+    ({ prompt }, before) => (prompt === null) !== (before.prompt === null) && update(prompt === null, prompt !== null),
+  );
 }
 
 /** A workload at a high speed is a deliberate long run, and so is one that the console started. Both continue unattended. */
