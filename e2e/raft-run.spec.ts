@@ -23,7 +23,7 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
   await expect(help).not.toContainText(paxosTerms);
   await help.getByRole('button', { name: 'Legend' }).click();
   const legend = page.getByRole('dialog', { name: 'Legend' });
-  await expect(legend).toContainText('known to be committed');
+  await expect(legend).toContainText('knows that the value is committed');
   await expect(legend).not.toContainText(paxosTerms);
   await page.keyboard.press('Escape');
   await lab.button('Close Help').click();
