@@ -2,13 +2,14 @@
 import { ONE_VALUE_SLOT, valueOfEntry } from '../../../src/consensus/index.ts';
 import type { ScriptMark } from '../../../src/core/sim/script-mark.ts';
 import type { CaptionAssertion } from '../../../src/core/view/board/step.ts';
+import type { Proposal } from './choices.ts';
 import { ensure, isEqual, range } from './ensure.ts';
 import { hasRole, knowsChosen, quorumSizeOf, voteOf } from './nodes.ts';
 import type { Scene } from './scene.ts';
 
-export type ScriptSubject = Pick<ScriptMark, 'node' | 'slot'>;
+type ScriptSubject = Pick<ScriptMark, 'node' | 'slot'>;
 
-const chosenIn = (scene: Scene, slot: number) => scene.run.choices.chosen(slot, scene.count);
+const chosenIn = (scene: Scene, slot: number): readonly Proposal[] => scene.run.choices.chosen(slot, scene.count);
 
 export const CAPTION_CHECKS: Readonly<Record<CaptionAssertion, (scene: Scene, subject: ScriptSubject) => void>> = {
   rules({ isSafe, config }) {

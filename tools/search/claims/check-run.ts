@@ -6,6 +6,9 @@ import { USER_CLIENT_ID, type EventNumber } from '../../../src/base/units.ts';
 import type { Claim } from '../../../src/core/claims/claim.ts';
 import { loadAndSetUpScenario } from '../../../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../src/core/scenario/built-in-scenarios.ts';
+import { captionHolds } from '../../../src/core/steps/caption-lifetime.ts';
+import { StepIndex } from '../../../src/core/steps/step-index.ts';
+import { findBranchStory } from '../../../src/core/steps/story/stories.ts';
 import { BLOCK_EVENTS } from '../../../src/core/steps/step-detector.ts';
 import { makeSteppedRun, type SteppedRun } from '../../../src/core/steps/testing.ts';
 import { answerWhy, type WhyQuestion } from '../../../src/core/steps/why/answer-why.ts';
@@ -16,6 +19,8 @@ import { sortedSet } from './ensure.ts';
 import { plantErrors, type PlantedError } from './plant-errors.ts';
 import type { RunToCheck } from './random-runs.ts';
 import { RunRecord } from './run-record.ts';
+import { listCaptionFaults } from './check-shown-captions.ts';
+import { Scene } from './scene.ts';
 
 /** The claims of a step, of an answer to “Why?”, or of one cause in an answer. They are about the state after `event` events. */
 interface Explanation {
@@ -100,6 +105,26 @@ export function checkRun({ header, journal, events }: RunToCheck): RunResult {
     checkClaims(record, explanation.event, explanation.claims).map((found) => ({ ...found, explanation })),
   );
   return { record, explanations, rejected };
+}
+
+/** Returns a line for each false caption. `holds` decides which states have an undimmed caption. */
+export function listFalseCaptions(record: RunRecord, holds = captionHolds): string[] {
+  const { header, journal, events } = record;
+  const { source } = makeSteppedRun(header, journal);
+  const steps = [...new StepIndex(source, findBranchStory(header, journal)).between(0, events.length, 'all')];
+  const moment = source.momentAt(0);
+  return steps.flatMap((step, i) => {
+    while (moment.event < step.event) moment.step(journal);
+    const last = (steps[i + 1]?.event ?? events.length + 1) - 1;
+    for (; ; moment.step(journal)) {
+      const isShown = moment.event === step.event || moment.nextAt(journal) !== moment.at;
+      const faults = isShown && holds(step, moment, source) ? listCaptionFaults(step, new Scene(record, moment.event, step.claims)) : [];
+      if (faults.length > 0 || moment.event >= last)
+        return faults.map(
+          (fault) => `${fault}, at event ${moment.event} under step ${step.event}: ${[step.headline, ...step.sentences].join(' ')}`,
+        );
+    }
+  });
 }
 
 /** A name for counting: the kind, or the name of an idea. */

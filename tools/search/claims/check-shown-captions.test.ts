@@ -1,8 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
 import { eachByTier } from '../../../src/base/tier-testing.ts';
-import { listScenarios, scenarioToRun } from './check-run.ts';
-import { listFalseCaptions } from './check-shown-captions.ts';
+import { listScenarios, scenarioToRun, listFalseCaptions } from './check-run.ts';
 import { RunRecord } from './run-record.ts';
 
 const EVENTS = 600;

@@ -1,18 +1,13 @@
-// Checks each caption at every state under which the page shows it undimmed: that of its step, and later ones during playback.
+// Checks a caption at a state under which the page shows it undimmed: that of its step, or a later one during playback.
 import type { Claim, ClaimKind } from '../../../src/core/claims/claim.ts';
 import type { MissingReply } from '../../../src/core/claims/parts.ts';
 import { findScriptAt } from '../../../src/core/history/running-script.ts';
-import { captionHolds } from '../../../src/core/steps/caption-lifetime.ts';
-import { StepIndex } from '../../../src/core/steps/step-index.ts';
-import { findBranchStory } from '../../../src/core/steps/story/stories.ts';
-import { makeSteppedRun } from '../../../src/core/steps/testing.ts';
 import type { Step } from '../../../src/core/view/board/step.ts';
 import { CAPTION_CHECKS } from './caption-checks.ts';
 import { findFault } from './check-claims.ts';
 import { ensure, Rejection } from './ensure.ts';
 import { hasRole, knowsChosen } from './nodes.ts';
-import type { RunRecord } from './run-record.ts';
-import { Scene, type Checks } from './scene.ts';
+import type { Checks, Scene } from './scene.ts';
 
 const holdsReply = (scene: Scene, node: number): boolean => scene.node(node).sim.disk.held.length > 0;
 
@@ -92,7 +87,7 @@ function findLaterFault<K extends ClaimKind>(claim: Claim<K> & Claim, step: Step
   return findFault(run, count, { ...claim, events }, step.claims);
 }
 
-function listFaults(step: Step, scene: Scene): string[] {
+export function listCaptionFaults(step: Step, scene: Scene): string[] {
   const { asserts, claims } = step;
   const subject = findScriptAt(scene.run.journal, step.event) ?? { node: 0, slot: 0 };
   const faults = claims
@@ -104,24 +99,4 @@ function listFaults(step: Step, scene: Scene): string[] {
     ]);
   if (asserts !== undefined) faults.push([asserts, findRejection(() => CAPTION_CHECKS[asserts](scene, subject))]);
   return faults.flatMap(([name, reason]) => (reason === null ? [] : [`${name}: ${reason}`]));
-}
-
-/** Returns a line for each false caption. `holds` decides which states have an undimmed caption. */
-export function listFalseCaptions(record: RunRecord, holds = captionHolds): string[] {
-  const { header, journal, events } = record;
-  const { source } = makeSteppedRun(header, journal);
-  const steps = [...new StepIndex(source, findBranchStory(header, journal)).between(0, events.length, 'all')];
-  const moment = source.momentAt(0);
-  return steps.flatMap((step, i) => {
-    while (moment.event < step.event) moment.step(journal);
-    const last = (steps[i + 1]?.event ?? events.length + 1) - 1;
-    for (; ; moment.step(journal)) {
-      const isShown = moment.event === step.event || moment.nextAt(journal) !== moment.at;
-      const faults = isShown && holds(step, moment, source) ? listFaults(step, new Scene(record, moment.event, step.claims)) : [];
-      if (faults.length > 0 || moment.event >= last)
-        return faults.map(
-          (fault) => `${fault}, at event ${moment.event} under step ${step.event}: ${[step.headline, ...step.sentences].join(' ')}`,
-        );
-    }
-  });
 }

@@ -12,8 +12,7 @@ import { readTrace } from '../../../src/core/trace/trace-file.ts';
 import type { Frame } from '../../../src/core/view/frame.ts';
 import { finishStory, openStory, pressNextUntil, stepOf, storyOf } from '../../../src/runtime/host/story-testing.ts';
 import type { HostTestPage } from '../../../src/runtime/host/testing.ts';
-import { checkRun, type RunResult } from './check-run.ts';
-import { listFalseCaptions } from './check-shown-captions.ts';
+import { checkRun, type RunResult, listFalseCaptions } from './check-run.ts';
 
 function drawInput(stream: RandomStream, { nodes, flights }: Frame): SimulationInput {
   const { id: node, status } = pickRandom(stream, nodes);
