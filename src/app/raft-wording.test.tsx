@@ -205,7 +205,7 @@ it('lists Raft’s rules under “Break a rule”, and begins a broken Raft run'
   await show({ drawer: 'break-rule', closed: [...PANELS] });
   const switches = within(document.querySelector<HTMLElement>('.controls-switches')!);
   expect(switches.getAllByRole('switch')).toEqual(ruleSwitchesOf('raft').map((name) => switches.getByLabelText(formatRuleName(name))));
-  expect(screen.getByText(/keeps Raft safe/).textContent).toContain('is not Raft');
+  expect(screen.getByText(/turns off a rule of Raft/).textContent).toContain('is not Raft');
 
   fireEvent.click(switches.getByLabelText('Vote twice'));
   fireEvent.click(screen.getByText('Start the unsafe run'));

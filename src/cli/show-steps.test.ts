@@ -6,7 +6,7 @@ const SCENARIO = 'cluster 3 clients=0\ntimeout n1\nrun until leader n1\ncommand 
 it('show --steps prints each step with its reason', async () => {
   const { code, out } = await runCli(['show', '-', '--steps'], (await runCli(['run', '-'], SCENARIO)).out);
   expect(code).toBe(0);
-  expect(out).toMatch(/\n\d+ [\d.]+ n1 sends Prepare to n2 and n3, .*\n {2}This is Phase 1/);
+  expect(out).toMatch(/\n\d+ [\d.]+ n1 sends Prepare to n2 and n3, .*\n {2}Prepare asks.*Phase 1/);
   expect(out).toContain('n1 applies slot 1 and replies to you.');
 });
 
