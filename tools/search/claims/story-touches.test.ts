@@ -148,9 +148,8 @@ describe.each(['one-phase', 'late-proposer', 'livelock'])('random touches in %s'
         { kind: 'crash', node: 1 + randomBelow(stream, 4) },
         { kind: 'set', field: 'backoff', value: true },
       ];
-      // The run refuses some of these, such as any input after a violation.
       for (const input of [...inputs.filter(() => randomBelow(stream, 2) === 0), { kind: 'propose', node: 5, value: 'milk' } as const])
-        await page.request('input', { input }).catch(() => undefined);
+        await page.request('input', { input }).catch((error: Error) => expect.soft(error.message).toMatch(/violat|is down already/));
       let presses = 0;
       await pressNextUntil(page, () => ++presses === 40);
       expect.soft(await listRejectedClaims(page), `touched at step ${position}`).toEqual([]);
