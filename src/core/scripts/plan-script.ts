@@ -40,7 +40,7 @@ function describeSetupFailure({ world }: Rehearsal): string {
 interface RehearsedPlan {
   readonly plan: ScriptPlan;
   /** False if the script has another outcome than it is meant to show, or if a second election distracts from a chapter's point. */
-  readonly isClear: boolean;
+  readonly hasIntendedOutcome: boolean;
 }
 
 function rehearse(
@@ -71,7 +71,7 @@ function rehearse(
     ...entry,
     script: { name, isChapter, role, start, stageEnds, nextInput: inputs[i + 1]?.event ?? null, node, slot },
   }));
-  return ok({ plan, isClear: !rehearsal.hasOtherOutcome && !(isChapter && rehearsal.campaigns > 1) });
+  return ok({ plan, hasIntendedOutcome: !rehearsal.hasOtherOutcome && !(isChapter && rehearsal.campaigns > 1) });
 }
 
 const MAX_ATTEMPTS = 4;
@@ -79,9 +79,9 @@ const MAX_ATTEMPTS = 4;
 /** Repairs as little as possible, and prefers a start after which the script's point is clear. */
 function planFromBeginning(task: PlanningTask): Result<ScriptPlan> {
   let result = rehearse(task, 'needed', 0);
-  for (let attempt = 1; attempt < MAX_ATTEMPTS && result.ok && !result.value.isClear; attempt++) {
+  for (let attempt = 1; attempt < MAX_ATTEMPTS && result.ok && !result.value.hasIntendedOutcome; attempt++) {
     const later = rehearse(task, 'needed', attempt);
-    if (later.ok && later.value.isClear) result = later;
+    if (later.ok && later.value.hasIntendedOutcome) result = later;
   }
   if (!result.ok) result = rehearse(task, 'faults', 1);
   if (!result.ok) result = rehearse(task, 'settings', 2);

@@ -146,7 +146,7 @@ export class StepIndex {
   }
 
   private scanPast(n: number, event: EventNumber): readonly Step[] | null {
-    // Each action changes a story's steps, so it has no scan to reuse. A new one at least need not go on to the end of the block.
+    // A story cannot reuse a scan after an action. Start a new scan, which stops at the next step instead of the end of the block.
     if (this.story?.usesScripts === true && !this.blocks.has(n) && !this.scans.has(n)) this.scans.set(n, new BlockScan(this.source, n));
     return this.scans.get(n)?.scanPast(event, this.story) ?? null;
   }

@@ -27,7 +27,7 @@ function findRetries(world: AnyWorld): SimulationInput[] {
     .map(({ id, node }) => ({ kind: 'propose', node: id, value: valueOfEntry(reader.wanted!(node)!)! }));
 }
 
-/** Adds the retries to the user's last action. That is the end of delivery by hand, or a later fault that strands the same attempt. */
+/** Makes each stuck proposer try again. The retries join the user's last action, so that one undo reverts both. */
 export function retryStuckProposers(run: LiveRun, at: Micros): void {
   const { shown, current } = run.timeline;
   const retries = shown.stops(current.journal) ? [] : findRetries(shown.world);

@@ -35,7 +35,7 @@ export type MenuItem = MenuAction | MoreMenuItem | CommandMenuItem | 'line' | { 
 interface MenuState {
   readonly items: readonly MenuItem[];
   readonly align: 'start' | 'center' | 'end';
-  /** Beside its anchor, a long menu can use the window's whole height. */
+  /** Where the menu opens, relative to its anchor. On the right, a long menu can use the window's whole height. */
   readonly side?: 'bottom' | 'right';
   /** Anchor rectangle in viewport pixels. Has zero size for a context menu. */
   readonly at: { readonly left: number; readonly top: number; readonly width: number; readonly height: number };

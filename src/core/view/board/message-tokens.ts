@@ -145,7 +145,7 @@ interface LabelRequest {
   readonly isRepeated: boolean;
 }
 
-/** The step's messages come first. Among them and among the others, each text comes before any repetition. */
+/** Orders the labels by priority: the step's messages first. Within each priority, labels that repeat another's text come last. */
 function listLabelRequests(scene: BoardScene, layout: ClusterLayout, groups: readonly MessageGroup[]): LabelRequest[] {
   const texts = new Set<string>();
   const requests = sortByPriority(
