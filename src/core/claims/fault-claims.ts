@@ -59,6 +59,8 @@ export interface FaultClaims {
   'no-quorum': { tally: Tally; hasLeader: boolean; repliesEarly?: true };
   /** The event's input ends at least one standing loss. */
   'losses-end': object;
+  /** These messages are in flight on links that work now. They will be lost, because a cut or a standing loss applied at their sending. */
+  'sent-while-blocked': { messages: readonly MessageRef[] };
   /** The node is paused and has the role of leader. */
   'leader-paused': { node: NodeId };
   /** The event adds this node, which is not a member. */
@@ -180,6 +182,12 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
         : `Too few nodes are available for ${nameQuorum(tally.electorates)}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`,
   }),
   'losses-end': () => ({ text: 'The network also stops dropping messages by their type.' }),
+  'sent-while-blocked': ({ messages }) => ({
+    text:
+      messages.length === 1
+        ? sentenceCase(`${nameMessage(messages[0]!)} was blocked before this repair, and is still lost.`)
+        : `The ${formatWordList([...new Set(messages.map(({ type }) => type))])} messages that were blocked before this repair are still lost.`,
+  }),
   'leader-paused': ({ node }) => ({ text: `n${node} is the leader, so its heartbeats stop.` }),
   'node-added': ({ node }) => ({
     label: 'New node',

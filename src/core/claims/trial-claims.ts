@@ -1,7 +1,7 @@
 // The claim about what a change of fsync latency does to a write.
 import { formatDuration, formatExactDuration, formatWordList, type Micros, type NodeId } from '../../base/index.ts';
 import type { DiskComparison, TrialFailure } from '../metrics/write-trial.ts';
-import type { Wordings } from './parts.ts';
+import { nodesAndVerb, type Wordings } from './parts.ts';
 
 const OMISSIONS = {
   election: 'the wait for a leader',
@@ -15,9 +15,16 @@ export type TrialOmission = keyof typeof OMISSIONS;
 export interface TrialClaims {
   /**
    * The event sets the fsync latency of `node`, or the default one (null), to `micros`. `result` is that of `compareDisks` for the
-   * latencies before and after the event. `omitted` is what delays a real write now, but not the trials.
+   * latencies before and after the event. `omitted` is what delays a real write now, but not the trials. `unchanged` are the nodes
+   * that a new default does not affect, because they have a latency of their own.
    */
-  'write-trial': { node: NodeId | null; micros: Micros; result: DiskComparison<Micros>; omitted: readonly TrialOmission[] };
+  'write-trial': {
+    node: NodeId | null;
+    micros: Micros;
+    result: DiskComparison<Micros>;
+    omitted: readonly TrialOmission[];
+    unchanged: readonly NodeId[];
+  };
 }
 
 const FAILURES: Readonly<Record<TrialFailure, string>> = {
@@ -27,17 +34,24 @@ const FAILURES: Readonly<Record<TrialFailure, string>> = {
 };
 
 export const TRIAL_WORDINGS: Wordings<TrialClaims> = {
-  'write-trial'({ node, micros, result, omitted }) {
+  'write-trial'({ node, micros, result, omitted, unchanged }) {
     const label = 'Setting';
     const setting = `${node === null ? '' : `n${node}’s `}fsync at ${formatExactDuration(micros)}`;
+    const exceptions = unchanged.length === 0 ? [] : [`${nodesAndVerb(unchanged, 'keeps its', 'keep their')} own fsync setting.`];
     if (result.outcome !== 'timed')
       return {
         label,
-        text: `${node === null ? 'The' : `n${node}’s`} fsync now takes ${formatExactDuration(micros)}, but ${FAILURES[result.outcome]}.`,
+        text: [
+          `${node === null ? 'The' : `n${node}’s`} fsync now takes ${formatExactDuration(micros)}, but ${FAILURES[result.outcome]}.`,
+          ...exceptions,
+        ],
       };
     const [before, after] = [result.before, result.after].map((time) => formatDuration(time));
     const headline = `With ${setting}, a trial write ${before === after ? `still takes ${after}` : `takes ${after} instead of ${before}`}.`;
     const omissions = omitted.map((name) => OMISSIONS[name]);
-    return { label, text: omissions.length === 0 ? headline : [headline, `The trials leave out ${formatWordList(omissions)}.`] };
+    return {
+      label,
+      text: [headline, ...exceptions, ...(omissions.length === 0 ? [] : [`The trials leave out ${formatWordList(omissions)}.`])],
+    };
   },
 };

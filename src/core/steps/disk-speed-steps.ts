@@ -22,7 +22,8 @@ export function explainDiskSpeed(c: StepContext, input: SimulationInput, before:
 
   const node = 'node' in input ? input.node : null;
   const result = mapComparison(compareDisks(world, before, config), (trial) => trial.totalMicros);
-  const trial = claim(c, 'write-trial', { node, micros: syncLatencyOf(config, node), result, omitted: listOmissions(c) });
+  const unchanged = node === null ? world.nodes.map(({ id }) => id).filter((id) => syncLatencyOf(config, id) !== config.syncMicros) : [];
+  const trial = claim(c, 'write-trial', { node, micros: syncLatencyOf(config, node), result, omitted: listOmissions(c), unchanged });
   const headline: Claims = [{ ...action, isImplied: true }, trial];
   if (result.outcome !== 'timed') return [...headline, ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : [])];
   // The fastest disks do not decide if they are cut off or far away, or if a thrifty leader does not use them.

@@ -110,11 +110,25 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
         world.network.standingLosses.length === 0 &&
         memory.takeExpected({ kind: 'end-of-standing-loss' }) !== null &&
         input.kind === 'heal';
-      return [action, ...(endsLosses ? [claim(c, 'losses-end', {})] : []), ...explainConnectivity(c), ...explainLag(c)];
+      return [
+        action,
+        ...(endsLosses ? [claim(c, 'losses-end', {})] : []),
+        ...claimSentWhileBlocked(c),
+        ...explainConnectivity(c),
+        ...explainLag(c),
+      ];
     }
     default:
       return [action];
   }
+}
+
+/** The network decides at the sending that a blocked link loses a message, so the board can show the loss after the repair. */
+function claimSentWhileBlocked(c: StepContext): Claims {
+  const isLostOnRepairedLink = ({ fate, from, to, message }: AnyInFlightMessage): boolean =>
+    (fate === 'cut' || fate === 'standing-loss') && !isHeartbeat(message) && c.world.network.findBlockage(from, to, message) === null;
+  const messages = c.world.flights().filter(isLostOnRepairedLink).map(toMessageRef);
+  return messages.length === 0 ? [] : [claim(c, 'sent-while-blocked', { messages })];
 }
 
 /** Whether a node that could otherwise campaign has ignored the request to do so. Only a lease makes it do that without a note. */

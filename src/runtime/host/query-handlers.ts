@@ -203,7 +203,9 @@ export const queryHandlers = {
       const sent = toMessageFrame(moment.world, found);
       for (let n = 0; n < MAX_DELIVERY_SEARCH && moment.event < t.tipEvent; n++) {
         const { happening: h, worldNotes, number, at } = moment.step(journal)!;
-        const endsHere = (h.kind === 'deliver' || h.kind === 'lose') && h.flight.id === flight;
+        // A message for a paused node stays in the network, where a cut can still lose it.
+        const isDeferred = worldNotes.some((w) => w.kind === 'deferred');
+        const endsHere = (h.kind === 'deliver' || h.kind === 'lose') && h.flight.id === flight && !isDeferred;
         const dropped = worldNotes.some((w) => w.kind === 'dropped' && w.flight.id === flight);
         if (endsHere || dropped) return { flight: sent, ended: { event: number, at, lost: dropped || h.kind === 'lose' } };
       }

@@ -43,3 +43,21 @@ describe('a space-time request', () => {
     await expect(page.request('past-flight', { flight: f.id, sentBy: 9_999_999 })).rejects.toThrow('There is no event');
   });
 });
+
+it('does not report a message as arrived until its paused receiver resumes', async () => {
+  const page = await openPlayedPage();
+  const playAfter = async (kind: 'pause' | 'resume') => {
+    await page.request('input', { input: { kind, node } });
+    await page.request('play', { speed: 1 });
+    await page.advance(100);
+    await page.request('pause');
+    await page.advance(PAINT_WAIT_MS);
+  };
+  const node = page.frame.frame.nodes.find(({ role }) => role === 'follower')!.id;
+  await playAfter('pause');
+  const { id, sentBy, arrivesAt } = page.frame.frame.nodes[node - 1]!.deferredMessages![0]!;
+  const findEnd = async () => (await page.request('past-flight', { flight: id, sentBy: sentBy! })).ended;
+  expect(await findEnd()).toBeNull();
+  await playAfter('resume');
+  expect((await findEnd())!.at).toBeGreaterThan(arrivesAt);
+});

@@ -198,6 +198,16 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
     const now = scene.eventOf(claim);
     ensure(now.world.network.standingLosses.length < now.previous.world.network.standingLosses.length, 'no standing loss ends');
   },
+  'sent-while-blocked'(claim, scene) {
+    const { world, event } = scene.eventOf(claim);
+    ensure(['heal', 'mend', 'stop-dropping'].includes(event.input?.kind ?? ''), 'the event is no repair');
+    ensure(claim.messages.length > 0, 'no message is named');
+    for (const { id, from, to, message } of claim.messages.map((ref) => scene.message(ref))) {
+      const fate = world.flights().find((flight) => flight.id === id)?.fate;
+      ensure(fate === 'cut' || fate === 'standing-loss', `message ${id} was not blocked`);
+      ensure(world.network.findBlockage(from, to, message) === null, `the link of message ${id} is still blocked`);
+    }
+  },
   'leader-paused'(claim, scene) {
     const node = scene.node(claim.node);
     scene.ensureSupport(claim, ({ input }) => input?.kind === 'pause' && input.node === node.id);

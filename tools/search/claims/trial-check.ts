@@ -13,6 +13,8 @@ export const TRIAL_CHECK: Checks<'write-trial'> = {
     ensure(isChanged, 'the event does not set this latency');
     const latencyIn = ({ config }: Scene): number => (node === null ? null : config.nodeSyncMicros[node - 1]) ?? config.syncMicros;
     ensureEqual(micros, latencyIn(now), 'latency');
+    const hasOtherLatency = (id: number): boolean => node === null && (now.config.nodeSyncMicros[id - 1] ?? micros) !== micros;
+    ensureEqual(claim.unchanged, now.world.nodes.map(({ id }) => id).filter(hasOtherLatency), 'unchanged nodes');
     const before = now.previous.config;
     ensureEqual(
       result,

@@ -33,7 +33,7 @@ const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
 ]);
 
 /** These steps are left out even after the user has interfered. */
-const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['chosen-unknown', 'applied', 'stored-reply']);
+const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['applied', 'stored-reply']);
 
 const changesRules = (input: SimulationInput): boolean =>
   input.kind === 'break-rule' || (input.kind === 'set' && (input.field === 'syncPolicy' || input.field === 'battery'));

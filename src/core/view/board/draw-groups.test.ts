@@ -20,7 +20,7 @@ function captionsOf(scene: BoardScene): string[] {
 eachByTier(it, { quick: 1, slow: 'all' }, [
   ['cluster 3\nisolate n1', '2 of 3 nodes / enough for writes'],
   ['cluster 3 protocol=raft\nisolate n1', '2 of 3 nodes / enough for writes'],
-  ['cluster 3\nisolate n1\ncrash n2', '1 of 3 running / too few for writes'],
+  ['cluster 3\nisolate n1\ncrash n2', '1 of 3 running here / too few for writes'],
   ['cluster 3\nisolate n1\ncut n2 -> n3', '2 of 3 nodes / too few links for writes'],
   ['cluster 3 quorum1=3 quorum2=2\nisolate n1', '2 of 3 nodes / enough for writes / too few for elections'],
   ['cluster 3 quorum1=2 quorum2=3\nisolate n1', '2 of 3 nodes / too few for writes / enough for elections'],

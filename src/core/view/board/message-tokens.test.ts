@@ -54,6 +54,13 @@ describe('the token of a message', () => {
 
 const afterElection = (script: string): BoardScene => sceneAtEnd(`cluster 3 exact clients=0\ntimeout n1\nrun 100ms\n${script}`);
 
+it('stops a message at a cut that was made during its flight', () => {
+  const tokens = tokensOf(afterElection('command x=1 to n1\nrun 12ms\ncut n1 -> n2\nrun 7ms\ncut n2 -> n1'));
+  const progressTo = (node: number) => tokens.find(({ message }) => message.name === 'Accept' && message.to === node)!.progress;
+  expect(progressTo(2)).toBe(0.5);
+  expect(progressTo(3)).toBeGreaterThan(0.8);
+});
+
 describe('messages that travel together', () => {
   it('share a label, in which each has its line as a target', () => {
     const scene = afterElection('command x=1 to n1\ncommand y=2 to n1\nrun 15ms');

@@ -56,7 +56,8 @@ export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
   const isAtStep = step?.event === frame.event && t === frame.at;
   // The messages of the last event wait if one of its later steps may be about them, or if they could answer a question.
   const hidesNewest = isAtStep && (hides(scene, 'decisions') || frame.board?.later[0]?.event === frame.event);
-  const isCut = (m: StepMessage): boolean => m.isDropped === true || frame.cuts.some(([from, to]) => from === m.from && to === m.to);
+  const isCut = (m: Pick<StepMessage, 'from' | 'to' | 'isDropped'>): boolean =>
+    m.isDropped === true || frame.cuts.some(([from, to]) => from === m.from && to === m.to);
   const isPaused = (node: Address): boolean => frame.nodes[node - 1]?.status === 'paused';
   const visible: VisibleMessage[] = [];
   const deferred = frame.nodes.flatMap((node) => node.deferredMessages ?? []);
@@ -72,7 +73,9 @@ export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
     // Paper cannot show the loss when it happens.
     const isDoomed = scene.isPrinted === true && subject !== undefined && isCut(subject);
     const reach = isPaused(flight.to) ? DEFERRED_PROGRESS : 1;
-    const progress = scene.isPrinted === true ? 0.5 : reach * messageProgress(flight, t);
+    // A link that is cut during the flight loses the message only at its arrival time. Until then, the token stops at the cut.
+    const limit = isCut(flight) && flight.waits === undefined ? LOST_PROGRESS : 1;
+    const progress = scene.isPrinted === true ? 0.5 : Math.min(limit, reach * messageProgress(flight, t));
     visible.push({
       message: isDoomed ? { ...subject, fate: 'lost' } : (subject ?? toStepMessage(flight)),
       flight,

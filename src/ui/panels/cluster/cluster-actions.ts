@@ -24,7 +24,7 @@ import { getCommand, resolveAppCommandText } from '../../state/commands.ts';
 import { termsOf, modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
-import { capitalize, formatDuration, formatNodeList } from '../../../base/index.ts';
+import { capitalize, formatDuration, formatNodeList, type NodeId } from '../../../base/index.ts';
 import { findCheckpointEngineError } from '../../../core/sim/engines.ts';
 import { DISK_FIELDS } from '../../../core/sim/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
@@ -270,3 +270,5 @@ export function loseDisk(node: NodeViewModel): MenuAction {
   };
   return node.status === 'crashed' ? action : disableAction(action, 'Crash the node first to erase its disk.');
 }
+
+export const describeDeferredMessage = (receiver: NodeId): string => `This message waits in the network until n${receiver} resumes.`;

@@ -6,6 +6,7 @@ import { hasNetworkFault, describeInFlightMessage, describeNodeStatus } from '..
 import type { MenuItem } from '../../kit/Menu.tsx';
 import { openDiskDialog } from '../../state/ui-state.ts';
 import {
+  describeDeferredMessage,
   getArrivedMessageActions,
   getDiskActions,
   getMessageActions,
@@ -123,7 +124,7 @@ const healItem = (frame: Frame): MenuItem =>
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
   const paused = frame.nodes.find((node) => node.deferredMessages?.some((message) => message.id === id));
-  const heading = paused === undefined ? 'This message has arrived.' : `This message waits in the network until n${paused.id} resumes.`;
+  const heading = paused === undefined ? 'This message has arrived.' : describeDeferredMessage(paused.id);
   if (f === undefined) return [{ heading }, ...(isOnFrozenEngine() ? [] : getArrivedMessageActions(id))];
   const { common, other } = getMessageActions(f, frame);
   return [{ heading: describeInFlightMessage(f) }, ...common, ...(other.length > 1 ? [{ more: other }] : other)];

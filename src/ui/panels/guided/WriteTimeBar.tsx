@@ -23,7 +23,8 @@ const FAILURE_MESSAGES: Readonly<Record<TrialFailure, string>> = {
 };
 
 const PART_DESCRIPTIONS = {
-  network: 'The request, the round trip to the node that completes the quorum, and the reply.',
+  network:
+    'The request, the round trip to the node that completes the quorum, and the reply. If the leader’s own fsync is last, the round trip overlaps it and adds nothing.',
   fsync: 'The wait for the disk of the node that completes the quorum.',
   other: 'Other waiting, such as a retry, an election or a busy CPU.',
 } as const;

@@ -23,11 +23,14 @@ export interface FrameExplanation extends Pick<Step, 'headline' | 'sentences'> {
   readonly lastEvent?: string;
 }
 
-const EACH_SIDE_SUGGESTION = 'Try a write on each side: click a node.';
-
-function invitesWriteToEachSide({ claims: [claim] }: Step, { config, cuts }: Frame): boolean {
+/** Until the other side has elected its own leader, its nodes would only redirect a write to the leader that is cut off. */
+function suggestWriteToEachSide({ claims: [claim] }: Step, { config, cuts, sides = [], nodes }: Frame): string[] {
   const isAboutPartition = claim?.kind === 'two-leaders' || (claim?.kind === 'input' && claim.input.kind === 'partition');
-  return isAboutPartition && cuts.length > 0 && modeOf(config).hasLog;
+  if (!isAboutPartition || cuts.length === 0 || !modeOf(config).hasLog) return [];
+  const isElectionAhead =
+    config.election !== 'basic' &&
+    sides.some((side) => side.quorums?.election === 'reached' && side.nodes.every((id) => nodes[id - 1]!.role !== 'leader'));
+  return [isElectionAhead ? 'After the election, try a write on each side.' : 'Try a write on each side: click a node.'];
 }
 
 /** Identifies the step that the caption describes. Returns '' if there is none. */
@@ -57,6 +60,6 @@ export function explainFrame(
   const colors = findNameColors(step.claims, frame, CSS_THEME_COLORS);
   if (hidesBallots) return { headline: step.headlineWithoutBallots, sentences: [], colors };
   const { headline } = step;
-  const sentences = suggestsExperiment && invitesWriteToEachSide(step, frame) ? [...step.sentences, EACH_SIDE_SUGGESTION] : step.sentences;
+  const sentences = suggestsExperiment ? [...step.sentences, ...suggestWriteToEachSide(step, frame)] : step.sentences;
   return { headline, sentences, colors, ...(!playing && frame.event > step.event && { lastEvent: formatSimulationStatus(frame, false) }) };
 }

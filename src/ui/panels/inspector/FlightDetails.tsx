@@ -9,7 +9,7 @@ import { messageProgress } from '../../../core/view/flight-motion.ts';
 import { messageShapeLabel, messageShapePath } from '../../../core/view/symbols.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { useMessageDetails, type MessageDetails } from '../../state/message-details.ts';
-import { getArrivedMessageActions, getMessageActions, listAllActions } from '../cluster/cluster-actions.ts';
+import { describeDeferredMessage, getArrivedMessageActions, getMessageActions, listAllActions } from '../cluster/cluster-actions.ts';
 import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { InspectorActions, InspectorSummary, NodeName, PropertyList, seekAction } from './PropertyList.tsx';
 import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
@@ -50,7 +50,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
           </span>
         </p>
         {notInFlight ? (
-          <InspectorSummary>{describeNotInFlight(f, frame.at, past?.ended ?? null)}</InspectorSummary>
+          <InspectorSummary>{describeNotInFlight(f, frame, past?.ended ?? null)}</InspectorSummary>
         ) : (
           <FlightProgress flight={f} />
         )}
@@ -64,7 +64,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         <PropertyList
           entries={[
             ['Sent', `${formatTime(f.sentAt)} ms`],
-            ...deliveryEntries(f, past),
+            ...deliveryEntries(f, past, frame),
             ...(f.command === '' ? [] : [['Request ID', explainRequestId(f.command)] as const]),
           ]}
         />
@@ -73,10 +73,15 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   );
 }
 
-const deliveryEntries = (f: MessageViewModel, past: MessageDetails | null): readonly (readonly [string, string])[] =>
+function describeArrival({ waits, to, arrivesAt }: MessageViewModel, { nodes }: Frame): string {
+  if (waits !== undefined) return 'when you deliver it';
+  return `${nodes[to - 1]?.status === 'paused' ? `after n${to} resumes` : `${formatTime(arrivesAt)} ms`}, unless it is lost`;
+}
+
+const deliveryEntries = (f: MessageViewModel, past: MessageDetails | null, frame: Frame): readonly (readonly [string, string])[] =>
   past === null || past.ended === null
     ? [
-        ['Arrives', f.waits === undefined ? `${formatTime(f.arrivesAt)} ms, unless it is lost` : 'when you deliver it'],
+        ['Arrives', describeArrival(f, frame)],
         ['Delay', formatDuration(f.arrivesAt - f.sentAt)],
       ]
     : [
@@ -93,8 +98,9 @@ const listSeekActions = (sentBy: EventNumber, endedBy: EventNumber | null): Menu
 const EndpointName = ({ of: address }: { readonly of: number }) =>
   isClient(address) ? <b>{formatAddress(address)}</b> : <NodeName id={address} />;
 
-function describeNotInFlight({ sentAt }: MessageViewModel, at: number, ended: MessageDetails['ended']): string {
+function describeNotInFlight({ id, to, sentAt }: MessageViewModel, { at, nodes }: Frame, ended: MessageDetails['ended']): string {
   if (at < sentAt) return 'This message has not been sent yet.';
+  if (nodes[to - 1]?.deferredMessages?.some((message) => message.id === id)) return describeDeferredMessage(to);
   if (ended === null) return 'This message is no longer in flight.';
   return `This message ${ended.lost ? 'was lost' : 'arrived'} at ${formatTime(ended.at)} ms.`;
 }

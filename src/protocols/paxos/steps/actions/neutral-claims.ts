@@ -8,7 +8,7 @@ import type { EventContext } from './event-context.ts';
 const SETUP: readonly ClaimKind[] = ['start', 'conditions', 'initial-disks', 'unsafe'];
 const FAULTS: readonly ClaimKind[] = ['input', 'input-refused', 'crash', 'restart'];
 const DISKS: readonly ClaimKind[] = ['sync-retried', 'records-kept', 'records-lost', 'still-chosen', 'battery-outcome', 'entry-erased'];
-const NETWORK: readonly ClaimKind[] = ['dropped', 'delivery-changed', 'message-lost', 'messages-held', 'losses-end'];
+const NETWORK: readonly ClaimKind[] = ['dropped', 'delivery-changed', 'message-lost', 'messages-held', 'losses-end', 'sent-while-blocked'];
 const REQUESTS: readonly ClaimKind[] = ['request', 'retry', 'retry-at-leader', 'sent', 'not-leader', 'redirect', 'will-retry'];
 const REPLIES: readonly ClaimKind[] = ['answered', 'replied', 'pending', 'client-idle', 'missed-write', 'stale-read'];
 const VIOLATIONS: readonly ClaimKind[] = ['violation', 'went-on', 'wrong-reply', 'executed-again', 'conflicting', 'conflicting-choice'];
