@@ -37,7 +37,7 @@ for (const world of ['story', 'raft-story']) {
 
     test('only the majority’s side of a partition completes a write, and Heal joins the logs', async ({ lab }) => {
       await lab.button('Partition').click();
-      await expect(captionOf(lab)).toContainText('After the election, try a write on each side');
+      await expect(captionOf(lab)).toContainText('After the election, write to each side');
       await lab.nextUntil('becomes the leader');
       const leader = (await lab.frame()).leader!.node;
       await chooseOnNode(lab, 1, 'Send it a write', 'You send x=1 to n1');

@@ -30,7 +30,7 @@ function suggestWriteToEachSide({ claims: [claim] }: Step, { config, cuts, sides
   const isElectionAhead =
     config.election !== 'basic' &&
     sides.some((side) => side.quorums?.election === 'reached' && side.nodes.every((id) => nodes[id - 1]!.role !== 'leader'));
-  return [isElectionAhead ? 'After the election, try a write on each side.' : 'Try a write on each side: click a node.'];
+  return [isElectionAhead ? 'After the election, write to each side.' : 'Try a write on each side: click a node.'];
 }
 
 /** Identifies the step that the caption describes. Returns '' if there is none. */
