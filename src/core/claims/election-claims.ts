@@ -290,7 +290,9 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     text: `n${node} raised its ${t.ballot.singular} while it was cut off, and now deposes n${leader}, which can still reach enough nodes.`,
     nodes: [node],
   }),
-  'just-resumed': ({ node }) => ({ text: `n${node} sent and handled nothing during its pause, and its timer is now overdue.` }),
+  'just-resumed': ({ node }) => ({
+    text: `n${node} sent and handled nothing during its pause, and its timer was overdue when it resumed.`,
+  }),
   reconnected: ({ node }) => ({ text: `n${node} can reach enough nodes at this moment, but has not heard from them yet.` }),
   'asked-again': ({ message: { from, type } }) => ({ text: `n${from} had to send its ${type} more than once.` }),
   'lease-over': ({ node }) => ({ text: `The lease that held n${node} back has ended.` }),

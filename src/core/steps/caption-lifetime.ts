@@ -19,6 +19,7 @@ const isInFlight = ({ world }: Moment, id: number): boolean => world.flights().s
 const isPending = ({ world }: Moment, command: CommandId): boolean => findPendingCommand(world, command) !== null;
 const isChosen = ({ checks }: Moment, slot: Slot): boolean => checks.chosen(slot) !== undefined;
 const readSynced = ({ world }: Moment, id: NodeId): Facts => world.node(id).disk.durable;
+const readHeldReplies = ({ world }: Moment, id: NodeId): Facts => world.node(id).disk.held.length;
 const readApplied = ({ world }: Moment, id: NodeId): Facts => world.node(id).node.appliedIndex;
 const readLogEnd = ({ world }: Moment, id: NodeId): Facts => world.node(id).node.log.last();
 const readPromise = ({ world }: Moment, id: NodeId): Facts => nodeStateReaderOf(world).promised(world.node(id).node);
@@ -69,7 +70,7 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
     [...open, ...chosen].map(({ slot }) => [isChosen(m, slot), knowsChosen(m, leader, slot)]),
   'unreported-vote': ({ slot }, m) => isChosen(m, slot),
   short: (round, m) => readCounted(m, round),
-  prospect: (round, m) => [readCounted(m, round), readMessagesOf(m, round.node)],
+  prospect: (round, m) => [readCounted(m, round), readMessagesOf(m, round.node), readAll(m, readHeldReplies)],
   missing: (round, m) => [readCounted(m, round), round.missing.map((missing) => readObstacle(m, missing))],
   'not-awaited': (round, m) => round.missing.map((missing) => readObstacle(m, missing)),
   'lease-wait': ({ leader, slot }, m) => knowsChosen(m, leader, slot),

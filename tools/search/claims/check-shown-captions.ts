@@ -47,6 +47,7 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'asked-again',
   'leader-unheard',
   'caught-up-after-pause',
+  'just-resumed',
   'on-disk',
   'start',
   'missed-write',
