@@ -25,9 +25,11 @@ interface FlightDetailsProps {
 export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   const past = useMessageDetails(id, sentBy);
   const found = frame.flights.find((f) => f.id === id);
-  const [lastSeen, setLastSeen] = useState<MessageViewModel | null>(found ?? null);
-  if (found !== undefined && found !== lastSeen) setLastSeen(found);
-  const f = found ?? past?.flight ?? lastSeen;
+  const deferred = frame.nodes.flatMap((node) => node.deferredMessages ?? []).find((f) => f.id === id);
+  const current = found ?? deferred;
+  const [lastSeen, setLastSeen] = useState<MessageViewModel | null>(current ?? null);
+  if (current !== undefined && current !== lastSeen) setLastSeen(current);
+  const f = current ?? past?.flight ?? lastSeen;
   if (f === null) return <InspectorSummary>This message is not in flight at the current event.</InspectorSummary>;
   const notInFlight = found === undefined;
   const canRewind = notInFlight && past?.ended?.lost === false && past.ended.event < frame.event && !isOnFrozenEngine();
@@ -50,7 +52,9 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
           </span>
         </p>
         {notInFlight ? (
-          <InspectorSummary>{describeNotInFlight(f, frame, past?.ended ?? null)}</InspectorSummary>
+          <InspectorSummary>
+            {deferred ? describeDeferredMessage(f.to) : describeNotInFlight(f, frame.at, past?.ended ?? null)}
+          </InspectorSummary>
         ) : (
           <FlightProgress flight={f} />
         )}
@@ -98,9 +102,8 @@ const listSeekActions = (sentBy: EventNumber, endedBy: EventNumber | null): Menu
 const EndpointName = ({ of: address }: { readonly of: number }) =>
   isClient(address) ? <b>{formatAddress(address)}</b> : <NodeName id={address} />;
 
-function describeNotInFlight({ id, to, sentAt }: MessageViewModel, { at, nodes }: Frame, ended: MessageDetails['ended']): string {
+function describeNotInFlight({ sentAt }: MessageViewModel, at: number, ended: MessageDetails['ended']): string {
   if (at < sentAt) return 'This message has not been sent yet.';
-  if (nodes[to - 1]?.deferredMessages?.some((message) => message.id === id)) return describeDeferredMessage(to);
   if (ended === null) return 'This message is no longer in flight.';
   return `This message ${ended.lost ? 'was lost' : 'arrived'} at ${formatTime(ended.at)} ms.`;
 }
