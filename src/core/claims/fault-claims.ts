@@ -59,7 +59,7 @@ export interface FaultClaims {
   'no-quorum': { tally: Tally; hasLeader: boolean; repliesEarly?: true };
   /** The event's input ends at least one standing loss. */
   'losses-end': object;
-  /** These messages are in flight on links that work now. They will be lost, because a cut or a standing loss applied at their sending. */
+  /** These messages were sent while their link was cut or dropped their type. The link works again, but they will still be lost. */
   'sent-while-blocked': { messages: readonly MessageRef[] };
   /** The node is paused and has the role of leader. */
   'leader-paused': { node: NodeId };
@@ -200,7 +200,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   'quorum-fsync': ({ micros, before, tally }) => ({
     text:
       micros === before
-        ? `${articleAOr('Each')} write waits only for the fastest ${quorumNoun(tally.electorates[0]!)}, whose disks are as fast as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
+        ? `${articleAOr('Each')} write waits only for the fastest ${quorumNoun(tally.electorates[0]!)}, and that wait is unchanged: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
         : `${articleAOr('Each')} write waits for the fsync of a ${quorumNoun(tally.electorates[0]!)}, now about ${formatDuration(micros)}.`,
   }),
   dropped({ messages }) {

@@ -15,7 +15,10 @@ describe.each(['multi-paxos', 'raft'])('a change of disk speed in %s', (protocol
     ['set sync.n2=40ms', /^With n2’s fsync at 40 ms, a trial write still takes 41 ms\. .*fastest majority.*n1 and n3 sync/],
     ['set sync.n1=40ms', /still takes 41 ms/],
     ['set sync.n2=40ms; set sync.n3=40ms', /takes 80 ms instead of 41 ms/],
-    ['set sync.n2=40ms; set sync.n3=40ms; set sync=5ms', /still takes 80 ms\. n2 and n3 keep their own fsync setting\./],
+    [
+      'set sync.n2=40ms; set sync.n3=40ms; set sync=5ms',
+      /still takes 80 ms\. n2 and n3 keep their own fsync setting\..*that wait is unchanged/,
+    ],
     ['crash n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms/],
     ['isolate n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms\. The leader n1 can get acknowledgments from n2,/],
     ['crash n1; set sync=10ms', /takes 50 ms instead of 41 ms\. The trials leave out the wait for a leader\./],

@@ -65,3 +65,12 @@ it('names the leader once during fast playback, and says how to get the steps ba
   const { headline, sentences } = explainFrame(fast, true, { suggestsAutoSpeed: true });
   expect([headline.match(/n1 leads/g), sentences]).toEqual([['n1 leads'], [expect.stringContaining('auto')]]);
 });
+
+it.each([
+  ['eager', 'n1 | n2 n3', 'After the election, write to each side.'],
+  ['eager', 'n1 n2 | n3', 'Try a write on each side: click a node.'],
+  ['lazy', 'n1 | n2 n3', 'Try a write on each side: click a node.'],
+])('suggests waiting only for an election that starts by itself: %s, %s', { tags: ['slow'] }, (election, groups, suggestion) => {
+  const frames = framesOf(`cluster 3 clients=0 election=${election}\ntimeout n1\nrun 100ms\npartition ${groups}`);
+  expect(explainFrame(frames[0]!, false, { suggestsExperiment: true }).sentences.at(-1)).toBe(suggestion);
+});

@@ -27,8 +27,9 @@ export interface FrameExplanation extends Pick<Step, 'headline' | 'sentences'> {
 function suggestWriteToEachSide({ claims: [claim] }: Step, { config, cuts, sides = [], nodes }: Frame): string[] {
   const isAboutPartition = claim?.kind === 'two-leaders' || (claim?.kind === 'input' && claim.input.kind === 'partition');
   if (!isAboutPartition || cuts.length === 0 || !modeOf(config).hasLog) return [];
+  const electsOnRequest = config.election === 'basic' || config.election === 'lazy';
   const isElectionAhead =
-    config.election !== 'basic' &&
+    !electsOnRequest &&
     sides.some((side) => side.quorums?.election === 'reached' && side.nodes.every((id) => nodes[id - 1]!.role !== 'leader'));
   return [isElectionAhead ? 'After the election, write to each side.' : 'Try a write on each side: click a node.'];
 }
