@@ -114,7 +114,7 @@ export class SeleniumPage {
   }
 
   async crashLeader(): Promise<void> {
-    // On a slider, a letter causes no fault. In Firefox, `:focus` matches nothing while the window is inactive.
+    // The X shortcut is disabled while a slider has the focus. In Firefox, `:focus` matches nothing while the window is inactive.
     await this.evaluate(() => document.activeElement?.closest<HTMLElement>('[role=slider]')?.blur());
     await this.press('x');
     await pollIgnoringErrors(() => this.evaluate(() => document.querySelector('[data-card="1"]')!.getAttribute('data-status'))).toBe(

@@ -123,7 +123,7 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
   }
 }
 
-/** The network decides at the sending that a blocked link loses a message, so the board can show the loss after the repair. */
+/** A message that is sent on a blocked link is lost even if the link is repaired during its flight. Lists these messages, if any. */
 function claimSentWhileBlocked(c: StepContext): Claims {
   const isLostOnRepairedLink = ({ fate, from, to, message }: AnyInFlightMessage): boolean =>
     (fate === 'cut' || fate === 'standing-loss') && !isHeartbeat(message) && c.world.network.findBlockage(from, to, message) === null;

@@ -92,7 +92,7 @@ function judgeSide(world: AnyWorld, side: readonly AnySimNode[]): SideViewModel 
     `${members.filter((member) => running.includes(member)).length} of ${members.length}${isJoint ? (i === 0 ? ' old' : ' new') : ''}`;
   return {
     nodes: side.map((n) => n.id),
-    size: `${election.map(count).join(', ')} ${running.length < side.length ? (side.length < world.nodes.length ? 'running here' : 'running') : noun}`,
+    size: `${election.map(count).join(', ')} ${running.length < side.length ? 'running here' : noun}`,
     quorums: { election: statusOf(election), write: statusOf(write) },
   };
 }

@@ -1,4 +1,4 @@
-// Checks a caption at a state under which the page shows it undimmed: that of its step, or a later one during playback.
+// Checks that a caption is true in a given state of the run: at the caption's step, or later during playback.
 import type { Claim, ClaimKind } from '../../../src/core/claims/claim.ts';
 import type { MissingReply } from '../../../src/core/claims/parts.ts';
 import { findScriptAt } from '../../../src/core/history/running-script.ts';
