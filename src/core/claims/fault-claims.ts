@@ -185,8 +185,8 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   'sent-while-blocked': ({ messages }) => ({
     text:
       messages.length === 1
-        ? sentenceCase(`${nameMessage(messages[0]!)} was blocked before this repair, and is still lost.`)
-        : `The ${formatWordList([...new Set(messages.map(({ type }) => type))])} messages that were blocked before this repair are still lost.`,
+        ? sentenceCase(`${nameMessage(messages[0]!)} was blocked before this repair, and will not arrive.`)
+        : `The ${formatWordList([...new Set(messages.map(({ type }) => type))])} messages that were blocked before this repair will not arrive.`,
   }),
   'leader-paused': ({ node }) => ({ text: `n${node} is the leader, so its heartbeats stop.` }),
   'node-added': ({ node }) => ({

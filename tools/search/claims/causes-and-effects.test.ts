@@ -78,12 +78,12 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'a repair that comes too late for the messages in flight': {
     script: `${withLeader('3 exact')}; partition n1 | n2 n3; command x=1 to n1; run 12ms; heal`,
-    tells: ['The Accept messages that were blocked before this repair are still lost.', 'x=1 is done'],
+    tells: ['The Accept messages that were blocked before this repair will not arrive.', 'x=1 is done'],
     falsified: ['sent-while-blocked', { messages: [] }],
   },
   'the end of a standing loss that has caught one message': {
     script: `${withLeader('3 exact protocol=raft')}; drop every Reply; command x=1 to n1; run 33ms; heal`,
-    tells: ['was blocked before this repair, and is still lost.'],
+    tells: ['was blocked before this repair, and will not arrive.'],
   },
   'a node that has just installed a checkpoint': {
     script: `${withLeader('3 exact checkpoint=1')}; crash n3; command x=1; run 200ms; restart n3; run until applied 1 on n3; isolate n2; heal; run 50ms; power failure`,
