@@ -1,13 +1,13 @@
 // The lists of scenarios and events. src/app/controls.test.tsx tests the forms of the other drawers.
-import { BUILT_IN_SCENARIOS } from '../src/core/scenario/built-in-scenarios.ts';
+import { LISTED_SCENARIOS } from '../src/core/scenario/built-in-scenarios.ts';
 import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 test('Worlds: all are listed, and one from each group opens paused and plays', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Scenarios');
-  expect(BUILT_IN_SCENARIOS.length).toBeGreaterThanOrEqual(8);
-  await expect(drawer.locator('.kit-list-card-button')).toHaveCount(BUILT_IN_SCENARIOS.length);
-  for (const world of BUILT_IN_SCENARIOS.filter((w, i) => BUILT_IN_SCENARIOS.findIndex((other) => other.group === w.group) === i))
+  expect(LISTED_SCENARIOS.length).toBeGreaterThanOrEqual(8);
+  await expect(drawer.locator('.kit-list-card-button')).toHaveCount(LISTED_SCENARIOS.length);
+  for (const world of LISTED_SCENARIOS.filter((w, i) => LISTED_SCENARIOS.findIndex((other) => other.group === w.group) === i))
     await test.step(world.title, async () => {
       await drawer
         .locator('.kit-list-card')

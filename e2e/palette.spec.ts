@@ -33,8 +33,8 @@ test('the palette focuses a setting’s control, also in a collapsed section', {
 
 test('the palette opens a scenario, a lesson and the user guide', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
-  await choose(lab, 'dueling candidates');
-  await expect.poll(async () => (await lab.run()).title).toBe('Dueling candidates (livelock)');
+  await choose(lab, 'asymmetric partition');
+  await expect.poll(async () => (await lab.run()).title).toBe('An asymmetric partition');
   await choose(lab, LESSON_TITLE);
   await expect.poll(async () => (await lab.run()).title).toBe(LESSON_TITLE);
   await choose(lab, 'experiment in all panels');

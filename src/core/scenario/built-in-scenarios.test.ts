@@ -8,7 +8,7 @@ import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds, parseCondition } from './condition.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
-import { DEFAULT_SCENARIO, BUILT_IN_SCENARIOS } from './built-in-scenarios.ts';
+import { DEFAULT_SCENARIO, BUILT_IN_SCENARIOS, LISTED_SCENARIOS, builtInScenarioText } from './built-in-scenarios.ts';
 
 const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   'one-phase': 'I6',
@@ -153,8 +153,14 @@ describe('the list of built-in scenarios', () => {
     }
     expect(new Set(BUILT_IN_SCENARIOS.map((w) => w.id)).size).toBe(BUILT_IN_SCENARIOS.length);
     expect(Object.keys(EXPECTED_CONDITIONS).sort()).toEqual(BUILT_IN_SCENARIOS.map((w) => w.id).sort());
-    const groups = BUILT_IN_SCENARIOS.map((w) => w.group).filter((g, i, all) => g !== all[i - 1]);
+    const groups = LISTED_SCENARIOS.map((w) => w.group).filter((g, i, all) => g !== all[i - 1]);
     expect(new Set(groups).size, 'worlds of a group stand together').toBe(groups.length);
+  });
+
+  it('omits an unlisted scenario, which still opens by its ID', () => {
+    expect(LISTED_SCENARIOS.map(({ id }) => id)).not.toContain('duelling');
+    expect(builtInScenarioText('duelling')).toMatchObject({ ok: true, value: expect.stringContaining('title Dueling candidates') });
+    expect(builtInScenarioText('none')).toMatchObject({ ok: false, error: expect.not.stringContaining('world:duelling') });
   });
 });
 

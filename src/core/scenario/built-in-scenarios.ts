@@ -55,13 +55,26 @@ const ORDER = [
   ],
 ].flat();
 
+/** These scenarios appear in no list or search. Released links, challenges and programs still open them by ID. */
+const UNLISTED_IDS: ReadonlySet<string> = new Set([
+  // Duplicates of a listed scenario.
+  'intro',
+  'raft-intro',
+  'leader-dies',
+  'duelling',
+]);
+
 const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>
   import.meta.glob<string>('./built-in/*.txt', { query: '?raw', import: 'default', eager: true }),
 );
 
 const FILES = new Map([...FIRST_VISIT_FILES, ...OTHER_FILES]);
 
+/** Includes the unlisted scenarios. */
 export const BUILT_IN_SCENARIOS: readonly BuiltInScenario[] = orderTextFiles(FILES, ORDER).map(([id, text]) => toBuiltInScenario(id, text));
+
+/** The scenarios that the gallery and the palette offer. */
+export const LISTED_SCENARIOS: readonly BuiltInScenario[] = BUILT_IN_SCENARIOS.filter(({ id }) => !UNLISTED_IDS.has(id));
 
 /** Returns a scenario's prose in the current vocabulary, for display. Runs and files keep the default one. */
 export function describeBuiltInScenario(scenario: BuiltInScenario): Pick<BuiltInScenario, 'title' | 'description' | 'suggestions'> {
@@ -74,6 +87,8 @@ export const findBuiltInScenario = (id: string): BuiltInScenario | undefined => 
 export function builtInScenarioText(id: string): Result<string> {
   const scenario = findBuiltInScenario(id);
   return scenario === undefined
-    ? errorResult(`world:${id} is not a built-in scenario; expected one of ${ORDER.map((known) => `world:${known}`).join(', ')}.`)
+    ? errorResult(
+        `world:${id} is not a built-in scenario; expected one of ${LISTED_SCENARIOS.map((listed) => `world:${listed.id}`).join(', ')}.`,
+      )
     : ok(scenario.text);
 }

@@ -1,7 +1,7 @@
 // Every scenario and lesson recommended in the documentation's index of failure scenarios must exist.
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN_SCENARIOS } from '../../../src/core/scenario/built-in-scenarios.ts';
+import { LISTED_SCENARIOS } from '../../../src/core/scenario/built-in-scenarios.ts';
 import { LESSON_TEXTS } from '../../../src/features/lessons/model/texts.ts';
 
 /** Matches table rows, except for header rows and the separators below them. */
@@ -17,7 +17,7 @@ describe('the index of failure scenarios', () => {
     expect(references).not.toEqual([]);
     for (const reference of references) {
       if (reference.startsWith('world:')) {
-        const scenario = BUILT_IN_SCENARIOS.find(({ id }) => reference === `world:${id}`);
+        const scenario = LISTED_SCENARIOS.find(({ id }) => reference === `world:${id}`);
         expect(row).toContain(`**${scenario?.title}** (\`${reference}\`)`);
       } else if (reference.startsWith('#lesson=')) expect([...LESSON_TEXTS.keys()].map((id) => `#lesson=${id}`)).toContain(reference);
       else expect(existsSync(`src/core/scenario/${reference}`), reference).toBe(true);

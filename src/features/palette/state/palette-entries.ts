@@ -1,6 +1,6 @@
 // Collects everything that the command palette can find.
 import { markupToPlainText } from '../../../core/markdown/markup.ts';
-import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
+import { LISTED_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { toSearchableScenario } from '../../../ui/panels/start/find-scenarios.ts';
 import {
@@ -80,7 +80,7 @@ function listCommandEntries(): readonly PaletteEntry[] {
 }
 
 const listScenarioEntries = (): readonly PaletteEntry[] =>
-  BUILT_IN_SCENARIOS.map((scenario) => ({
+  LISTED_SCENARIOS.map((scenario) => ({
     ...toSearchableScenario(scenario),
     id: scenario.id,
     kind: 'Scenario',

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { Play, RotateCcw, Table2 } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
-import { BUILT_IN_SCENARIOS, describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { LISTED_SCENARIOS, describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { openScenarioPaused } from '../../state/open-run.ts';
 import { openDialog } from '../../state/ui-state.ts';
@@ -20,7 +20,7 @@ import { notateForOtherRun } from '../../state/other-run-notation.ts';
 export function ScenariosDrawer() {
   const [search, setSearch] = useState('');
   const title = useRunState((s) => s.run?.title ?? '');
-  const found = filterBuiltInScenarios(BUILT_IN_SCENARIOS, search);
+  const found = filterBuiltInScenarios(LISTED_SCENARIOS, search);
   const isSearching = search.trim() !== '';
   const sections = isSearching && found.length > 0 ? [{ group: 'Best matches', scenarios: found }] : groupBuiltInScenarios(found);
   return (
@@ -29,7 +29,7 @@ export function ScenariosDrawer() {
         <TextField
           label="Search scenarios"
           bare
-          placeholder={`Search ${BUILT_IN_SCENARIOS.length} scenarios`}
+          placeholder={`Search ${LISTED_SCENARIOS.length} scenarios`}
           value={search}
           onChange={(e) => setSearch(e.target.value)}
         />

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
+import { LISTED_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
@@ -144,7 +144,7 @@ describe('the built-in scenarios', () => {
     ['exactly once', /retr/],
     ['gc pause', /^paused$/],
   ])('rank a relevant scenario first for “%s”', (query, id) => {
-    expect(filterBuiltInScenarios(BUILT_IN_SCENARIOS, query)[0]?.id).toMatch(id);
+    expect(filterBuiltInScenarios(LISTED_SCENARIOS, query)[0]?.id).toMatch(id);
   });
   it('are grouped', () => {
     expect(groupBuiltInScenarios(scenarios).map((g) => [g.group, g.scenarios.length])).toEqual([
