@@ -22,6 +22,8 @@ const WAITS = {
   replay: () => 'is replaying its log, and receives no messages until it has finished',
   /** Its processor is busy, and `count` events are queued for it. */
   cpu: (w) => `waits for its busy CPU, with ${pluralize(w.count, 'event')} queued`,
+  /** It has a sync in progress, in a run in which that blocks the node, and `count` events are queued for it. */
+  'blocking-fsync': (w) => `is blocked until its fsync ends${w.count === 0 ? '' : `, with ${pluralize(w.count, 'event')} queued`}`,
   /** The first message to another node that it holds until a sync has the type `text`, and refers to `slot` unless that is 0. */
   fsync: (w, t) => `waits for fsync before it sends ${w.text}${w.slot === 0 ? '' : ` for ${t.slot.singular} ${w.slot}`}`,
   /** It is a candidate, and needs at least `count` more promises or votes. */

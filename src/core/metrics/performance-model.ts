@@ -97,7 +97,8 @@ export function predictSteadyLoad(c: WorldConfig): SteadyLoadPrediction {
   const messagesPerPhase = 2 * (c.nodes - 1);
   if (causesRetries(c, perSecond, latencyMicros)) return NO_PREDICTION;
   const grouped = c.groupSize > 1 && c.syncPolicy === 'group' && !c.battery;
-  const unpredictable = grouped || (c.readMode !== 'log' && c.readPercent > 0) || c.lossPpm > 0 || c.delayShape === 'heavy';
+  const unpredictable =
+    grouped || c.blockingSync || (c.readMode !== 'log' && c.readPercent > 0) || c.lossPpm > 0 || c.delayShape === 'heavy';
   return {
     phase1: c.election === 'basic' ? messagesPerPhase : 0,
     phase2: c.batchSize > 1 ? null : messagesPerPhase,

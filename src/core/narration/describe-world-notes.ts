@@ -1,4 +1,5 @@
 // Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
+import { isBlockedBySync } from '../sim/disk.ts';
 import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID, verbatim } from '../../base/index.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../consensus/index.ts';
 import type { SimulatorNote, AnyProtocol, AnyWorld } from '../sim/types.ts';
@@ -98,7 +99,10 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
   truncated: () => null,
   busy(n, c) {
     const behind = n.waiting === 1 ? '' : ` behind ${pluralize(n.waiting - 1, 'other event')}`;
-    return makeRoutineDescription(`n${n.node} is busy, so ${describeQueuedEvent(c)} is queued${behind}.`, ['network'], [], { weight: 60 });
+    const state = isBlockedBySync(c.world.node(n.node).disk, c.world.config) ? 'blocked by its fsync' : 'busy';
+    return makeRoutineDescription(`n${n.node} is ${state}, so ${describeQueuedEvent(c)} is queued${behind}.`, ['network'], [], {
+      weight: 60,
+    });
   },
   'disk-full'(n, c) {
     const sent = narratorOf(c.world.config).sentBeforeFailure?.(c) ?? '';

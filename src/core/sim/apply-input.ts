@@ -4,9 +4,17 @@ import { assertNever, USER_CLIENT_ID, type Address, type Micros, type NodeId } f
 import type { Operation, ReadMode } from '../../consensus/index.ts';
 import { sendNewRequest } from './clients.ts';
 import type { WorldConfig, Flight, InFlightMessageAction, SimulationInput, AnyProtocol, AnyWorld } from './types.ts';
-import { makeDisk } from './disk.ts';
+import { isBlockedBySync, makeDisk } from './disk.ts';
 import { EVENT_TIE_BREAK_ORDER } from './event-queue.ts';
-import { crashNode, finishTruncation, fireTimerEarly, stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
+import {
+  crashNode,
+  finishTruncation,
+  fireTimerEarly,
+  stepNodeAndRunEffects,
+  rescheduleDeferredEvents,
+  scheduleWake,
+  stallSync,
+} from './node-host.ts';
 import { bootNode, makeSimNode, type SimNode } from './sim-node.ts';
 import { nodeSettingsOf } from './node-settings.ts';
 import { nodeStateReaderOf } from './reader.ts';
@@ -77,6 +85,7 @@ function setField(world: AnyWorld, field: keyof WorldConfig, value: WorldConfig[
   world.config = { ...previous, [field]: value } as WorldConfig;
   world.applySettings();
   if (field === 'clients' || field === 'load') world.reconcileClients();
+  if (field === 'blockingSync') for (const n of world.nodes) scheduleWake(world, n);
   if (field === 'byHand' && value === false) releaseHeldMessages(world);
   if ((field === 'cardKibPerSecond' || field === 'bandwidthKibPerSecond') && rateOf(world.config[field]) > rateOf(previous[field]))
     speedUpBacklog(world);
@@ -164,7 +173,8 @@ function fireElectionTimer(world: AnyWorld, n: SimNode<AnyProtocol>): void {
   const timer = reader.electionTimer?.(n.node);
   if (timer !== undefined && n.timers.has(timer)) return fireTimerEarly(world, n, timer);
   const hasFired = n.inbox.some(({ what }) => what.kind === 'timer' && what.timer === timer);
-  const reason = hasFired ? 'it has already fired and is waiting for the CPU' : reader.explainNoElection?.(n.node);
+  const obstacle = isBlockedBySync(n.disk, world.config) ? 'the fsync' : 'the CPU';
+  const reason = hasFired ? `it has already fired and is waiting for ${obstacle}` : reader.explainNoElection?.(n.node);
   refuse(world, `n${n.id}’s election timer is not running${reason === undefined ? '' : `: ${reason}`}.`);
 }
 

@@ -65,6 +65,14 @@ export const DISK_FIELDS = fieldGroup('disks', {
     description:
       'Group: one fsync for all pending records. Each: one fsync per record. Early: reply before fsync (unsafe). Background: reply immediately and fsync periodically (unsafe).',
   },
+  blockingSync: {
+    ...booleanFieldSpec(false),
+    option: 'blocking-sync',
+    label: 'fsync blocks the node',
+    description:
+      'During an fsync, the node handles no messages or timers, so a leader with a slow disk misses its heartbeats. Off: only the replies that need the fsync wait for it.',
+    added: { version: 8 },
+  },
   battery: {
     ...booleanFieldSpec(false),
     option: 'battery',

@@ -115,6 +115,9 @@ export function decideWhenToSync(disk: AnyDisk, config: WorldConfig): 'now' | 'l
   return config.groupSize <= 1 || full || config.groupMicros === 0 ? 'now' : 'later';
 }
 
+/** Whether the disk's node handles no messages or timers until its sync completes. This wait is not CPU work, and is not in `busyUntil`. */
+export const isBlockedBySync = (disk: AnyDisk, config: WorldConfig): boolean => config.blockingSync && disk.sync !== null;
+
 const rowsInNextSync = (disk: AnyDisk, config: WorldConfig): number => (config.syncPolicy === 'each' ? disk.durable + 1 : disk.rows.length);
 
 /** Starts a sync of all written rows, or of one row under the `each` policy. The latency is at least 1 µs (rule T3). */

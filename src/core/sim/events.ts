@@ -71,7 +71,7 @@ export type SimulatorNote<P extends AnyProtocol> =
   | { readonly kind: 'sync-begins'; readonly node: NodeId; readonly upTo: Lsn; readonly dueAt: Micros }
   /** The node is paused, so the event is deferred until the node resumes. */
   | { readonly kind: 'deferred'; readonly node: NodeId }
-  /** The node's processor is busy, so the message or timer is queued. */
+  /** The node's processor is busy or a sync blocks the node, so the message or timer is queued. */
   | { readonly kind: 'busy'; readonly node: NodeId; readonly waiting: number }
   /** Rule D6: rows were truncated from the log. */
   | { readonly kind: 'truncated'; readonly node: NodeId; readonly lsns: readonly Lsn[] }

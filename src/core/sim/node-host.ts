@@ -15,6 +15,7 @@ import {
   findCheckpointedRows,
   hasFailedBattery,
   holdUntilSync,
+  isBlockedBySync,
   sampleSyncLatency,
   truncateCheckpointedRows,
   writeDiskRow,
@@ -151,12 +152,18 @@ function stopOnFullDisk(world: AnyWorld, n: AnySimNode): void {
 function maybeSync(world: AnyWorld, n: AnySimNode): void {
   const ready = decideWhenToSync(n.disk, world.config);
   if (ready === 'no') return;
-  if (ready === 'now') startSync(world, n);
+  // Like an event loop, a node first handles the events that are already queued. Otherwise each blocking sync would cover only one record.
+  const handlesInboxFirst = world.config.blockingSync && n.inbox.length > 0;
+  if (ready === 'now' && !handlesInboxFirst) startSync(world, n);
   else if (n.disk.groupDueAt === null) {
-    n.disk.groupDueAt = world.now + world.config.groupMicros;
+    n.disk.groupDueAt = ready === 'now' ? estimateInboxEnd(world, n) : world.now + world.config.groupMicros;
     n.groupTag = world.agenda.schedule(n.disk.groupDueAt, EVENT_TIE_BREAK_ORDER.other, world.events, { kind: 'group', node: n.id });
   }
 }
+
+// The sync starts at this time at the latest, so that an inbox that never empties cannot postpone it forever.
+const estimateInboxEnd = ({ now, config }: AnyWorld, n: AnySimNode): Micros =>
+  Math.max(now, n.busyUntil) + n.inbox.length * (config.receiveMicros + config.sendMicros) + 1;
 
 function startSync(world: AnyWorld, n: AnySimNode): void {
   const { config } = world;
@@ -165,6 +172,7 @@ function startSync(world: AnyWorld, n: AnySimNode): void {
   const sync = beginSync(n.disk, config, actsAt(n, world.now), latency + stall, world.events);
   n.syncTag = world.agenda.schedule(sync.dueAt, EVENT_TIE_BREAK_ORDER.sync, world.events, { kind: 'sync', node: n.id });
   world.note({ kind: 'sync-begins', node: n.id, upTo: sync.upTo, dueAt: sync.dueAt });
+  if (config.blockingSync) scheduleWake(world, n);
 }
 
 /** Starts a sync when the group commit interval expires. */
@@ -182,6 +190,7 @@ export function onSyncComplete(world: AnyWorld, n: AnySimNode, s: Scheduled): Ex
   if (n.status === 'crashed') return { kind: 'sync', node: n.id, upTo: n.disk.rows.get(n.disk.durable - 1)?.lsn ?? 0, rows: 0, began };
   const { rows, released } = completeDiskSync(n.disk);
   for (const outgoing of released) sendFrom(world, n, outgoing);
+  if (world.config.blockingSync) scheduleWake(world, n);
   maybeSync(world, n);
   return { kind: 'sync', node: n.id, upTo, rows, began };
 }
@@ -253,23 +262,23 @@ export function onMessageArrived(world: AnyWorld, n: AnySimNode, s: Scheduled): 
   stepNodeAndRunEffects(world, n, { kind: 'message', from: s.what.flight.from, message: s.what.flight.message });
 }
 
-// Queues the event in FIFO order if the node's CPU is busy. Returns true if it was queued.
+// Queues the event in FIFO order if the node's CPU is busy or a sync blocks the node. Returns true if it was queued.
 function queueIfBusy(world: AnyWorld, n: AnySimNode, s: Scheduled): boolean {
-  if (n.busyUntil <= world.now && n.inbox.length === 0) return false;
+  if (n.busyUntil <= world.now && n.inbox.length === 0 && !isBlockedBySync(n.disk, world.config)) return false;
   n.inbox.push(s);
   world.note({ kind: 'busy', node: n.id, waiting: n.inbox.length });
   if (n.inbox.length === 1) scheduleWake(world, n);
   return true;
 }
 
-function scheduleWake(world: AnyWorld, n: AnySimNode): void {
-  n.wakeTag = world.agenda.schedule(Math.max(world.now, n.busyUntil), EVENT_TIE_BREAK_ORDER.other, world.events, {
-    kind: 'wake',
-    node: n.id,
-  });
+/** Schedules the next event of the inbox, replacing any earlier schedule. A blocked node has no schedule until its sync completes. */
+export function scheduleWake(world: AnyWorld, n: AnySimNode): void {
+  const isDue = n.inbox.length > 0 && !isBlockedBySync(n.disk, world.config);
+  const at = Math.max(world.now, n.busyUntil);
+  n.wakeTag = isDue ? world.agenda.schedule(at, EVENT_TIE_BREAK_ORDER.other, world.events, { kind: 'wake', node: n.id }) : -1;
 }
 
-/** Handles the oldest message or timer that is waiting for the node's CPU, and returns it as the event's trigger. */
+/** Handles the oldest message or timer in the node's inbox, and returns it as the event's trigger. */
 export function onNodeWake(world: AnyWorld, n: AnySimNode): EventTrigger<AnyProtocol> {
   const s = n.inbox.shift()!;
   const { what } = s;

@@ -40,7 +40,7 @@ export interface SimNode<P extends AnyProtocol> {
   groupTag: number;
   /** Time at which log replay ends. Until then the node neither receives messages nor acts. */
   readyAt: Micros;
-  /** Time until which the CPU is busy. Events that arrive earlier wait in `inbox`. */
+  /** Time until which the CPU is busy. Events that arrive earlier, or during a blocking sync, wait in `inbox`. */
   busyUntil: Micros;
   inbox: ScheduledEvent<P>[];
   wakeTag: number;

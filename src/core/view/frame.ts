@@ -145,6 +145,8 @@ export interface NodeViewModel {
   readonly leases?: readonly LeaseViewModel[];
   /** When the node's processor becomes idle, and the length of its queue. */
   readonly processor?: { readonly busyUntil: Micros; readonly waiting: number };
+  /** Set while an fsync blocks the node. `waiting` events are queued for that reason, and `processor` does not count them. */
+  readonly blockedBySync?: { readonly waiting: number };
   /** When the network card finishes sending its queue. Absent if bandwidth is unlimited. */
   readonly cardBusyUntil?: Micros;
   /** Offset of the node's clock from global simulation time, such as `+1.2 ms`. Empty if clocks are exact. */

@@ -22,6 +22,7 @@ import {
   type AnyWorld,
   type AnySimNode,
 } from '../sim/index.ts';
+import { isBlockedBySync } from '../sim/disk.ts';
 import { recentlyLostRows } from './project-disk.ts';
 
 /** Maximum number of messages awaiting a sync that are listed individually. */
@@ -36,6 +37,7 @@ export function buildNodeFrame(
   userKeys: readonly string[] = [],
 ): NodeViewModel {
   const down = n.status === 'crashed';
+  const isBlocked = isBlockedBySync(n.disk, world.config);
   return {
     id: n.id,
     ...(hasRegions(world.config) && { region: regionLabel(regionOfAddress(world.config, n.id)) }),
@@ -47,7 +49,8 @@ export function buildNodeFrame(
     disk: projectDisk(world, n),
     checkpointRefusal: nodeStateReaderOf(world).explainNoCheckpoint?.(n.node) ?? undefined,
     queued: down ? 0 : nodeStateReaderOf(world).queued(n.node),
-    processor: { busyUntil: down ? 0 : n.busyUntil, waiting: n.inbox.length },
+    processor: { busyUntil: down ? 0 : n.busyUntil, waiting: isBlocked ? 0 : n.inbox.length },
+    ...(isBlocked && { blockedBySync: { waiting: n.inbox.length } }),
     ...(world.config.cardKibPerSecond > 0 ? { cardBusyUntil: world.network.cardBusyUntil(n.id) } : {}),
     clock: clockText(world, n),
     cutTo,
@@ -61,6 +64,7 @@ export function findWait(world: AnyWorld, n: AnySimNode): Wait | null {
   if (n.status === 'paused') return { reason: 'paused', count: n.deferred.length };
   if (n.status === 'damaged') return { reason: 'damaged', text: n.node.damage ?? 'its disk cannot be trusted' };
   if (n.readyAt > world.now) return { reason: 'replay' };
+  if (isBlockedBySync(n.disk, world.config)) return { reason: 'blocking-fsync', count: n.inbox.length };
   if (n.busyUntil > world.now && n.inbox.length > 0) return { reason: 'cpu', count: n.inbox.length };
   // A leader does not depend on its own disk, and a message to the node itself is better explained by what the node does with it.
   const held = n.node.role === 'leader' ? undefined : n.disk.held.flatMap((h) => h.sends).find((s) => s.to !== n.id)?.message;

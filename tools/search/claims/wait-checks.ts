@@ -64,6 +64,7 @@ const queueOf = ({ paxos, raft }: NodeView): readonly unknown[] => paxos?.queue 
 const WHILE_UP: Readonly<Record<Exclude<Wait['reason'], 'down' | 'paused' | 'damaged'>, Condition>> = {
   replay: (_, { sim }, { world }) => world.now < sim.readyAt,
   cpu: ({ count }, { sim }, { world }) => count === sim.inbox.length && (count > 0 || sim.busyUntil > world.now),
+  'blocking-fsync': ({ count }, { sim }, { config }) => config.blockingSync && sim.disk.sync !== null && count === sim.inbox.length,
   fsync({ text, slot }, { id, sim }) {
     const m = sim.disk.held.flatMap((h) => h.sends).find((s) => s.to !== id)?.message;
     return m !== undefined && (m.type === text || typeOf(m) === text) && (slot === 0 || slot === slotOf(m));

@@ -86,6 +86,10 @@ function describeActivity(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   const { frame, step, colors: c } = scene;
   if (node.status !== 'up') return noteIf('property', c.ink, node.status === 'paused' && 'paused');
   if (hasTimedOut(scene, node)) return noteIf('activity', c.ink, 'timer ran out', 'timeout');
+  if (node.blockedBySync !== undefined) {
+    const { waiting } = node.blockedBySync;
+    return noteIf('waiting', c.warn, `blocked by fsync${waiting === 0 ? '' : `, ${waiting} queued`}`, 'blocked by fsync', 'blocked');
+  }
   const held = node.disk.held.filter(({ to }) => to !== node.id);
   const [first] = held;
   if (first !== undefined) {

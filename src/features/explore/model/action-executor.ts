@@ -85,6 +85,7 @@ const TIMELESS_CONFIG: Partial<WorldConfig> = {
   receiveMicros: 0,
   sendMicros: 0,
   stallPpm: 0,
+  blockingSync: false,
   clients: 0,
 };
 

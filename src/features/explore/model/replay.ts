@@ -126,6 +126,9 @@ class PathReplayer {
     const { world } = this;
     this.evaluateQuery(null);
     if (!this.wasByHand) this.apply({ kind: 'set', field: 'byHand', value: true });
+    // The model checker lets a node handle messages during a sync.
+    const { blockingSync } = world.config;
+    if (blockingSync) this.apply({ kind: 'set', field: 'blockingSync', value: false });
     for (const n of world.nodes) this.wake(n.id);
     for (const f of world.flights()) if (f.fate === 'arrive' || this.query?.aboutMessages === true) this.hold(f);
     // Syncs of the same instant precede a node's own messages. Those syncs are separate actions, so they are postponed.
@@ -139,6 +142,7 @@ class PathReplayer {
       // Resume paused nodes and automatic message delivery so that the run can continue.
       for (const n of world.nodes) this.wake(n.id);
       if (!this.wasByHand) this.apply({ kind: 'set', field: 'byHand', value: false });
+      if (blockingSync) this.apply({ kind: 'set', field: 'blockingSync', value: true });
     }
     return { journal: this.journal, events: world.events, at: world.now, violation: this.violation };
   }

@@ -22,6 +22,7 @@ export function optionalNodeProperties(n: NodeViewModel, frame: Frame): Entry[] 
     ...(n.leases ?? []).map((l) => leaseEntry(l, frame.at, t)),
     ...(n.clock === undefined || n.clock === '' ? [] : ([['Clock error', n.clock]] as const)),
     ...processorEntries(n, frame.at),
+    ...blockingSyncEntries(n),
     ...networkCardEntries(n, frame.at),
   ];
 }
@@ -37,7 +38,7 @@ export function oneValueNodeProperties(n: NodeViewModel, { at }: Frame): Entry[]
   if (proposed !== null) entries.push(['Proposes', proposed]);
   entries.push(['Known decision', decision ?? 'none']);
   if (n.cutTo.length > 0) entries.push(['Links cut to', n.cutTo.map(formatAddress).join(', ')]);
-  return [...entries, ...processorEntries(n, at), ...networkCardEntries(n, at)];
+  return [...entries, ...processorEntries(n, at), ...blockingSyncEntries(n), ...networkCardEntries(n, at)];
 }
 
 // Rules M1, M5, A4: the inspector shows a node's membership only if the cluster's membership has ever changed.
@@ -93,6 +94,10 @@ function processorEntries({ processor, status }: NodeViewModel, at: number): Ent
   if (processor === undefined || status === 'crashed' || (processor.waiting === 0 && processor.busyUntil <= at)) return [];
   const busy = processor.busyUntil > at ? `busy for another ${formatDuration(processor.busyUntil - at)}` : 'idle';
   return [['CPU', processor.waiting === 0 ? busy : `${busy}; ${pluralize(processor.waiting, 'event queued', 'events queued')}`]];
+}
+
+function blockingSyncEntries({ blockedBySync }: NodeViewModel): Entry[] {
+  return blockedBySync === undefined ? [] : [['Blocked', `by fsync; ${pluralize(blockedBySync.waiting, 'event queued', 'events queued')}`]];
 }
 
 function networkCardEntries({ cardBusyUntil = 0, status }: NodeViewModel, at: number): Entry[] {
