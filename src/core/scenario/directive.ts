@@ -59,6 +59,8 @@ export type ScenarioDirective =
     }
   /** Runs until the node has written a record, then crashes the node before the sync. */
   | { readonly kind: 'crash-after-write'; readonly node: NodeId }
+  /** Marks the state at which the page opens the run. */
+  | { readonly kind: 'open-here' }
   | { readonly kind: 'run'; readonly micros: Micros }
   | { readonly kind: 'step'; readonly events: number }
   | { readonly kind: 'run-until'; readonly condition: ScenarioCondition; readonly text: string; readonly within: Micros | null }
@@ -172,6 +174,10 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   'battery-failure': nodeInputParser('battery-failure'),
   'lose-disk': nodeInputParser('lose-disk'),
   damage: (words) => input({ kind: 'damage', node: words.node(), lsn: words.count('a record number', 1, 1_000_000_000) }),
+  open: (words) => {
+    words.require('here', 'here, after “open”');
+    return { kind: 'open-here' };
+  },
   run: takeRun,
   step: (words) => ({ kind: 'step', events: words.done ? 1 : words.count(`a number of events, up to ${MAX_STEPS}`, 1, MAX_STEPS) }),
   expect: (words) => {

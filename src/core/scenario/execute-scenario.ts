@@ -3,7 +3,13 @@
 import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import { type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import type { Scenario } from './parse-scenario.ts';
-import { ScenarioInterpreter, hasShowEventsDirective, runScenarioBlock, scenarioToRunHeader } from './interpreter.ts';
+import {
+  ScenarioInterpreter,
+  hasShowEventsDirective,
+  runScenarioBlock,
+  scenarioToRunHeader,
+  type ScenarioPosition,
+} from './interpreter.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
 import type { StoryId } from '../sim/story-id.ts';
 import { findStoryByLegacyTitle, hasStoryCluster, hasStoryInputs } from '../trace/story-start.ts';
@@ -11,10 +17,12 @@ import { findStoryByLegacyTitle, hasStoryCluster, hasStoryInputs } from '../trac
 export interface LoadedScenario extends Pick<Scenario, 'title' | 'description' | 'suggestions' | 'notation'> {
   readonly header: RunHeader;
   readonly journal: readonly InputJournalEntry[];
-  /** Number of setup events, including inputs, to execute before the run is shown. */
+  /** Number of events, including inputs, that the scenario executes. Assignments and lessons start there. */
   readonly startEvent: EventNumber;
   /** Virtual time at which playback starts: at or after the scenario's last setup event, and never after the next event. */
   readonly startAt: Micros;
+  /** Where the page opens the run: at the `open here` line, or else at the end of the scenario. */
+  readonly opening: ScenarioPosition;
   /** The violation found while executing the scenario's setup, if any. The run then opens halted at the violation. */
   readonly violation: Violation | null;
 }
@@ -44,6 +52,8 @@ export function executeScenario(
   const { journal, events, clock, violation } = script.runner;
   const { title, description, suggestions, notation } = scenario;
   const storyId = resolveScenarioStory(scenario, script);
+  // A story tells its inputs from the beginning. Its released texts have no `open here` line.
+  const impliedOpening = storyId !== undefined && journal.length > 0 ? { event: 0, at: 0 } : { event: events, at: clock };
   const opened = {
     title,
     description,
@@ -53,6 +63,7 @@ export function executeScenario(
     journal,
     startEvent: events,
     startAt: clock,
+    opening: script.markedOpening ?? impliedOpening,
     violation,
   };
   return { opened, stuck, refusals: script.warnings };

@@ -1,5 +1,5 @@
 // Executes the directives of a parsed scenario, and collects what they print.
-import { formatWordList, pluralize, assertNever } from '../../base/index.ts';
+import { formatWordList, pluralize, assertNever, type EventNumber, type Micros } from '../../base/index.ts';
 import {
   BUILT_IN_ENGINES,
   findChosenByQuorum,
@@ -35,6 +35,12 @@ const MAX_LINES = 2_000;
 /** How much a scenario prints: everything (for golden files), only `show` and `trace` directive output, or nothing. */
 export type ScenarioVerbosity = 'everything' | 'asked' | 'nothing';
 
+/** The state after `event` events. The time `at` lies between that event and the next one. */
+export interface ScenarioPosition {
+  readonly event: EventNumber;
+  readonly at: Micros;
+}
+
 type MessageDirective = Extract<ScenarioDirective, { kind: 'message' }>;
 
 /** Executes the directives of one scenario and collects their output. Mutable; do not share. */
@@ -42,6 +48,8 @@ export class ScenarioInterpreter {
   readonly runner: ScenarioRunner;
   /** One warning for each line whose input a node refused. Such a line does not end the scenario. */
   readonly warnings: string[] = [];
+  /** The position of the `open here` line, once it is executed. */
+  markedOpening: ScenarioPosition | null = null;
   private readonly verbosity: ScenarioVerbosity;
   private readonly lines: string[] = [];
   private level: TraceLevel;
@@ -92,6 +100,9 @@ export class ScenarioInterpreter {
           `n${d.node} did not write`,
         );
         return this.input({ kind: 'crash', node: d.node });
+      case 'open-here':
+        this.markedOpening = { event: this.runner.events, at: this.runner.clock };
+        return;
       case 'run':
         return this.checkStopReason(this.runner.runFor(d.micros));
       case 'step':

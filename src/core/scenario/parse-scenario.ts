@@ -166,6 +166,7 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
 function describeMisplacement(d: ScenarioDirective, { steps, started, hasActions, rulesLocation }: ParserState): string | null {
   for (const name of ['engine', 'story'] as const)
     if (isHeadLine(d, name) && steps.some((s) => isHeadLine(s.directive, name))) return `a second ${name} line; expected at most one`;
+  if (d.kind === 'open-here' && steps.some((s) => s.directive.kind === 'open-here')) return 'a second “open here”; expected at most one';
   if (d.kind === 'cluster' && started) return 'a repeated or late cluster line; expected only one, before the first action';
   if (d.kind === 'head' && d.name === 'notation' && started)
     return 'a late notation line; expected it before the cluster line and the first action';

@@ -35,6 +35,8 @@ export function printDirective(d: ScenarioDirective): string {
       return printMessageDirective(d);
     case 'crash-after-write':
       return `crash n${d.node} after-write`;
+    case 'open-here':
+      return 'open here';
     case 'run':
       return `run ${printMicros(d.micros)}`;
     case 'step':

@@ -58,7 +58,7 @@ export function* runToTable({ header, journal, events }: FlattenedRun): Generato
   return ok(holdsLinesToTable(lines, config));
 }
 
-const PASSIVE_DIRECTIVES: readonly ScenarioDirective['kind'][] = ['head', 'cluster', 'holds', 'show', 'expect', 'trace'];
+const PASSIVE_DIRECTIVES: readonly ScenarioDirective['kind'][] = ['head', 'cluster', 'holds', 'show', 'expect', 'trace', 'open-here'];
 
 /**
  * Returns the table of a text or JSON scenario's `holds` lines. Omitted promises stay unknown, and the table may be impossible. Returns

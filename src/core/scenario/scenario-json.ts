@@ -171,6 +171,7 @@ const STEP_READERS = {
     }),
   ),
   crashAfterWrite: step({ crashAfterWrite: nodeIdSchema }, (s) => ({ kind: 'crash-after-write', node: s.crashAfterWrite })),
+  openHere: step({ openHere: v.literal(true) }, () => ({ kind: 'open-here' })),
   runMicros: step({ runMicros: microsSchema }, (s) => ({ kind: 'run', micros: s.runMicros })),
   step: step({ step: integerSchema(1, 100_000) }, (s) => ({ kind: 'step', events: s.step })),
   runUntil: step({ runUntil: lineSchema, withinMicros: v.exactOptional(microsSchema) }, (s) => ({
@@ -263,6 +264,8 @@ export function directiveToJsonStep(d: Exclude<ScenarioDirective, { kind: 'head'
     }
     case 'crash-after-write':
       return { crashAfterWrite: d.node };
+    case 'open-here':
+      return { openHere: true };
     case 'run':
       return { runMicros: d.micros };
     case 'step':

@@ -24,7 +24,6 @@ import { applyInputs, resumeScript } from './apply-action.ts';
 import { setUpStory } from '../../core/scripts/plan-script.ts';
 import { loadOpeningCode } from './load-deferred-code.ts';
 import { withoutStory } from '../../core/sim/story-id.ts';
-import { findBranchStory } from '../../core/steps/story/stories.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
@@ -32,7 +31,10 @@ export interface TimelineToOpen extends TimelineWithObserver {
   readonly at: number;
 }
 
-/** Executes a scenario, and shows its end, or its start if it tells a story. Throws an error naming the invalid line. */
+/**
+ * Executes a scenario, and shows the state at which it opens. With `ignoresStory`, as for an assignment or a lesson, that is its end. Throws
+ * an error naming the invalid line.
+ */
 export async function timelineFromScenario(
   context: HandlerContext,
   title: string,
@@ -48,9 +50,9 @@ export async function timelineFromScenario(
   const story = s.startEvent === 0 ? setUpStory(header) : null;
   if (story !== null) return timelineFromHeader(context, about, story.header, story.journal, () => true, 0);
   const created = await timelineFromHeader(context, about, header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
-  if (findBranchStory(header, s.journal) === undefined) return created;
-  created.timeline.seek(0);
-  return { ...created, at: 0 };
+  if (ignoresStory) return created;
+  created.timeline.seek(s.opening.event);
+  return { ...created, at: Math.min(s.opening.at, created.at) };
 }
 
 /** Replays a trace as far as it can be verified. The returned `note` is a message about any part that could not be verified. */
