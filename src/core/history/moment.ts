@@ -11,15 +11,18 @@ import {
   type Violation,
 } from '../sim/index.ts';
 import { cloneCounters, updateRunCounters, makeRunCounters, type RunCounters } from '../metrics/counters.ts';
+import { isHeavyLoad } from '../metrics/load/heavy-load.ts';
+import { LoadSummary } from '../metrics/load/load-summary.ts';
 
 /**
- * The simulation state after one event: the cluster, invariant checks, counters and number of inputs applied. Mutable; `clone()` copies it,
+ * The simulation state after one event: the cluster, invariant checks, counters, load and number of inputs applied. Mutable; `clone()` copies it,
  * sharing only immutable data.
  */
 export class Moment {
   readonly world: AnyWorld;
   readonly checks: InvariantChecks;
   readonly counters: RunCounters;
+  readonly load: LoadSummary;
   /** The event just executed; null before the first. */
   record: AnyEventRecord | null = null;
   /** The first invariant violation up to this point, if any. */
@@ -29,16 +32,17 @@ export class Moment {
   /** Number of journal entries applied. */
   private taken = 0;
 
-  private constructor(world: AnyWorld, checks: InvariantChecks, counters: RunCounters) {
+  private constructor(world: AnyWorld, checks: InvariantChecks, counters: RunCounters, load: LoadSummary) {
     this.world = world;
     this.checks = checks;
     this.counters = counters;
+    this.load = load;
   }
 
   /** Returns the state before the first event. */
   static first(header: RunHeader): Moment {
     const world = makeAnyWorld(header);
-    return new Moment(world, makeInvariantChecks(world), makeRunCounters());
+    return new Moment(world, makeInvariantChecks(world), makeRunCounters(), new LoadSummary(isHeavyLoad(world.config)));
   }
 
   /** The number of events executed so far. */
@@ -74,6 +78,8 @@ export class Moment {
   step(journal: readonly InputJournalEntry[]): AnyEventRecord | null {
     const { world } = this;
     const entry = journal[this.taken];
+    const at = this.nextAt(journal);
+    if (at !== null) this.load.advanceTo(at, world);
     let record: AnyEventRecord | null;
     if (entry !== undefined && entry.event === world.events) {
       this.taken++;
@@ -82,7 +88,9 @@ export class Moment {
     } else record = world.step();
     if (record === null) return null;
     this.record = record;
-    updateRunCounters(this.counters, nodeStateReaderOf(world).common(record));
+    const normalized = nodeStateReaderOf(world).common(record);
+    updateRunCounters(this.counters, normalized);
+    this.load.observe(normalized, world);
     // The invariant checks keep running after a violation, because they also track which log entries are chosen.
     const found = this.checks.observe(record, world);
     this.violation ??= found;
@@ -90,7 +98,7 @@ export class Moment {
   }
 
   clone(): Moment {
-    const copy = new Moment(this.world.clone(), this.checks.clone(), cloneCounters(this.counters));
+    const copy = new Moment(this.world.clone(), this.checks.clone(), cloneCounters(this.counters), this.load.clone());
     copy.record = this.record;
     copy.violation = this.violation;
     copy.wentOn = this.wentOn;

@@ -9,11 +9,13 @@ import { ReadChecker } from '../checks/read-checker.ts';
 import { CONFIG_FIELD_NAMES, ReleasedEngineChecks, World } from '../sim/index.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { Network } from '../sim/network.ts';
+import { LoadSummary } from '../metrics/load/load-summary.ts';
+import { OpenBin } from '../metrics/load/open-bin.ts';
 import { Moment } from './moment.ts';
 import { PROTOCOL_SIMULATIONS } from '../sim/protocol.ts';
 
 /** Version of the simulation state's in-memory layout, excluding the configuration fields. */
-export const SNAPSHOT_VERSION = 9;
+export const SNAPSHOT_VERSION = 10;
 /** Snapshot layout version plus the number of settings. Settings are only ever added, so the count identifies the set. */
 export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
 
@@ -24,9 +26,11 @@ const CORE_CLASSES: SerializableClasses = {
   Chunked: ChunkedArray,
   EventRecorder,
   Heap,
+  LoadSummary,
   Machine: StateMachine,
   Moment: Moment as unknown as SerializableClasses[string],
   Network,
+  OpenBin,
   Reads: ReadChecker,
   ReleasedEngineChecks,
   World,

@@ -1,7 +1,7 @@
 // The form of a script, and the stages that several scripts share.
 import type { NodeId } from '../../base/index.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { findWorkingLeader } from '../steps/connectivity.ts';
+import { findWorkingLeader } from '../sim/working-leader.ts';
 
 /**
  * Applies an input or waits for an effect, and returns whether it succeeded. After an interruption the stage runs again from its

@@ -3,7 +3,7 @@ import { formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
 import { formatOperation } from '../../consensus/index.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type Violation } from '../sim/index.ts';
 import { MissedWriteChecker } from './missed-write-checker.ts';
-import { findWorkingLeader } from '../steps/connectivity.ts';
+import { findWorkingLeader } from '../sim/working-leader.ts';
 
 /** A stall violates no invariant. It has the form of a violation so that its run can be minimized. */
 export const STALL_ID = 'stall';

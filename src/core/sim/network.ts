@@ -70,6 +70,13 @@ export class Network<P extends AnyProtocol> {
     return null;
   }
 
+  /** Whether a cut or a standing loss keeps every message of this type from crossing the link. */
+  blocksType(from: Address, to: Address, type: StandingLoss['type']): boolean {
+    return (
+      this.isCut(from, to) || (from !== to && this.standingLosses.some((loss) => loss.type === type && lossAffectsLink(loss, from, to)))
+    );
+  }
+
   /** Returns all cut links as `[from, to]` pairs. */
   cuts(): readonly (readonly [Address, Address])[] {
     return [...this.cut].map((k) => [Math.floor(k / 1000), k % 1000] as const);
@@ -114,6 +121,11 @@ export class Network<P extends AnyProtocol> {
   /** Returns the time at which the node's network card becomes idle. */
   cardBusyUntil(node: Address): Micros {
     return Math.ceil(this.cardFree.get(node) ?? 0);
+  }
+
+  /** Returns the time at which the link has sent everything that is queued for it. */
+  linkBusyUntil(from: Address, to: Address): Micros {
+    return Math.ceil(this.linkFree.get(linkKey(from, to)) ?? 0);
   }
 
   /** Whether a network card or link needs more than `SHORT_QUEUE_MICROS` to send its queue. */

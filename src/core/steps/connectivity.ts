@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/index.ts';
 import { compareBallots, type QuorumPhase } from '../../consensus/index.ts';
 import type { Goal } from '../claims/fault-claims.ts';
 import { isQuorum, makeTally, membersOf, type Tally } from '../claims/parts.ts';
-import { nodeStateReaderOf, configuredQuorumSize, type AnyWorld, type AnySimNode } from '../sim/index.ts';
+import { nodeStateReaderOf, type AnyWorld, type AnySimNode } from '../sim/index.ts';
 import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import { dropsEvery, messageTypesOf } from './waits.ts';
 
@@ -120,15 +120,4 @@ export function explainLag(c: StepContext, only?: NodeId): Claims {
   const lacksEntries = ({ node }: AnySimNode): boolean => Math.max(node.log.last(), node.appliedIndex) < upTo;
   const nodes = reachOf(c, leader).nodes.filter((id) => (only ?? id) === id && lacksEntries(world.node(id)));
   return nodes.length === 0 ? [] : [claim(c, 'behind', { nodes, leader, upTo })];
-}
-
-/** Returns the leader that can complete a write, if there is one. */
-export function findWorkingLeader(world: AnyWorld): NodeId | undefined {
-  const [leader] = runningLeaders(world);
-  if (leader === undefined) return undefined;
-  const reader = nodeStateReaderOf(world);
-  const members = reader.members(world.node(leader).node);
-  const follows = (id: NodeId): boolean =>
-    reaches(world, leader, id) && compareBallots(reader.promised(world.node(id).node), ballotOf(world, leader)) <= 0;
-  return members.filter(follows).length >= configuredQuorumSize(world.config, 'phase2', members.length) ? leader : undefined;
 }

@@ -7,7 +7,8 @@ import { compareDisks, mapComparison } from '../metrics/write-trial.ts';
 import { syncLatencyOf } from '../sim/disk-speeds.ts';
 import { isUnsafeConfig, type SimulationInput, type WorldConfig } from '../sim/index.ts';
 import { modeOf } from '../sim/protocol-catalog.ts';
-import { explainConnectivity, findNodeWithQuorum, findWorkingLeader, runningLeaders } from './connectivity.ts';
+import { explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
+import { findWorkingLeader } from '../sim/working-leader.ts';
 import { claim, type Claims, type StepContext } from './step-context.ts';
 
 export function explainDiskSpeed(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {

@@ -5,7 +5,7 @@ import type { Moment } from '../history/moment.ts';
 import { DEFAULT_CONFIG, nodeStateReaderOf, type AnySimNode, type WorldConfig } from '../sim/index.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import { ballotOf } from './step-context.ts';
-import { findWorkingLeader } from './connectivity.ts';
+import { findWorkingLeader } from '../sim/working-leader.ts';
 
 /** The settings that cannot delay or lose a heartbeat. With the defaults of all others, no follower of a working leader times out. */
 const HARMLESS_SETTINGS: ReadonlySet<keyof WorldConfig> = new Set([

@@ -1,0 +1,104 @@
+// Names what limits the throughput. From the measured waits, it estimates the gain of doubling each resource, and names the largest.
+// `tools/search/limits` checks the result by making those changes.
+import type { NodeId } from '../../../base/index.ts';
+import { configuredQuorumSize } from '../../sim/quorums.ts';
+import { windowOf } from '../../sim/node-settings.ts';
+import type { AnyWorld, WorldConfig } from '../../sim/types.ts';
+import { meanOver, perSecondOver, sumForNode, sumOver, type LeaderLoad, type LoadBin } from './load-bin.ts';
+import type { LoadLimit } from './load-report.ts';
+
+/** Doubling one resource at best doubles the throughput. */
+const MAX_GAIN = 2;
+/** A limit must promise this factor. */
+const MIN_GAIN = 1.15;
+/** A second limit is named if it promises this share of the best limit's increase. */
+const CLOSE_SHARE = 0.65;
+/** Fewer replies than this say nothing about a limit, unless elections prevent them. */
+const MIN_REPLIES = 6;
+/** A resource that is busy for this share of the time has a standing queue. */
+const SATURATED = 0.95;
+
+type SerialResource = Extract<LoadLimit, 'disks' | 'cpu' | 'card' | 'links'>;
+
+/** Returns the node whose disk completes the fastest quorum, among the nodes that take part in the writes. */
+export function findDecidingNode(bins: readonly LoadBin[], config: WorldConfig): NodeId | null {
+  const ids = bins.at(-1)!.nodes.map((_, i) => i + 1);
+  const mostWritten = Math.max(...ids.map((id) => sumForNode(bins, id, 'written')));
+  const waitOf = (id: NodeId): number => sumForNode(bins, id, 'meanUnsynced');
+  const writers = ids.filter((id) => mostWritten > 0 && sumForNode(bins, id, 'written') >= mostWritten / 2);
+  return writers.sort((a, b) => waitOf(a) - waitOf(b))[configuredQuorumSize(config, 'phase2', ids.length) - 1] ?? writers.at(-1) ?? null;
+}
+
+/** Returns a share of the time in which there was a leader. */
+function leaderShare(bins: readonly LoadBin[], figure: keyof LeaderLoad): number {
+  const present = sumOver(bins, ({ leader }) => 1 - leader.absent);
+  return present === 0 ? 0 : sumOver(bins, ({ leader }) => leader[figure]) / present;
+}
+
+/** Returns how busy each resource was that serves one command at a time. */
+function measureUtilization(bins: readonly LoadBin[], deciding: NodeId | null): Readonly<Record<SerialResource, number>> {
+  return {
+    disks: deciding === null ? 0 : sumForNode(bins, deciding, 'diskBusy') / bins.length,
+    cpu: leaderShare(bins, 'cpuBusy'),
+    card: leaderShare(bins, 'cardBusy'),
+    links: leaderShare(bins, 'linksBusy'),
+  };
+}
+
+/** Whether commands waited all the time, for the window or for one resource. */
+export function isSaturated(bins: readonly LoadBin[], config: WorldConfig): boolean {
+  const utilization = measureUtilization(bins, findDecidingNode(bins, config));
+  return Math.max(leaderShare(bins, 'windowFull'), ...Object.values(utilization)) >= SATURATED;
+}
+
+/** Returns the factor by which the throughput would grow without elections, as far as the clients want more. */
+function estimateElectionGain(bins: readonly LoadBin[], config: WorldConfig): number {
+  const done = perSecondOver(bins, (bin) => bin.done);
+  if (config.load === 'open') return perSecondOver(bins, (bin) => bin.offered) / done;
+  const latencies = bins.flatMap(({ fastestMicros }) => fastestMicros ?? []);
+  return latencies.length === 0 ? Infinity : (config.clients * 1_000_000) / (Math.min(...latencies) + config.thinkMicros) / done;
+}
+
+function estimateGains(bins: readonly LoadBin[], world: AnyWorld): Partial<Record<LoadLimit, number>> {
+  const { config } = world;
+  const deciding = findDecidingNode(bins, config);
+  const utilization = measureUtilization(bins, deciding);
+  const resources = Object.keys(utilization) as SerialResource[];
+  /** The factor at which the next resource saturates. */
+  const headroom = (except?: SerialResource): number =>
+    Math.min(MAX_GAIN, ...resources.filter((name) => name !== except).map((name) => 1 / utilization[name]));
+  const windowUsed = leaderShare(bins, 'windowUsed');
+  const isWindowFull = leaderShare(bins, 'windowFull') >= 0.5;
+  const isOpenLoop = config.load === 'open' && sumOver(bins, (bin) => bin.unsent) === 0;
+  // Open-loop clients that get all their replies gain nothing from a faster cluster.
+  const isSatisfied = isOpenLoop && !isSaturated(bins, config);
+  // A command circulates through the window if that is full, and otherwise through its client.
+  const circulating = isWindowFull ? windowOf(world) : config.load === 'closed' ? config.clients : meanOver(bins, (bin) => bin.waiting);
+  const commandsPerSlot = isWindowFull || deciding === null ? 1 : sumOver(bins, (bin) => bin.done) / sumForNode(bins, deciding, 'written');
+  const atDisk = deciding === null ? 0 : (sumForNode(bins, deciding, 'meanUnsynced') / bins.length) * Math.max(1, commandsPerSlot);
+  const gainOf = (name: SerialResource): number => {
+    if (isSatisfied) return 1;
+    if (utilization[name] >= SATURATED) return headroom(name);
+    const timeShare = name === 'disks' ? Math.min(1, atDisk / circulating) : utilization[name] ** 2 / 2;
+    return Math.min(headroom(name), 1 / (1 - timeShare / 2));
+  };
+  return {
+    window: isWindowFull ? headroom() : 1,
+    clients: isWindowFull ? 1 : Math.min(headroom(), 1 / windowUsed),
+    ...Object.fromEntries(resources.map((name) => [name, gainOf(name)])),
+  };
+}
+
+/** `hasElections` if elections have recurred during the bins. */
+export function findLimits(bins: readonly LoadBin[], world: AnyWorld, hasElections: boolean): LoadLimit[] {
+  const hasReplies = sumOver(bins, (bin) => bin.done) >= MIN_REPLIES;
+  const gains = {
+    ...(hasReplies && estimateGains(bins, world)),
+    ...(hasElections && { elections: estimateElectionGain(bins, world.config) }),
+  };
+  const [best, second] = (Object.entries(gains) as [LoadLimit, number][])
+    .filter(([, gain]) => gain >= MIN_GAIN)
+    .sort((a, b) => b[1] - a[1]);
+  if (best === undefined) return [];
+  return second !== undefined && second[1] - 1 >= CLOSE_SHARE * (best[1] - 1) ? [best[0], second[0]] : [best[0]];
+}

@@ -1,0 +1,211 @@
+// Decides the state of the load at the end of each bin, and whether that is news. Each state is harder to enter than to keep, so that
+// random arrivals do not make a steady load change its state.
+import type { NodeId } from '../../../base/index.ts';
+import { configuredQuorumSize } from '../../sim/quorums.ts';
+import type { AnyWorld } from '../../sim/types.ts';
+import { findDecidingNode, findLimits, isSaturated } from './find-limits.ts';
+import { LOAD_BIN_MICROS, perSecondOver, sumForNode, sumOver, type LoadBin } from './load-bin.ts';
+import type { LoadReport, LoadState, OutageCause } from './load-report.ts';
+
+/** A trend needs this many bins, and is judged by no more than the latest `TREND_BINS`. */
+const MIN_TREND_BINS = 3;
+const TREND_BINS = 4;
+/** The figures come from at most this many bins. */
+const MAX_EVIDENCE_BINS = 16;
+/** Up to this many bins, a report waits for more replies, or for the replies to match the load. */
+const PATIENCE_BINS = 8;
+const MIN_REPLIES = 6;
+/** Under open-loop load, fewer waiting commands than this are no queue. */
+const MIN_QUEUE = 24;
+/** Elections recur if they start in this many of the last `MAX_EVIDENCE_BINS`, and until no bin of the summary has one. */
+const MIN_ELECTION_BINS = 3;
+/** The wait for a run's first leader is no outage, unless it lasts longer than this. */
+const STARTUP_BINS = 3;
+const MIN_BACKLOG = 32;
+/** Figures that have changed by this factor get an update. */
+const DRIFT_FACTOR = 1.4;
+
+export interface LoadJudgment {
+  readonly report: LoadReport | null;
+  /** Set from an input until the next report. */
+  readonly isOutdated: boolean;
+  /** The first bin that began after the last input. */
+  readonly inputBin: number;
+  /** The first bin after the last input, outage or shrinking queue. Earlier bins are no evidence of a steady state. */
+  readonly steadyBin: number;
+}
+
+export const NO_JUDGMENT: LoadJudgment = { report: null, isOutdated: true, inputBin: 0, steadyBin: 0 };
+
+/** Call after an input in the bin `binNumber`. */
+export const restartJudgment = (judgment: LoadJudgment, binNumber: number): LoadJudgment => ({
+  ...judgment,
+  isOutdated: true,
+  inputBin: binNumber + 1,
+  steadyBin: binNumber + 1,
+});
+
+export interface LoadEvidence {
+  readonly bins: readonly LoadBin[];
+  /** The number of the bin after the last of `bins`. */
+  readonly endBin: number;
+  readonly world: AnyWorld;
+}
+
+export interface LoadNews {
+  readonly report: LoadReport;
+  readonly isUpdate: boolean;
+}
+
+/** A state, and the number of the latest bins that show it. */
+interface Finding {
+  readonly state: LoadState;
+  readonly binCount: number;
+}
+
+const QUEUED_STATES: readonly (LoadState | undefined)[] = ['overloaded', 'retrying', 'unavailable', 'unstable', 'draining'];
+
+const waitingBefore = (bins: readonly LoadBin[], binCount: number): number => bins.at(-1 - binCount)?.waiting ?? 0;
+
+/** Whether a majority of the nodes is up and connected to one of them. Otherwise elections fail whatever their timeout is. */
+const canElect = (world: AnyWorld): boolean =>
+  world.nodes.some(({ id }) => {
+    const reached = world.nodes.filter((other) => other.status === 'up' && !world.isCut(id, other.id) && !world.isCut(other.id, id));
+    return reached.length >= configuredQuorumSize(world.config, 'phase1', world.nodes.length);
+  });
+
+function electionsRecur(bins: readonly LoadBin[], world: AnyWorld, wasUnstable: boolean): boolean {
+  // A node that is cut off campaigns without disturbing the leader.
+  const hasElection = ({ campaigns, leader }: LoadBin): boolean => campaigns > 0 && leader.absent > 0;
+  const recurs = wasUnstable ? bins.some(hasElection) : bins.slice(-MAX_EVIDENCE_BINS).filter(hasElection).length >= MIN_ELECTION_BINS;
+  return recurs && canElect(world);
+}
+
+function findOutage(bins: readonly LoadBin[]): OutageCause | null {
+  const { waiting, stranded, offered, done, leader } = bins.at(-1)!;
+  const hasStopped = waiting > 0 && done <= 0.2 * Math.max(offered, bins.at(-2)?.done ?? 0);
+  if (!hasStopped || stranded < 0.8 * waiting) return null;
+  return leader.absent >= 0.5 ? 'no-leader' : 'stranded';
+}
+
+/** Whether nothing has been answered or synced for a long time, although a leader has the commands. */
+const isStalled = (bins: readonly LoadBin[]): boolean =>
+  bins.length >= PATIENCE_BINS &&
+  bins.slice(-PATIENCE_BINS).every(({ waiting, done, nodes }) => waiting > 0 && done === 0 && nodes.every((n) => n.meanUnsynced === 0));
+
+/** Returns the number of the latest bins over which the queue has clearly shrunk, or 0. */
+function countShrinkingBins(bins: readonly LoadBin[], binsSinceInput: number): number {
+  const { waiting } = bins.at(-1)!;
+  const before = waitingBefore(bins, 1);
+  if (before - waiting >= Math.max(MIN_QUEUE / 2, before / 4)) return 1;
+  if (binsSinceInput < TREND_BINS) return 0;
+  const trend = bins.slice(-TREND_BINS);
+  const shrinkage = waitingBefore(bins, TREND_BINS) - waiting;
+  return waiting >= MIN_QUEUE && shrinkage >= Math.max(MIN_QUEUE, 0.2 * sumOver(trend, (bin) => bin.done)) ? TREND_BINS : 0;
+}
+
+/** Returns null while the evidence does not suffice. `steady` are the bins since the last disturbance. */
+function findSteadyState(steady: readonly LoadBin[], { config }: AnyWorld, previous: LoadState | undefined): LoadState | null {
+  const isPatient = steady.length < PATIENCE_BINS;
+  if (steady.length < MIN_TREND_BINS || (isPatient && sumOver(steady, (bin) => bin.done) < MIN_REPLIES)) return null;
+  const trend = steady.slice(-TREND_BINS);
+  const total = (figure: 'offered' | 'unsent' | 'done' | 'timeouts'): number => sumOver(trend, (bin) => bin[figure]);
+  const { waiting } = trend.at(-1)!;
+  const wasOverloaded = previous === 'overloaded' || previous === 'retrying';
+  const hasQueue = config.load === 'closed' || wasOverloaded || waiting >= MIN_QUEUE;
+  const isFull = wasOverloaded ? trend.some((bin) => isSaturated([bin], config)) : isSaturated(trend, config);
+  if (total('unsent') > 0 || (hasQueue && isFull)) {
+    if (previous === 'draining' && total('unsent') === 0 && waiting < trend[0]!.waiting) return previous;
+    return total('timeouts') > total('done') * (previous === 'retrying' ? 0.02 : 0.25) ? 'retrying' : 'overloaded';
+  }
+  return isPatient && (isFull || total('done') < 0.85 * total('offered')) ? null : 'keeping-up';
+}
+
+function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence): Finding | null {
+  // Basic Paxos has no stable leader by design.
+  const hasStableLeader = world.config.election !== 'basic';
+  const since = (first: number): readonly LoadBin[] => (first < endBin ? bins.slice(first - endBin) : []);
+  const sinceInput = since(judgment.inputBin);
+  const lastElection = endBin - bins.length + bins.findLastIndex(({ leader }) => leader.absent > 0);
+  const steady = since(Math.max(judgment.steadyBin, endBin - MAX_EVIDENCE_BINS, hasStableLeader ? lastElection + 1 : 0));
+  const previous = judgment.report?.state;
+  if (hasStableLeader && electionsRecur(sinceInput, world, previous === 'unstable'))
+    return { state: 'unstable', binCount: Math.min(MAX_EVIDENCE_BINS, sinceInput.length) };
+  if (hasStableLeader && endBin > STARTUP_BINS && findOutage(bins) !== null) return { state: 'unavailable', binCount: 1 };
+  if (isStalled(sinceInput)) return { state: 'unavailable', binCount: PATIENCE_BINS };
+  // A queue near its limit also shrinks by chance, so only an input or the end of an outage starts a drain within one bin.
+  const mayDrain = QUEUED_STATES.includes(previous) && (judgment.isOutdated || (previous !== 'overloaded' && previous !== 'retrying'));
+  const shrinkingBins = mayDrain ? countShrinkingBins(bins, sinceInput.length) : 0;
+  if (shrinkingBins > 0) return { state: 'draining', binCount: shrinkingBins };
+  const state = findSteadyState(steady, world, previous);
+  if (state === null) return null;
+  return { state, binCount: state === previous && !judgment.isOutdated ? steady.length : Math.min(steady.length, PATIENCE_BINS) };
+}
+
+function findLagging(bins: readonly LoadBin[], deciding: NodeId | null, before: readonly NodeId[]): NodeId[] {
+  const backlogOf = (bin: LoadBin, id: NodeId): number => bin.nodes[id - 1]?.backlog ?? 0;
+  const last = bins.at(-1)!;
+  if (deciding === null || bins.length < MIN_TREND_BINS) return [];
+  const threshold = MIN_BACKLOG + 2 * backlogOf(last, deciding);
+  // One stalled fsync is no trend.
+  const grows = (id: NodeId): boolean => {
+    const [a, b, c] = bins.slice(-MIN_TREND_BINS).map((bin) => backlogOf(bin, id));
+    return MIN_BACKLOG / 4 < a! && a! < b! && b! < c! && threshold < c!;
+  };
+  const lags = (id: NodeId): boolean => (before.includes(id) ? backlogOf(last, id) > threshold / 2 : grows(id));
+  return last.nodes.map((_, i) => i + 1).filter(lags);
+}
+
+function makeReport({ state, binCount }: Finding, { bins: all, endBin, world }: LoadEvidence, previous: LoadReport | null): LoadReport {
+  const { config } = world;
+  const bins = all.slice(-binCount);
+  const rate = (figure: 'offered' | 'unsent' | 'done' | 'timeouts'): number => Math.round(perSecondOver(bins, (bin) => bin[figure]));
+  const deciding = findDecidingNode(bins, config);
+  const ofDisk = (figure: 'syncs' | 'synced' | 'syncMicros'): number => (deciding === null ? 0 : sumForNode(bins, deciding, figure));
+  const isSteady = state !== 'unavailable' && state !== 'draining';
+  const syncs = ofDisk('syncs');
+  return {
+    state,
+    from: (endBin - binCount) * LOAD_BIN_MICROS,
+    to: endBin * LOAD_BIN_MICROS,
+    offered: rate('offered'),
+    unsent: rate('unsent'),
+    done: rate('done'),
+    timeouts: rate('timeouts'),
+    waitingBefore: waitingBefore(all, binCount),
+    waiting: bins.at(-1)!.waiting,
+    medianMicros: bins.findLast((bin) => bin.medianMicros !== null)?.medianMicros ?? null,
+    campaigns: sumOver(bins, (bin) => bin.campaigns),
+    limits: isSteady && config.election !== 'basic' ? findLimits(bins, world, state === 'unstable') : [],
+    disk: syncs === 0 ? null : { syncMicros: Math.round(ofDisk('syncMicros') / syncs), recordsPerSync: ofDisk('synced') / syncs },
+    lagging: isSteady && state !== 'unstable' ? findLagging(bins, deciding, previous?.lagging ?? []) : [],
+    outage: state === 'unavailable' ? findOutage(all) : null,
+  };
+}
+
+const differs = (a: number, b: number): boolean => Math.max(a, b) > DRIFT_FACTOR * Math.min(a, b) + 2;
+
+/** Returns null if the earlier report still describes the load. */
+function compareReports(earlier: LoadReport, report: LoadReport): LoadNews | null {
+  const hasNewLaggard = report.lagging.some((node) => !earlier.lagging.includes(node));
+  if (report.state !== earlier.state || hasNewLaggard) return { report, isUpdate: false };
+  const [limit] = report.limits;
+  const hasOtherLimit = limit !== undefined && !earlier.limits.includes(limit);
+  const hasOtherDetails =
+    report.outage !== earlier.outage || report.lagging.length !== earlier.lagging.length || (report.unsent > 0 && earlier.unsent === 0);
+  const hasDrifted = report.state !== 'unavailable' && report.state !== 'draining' && differs(report.done, earlier.done);
+  return hasOtherLimit || hasOtherDetails || hasDrifted ? { report, isUpdate: true } : null;
+}
+
+export function judgeLoad(judgment: LoadJudgment, evidence: LoadEvidence): { judgment: LoadJudgment; news: LoadNews | null } {
+  const finding = findState(judgment, evidence);
+  if (finding === null) return { judgment, news: null };
+  const { report: earlier, isOutdated } = judgment;
+  const report = makeReport(finding, evidence, earlier);
+  const news = earlier === null || isOutdated ? { report, isUpdate: false } : compareReports(earlier, report);
+  const isPassing = finding.state === 'unavailable' || (finding.state === 'draining' && finding.binCount === 1);
+  const hasChanged = earlier !== null && !isOutdated && earlier.state !== finding.state && finding.state !== 'unstable';
+  const { endBin } = evidence;
+  const steadyBin = isPassing ? endBin : hasChanged ? Math.max(judgment.steadyBin, endBin - TREND_BINS) : judgment.steadyBin;
+  return { judgment: { ...judgment, report: news?.report ?? earlier, isOutdated: false, steadyBin }, news };
+}

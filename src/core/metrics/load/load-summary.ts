@@ -1,0 +1,113 @@
+// The recent load of a run, in fixed bins of virtual time. The summary is part of every `Moment`, so its figures depend only on the run,
+// and a seek restores them from a keyframe. It is bounded, and has no part in the digests.
+import { USER_CLIENT_ID, type EventNumber, type Micros } from '../../../base/index.ts';
+import type { AnyWorld, NormalizedEventRecord } from '../../sim/types.ts';
+import { isHeavyLoad } from './heavy-load.ts';
+import { LOAD_BIN_MICROS, type LoadBin } from './load-bin.ts';
+import type { LoadChange } from './load-report.ts';
+import { judgeLoad, NO_JUDGMENT, restartJudgment, type LoadJudgment } from './judge-load.ts';
+import { OpenBin, SAMPLES_PER_BIN } from './open-bin.ts';
+
+const MAX_BINS = 64;
+const MAX_CHANGES = 16;
+
+export class LoadSummary {
+  /** The latest complete bins, oldest first. */
+  bins: readonly LoadBin[] = [];
+  /** The number of the bin that is being measured. It follows the last of `bins`. */
+  binNumber = 0;
+  /** The latest changes of the load's state, oldest first, without the updates. */
+  changes: readonly LoadChange[] = [];
+  /** The latest change or update. */
+  latest: LoadChange | null = null;
+  /** Whether the clients' load is heavy, or has been and has left commands waiting. */
+  isHeavy: boolean;
+  /** The commands that clients have given up since the run began. */
+  unsent = 0;
+  /**
+   * The number of events at the last disturbance: an input other than a setting, a change of role, or an instant at which commands waited
+   * for a leader or the user waited for a reply.
+   */
+  disturbedAt: EventNumber = 0;
+  private judgment: LoadJudgment = NO_JUDGMENT;
+  private open = new OpenBin();
+  private sampleNumber = 0;
+  /** The time of the next sample, or of the bin's end. */
+  private dueAt: Micros = 0;
+
+  constructor(isHeavy: boolean) {
+    this.isHeavy = isHeavy;
+  }
+
+  /** The commands without a reply. */
+  get waiting(): number {
+    return (this.bins.at(-1)?.waiting ?? 0) + this.open.growth;
+  }
+
+  /** The latest change or update, unless an input has outdated it. */
+  get current(): LoadChange | null {
+    return this.judgment.isOutdated ? null : this.latest;
+  }
+
+  /** Call before the world executes an event at the time `at`. */
+  advanceTo(at: Micros, world: AnyWorld): void {
+    while (this.dueAt <= at) {
+      const binStart = this.binNumber * LOAD_BIN_MICROS;
+      if (this.sampleNumber === SAMPLES_PER_BIN) {
+        this.closeBin(world);
+        continue;
+      }
+      if (this.waiting > 0) this.sample(world);
+      this.dueAt = binStart + Math.floor((++this.sampleNumber * LOAD_BIN_MICROS) / SAMPLES_PER_BIN);
+    }
+  }
+
+  /** Call after the world has executed the event. */
+  observe(record: NormalizedEventRecord, world: AnyWorld): void {
+    const { happening, notes } = record;
+    this.open.count(record);
+    for (const { kind } of notes)
+      if (kind === 'campaigned' || kind === 'elected' || kind === 'stepped-down') this.disturbedAt = world.events;
+    if (happening.kind !== 'input') return;
+    const { kind } = happening.input;
+    if (kind !== 'set' && kind !== 'set-node-sync') this.disturbedAt = world.events;
+    if (kind !== 'command') this.judgment = restartJudgment(this.judgment, this.binNumber);
+    this.updateHeaviness(world);
+  }
+
+  clone(): LoadSummary {
+    const copy = Object.assign(new LoadSummary(this.isHeavy), this);
+    copy.open = this.open.clone();
+    return copy;
+  }
+
+  private sample(world: AnyWorld): void {
+    const hasLeader = this.open.sample(world, this.dueAt);
+    // Only heavy load hides steps, and its many sessions are not worth searching otherwise.
+    if (this.isHeavy && (!hasLeader || world.sessions.some(({ client, state }) => client === USER_CLIENT_ID && state !== 'idle')))
+      this.disturbedAt = world.events;
+  }
+
+  private closeBin(world: AnyWorld): void {
+    const bin = this.open.close(world);
+    this.bins = [...this.bins.slice(1 - MAX_BINS), bin];
+    this.unsent += bin.unsent;
+    this.open = new OpenBin();
+    this.binNumber++;
+    this.sampleNumber = 0;
+    if (world.config.oneValue || (world.config.clients === 0 && !this.isHeavy)) return;
+    const { judgment, news } = judgeLoad(this.judgment, { bins: this.bins, endBin: this.binNumber, world });
+    this.judgment = judgment;
+    this.updateHeaviness(world);
+    if (news === null) return;
+    // The event that closes the bin is about to be executed. If it closes several bins, the last report stands for all.
+    const event = world.events + 1;
+    const isUpdate = news.isUpdate && this.changes.at(-1)?.event !== event;
+    this.latest = { report: news.report, event, isUpdate };
+    if (!isUpdate) this.changes = [...this.changes.filter((change) => change.event < event).slice(1 - MAX_CHANGES), this.latest];
+  }
+
+  private updateHeaviness({ config }: AnyWorld): void {
+    this.isHeavy = isHeavyLoad(config) || (this.isHeavy && config.clients === 0 && this.waiting > 0);
+  }
+}

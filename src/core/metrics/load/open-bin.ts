@@ -1,0 +1,158 @@
+// Measures the current bin. Commands, records and messages are counted, and the queues are sampled at fixed instants.
+import { isClient, type Address, type Micros } from '../../../base/index.ts';
+import { repliesBeforeSync } from '../../sim/config.ts';
+import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/disk-fields.ts';
+import { configuredQuorumSize } from '../../sim/quorums.ts';
+import { windowOf } from '../../sim/node-settings.ts';
+import { nodeStateReaderOf } from '../../sim/reader.ts';
+import type { AnySimNode, AnyWorld, NormalizedEventRecord, WorldConfig } from '../../sim/types.ts';
+import { findWorkingLeader } from '../../sim/working-leader.ts';
+import { latencyPercentiles } from '../counters.ts';
+import type { CommandCounts, LeaderLoad, LoadBin, NodeLoad } from './load-bin.ts';
+
+/** A prime, so that the samples do not keep step with periodic work such as heartbeats. */
+export const SAMPLES_PER_BIN = 31;
+/** Beyond this many latencies, every second one is dropped, and only half as many of the later ones are kept. */
+const MAX_LATENCIES = 256;
+/** Above every node ID. */
+const LINK_KEY_BASE = 100;
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+/** While the bin is open, the means and shares are sums over the samples. */
+type NodeSums = Mutable<Omit<NodeLoad, 'backlog'>>;
+
+const NO_NODE_SUMS: NodeSums = { written: 0, syncs: 0, synced: 0, syncMicros: 0, meanUnsynced: 0, diskBusy: 0 };
+
+const endpointOf = (address: Address): Address => (isClient(address) ? 0 : address);
+
+function measureDiskWork({ id, disk: { sync } }: AnySimNode, config: WorldConfig): number {
+  if (sync === null || repliesBeforeSync(config)) return 0;
+  if (config.syncPolicy === 'each') return 1;
+  const latency = config.battery ? BATTERY_CACHE_SYNC_MICROS : (config.nodeSyncMicros[id - 1] ?? config.syncMicros);
+  return Math.max(0, 1 - latency / (sync.dueAt - sync.began));
+}
+
+function measureBacklog({ status, node, disk }: AnySimNode, leader: AnySimNode | undefined): number {
+  if (status !== 'up') return 0;
+  return Math.max(disk.rows.length - disk.durable, (leader?.node.commitIndex ?? 0) - Math.max(node.log.last(), node.appliedIndex));
+}
+
+export class OpenBin {
+  private counts: Mutable<CommandCounts> = { offered: 0, unsent: 0, done: 0, timeouts: 0 };
+  private campaigns = 0;
+  private latencies: Micros[] = [];
+  /** One of this many replies adds its latency. */
+  private latencyStride = 1;
+  private leader: Mutable<LeaderLoad> = { absent: 0, cpuBusy: 0, cardBusy: 0, linksBusy: 0, windowFull: 0, windowUsed: 0 };
+  private nodes: NodeSums[] = [];
+  private messages = new Map<number, number>();
+
+  /** By how many the commands without a reply have grown since the bin began. */
+  get growth(): number {
+    return this.counts.offered - this.counts.unsent - this.counts.done;
+  }
+
+  /** Runs for every event. */
+  count({ happening, worldNotes, notes, sent, written, actor, at }: NormalizedEventRecord): void {
+    const { counts } = this;
+    if (happening.kind === 'client' && happening.what === 'timeout') counts.timeouts++;
+    const isNew = happening.kind === 'input' || (happening.kind === 'client' && happening.what === 'next');
+    for (const note of worldNotes) {
+      if (note.kind === 'answered') this.countReply(note.afterMicros);
+      else if (isNew && note.kind === 'invoke') counts.offered++;
+      else if (note.kind === 'refused' && happening.kind === 'client') {
+        counts.offered++;
+        counts.unsent++;
+      }
+    }
+    for (const note of notes) if (note.kind === 'campaigned') this.campaigns++;
+    for (const { from, to } of sent) {
+      const key = endpointOf(from) * LINK_KEY_BASE + endpointOf(to);
+      if (from !== to) this.messages.set(key, (this.messages.get(key) ?? 0) + 1);
+    }
+    if (written.length > 0 && actor > 0) this.sumsOf(actor).written += written.length;
+    if (happening.kind !== 'sync' || happening.rows === 0) return;
+    const sums = this.sumsOf(happening.node);
+    sums.syncs++;
+    sums.synced += happening.rows;
+    sums.syncMicros += at - happening.began;
+  }
+
+  /** `at` lies between the world's last event and its next one. Returns whether a leader can reach a quorum. */
+  sample(world: AnyWorld, at: Micros): boolean {
+    for (const node of world.nodes) {
+      if (node.status !== 'up' || node.disk.durable === node.disk.rows.length) continue;
+      const sums = this.sumsOf(node.id);
+      if (node.disk.held.length > 0) sums.meanUnsynced += node.disk.rows.length - node.disk.durable;
+      sums.diskBusy += measureDiskWork(node, world.config);
+    }
+    const leader = findWorkingLeader(world);
+    if (leader === undefined) this.leader.absent++;
+    else this.sampleLeader(world, world.node(leader), at);
+    return leader !== undefined;
+  }
+
+  /** `world` is the state at the end of the bin. */
+  close(world: AnyWorld): LoadBin {
+    const leaderId = findWorkingLeader(world);
+    const leader = leaderId === undefined ? undefined : world.node(leaderId);
+    const waiting = world.sessions.filter(({ state }) => state !== 'idle');
+    const shares = Object.entries(this.leader).map(([name, sum]) => [name, sum / SAMPLES_PER_BIN]);
+    return {
+      ...this.counts,
+      medianMicros: latencyPercentiles(this.latencies).p50Micros,
+      fastestMicros: this.latencies.length === 0 ? null : Math.min(...this.latencies),
+      waiting: waiting.length,
+      stranded: waiting.filter(({ to, client }) => to !== leaderId || world.isCut(client, to)).length,
+      campaigns: this.campaigns,
+      leader: Object.fromEntries(shares) as LeaderLoad,
+      nodes: world.nodes.map((node) => {
+        const sums = this.sumsOf(node.id);
+        const [meanUnsynced, diskBusy] = [sums.meanUnsynced / SAMPLES_PER_BIN, sums.diskBusy / SAMPLES_PER_BIN];
+        return { ...sums, meanUnsynced, diskBusy, backlog: measureBacklog(node, leader) };
+      }),
+      traffic: [...this.messages].map(([key, messages]) => ({ from: Math.floor(key / LINK_KEY_BASE), to: key % LINK_KEY_BASE, messages })),
+    };
+  }
+
+  clone(): OpenBin {
+    const copy = Object.assign(new OpenBin(), this);
+    copy.counts = { ...this.counts };
+    copy.latencies = this.latencies.slice();
+    copy.leader = { ...this.leader };
+    copy.nodes = this.nodes.map((sums) => ({ ...sums }));
+    copy.messages = new Map(this.messages);
+    return copy;
+  }
+
+  private sampleLeader(world: AnyWorld, { id, node, busyUntil, inbox }: AnySimNode, at: Micros): void {
+    const { config, network } = world;
+    const { leader } = this;
+    const reader = nodeStateReaderOf(world);
+    if (busyUntil > at || inbox.length > 0) leader.cpuBusy++;
+    // A message reserves the card while the CPU still prepares it.
+    if (network.cardBusyUntil(id) > Math.max(at, busyUntil)) leader.cardBusy++;
+    if (config.bandwidthKibPerSecond > 0) {
+      const since = Math.max(at, busyUntil, network.cardBusyUntil(id));
+      const members = reader.members(node);
+      const idle = members.filter((to) => world.node(to).status === 'up' && network.linkBusyUntil(id, to) <= since);
+      if (idle.length < configuredQuorumSize(config, 'phase2', members.length)) leader.linksBusy++;
+    }
+    const used = Math.min(1, Math.max(reader.open(node), node.log.last() - node.commitIndex) / windowOf(world));
+    leader.windowUsed += used;
+    if (used === 1 && reader.queued(node) > 0) leader.windowFull++;
+  }
+
+  private countReply(micros: Micros): void {
+    if (this.counts.done++ % this.latencyStride !== 0) return;
+    if (this.latencies.push(micros) <= MAX_LATENCIES) return;
+    this.latencies = this.latencies.filter((_, i) => i % 2 === 0);
+    this.latencyStride *= 2;
+  }
+
+  private sumsOf(node: Address): NodeSums {
+    while (this.nodes.length < node) this.nodes.push({ ...NO_NODE_SUMS });
+    return this.nodes[node - 1]!;
+  }
+}

@@ -1,0 +1,29 @@
+// Finds the leader that can complete a write. This is the observer's knowledge; no node has it.
+import type { NodeId } from '../../base/index.ts';
+import { compareBallots } from '../../consensus/index.ts';
+import { protocolInfoOf } from './protocol-catalog.ts';
+import { configuredQuorumSize } from './quorums.ts';
+import { nodeStateReaderOf } from './reader.ts';
+import type { AnyWorld } from './types.ts';
+
+function exchangesProposals(world: AnyWorld, leader: NodeId, follower: NodeId): boolean {
+  const { replicate, replicateReply } = protocolInfoOf(world.config).messageRoles;
+  return !world.network.blocksType(leader, follower, replicate!) && !world.network.blocksType(follower, leader, replicateReply!);
+}
+
+/** Returns the running leader with the highest ballot, if a quorum can hear it and would accept its proposals. */
+export function findWorkingLeader(world: AnyWorld): NodeId | undefined {
+  const reader = nodeStateReaderOf(world);
+  const [leader] = world.nodes
+    .filter(({ status, node }) => status === 'up' && node.role === 'leader')
+    .sort((a, b) => compareBallots(reader.ballot(b.node), reader.ballot(a.node)));
+  if (leader === undefined) return undefined;
+  const members = reader.members(leader.node);
+  const follows = (id: NodeId): boolean => {
+    const { status, node } = world.node(id);
+    return (
+      status === 'up' && exchangesProposals(world, leader.id, id) && compareBallots(reader.promised(node), reader.ballot(leader.node)) <= 0
+    );
+  };
+  return members.filter(follows).length >= configuredQuorumSize(world.config, 'phase2', members.length) ? leader.id : undefined;
+}
