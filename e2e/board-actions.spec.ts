@@ -143,7 +143,7 @@ test.describe('on a phone', () => {
     await user.tryMenus();
     for (const name of ['Make a gap', 'Checkpoint', 'Partition']) await user.choose(lab.button('More actions'), name);
     await user.press('Crash the leader');
-    await tap(lab.button('fsync and nodes'));
+    await tap(lab.button('load, fsync and nodes'));
     await user.apply('fsync', () => tap(page.locator('.fsync .kit-slider-root')));
     await tap(lab.button('More nodes'));
     await expect(lab.notice('New cluster of 4 nodes')).toBeVisible();

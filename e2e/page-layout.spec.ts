@@ -52,7 +52,7 @@ for (const viewport of [
       await lab.open('#world=story&event=0');
       const board = page.locator('.board');
       const box = (await board.boundingBox())!;
-      if (isPhone) await lab.button('fsync and nodes').tap();
+      if (isPhone) await lab.button('load, fsync and nodes').tap();
       const caption = (await page.locator('.explanation').boundingBox())!;
       for (const part of await page.locator('.action-settings, .fsync-effect').all()) {
         const { y, height } = (await part.boundingBox())!;

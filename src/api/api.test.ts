@@ -99,7 +99,13 @@ describe('World API', () => {
 
   it('opens every built-in scenario', { tags: ['slow'] }, () => {
     const withoutEvents = BUILT_IN_SCENARIOS.map(({ id }) => id).filter((id) => makeWorld(`world:${id}`).events === 0);
-    expect(withoutEvents, 'only the page plays a story’s chapters').toEqual(['story', 'raft-story', 'two-proposers']);
+    expect(withoutEvents, 'only the page plays a story’s chapters').toEqual([
+      'five-chapters',
+      'raft-five-chapters',
+      'story',
+      'raft-story',
+      'two-proposers',
+    ]);
   });
 
   it('throws descriptive errors for invalid or impossible input', () => {

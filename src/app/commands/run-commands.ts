@@ -1,6 +1,8 @@
 // Commands that start a new run.
+import { MAX_WINDOW } from '../../core/sim/fields.ts';
+import type { WorldConfig } from '../../core/sim/types.ts';
 import type { Mode } from '../../core/sim/mode.ts';
-import { modeOf, oneValueMode, termsOf } from '../../core/sim/protocol-catalog.ts';
+import { modeOf, oneValueMode, protocolUsesSetting, termsOf } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster, openScenarioPaused } from '../../ui/state/open-run.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
@@ -30,6 +32,14 @@ export const RUN_COMMANDS = {
     isEnabled: isRunReady,
     run: () => rerun((seed) => (seed * 31 + 17) % SEED_RANGE),
   },
+  enlargeWindow: {
+    label: 'New run with a larger window',
+    tooltip: 'Keeps the load and the other settings, and allows the most slots in flight.',
+    keywords: 'alpha α pipeline throughput',
+    requires: 'hasLog',
+    isEnabled: (state) => isRunReady(state) && state.frame !== null && canEnlargeWindow(state.frame.config),
+    run: () => runTransition(async () => (await import('../../ui/state/enlarge-window.ts')).openClusterWithLargestWindow()),
+  },
   startOver: {
     label: 'New cluster',
     tooltip: 'Starts an empty cluster with the same nodes.',
@@ -48,6 +58,9 @@ export const RUN_COMMANDS = {
     run: () => runTransition(() => switchToStory(oneValueMode())),
   },
 } satisfies Record<string, AppCommand>;
+
+const canEnlargeWindow = (config: WorldConfig): boolean =>
+  (['window', 'alpha'] as const).some((field) => protocolUsesSetting(config, field) && config[field] < MAX_WINDOW);
 
 function startOver(): Promise<void> {
   return runTransition(async () => (await import('../../ui/state/one-value-runs.ts')).openEmptyCluster());
@@ -74,9 +87,10 @@ async function rerun(nextSeed: (seed: number) => number): Promise<void> {
   const { run, frame } = useRunState.getState();
   if (run === null || frame === null) return;
   const config = { ...frame.config, seed: nextSeed(frame.config.seed) };
+  const leavesStory = run.isStory === true && config.clients > 0;
   // An empty cluster must not have the title of a chapter or an example.
-  await openNewCluster(modeOf(config).hasScriptedStory ? run.title : termsOf(config).title, config, {
-    storyId: run.isStory === true ? run.storyId : undefined,
+  await openNewCluster(modeOf(config).hasScriptedStory && !leavesStory ? run.title : termsOf(config).title, config, {
+    storyId: run.isStory === true && !leavesStory ? run.storyId : undefined,
   });
 }
 

@@ -1,4 +1,6 @@
 // Claims about the user's actions, and about what they change for the cluster.
+import type { LoadSettings } from '../sim/client-load.ts';
+import { wordLoad, wordSyncPolicyInput } from './setting-wordings.ts';
 import {
   formatDuration,
   formatExactDuration,
@@ -39,6 +41,8 @@ export interface FaultClaims {
   start: { nodes: number; members: number; election: number; write: number; isBasic: boolean };
   /** The event applies this input. */
   input: { input: SimulationInput };
+  /** The event's input sets one of these settings, and they have these values after it. */
+  'load-set': LoadSettings;
   /** The simulator rejects the event's input for this reason, or (null) the node that gets it reports nothing. */
   'input-refused': { why: string | null };
   /** The node had proposed in these slots as the leader, and had not learned that they are chosen. */
@@ -147,7 +151,9 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     label: INPUT_LABELS[input.kind] ?? 'Disk fault',
     text: describeAppliedInput(input, t).slice(0, HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2),
     nodes: 'node' in input ? [input.node] : [],
+    ...wordSyncPolicyInput(input),
   }),
+  'load-set': (settings) => ({ label: 'Load', text: wordLoad(settings) }),
   'input-refused': ({ why }) => ({ label: 'No effect', text: ['The action changes nothing.', ...(why === null ? [] : [why])] }),
   unfinished: ({ node, slots }, t) => ({
     text: `n${node} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,

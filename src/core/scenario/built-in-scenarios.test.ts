@@ -27,6 +27,8 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
 };
 /** The conditions that must hold, in order, when each scenario continues without inputs. */
 const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
+  'five-chapters': ['election'],
+  'raft-five-chapters': ['election'],
   story: ['election'],
   'raft-story': ['election'],
   intro: ['applied 2 on n3'],

@@ -7,7 +7,7 @@ export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.
 
 /** The IDs in display order, with one array for each group. */
 const ORDER = [
-  ['story', 'raft-story', 'intro', 'raft-intro', 'failover', 'calm', 'nine-nodes'],
+  ['five-chapters', 'raft-five-chapters', 'story', 'raft-story', 'intro', 'raft-intro', 'failover', 'calm', 'nine-nodes'],
   ['one-phase', 'late-proposer', 'livelock', 'two-proposers'],
   ['leader-dies', 'duelling', 'by-hand', 'paused', 'churn', 'lazy', 'basic'],
   [
@@ -57,6 +57,9 @@ const ORDER = [
 
 /** These scenarios appear in no list or search. Released links, challenges and programs still open them by ID. */
 const UNLISTED_IDS: ReadonlySet<string> = new Set([
+  // The stories with the default window.
+  'story',
+  'raft-story',
   // Duplicates of a listed scenario.
   'intro',
   'raft-intro',

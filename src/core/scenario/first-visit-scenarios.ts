@@ -23,7 +23,7 @@ export const FIRST_VISIT_FILES = loadTextFiles(import.meta.url, './built-in/firs
 const firstVisitScenario = (id: string): BuiltInScenario => toBuiltInScenario(id, FIRST_VISIT_FILES.get(id)!);
 
 /** The scenario that the guided view opens when no run is stored. */
-export const GUIDED_SCENARIO = firstVisitScenario('story');
+export const GUIDED_SCENARIO = firstVisitScenario('five-chapters');
 
 /** The scenario that the full set of panels opens when no run is stored. */
 export const DEFAULT_SCENARIO = firstVisitScenario('leader-dies');

@@ -30,6 +30,9 @@ export function findElectableNodes(world: AnyWorld, spareNodes = 0): NodeId[] {
 
 export const isUserWaiting = (world: AnyWorld): boolean => world.sessions.some((s) => s.client === USER_CLIENT_ID && s.state !== 'idle');
 
+export const isSimulatedClientWaiting = (world: AnyWorld): boolean =>
+  world.sessions.some((s) => s.client !== USER_CLIENT_ID && s.state !== 'idle');
+
 /** Says why a cluster without a leader elects none. */
 export function explainMissingLeader(world: AnyWorld): string {
   const members = currentMembers(world);

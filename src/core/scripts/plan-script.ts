@@ -83,6 +83,7 @@ function planFromBeginning(task: PlanningTask): Result<ScriptPlan> {
     const later = rehearse(task, 'needed', attempt);
     if (later.ok && later.value.hasIntendedOutcome) result = later;
   }
+  if (!result.ok && task.origin.world.config.clients > 0) result = rehearse(task, 'load', 0);
   if (!result.ok) result = rehearse(task, 'faults', 1);
   if (!result.ok) result = rehearse(task, 'settings', 2);
   return result.ok ? ok(result.value.plan) : result;
@@ -142,7 +143,8 @@ export function setUpStory(header: RunHeader): { readonly header: RunHeader; rea
 
 /** With these inputs, the user takes over from a script. */
 const endsScript = (input: SimulationInput): boolean =>
-  input.kind === 'break-rule' || (input.kind === 'set' && input.field === 'byHand' && input.value === true);
+  input.kind === 'break-rule' ||
+  (input.kind === 'set' && ((input.field === 'byHand' && input.value === true) || (input.field === 'clients' && input.value !== 0)));
 
 /** Whether the user agreed to the repair when the script began. No fault since then can be part of that consent. */
 function wasApproved(repair: SimulationInput, mark: ScriptMark, origin: ScriptOrigin, plan: ScriptPlan): boolean {

@@ -33,8 +33,8 @@ export const appliedInputsOf = ({ world, journal }: ScriptOrigin): InputJournalE
 
 export interface RehearsalOptions {
   readonly isChapter: boolean;
-  /** What the setup may repair: only the faults that prevent a quorum, all faults, or also the settings. */
-  readonly repairs: 'needed' | 'faults' | 'settings';
+  /** What the setup may repair: only the faults that prevent a quorum, these and the load, all faults, or also the load and the settings. */
+  readonly repairs: 'needed' | 'load' | 'faults' | 'settings';
   /** Counts from 0. Each attempt starts a little later, so that it does not repeat the bad luck of the last. */
   readonly attempt: number;
 }

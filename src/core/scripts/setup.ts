@@ -3,7 +3,7 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, DEFAULT_CONFIG, isConfiguredWitness,
 import type { AnySimNode, AnyWorld, SimulationInput } from '../sim/types.ts';
 import { reaches } from '../steps/connectivity.ts';
 import { findWorkingLeader } from '../sim/working-leader.ts';
-import { currentMembers, findElectableNodes, isUserWaiting } from './cluster-state.ts';
+import { currentMembers, findElectableNodes, isSimulatedClientWaiting, isUserWaiting } from './cluster-state.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { isCrashedByDemonstration } from './user-faults.ts';
 
@@ -31,11 +31,19 @@ function listSettingRepairs({ config, header }: AnyWorld, isChapter: boolean): S
   ];
 }
 
+/** Stops the simulated clients, and turns group commit back on if the user has turned it off, so that their queue drains quickly. */
+function stopLoad(rehearsal: Rehearsal): void {
+  const { config, header } = rehearsal.world;
+  rehearsal.apply({ kind: 'set', field: 'clients', value: 0 });
+  if (config.syncPolicy === 'each' && header.config.syncPolicy === 'group')
+    rehearsal.apply({ kind: 'set', field: 'syncPolicy', value: 'group' });
+}
+
 /** Undoes the crashes of earlier demonstrations first, because that may leave the user's faults in place. */
 function repairCluster(rehearsal: Rehearsal, spareNodes: number): void {
   const { world, options } = rehearsal;
   const needsRepair = (): boolean => {
-    if (options.repairs !== 'needed') return true;
+    if (options.repairs === 'faults' || options.repairs === 'settings') return true;
     return findElectableNodes(world, spareNodes).length === 0 && (spareNodes > 0 || findWorkingLeader(world) === undefined);
   };
   if (world.config.byHand) rehearsal.apply({ kind: 'set', field: 'byHand', value: false });
@@ -82,11 +90,14 @@ export function waitForQuiet(rehearsal: Rehearsal): void {
 /** Makes sure that the cluster has a leader, and `spareNodes` more running nodes than a quorum. */
 export function setUpCluster(rehearsal: Rehearsal, spareNodes: number): boolean {
   const { world, inputs, options } = rehearsal;
+  const needsIdleCluster = options.isChapter || options.repairs === 'load' || options.repairs === 'settings';
+  if (needsIdleCluster && world.config.clients > 0) stopLoad(rehearsal);
   repairCluster(rehearsal, spareNodes);
   if (spareNodes > 0 && findElectableNodes(world, spareNodes).length === 0) return false;
   if (options.attempt > 0) rehearsal.wait(options.attempt * world.config.heartbeatMicros);
   const isReady = inputs.length === 0 && findWorkingLeader(world) !== undefined;
   if (!waitForLeader(rehearsal)) return false;
+  if (world.config.clients === 0) rehearsal.waitFor(() => !isSimulatedClientWaiting(world));
   if (!isReady || options.isChapter) waitForQuiet(rehearsal);
   return waitForLeader(rehearsal);
 }

@@ -16,6 +16,9 @@ import { MAX_INITIAL_NODES, MAX_TOTAL_NODES } from './node-limits.ts';
 import { REGION_FIELDS } from './regions.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from './protocol-registry.ts';
 
+/** The largest window, and the largest α. */
+export const MAX_WINDOW = 64;
+
 const CLUSTER_FIELDS = fieldGroup('cluster', {
   seed: {
     ...countFieldSpec(0, 4_294_967_295, 42),
@@ -139,13 +142,13 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
     description: 'How long a follower waits for a missing chosen entry before requesting it.',
   },
   window: {
-    ...countFieldSpec(1, 64, 8),
+    ...countFieldSpec(1, MAX_WINDOW, 8),
     option: 'window',
     label: 'Window',
     description: 'The maximum number of slots in flight beyond the leader’s commit index.',
   },
   alpha: {
-    ...countFieldSpec(1, 64, 8),
+    ...countFieldSpec(1, MAX_WINDOW, 8),
     option: 'alpha',
     label: 'Membership window (α)',
     description:

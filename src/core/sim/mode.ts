@@ -35,7 +35,7 @@ export interface Mode extends Capabilities {
   /** The protocol's settings that this mode does not read. */
   readonly unusedSettings: readonly ConfigFieldName[];
   /** The ID of the built-in scenario that tells the opening story in this mode. */
-  readonly storyId: string;
+  readonly storyScenarioId: string;
   /** The terms and the help texts follow the current notation. */
   readonly terms: Terms;
   readonly help: ProtocolHelp;
@@ -50,7 +50,7 @@ export interface Mode extends Capabilities {
 }
 
 /** The part of the log mode that all protocols share. */
-export const LOG_MODE: Omit<Mode, 'config' | 'unusedSettings' | 'storyId' | 'terms' | 'help'> = {
+export const LOG_MODE: Omit<Mode, 'config' | 'unusedSettings' | 'storyScenarioId' | 'terms' | 'help'> = {
   id: 'log',
   hasLog: true,
   hasClients: true,

@@ -1,4 +1,4 @@
-/** Traces, stored runs and scenarios name a story by one of these IDs. Each is also the ID of the built-in scenario that starts the story. */
+/** Traces, stored runs and scenarios name a story by one of these IDs. Each is also the ID of a built-in scenario that starts the story. */
 export const STORY_IDS = ['story', 'raft-story', 'intro', 'raft-intro', 'one-phase', 'late-proposer', 'livelock'] as const;
 export type StoryId = (typeof STORY_IDS)[number];
 

@@ -4,6 +4,7 @@ import type { Claim } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf } from '../claims/parts.ts';
 import type { TrialOmission } from '../claims/trial-claims.ts';
 import { compareDisks, mapComparison } from '../metrics/write-trial.ts';
+import { hasOpenLoad } from '../sim/client-load.ts';
 import { syncLatencyOf } from '../sim/disk-speeds.ts';
 import { isUnsafeConfig, type SimulationInput, type WorldConfig } from '../sim/index.ts';
 import { modeOf } from '../sim/protocol-catalog.ts';
@@ -20,6 +21,8 @@ export function explainDiskSpeed(c: StepContext, input: SimulationInput, before:
   const quorumFsync = claimQuorumFsync(c, before);
   // Rule code and a cluster that has violated an invariant can throw in a trial, which must not end the run's steps.
   if (!modeOf(config).hasClients || config.rules !== undefined || memory.isPastViolation) return [action, ...quorumFsync];
+  // A trial has no queue, so its time says little about a write under load.
+  if (hasOpenLoad(config)) return [action];
 
   const node = 'node' in input ? input.node : null;
   const result = mapComparison(compareDisks(world, before, config), (trial) => trial.totalMicros);

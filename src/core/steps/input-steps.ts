@@ -13,6 +13,8 @@ import {
 import type { StepContent } from '../view/board/step.ts';
 import { explainLostClientMessage, explainRequest } from './client-steps.ts';
 import { claimOutranked, explainConnectivity, explainLag } from './connectivity.ts';
+import { changesLoad } from '../sim/client-load.ts';
+import { explainLoadInput } from './load-input-steps.ts';
 import { changesDiskSpeed } from '../sim/disk-speeds.ts';
 import { explainDiskSpeed } from './disk-speed-steps.ts';
 import { explainNoCampaign } from './election-steps.ts';
@@ -60,6 +62,7 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     }
     case 'set':
     case 'set-node-sync':
+      if (changesLoad(input)) return explainLoadInput(c, input);
       return changesDiskSpeed(input) ? explainDiskSpeed(c, input, before) : [action];
     case 'checkpoint': {
       const { taking, appliedIndex } = world.node(input.node).node;

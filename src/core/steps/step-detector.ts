@@ -31,6 +31,7 @@ import { explainSkippedEntry, recordLostCheckpoints } from './checkpoint-steps.t
 import type { Detector } from './detector.ts';
 import { hasChapters } from '../history/running-script.ts';
 import { explainCatchUpAfterPause } from './delay-steps.ts';
+import { listJoinedLoadInputs } from './load-input-steps.ts';
 import { explainDivergence } from './divergence.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
@@ -87,6 +88,7 @@ export class StepDetector implements Detector {
   private readonly moment: Moment;
   private readonly chapterEnds: readonly EventNumber[];
   private readonly chapterWrites: readonly EventNumber[];
+  private joinedLoadInputs: readonly EventNumber[];
   /** The run cannot settle before its last input or the end of its last chapter. */
   private lastPlannedEvent: EventNumber;
   private readonly base: Omit<StepContext, 'record'>;
@@ -107,6 +109,7 @@ export class StepDetector implements Detector {
     this.moment = moment;
     this.chapterEnds = listChapterEnds(journal);
     this.chapterWrites = journal.filter(isChapterWrite).map(({ event }) => event);
+    this.joinedLoadInputs = listJoinedLoadInputs(journal);
     this.lastPlannedEvent = Math.max(journal.at(-1)?.event ?? -1, ...this.chapterEnds);
     this.base = {
       world,
@@ -162,6 +165,9 @@ export class StepDetector implements Detector {
   tryToSwitchJournal(journal: readonly InputJournalEntry[]): boolean {
     // These steps depend on future inputs: the run's first step, its summary, and the end of a chapter.
     if (this.moment.event === 0 || this.hasEverSettled || this.chapterEnds.length > 0 || hasChapters(journal)) return false;
+    const joined = listJoinedLoadInputs(journal);
+    if (joined.includes(this.moment.event - 1)) return false;
+    this.joinedLoadInputs = joined;
     this.lastPlannedEvent = journal.at(-1)!.event;
     return true;
   }
@@ -174,6 +180,7 @@ export class StepDetector implements Detector {
   private findSteps(c: StepContext): Claims[] {
     const { record, protocol } = c;
     const { happening, worldNotes, actor } = record;
+    if (happening.kind === 'input' && this.joinedLoadInputs.includes(record.number)) return [];
     if (worldNotes.some((n) => n.kind === 'disk-full')) {
       // A leader's messages can leave before its own write fails.
       const headlines = record.notes.flatMap((note) => protocol.findSteps(c, note)).flatMap((claims) => claims.slice(0, 1));

@@ -72,7 +72,7 @@ const PAXOS_INFO: ProtocolInfo = {
 const MULTI_PAXOS_MODE: Mode = {
   ...LOG_MODE,
   config: { protocol: 'multi-paxos', oneValue: false },
-  storyId: 'story',
+  storyScenarioId: 'five-chapters',
   unusedSettings: ONE_VALUE_SETTINGS,
   get terms(): Terms {
     return paxosTerms();
@@ -85,7 +85,7 @@ const MULTI_PAXOS_MODE: Mode = {
 const ONE_VALUE_MODE: Mode = {
   id: 'one-value',
   config: { protocol: 'multi-paxos', oneValue: true },
-  storyId: 'one-phase',
+  storyScenarioId: 'one-phase',
   unusedSettings: SETTINGS_FOR_A_LOG,
   hasLog: false,
   hasClients: false,

@@ -32,7 +32,7 @@ export const RAFT_DEFINITION: ProtocolDefinition<Raft> = {
       ...LOG_MODE,
       config: { protocol: 'raft', oneValue: false },
       unusedSettings: [],
-      storyId: 'raft-story',
+      storyScenarioId: 'raft-five-chapters',
       terms: RAFT_TERMS,
       help: RAFT_HELP,
     },

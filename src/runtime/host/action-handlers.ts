@@ -17,7 +17,7 @@ import { settleInput } from './settle-input.ts';
 const PROGRESS_INTERVAL_MS = 150;
 
 export const actionHandlers = {
-  input: (context, { input, joined = false, settles = false, rewindFrom }) =>
+  input: (context, { input, followedBy = [], joined = false, settles = false, rewindFrom }) =>
     queueMutation(context, async (run) => {
       const { playhead } = context;
       context.playbackLoop.resumeIfSuspended();
@@ -33,7 +33,7 @@ export const actionHandlers = {
         if (!playhead.playing) await settleInput(run, playhead, input);
         return { forked: null };
       }
-      const action = applyInputs(run, [input], { at: playhead.at(), joined });
+      const action = applyInputs(run, [input, ...followedBy], { at: playhead.at(), joined });
       if (!playhead.playing) playhead.set(action.at);
       const { record, world } = run.timeline.shown;
       const refusal = record && describeNodeRefusal(record, world);

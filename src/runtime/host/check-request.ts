@@ -173,8 +173,10 @@ const requestSchema = v.variant('type', [
   // With `rewindFrom`, a disk speed applies from the start of the write that was in progress at that event, and an action on a message
   // that has arrived applies just before the arrival. Engine 3 ignores it.
   // With `settles`, a paused run continues until the node that the input reaches has synced its disk and sent its messages.
+  // The inputs in `followedBy` apply at the same instant, as part of the same action. Engine 3 ignores them.
   withFields('input', {
     input: simInputSchema,
+    followedBy: v.optional(v.array(simInputSchema)),
     settles: v.optional(v.boolean()),
     joined: v.optional(v.boolean()),
     rewindFrom: v.optional(eventNumberSchema),

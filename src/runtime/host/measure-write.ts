@@ -6,6 +6,7 @@ import { splitWriteTime, type WriteTime } from '../../core/metrics/write-time.ts
 import { nodeStateReaderOf, type AnyEventRecord, type InputJournalEntry, type AnyWorld } from '../../core/sim/index.ts';
 import { countAppliedInputs } from '../../core/history/running-script.ts';
 import { compareDisks, mapComparison } from '../../core/metrics/write-trial.ts';
+import { hasOpenLoad } from '../../core/sim/client-load.ts';
 import { changesDiskSpeed, type DiskSpeeds } from '../../core/sim/disk-speeds.ts';
 import type { LiveRun } from './live-run.ts';
 import { MAX_REPLAY_EVENTS } from './plan-replay.ts';
@@ -44,16 +45,16 @@ function timeWrite(moment: Moment, journal: readonly InputJournalEntry[], write:
 const momentBefore = (timeline: Timeline, at: Micros): Moment =>
   at === 0 ? timeline.momentAt(0) : timeline.momentOfTime(timeline.current, at - 1);
 
-/** Returns the oldest write that waits for its reply after `event` events and can be replayed. The user's own writes come first. */
+/** Returns the user's oldest write that waits for its reply after `event` events and can be replayed. Under load, no write is replayed. */
 export function findPendingWrite(run: LiveRun, event: EventNumber): PendingWrite | null {
   const { timeline } = run;
   const { shown, current } = timeline;
-  if (shown.event - event > MAX_REPLAY_EVENTS) return null;
+  if (shown.world.config.clients > 0 || shown.event - event > MAX_REPLAY_EVENTS) return null;
   const { world } = event >= shown.event ? shown : timeline.momentAt(event);
   const waiting = world.sessions
     .filter(({ operation, since }) => operation !== null && operation.op !== 'get' && world.now - since < MAX_WRITE_MICROS)
     .sort((a, b) => a.since - b.since);
-  const session = waiting.find(({ client }) => client === USER_CLIENT_ID) ?? waiting[0];
+  const session = waiting.find(({ client }) => client === USER_CLIENT_ID);
   if (session === undefined) return null;
   const start = momentBefore(timeline, session.since);
   while (start.world.session(session.id)?.sequence !== session.sequence) start.step(current.journal);
@@ -86,9 +87,10 @@ const reportTrials = (world: AnyWorld, before: DiskSpeeds, after: DiskSpeeds): W
     parts: splitWriteTime(records, nodeStateReaderOf(world)),
   }));
 
-/** Reports what the slider would do if it were released with this latency. */
-export function previewWriteTime({ timeline }: LiveRun, syncMicros: Micros): WriteTimeReport {
-  const { world } = timeline.shown;
+/** Reports what the slider would do if it were released with this latency. A trial has no queue, so an open load gets none. */
+export function previewWriteTime(run: LiveRun, syncMicros: Micros): WriteTimeReport | null {
+  const { world } = run.timeline.shown;
+  if (hasOpenLoad(world.config)) return reportWriteTime(run);
   return reportTrials(world, world.config, { ...world.config, syncMicros });
 }
 
@@ -96,7 +98,7 @@ export function previewWriteTime({ timeline }: LiveRun, syncMicros: Micros): Wri
 export function reportWriteTime({ timeline }: LiveRun): WriteTimeReport | null {
   const { shown, current } = timeline;
   const applied = current.journal.slice(0, countAppliedInputs(current.journal, shown.event));
-  const change = applied.findLast(({ input }) => changesDiskSpeed(input));
+  const change = hasOpenLoad(shown.world.config) ? undefined : applied.findLast(({ input }) => changesDiskSpeed(input));
   const last = findLastWrite(shown);
   if (change !== undefined && (change === applied.at(-1) || last === undefined || last.sentAt < change.at))
     return reportTrials(shown.world, timeline.momentAt(change.event).world.config, shown.world.config);

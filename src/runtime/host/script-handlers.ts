@@ -34,7 +34,8 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   if (run.isStory && timeline.shown.event === 0) run.advanceTo(1);
   const origin = scriptOriginOf(run, context.playhead.at(), timeline.momentAt(findScriptStart(run)));
   const { journal, world, at } = origin;
-  const isNextChapter = run.isStory && !isUnsafeConfig(world.config) && listUnfinishedChapters(journal, world.events)[0] === script;
+  const allowsChapter = run.isStory && !isUnsafeConfig(world.config) && world.config.clients === 0;
+  const isNextChapter = allowsChapter && listUnfinishedChapters(journal, world.events)[0] === script;
   const demonstrate = (isChapter: boolean): Promise<ScriptReply> =>
     startWithConsent(context, run, { origin, plan: unwrapOrReject(planScript(script, origin, isChapter)) }, approved);
   if (asChapter && run.isStory) return demonstrate(true);

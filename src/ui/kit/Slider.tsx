@@ -18,6 +18,8 @@ export interface SliderProps {
   readonly unit?: string;
   /** Formats a value, for example as `5.0 ms`. */
   readonly format?: (value: number) => string;
+  /** Words a value for screen readers, if `format` abbreviates it. */
+  readonly describe?: (value: number) => string;
   /** With 'log', moving the thumb a fixed distance multiplies the value by a fixed factor. A `min` of 0 is the lowest position. */
   readonly scale?: 'linear' | 'log';
   /** Enables a reset button when the value differs from this default. */
@@ -91,7 +93,7 @@ export function Slider(props: SliderProps) {
           className="kit-slider-thumb"
           aria-labelledby={id}
           aria-describedby={sentence === undefined ? undefined : `${id}-does`}
-          aria-valuetext={formatValue(shown)}
+          aria-valuetext={(props.describe ?? formatValue)(shown)}
         />
       </Radix.Root>
       <div className="kit-slider-ends" aria-hidden>

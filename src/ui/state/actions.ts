@@ -89,6 +89,14 @@ export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<
   for (const input of batch) if (await requestInput({ input, ...(joined ? { joined } : {}) })) joined = true;
 }
 
+/** Applies the inputs as one action at one instant, even during playback. Returns whether they were applied. */
+export async function sendSimultaneousInputs([input, ...followedBy]: readonly SimulationInput[]): Promise<boolean> {
+  if (input === undefined || refuseBeforeAssignment()) return false;
+  if (!isOnFrozenEngine()) return requestInput({ input, followedBy });
+  await sendSimInputs([input, ...followedBy]);
+  return true;
+}
+
 /** Applies an input exactly at the playhead, even before an assignment's start. The console object offers this. */
 export async function sendExactInput(input: SimulationInput): Promise<void> {
   await requestInput({ input });

@@ -6,11 +6,11 @@ import { openChapter } from './one-value-runs.ts';
 import { openAndPlayScenario } from './open-run.ts';
 
 /** Keeps the open run's fsync latency, and by default its number of nodes. Returns whether the run was opened. */
-export async function openStory({ storyId, hasScriptedStory }: Mode, nodeCount?: number): Promise<boolean> {
+export async function openStory({ storyScenarioId, hasScriptedStory }: Mode, nodeCount?: number): Promise<boolean> {
   const config = latestSimFrame()?.config;
   if (config === undefined) return false;
   const nodes = nodeCount ?? config.nodes;
-  if (!hasScriptedStory) return openChapter(storyId, { nodes });
-  const { title, text } = findBuiltInScenario(storyId)!;
+  if (!hasScriptedStory) return openChapter(storyScenarioId, { nodes });
+  const { title, text } = findBuiltInScenario(storyScenarioId)!;
   return (await openAndPlayScenario(title, text.replace(/^cluster \d+/m, `cluster ${nodes} sync=${config.syncMicros}us`))).ok;
 }

@@ -132,6 +132,12 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
       );
   },
   input: (claim, scene) => ensureEqual(claim.input, scene.eventOf(claim).event.input, 'applied input'),
+  'load-set'(claim, scene) {
+    const { input } = scene.eventOf(claim).event;
+    const fields = ['clients', 'load', 'openPerSecond', 'readPercent'] as const;
+    ensure(input?.kind === 'set' && fields.some((field) => field === input.field), 'the event does not set the load');
+    for (const field of fields) ensureEqual(claim[field], scene.config[field], field);
+  },
   'input-refused'(claim, scene) {
     const { happening, worldNotes, notes, messages, written, before, after } = scene.eventOf(claim).event;
     ensure(happening.kind === 'input', 'the event is no input');

@@ -36,7 +36,15 @@ const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
 const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['applied', 'stored-reply']);
 
 const changesRules = (input: SimulationInput): boolean =>
-  input.kind === 'break-rule' || (input.kind === 'set' && (input.field === 'syncPolicy' || input.field === 'battery'));
+  input.kind === 'break-rule' ||
+  (input.kind === 'set' &&
+    (input.field === 'battery' || (input.field === 'syncPolicy' && input.value !== 'group' && input.value !== 'each')));
+
+/** Whether the inputs leave the cluster under load or without group commit. The captions assume neither. */
+function leavesStorySettings(inputs: readonly InputJournalEntry[]): boolean {
+  const settings = new Map(inputs.flatMap(({ input }) => (input.kind === 'set' ? [[input.field, input.value] as const] : [])));
+  return (settings.get('clients') ?? 0) !== 0 || settings.get('syncPolicy') === 'each';
+}
 
 /** A touch at a script's start is the press that has opened it. */
 const isInterference = ({ event, script }: InputJournalEntry): boolean =>
@@ -94,7 +102,10 @@ class Narrator {
     const touches = inputs.filter(isInterference);
     if (touches.at(-1)?.event === step.event - 1 && step.kind !== 'summary') return step;
     // The captions rest on what the script has verified, which is not what happens after the user's own action.
-    const isDisturbed = touches.some(({ input }) => !isSettingInput(input)) || step.event > this.rulesEnd;
+    const isDisturbed =
+      touches.some(({ input }) => !isSettingInput(input)) ||
+      step.event > this.rulesEnd ||
+      leavesStorySettings(journal.slice(0, countAppliedInputs(journal, step.event)));
     // A command that is in the log twice would look as if it had run twice.
     const explainsDuplicate = step.claims.some(({ kind }) => kind === 'proposed-again' || kind === 'duplicate-skipped');
     if (isDisturbed) return explainsDuplicate || !MINOR_KINDS.has(step.kind) ? step : null;

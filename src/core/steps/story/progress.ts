@@ -37,7 +37,10 @@ export function listUnfinishedChapters(journal: readonly InputJournalEntry[], ev
 
 const chapterIndexOf = (name: ScriptName | undefined): number | null => (name === undefined ? null : CHAPTER_SCRIPTS.indexOf(name));
 
-export function findStoryProgress(journal: readonly InputJournalEntry[], { event, violation }: Moment): Omit<StoryFrame, 'chapters'> {
+export function findStoryProgress(
+  journal: readonly InputJournalEntry[],
+  { event, violation, world }: Moment,
+): Omit<StoryFrame, 'chapters'> {
   const begun = listScriptSpans(journal).filter(({ mark }) => hasScriptBegun(mark, event));
   const chapter = begun.findLast(({ mark }) => mark.isChapter);
   const unfinished = listUnfinishedChapters(journal, event);
@@ -51,6 +54,6 @@ export function findStoryProgress(journal: readonly InputJournalEntry[], { event
   const hasLaterFault = journal.some(
     ({ input, event: at }) => at >= chapter.end && at < event && input.kind !== 'command' && !isSettingInput(input),
   );
-  const isDetour = !hasReachedGoal(chapter, event) || hasOtherScript || hasLaterFault || violation !== null;
+  const isDetour = !hasReachedGoal(chapter, event) || hasOtherScript || hasLaterFault || violation !== null || world.config.clients > 0;
   return { current, status: isDetour ? 'detour' : 'waiting', next };
 }

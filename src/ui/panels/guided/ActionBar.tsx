@@ -10,6 +10,7 @@ import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { FsyncControl } from './FsyncControl.tsx';
+import { LoadControl } from './LoadControl.tsx';
 import { NodeCountControl } from './NodeCountControl.tsx';
 import './action-bar.css';
 import { assignedBookmark } from '../../state/bookmark-queries.ts';
@@ -18,6 +19,7 @@ import { lazyComponent } from '../../state/lazy-component.ts';
 import { useMode } from '../../state/run-mode.ts';
 
 const OneValueActions = lazyComponent(async () => (await import('./OneValueActions.tsx')).OneValueActions);
+const GroupCommitSwitch = lazyComponent(async () => (await import('./GroupCommitSwitch.tsx')).GroupCommitSwitch);
 
 export type BarWidth = 'narrow' | 'medium' | 'wide';
 
@@ -113,17 +115,31 @@ function useRepairs(): readonly BarAction[] {
   return repairs;
 }
 
+/** The switch takes its room from the time of a write, so that no slider moves when it appears. It stays while it is off. */
 function Settings() {
+  const { hasClients } = useMode();
+  const policy = useRunState(({ frame }) =>
+    frame !== null && (frame.config.clients > 0 || frame.config.syncPolicy === 'each') ? frame.config.syncPolicy : null,
+  );
   return (
     <div className="action-settings">
       <NodeCountControl />
+      {hasClients && <LoadControl />}
       <FsyncControl />
+      {hasClients && policy !== null && (
+        <div className="group-commit">
+          <Suspense>
+            <GroupCommitSwitch policy={policy} />
+          </Suspense>
+        </div>
+      )}
     </div>
   );
 }
 
 /** The settings open in place of the actions. They cover nothing and leave the run playing, so that the slider's effect can be watched. */
 function CollapsedSettings() {
+  const { hasClients } = useMode();
   const [isOpen, setOpen] = useState(false);
   const ref = useRef<HTMLDivElement>(null);
   const trigger = useRef<HTMLButtonElement>(null);
@@ -146,8 +162,13 @@ function CollapsedSettings() {
   }, [isOpen]);
   return (
     <div ref={ref} className="collapsed-settings" data-open={isOpen || undefined}>
-      <Button ref={trigger} aria-label="fsync and nodes" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        {isOpen ? <X className="kit-icon" aria-hidden /> : 'fsync'}
+      <Button
+        ref={trigger}
+        aria-label={hasClients ? 'load, fsync and nodes' : 'fsync and nodes'}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {isOpen ? <X className="kit-icon" aria-hidden /> : hasClients ? 'load, fsync' : 'fsync'}
       </Button>
       {isOpen && <Settings />}
     </div>

@@ -35,7 +35,9 @@ export async function openResizedCluster(nodes: number): Promise<void> {
   if (frame === null || run === null || nodes === (modeOf(frame.config).hasMembershipChanges ? frame.nodes.length : frame.config.nodes))
     return;
   const config = resizeConfig(frame.config, nodes);
-  const isStory = run.isStory === true || frame.board?.story !== undefined;
+  // The story would start again without the load.
+  const hasLoad = modeOf(config).hasClients && config.clients > 0;
+  const isStory = !hasLoad && (run.isStory === true || frame.board?.story !== undefined);
   if (!(await (isStory ? restartStory(nodes) : openCluster(config, playing)))) return;
   const reset = SIZE_DEPENDENT_FIELDS.filter((name) => config[name] !== frame.config[name]).map((name) => `“${CONFIG_FIELDS[name].label}”`);
   const isKept = run.storage.kind === 'indexeddb';

@@ -1,0 +1,15 @@
+// Applies the settings of the load slider and of the Group commit switch.
+import type { SimulationInput } from '../../core/sim/types.ts';
+import { sendSimultaneousInputs } from './actions.ts';
+import { startPlayback } from './playback.ts';
+import { useRunState } from './run-state.ts';
+import { useSequenceGuide } from './sequence-guide.ts';
+import { afterTransitions } from './transitions.ts';
+
+/** These settings show their effect only over time, so a paused run starts to play. A lesson or a lecture keeps control of playback. */
+export function changeSettingsAndPlay(inputs: readonly SimulationInput[]): Promise<void> {
+  return afterTransitions(async () => {
+    const isApplied = await sendSimultaneousInputs(inputs);
+    if (isApplied && !useRunState.getState().playing && useSequenceGuide.getState().guide === null) await startPlayback();
+  });
+}
