@@ -22,6 +22,8 @@ export interface CheckpointClaims {
     slot: Slot;
     values: readonly (readonly [string, string])[] | null;
     isTruncated: boolean;
+    /** Members that have not synced such a checkpoint, although the node has truncated its log. */
+    notAwaited?: readonly NodeId[];
     /** The node's last applied slot, if that is below `slot`. */
     appliedIndex?: Slot;
   };
@@ -55,14 +57,15 @@ export interface CheckpointClaims {
 }
 
 export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
-  checkpoint({ node, slot, values, isTruncated, appliedIndex }, t) {
+  checkpoint({ node, slot, values, isTruncated, notAwaited, appliedIndex }, t) {
+    const independence = notAwaited && `, without waiting for ${formatNodeNames(notAwaited)}: each node truncates independently`;
     return {
       label: capitalize(t.checkpoint.singular),
       text: [
         appliedIndex !== undefined
           ? `n${node} has applied the log only up to ${t.slot.singular} ${appliedIndex}, but saves a ${t.checkpoint.singular} of ${t.slot.singular} ${slot}${describeValues(values, ':')}.`
           : `n${node} has applied ${t.slot.singular} ${slot}, and saves a ${t.checkpoint.singular} of that state${describeValues(values, ':')}.`,
-        ...(isTruncated ? [`The ${t.checkpoint.singular} replaces the log up to there.`] : []),
+        ...(isTruncated ? [`The ${t.checkpoint.singular} replaces the log up to there${independence ?? ''}.`] : []),
       ],
       nodes: [node],
       slots: [slot],

@@ -9,6 +9,7 @@ import { LOG_WORDINGS, type LogClaims } from './log-claims.ts';
 import { MEMBERSHIP_WORDINGS, type MembershipClaims } from './membership-claims.ts';
 import type { Vocabulary, Wording, Wordings } from './parts.ts';
 import { RUN_WORDINGS, type RunClaims } from './run-claims.ts';
+import { SETTING_WORDINGS, type SettingClaims } from './setting-claims.ts';
 import { STATE_WORDINGS, type StateClaims } from './state-claims.ts';
 import { TAKEOVER_WORDINGS, type TakeoverClaims } from './takeover-claims.ts';
 import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
@@ -37,6 +38,7 @@ export interface ClaimFields
     RunClaims,
     OneValueClaims,
     RuleCodeClaims,
+    SettingClaims,
     StateClaims {
   idea: { name: IdeaName };
 }
@@ -72,6 +74,7 @@ const WORDINGS: ModeWordings = {
   ...CLIENT_WORDINGS,
   ...MEMBERSHIP_WORDINGS,
   ...RUN_WORDINGS,
+  ...SETTING_WORDINGS,
   ...STATE_WORDINGS,
   idea: ({ name }, t) => ({ text: IDEAS[name](t) }),
 } satisfies Wordings<Omit<ClaimFields, keyof OneValueClaims | keyof RuleCodeClaims>>;

@@ -115,6 +115,8 @@ export type MissingReply = { readonly node: NodeId } & (
        */
       readonly reason: 'in-flight' | 'held' | 'lost' | 'was-down';
       readonly message: MessageRef;
+      /** Set if the message has arrived at a busy or blocked node, and waits in its inbox. */
+      readonly isQueued?: true;
     }
   /** A standing loss now drops every message of this type on the link. */
   | { readonly reason: 'standing-loss'; readonly type: AnyMessageType }
@@ -330,6 +332,7 @@ const MESSAGE_STATES = {
   'in-flight': ['is in flight', 'are in flight'],
   held: ['is held', 'are held'],
   lost: ['was lost', 'were lost'],
+  queued: ['has arrived, but is still queued', 'have arrived, but are still queued'],
 } as const;
 
 function describeMissingGroup(group: readonly MissingReply[]): string {
@@ -340,13 +343,14 @@ function describeMissingGroup(group: readonly MissingReply[]): string {
   const { type, from, to } = missing.message;
   if (missing.reason === 'was-down') return `${nodesAndVerb(nodes, 'was', 'were')} down and missed the ${type}`;
   const direction = from === missing.node ? 'from' : 'to';
-  const [singular, plural] = MESSAGE_STATES[missing.reason];
+  const [singular, plural] = MESSAGE_STATES[missing.isQueued === true ? 'queued' : missing.reason];
   return `the ${agree(nodes, type, `${type} messages`)} ${from === to ? 'of' : direction} ${names} ${agree(nodes, singular, plural)}`;
 }
 
 /** Words the reasons for missing replies as one sentence, such as `n1 is paused, and n5 is down.` `ending` comes before the period. */
 export function wordMissingReplies(missing: readonly MissingReply[], ending = ''): Wording {
-  const keyOf = (m: MissingReply): string => `${m.reason} ${'message' in m ? m.message.type : 'type' in m ? m.type : ''}`;
+  const keyOf = (m: MissingReply): string =>
+    `${m.reason} ${'message' in m ? `${m.message.type} ${m.isQueued === true}` : 'type' in m ? m.type : ''}`;
   const clauses = [...groupBy(missing, keyOf).values()].map(describeMissingGroup);
   const captions = missing.flatMap((m) => ('message' in m || 'type' in m ? [] : [[m.node, NODE_STATES[m.reason][2]] as const]));
   return {

@@ -9,7 +9,7 @@ export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.
 const ORDER = [
   ['five-chapters', 'raft-five-chapters', 'story', 'raft-story', 'intro', 'raft-intro', 'failover', 'calm', 'nine-nodes'],
   ['one-phase', 'late-proposer', 'livelock', 'two-proposers'],
-  ['leader-dies', 'duelling', 'by-hand', 'paused', 'churn', 'lazy', 'basic'],
+  ['leader-dies', 'duelling', 'by-hand', 'paused', 'churn', 'short-timeout', 'lazy', 'basic'],
   [
     'lost-accept',
     'minority',
@@ -22,12 +22,23 @@ const ORDER = [
     'heavy-tail',
     'three-regions',
   ],
-  ['checkpoints-own', 'checkpoints-coordinated', 'checkpoint-pause', 'checkpoint-idle', 'recovery', 'narrow-link'],
+  [
+    'checkpoints-own',
+    'independent-checkpoints',
+    'checkpoints-coordinated',
+    'checkpoint-pause',
+    'blocking-checkpoint',
+    'checkpoint-idle',
+    'idle-checkpoint',
+    'recovery',
+    'narrow-link',
+  ],
   ['members-pause', 'members-window', 'leader-leaves'],
-  ['read-modes', 'lease-drift', 'follower-lease'],
-  ['transfer', 'ballot-election', 'flexible-quorums', 'thrifty', 'witness'],
+  ['read-modes', 'lease-drift', 'follower-lease', 'follower-read'],
+  ['transfer', 'ballot-election', 'flexible-quorums', 'thrifty', 'thrifty-leader', 'witness'],
   [
     'slow-disk',
+    'blocking-fsync',
     'group-commit',
     'disk-spinning',
     'disk-ssd',
@@ -65,6 +76,15 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'raft-intro',
   'leader-dies',
   'duelling',
+  'client-retries',
+  'narrow-link',
+  // Replaced by a scenario that shows its setting without unrelated load.
+  'checkpoint-pause',
+  'checkpoint-idle',
+  'checkpoints-own',
+  'thrifty',
+  'churn',
+  'follower-lease',
 ]);
 
 const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>

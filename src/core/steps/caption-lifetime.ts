@@ -3,19 +3,21 @@
 import type { NodeId, Slot } from '../../base/index.ts';
 import { ONE_VALUE_SLOT, type CommandId } from '../../consensus/index.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';
-import type { MissingReply, Round } from '../claims/parts.ts';
+import type { MessageRef, MissingReply, Round } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
 import { nodeStateReaderOf } from '../sim/index.ts';
 import type { Step } from '../view/board/step.ts';
 import { findPendingCommand } from './client-steps.ts';
 import { ballotOf, isKnownAsChosen, protocolStepsOf } from './step-context.ts';
 import type { StepSource } from './step-index.ts';
+import { queuedAt } from './waits.ts';
 
 /** Parts of a state, as JSON data. They are only compared with the same parts of another state. */
 type Facts = unknown;
 type FactReader<K extends ClaimKind> = (claim: Claim<K>, moment: Moment) => Facts;
 
 const isInFlight = ({ world }: Moment, id: number): boolean => world.flights().some((flight) => flight.id === id);
+const isQueued = ({ world }: Moment, { id, to }: MessageRef): boolean => queuedAt(world, to).some((flight) => flight.id === id);
 const isPending = ({ world }: Moment, command: CommandId): boolean => findPendingCommand(world, command) !== null;
 const isChosen = ({ checks }: Moment, slot: Slot): boolean => checks.chosen(slot) !== undefined;
 const readSynced = ({ world }: Moment, id: NodeId): Facts => world.node(id).disk.durable;
@@ -43,7 +45,8 @@ const readMessagesOf = ({ world }: Moment, node: NodeId): Facts =>
   world.flights().flatMap(({ id, from, to }) => (from === node || to === node ? [id] : []));
 
 function readObstacle(moment: Moment, missing: MissingReply): Facts {
-  if (missing.reason === 'in-flight' || missing.reason === 'held') return isInFlight(moment, missing.message.id);
+  if (missing.reason === 'in-flight' || missing.reason === 'held')
+    return [isInFlight(moment, missing.message.id), isQueued(moment, missing.message)];
   return missing.reason === 'fsync' ? readSynced(moment, missing.node) : moment.world.node(missing.node).status;
 }
 
@@ -94,6 +97,11 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   'read-check': (command, m) => isPending(m, command),
   'request-orphaned': (command, m) => [isPending(m, command), readRole(m, command.node)],
   pending: ({ commands }, m) => commands.map((command) => isPending(m, command)),
+  // Settings.
+  'slow-leader-sync': ({ leader }, m) => readSynced(m, leader),
+  'leader-blocked': ({ leader }, m) => m.world.node(leader).timers.has('heartbeat'),
+  'request-blocked': ({ message }, m) => isQueued(m, message),
+  'checkpoint-awaited': ({ leader }, m) => m.world.node(leader).node.log.floor,
   // One value.
   'reply-sync': ({ writers }, m) => writers.map(({ node }) => readSynced(m, node)),
   'vote-count': (_claim, m) => [isChosen(m, ONE_VALUE_SLOT), m.world.nodes.map(({ disk }) => disk.rows.length)],

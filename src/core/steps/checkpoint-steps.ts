@@ -35,11 +35,15 @@ export function hasSyncedCheckpoint(c: StepContext, node: NodeId, slot: Slot): b
 export function claimCheckpoint(c: StepContext, slot: Slot, values: ClaimFields['checkpoint']['values']): Claim {
   const { id, node } = c.world.node(c.record.actor);
   const { appliedIndex } = node;
+  const isTruncated = node.log.floor >= slot;
+  const others = isTruncated && c.world.config.checkpointPolicy === 'own' ? c.protocol.electorates(c, id, 'phase2')[0]!.members : [];
+  const notAwaited = others.filter((other) => other !== id && !isWitnessNode(c, other) && syncedCheckpointOf(c.world, other) < slot);
   return claim(c, 'checkpoint', {
     node: id,
     slot,
     values,
-    isTruncated: node.log.floor >= slot,
+    isTruncated,
+    ...(notAwaited.length > 0 && { notAwaited }),
     ...(appliedIndex < slot && { appliedIndex }),
   });
 }

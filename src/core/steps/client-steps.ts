@@ -306,7 +306,10 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
   ) {
     const messages = sentMessages(c, (f) => !leads || isHeartbeat(f.message));
     const check = claim(c, 'read-check', { ...command, node, mode, needs: leads ? 'quorum' : 'lease', messages });
-    if (!leads) return [check];
+    if (!leads) {
+      memory.expect({ kind: 'held-read', command });
+      return [check];
+    }
     const renewal = idea(c, 'lease-renewal', hasLeases && mode === 'leader-lease');
     return [check, ...renewal, ...(isQuorum(reachOf(c, node, 'read')) ? idea(c, 'read-check', !hasLeases) : claimReach(c, node, 'read'))];
   }
@@ -315,7 +318,8 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
     READ_CHECKS.map((check) => [check, memory.takeExpected({ kind: 'confirmed-read', command, node, by: check })] as const).find(
       ([, at]) => at !== null,
     ) ?? [];
-  if (!memory.takeTopic(isUsers ? { kind: 'read', command } : { kind: 'background-read', mode: reply.message.mode })) return [];
+  const isNew = memory.takeTopic(isUsers ? { kind: 'read', command } : { kind: 'background-read', mode: reply.message.mode });
+  if (memory.takeExpected({ kind: 'held-read', command }) === null && !isNew) return [];
   const fields = { ...command, node, by, isStale: reply.message.mode === 'stale', message: toMessageRef(reply) };
   const isWriteToKey = ({ operation: o }: Command): boolean => o.op === 'put' && o.key === command.operation.key;
   // With unsafe settings or after a violation, a node can have applied an entry that is not chosen.

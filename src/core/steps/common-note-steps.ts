@@ -7,6 +7,7 @@ import { explainRequestNote } from './client-steps.ts';
 import { explainLag } from './connectivity.ts';
 import { explainApplied } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, isWitnessNode, sentMessages, type Claims, type StepContext } from './step-context.ts';
+import { explainCheckpointStart } from './setting-steps.ts';
 import { claimMissed } from './waits.ts';
 import { isCatchUpOf } from './memory-keys.ts';
 import { claimCheckpoint, hasSyncedCheckpoint, isCheckpointPart } from './checkpoint-steps.ts';
@@ -19,6 +20,7 @@ export function explainCommonNote(c: StepContext, note: CommonNodeDecision): Cla
     case 'known':
       return explainRequestNote(c, note);
     case 'checkpoint':
+      if (note.stage === 'begun') return explainCheckpointStart(c, note.index, note.bytes);
       return note.stage === 'saved' ? explainCheckpoint(c, note.index) : [];
     case 'offer':
       return explainOffer(c, note.to, note.index);

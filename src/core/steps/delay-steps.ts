@@ -5,6 +5,7 @@ import type { ClientCommand } from '../claims/parts.ts';
 import type { AnyInFlightMessage, AnyMessage, AnyWorld } from '../sim/index.ts';
 import { factsOf } from './commands/facts.ts';
 import { runningLeaders } from './connectivity.ts';
+import { claimBlockedLeader, claimTimeoutBelowRoundTrip, claimTimeoutBetweenHeartbeats } from './setting-steps.ts';
 import { ballotOf, claim, isSameCommand, toMessageRef, type Claims, type StepContext } from './step-context.ts';
 
 const listAwaitingSync = (world: AnyWorld, node: NodeId): { readonly to: NodeId; readonly message: AnyMessage }[] =>
@@ -43,16 +44,23 @@ export function claimOrphanedRequest(c: StepContext, command: ClientCommand, nod
     : [claim(c, 'request-orphaned', { ...command, node, cause: 'stepped-down' }, [proposals[0]!.event])];
 }
 
-/** If the node's election timer fires, says why the node has not heard from a running leader. */
+/** If the node's election timer fires, says why the node has not heard from a running leader, or that the timeout is too short. */
 export function claimUnheardLeader(c: StepContext, node: NodeId): Claims {
   const { happening } = c.record;
   if (happening.kind !== 'timer' || happening.timer !== 'election') return [];
   const [leader] = runningLeaders(c.world);
+  if (leader === undefined) return claimTimeoutBelowRoundTrip(c, node);
   const lost = c.memory.lostAnnouncements.get(node);
   if (lost !== undefined && lost.flight.from === leader)
     return [claim(c, 'leader-unheard', { message: toMessageRef(lost.flight), isLost: true }, [lost.event])];
+  const isConnected = !c.world.isCut(leader, node);
+  const blocked = isConnected ? claimBlockedLeader(c, leader) : [];
+  if (blocked.length > 0) return blocked;
   const flight = c.world.flights().find(({ from, to, message }) => from === leader && to === node && 'commitIndex' in message);
-  return flight === undefined ? [] : [claim(c, 'leader-unheard', { message: toMessageRef(flight), isLost: false })];
+  return [
+    ...(flight === undefined ? [] : [claim(c, 'leader-unheard', { message: toMessageRef(flight), isLost: false })]),
+    ...(isConnected ? claimTimeoutBetweenHeartbeats(c, flight) : []),
+  ];
 }
 
 /** Call when the node's election has failed. Says so if its requests have never left. */

@@ -55,6 +55,7 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
       return current !== 'Election' || headline.isRecovery ? current : headline.entries.every(isRead) ? 'Read' : 'Write';
     case 'change':
       return headline.stage === 'handed-over' ? current : 'New members';
+    case 'checkpoint-begun':
     case 'checkpoint-round':
     case 'checkpoint':
       return capitalize(t.checkpoint.singular);

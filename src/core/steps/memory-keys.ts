@@ -19,11 +19,14 @@ export type Topic = Readonly<
   | { kind: 'replaced-vote' | 'accepted-without-vote'; node: NodeId; ballot: Ballot }
   // The repair of a log, and checkpoints.
   | { kind: 'catch-up'; node: NodeId; reason: ClaimKind | null; configurationCount: number }
-  | { kind: 'catch-up-after-loss' | 'checkpoint' | 'checkpoint-delay' | 'checkpoint-round' }
+  | { kind: 'catch-up-after-loss' | 'checkpoint' | 'checkpoint-delay' | 'checkpoint-round' | 'checkpoint-awaited' }
   | { kind: 'checkpoint-round-ended'; isComplete: boolean }
   | { kind: 'checkpoint-withheld'; node: NodeId }
   | { kind: 'futile-catch-up' | 'catch-up-by-checkpoint' | 'checkpoint-offer' | 'checkpoint-install'; node: NodeId; slot: Slot }
   | { kind: 'mismatch'; node: NodeId; isLogShort: boolean }
+  | { kind: 'checkpoint-begun'; deferral: ClaimFields['checkpoint-begun']['deferral']; blocksLeader: boolean }
+  // A node that is blocked, or would be with `blockingSync`.
+  | { kind: 'slow-leader-sync' | 'request-blocked'; node: NodeId }
   // Membership.
   | { kind: 'change-stage'; node: NodeId; stage: ClaimFields['change']['stage'] }
   | { kind: 'window'; node: NodeId; slot: Slot }
@@ -50,6 +53,8 @@ export const isCatchUpOf = (topic: Topic, node: NodeId): boolean =>
 /** Something that gets a step only the first time. */
 export type Milestone = Readonly<
   | { kind: 'first-vote' | 'first-choice' | 'first-apply' | 'first-commit-index' | 'divergence' }
+  | { kind: 'slow-leader-sync' | 'lease-margin' | 'first-lease-wait' }
+  | { kind: 'remote-quorum'; leader: NodeId }
   | { kind: 'quorum'; electorates: readonly Electorate[] }
   | { kind: 'configuration-chosen' | 'configuration-applied' | 'configuration-in-effect'; slot: Slot }
   | { kind: 'round-rejected'; ballot: Ballot }
@@ -80,6 +85,8 @@ export type FollowUp = Readonly<
   | { kind: 'repair'; node: NodeId; slot: Slot }
   // The reply to a command whose proposal a step has shown.
   | { kind: 'reply'; command: CommandId }
+  // The answer to a read that a step has shown to wait for a follower lease.
+  | { kind: 'held-read'; command: CommandId }
   // A request to `node` that the step of a redirect has announced, or that no step has shown.
   | { kind: 'announced-request' | 'unshown-request'; command: CommandId; node: NodeId }
   | { kind: 'confirmed-read'; command: CommandId; node: NodeId; by: ClaimFields['local-read']['by'] }

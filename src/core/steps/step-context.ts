@@ -59,6 +59,8 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   findSteps(c: StepContext<P>, note: P['note']): readonly Claims[];
   /** Returns the step for the event's election requests, which leave after a sync, without a note. */
   findElectionRequest(c: StepContext<P>): Claims;
+  /** Returns the step for a wait that begins without a note. */
+  findWait?(c: StepContext<P>): Claims;
   /** The configurations that are in use when detection starts, if the members depend on the slot. */
   configurations(world: World<P>): readonly Configuration[];
   /** Returns whose replies `node` needs in a phase. Those of Phase 2 are for `slot`, or for the next open slot. */

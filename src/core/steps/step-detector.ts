@@ -21,6 +21,7 @@ import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watch
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
 import { renderStep, vocabularyOf } from './render-step.ts';
 import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
+import { findSettingSteps, withSettings } from './setting-steps.ts';
 import { StepMemory } from './step-memory.ts';
 import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
@@ -66,6 +67,11 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'was-queued',
   'not-current',
   'agreed',
+  'timeout-too-short',
+  'slow-link',
+  'remote-quorum',
+  'torn-record',
+  'witness',
 ]);
 
 /** The kinds of step that the next step can replace, by joining it. */
@@ -140,7 +146,7 @@ export class StepDetector implements Detector {
     recordLostCheckpoints(c);
     const found = [...this.findSteps(c), ...this.findChapterSteps(c, events)]
       .filter((claims) => claims.length > 0)
-      .map((claims) => withMissingQuorum(c, claims));
+      .map((claims) => withSettings(c, withMissingQuorum(c, claims)));
     const harm = explainHarm(c, violation);
     if (harm.length > 0) found.push(harm);
     if (violation?.event !== record.number)
@@ -194,7 +200,7 @@ export class StepDetector implements Detector {
     if (record.sent.length > 0) steps.push(protocol.findElectionRequest(c));
     if (record.held > 0) steps.push(explainCheckpointDelay(c));
     if (c.memory.isPastViolation) steps.push(explainSkippedEntry(c));
-    steps.push(...findClientSteps(c, this.moment.violation));
+    steps.push(...findClientSteps(c, this.moment.violation), ...findSettingSteps(c));
     const first = steps.findIndex((claims) => claims.length > 0);
     if (first >= 0) steps[first] = [...steps[first]!, ...claimQueued(c)];
     const watched = explainWatchedMessage(c, first >= 0);

@@ -70,7 +70,9 @@ export function findMissingReply(c: StepContext, { asker, types, roleOf }: Excha
   };
   const traveling = (flights: readonly AnyInFlightMessage[]): MissingReply | null => {
     const flight = flights.find((f) => f.waits !== true) ?? flights[0];
-    return flight === undefined ? null : { node, reason: flight.waits === true ? 'held' : 'in-flight', message: toMessageRef(flight) };
+    if (flight === undefined) return null;
+    const isQueued = world.nodes[flight.to - 1]?.inbox.some(({ what }) => what.kind === 'deliver' && what.flight === flight) === true;
+    return { node, reason: flight.waits === true ? 'held' : 'in-flight', message: toMessageRef(flight), ...(isQueued && { isQueued }) };
   };
   const { status, disk } = world.node(node);
   const stop: MissingReply | null = status === 'up' ? null : { node, reason: status === 'crashed' ? 'down' : status };

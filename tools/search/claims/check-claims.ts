@@ -13,6 +13,7 @@ import { REPAIR_CHECKS } from './repair-checks.ts';
 import { RUN_CHECKS } from './run-checks.ts';
 import type { RunRecord } from './run-record.ts';
 import { Scene, type Checks } from './scene.ts';
+import { SETTING_CHECKS } from './setting-checks.ts';
 import { SKIPPED_RULE_CHECK } from './skipped-rule-check.ts';
 import { STATE_CHECKS } from './state-checks.ts';
 import { TAKEOVER_CHECKS } from './takeover-checks.ts';
@@ -45,6 +46,7 @@ const CHECKS: Checks<ClaimKind> = {
   ...MEMBERSHIP_CHECKS,
   ...RUN_CHECKS,
   ...RULE_CODE_CHECKS,
+  ...SETTING_CHECKS,
   ...SKIPPED_RULE_CHECK,
   ...STATE_CHECKS,
   ...IDEA_CHECKS,

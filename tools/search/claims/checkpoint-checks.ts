@@ -6,6 +6,7 @@ import { ensure, ensureEqual, ensureList, ensureSameSet } from './ensure.ts';
 import { checkpointIn } from './executions.ts';
 import { diskRowsOf, isWitness, syncedRecordsOf, writtenRecordsOf } from './nodes.ts';
 import type { Checks, Scene } from './scene.ts';
+import { ensureNoSyncedCheckpoint } from './setting-checks.ts';
 
 const newestCheckpointIn = (holders: readonly object[]): Slot => Math.max(0, ...holders.map((holder) => checkpointIn(holder)?.index ?? 0));
 
@@ -30,6 +31,7 @@ export const CHECKPOINT_CHECKS: Checks<keyof CheckpointClaims> = {
     if (claim.values !== null) ensureEqual(claim.values, values, 'values');
     ensureEqual(claim.appliedIndex, node.appliedIndex < slot ? node.appliedIndex : undefined, 'last applied slot');
     ensureEqual(claim.isTruncated, node.state.log.floor >= slot, 'truncated');
+    if (claim.notAwaited !== undefined) ensureNoSyncedCheckpoint(claim.notAwaited, slot, now);
   },
   'checkpoint-sent'(claim, scene) {
     const now = scene.eventOf(claim, claim.node);

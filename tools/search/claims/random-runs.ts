@@ -166,8 +166,8 @@ function randomUserActions(s: RandomStream, world: AnyWorld): SimulationInput[] 
 }
 
 /**
- * A third of the seeds break a rule from the start, and one in nineteen breaks one later. One in eleven runs on a released engine, and
- * one in seventeen spans two blocks of steps.
+ * A third of the seeds break a rule from the start, and one in nineteen breaks one later. One in eleven runs on a released engine, one
+ * in thirteen has a blocking fsync, and one in seventeen spans two blocks of steps.
  */
 export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck {
   const s = makeRandomStream(seed, `claims ${protocol}`);
@@ -178,7 +178,7 @@ export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck 
   const isHarsh = seed % 2 === 1;
   const initial = { ...(isHarsh ? randomSearchConfig(seed, switches) : randomUserConfig(s, protocol)), ...base };
   const plan = isHarsh ? bugSearchAdapterOf(initial).planSeed(initial) : null;
-  const header = { config: { ...initial, ...plan?.config, ...base } };
+  const header = { config: { ...initial, ...plan?.config, ...base, blockingSync: seed % 13 === 0 } };
   const moment = Moment.first(header);
   const journal: InputJournalEntry[] = [];
   const meanGap = pickRandom(s, [8, 25, 60]);

@@ -159,6 +159,7 @@ export function ensureMissingReply(missing: MissingReply, exchange: Exchange, sc
         message.loss?.why === 'down' || ['crashed', 'damaged'].includes(scene.run.events[arrival]?.before[node - 1]?.status ?? '');
       ensure(message.to === node && arrival < scene.count && wasDown, `n${node} was not down when message ${message.id} arrived`);
     } else ensureEqual(missing.reason, scene.fateOf(message), `fate of message ${message.id}`);
+    ensure(missing.isQueued !== true || !scene.world.flights().some(({ id }) => id === message.id), 'the message has not arrived');
     if (missing.reason === 'in-flight' || missing.reason === 'held') return;
     const isResent = (m: Message): boolean => m.from === asker && m.sentIn === scene.count - 1;
     const other = messages.find((m) => m.id > message.id && !isResent(m) && (canArrive(m, scene) || scene.fateOf(m) === 'held'));

@@ -1,5 +1,7 @@
-// Steps for the start and the end of a coordinated checkpoint (rule C4).
+// Steps for the start, the wait and the end of a coordinated checkpoint (rule C4).
 import type { Slot } from '../../../base/index.ts';
+import { nodeBit } from '../../../consensus/index.ts';
+import { isQuorum, governingConfiguration } from '../algorithm/configuration.ts';
 import { syncedCheckpointOf } from '../../../core/steps/checkpoint-steps.ts';
 import { claim, isWitnessNode, sentMessages, type Claims, type StepContext } from '../../../core/steps/step-context.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
@@ -8,6 +10,20 @@ export function explainCheckpointRound(c: StepContext<MultiPaxos>, slot: Slot): 
   const messages = sentMessages(c, ({ message }) => message.type === 'CheckpointAt');
   if (messages.length === 0 || !c.memory.takeTopic({ kind: 'checkpoint-round' })) return [];
   return [claim(c, 'checkpoint-round', { leader: c.record.actor, slot, messages })];
+}
+
+/** Explains a round that a quorum has reported, if none of the other members has a report under way. */
+export function explainCheckpointWait(c: StepContext<MultiPaxos>): Claims {
+  const { world, memory, record } = c;
+  if (record.happening.kind !== 'deliver' || record.happening.flight.message.type !== 'CheckpointDone') return [];
+  const { id: leader, status, node } = world.node(record.actor);
+  const round = status === 'up' ? node.leadership?.checkpointRound : null;
+  if (!round) return [];
+  const configuration = governingConfiguration(node);
+  const nodes = configuration.members.filter((id) => (round.done & nodeBit(id)) === 0);
+  const isWaiting = isQuorum(node, configuration, round.done, 'phase2') && nodes.every((id) => syncedCheckpointOf(world, id) < round.index);
+  if (nodes.length === 0 || !isWaiting || !memory.takeTopic({ kind: 'checkpoint-awaited' })) return [];
+  return [claim(c, 'checkpoint-awaited', { leader, slot: round.index, nodes })];
 }
 
 /** A truncation gets a step only if it ends a round. */

@@ -22,13 +22,15 @@ import {
   type NoteOfKind,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { claimMissed, explainWait, findMissingReplies, tallyOpenRound } from '../../../core/steps/waits.ts';
+import { claimMissed, explainWait, findMissingReplies, queuedAt, tallyOpenRound } from '../../../core/steps/waits.ts';
 import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
 import { claimPendingCommands, claimSkippedGap } from '../../../core/steps/skipped-gap.ts';
+import type { AnyInFlightMessage } from '../../../core/sim/events.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { toSlotEntry } from './takeover-steps.ts';
 import type { Topic } from '../../../core/steps/memory-keys.ts';
 import { claimErased, explainReplaced } from '../../../core/steps/erasure-steps.ts';
+import { factsOf } from '../../../core/steps/commands/facts.ts';
 import { runningLeaders } from '../../../core/steps/connectivity.ts';
 import { claimErasedCheckpoint } from '../../../core/steps/checkpoint-steps.ts';
 
@@ -86,7 +88,10 @@ function explainGap(c: Context, { slot: chosen, ballot, entry }: Note<'chosen'>)
   ];
 }
 
-/** Explains a proposal that has a quorum and waits for follower leases (rule Q4), unless their holders are about to reply. */
+/**
+ * Explains a proposal that has a quorum and waits for follower leases (rule Q4), unless their holders are about to reply.
+ * The first such wait of a followed proposal always gets a step.
+ */
 export function explainLeaseWait(c: Context, ballot: Ballot, slot: Slot): Claims {
   const { id: leader, node } = c.world.node(c.record.actor);
   const proposal = node.leadership?.proposals.get(slot);
@@ -98,9 +103,10 @@ export function explainLeaseWait(c: Context, ballot: Ballot, slot: Slot): Claims
     m.reason === 'in-flight' || m.reason === 'fsync' ? [m.node] : [],
   );
   const isBrief = holders.every((id) => arriving.includes(id)) && proposal.entry.type !== 'configuration';
-  return holders.length === 0 || isBrief || !c.memory.takeTopic({ kind: 'lease-wait' })
-    ? []
-    : [claim(c, 'lease-wait', { leader, slot, holders })];
+  if (holders.length === 0) return [];
+  const isFirst = findFollowed(c, ballot, slot) !== undefined && c.memory.takeMilestone({ kind: 'first-lease-wait' });
+  const isShown = isBrief ? isFirst : c.memory.takeTopic({ kind: 'lease-wait' });
+  return isShown ? [claim(c, 'lease-wait', { leader, slot, holders })] : [];
 }
 
 export function explainAcceptResend(c: Context, { slots }: Note<'resend'>): Claims {
@@ -183,7 +189,21 @@ function explainUnknownSlot(c: Context, slot: Slot): Claims {
   const last = c.memory.messages.findLast(({ flight: { to, message: m } }) => to === id && m.type === 'Accept' && m.slot === slot);
   const isMember = membersOf(c.protocol.electorates(c, id, 'phase2', slot)).includes(id);
   const isKnown = c.memory.configurations[0]!.from <= slot;
-  return last === undefined && isKnown && !isMember ? [claim(c, 'not-asked', { node: id, slot })] : claimMissed(c, last);
+  if (last !== undefined || !isKnown) return claimMissed(c, last);
+  return isMember ? claimThriftySkip(c, slot) : [claim(c, 'not-asked', { node: id, slot })];
+}
+
+/** Call for a member that has neither handled nor missed an Accept for the slot, as far as the memory reaches. */
+function claimThriftySkip(c: Context, slot: Slot): Claims {
+  const { world, memory, history, record } = c;
+  if (!world.config.thrifty) return [];
+  const isAccept = ({ message }: AnyInFlightMessage): boolean => message.type === 'Accept' && message.slot === slot;
+  const first = memory.messages.find(({ flight }) => isAccept(flight))?.flight;
+  // The memory has every copy of an Accept only if it reaches back to the proposal.
+  const proposals = history.entriesInSlot(slot).flatMap((entry) => factsOf(entry, 'proposed'));
+  if (first === undefined || !proposals.some(({ event }) => event === first.sentBy)) return [];
+  const isUnderWay = [...world.flights(), ...queuedAt(world, record.actor)].some((f) => f.to === record.actor && isAccept(f));
+  return isUnderWay ? [] : [claim(c, 'thrifty-skipped', { node: record.actor, message: toMessageRef(first) })];
 }
 
 export function explainCatchUp(c: Context, choices: readonly Note<'chosen'>[]): Claims[] {

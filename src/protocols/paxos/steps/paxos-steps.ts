@@ -49,7 +49,7 @@ import { PAXOS_CAPTIONS } from './story-captions.ts';
 import { claimPromise, explainPromise, explainRejection } from './acceptor-steps.ts';
 import { claimLearnerProgress } from '../../../core/steps/learner-progress.ts';
 import { explainWithheldCheckpoint } from '../../../core/steps/checkpoint-steps.ts';
-import { explainCheckpointRound, explainTruncation } from './checkpoint-round-steps.ts';
+import { explainCheckpointRound, explainCheckpointWait, explainTruncation } from './checkpoint-round-steps.ts';
 import { claimUnsentElection } from '../../../core/steps/delay-steps.ts';
 
 type Context = StepContext<MultiPaxos>;
@@ -328,5 +328,6 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
     hasWitnesses: witnesses > 0,
   }),
   findSteps,
+  findWait: explainCheckpointWait,
   findElectionRequest,
 };

@@ -1,0 +1,136 @@
+// Claims that name a setting, or a property of the hardware, in the step where it has its effect.
+import { capitalize, formatDuration, formatInteger, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { formatNodeNames } from '../narration/narration-helpers.ts';
+import { nameCheckpoint } from './disk-claims.ts';
+import { draw, nameReceivedMessage, nameSlots, type MessageRef, type Vocabulary, type Wordings } from './parts.ts';
+
+/** Why a node handles no messages or timers: its `fsync` with `blockingSync`, or a `checkpoint` that it serializes in blocking mode. */
+export type BlockingCause = 'fsync' | 'checkpoint';
+
+export interface SettingClaims {
+  /** The leader is up, and its sync ends in `micros`, which is more than the election timeout. `isBlocking` is the setting `blockingSync`. */
+  'slow-leader-sync': { leader: NodeId; micros: Micros; timeoutMicros: Micros; isBlocking: boolean };
+  /** Another node's election timer fires. The leader is up and blocked, and its heartbeat timer is waiting in its inbox. */
+  'leader-blocked': { leader: NodeId; cause: BlockingCause };
+  /** The message arrives at a blocked node, and is queued. The block ends in `micros`. */
+  'request-blocked': { message: MessageRef; cause: BlockingCause; micros: Micros };
+  /**
+   * The acting node's election timer fires. The election timeout is shorter than `micros`, which is the `heartbeat` interval, that
+   * interval plus the `delay` of a leader's message that is in flight to the node, or the node's shortest `round-trip` without jitter.
+   */
+  'timeout-too-short': { timeoutMicros: Micros; micros: Micros; limit: 'heartbeat' | 'delay' | 'round-trip' };
+  /**
+   * The node begins a checkpoint of the slot, which takes `micros` to serialize. In idle mode, `deferral` says which timer has fired: the
+   * one for an `idle` period, or the `deadline`.
+   */
+  'checkpoint-begun': { node: NodeId; slot: Slot; micros: Micros; isBlocking: boolean; deferral: 'idle' | 'deadline' | null };
+  /** The leader's coordinated checkpoint of the slot is not complete. These members have not reported it, and have not synced it. */
+  'checkpoint-awaited': { leader: NodeId; slot: Slot; nodes: readonly NodeId[] };
+  /** The run is thrifty. The leader has sent this Accept, but none for the same slot and ballot to the node. */
+  'thrifty-skipped': { node: NodeId; message: MessageRef };
+  /** The link has this bandwidth, and finishes transmitting the message `micros` after it has left its sender. */
+  'slow-link': { message: MessageRef; kibPerSecond: number; micros: Micros };
+  /** The node is in the step's quorum, and in this region, unlike the leader. Their round trip takes `micros` without jitter. */
+  'remote-quorum': { leader: NodeId; node: NodeId; region: string; micros: Micros };
+  /** The run has this lease duration and this bound on clock drift, and its leases allow for the drift. */
+  'lease-margin': { leaseMicros: Micros; driftPpm: number };
+  /** The node's clock runs slow by this rate, in a run with the switch `no-drift-bound`. */
+  'slow-clock': { node: NodeId; driftPpm: number };
+  /** The node's crash leaves a torn record. If `isRemoved`, its restart removes one instead. */
+  'torn-record': { node: NodeId; isRemoved: boolean };
+  /** The node is a witness. */
+  witness: { node: NodeId };
+}
+
+const nameCause = (cause: BlockingCause, t: Vocabulary): string => (cause === 'fsync' ? 'fsync' : t.checkpoint.singular);
+const formatPpm = (ppm: number): string => `${Number((ppm / 10_000).toPrecision(2))}%`;
+
+const TIMEOUT_LIMITS = {
+  heartbeat: 'the heartbeat interval',
+  delay: 'the heartbeat interval plus the delay of that message',
+  'round-trip': 'a round trip to the nearest node',
+} as const;
+
+const DEFERRALS = {
+  idle: 'has been idle long enough, and now ',
+  deadline: 'has not become idle within the maximum wait, and now ',
+} as const;
+
+export const SETTING_WORDINGS: Wordings<SettingClaims> = {
+  'slow-leader-sync': ({ leader, micros, timeoutMicros, isBlocking }) => ({
+    label: 'Slow fsync',
+    text: [
+      `The fsync of the leader n${leader} needs another ${formatDuration(micros)}, longer than the election timeout of ${formatDuration(timeoutMicros)}.`,
+      ...(isBlocking
+        ? [
+            `In this run, fsync blocks the node, so n${leader} sends no heartbeats until it ends.`,
+            'Real systems differ: a slow disk can delay the heartbeats of etcd, but not those of a system that sends them independently.',
+          ]
+        : [
+            'In this run, heartbeats do not wait for fsync, so the slow disk causes no election.',
+            'Real systems differ: a slow disk can delay the heartbeats of etcd. The setting “fsync blocks the node” shows that.',
+          ]),
+    ],
+    nodes: [leader],
+    captions: { [leader]: 'slow fsync' },
+  }),
+  'leader-blocked': ({ leader, cause }, t) => ({
+    text: `The leader n${leader} is blocked by its ${nameCause(cause, t)}, and cannot send its heartbeat.`,
+    nodes: [leader],
+  }),
+  'request-blocked': ({ message, cause, micros }, t) => ({
+    label: 'Blocked',
+    text: `${capitalize(nameReceivedMessage(message))} is queued at n${message.to}, which is blocked by its ${nameCause(cause, t)} for another ${formatDuration(micros)}.`,
+    nodes: [message.to],
+    messages: draw([message], 'arrived'),
+  }),
+  'timeout-too-short': ({ timeoutMicros, micros, limit }) => ({
+    text: `The election timeout of ${formatDuration(timeoutMicros)} is shorter than ${TIMEOUT_LIMITS[limit]}, ${formatDuration(micros)}.`,
+  }),
+  'checkpoint-begun': ({ node, slot, micros, isBlocking, deferral }, t) => ({
+    label: capitalize(t.checkpoint.singular),
+    text: [
+      `n${node} ${deferral === null ? '' : DEFERRALS[deferral]}starts ${nameCheckpoint(slot, t)}, which takes ${formatDuration(micros)} to serialize.`,
+      isBlocking
+        ? `In blocking mode, n${node} handles no messages or timers during that time.`
+        : deferral === null
+          ? `n${node} serializes a copy of its state in the background, and keeps handling messages.`
+          : `In idle mode, a node postpones ${t.checkpoint.withArticle} while it keeps applying entries, up to a time limit.`,
+    ],
+    nodes: [node],
+    slots: [slot],
+    captions: { [node]: isBlocking ? 'blocked' : 'serializes' },
+  }),
+  'checkpoint-awaited': ({ leader, slot, nodes }, t) => ({
+    label: 'Wait',
+    text: [
+      `n${leader} waits for ${formatNodeNames(nodes)} to save the ${t.checkpoint.singular} of ${nameSlots([slot], t)}.`,
+      `A coordinated ${t.checkpoint.singular} truncates the logs only when every member has it, or a quorum after the maximum wait.`,
+    ],
+    nodes: [leader, ...nodes],
+    slots: [slot],
+  }),
+  'thrifty-skipped': ({ node, message: { from, slot } }) => ({
+    text: `The thrifty leader n${from} sent the Accept for slot ${slot} only to a quorum, which did not include n${node}.`,
+  }),
+  'slow-link': ({ message: { to }, kibPerSecond, micros }) => ({
+    text: `At ${formatInteger(kibPerSecond)} KiB/s, the link to n${to} needs ${formatDuration(micros)} to transmit it, and later messages queue behind it.`,
+  }),
+  'remote-quorum': ({ leader, node, region, micros }) => ({
+    text: `The quorum includes n${node} in another region (${region}), so n${leader} waits for a round trip of about ${formatDuration(micros)}.`,
+  }),
+  'lease-margin': ({ leaseMicros, driftPpm }) => ({
+    text: `Clocks can drift by ${formatPpm(driftPpm)}, so a node that grants the ${formatDuration(leaseMicros)} lease waits that much longer, and the leader ends it that much sooner.`,
+  }),
+  'slow-clock': ({ node, driftPpm }) => ({
+    text: `The clock of n${node} runs ${formatPpm(driftPpm)} slow, and its lease does not allow for that.`,
+  }),
+  'torn-record': ({ node, isRemoved }) => ({
+    text: isRemoved
+      ? `n${node} discards the torn record at the end of its log, whose fsync had not completed.`
+      : `The crash interrupts a disk write, which leaves a torn record at the end of the log of n${node}.`,
+  }),
+  witness: ({ node }) => ({
+    text: `n${node} is a witness: it stores the log and counts toward a quorum, but has no state and never leads.`,
+  }),
+};
