@@ -79,12 +79,12 @@ test('a first visit stays within its budgets of bytes and requests until the fir
 test.describe('in the guided view', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
-  test('the board loads the chart on first use', async ({ page }) => {
+  test('the board loads its zoomed-out picture on first use', async ({ page }) => {
     await page.goto('.');
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Legend and views' }).click();
-    await page.getByRole('menu').getByText('Chart').click();
-    await expect(page.locator('.board-picture')).toHaveText('No client has had a reply yet.');
+    await page.getByRole('menu').getByText('Load', { exact: true }).click();
+    await expect(page.locator('.board-picture')).toContainText('No load');
   });
 });
 

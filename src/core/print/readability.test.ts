@@ -32,23 +32,26 @@ function sampleFrames(scenario: string, seed: number): Frame[] {
   );
   return events
     .sort((a, b) => a - b)
-    .map((event) => {
+    .flatMap((event) => {
       const step = index.upTo({ event, index: 0 }, 1)[0]!;
       const moment = source.momentAt(step.event);
       const frame = buildViewFrame(moment.world, { firstSlot: null, slots: 12 }, moment.checks, '');
       const boardOf = (view: BoardView): BoardFrame => buildBoardFrame(moment, source, null, { view, stepIndex: 0 });
-      // A chart replays the run, so only one frame has a chart.
-      return { ...frame, board: { ...(event === events[0] && boardOf('chart')), ...boardOf('space-time'), step } };
+      const zoomedIn = { ...frame, board: { ...boardOf('space-time'), step } };
+      const board = event === events[0] ? boardOf('chart') : undefined;
+      return board?.load === undefined ? [zoomedIn] : [zoomedIn, { ...frame, board }];
     });
 }
 
 function findFaults(frame: Frame): string[] {
   const answers = frame.event % 3 === 0 ? 'none' : 'all';
-  const views = (['both', 'space-time', 'chart'] as const).filter((view) => hasFigureData(frame, view));
-  const images = [
-    ...views.map((view) => drawRunFigure(frame, { view, answers })),
-    drawRunFigure({ ...frame, board: { ...frame.board!, step: null } }, { view: 'cluster', answers }),
-  ];
+  const views = (['both', 'space-time'] as const).filter((view) => hasFigureData(frame, view));
+  const images = hasFigureData(frame, 'chart')
+    ? [drawRunFigure(frame, { view: 'chart', answers })]
+    : [
+        ...views.map((view) => drawRunFigure(frame, { view, answers })),
+        drawRunFigure({ ...frame, board: { ...frame.board!, step: null } }, { view: 'cluster', answers }),
+      ];
   return images.flatMap((image) => findPrintFaults(image).map((fault) => `${image.title} at event ${frame.event}, ${fault}`));
 }
 

@@ -4,7 +4,11 @@ import { modeOf, termsOf } from '../sim/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { focusOfStep } from '../view/board/board-frame.ts';
 import { isNodeDown, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
-import { describeBoardChart, drawBoardChart } from '../view/board/draw-chart.ts';
+import { describeLoadBoard } from '../view/load/describe-load.ts';
+import { drawLoadPanel } from '../view/load/draw-load-board.ts';
+import { drawLoadCluster } from '../view/load/draw-load-cluster.ts';
+import { countLeaderRows } from '../view/load/draw-queues.ts';
+import type { LoadFrame } from '../view/load/load-frame.ts';
 import { drawBoardCluster } from '../view/board/draw-cluster.ts';
 import { boardLogOf, cellAt } from '../view/board/log-content.ts';
 import type { StepMessage } from '../view/board/step.ts';
@@ -39,9 +43,9 @@ interface RunFigureOptions {
   readonly hidesBallots?: boolean;
 }
 
-/** Frames of a frozen engine have no data for a diagram or a chart. */
+/** Frames of a frozen engine have no data for a diagram or of the load. */
 export const hasFigureData = ({ board }: Frame, view: BoardView): boolean =>
-  view === 'chart' ? board?.trend !== undefined : view !== 'space-time' || (board?.spaceTime ?? board?.history) !== undefined;
+  view === 'chart' ? board?.load !== undefined : view !== 'space-time' || (board?.spaceTime ?? board?.history) !== undefined;
 
 const PART_GAP = 8;
 const MIN_WIDTH_WITH_TEXT = 240;
@@ -62,7 +66,12 @@ export function drawRunFigure(frame: Frame, options: RunFigureOptions): VectorIm
     width,
     height,
     title: title || (modeOf(frame.config).board === 'roles' ? `Figure of ${termsOf(frame.config).title}` : FIGURE_NAMES[options.view]),
-    description: notate(parts.map((part) => part.description).join(' ')),
+    description: notate(
+      parts
+        .map((part) => part.description)
+        .filter(Boolean)
+        .join(' '),
+    ),
     shapes: [rectShape(0, 0, width, height, 0, { fill: PRINT_COLORS.surface }), ...shapes],
   };
 }
@@ -72,7 +81,7 @@ const FIGURE_NAMES: Readonly<Record<BoardView, string>> = {
   cluster: 'Figure of the cluster',
   log: 'Figure of the logs',
   'space-time': 'Figure of the space–time diagram',
-  chart: 'Chart of throughput and latency',
+  chart: 'Figure of the cluster under load',
 };
 
 function drawParts(frame: Frame, options: RunFigureOptions): FigurePart[] {
@@ -80,15 +89,9 @@ function drawParts(frame: Frame, options: RunFigureOptions): FigurePart[] {
   const complete: BoardScene = { frame, step: frame.board?.step ?? null, t: frame.at, progress: 1, colors: PRINT_COLORS, hidesBallots };
   if (modeOf(frame.config).board === 'roles') return drawOneValueParts(complete, options);
   const scene = answers === 'all' ? complete : withoutAnswers(complete);
-  const { spaceTime, trend } = scene.frame.board ?? {};
+  const { spaceTime, load } = scene.frame.board ?? {};
   if (view === 'space-time' && spaceTime !== undefined) return [drawSpaceTimeFigure(spaceTime)];
-  if (view === 'chart' && trend !== undefined) {
-    // The inset leaves room for the longest axis labels.
-    const [inset, height] = [14, 200];
-    const gray = { ...scene, colors: { ...PRINT_COLORS, nodes: PRINT_COLORS.nodes.map(() => PRINT_COLORS.lineStrong) } };
-    const chart = drawBoardChart(gray, trend, { width: FIGURE_WIDTH - inset - 1, height, text: MIN_FIGURE_TEXT_SIZE + 0.5 });
-    return [{ width: FIGURE_WIDTH, height, shapes: [makeGroupShape(inset, 0, chart)], description: describeBoardChart(trend).join(' ') }];
-  }
+  if (load !== undefined) return drawLoadFigure(scene, load);
   return [...(view === 'log' ? [] : [drawClusterFigure(scene)]), ...(view === 'cluster' ? [] : [drawLogFigure(scene, options)])];
 }
 
@@ -112,9 +115,23 @@ function drawText(text: string, size: number, weight: 400 | 700, width: number):
 
 const PREFERRED_TEXT_SIZE = 7.3;
 
+const clusterHeightFor = (nodeCount: number): number => (nodeCount <= 3 ? 175 : nodeCount <= 5 ? 220 : nodeCount <= 9 ? 290 : 380);
+
+function drawLoadFigure(given: BoardScene, load: LoadFrame): FigurePart[] {
+  const scene = { ...given, isPrinted: true, highlight: { nodes: [], slots: [], clients: [] } };
+  const { length } = scene.frame.nodes;
+  const sizes = { width: FIGURE_WIDTH - 2, text: MIN_FIGURE_TEXT_SIZE + 0.5, minText: MIN_FIGURE_TEXT_SIZE };
+  const cluster = { ...sizes, height: clusterHeightFor(Math.min(5, length)) };
+  const panel = { ...sizes, height: 165 + 15 * (length + countLeaderRows(load)) };
+  const shapes = [makeGroupShape(1, 1, drawLoadCluster(scene, load, cluster).shapes)];
+  return [
+    { width: FIGURE_WIDTH, height: cluster.height, shapes, description: '' },
+    { ...panel, shapes: drawLoadPanel(scene, load, panel).shapes, description: describeLoadBoard(scene, load).join(' ') },
+  ];
+}
+
 function drawClusterFigure(scene: BoardScene, drawCluster = drawBoardCluster): FigurePart {
-  const { nodes } = scene.frame;
-  const height = nodes.length <= 3 ? 175 : nodes.length <= 5 ? 220 : nodes.length <= 9 ? 290 : 380;
+  const height = clusterHeightFor(scene.frame.nodes.length);
   const { shapes, tokens, layout } = drawCluster(
     { ...scene, isPrinted: true, highlight: { nodes: [], slots: [], clients: [] } },
     { width: FIGURE_WIDTH, height, text: PREFERRED_TEXT_SIZE, minText: MIN_FIGURE_TEXT_SIZE },

@@ -60,7 +60,7 @@ export const LOG_MODE: Omit<Mode, 'config' | 'unusedSettings' | 'storyScenarioId
   hasProtocolChoice: true,
   hasScriptedStory: true,
   board: 'ring',
-  views: { both: 'Cluster and log', cluster: 'Cluster', log: 'Log', 'space-time': 'Space–time diagram', chart: 'Chart' },
+  views: { both: 'Cluster and log', cluster: 'Cluster', log: 'Log', 'space-time': 'Space–time diagram', chart: 'Load' },
   newRun: { description: 'Five nodes and a leader. You add the commands and faults.' },
 };
 

@@ -4,7 +4,6 @@ import type { EventNumber, Slot, NodeId } from '../../base/index.ts';
 import { formatShortOperation } from '../../consensus/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { BoardView } from '../history/run-annotations.ts';
-import { TrendCollector } from '../metrics/trend.ts';
 import {
   MAX_BOARD_COLUMNS,
   firstBoardSlot,
@@ -25,16 +24,16 @@ import { initialDiagramRange } from '../view/space-time/layout.ts';
 import type { StepIndex, StepSource } from './step-index.ts';
 import { wordHeadlineInOtherVocabulary } from './render-step.ts';
 import { collectHistory } from '../view/one-value/project.ts';
+import { buildLoadFrame } from './project-load.ts';
 import { captionHolds } from './caption-lifetime.ts';
 import { isSettingInput } from './story/chapters.ts';
 
 const MAX_NEIGHBORS = 40;
 /** Limits the search for neighboring steps, which is most of the cost of a frame. Under load, it ends with the first step found. */
 const NEIGHBOR_SEARCH_EVENTS = 256;
-/** How far back the space-time diagram and the chart reach at most. */
+/** How far back the space-time diagrams reach at most. */
 const DIAGRAM_EVENTS = 1024;
 const HISTORY_EVENTS = 256;
-const CHART_EVENTS = 16_384;
 
 export interface BoardRequest {
   readonly view: BoardView;
@@ -93,6 +92,7 @@ export function buildBoardFrame(
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
     ...collectPast(moment, source, view),
+    ...(view === 'chart' && !world.config.oneValue && { load: buildLoadFrame(moment, source.journal, commitIndex) }),
   };
 }
 
@@ -103,13 +103,12 @@ export function listFirstProposals(journal: StepSource['journal']): NonNullable<
 }
 
 /** Returns the earlier events that the view draws. */
-function collectPast(moment: Moment, source: StepSource, view: BoardView): Pick<BoardFrame, 'history' | 'spaceTime' | 'trend'> {
+function collectPast(moment: Moment, source: StepSource, view: BoardView): Pick<BoardFrame, 'history' | 'spaceTime'> {
   const { world, event } = moment;
   if (view === 'cluster' || view === 'log') return {};
   if (world.config.oneValue)
     return { history: collectHistory(source.momentAt(Math.max(0, event - HISTORY_EVENTS)), source.journal, event) };
-  if (view === 'space-time') return { spaceTime: collectSpaceTime(moment, source) };
-  return view === 'chart' ? { trend: collectTrend(moment, source) } : {};
+  return view === 'space-time' ? { spaceTime: collectSpaceTime(moment, source) } : {};
 }
 
 export function toMarker({ event, index, at, kind, label, headline, episode, foldedInto, claims }: Step): StepMarker {
@@ -136,27 +135,16 @@ function collectSpaceTime({ event, at, world }: Moment, source: StepSource): Non
   return { ...data, from: Math.max(data.from, start) };
 }
 
-function collectTrend({ event }: Moment, source: StepSource): NonNullable<BoardFrame['trend']> {
-  const moment = source.momentAt(Math.max(0, event - CHART_EVENTS));
-  const from = moment.at;
-  const collector = new TrendCollector();
-  while (moment.event < event) {
-    const record = moment.step(source.journal)!;
-    collector.observe({ ...record, at: record.at - from }, moment.world);
-  }
-  return { ...collector.series(), from };
-}
-
 const MAX_FRAMES = 48;
 /** A summary of routine work has no single cause to show. */
 const MAX_ROUTINE_FRAMES = 12;
 /** Limits the messages in all frames together, which decide the cost in a busy run. */
 const MAX_FLIGHTS = 1000;
 
-/** `destination` is the board at `to`, whose columns every frame keeps. The diagram and the chart have no motion. */
+/** `destination` is the board at `to`, whose columns every frame keeps. The diagram and the zoomed-out board have no motion. */
 export function buildMotion(source: StepSource, from: EventNumber, to: EventNumber, destination: BoardFrame): Motion | undefined {
-  const { view, columns, step } = destination;
-  if (view === 'space-time' || view === 'chart') return undefined;
+  const { view, columns, step, load } = destination;
+  if (view === 'space-time' || load !== undefined) return undefined;
   const maxFrames = step !== null && isRoutineStep(step) ? MAX_ROUTINE_FRAMES : MAX_FRAMES;
   const moment = source.momentAt(to < from ? to : Math.max(from, to - maxFrames));
   const affordable = Math.min(maxFrames, Math.ceil(MAX_FLIGHTS / (1 + moment.world.flights().length)));

@@ -38,6 +38,8 @@ export interface LinkTraffic {
   readonly from: Address;
   readonly to: Address;
   readonly messages: number;
+  /** The link's messages in the bins before, back to the last bin without any. */
+  readonly earlier: number;
 }
 
 export interface CommandCounts {

@@ -89,7 +89,7 @@ export class LoadSummary {
   }
 
   private closeBin(world: AnyWorld): void {
-    const bin = this.open.close(world);
+    const bin = this.open.close(world, this.bins.at(-1));
     this.bins = [...this.bins.slice(1 - MAX_BINS), bin];
     this.unsent += bin.unsent;
     this.open = new OpenBin();

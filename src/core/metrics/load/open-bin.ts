@@ -94,7 +94,7 @@ export class OpenBin {
   }
 
   /** `world` is the state at the end of the bin. */
-  close(world: AnyWorld): LoadBin {
+  close(world: AnyWorld, previous: LoadBin | undefined): LoadBin {
     const leaderId = findWorkingLeader(world);
     const leader = leaderId === undefined ? undefined : world.node(leaderId);
     const waiting = world.sessions.filter(({ state }) => state !== 'idle');
@@ -112,7 +112,11 @@ export class OpenBin {
         const [meanUnsynced, diskBusy] = [sums.meanUnsynced / SAMPLES_PER_BIN, sums.diskBusy / SAMPLES_PER_BIN];
         return { ...sums, meanUnsynced, diskBusy, backlog: measureBacklog(node, leader) };
       }),
-      traffic: [...this.messages].map(([key, messages]) => ({ from: Math.floor(key / LINK_KEY_BASE), to: key % LINK_KEY_BASE, messages })),
+      traffic: [...this.messages].map(([key, messages]) => {
+        const [from, to] = [Math.floor(key / LINK_KEY_BASE), key % LINK_KEY_BASE];
+        const before = previous?.traffic.find((link) => link.from === from && link.to === to);
+        return { from, to, messages, earlier: before === undefined ? 0 : before.earlier + before.messages };
+      }),
     };
   }
 

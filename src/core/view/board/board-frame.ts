@@ -1,7 +1,7 @@
-// The data that the board needs besides the frame: the current step, its neighbors, the relevant part of the log, and a diagram or chart.
-import type { Micros, NodeId, Slot } from '../../../base/units.ts';
+// The data that the board needs besides the frame: the current step, its neighbors, the relevant part of the log, and a diagram or the load.
+import type { NodeId, Slot } from '../../../base/units.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
-import type { TrendSeries } from '../../metrics/trend.ts';
+import type { LoadFrame } from '../load/load-frame.ts';
 import { isRoutineStep, type Step } from './step.ts';
 import type { BallotViewModel, Frame, LogViewModel } from '../frame.ts';
 import type { LogViewport } from '../project-log.ts';
@@ -52,8 +52,8 @@ export interface BoardFrame {
   readonly spaceTime?: SpaceTimeData;
   /** Takes the place of `spaceTime` in Paxos for one value. During a motion, it can reach beyond the frame. */
   readonly history?: OneValueHistory;
-  /** Set in the `chart` view. The first bin starts at `from`. */
-  readonly trend?: TrendSeries & { readonly from: Micros };
+  /** The board is zoomed out if and only if this is set, whatever the view. The `chart` view always has it. */
+  readonly load?: LoadFrame;
 }
 
 /** Whether the frame's event violates an invariant at a later step. The steps before that one must not give the violation away. */

@@ -3,6 +3,7 @@ import { formatAddress, type ClientId, type Micros, type NodeId, type Slot } fro
 import { summarizeNode } from '../describe-cluster.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';
+import type { LoadFrame } from '../load/load-frame.ts';
 import type { Step, StepMessage } from './step.ts';
 import type { Conclusion } from '../../history/question-conclusions.ts';
 
@@ -44,6 +45,8 @@ export interface BoardScene {
   readonly hidden?: readonly Conclusion[];
   /** A printed figure has only the messages that matter, each in the middle of its way. */
   readonly isPrinted?: boolean;
+  /** Set if dots could not move smoothly, or the user prefers reduced motion. The zoomed-out board then shows rates instead of streams. */
+  readonly isStill?: boolean;
   /** During a motion, the message that the user has delivered, and the share of its remaining way that it has covered. */
   readonly delivery?: { readonly flight: number; readonly share: number };
   /** Virtual time, which positions the messages in flight. */
@@ -78,5 +81,9 @@ export const summarizeCluster = (scene: Pick<BoardScene, 'frame' | 'step'>): str
   ...scene.frame.nodes.map(summarizeNode),
   ...namedMessages(scene).map(({ name, from, to }) => `${name} from ${formatAddress(from)} to ${formatAddress(to)}.`),
 ];
+
+/** Returns the data of the zoomed-out board, if the scene shows it. The cluster and the log of All panels are separate, and never do. */
+export const shownLoadOf = ({ frame, traffic }: Pick<BoardScene, 'frame' | 'traffic'>): LoadFrame | undefined =>
+  traffic === undefined ? frame.board?.load : undefined;
 
 export const isNodeDown = ({ status }: NodeViewModel): boolean => status === 'crashed' || status === 'damaged';

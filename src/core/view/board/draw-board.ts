@@ -1,7 +1,8 @@
 // Draws the cluster and the log. The guided view, lessons, the projector, embeds, slides and video all use this drawing.
+import type { NodeId } from '../../../base/units.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import { describeClusterDiagram, describeCuts, describeDiskRecords } from '../describe-cluster.ts';
-import type { ImageShape } from '../drawing/shapes.ts';
+import type { CenteredBox, ImageShape, Point } from '../drawing/shapes.ts';
 import { summarizeCluster, type BoardArea, type BoardScene } from './board-scene.ts';
 import { drawBoardCluster, type BoardCluster } from './draw-cluster.ts';
 import { describeQuorumOverlap } from './draw-groups.ts';
@@ -14,28 +15,35 @@ export interface BoardDrawing {
   /** Null if the view has no cluster. The cluster starts at the board's top left corner. */
   readonly cluster: BoardCluster | null;
   readonly log?: PlacedLog;
+  /** The rows of the disks on the zoomed-out board, which has no log. */
+  readonly disks?: readonly { readonly node: NodeId; readonly box: CenteredBox }[];
 }
 
 /** The cluster's share of the width, or of the height on a narrow board. */
 const CLUSTER_SHARE = { beside: 0.44, above: 0.5, aboveManyRows: 0.46 } as const;
 
-/** Draws both parts, unless `view` names one of them. `drawBoardView` also draws the diagram and the chart. */
-export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
+/** Returns the areas of the cluster and of the log, with the log's top left corner. */
+export function splitBoard(area: BoardArea, nodeCount: number): Readonly<Record<'cluster' | 'log', BoardArea>> & Point {
   const { width, height, text } = area;
+  if (width < height * 1.55) {
+    const split = height * (nodeCount > 5 ? CLUSTER_SHARE.aboveManyRows : CLUSTER_SHARE.above);
+    const y = split + text * 0.2;
+    return { cluster: { ...area, height: split - text * 0.3 }, log: { ...area, height: height - split - text * 0.2 }, x: 0, y };
+  }
+  const split = width * CLUSTER_SHARE.beside;
+  return { cluster: { ...area, width: split - text * 0.7 }, log: { ...area, width: width - split - text }, x: split + text, y: 0 };
+}
+
+/** Draws both parts, unless `view` names one of them. `drawBoardView` also draws the diagram and the zoomed-out board. */
+export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
   if (view === 'log') return { ...drawBoardLog(scene, area), cluster: null };
   if (view === 'cluster') {
     const cluster = drawBoardCluster(scene, area, true);
     return { shapes: cluster.shapes, cluster };
   }
-  if (width < height * 1.55) {
-    const split = height * (scene.frame.nodes.length > 5 ? CLUSTER_SHARE.aboveManyRows : CLUSTER_SHARE.above);
-    const cluster = drawBoardCluster(scene, { ...area, height: split - text * 0.3 });
-    const log = drawBoardLog(scene, { ...area, height: height - split - text * 0.2 }, 0, split + text * 0.2);
-    return { shapes: [...cluster.shapes, ...log.shapes], cluster, log: log.log };
-  }
-  const split = width * CLUSTER_SHARE.beside;
-  const cluster = drawBoardCluster(scene, { ...area, width: split - text * 0.7 });
-  const log = drawBoardLog(scene, { ...area, width: width - split - text }, split + text);
+  const parts = splitBoard(area, scene.frame.nodes.length);
+  const cluster = drawBoardCluster(scene, parts.cluster);
+  const log = drawBoardLog(scene, parts.log, parts.x, parts.y);
   return { shapes: [...cluster.shapes, ...log.shapes], cluster, log: log.log };
 }
 

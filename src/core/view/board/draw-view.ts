@@ -1,4 +1,4 @@
-// Draws the board in any view. It adds the diagram, the chart and Paxos for one value to `draw-board.ts`, and is loaded on demand.
+// Draws the board in any view. It adds the diagram, the zoomed-out board and Paxos for one value to `draw-board.ts`, and loads on demand.
 import type { BoardView } from '../../history/run-annotations.ts';
 import { modeOf, termsOf } from '../../sim/protocol-catalog.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
@@ -9,17 +9,18 @@ import { placeDiagramLabels } from '../space-time/labels.ts';
 import { layoutDiagram } from '../space-time/layout.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
 import type { DiagramScene } from '../space-time/scene.ts';
-import { describeBoardChart, drawBoardChart } from './draw-chart.ts';
+import { describeLoadBoard } from '../load/describe-load.ts';
+import { drawLoadBoard } from '../load/draw-load-board.ts';
 import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
-import type { BoardArea, BoardScene } from './board-scene.ts';
+import { shownLoadOf, type BoardArea, type BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from './draw-board.ts';
 import { describeOneValueBoard, drawOneValueBoard } from '../one-value/draw-board.ts';
 
-/** A run of a frozen engine has no data for a diagram or chart, and shows the cluster and the log instead. */
+/** A run of a frozen engine has no data for a diagram or of its load, and shows the cluster and the log instead. */
 export function drawBoardView(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
   if (modeOf(scene.frame.config).board === 'roles') return drawOneValueBoard(scene, view, area);
-  const { spaceTime, trend } = scene.frame.board ?? {};
-  if (view === 'chart' && trend !== undefined) return { shapes: drawBoardChart(scene, trend, area), cluster: null };
+  const [spaceTime, load] = [scene.frame.board?.spaceTime, shownLoadOf(scene)];
+  if (load !== undefined) return drawLoadBoard(scene, load, area);
   if (view === 'space-time' && spaceTime !== undefined) return { shapes: [drawDiagram(spaceTime, area, scene.colors)], cluster: null };
   return drawBoard(scene, view, area);
 }
@@ -28,8 +29,8 @@ export function describeBoardView(scene: BoardScene, view: BoardView): string[] 
   const { frame } = scene;
   if (modeOf(frame.config).board === 'roles') return describeOneValueBoard(scene, view);
   const t = termsOf(frame.config);
-  const { spaceTime, trend } = frame.board ?? {};
-  if (view === 'chart' && trend !== undefined) return describeBoardChart(trend);
+  const [spaceTime, load] = [frame.board?.spaceTime, shownLoadOf(scene)];
+  if (load !== undefined) return describeLoadBoard(scene, load);
   if (view === 'space-time' && spaceTime !== undefined) {
     const { summary, happenings } = describeDiagramRange(spaceTime, spaceTime.from, spaceTime.to, false, t);
     return [summary, ...happenings];

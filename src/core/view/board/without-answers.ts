@@ -1,11 +1,15 @@
 // The board during a question.
 import type { Frame, NodeViewModel } from '../frame.ts';
+import { NO_DIAGNOSIS } from '../load/load-frame.ts';
 import type { DiagramEvent, SpaceTimeData } from '../space-time/model.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { Step } from './step.ts';
 import { CONCLUSIONS, type Conclusion } from '../../history/question-conclusions.ts';
 
-/** Removes the given conclusions and all later events. Roles, logs and disks always stay, because questions start from them. */
+/**
+ * Removes the given conclusions and all later events, and with any of them the named limit of the load. Roles, logs and disks always stay,
+ * because questions start from them.
+ */
 export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] = CONCLUSIONS): BoardScene {
   const { frame, step } = scene;
   const { board, sides } = frame;
@@ -20,6 +24,7 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
       nodes: frame.nodes.map((node) => nodeWithoutAnswers(node, hidden)),
       ...(hidesQuorums && sides && { sides: sides.map((side) => ({ ...side, quorums: null })) }),
       ...(board?.spaceTime && { board: { ...board, spaceTime: diagramWithoutAnswers(board.spaceTime, frame) } }),
+      ...(board?.load && hidden.length > 0 && { board: { ...board, load: { ...board.load, diagnosis: NO_DIAGNOSIS } } }),
     },
     step: step !== null && hidden.includes('decisions') ? stepWithoutDecisions(step) : step,
   };

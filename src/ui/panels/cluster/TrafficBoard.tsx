@@ -15,7 +15,6 @@ import { BoardDescription } from '../guided/BoardDescription.tsx';
 import '../guided/board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import type { Conclusion } from '../../../core/history/question-conclusions.ts';
-import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'command'> {
   readonly frame: Frame;
@@ -33,18 +32,18 @@ interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'comman
 export function TrafficBoard(props: TrafficBoardProps) {
   const { frame: published, source, playing, speed, view = 'cluster', highlight = null } = props;
   const { pointedFlight = null, command = '', hidden = null } = props;
-  const renderer = useBoardRenderer(view, modeOf(published.config));
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
   const showsCounts = explainMessageCounts(published, playing, speed) !== '';
   // Counts and cells that changed on every animation frame would be unreadable.
   const { frame, t } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
   const traffic = { showsCounts, pointedFlight, command, isMotionReduced: useReducedMotion() };
+  const renderer = useBoardRenderer(view, { frame: published, traffic });
   const scene = { frame, t, step: null, progress: 1, highlight, traffic, colors: CSS_THEME_COLORS };
   const drawing = size && renderer.draw(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
   const sentences = useMemo(() => {
     if (playing) return null;
-    const still = { frame: published, t: published.at, step: null, progress: 1, colors: CSS_THEME_COLORS };
+    const still = { frame: published, t: published.at, step: null, progress: 1, traffic: { showsCounts: false }, colors: CSS_THEME_COLORS };
     return renderer.describe(hidden === null ? still : withoutAnswers(still, hidden), view);
   }, [renderer, published, hidden, view, playing]);
   return (

@@ -1,4 +1,4 @@
-// The board: a large drawing of the cluster, the log, the space-time diagram or a chart. Nodes and named messages open their menus.
+// The board: a large drawing of the cluster, the log, the space-time diagram or the load. Nodes and named messages open their menus.
 import { Network } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Micros } from '../../../base/units.ts';
@@ -11,6 +11,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { KeepLast } from '../../kit/KeepLast.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
+import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { frameSource, type FrameSource } from '../../state/frame-source.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
@@ -29,6 +30,7 @@ import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 const LogTargets = lazyComponent(async () => (await import('./LogTargets.tsx')).LogTargets);
+const DiskTargets = lazyComponent(async () => (await import('./DiskTargets.tsx')).DiskTargets);
 
 interface BoardProps {
   /** The view to draw, such as the cluster or the log. Defaults to the view of the current frame. */
@@ -83,13 +85,16 @@ function BoardPicture(props: BoardPictureProps) {
   const logFirst = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const isPlaying = useRunState((s) => s.playing);
-  const renderer = useBoardRenderer(view, modeOf(published.config));
+  const renderer = useBoardRenderer(view, { frame: published });
+  const isTooFast = useRunState((s) => s.playing && s.speed > 1);
+  const isStill = useReducedMotion() || isTooFast;
   // After a delivery by hand, the focus moves to the next waiting message, which must be there by then.
   const isHeld = useIsStarting(motion) && motion!.origin.flights.every(({ waits }) => waits === undefined);
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
   const options = {
     progress: 1,
     hidesBallots,
+    isStill,
     canAsk,
     logFirst,
     highlight: highlightOf({ lessonHighlight, selection }),
@@ -151,6 +156,7 @@ function MovingPicture({ published, sceneAt, draw, motion, canAsk, isHeld }: Mov
           <>
             {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
             <AfterPaint>{drawing.log && <LogTargets layout={drawing.log} frame={frame} canAsk={canAsk} />}</AfterPaint>
+            <AfterPaint>{drawing.disks && <DiskTargets disks={drawing.disks} />}</AfterPaint>
           </>
         )}
       </KeepLast>

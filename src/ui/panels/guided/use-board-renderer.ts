@@ -1,19 +1,32 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
-import type { BoardArea, BoardScene } from '../../../core/view/board/board-scene.ts';
+import { shownLoadOf, type BoardArea, type BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
-import type { Mode } from '../../../core/sim/mode.ts';
 
 interface BoardRenderer {
   readonly draw: (scene: BoardScene, view: BoardView, area: BoardArea) => BoardDrawing;
   readonly describe: (scene: BoardScene, view: BoardView) => string[];
 }
 
+type SceneContent = Pick<BoardScene, 'frame' | 'traffic'>;
+
+const needsAllViews = (scene: SceneContent): boolean => modeOf(scene.frame.config).board !== 'ring' || shownLoadOf(scene) !== undefined;
+
+/** Stays on screen while the code for the next picture loads. */
+let lastShapes: BoardDrawing['shapes'] = [];
+
+function drawWithoutAllViews(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
+  if (needsAllViews(scene)) return { shapes: shownLoadOf(scene) === undefined ? [] : lastShapes, cluster: null };
+  const drawing = drawBoard(scene, view, area);
+  lastShapes = drawing.shapes;
+  return drawing;
+}
+
 const useLoadedRenderer = create<BoardRenderer>()(() => ({
-  draw: (scene, view, area) => (modeOf(scene.frame.config).board === 'ring' ? drawBoard(scene, view, area) : { shapes: [], cluster: null }),
-  describe: (scene, view) => (modeOf(scene.frame.config).board === 'ring' ? describeBoard(scene, view) : []),
+  draw: drawWithoutAllViews,
+  describe: (scene, view) => (needsAllViews(scene) ? [] : describeBoard(scene, view)),
 }));
 
 async function loadAllViews(): Promise<void> {
@@ -21,10 +34,11 @@ async function loadAllViews(): Promise<void> {
   useLoadedRenderer.setState({ draw: drawBoardView, describe: describeBoardView });
 }
 
-/** The diagram, the chart and Paxos for one value load on first use. Until then, the board shows the cluster and the log, or nothing. */
-export function useBoardRenderer(view: BoardView, { board }: Mode): BoardRenderer {
+/** The diagram, the zoomed-out board and Paxos for one value load on first use. */
+export function useBoardRenderer(view: BoardView, scene: SceneContent): BoardRenderer {
+  const isNeeded = needsAllViews(scene) || view === 'space-time' || view === 'chart';
   useEffect(() => {
-    if (board !== 'ring' || view === 'space-time' || view === 'chart') void loadAllViews();
-  }, [view, board]);
+    if (isNeeded) void loadAllViews();
+  }, [isNeeded]);
   return useLoadedRenderer();
 }

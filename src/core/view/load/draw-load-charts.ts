@@ -1,0 +1,181 @@
+// Draws the charts of the zoomed-out board: the commands offered and done, and their latency, with the actions marked.
+import { formatDuration, formatInteger } from '../../../base/index.ts';
+import { LOAD_BIN_MICROS } from '../../metrics/load/load-bin.ts';
+import type { BoardArea } from '../board/board-scene.ts';
+import type { ThemeColors } from '../drawing/colors.ts';
+import { lineShape, makeGroupShape, rectShape, segmentShapes, textShape, type ImageShape } from '../drawing/shapes.ts';
+import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
+import {
+  drawTimeChart,
+  drawTimeTicks,
+  findBurstCap,
+  positionOfTime,
+  type ChartLine,
+  type TimeAxis,
+  type TimeChart,
+} from '../drawing/time-chart.ts';
+import type { ActionMark, LoadFrame } from './load-frame.ts';
+
+export type LoadHistory = Pick<LoadFrame, 'from' | 'to' | 'points' | 'recent' | 'marks'>;
+
+/** Sizes in multiples of the text size. */
+const TITLE_HEIGHT = 1.7;
+const AXIS_HEIGHT = 2.75;
+const SCALE_WIDTH = 3.9;
+const CHART_GAP = 0.6;
+const MIN_PLOT_HEIGHT = 2.3;
+const MIN_CHART_WIDTH = 25;
+const SAMPLE_WIDTH = 1.7;
+
+/** The height of one chart, and of two above each other, in multiples of the text size. */
+export const MIN_CHARTS_HEIGHT = {
+  one: TITLE_HEIGHT + MIN_PLOT_HEIGHT + AXIS_HEIGHT,
+  two: 2 * (TITLE_HEIGHT + MIN_PLOT_HEIGHT) + CHART_GAP + AXIS_HEIGHT,
+} as const;
+
+/** A current value in a chart's title. With a line, it is also that line's key. */
+interface Reading {
+  readonly content: string;
+  readonly color: string;
+  readonly line?: ChartLine;
+}
+
+interface TitledChart extends TimeChart {
+  /** Ordered from long to short. */
+  readonly titles: readonly string[];
+  readonly readings: readonly Reading[];
+}
+
+export const formatPerSecond = (rate: number): string => formatInteger(Math.round(rate));
+
+/** Whole milliseconds suffice for a value that changes with every bin. */
+export const formatLatency = (micros: number): string => formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000);
+
+function defineRateChart({ points, recent }: LoadHistory, c: ThemeColors): TitledChart {
+  const offered = { values: points.map((point) => point.offered), color: c.ink2, isDashed: true };
+  const done = { values: points.map((point) => point.done), color: c.ok, isFilled: true };
+  // The replies catch up in a burst when a queue drains, so the offered load sets the scale.
+  const typicalDone = done.values.toSorted((a, b) => b - a)[points.length >> 2] ?? 0;
+  return {
+    titles: ['Commands per second', 'Commands/s', 'Per second'],
+    readings: [
+      { content: `${formatPerSecond(recent?.offered ?? 0)} offered`, color: c.ink2, line: offered },
+      { content: `${formatPerSecond(recent?.done ?? 0)} done`, color: c.ok, line: done },
+    ],
+    binMicros: LOAD_BIN_MICROS,
+    lines: [done, offered],
+    format: formatPerSecond,
+    cap: Math.max(findBurstCap(offered.values), typicalDone * 1.2),
+  };
+}
+
+function defineLatencyChart({ points, recent }: LoadHistory, c: ThemeColors): TitledChart {
+  const values = points.map(({ medianMicros }) => medianMicros);
+  const micros = recent?.medianMicros ?? null;
+  return {
+    titles: ['Median latency', 'Latency'],
+    readings: [micros === null ? { content: 'no replies', color: c.ink2 } : { content: formatLatency(micros), color: c.ink }],
+    binMicros: LOAD_BIN_MICROS,
+    lines: [{ values, color: c.ink, isFilled: true }],
+    format: formatDuration,
+    cap: findBurstCap(values),
+  };
+}
+
+/** The readings end at the right edge. The title is left out if they need its room. */
+function drawTitle({ titles, readings }: TitledChart, { right, text, colors: c }: TimeAxis, y: number): ImageShape[] {
+  const widthOf = (content: string): number => estimateTextWidth(content, text) * BOLD_WIDTH_FACTOR;
+  let end = right;
+  const shapes = readings.toReversed().flatMap(({ content, color, line }) => {
+    const label = textShape(end, y, content, text, color, { weight: 700, anchor: 'end' });
+    const start = end - widthOf(content) - (line === undefined ? 0 : text * SAMPLE_WIDTH);
+    end = start - text * 0.8;
+    const style = { stroke: color, round: true, width: text * 0.15, ...(line?.isDashed === true && { dash: [text * 0.3, text * 0.3] }) };
+    return line === undefined ? [label] : [label, lineShape(start, y - text * 0.33, start + text * 1.5, y - text * 0.33, style)];
+  });
+  const title = titles.find((wording) => widthOf(wording) <= end);
+  return [...(title === undefined ? [] : [textShape(0, y, title, text, c.ink, { weight: 700 })]), ...shapes];
+}
+
+/** Shades each period without a leader. Only the longest one is labeled. */
+function drawLeaderlessPeriods(
+  { points, from }: LoadHistory,
+  axis: TimeAxis,
+  top: number,
+  bottom: number,
+  isLabeled: boolean,
+): ImageShape[] {
+  const { text, colors: c } = axis;
+  const xOf = (bin: number): number => positionOfTime(axis, from + bin * LOAD_BIN_MICROS);
+  const periods = points.flatMap(({ isLeaderless }, bin) => {
+    if (!isLeaderless || points[bin - 1]?.isLeaderless === true) return [];
+    const end = points.findIndex((point, later) => later > bin && !point.isLeaderless);
+    return { x: xOf(bin), w: xOf(end < 0 ? points.length : end) - xOf(bin) };
+  });
+  const longest = periods.toSorted((a, b) => b.w - a.w)[0];
+  const hasLabel = isLabeled && longest !== undefined && longest.w >= estimateTextWidth('no leader', text);
+  return [
+    ...periods.map(({ x, w }) => rectShape(x, top, w, bottom - top, 0, { fill: c.badSoft })),
+    ...(hasLabel ? [textShape(longest.x + longest.w / 2, bottom - text * 0.4, 'no leader', text, c.bad, { anchor: 'middle' })] : []),
+  ];
+}
+
+/** Later actions get room first. A label touches its line, and is left out if no wording fits. */
+function drawMarkLabels(marks: readonly ActionMark[], axis: TimeAxis, y: number): ImageShape[] {
+  const { text, colors: c } = axis;
+  const gap = text * 0.7;
+  let end = axis.right;
+  return marks.toReversed().flatMap(({ at, wordings }, i, reversed) => {
+    const x = positionOfTime(axis, at);
+    const previous = reversed[i + 1];
+    const fitting = wordings
+      .map((content) => ({ content, width: estimateTextWidth(content, text) * 1.04 }))
+      .filter(({ width }) => width <= end);
+    if (x > end + gap / 2 || fitting.length === 0) return [];
+    // A label keeps clear of the previous line if it can, so that this line gets its label too.
+    const clearFrom = previous === undefined ? 0 : positionOfTime(axis, previous.at) + gap;
+    const { content, width } = fitting.find((wording) => clearFrom + wording.width <= end) ?? fitting.at(-1)!;
+    const start = Math.max(0, Math.min(end - width, Math.max(x - width / 2, Math.min(clearFrom, x))));
+    end = start - gap;
+    return textShape(start + width / 2, y, content, text, c.ink, { weight: 500, anchor: 'middle' });
+  });
+}
+
+/** Draws the charts above each other, over one time axis. */
+function drawStack(
+  history: LoadHistory,
+  charts: readonly TitledChart[],
+  { width, height, text }: BoardArea,
+  colors: ThemeColors,
+): ImageShape[] {
+  const axis = { from: history.from, to: history.to, left: text * SCALE_WIDTH, right: width, text, colors };
+  const scaleAxis = { ...axis, text: text * 0.92 };
+  const axisTop = height - text * AXIS_HEIGHT;
+  const pitch = (axisTop + text * CHART_GAP) / charts.length;
+  const marked = history.marks.map(({ at }) => positionOfTime(axis, at));
+  const plots = charts.flatMap((chart, i) => {
+    const [top, bottom] = [i * pitch + text * TITLE_HEIGHT, (i + 1) * pitch - text * CHART_GAP];
+    const isLast = i === charts.length - 1;
+    const lines = marked.map((x) => [x, top, x, bottom + (isLast ? text * 1.45 : 0)]);
+    return [
+      ...drawTitle(chart, axis, top - text * 0.6),
+      ...drawLeaderlessPeriods(history, scaleAxis, top, bottom, isLast && bottom - top > text * 2.6),
+      ...segmentShapes(lines, { stroke: colors.ink3, dash: [text * 0.15, text * 0.22] }),
+      ...drawTimeChart(chart, scaleAxis, top, bottom),
+    ];
+  });
+  return [...plots, ...drawTimeTicks(scaleAxis, axisTop, marked), ...drawMarkLabels(history.marks, scaleAxis, height - text * 0.3)];
+}
+
+/** In a low area, the charts stand side by side. If that is too narrow, the latency is only a figure. */
+export function drawLoadCharts(history: LoadHistory, area: BoardArea, colors: ThemeColors): ImageShape[] {
+  const { width, height, text } = area;
+  const [rates, latency] = [defineRateChart(history, colors), defineLatencyChart(history, colors)];
+  if (height >= text * MIN_CHARTS_HEIGHT.two) return drawStack(history, [rates, latency], area, colors);
+  if (width < 2 * text * MIN_CHART_WIDTH) {
+    const merged = { ...rates, readings: [...rates.readings, ...latency.readings] };
+    return drawStack(history, [merged], area, colors);
+  }
+  const half = { ...area, width: width / 2 - text * 0.8 };
+  return [rates, latency].map((chart, i) => makeGroupShape(i * (width - half.width), 0, drawStack(history, [chart], half, colors)));
+}

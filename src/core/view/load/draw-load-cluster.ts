@@ -1,0 +1,117 @@
+// Draws the cluster of the zoomed-out board. The nodes have the same places as on the zoomed-in board.
+import { formatInteger, pluralize, type Micros, type NodeId } from '../../../base/index.ts';
+import type { WorldConfig } from '../../sim/types.ts';
+import type { BoardArea, BoardScene } from '../board/board-scene.ts';
+import {
+  boxesOf,
+  boxShape,
+  circleShape,
+  coversNodeOrClients,
+  fittedText,
+  layOutCluster,
+  type ClusterLayout,
+} from '../board/cluster-layout.ts';
+import { drawPerson } from '../board/draw-clients.ts';
+import type { BoardCluster } from '../board/draw-cluster.ts';
+import { drawCuts, drawLinks } from '../board/draw-flows.ts';
+import { drawGroupCaption, drawPartition, listGroupNotes, placeGroupCaptions } from '../board/draw-groups.ts';
+import { drawHalos, drawNode } from '../board/draw-node.ts';
+import { drawNote, placeNotes } from '../board/draw-notes.ts';
+import { listNodeNotes, type NodeNote } from '../board/node-notes.ts';
+import { makeGroupShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
+import { estimateTextWidth } from '../drawing/text-width.ts';
+import type { NodeViewModel } from '../frame.ts';
+import { limitStyle } from './draw-queues.ts';
+import { drawDots, drawRates, drawStreams, drawUsedLinks } from './draw-streams.ts';
+import type { LoadFrame } from './load-frame.ts';
+
+/** A node that is blocked for less time than this would only make its note flicker. */
+const MIN_NOTED_BLOCK_MICROS: Micros = 100_000;
+
+/** Leaves out the notes that change with every message. */
+function listLastingNotes(scene: BoardScene, { diagnosis }: LoadFrame, node: NodeViewModel): NodeNote[] {
+  const { sync } = node.disk;
+  const isLongBlocked = node.blockedBySync !== undefined && sync !== null && sync.dueAt - sync.began >= MIN_NOTED_BLOCK_MICROS;
+  const notes = listNodeNotes(scene, node, false).filter(
+    ({ kind }) => kind === 'role' || kind === 'property' || (kind === 'waiting' && isLongBlocked),
+  );
+  const lagging: NodeNote = { kind: 'promise', color: scene.colors.warn, wordings: ['falling behind', 'behind'] };
+  return diagnosis.lagging.includes(node.id) ? [lagging, ...notes] : notes;
+}
+
+/** Returns the load that the settings ask for. A closed loop of clients has no set rate. */
+export const formatSetLoad = ({ load, clients, openPerSecond }: WorldConfig): string =>
+  clients === 0 ? 'No load' : load === 'open' ? `${formatInteger(clients * openPerSecond)}/s` : pluralize(clients, 'client');
+
+function drawClients({ frame: { config }, colors: c }: BoardScene, load: LoadFrame, layout: ClusterLayout): ImageShape[] {
+  const { text, clients: box } = layout;
+  const { waiting, unsent, diagnosis } = load;
+  const hasRateRow = box.h >= text * 6 && config.clients > 0 && config.load === 'open';
+  const titleHeight = text * (box.h >= text * 6 ? 2.1 : 1.5);
+  const isQueued = diagnosis.limits.some((limit) => limit !== 'clients');
+  const rows = [
+    ...(hasRateRow ? [{ content: `offer ${formatSetLoad(config)}`, color: c.ink }] : []),
+    { content: `${formatInteger(waiting)} waiting`, color: isQueued ? c.warn : c.ink },
+    ...(unsent > 0 ? [{ content: `${formatInteger(unsent)} not sent`, color: c.bad }] : []),
+  ];
+  const pitch = Math.min(text * 1.4, (box.h - titleHeight - text * 0.2) / (hasRateRow ? 3 : 2));
+  const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - text * 0.2 };
+  const rowBox = (i: number): Omit<CenteredBox, 'h'> => ({ x: box.x, y: titleHeight + (i + 0.55) * pitch, w: box.w - text * 0.8 });
+  return [
+    boxShape(box, text * 0.5, diagnosis.limits.includes('clients') ? limitStyle(c, text) : { fill: c.sunken }),
+    drawPerson(0, 0, titleHeight, c.ink2),
+    fittedText(layout, titleBox, hasRateRow ? 'Clients' : formatSetLoad(config), text * 1.08, c.ink, { weight: 700, anchor: 'start' }),
+    ...rows.map(({ content, color }, i) =>
+      fittedText(layout, rowBox(i), content, text, color, { weight: color === c.ink ? 500 : 700, anchor: 'start' }),
+    ),
+  ];
+}
+
+/** Draws what a dot stands for, in a free corner. */
+function drawKey(
+  scene: BoardScene,
+  load: LoadFrame,
+  layout: ClusterLayout,
+  showsRates: boolean,
+): { shapes: ImageShape[]; boxes: CenteredBox[] } {
+  const { width, height, minText, text } = layout;
+  const size = Math.max(minText, text * 0.85);
+  const wordings = showsRates
+    ? ['messages per second', 'messages/s']
+    : [pluralize(load.messagesPerDot, 'message'), `× ${load.messagesPerDot}`];
+  const places = wordings.flatMap((content) => {
+    const [w, h] = [estimateTextWidth(content, size) + size, size * 1.3];
+    const corners = [width - w / 2, w / 2].flatMap((x) => [h / 2, height - h / 2].map((y) => ({ x, y, w, h })));
+    return corners.map((box) => ({ content, box }));
+  });
+  const place = places.find(({ box }) => !coversNodeOrClients(layout, box, text * 0.3));
+  if (place === undefined || load.streams.length === 0) return { shapes: [], boxes: [] };
+  const { content, box } = place;
+  const left = box.x - box.w / 2;
+  const dot = showsRates ? [] : drawDots([{ x: left + size * 0.35, y: box.y }], text, scene.colors.ink3, null);
+  return { shapes: [...dot, textShape(left + size, box.y + size * 0.35, content, size, scene.colors.ink3)], boxes: [box] };
+}
+
+export function drawLoadCluster(given: BoardScene, load: LoadFrame, area: BoardArea): BoardCluster {
+  const { frame, colors: c } = given;
+  // A step's highlights are true only at its own event.
+  const scene = given.step?.event === frame.event ? given : { ...given, step: null };
+  const layout = layOutCluster(area, frame.nodes.length);
+  const showsRates = scene.isStill === true || scene.isPrinted === true;
+  const key = drawKey(scene, load, layout, showsRates);
+  const nodeNotes = frame.nodes.flatMap((node) => listLastingNotes(scene, load, node).map((note): [NodeId, NodeNote] => [node.id, note]));
+  const notes = placeNotes(layout, [...nodeNotes, ...listGroupNotes(scene)], key.boxes);
+  const captions = placeGroupCaptions(scene, layout, [...key.boxes, ...boxesOf(notes)], []);
+  const timers = load.diagnosis.limits.includes('elections') ? [...layout.nodes.values()] : [];
+  const layers = [
+    [...drawPartition(scene, layout), ...drawHalos(scene, layout)],
+    timers.map((node) => circleShape(node, layout.radius * 1.17, limitStyle(c, layout.text))),
+    [...drawLinks(scene, layout), ...drawUsedLinks(scene, load, layout), ...drawCuts(scene, layout)],
+    showsRates ? drawRates(scene, load, layout, [...key.boxes, ...boxesOf([...notes, ...captions])]) : drawStreams(scene, load, layout),
+    frame.nodes.map((node) => drawNode(scene, layout, node)),
+    drawClients(scene, load, layout),
+    [...key.shapes, ...notes.flatMap((note) => drawNote(c, layout, note, true))],
+    captions.flatMap((caption) => drawGroupCaption(c, layout, caption)),
+  ];
+  return { shapes: layers.map((shapes) => makeGroupShape(0, 0, shapes)), cards: layout.nodes, layout, tokens: [] };
+}

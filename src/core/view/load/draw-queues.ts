@@ -1,0 +1,269 @@
+// Draws the queues of the zoomed-out board: one row for each disk, and below them the leader's window and its other resources.
+import { capitalize, formatInteger, nameRange, type Slot } from '../../../base/index.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
+import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
+import { hides } from '../board/conclusions.ts';
+import { drawLabel, type CellBox, type Label } from '../board/draw-cell.ts';
+import { findDiskCondition } from '../board/draw-disk-status.ts';
+import { boardLogOf, diskContentsOf } from '../board/log-content.ts';
+import type { Column } from '../board/log-layout.ts';
+import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
+import {
+  lineShape,
+  makeGroupShape,
+  pathShape,
+  rectShape,
+  roundCoordinate,
+  type ImageShape,
+  type Point,
+  type ShapeStyle,
+} from '../drawing/shapes.ts';
+import type { NodeViewModel } from '../frame.ts';
+import { formatLatency } from './draw-load-charts.ts';
+import type { DiskLoad, LoadFrame, ResourceQueue } from './load-frame.ts';
+import type { QueueLayout, RowColumns } from './queue-layout.ts';
+
+/** A queue is drawn up to this length, unless its bars would be narrower than `MIN_BAR_PITCH` times the text size. */
+const MAX_BARS = 64;
+const MIN_BAR_PITCH = 0.2;
+
+export const RESOURCE_NAMES: Readonly<Record<ResourceQueue['resource'], string>> = { cpu: 'CPU', card: 'network card', links: 'links' };
+
+/** The outline still shows in forced colors, which have no fill. */
+export const limitStyle = (c: ThemeColors, text: number): ShapeStyle => ({ fill: c.highlight, stroke: c.warn, width: text * 0.09 });
+
+export type RowSizes = Pick<QueueLayout, 'text' | 'minText' | 'rowHeight'>;
+
+/** Draws the parts of one row, whose top left corner is at the origin. */
+export class RowPainter {
+  private readonly sizes: RowSizes;
+  private readonly colors: ThemeColors;
+  private readonly cellHeight: number;
+
+  constructor(sizes: RowSizes, colors: ThemeColors) {
+    this.sizes = sizes;
+    this.colors = colors;
+    this.cellHeight = Math.min(sizes.rowHeight * 0.74, sizes.text * 1.7);
+  }
+
+  background(left: number, right: number, style: ShapeStyle): ImageShape {
+    const { rowHeight, text } = this.sizes;
+    return rectShape(left, rowHeight * 0.05, right - left, rowHeight * 0.9, text * 0.4, style);
+  }
+
+  label({ left, width }: Column, label: Label, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
+    const { text, minText, rowHeight } = this.sizes;
+    const box: CellBox = { w: width, h: rowHeight, text, minText, colors: this.colors };
+    return width <= 0 ? [] : drawLabel(box, rowHeight / 2, text * 0.94, label, anchor).map((shape) => shiftRight(shape, left));
+  }
+
+  /** Draws a labeled block, such as a range of slots. */
+  block({ left, width }: Column, style: ShapeStyle, label: Label): ImageShape[] {
+    const { text, rowHeight } = this.sizes;
+    const inner = { left: left + text * 0.15, width: width - text * 0.3 };
+    const shape = rectShape(inner.left, (rowHeight - this.cellHeight) / 2, inner.width, this.cellHeight, text * 0.3, style);
+    return width <= 0 ? [] : [shape, ...this.label(inner, label)];
+  }
+
+  /**
+   * Draws one bar for each item. The first `active` bars are solid. An arrow ends a queue that is too long to draw. With a `capacity`, the
+   * free places are drawn too, and a capacity that is too large is drawn to scale.
+   */
+  bars(
+    column: Column,
+    color: string,
+    queue: { readonly length: number; readonly active?: number; readonly capacity?: number },
+  ): ImageShape[] {
+    const { text, rowHeight } = this.sizes;
+    const { capacity = 0 } = queue;
+    const [left, width] = [column.left + text * 0.4, column.width - text * 1.1];
+    const places = Math.max(1, Math.min(MAX_BARS, Math.floor(width / (text * MIN_BAR_PITCH))));
+    const pitch = width / places;
+    const toBars = (count: number): number => Math.min(places, capacity > places ? Math.ceil((count * places) / capacity) : count);
+    const [active, length] = [toBars(queue.active ?? 0), toBars(queue.length)];
+    const [top, bottom] = [-1, 1].map((sign) => roundCoordinate(rowHeight / 2 + sign * this.cellHeight * 0.44));
+    const draw = (from: number, to: number, stroke: string, share: number): ImageShape => {
+      let d = '';
+      for (let i = from; i < to; i++) d += `M${roundCoordinate(left + (i + 0.5) * pitch)} ${top}V${bottom}`;
+      return pathShape(d, { stroke, width: pitch * share });
+    };
+    const [end, middle, size] = [left + width + text * 0.15, rowHeight / 2, text * 0.36];
+    const arrow = `M${roundCoordinate(end)} ${roundCoordinate(middle - size)}L${roundCoordinate(end + size * 1.3)} ${roundCoordinate(middle)}L${roundCoordinate(end)} ${roundCoordinate(middle + size)}Z`;
+    // Without colors, the widths tell the three kinds of bars apart.
+    return [
+      ...(toBars(capacity) > length
+        ? [draw(length, toBars(capacity), mixColors(this.colors.lineStrong, 0.45, this.colors.surface), 0.22)]
+        : []),
+      ...(length > active ? [draw(active, length, mixColors(color, 0.62, this.colors.surface), 0.55)] : []),
+      ...(active > 0 ? [draw(0, active, this.colors.ink, 0.86)] : []),
+      ...(capacity === 0 && queue.length > places ? [pathShape(arrow, { fill: color })] : []),
+    ];
+  }
+
+  count(column: Column, count: number, isAlarming: boolean): ImageShape[] {
+    const { colors: c } = this;
+    const wordings = [formatInteger(count), `${Math.round(count / 1000)}k`];
+    return this.label(column, { wordings, color: isAlarming ? c.warn : count === 0 ? c.ink3 : c.ink, isBold: true });
+  }
+}
+
+const shiftRight = (shape: ImageShape, distance: number): ImageShape =>
+  shape.kind === 'text' ? { ...shape, x: shape.x + distance } : makeGroupShape(distance, 0, [shape]);
+
+/** The words are left out before the numbers are. */
+function wordRange(scene: BoardScene, first: Slot, last: Slot): string[] {
+  const range = first === last ? String(last) : `${first}–${last}`;
+  return [nameRange(termsOf(scene.frame.config).slot, first, last), range, `≤${last}`, ''];
+}
+
+function drawNodeName(row: RowPainter, c: ThemeColors, { name }: RowColumns, node: NodeViewModel): ImageShape[] {
+  const label = (color: string): Label => ({ wordings: [`n${node.id}`], color, isBold: true });
+  const column = { left: name.left, width: name.width * 0.97 };
+  if (node.role === 'leader' && !isNodeDown(node)) return row.block(column, { fill: ballotColor(c, node.ballot) }, label(c.onNode));
+  return row.label(column, label(isNodeDown(node) ? c.bad : c.ink));
+}
+
+/** The checkpoint and the entries after it share the column. */
+function drawSyncedSlots(
+  row: RowPainter,
+  scene: BoardScene,
+  { range }: RowColumns,
+  node: NodeViewModel,
+  { syncedSlot }: DiskLoad,
+): ImageShape[] {
+  const { colors: c, frame } = scene;
+  const checkpoint = node.checkpoint?.index ?? 0;
+  const color = ballotColor(c, node.ballot);
+  if (Math.max(checkpoint, syncedSlot) === 0) return row.label(range, { wordings: ['empty'], color: c.ink3 });
+  const checkpointWidth = checkpoint === 0 ? 0 : range.width * 0.42;
+  const titles = [`${termsOf(frame.config).checkpoint.singular} ${checkpoint}`, `1–${checkpoint}`, `≤${checkpoint}`, ''];
+  const entries = { left: range.left + checkpointWidth, width: syncedSlot > checkpoint ? range.width - checkpointWidth : 0 };
+  const style = { fill: mixColors(color, 0.13, c.surface), stroke: color };
+  return [
+    ...row.block({ ...range, width: checkpointWidth }, { fill: c.ink2 }, { wordings: titles, color: c.surface, isBold: true }),
+    ...row.block(entries, style, { wordings: wordRange(scene, checkpoint + 1, syncedSlot), color: c.ink }),
+  ];
+}
+
+export function wordSyncs({ records, micros }: NonNullable<DiskLoad['recentSync']>): string[] {
+  const count = records >= 10 ? Math.round(records) : Math.round(records * 10) / 10;
+  const duration = formatLatency(micros < 1000 ? micros : Math.round(micros / 100) * 100);
+  return [`${count} record${count === 1 ? '' : 's'} in ${duration}`, `${count} in ${duration}`, `${count} at once`, `×${count}`];
+}
+
+function wordDiskNote(scene: BoardScene, node: NodeViewModel, { recentSync }: DiskLoad, isAlarming: boolean): Label {
+  const { colors: c } = scene;
+  if (node.disk.replay !== undefined) return { wordings: ['replaying', 'replay'], color: c.ok, isBold: true };
+  const condition = findDiskCondition(scene, node, diskContentsOf(boardLogOf(scene), node));
+  if (condition?.isBold === true) return condition;
+  if (node.status !== 'up') return { wordings: [isNodeDown(node) ? 'down' : 'paused'], color: isNodeDown(node) ? c.bad : c.ink2 };
+  if (recentSync === null) return { wordings: [node.disk.sync === null ? 'idle' : 'in progress', 'busy'], color: c.ink3 };
+  return { wordings: wordSyncs(recentSync), color: isAlarming ? c.warn : c.ink2, isBold: isAlarming };
+}
+
+function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout: QueueLayout, node: NodeViewModel): ImageShape[] {
+  const { colors: c, highlight } = scene;
+  const { diskColumns: columns, text } = layout;
+  const { written, synced, sync } = node.disk;
+  const disk = load.disks[node.id - 1]!;
+  const [isLimit, isLagging] = [load.diagnosis.limitingDisks.includes(node.id), load.diagnosis.lagging.includes(node.id)];
+  const isPointedAt = highlight?.nodes.includes(node.id) === true || (highlight?.part === 'disk' && highlight.nodes.length === 0);
+  const plain = { fill: isPointedAt ? c.highlight : c.cell, ...(isLagging && { stroke: c.warn, dash: [text * 0.3, text * 0.25] }) };
+  const queue = { length: written - synced, active: sync === null ? 0 : sync.covers - synced };
+  return [
+    row.background(columns.range.left, layout.diskWidth, isLimit ? limitStyle(c, text) : plain),
+    ...drawNodeName(row, c, columns, node),
+    ...drawSyncedSlots(row, scene, columns, node, disk),
+    ...row.count(columns.count, queue.length, isLimit || isLagging),
+    ...row.label(columns.note, wordDiskNote(scene, node, disk, isLimit || isLagging)),
+    ...row.bars(columns.queue, ballotColor(c, node.ballot), queue),
+  ];
+}
+
+function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
+  const { colors: c } = scene;
+  const { diskColumns: columns, headerHeight, text } = layout;
+  const row = new RowPainter({ ...layout, rowHeight: headerHeight * 0.9 }, c);
+  const title = { wordings: ['Synced on disk', 'On disk', 'Disk'], color: c.ink, isBold: true };
+  const queue = { left: columns.queue.left + text * 0.4, width: columns.queue.width + columns.count.width - text * 0.4 };
+  return [
+    ...row.label({ left: 0, width: columns.queue.left }, { ...title, wordings: [...title.wordings, ''] }, 'start'),
+    ...row.label(queue, { wordings: ['records waiting for fsync', 'waiting for fsync', 'unsynced'], color: c.ink2 }, 'start'),
+    ...row.label(columns.note, { wordings: ['each fsync', 'fsync'], color: c.ink2 }),
+  ];
+}
+
+function drawChosenSlots(row: RowPainter, scene: BoardScene, { chosenSlot }: LoadFrame, column: Column, color: string): ImageShape[] {
+  const { colors: c } = scene;
+  const title = capitalize(termsOf(scene.frame.config).choose.participle);
+  if (hides(scene, 'chosen') || chosenSlot === 0)
+    return row.label(
+      column,
+      { wordings: [`${title}: ${chosenSlot === 0 && !hides(scene, 'chosen') ? 'none' : '?'}`], color: c.ink3 },
+      'start',
+    );
+  const wordings = wordRange(scene, 1, chosenSlot).map((range) => `${title} ${range}`);
+  return row.block(column, { fill: color }, { wordings, color: c.onNode, isBold: true });
+}
+
+/** The window follows the chosen slots, as it does in the log. */
+function drawLeaderRows(row: RowPainter, scene: BoardScene, load: LoadFrame, layout: QueueLayout): ImageShape[][] {
+  const { frame, colors: c } = scene;
+  const { leaderColumns: columns, text, width } = layout;
+  const { node, window, openSlots, queued, resources } = load.leader;
+  const { limits } = load.diagnosis;
+  const { slot } = termsOf(frame.config);
+  const color = ballotColor(c, node === null ? null : frame.nodes[node - 1]!.ballot);
+  const owner = node === null ? 'Leader’s' : `n${node}’s`;
+  const titleColumn = { left: 0, width: columns.queue.left - text * 0.15 };
+  const title = (...wordings: string[]): ImageShape[] =>
+    row.label({ ...titleColumn, left: text * 0.2 }, { wordings, color: c.ink }, 'start');
+  const drawQueue = (isLimit: boolean, length: number, wordings: readonly string[], capacity = 0): ImageShape[] => [
+    row.background(columns.queue.left, width, isLimit ? limitStyle(c, text) : { fill: c.cell }),
+    ...row.count(columns.count, length, isLimit),
+    ...row.label(columns.note, { wordings, color: isLimit ? c.warn : c.ink2, isBold: isLimit }),
+    ...row.bars(columns.queue, color, { length, capacity }),
+  ];
+  const isWindowLimit = limits.includes('window');
+  const windowWordings = node === null ? ['no leader'] : [`in ${owner} window of ${window}`, `in window of ${window}`, `window ${window}`];
+  return [
+    [...drawQueue(isWindowLimit, openSlots, windowWordings, window), ...drawChosenSlots(row, scene, load, titleColumn, color)],
+    [
+      ...drawQueue(isWindowLimit, queued, node === null ? [''] : [`commands at n${node}`, `at n${node}`]),
+      ...title(`Waiting for ${slot.withArticle}`, `No ${slot.singular} yet`),
+    ],
+    ...resources.map(({ resource, messages, busyShare }) => [
+      ...drawQueue(limits.includes(resource), messages, [`${Math.round(busyShare * 100)}% busy`]),
+      ...title(
+        `Waiting for ${owner} ${RESOURCE_NAMES[resource]}`,
+        `${owner} ${RESOURCE_NAMES[resource]}`,
+        capitalize(RESOURCE_NAMES[resource]),
+      ),
+    ]),
+  ];
+}
+
+/** The window, the requests without a slot, and one row for each limited resource. */
+export const countLeaderRows = ({ leader }: LoadFrame): number => 2 + leader.resources.length;
+
+/** Returns the top left corner of a disk's row. */
+export const placeDiskRow = ({ diskRows, diskPitch, headerHeight, rowHeight }: QueueLayout, index: number): Point => ({
+  x: Math.floor(index / diskRows) * diskPitch,
+  y: headerHeight + (index % diskRows) * rowHeight,
+});
+
+export function drawQueues(scene: BoardScene, load: LoadFrame, layout: QueueLayout): ImageShape[] {
+  const { leaderTop, rowHeight, width, text, diskRows } = layout;
+  const { nodes } = scene.frame;
+  const row = new RowPainter(layout, scene.colors);
+  const header = drawHeader(scene, layout);
+  return [
+    ...nodes.flatMap((_, i) => (i % diskRows === 0 ? makeGroupShape(placeDiskRow(layout, i).x, 0, header) : [])),
+    lineShape(0, leaderTop - text * 0.25, width, leaderTop - text * 0.25, { stroke: scene.colors.line }),
+    ...nodes.map((node, i) => {
+      const { x, y } = placeDiskRow(layout, i);
+      return makeGroupShape(x, y, drawDiskRow(row, scene, load, layout, node));
+    }),
+    ...drawLeaderRows(row, scene, load, layout).map((shapes, i) => makeGroupShape(0, leaderTop + i * rowHeight, shapes)),
+  ];
+}
