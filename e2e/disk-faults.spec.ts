@@ -39,8 +39,7 @@ test('a disk is filled, freed and stalled, and its node crashes at a write', { t
 
 test('a node with a damaged record stays out of the protocol and rejoins under a new identity', { tag: '@soak' }, async ({ lab, page }) => {
   const user = new KeyboardPageDriver(lab);
-  await lab.open();
-  await user.world('A corrupt log record');
+  await lab.open('#world=damaged-record');
   await expect(lab.card(3)).toHaveAccessibleName(/its disk is damaged/);
   await page.keyboard.press('3');
   const details = page.locator('[data-part="inspector"]');
@@ -85,8 +84,7 @@ test(
   { tag: '@soak' },
   async ({ lab, page }) => {
     const user = new KeyboardPageDriver(lab);
-    await lab.open();
-    await user.world('A torn write');
+    await lab.open('#world=torn-tail');
     await page.keyboard.press('3');
     await page.keyboard.press('r');
     await expect(lab.card(3)).toHaveAttribute('data-status', 'up');

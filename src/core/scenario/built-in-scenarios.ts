@@ -13,6 +13,7 @@ const ORDER = [
   [
     'lost-accept',
     'minority',
+    'minority-leader',
     'one-way',
     'quorum-loss',
     'constrained-election',
@@ -31,6 +32,7 @@ const ORDER = [
     'checkpoint-idle',
     'idle-checkpoint',
     'recovery',
+    'checkpoint-recovery',
     'narrow-link',
   ],
   ['members-pause', 'members-window', 'leader-leaves'],
@@ -46,8 +48,10 @@ const ORDER = [
     'disk-battery',
     'disk-full',
     'torn-tail',
+    'torn-write',
     'damaged-record',
     'lost-disk',
+    'wiped-disk',
     'power-failure',
   ],
   ['client-retries', 'race', 'busy'],
@@ -78,6 +82,9 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'duelling',
   'client-retries',
   'narrow-link',
+  'nine-nodes',
+  'damaged-record',
+  'raft-transfer',
   // Replaced by a scenario that shows its setting without unrelated load.
   'checkpoint-pause',
   'checkpoint-idle',
@@ -85,6 +92,11 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'thrifty',
   'churn',
   'follower-lease',
+  // Replaced by a scenario that opens before its point and plays it.
+  'minority',
+  'recovery',
+  'torn-tail',
+  'lost-disk',
 ]);
 
 const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>

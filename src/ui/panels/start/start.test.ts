@@ -126,21 +126,21 @@ describe('the built-in scenarios', () => {
     expect(filterBuiltInScenarios(scenarios, 'nothing')).toEqual([]);
   });
   it.each([
-    ['failover', /^(failover|leader-dies)$/],
+    ['failover', /^failover$/],
     ['fsync', /^(slow-disk|sync-bottleneck)$/],
     ['snapshot', /^(narrow-link|slow-follower)$/],
     ['install', /^(narrow-link|slow-follower)$/],
     ['InstallSnapshot', /^(narrow-link|slow-follower)$/],
-    ['split-brain', /^minority$/],
-    ['livelock', /^(duelling|livelock)$/],
-    ['dueling', /^(duelling|livelock)$/],
-    ['duelling', /^(duelling|livelock)$/],
+    ['split-brain', /^minority-leader$/],
+    ['livelock', /^livelock$/],
+    ['dueling', /^livelock$/],
+    ['duelling', /^livelock$/],
     ['linearizability', /^read-asks-nobody$/],
     ['reconfiguration', /^members-/],
     ['compaction', /^slow-follower$/],
-    ['noop', /^(failover|lost-accept|leader-dies)$/],
+    ['noop', /^(failover|lost-accept)$/],
     ['prevote', /^chain$/],
-    ['WAL', /^(torn-tail|sync-bottleneck|recovery)$/],
+    ['WAL', /^(torn-write|sync-bottleneck|checkpoint-recovery)$/],
     ['exactly once', /retr/],
     ['gc pause', /^paused$/],
   ])('rank a relevant scenario first for “%s”', (query, id) => {

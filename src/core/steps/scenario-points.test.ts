@@ -1,0 +1,77 @@
+// A listed scenario must make its point soon after it opens.
+import { expect, it } from 'vitest';
+import { eachByTier } from '../../base/tier-testing.ts';
+import type { ClaimKind } from '../claims/claim.ts';
+import { LISTED_SCENARIOS } from '../scenario/built-in-scenarios.ts';
+import { loadAndSetUpScenario } from '../scenario/open-scenario.ts';
+import { makeSteppedRun } from './testing.ts';
+
+const MAX_STEPS_TO_POINT = 15;
+
+/** The claim that makes each scenario's point. `by-hand` and `two-proposers` have none, because they wait for the user. */
+const POINTS: Readonly<Record<string, ClaimKind>> = {
+  failover: 'fill',
+  calm: 'applied',
+  'one-phase': 'violation',
+  'late-proposer': 'decision-learned',
+  livelock: 'requests-rejected',
+  paused: 'accept-refused',
+  lazy: 'campaign',
+  basic: 'abdicate',
+  'lost-accept': 'resend',
+  'minority-leader': 'two-leaders',
+  'one-way': 'step-down',
+  'quorum-loss': 'elected',
+  'constrained-election': 'catch-up',
+  chain: 'vote-refused',
+  'catch-up': 'catch-up',
+  lossy: 'resend',
+  'checkpoints-coordinated': 'checkpoint-round-ended',
+  'checkpoint-recovery': 'restart',
+  'members-pause': 'in-effect',
+  'members-window': 'takes-effect',
+  'leader-leaves': 'elected',
+  'read-modes': 'stale-read',
+  'lease-drift': 'lease-over',
+  transfer: 'stood-down',
+  'ballot-election': 'elected',
+  'flexible-quorums': 'learned',
+  witness: 'catch-up',
+  'disk-full': 'not-awaited',
+  'torn-write': 'entry-erased',
+  'wiped-disk': 'not-awaited',
+  'power-failure': 'adopt',
+  race: 'answered',
+  'phantom-right': 'retry',
+  'slow-follower': 'checkpoint-installed',
+  'retried-request': 'stored-reply',
+  phantom: 'violation',
+  'stale-checkpoint': 'violation',
+  'own-value': 'violation',
+  'disjoint-quorums': 'violation',
+  'runs-twice': 'executed-again',
+  'read-asks-nobody': 'wrong-reply',
+  'lease-no-bound': 'wrong-reply',
+  'raft-figure-7': 'suffix-deleted',
+  'raft-figure-8': 'violation',
+  'raft-forget-vote': 'second-vote',
+  'raft-always-truncate': 'truncated',
+  'raft-trust-heartbeat': 'unchecked-commit',
+  'raft-longest-log': 'vote-for-old-log',
+  'raft-joint': 'joint',
+};
+
+eachByTier(
+  it,
+  { quick: 1, slow: 'all' },
+  Object.entries(POINTS),
+)('%s makes the claim “%s” soon after it opens', (id, point) => {
+  const opened = loadAndSetUpScenario(LISTED_SCENARIOS.find((scenario) => scenario.id === id)!.text);
+  if (!opened.ok) throw new Error(opened.error);
+  const { header, journal, opening } = opened.value;
+  const { index } = makeSteppedRun(header, journal);
+  const position = { event: opening.event, index: 0 };
+  const atOpening = index.upTo(position, 1).filter(({ event }) => event === opening.event);
+  const steps = [...atOpening, ...index.after(position, MAX_STEPS_TO_POINT, Infinity)];
+  expect(steps.flatMap(({ claims }) => claims.map(({ kind }) => kind))).toContain(point);
+});
