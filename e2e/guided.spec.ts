@@ -16,11 +16,11 @@ async function next(lab: LabPage, expected: string | RegExp): Promise<void> {
 
 test('pressing only Next shows Prepare, Promise, the gap, the no-op and Accept', async ({ lab, page }) => {
   await lab.open('#world=failover');
-  await expect(lab.headline()).toHaveText('The leader n5 crashes.');
+  await expect(lab.headline()).toHaveText('A leader failover, step by step');
   await expect(page.getByRole('banner')).toContainText('Multi-Paxos');
   const controls = page.locator('button, a[href], input, select, [role=slider]').filter({ visible: true });
   const counted = await controls.evaluateAll((all) => all.filter((e) => e.closest('.board, .step-markers, .shell-skips') === null).length);
-  expect(counted).toBeLessThanOrEqual(27);
+  expect(counted).toBeLessThanOrEqual(29);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(lab.button('Next'), 'the first skip link leads to Next').toBeFocused();
@@ -62,11 +62,26 @@ test('the keyboard moves by steps, a screen reader hears them, and translated te
   await expect(lab.headline()).toContainText(/n5 restarts/i);
 });
 
+test('a scenario opens at its mark with its description, and keeps its suggestions', async ({ lab, page }) => {
+  await lab.open('#world=minority-leader');
+  await expect(page.locator('.explanation-text')).toContainText('A partition is about to leave the leader');
+  await expect(page.getByTestId('spoken')).toContainText('A partition is about to leave the leader');
+  await next(lab, 'The network is partitioned');
+  await page.reload();
+  await lab.ready();
+  await lab.nextUntil('There are two leaders');
+  const suggestions = page.getByRole('group', { name: 'Things to try' });
+  await suggestions.getByRole('button', { name: /^Next suggestion/ }).click();
+  await expect(suggestions).toContainText('heal the partition');
+  await lab.button('All panels').click();
+  await expect(suggestions).toContainText('compare slot 1');
+});
+
 test('Make a gap works while there is no leader', async ({ lab }) => {
   await lab.open('#world=failover');
-  await expect(lab.headline()).toHaveText('The leader n5 crashes.');
+  await expect(lab.headline()).toHaveText('A leader failover, step by step');
   await lab.button('Make a gap').click();
-  await expect(lab.headline()).not.toHaveText('The leader n5 crashes.');
+  await expect(lab.headline()).not.toHaveText('A leader failover, step by step');
   await lab.nextUntil('crashes');
   await lab.nextUntil('fills that gap');
 });
@@ -98,7 +113,7 @@ test('a run without bookmarks is presented by its steps', async ({ lab, page }) 
   await lab.button('Teach').click();
   await page.getByRole('menuitem', { name: /this screen/i }).click();
   const caption = page.locator('.hall-sentence');
-  for (const text of ['leader n5 crashes', 'now chosen', 'times out', 'sends Prepare', 'becomes the leader', 'adopts']) {
+  for (const text of ['A leader failover', 'now chosen', 'times out', 'sends Prepare', 'becomes the leader', 'adopts']) {
     await expect(caption).toContainText(text);
     await page.keyboard.press('PageDown');
   }

@@ -37,7 +37,7 @@ test('a first visit follows the story, experiments, asks why, switches to Raft, 
 
   await test.step('a broken line leads to a violation, and the original run is kept', async () => {
     await page.goto('#world=failover');
-    await expect(lab.headline()).toHaveText('The leader n5 crashes.');
+    await expect(lab.headline()).toHaveText('A leader failover, step by step');
     await lab.nextUntil('adopts');
     await lab.button('Show the rule').click();
     await lab.button(/^Break this line.*propose its value/).click();

@@ -10,7 +10,7 @@ import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { showNotice } from '../ui/state/notices.ts';
 import { openTraceFile } from '../ui/state/open-file.ts';
-import { openStoredRun, openScenarioPaused } from '../ui/state/open-run.ts';
+import { openStoredRun, openBuiltInScenario } from '../ui/state/open-run.ts';
 import { keepDialogDuring } from '../ui/state/run-scope.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { isProjectorPage, standalonePageData } from '../ui/state/standalone.ts';
@@ -204,7 +204,7 @@ const findBuiltInScenario = async (slug: string): Promise<BuiltInScenario | unde
 /** Returns the kind of run that was opened, 'unknown' if the slug names none, or 'failed' if the run did not open. */
 async function openBuiltInRun(slug: string, isAssignment: boolean): Promise<'scenario' | 'assignment' | 'unknown' | 'failed'> {
   const scenario = await findBuiltInScenario(slug);
-  if (scenario !== undefined && !isAssignment) return (await openScenarioPaused(scenario.title, scenario.text)).ok ? 'scenario' : 'failed';
+  if (scenario !== undefined && !isAssignment) return (await openBuiltInScenario(scenario)).ok ? 'scenario' : 'failed';
   const { LINKED_ASSIGNMENTS } = await import('../features/homework/model/linked-assignments.ts');
   const assignment = LINKED_ASSIGNMENTS.find((candidate) => isNamedBy(slug, candidate));
   if (assignment === undefined) return 'unknown';

@@ -70,7 +70,7 @@ async function switchToStory(mode: Mode): Promise<void> {
   await (await import('../../ui/state/open-story.ts')).openStory(mode);
 }
 
-async function openBuiltInScenario(id: string): Promise<void> {
+async function playBuiltInScenario(id: string): Promise<void> {
   const { title, text } = (await import('../../core/scenario/built-in-scenarios.ts')).findBuiltInScenario(id)!;
   await openAndPlayScenario(title, text);
 }
@@ -78,7 +78,7 @@ async function openBuiltInScenario(id: string): Promise<void> {
 /** Only the protocol is kept. The long client timeout keeps retries out of a failover. */
 async function openNewRun(): Promise<void> {
   const { newRun, config, terms } = currentMode();
-  if (newRun.scenarioId !== undefined) return openBuiltInScenario(newRun.scenarioId);
+  if (newRun.scenarioId !== undefined) return playBuiltInScenario(newRun.scenarioId);
   const cluster = `cluster 5 protocol=${config.protocol} clients=0 pre-vote=no client-timeout=600ms`;
   await openScenarioPaused(`New ${terms.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`);
 }

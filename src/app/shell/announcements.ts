@@ -44,13 +44,14 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
   if (frame === null) return;
   const branchKey = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
   const moved = frame.event !== before.frame?.event || displayedStepIndex(frame) !== displayedStepIndex(before.frame);
+  const isNewOpening = frame.openingCaption !== undefined && before.frame?.openingCaption?.title !== frame.openingCaption.title;
   if (branchKey !== announced.branch || (moved && !playing && !before.playing))
     Object.assign(announced, { branch: branchKey, headline: '', step: '', mark: frame.event - 1 });
   if (formatSpeedChoice(now) !== formatSpeedChoice(before) && frame === before.frame)
     queueAnnouncement('act', `Speed ${formatSpeedChoice(now)}.`, { key: 'speed' });
   if (playing !== before.playing && before.frame !== null)
     queueAnnouncement('moment', playing ? 'Playing.' : () => `Paused. ${eventAnnouncement()}`);
-  else if (!playing && moved) queueAnnouncement('moment', eventAnnouncement);
+  else if (!playing && (moved || isNewOpening)) queueAnnouncement('moment', eventAnnouncement);
   if (captionKeyOf(frame) !== '') {
     if (playing && captionKeyOf(frame) !== announced.headline && !isHiddenByQuestion('explanation')) {
       Object.assign(announced, { headline: captionKeyOf(frame), step: '' });

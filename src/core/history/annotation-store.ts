@@ -8,6 +8,7 @@ import {
   pickBookmarkFields,
   pickAnnotations,
   appendBookmarksToNotes,
+  type Introduction,
   type RunAnnotations,
   type Bookmark,
 } from './run-annotations.ts';
@@ -28,11 +29,22 @@ export class AnnotationStore {
   submittedCode: string;
   notation: string;
   lecture: LectureContent | undefined;
+  readonly introduction: Introduction | undefined;
   private readonly placed = new Map<string, BookmarkWithTime>();
   /** Bookmarks whose event has not been executed yet, by branch and event. */
   private readonly pending = new Map<string, readonly Bookmark[]>();
 
-  constructor({ title, author, notes, privateNotes = '', submittedCode = '', bookmarks, lecture, notation = '' }: RunAnnotations) {
+  constructor({
+    title,
+    author,
+    notes,
+    privateNotes = '',
+    submittedCode = '',
+    bookmarks,
+    lecture,
+    notation = '',
+    introduction,
+  }: RunAnnotations) {
     this.title = title;
     this.author = author;
     this.notes = notes;
@@ -40,6 +52,7 @@ export class AnnotationStore {
     this.submittedCode = submittedCode;
     this.notation = notation;
     this.lecture = lecture;
+    this.introduction = introduction;
     for (const b of bookmarks) {
       const key = keyOf(b.branch, b.event);
       this.pending.set(key, [...(this.pending.get(key) ?? []), b]);
@@ -49,9 +62,19 @@ export class AnnotationStore {
 
   /** Returns the annotations as plain data, with bookmarks sorted by branch and event. */
   about(): RunAnnotations {
-    const { title, author, notes, privateNotes, submittedCode, notation, lecture } = this;
+    const { title, author, notes, privateNotes, submittedCode, notation, lecture, introduction } = this;
     const bookmarks = [...this.placed.values(), ...this.unplaced()].sort(compareBookmarks).map(pickBookmarkFields);
-    return pickAnnotations({ title, author, notes, privateNotes, submittedCode, notation, bookmarks, ...(lecture && { lecture }) });
+    return pickAnnotations({
+      title,
+      author,
+      notes,
+      privateNotes,
+      submittedCode,
+      notation,
+      introduction,
+      bookmarks,
+      ...(lecture && { lecture }),
+    });
   }
 
   /** Returns the bookmarks whose time is known, sorted by branch and event. */

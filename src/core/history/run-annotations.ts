@@ -58,6 +58,15 @@ export interface BookmarkAnswer {
   readonly right: boolean;
 }
 
+/** The prose of the scenario from which a run was opened. */
+export interface Introduction {
+  /** The event of the first branch at which the scenario opens. */
+  readonly event: EventNumber;
+  /** The caption at that event. May be empty. */
+  readonly description: string;
+  readonly suggestions: readonly string[];
+}
+
 export interface RunAnnotations {
   readonly title: string;
   readonly author: string;
@@ -72,9 +81,10 @@ export interface RunAnnotations {
   readonly lecture?: LectureContent;
   /** The notation in which the run is displayed, in the syntax of `parseNotation`. */
   readonly notation?: string;
+  readonly introduction?: Introduction | undefined;
 }
 
-/** Maximum lengths in characters. `bookmarks` and `answers` are maximum counts. */
+/** Maximum lengths in characters. `bookmarks`, `answers` and `suggestions` are maximum counts. */
 export const ANNOTATION_LIMITS = {
   title: 200,
   author: 200,
@@ -88,6 +98,8 @@ export const ANNOTATION_LIMITS = {
   answers: 6,
   answer: 120,
   why: 300,
+  introductionText: 2_000,
+  suggestions: 50,
 } as const;
 
 export const makeRunAnnotations = (title: string, notation = ''): RunAnnotations =>
@@ -103,6 +115,7 @@ export const pickAnnotations = ({
   bookmarks,
   lecture,
   notation = '',
+  introduction,
 }: RunAnnotations): RunAnnotations => ({
   title,
   author,
@@ -112,6 +125,7 @@ export const pickAnnotations = ({
   ...(lecture && { lecture }),
   ...(privateNotes && { privateNotes }),
   ...(submittedCode && { submittedCode }),
+  ...(introduction && { introduction }),
 });
 
 /** Copies only the bookmark fields from a larger object. */

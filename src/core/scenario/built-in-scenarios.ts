@@ -1,7 +1,7 @@
 // The list of built-in scenarios. Each is a file in built-in/.
-import { ok, errorResult, type Result, currentNotation } from '../../base/index.ts';
+import { ok, errorResult, type Result, currentNotation, sameJson } from '../../base/index.ts';
 import { loadTextFiles, orderTextFiles } from '../../base/text-files.ts';
-import { FIRST_VISIT_FILES, toBuiltInScenario, type BuiltInScenario } from './first-visit-scenarios.ts';
+import { FIRST_VISIT_FILES, toBuiltInScenario, type BuiltInScenario, type ScenarioProse } from './first-visit-scenarios.ts';
 
 export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.ts';
 
@@ -112,9 +112,16 @@ export const BUILT_IN_SCENARIOS: readonly BuiltInScenario[] = orderTextFiles(FIL
 export const LISTED_SCENARIOS: readonly BuiltInScenario[] = BUILT_IN_SCENARIOS.filter(({ id }) => !UNLISTED_IDS.has(id));
 
 /** Returns a scenario's prose in the current vocabulary, for display. Runs and files keep the default one. */
-export function describeBuiltInScenario(scenario: BuiltInScenario): Pick<BuiltInScenario, 'title' | 'description' | 'suggestions'> {
+export function describeBuiltInScenario(scenario: BuiltInScenario): ScenarioProse {
   const file = FILES.get(scenario.id);
   return file === undefined ? scenario : toBuiltInScenario(scenario.id, file, currentNotation());
+}
+
+/** Returns prose that a run has stored in the current vocabulary, if it is that of a built-in scenario. Other prose stays as written. */
+export function rewordBuiltInProse(stored: ScenarioProse): ScenarioProse {
+  const scenario = BUILT_IN_SCENARIOS.find((s) => s.description === stored.description && sameJson(s.suggestions, stored.suggestions));
+  if (scenario === undefined) return stored;
+  return { ...describeBuiltInScenario(scenario), ...(stored.title !== scenario.title && { title: stored.title }) };
 }
 
 export const findBuiltInScenario = (id: string): BuiltInScenario | undefined => BUILT_IN_SCENARIOS.find((scenario) => scenario.id === id);

@@ -16,6 +16,8 @@ export interface BuiltInScenario {
   readonly text: string;
 }
 
+export type ScenarioProse = Pick<BuiltInScenario, 'title' | 'description' | 'suggestions'>;
+
 export const FIRST_VISIT_FILES = loadTextFiles(import.meta.url, './built-in/first-visit/*.txt', () =>
   import.meta.glob<string>('./built-in/first-visit/*.txt', { query: '?raw', import: 'default', eager: true }),
 );

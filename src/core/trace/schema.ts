@@ -190,6 +190,12 @@ export const notationSchema = v.pipe(
   singleLineText(400),
   v.check((line) => parseNotation(line).ok, 'expected a notation, such as names=S1 ballots=2.5'),
 );
+const introductionText = singleLineText(ANNOTATION_LIMITS.introductionText);
+export const introductionSchema = v.strictObject({
+  event,
+  description: introductionText,
+  suggestions: boundedArray(introductionText, ANNOTATION_LIMITS.suggestions),
+});
 export const annotationsSchema = v.strictObject({
   title: titleSchema,
   author: authorSchema,
@@ -199,6 +205,7 @@ export const annotationsSchema = v.strictObject({
   lecture: v.exactOptional(lectureSchema),
   privateNotes: v.exactOptional(runNotesSchema),
   submittedCode: v.exactOptional(submittedCodeSchema),
+  introduction: v.exactOptional(introductionSchema),
 });
 
 /** Validates a configuration with `parseWorldConfig` and passes its error message through. `toOutput` also gets the unparsed value. */

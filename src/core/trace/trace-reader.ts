@@ -17,6 +17,7 @@ import { PROTOCOL_DEFINITIONS, termsOf } from '../sim/protocol-catalog.ts';
 import { quoteForError, isJsonObject, rejectTrace, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
 import {
+  introductionSchema,
   lectureSchema,
   authorSchema,
   bookmarkSchema,
@@ -51,6 +52,7 @@ export const traceHeaderLineSchema = v.strictObject({
   lecture: v.exactOptional(lectureSchema),
   privateNotes: v.exactOptional(runNotesSchema),
   submittedCode: v.exactOptional(submittedCodeSchema),
+  introduction: v.exactOptional(introductionSchema),
   scripted: v.exactOptional(count),
   student: v.exactOptional(studentIdSchema),
   storyId: v.exactOptional(storedStoryIdSchema),

@@ -391,6 +391,8 @@ export interface Frame {
   readonly crashCost?: PowerFailureLoss;
   /** Set while the page shows the board. Absent in view data from engine version 3. */
   readonly board?: BoardFrame;
+  /** Set at the state in which a scenario opens. It replaces the caption of the latest step. */
+  readonly openingCaption?: { readonly title: string; readonly description: string };
   /** Description of the last executed event. */
   readonly sentence: string;
 }

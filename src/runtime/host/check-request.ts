@@ -98,7 +98,13 @@ const requestSchema = v.variant('type', [
   // Exports a stored run as trace text.
   withFields('save-run', { run: shortText }),
   // Starts a new run. The previous run stays stored. Lessons and assignments set `ignoresStory`, because they start at the scenario's end.
-  withFields('open-scenario', { title: shortText, scenario: text(REQUEST_LIMITS.scenario), ignoresStory: v.optional(v.boolean()) }),
+  // `hasIntroduction` keeps the description and the suggestions with the run. The page sets it for a scenario that the user has chosen.
+  withFields('open-scenario', {
+    title: shortText,
+    scenario: text(REQUEST_LIMITS.scenario),
+    ignoresStory: v.optional(v.boolean()),
+    hasIntroduction: v.optional(v.boolean()),
+  }),
   // `at` is the virtual time to display first. Defaults to the start. With `electsLeader`, n1 starts an election before any timer fires.
   withFields('open-config', {
     title: shortText,

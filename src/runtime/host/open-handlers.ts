@@ -30,8 +30,8 @@ import { inheritNotation } from '../../core/scenario/role-notation.ts';
 const MAX_LINK_DIGESTS = 8;
 
 export const openHandlers = {
-  'open-scenario': (context, { title, scenario, ignoresStory = false }) =>
-    replaceRun(context, () => timelineFromScenario(context, title, scenario, { ignoresStory })),
+  'open-scenario': (context, { title, scenario, ignoresStory = false, hasIntroduction = false }) =>
+    replaceRun(context, () => timelineFromScenario(context, title, scenario, { ignoresStory, hasIntroduction })),
 
   'open-config': (context, { title, config, at = 0, electsLeader = false, storyId }) =>
     replaceRun(context, () => {
@@ -49,7 +49,7 @@ export const openHandlers = {
     await replaceRun(context, async () => {
       const { isChallengeFileText } = await loadOpeningCode();
       if (isChallengeFileText(text)) return timelineFromChallenge(context, name, text);
-      if (isScenarioFile(text)) return timelineFromScenario(context, '', text);
+      if (isScenarioFile(text)) return timelineFromScenario(context, '', text, { hasIntroduction: true });
       const opened = unwrapOrReject(await timelineFromTrace(context, name, text));
       note = opened.note;
       return opened;

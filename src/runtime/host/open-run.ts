@@ -23,6 +23,7 @@ import type { ReplayedTrace } from './replay-trace.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
 import { setUpStory } from '../../core/scripts/plan-script.ts';
 import { loadOpeningCode } from './load-deferred-code.ts';
+import { makeIntroduction } from './introduction.ts';
 import { withoutStory } from '../../core/sim/story-id.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
@@ -39,14 +40,15 @@ export async function timelineFromScenario(
   context: HandlerContext,
   title: string,
   text: string,
-  { ignoresStory = false } = {},
+  { ignoresStory = false, hasIntroduction = false } = {},
 ): Promise<TimelineToOpen> {
   const parse = looksLikeJsonObject(text) ? (await loadOpeningCode()).readScenarioJson : parseScenario;
   const scenario = unwrapOrReject(parse(text));
   await loadCodeForRun({ config: scenario.config });
   const s = unwrapOrReject(setUpScenario({ ...scenario, title: title || scenario.title }));
   const header = ignoresStory ? withoutStory(s.header) : s.header;
-  const about = makeRunAnnotations(s.title || 'A scenario', printNotation(s.notation));
+  const introduction = hasIntroduction ? makeIntroduction(s) : undefined;
+  const about = { ...makeRunAnnotations(s.title || 'A scenario', printNotation(s.notation)), introduction };
   const story = s.startEvent === 0 ? setUpStory(header) : null;
   if (story !== null) return timelineFromHeader(context, about, story.header, story.journal, () => true, 0);
   const created = await timelineFromHeader(context, about, header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);

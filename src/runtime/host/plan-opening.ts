@@ -79,10 +79,12 @@ async function planScenario(
   if (engine === ENGINE_VERSION) return { engine, request, notices };
   const run = runs[0]!;
   const ignoresStory = assignment !== undefined || (request.type === 'open-scenario' && request.ignoresStory === true);
+  const hasIntroduction = assignment === undefined && (request.type === 'open-trace' || request.hasIntroduction === true);
+  const options = isFrozenEngine(engine) ? {} : { ...(ignoresStory && { ignoresStory }), ...(hasIntroduction && { hasIntroduction }) };
   const plan: OpenRunPlan = {
     engine,
     notices,
-    request: { type: 'open-scenario', title, scenario: run.text, ...(ignoresStory && !isFrozenEngine(engine) && { ignoresStory }) },
+    request: { type: 'open-scenario', title, scenario: run.text, ...options },
   };
   return assignment === undefined
     ? plan

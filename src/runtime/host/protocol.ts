@@ -251,6 +251,8 @@ export interface RunViewModel {
   readonly privateNotes?: string;
   readonly submittedCode?: string;
   readonly lecture?: LectureContent;
+  /** The `try` lines of the run's scenario. Never empty. */
+  readonly suggestions?: readonly string[];
   /** Bookmarks of all branches, sorted by branch and event. */
   readonly bookmarks: readonly BookmarkViewModel[];
   readonly session: string;

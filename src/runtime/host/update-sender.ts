@@ -20,6 +20,7 @@ import { listFirstProposals } from '../../core/steps/project-board.ts';
 import type { Playhead } from './playhead.ts';
 import { rewordViolations } from './reword-violations.ts';
 import { describeDivergence, formatBranchName } from './branch-names.ts';
+import { findOpeningCaption, loadIntroductionWording, needsIntroductionWording, wordIntroduction } from './introduction.ts';
 import { toBookmarkViewModel } from './bookmark-view-model.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
@@ -79,6 +80,14 @@ export class PageUpdateSender {
     setCurrentNotation(notationOf(line));
     if (line !== this.notationLine) this.changed(true);
     this.notationLine = line;
+    if (this.run !== null && needsIntroductionWording(this.run)) void this.resendWithIntroductionWording();
+  }
+
+  private async resendWithIntroductionWording(): Promise<void> {
+    // If the file cannot be loaded, the introduction keeps the default vocabulary.
+    await loadIntroductionWording().catch(() => undefined);
+    this.changed(true);
+    this.flush(true);
   }
 
   notice(notice: Notice): void {
@@ -160,9 +169,11 @@ export class PageUpdateSender {
     this.frameDue = false;
     this.unpainted = true;
     const { violationCause, notices } = this.engineFaultsOf(run.timeline);
+    const openingCaption = findOpeningCaption(run);
     const frame = {
       ...buildDisplayedFrame(run.timeline, this.view),
       ...(violationCause === null ? {} : { violationCause }),
+      ...(openingCaption && { openingCaption }),
       ...this.boardOf(run),
     };
     this.wasBoardPartial = frame.board?.isPartial === true;
@@ -242,7 +253,9 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
 
 const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
 
-function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewModel {
+function runFrame(run: LiveRun): RunViewModel {
+  const { timeline: t, watch, recorder, isStory } = run;
+  const suggestions = wordIntroduction(run)?.suggestions ?? [];
   return {
     id: recorder.id,
     token: recorder.store.token,
@@ -254,6 +267,7 @@ function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewMo
     ...(t.annotations.lecture && { lecture: t.annotations.lecture }),
     ...(t.annotations.submittedCode !== '' && { submittedCode: t.annotations.submittedCode }),
     ...(t.annotations.privateNotes !== '' && { privateNotes: t.annotations.privateNotes }),
+    ...(suggestions.length > 0 && { suggestions }),
     bookmarks: t.annotations.bookmarks().map(toBookmarkViewModel),
     session: recorder.session,
     tipEvent: t.tipEvent,

@@ -198,7 +198,12 @@ export function restartFromDisks(planned: Extract<RecoveryPlan, { act: 'restart'
   const { from, damaged } = planned;
   const disks = from.disks.map((rows, node) => (damaged.includes(node) ? [] : withoutTornTail(rows)));
   const run = {
-    ...pickAnnotations({ ...from, privateNotes: appendBookmarksToNotes(from.privateNotes, from.bookmarks), bookmarks: [] }),
+    ...pickAnnotations({
+      ...from,
+      privateNotes: appendBookmarksToNotes(from.privateNotes, from.bookmarks),
+      bookmarks: [],
+      introduction: undefined,
+    }),
     header: { config: from.header.config, disks },
     branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }],
     journal: new Map([[0, []]]),

@@ -39,6 +39,7 @@ export function makeMarkedLecture(): string {
     privateNotes: 'SECRETrun',
     submittedCode: '',
     notation: '',
+    introduction: undefined,
     lecture: 'bookmarks',
     bookmarks: [
       { branch: 1, event: forkEvent, title: 'Elected', text: 'SECRETnote', question },

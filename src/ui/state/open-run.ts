@@ -13,6 +13,7 @@ import { runTransition } from './transitions.ts';
 import { selectedSpeed } from './speed.ts';
 import { assignedBookmark } from './bookmark-queries.ts';
 import { isMotionReduced } from '../kit/reduced-motion.ts';
+import type { BuiltInScenario } from '../../core/scenario/first-visit-scenarios.ts';
 import type { StoryId } from '../../core/sim/story-id.ts';
 
 /** Result of opening a run. On failure, `error` is a message for the caller to display. */
@@ -95,7 +96,14 @@ export const openAndPlayScenario = (title: string, text: string, options?: PlayO
 export const openScenarioAtTime = (title: string, text: string, at: Micros): Promise<OpenRunResult> =>
   openScenario(title, text, () => engine.request('seek-time', { at }).then(() => playOrPause({ isRequested: true })));
 
-/** Opens a built-in scenario, or a lesson's run up to a lesson stop, and leaves it paused. */
+/** Opens a built-in scenario with its description as the caption, and leaves it paused. */
+export const openBuiltInScenario = ({ title, text }: BuiltInScenario): Promise<OpenRunResult> =>
+  replaceRun(`“${verbatim(title)}”`, async () => {
+    await engine.request('open-scenario', { title, scenario: text, hasIntroduction: true });
+    await engine.request('pause');
+  });
+
+/** Opens a scenario that the page has written, such as a lesson's run up to a lesson stop, and leaves it paused. */
 export const openScenarioPaused = (title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
   openScenario(title, text, () => engine.request('pause'), options);
 

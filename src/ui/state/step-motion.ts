@@ -23,7 +23,7 @@ let arrivalTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Whether the caption describes another state than the picture shows. */
 export const useIsCaptionDimmed = (frame: Frame | null): boolean =>
-  useStepMotion((s) => s.isCaptionEarly) || frame?.board?.isCaptionPast === true;
+  useStepMotion((s) => s.isCaptionEarly) || (frame?.board?.isCaptionPast === true && frame.openingCaption === undefined);
 
 /** Starts, continues or ends the motion when `frame` replaces `origin` on screen. During playback, `origin` may be a few events behind. */
 export function updateMotion(origin: Frame | null, frame: Frame, motion: Motion | undefined, wasPlaying = false): void {

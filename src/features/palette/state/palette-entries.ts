@@ -13,7 +13,7 @@ import {
 } from '../../../ui/state/commands.ts';
 import { featureRegistry, type CommandId } from '../../../ui/state/feature-registry.ts';
 import { findLockReason } from '../../../ui/state/locks.ts';
-import { openScenarioPaused } from '../../../ui/state/open-run.ts';
+import { openBuiltInScenario } from '../../../ui/state/open-run.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { PATH_ITEMS } from '../../learn/model/learning-path.ts';
 import { openPathItem } from '../../learn/state/path-progress.ts';
@@ -84,7 +84,7 @@ const listScenarioEntries = (): readonly PaletteEntry[] =>
     ...toSearchableScenario(scenario),
     id: scenario.id,
     kind: 'Scenario',
-    run: () => void openScenarioPaused(scenario.title, scenario.text).then(({ ok }) => ok && closeDrawerOnPhone()),
+    run: () => void openBuiltInScenario(scenario).then(({ ok }) => ok && closeDrawerOnPhone()),
   }));
 
 /** Build Paxos is listed as a command. */

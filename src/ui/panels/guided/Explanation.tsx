@@ -15,6 +15,7 @@ import { explainFrame } from './explain-frame.ts';
 import { GlossaryText } from './GlossaryText.tsx';
 import { StoryControls } from './StoryControls.tsx';
 import { useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture-mode.ts';
+import { SuggestionsSlot } from '../start/SuggestionsSlot.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 
 const BookmarkText = lazyComponent(async () => (await import('./BookmarkText.tsx')).BookmarkText);
@@ -54,6 +55,7 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
           </BookmarkSlot>
         </Caption>
       </Suspense>
+      <SuggestionsSlot />
       <div className="explanation-next">
         <Suspense>{isAtEnd && <WaitingRunHint frame={frame} />}</Suspense>
         {why !== null && (

@@ -14,6 +14,7 @@ import { ActionBar } from './ActionBar.tsx';
 import { Board } from './Board.tsx';
 import { useBoardViews } from './board-view-labels.ts';
 import { Explanation } from './Explanation.tsx';
+import { useShowsSuggestions } from '../start/SuggestionsSlot.tsx';
 import './guided.css';
 import { notifyEngineTooOld } from '../../state/engine-limits.ts';
 import { useIsEditingCaption } from '../../state/lecture-mode.ts';
@@ -31,6 +32,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const isFrozen = useRunState(isOnFrozenEngine);
   const questionRoom = useRunState(findQuestionRoom);
   const boardLabel = useBoardViews().find(({ value }) => value === 'both')!.label;
+  const showsSuggestions = useShowsSuggestions();
   const isEditing = useIsEditingCaption();
   const isInLesson = useUiState((c) => c.lesson !== '' && !c.embed);
   const isAsking = useWhyQuestion((s) => s.open?.isAway === false);
@@ -51,7 +53,12 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
     },
   };
   return (
-    <div className="guided" data-short={isPhone || undefined} data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}>
+    <div
+      className="guided"
+      data-short={isPhone || undefined}
+      data-suggestions={showsSuggestions || undefined}
+      data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}
+    >
       <section className="guided-board" aria-label={boardLabel} data-part="board">
         <Board canAsk={!hidesBallots && !isReading} plain={hasPlainBoard || isStepMissing} {...(showsRule && { view: 'both' })} />
         {showsRule && (

@@ -1,3 +1,4 @@
+import { verbatim } from '../../../base/index.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 import { findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import type { Step } from '../../../core/view/board/step.ts';
@@ -34,13 +35,14 @@ function suggestWriteToEachSide({ claims: [claim] }: Step, { config, cuts, sides
   return [isElectionAhead ? 'After the election, write to each side.' : 'Try a write on each side: click a node.'];
 }
 
-/** Identifies the step that the caption describes. Returns '' if there is none. */
+/** Identifies the step or the opening that the caption describes. Returns '' if there is none. */
 export function captionKeyOf(frame: Frame | null): string {
+  if (frame?.openingCaption !== undefined) return 'opening';
   const step = frame?.board?.recentStep;
   return step ? `${step.event} ${step.index}` : '';
 }
 
-/** Returns the caption: the text of the most recent step, or without steps the leadership and the last event. */
+/** Returns the caption: a scenario's description where it opens, the text of the most recent step, or without steps the leadership and the last event. */
 export function explainFrame(
   frame: Frame,
   playing: boolean,
@@ -49,6 +51,8 @@ export function explainFrame(
   const step = frame.board?.recentStep ?? null;
   const isAtStep = (frame.board?.step ?? null) !== null;
   if (!isAtStep && caption !== undefined && (!playing || hidesBallots)) return { headline: '', sentences: [caption] };
+  if (frame.openingCaption !== undefined)
+    return { headline: verbatim(frame.openingCaption.title), sentences: [frame.openingCaption.description] };
   if (step === null) {
     if (playing)
       return {

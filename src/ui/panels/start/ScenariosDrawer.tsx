@@ -4,7 +4,7 @@ import { Play, RotateCcw, Table2 } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
 import { LISTED_SCENARIOS, describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { openScenarioPaused } from '../../state/open-run.ts';
+import { openBuiltInScenario } from '../../state/open-run.ts';
 import { openDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -73,7 +73,7 @@ interface ScenarioRowProps {
 
 function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
   const open = async (): Promise<void> => {
-    const opened = await openScenarioPaused(scenario.title, scenario.text);
+    const opened = await openBuiltInScenario(scenario);
     if (opened.ok) closeDrawerOnPhone();
   };
   const { title, description } = describeBuiltInScenario(scenario);
@@ -87,15 +87,15 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
       isCurrent={current}
       onOpen={() => void open()}
     >
-      {current && <ScenarioSuggestions scenario={scenario} onRestart={() => void open()} />}
+      {current && <OpenScenarioDetails scenario={scenario} onRestart={() => void open()} />}
     </ListCard>
   );
 }
 
-function ScenarioSuggestions({ scenario, onRestart }: { readonly scenario: BuiltInScenario; readonly onRestart: () => void }) {
+function OpenScenarioDetails({ scenario, onRestart }: { readonly scenario: BuiltInScenario; readonly onRestart: () => void }) {
   const playing = useRunState((s) => s.playing);
   return (
-    <div className="kit-stack scenario-suggestions">
+    <div className="kit-stack scenario-details">
       {scenario.suggestions.length > 0 && (
         <>
           <h4>Things to try</h4>

@@ -11,6 +11,7 @@ import { formatSimulationStatus, describeOpeningProgress } from './describe-stat
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { HIDDEN_EXPLANATION, useIsHiddenByQuestion } from '../../state/open-question.ts';
+import { SuggestionsSlot, useShowsSuggestions } from './SuggestionsSlot.tsx';
 import './start.css';
 
 /** Number of characters of status text that reliably fit on two lines next to the suggested action. */
@@ -22,12 +23,15 @@ export function StatusStrip() {
   const engine = useRunState((s) => s.engine);
   const opening = useRunState((s) => s.opening);
   const fallback = engine === 'stopped' ? 'The engine is not running.' : 'The cluster is starting.';
-  const sentence = opening !== null ? describeOpeningProgress(opening) : frame === null ? fallback : formatSimulationStatus(frame, playing);
+  const status = frame === null ? fallback : (frame.openingCaption?.description ?? formatSimulationStatus(frame, playing));
+  const sentence = opening === null ? status : describeOpeningProgress(opening);
+  const showsSuggestions = useShowsSuggestions();
   const isHidden = useIsHiddenByQuestion('explanation');
   return (
-    <div className="now" data-part="now">
+    <div className="now" data-part="now" data-suggestions={showsSuggestions || undefined}>
       <Sentence key={sentence} text={isHidden ? HIDDEN_EXPLANATION : sentence} />
       {!isHidden && <SuggestionHint />}
+      <SuggestionsSlot />
     </div>
   );
 }

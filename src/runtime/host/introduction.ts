@@ -1,0 +1,44 @@
+// A scenario's description and suggestions, as a run stores them and as the page shows them.
+import { currentNotation, truncateText } from '../../base/index.ts';
+import { findForkParent } from '../../core/history/branch.ts';
+import { ANNOTATION_LIMITS, type Introduction } from '../../core/history/run-annotations.ts';
+import type { LoadedScenario } from '../../core/scenario/execute-scenario.ts';
+import type { ScenarioProse } from '../../core/scenario/first-visit-scenarios.ts';
+import type { Frame } from '../../core/view/frame.ts';
+import type { LiveRun } from './live-run.ts';
+
+const toStoredLine = (text: string): string => truncateText(text.replace(/\p{Cc}/gu, ' '), ANNOTATION_LIMITS.introductionText);
+
+/** A story has no introduction, because its own captions and buttons guide the user. */
+export function makeIntroduction({ header, description, suggestions, opening }: LoadedScenario): Introduction | undefined {
+  const stored = suggestions.filter((text) => text !== '').slice(0, ANNOTATION_LIMITS.suggestions);
+  if (header.storyId !== undefined || (description === '' && stored.length === 0)) return undefined;
+  return { event: opening.event, description: toStoredLine(description), suggestions: stored.map(toStoredLine) };
+}
+
+/** Null until a run needs it, because the built-in scenarios are not part of the first load. */
+let rewordBuiltInProse: ((stored: ScenarioProse) => ScenarioProse) | null = null;
+
+/** Runs store the default vocabulary. Returns whether the run's introduction may need another one that is not loaded yet. */
+export const needsIntroductionWording = ({ timeline }: LiveRun): boolean =>
+  rewordBuiltInProse === null && currentNotation().words === 'proposal' && timeline.annotations.introduction !== undefined;
+
+export async function loadIntroductionWording(): Promise<void> {
+  ({ rewordBuiltInProse } = await import('../../core/scenario/built-in-scenarios.ts'));
+}
+
+/** Returns the run's title and introduction in the current vocabulary. */
+export function wordIntroduction({ timeline: { annotations } }: LiveRun): ScenarioProse | undefined {
+  if (annotations.introduction === undefined) return undefined;
+  const stored = { ...annotations.introduction, title: annotations.title };
+  return rewordBuiltInProse?.(stored) ?? stored;
+}
+
+/** A move to a step at the same event shows that step's caption instead, so that no step is hidden. So does a violation. */
+export function findOpeningCaption(run: LiveRun): Frame['openingCaption'] {
+  const { shown, current, annotations } = run.timeline;
+  const isAtOpening = shown.event === annotations.introduction?.event && findForkParent(current, shown.event).parent === null;
+  if (!isAtOpening || run.steps.isSelected || shown.violation !== null) return undefined;
+  const { title, description } = wordIntroduction(run)!;
+  return description === '' ? undefined : { title, description };
+}
