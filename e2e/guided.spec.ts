@@ -71,7 +71,7 @@ test('a scenario opens at its mark with its description, and keeps its suggestio
   await lab.ready();
   await lab.nextUntil('There are two leaders');
   const suggestions = page.getByRole('group', { name: 'Things to try' });
-  await suggestions.getByRole('button', { name: /^Next suggestion/ }).click();
+  await suggestions.getByRole('button', { name: /^Suggestion/ }).click();
   await expect(suggestions).toContainText('heal the partition');
   await lab.button('All panels').click();
   await expect(suggestions).toContainText('compare slot 1');

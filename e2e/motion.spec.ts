@@ -59,9 +59,9 @@ test('the bar of episodes follows an action in a busy cluster, and lists its con
 
 test('the notice about a new branch ends with the next step', async ({ lab, page }) => {
   await lab.open('#world=failover');
-  await expect(page.getByRole('heading', { name: 'A leader failover, step by step' })).toBeVisible();
+  await expect(lab.headline()).toHaveText('A leader failover, step by step');
   await lab.button('Back').click();
-  await expect(page.getByRole('heading', { name: 'A leader failover, step by step' })).toBeHidden();
+  await expect(lab.headline()).not.toHaveText('A leader failover, step by step');
   await lab.button('Send').click();
   await expect(lab.notice('New branch created')).toBeVisible();
   await lab.button('Next').click();

@@ -14,7 +14,7 @@ test('a run with two branches is stored, and travels as a file, link, web page a
   await lab.open('#world=failover');
   await lab.next();
   await lab.button('Back').click();
-  await expect(lab.headline()).toHaveText('A leader failover, step by step');
+  await expect(lab.headline()).toHaveText('The leader n5 crashes.');
   await lab.button('Restart n5').click();
   await expect(lab.notice('New branch created')).toBeVisible();
   const { event, digest } = await lab.digest();

@@ -16,8 +16,8 @@ export function ScenarioSuggestions({ suggestions }: { readonly suggestions: rea
         <Status skipInitial>{suggestions[index]!}</Status>
       </FittedText>
       {suggestions.length > 1 && (
-        <Button size="sm" variant="quiet" tooltip="Next suggestion" onClick={() => setPresses(presses + 1)}>
-          <span className="unseen">Next suggestion after </span>
+        <Button size="sm" variant="quiet" tooltip="Show another suggestion" onClick={() => setPresses(presses + 1)}>
+          <span className="unseen">Suggestion </span>
           {`${index + 1}/${suggestions.length}`}
           <ChevronRight className="kit-icon" aria-hidden />
         </Button>
