@@ -20,6 +20,7 @@ import { CHECKPOINT_WORDINGS, type CheckpointClaims } from './checkpoint-claims.
 import type { OneValueClaims } from './one-value-claims.ts';
 import type { RuleCodeClaims } from './rule-code-claims.ts';
 import { DELAY_WORDINGS, type DelayClaims } from './delay-claims.ts';
+import { LOAD_WORDINGS, type LoadClaims } from './load-claims.ts';
 
 export interface ClaimFields
   extends
@@ -35,6 +36,7 @@ export interface ClaimFields
     LogClaims,
     ClientClaims,
     MembershipClaims,
+    LoadClaims,
     RunClaims,
     OneValueClaims,
     RuleCodeClaims,
@@ -73,6 +75,7 @@ const WORDINGS: ModeWordings = {
   ...LOG_WORDINGS,
   ...CLIENT_WORDINGS,
   ...MEMBERSHIP_WORDINGS,
+  ...LOAD_WORDINGS,
   ...RUN_WORDINGS,
   ...SETTING_WORDINGS,
   ...STATE_WORDINGS,

@@ -29,35 +29,13 @@ export function predictCapacity(c: WorldConfig): CapacityPrediction {
     return { commitMicros, onePerSecond, fullPerSecond: onePerSecond, leaderMessages: 4 * others + 2 };
   }
   const commitMicros = Math.round(phase);
-  const fullPerSecond = Math.min(...Object.values(capacities(c)));
+  const fullPerSecond = Math.min(windowCapacity(c), processorCapacity(c), networkCapacity(c), diskCapacity(c));
   return { commitMicros, onePerSecond: 1_000_000 / commitMicros, fullPerSecond, leaderMessages: 2 * others + 2 };
 }
 
-/** Returns the commands per second that each resource allows. */
-function capacities(c: WorldConfig): Readonly<Record<'window' | 'processor' | 'network' | 'disk', number>> {
+function windowCapacity(c: WorldConfig): number {
   const { phase, sync } = decidingVote(c);
-  const window = (c.window * c.batchSize * 1_000_000) / (phase + waitMicros(c, sync, (c.window - 1) / phase));
-  return { window, processor: processorCapacity(c), network: networkCapacity(c), disk: diskCapacity(c) };
-}
-
-/**
- * The factor that limits throughput under steady load. For closed-loop clients, this is the largest part of their latency. `load` means
- * that the clients send too few requests to saturate the cluster.
- */
-export type ThroughputBottleneck = 'window' | 'processor' | 'network' | 'disk' | 'delay' | 'sync' | 'load';
-
-/** Returns null if the model makes no prediction for this configuration. */
-export function findBottleneck(c: WorldConfig): ThroughputBottleneck | null {
-  const { perSecond } = predictSteadyLoad(c);
-  if (perSecond === null || c.clients === 0) return null;
-  if (c.election !== 'basic') {
-    const [name, max] = Object.entries(capacities(c)).reduce((lowest, candidate) => (candidate[1] < lowest[1] ? candidate : lowest));
-    if (perSecond >= max) return name as ThroughputBottleneck;
-  }
-  const { sync } = decidingVote(c);
-  const wait = 2 * c.delayMicros + predictCapacity(c).commitMicros;
-  if (c.load === 'open' || c.thinkMicros > wait) return 'load';
-  return 2 * sync > wait ? 'sync' : 'delay';
+  return (c.window * c.batchSize * 1_000_000) / (phase + waitMicros(c, sync, (c.window - 1) / phase));
 }
 
 /** Predicted metrics under steady load. A field is null if the model makes no prediction. */

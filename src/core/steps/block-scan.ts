@@ -1,9 +1,10 @@
 // Detects the steps of one block of events. A scan can be paused, so that part of it runs before its steps are needed.
-import type { EventNumber } from '../../base/index.ts';
+import type { EventNumber, Micros } from '../../base/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
 import type { Step } from '../view/board/step.ts';
 import { insertStep, type Detector } from './detector.ts';
+import { makeReminder } from './load-steps.ts';
 import { ONE_VALUE_STEPS } from './one-value-steps.ts';
 import { foldRoutineWrites, withoutUnfinishedWrite } from './routine-writes.ts';
 import { findSkippedRule } from './skipped-rule.ts';
@@ -30,6 +31,8 @@ export interface StepBlock {
   readonly isSettled: boolean;
   /** True if a new input after the block cannot change its steps. */
   readonly isFinal: boolean;
+  /** If known, an event after which no main step lies before the block. */
+  readonly quietStart?: EventNumber;
 }
 
 export class BlockScan {
@@ -39,6 +42,8 @@ export class BlockScan {
   /** Null if the run ends before the warm-up. */
   private readonly detector: Detector | null;
   private hasRunEnded = false;
+  /** The time at which the block begins, once the scan has come that far. */
+  private startAt: Micros = 0;
   /** The last result of `scanPast`. One frame asks for it several times. */
   private prefix: { readonly scanned: EventNumber; readonly steps: readonly Step[] } = { scanned: 0, steps: [] };
 
@@ -85,7 +90,7 @@ export class BlockScan {
       const detected = detector.finalSteps();
       if ((detected.at(-1)?.event ?? 0) > event && this.prefix.scanned !== this.event)
         this.prefix = { scanned: this.event, steps: this.toBlockSteps(withoutUnfinishedWrite(this.narrate(detected, story)), detector) };
-      if (this.prefix.steps.some((step) => step.event > event)) return this.prefix.steps;
+      if (this.prefix.steps.some((step) => step.event > event && step.foldedInto !== step.event)) return this.prefix.steps;
       if (!this.advanceTo(Math.min(end, this.event + EVENTS_PER_CHECK))) break;
     }
     return null;
@@ -98,6 +103,8 @@ export class BlockScan {
     this.advanceTo((n + 1) * BLOCK_EVENTS);
     const isLast = this.hasRunEnded;
     if (isLast) detector.finish();
+    const isOpenEnded = !isLast && detector.summary === null;
+    const reminder = isOpenEnded && n > 0 ? makeReminder(moment, { event: n * BLOCK_EVENTS, at: this.startAt }) : null;
     // A summary stands only if no step follows it for a while.
     const { summary } = detector;
     if (summary !== null) this.advanceWhile(() => detector.summary === summary && moment.event < summary.event + WARM_UP_EVENTS);
@@ -106,7 +113,8 @@ export class BlockScan {
     const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && story === undefined;
     if (hasBrokenRule) addSkippedRule(source, detector, moment, n);
     const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
-    return { steps: this.toBlockSteps(this.narrate(detected, story), detector), isLast, isSettled, isFinal };
+    const steps = this.toBlockSteps(this.narrate(detected, story), detector);
+    return { steps: steps.length === 0 && reminder !== null ? [reminder] : steps, isLast, isSettled, isFinal };
   }
 
   private narrate(steps: readonly Step[], story: Story | undefined): readonly Step[] {
@@ -126,6 +134,7 @@ export class BlockScan {
       if (detector.summary !== null && staysIdle(moment, detector.summary.at)) return;
       if (tryToAdvance(moment, source.journal, detector)) detector.observe(moment.record!);
       else this.hasRunEnded = true;
+      if (moment.event === this.n * BLOCK_EVENTS) this.startAt = moment.at;
     }
   }
 }

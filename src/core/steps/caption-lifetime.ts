@@ -6,6 +6,7 @@ import type { Claim, ClaimKind } from '../claims/claim.ts';
 import type { MessageRef, MissingReply, Round } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
 import { nodeStateReaderOf } from '../sim/index.ts';
+import { findWorkingLeader } from '../sim/working-leader.ts';
 import type { Step } from '../view/board/step.ts';
 import { findPendingCommand } from './client-steps.ts';
 import { ballotOf, isKnownAsChosen, protocolStepsOf } from './step-context.ts';
@@ -102,6 +103,8 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   'leader-blocked': ({ leader }, m) => m.world.node(leader).timers.has('heartbeat'),
   'request-blocked': ({ message }, m) => isQueued(m, message),
   'checkpoint-awaited': ({ leader }, m) => m.world.node(leader).node.log.floor,
+  // Load.
+  load: ({ report }, m) => [m.load.current?.event, report.outage !== null && findWorkingLeader(m.world)],
   // One value.
   'reply-sync': ({ writers }, m) => writers.map(({ node }) => readSynced(m, node)),
   'vote-count': (_claim, m) => [isChosen(m, ONE_VALUE_SLOT), m.world.nodes.map(({ disk }) => disk.rows.length)],

@@ -1,6 +1,7 @@
 // Names the part of a run to which a step belongs.
 import { capitalize } from '../../base/index.ts';
 import type { Claim } from '../claims/claim.ts';
+import { LOAD_STATE_LABELS } from '../claims/load-claims.ts';
 import type { SlotEntry, Vocabulary } from '../claims/parts.ts';
 import type { SimulationInput } from '../sim/index.ts';
 
@@ -59,6 +60,10 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
     case 'checkpoint-round':
     case 'checkpoint':
       return capitalize(t.checkpoint.singular);
+    case 'load':
+      return headline.setup.isBackground && headline.report.state === 'keeping-up'
+        ? NORMAL_OPERATION
+        : LOAD_STATE_LABELS[headline.report.state];
     case 'routine':
     case 'time-passes':
       return NORMAL_OPERATION;

@@ -57,7 +57,8 @@ export function planPassage(source: StepSource, step: Step, next: Step): number[
   }
   const early = sharesNearStart(needs);
   const late = sharesNearStart(needs.toReversed()).reverse();
-  const busyScale = Math.max(MIN_BUSY_SCALE, Math.min(1, MAX_SECONDS.busy / sum(needs.map(({ busy }) => busy))));
+  // Under heavy load, messages are always in flight, so they cannot all get their time.
+  const busyScale = Math.max(moment.load.isHeavy ? 0 : MIN_BUSY_SCALE, Math.min(1, MAX_SECONDS.busy / sum(needs.map(({ busy }) => busy))));
   const waitingScale = Math.min(1, MAX_SECONDS.waiting / sum(needs.map(({ waiting }) => waiting)));
   const seconds = needs.map((need, i) => {
     const near = Math.min(1, early[i]! + late[i]!);

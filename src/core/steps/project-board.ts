@@ -9,11 +9,12 @@ import {
   firstBoardSlot,
   slotsToShow,
   type BoardFrame,
+  type BoardZoom,
   type ColumnChoice,
   type StepMarker,
 } from '../view/board/board-frame.ts';
 import type { Motion } from '../view/board/motion.ts';
-import { isRoutineStep, LAST_STEP_INDEX, operationsOf, selectsStep, type Step } from '../view/board/step.ts';
+import { isOverviewStep, isRoutineStep, LAST_STEP_INDEX, operationsOf, selectsStep, type Step } from '../view/board/step.ts';
 import type { Frame } from '../view/frame.ts';
 import { buildPictureFrame } from '../view/project-frame.ts';
 import { buildLogFrame, type LogViewport } from '../view/project-log.ts';
@@ -26,6 +27,8 @@ import { wordHeadlineInOtherVocabulary } from './render-step.ts';
 import { collectHistory } from '../view/one-value/project.ts';
 import { buildLoadFrame } from './project-load.ts';
 import { captionHolds } from './caption-lifetime.ts';
+import { listLoadChanges } from './load-steps.ts';
+import { canZoomOut, findOverviewStep } from './overview.ts';
 import { isSettingInput } from './story/chapters.ts';
 
 const MAX_NEIGHBORS = 40;
@@ -47,6 +50,8 @@ export interface BoardRequest {
   readonly log?: LogViewport | undefined;
   /** Whether the board may list fewer later steps, if that saves time. */
   readonly allowsPartial?: boolean;
+  /** Applies under load. By default, the board zooms in only for a step of the protocol. */
+  readonly zoom?: BoardZoom | undefined;
 }
 
 /** True for a step in which only time passes. Consecutive idle steps ahead share one marker. */
@@ -57,15 +62,22 @@ export function buildBoardFrame(
   moment: Moment,
   source: StepSource,
   steps: StepIndex | null,
-  { view, stepIndex, slots = [], log, columns: keptColumns, allowsPartial }: BoardRequest,
+  { view, stepIndex, slots = [], log, columns: keptColumns, allowsPartial, zoom }: BoardRequest,
 ): BoardFrame {
   const { world, checks, event } = moment;
   const position = { event, index: stepIndex };
-  const searchEvents = world.config.clients > 0 ? 0 : NEIGHBOR_SEARCH_EVENTS;
+  const searchEvents = world.config.clients > 0 || moment.load.isHeavy ? 0 : NEIGHBOR_SEARCH_EVENTS;
   const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents) ?? [];
-  const recentStep = steps?.upTo(position, 1, searchEvents, 'all')[0] ?? null;
-  const step = recentStep !== null && selectsStep(position, recentStep) ? recentStep : null;
+  const latest = steps?.upTo(position, 1, searchEvents, 'all')[0] ?? null;
+  const selected = latest !== null && selectsStep(position, latest) ? latest : null;
+  const isDetail = selected !== null && !isOverviewStep(selected);
+  const isZoomedOut = canZoomOut(moment, view) && (zoom === undefined ? !isDetail : zoom === 'out');
+  // While the clock runs, the zoomed-out board passes the protocol's steps and the reminders without a caption.
+  const keepsStep = !isZoomedOut || (selected !== null && zoom === undefined);
+  const recentStep = keepsStep || steps === null ? latest : findOverviewStep(moment, source.journal, steps);
+  const step = recentStep === selected ? selected : null;
   if (step !== null && step.foldedInto === undefined) earlier.pop();
+  if (steps !== null && moment.load.isHeavy) earlier.unshift(...listLoadChanges(moment, earlier[0]?.event ?? event, LAST_STEP_INDEX));
   const partial = allowsPartial === true ? steps?.partlyAfter(position)?.slice(0, MAX_NEIGHBORS) : undefined;
   const later = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents) ?? [];
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
@@ -87,12 +99,13 @@ export function buildBoardFrame(
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
     ...(partial && { isPartial: true }),
+    ...(view === 'both' && moment.load.isHeavy && { zoom: isZoomedOut ? 'out' : 'in' }),
     ...(world.config.oneValue && { firstProposals: listFirstProposals(source.journal) }),
     log: shownLog,
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
     ...collectPast(moment, source, view),
-    ...(view === 'chart' && !world.config.oneValue && { load: buildLoadFrame(moment, source.journal, commitIndex) }),
+    ...((isZoomedOut || view === 'chart') && !world.config.oneValue && { load: buildLoadFrame(moment, source.journal, commitIndex) }),
   };
 }
 
@@ -115,6 +128,7 @@ export function toMarker({ event, index, at, kind, label, headline, episode, fol
   const claim = claims[0]!;
   const [operation, ...others] = operationsOf(claim);
   const marker = { event, index, at, kind, label, headline, episode, ...(foldedInto !== undefined && { foldedInto }) };
+  if (claims.some((c) => c.kind === 'load' && c.setup.isBackground)) return { ...marker, isBackground: true };
   if (claim.kind === 'input' && isSettingInput(claim.input)) return { ...marker, changesSetting: true };
   return operation === undefined || others.length > 0 ? marker : { ...marker, command: formatShortOperation(operation) };
 }

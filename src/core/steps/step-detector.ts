@@ -34,6 +34,7 @@ import { hasChapters } from '../history/running-script.ts';
 import { explainCatchUpAfterPause } from './delay-steps.ts';
 import { listJoinedLoadInputs } from './load-input-steps.ts';
 import { explainDivergence } from './divergence.ts';
+import { findLoadStep, survivesLoad } from './load-steps.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -92,6 +93,7 @@ export class StepDetector implements Detector {
   hasEverSettled = false;
   readonly vocabulary: Vocabulary;
   private readonly moment: Moment;
+  private journal: readonly InputJournalEntry[];
   private readonly chapterEnds: readonly EventNumber[];
   private readonly chapterWrites: readonly EventNumber[];
   private joinedLoadInputs: readonly EventNumber[];
@@ -105,6 +107,8 @@ export class StepDetector implements Detector {
   private lastActivity: Position;
   /** The choices that no step has summarized yet. */
   private routine: RoutineChoice[] = [];
+  /** Whether `routine` has all choices since the last step. */
+  private isRoutineComplete: boolean;
   /** What the last step is about, if more of the same can join it. */
   private dropped: { readonly flight: AnyInFlightMessage; readonly event: EventNumber }[] = [];
   private unknownChoices: readonly SlotVote[] = [];
@@ -113,6 +117,7 @@ export class StepDetector implements Detector {
     const { world, checks } = moment;
     const protocol = protocolStepsOf(world.config);
     this.moment = moment;
+    this.journal = journal;
     this.chapterEnds = listChapterEnds(journal);
     this.chapterWrites = journal.filter(isChapterWrite).map(({ event }) => event);
     this.joinedLoadInputs = listJoinedLoadInputs(journal);
@@ -127,6 +132,7 @@ export class StepDetector implements Detector {
     this.vocabulary = vocabularyOf(world.config);
     this.config = world.config;
     this.last = this.lastActivity = this.position();
+    this.isRoutineComplete = world.config.clients === 0;
     if (world.events > 0) return;
     this.base.memory.expect({ kind: 'next-command' });
     if (journal[0]?.script?.name === 'election') this.base.memory.expect({ kind: 'first-promise' });
@@ -154,14 +160,11 @@ export class StepDetector implements Detector {
     if (violation?.event !== record.number && this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
     memory.finishEvent(record);
     this.config = world.config;
-    if (found.length === 0) return this.observeRoutine(c);
-    // A later summary would put these choices after the fault, or credit them to the next leader.
-    const isTurningPoint = found.some(([h]) => h!.kind === 'elected' || h!.kind === 'crash' || h!.kind === 'input');
-    const last = this.lastRoutineChoice();
-    if (last !== null && last.event < world.events && countCommands(this.routine) >= (isTurningPoint ? 1 : MIN_ROUTINE_COMMANDS))
-      this.addRoutine(c, last);
-    if (isTurningPoint) this.routine = [];
-    this.add([this.joinRequests(c, found[0]!), ...found.slice(1)], this.position());
+    const shown = found.filter((claims) => survivesLoad(claims, this.moment, this.journal));
+    if (shown.length > 0) this.addNotable(c, shown);
+    const load = violation?.event === record.number ? null : findLoadStep(this.moment, shown.length);
+    if (load !== null) this.addLoadStep(load);
+    else if (shown.length === 0 && !this.moment.load.isHeavy) this.observeRoutine(c);
   }
 
   finalSteps(): readonly Step[] {
@@ -174,6 +177,7 @@ export class StepDetector implements Detector {
     const joined = listJoinedLoadInputs(journal);
     if (joined.includes(this.moment.event - 1)) return false;
     this.joinedLoadInputs = joined;
+    this.journal = journal;
     this.lastPlannedEvent = journal.at(-1)!.event;
     return true;
   }
@@ -181,6 +185,29 @@ export class StepDetector implements Detector {
   finish(): void {
     const { record, violation, wentOn } = this.moment;
     if (record !== null && this.summary === null && (violation === null || wentOn)) this.settle({ ...this.base, record });
+  }
+
+  private addNotable(c: StepContext, found: readonly Claims[]): void {
+    // A later summary would put these choices after the fault, or credit them to the next leader.
+    const isTurningPoint = found.some(([h]) => h!.kind === 'elected' || h!.kind === 'crash' || h!.kind === 'input');
+    const last = this.isRoutineComplete ? this.lastRoutineChoice() : null;
+    if (last !== null && last.event < c.world.events && countCommands(this.routine) >= (isTurningPoint ? 1 : MIN_ROUTINE_COMMANDS))
+      this.addRoutine(c, last);
+    if (isTurningPoint || !this.isRoutineComplete) this.routine = [];
+    this.add([this.joinRequests(c, found[0]!), ...found.slice(1)], this.position());
+  }
+
+  private addLoadStep(step: Step): void {
+    this.steps.push(step);
+    this.last = this.position();
+    this.skipRoutine();
+    this.noteActivity();
+  }
+
+  /** The steps about load stand for the commands of simulated clients, so no summary counts them until the next notable step. */
+  private skipRoutine(): void {
+    this.routine = [];
+    this.isRoutineComplete = false;
   }
 
   private findSteps(c: StepContext): Claims[] {
@@ -253,6 +280,10 @@ export class StepDetector implements Detector {
 
   private countRoutine(c: StepContext, events: readonly NodeEvent[]): void {
     const { record, memory, world } = c;
+    if (this.moment.load.isHeavy) {
+      this.noteActivity();
+      return this.skipRoutine();
+    }
     if (record.worldNotes.some((n) => n.kind === 'answered')) this.noteActivity();
     for (const e of events) {
       if (e.kind !== 'chosen' || e.how !== 'quorum' || e.entry.type !== 'commands') continue;
@@ -267,8 +298,8 @@ export class StepDetector implements Detector {
     const { events, now, config } = c.world;
     const sinceStep = events - this.last.event;
     if (this.lastRoutineChoice() !== null) {
-      if (events % ROUTINE_INTERVAL_EVENTS === 0 && sinceStep >= ROUTINE_INTERVAL_EVENTS / 2) this.addRoutine(c, this.position());
-      return;
+      if (events % ROUTINE_INTERVAL_EVENTS !== 0 || sinceStep < ROUTINE_INTERVAL_EVENTS / 2) return;
+      return config.clients > 0 ? this.skipRoutine() : this.addRoutine(c, this.position());
     }
     if (this.summary !== null) return;
     const { event, at } = this.lastActivity;
@@ -321,6 +352,7 @@ export class StepDetector implements Detector {
       this.steps.push(step);
     }
     this.last = position;
+    this.isRoutineComplete = true;
     this.noteActivity();
   }
 

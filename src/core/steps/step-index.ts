@@ -9,10 +9,15 @@ import type { Story } from './story/stories.ts';
 import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
 import { actionStartOf } from '../history/branch.ts';
 import { blockOf, BlockScan, tryToAdvance, WARM_UP_EVENTS, type StepBlock } from './block-scan.ts';
+import { scanQuietBlock } from './quiet-block.ts';
 
 /** `prepare` yields after this many events. */
 const EVENTS_PER_YIELD = 64;
-const MAX_CACHED_BLOCKS = 24;
+const MAX_CACHED_BLOCKS = 48;
+/** Under load, the search for the adjacent step ends at a reminder this many blocks away. */
+const REMINDER_BLOCKS = 8;
+/** It goes further while the load has no report, because one is about to come. */
+const UNREPORTED_BLOCKS = 32;
 
 export interface StepSource {
   readonly journal: readonly InputJournalEntry[];
@@ -27,6 +32,13 @@ export type StepDetail = 'main' | 'all';
 const isListed = ({ foldedInto }: Step, detail: StepDetail, end: EventNumber = Infinity): boolean =>
   detail === 'all' || foldedInto === undefined || foldedInto > end;
 
+/** Returns the reminder or update of a block, if a search for a main step that has found none within `distance` blocks ends there. */
+function findSearchEnd({ steps }: StepBlock, distance: number): Step | undefined {
+  const last = steps.at(-1);
+  if (last === undefined || last.foldedInto !== last.event) return undefined;
+  return distance >= (last.kind === 'time-passes' ? UNREPORTED_BLOCKS : REMINDER_BLOCKS) ? last : undefined;
+}
+
 /** The steps of one journal, including those of events that the run has not executed yet. Create a new index when the journal changes. */
 export class StepIndex {
   private readonly source: StepSource;
@@ -36,6 +48,12 @@ export class StepIndex {
   private readonly scans = new Map<number, BlockScan>();
   /** Scans that are paused at the displayed event. If the user acts there, the new index continues them. */
   private forkScans = new Map<number, BlockScan>();
+
+  /** The blocks that have turned out not to be quiet, and the state at the end of the last one that was. */
+  private readonly busyBlocks = new Set<number>();
+  private quietEnd: Moment | null = null;
+  /** False if the run never has heavy load. Undefined until a block asks. */
+  private mayHaveLoad: boolean | undefined;
 
   constructor(source: StepSource, story?: Story) {
     this.source = source;
@@ -62,7 +80,7 @@ export class StepIndex {
     this.forkScans = new Map([...this.forkScans].filter(([m, scan]) => affected.includes(m) && scan.event <= event));
     for (const m of this.scans.keys()) if (m !== n + 1) this.scans.delete(m);
     for (const m of affected) yield* this.advanceScan(this.forkScans, m, event);
-    if (!this.blocks.has(n + 1)) yield* this.advanceScan(this.scans, n + 1, (n + 2) * BLOCK_EVENTS);
+    if (!this.blocks.has(n + 1) && !this.tryQuietScan(n + 1)) yield* this.advanceScan(this.scans, n + 1, (n + 2) * BLOCK_EVENTS);
   }
 
   private *advanceScan(scans: Map<number, BlockScan>, n: number, end: EventNumber): Generator<void, void> {
@@ -79,6 +97,8 @@ export class StepIndex {
     for (let n = blockOf(position.event); steps.length < count; n = this.nextBlock(n)) {
       const block = this.block(n);
       steps.push(...block.steps.filter((step) => compareStepPositions(step, position) > 0 && isListed(step, detail)));
+      const end = steps.length === 0 ? findSearchEnd(block, n - blockOf(position.event)) : undefined;
+      if (end !== undefined) return [end];
       if (block.isLast || block.isSettled || (steps.length > 0 && n >= blockOf(position.event + maxEvents))) break;
     }
     return steps.slice(0, count);
@@ -100,12 +120,21 @@ export class StepIndex {
   /** Returns the last `count` steps at or before the position, in order. `maxEvents` limits the search as in `after`. */
   upTo(position: StepPosition, count: number, maxEvents = Infinity, detail: StepDetail = 'main'): Step[] {
     const steps: Step[] = [];
-    for (let n = blockOf(position.event); n >= 0 && steps.length < count; n = this.previousBlock(n)) {
+    for (let n = blockOf(position.event), distance = 0; n >= 0 && steps.length < count; n = this.previousBlock(n, detail), distance++) {
       const inBlock = this.scanPast(n, position.event) ?? this.block(n).steps;
       steps.unshift(...inBlock.filter((step) => compareStepPositions(step, position) <= 0 && isListed(step, detail)));
-      if (steps.some(({ event }) => event < position.event) && n <= blockOf(position.event - maxEvents)) break;
+      const hasEarlier = steps.some(({ event }) => event < position.event);
+      const end = hasEarlier || distance === 0 ? undefined : findSearchEnd(this.block(n), distance);
+      if (end !== undefined) return [end, ...steps].slice(-count);
+      if (hasEarlier && n <= blockOf(position.event - maxEvents)) break;
     }
     return steps.slice(-count);
+  }
+
+  /** Returns all steps of one event. */
+  at(event: EventNumber): Step[] {
+    const n = blockOf(event);
+    return (this.scanPast(n, event) ?? this.block(n).steps).filter((step) => step.event === event);
   }
 
   /** Yields the steps from event `from` through event `to`. */
@@ -131,7 +160,9 @@ export class StepIndex {
   }
 
   // A settled run can idle for any number of blocks, none of which has a step.
-  private previousBlock(n: number): number {
+  private previousBlock(n: number, detail: StepDetail): number {
+    const quietStart = detail === 'main' ? this.blocks.get(n)?.quietStart : undefined;
+    if (quietStart !== undefined) return Math.min(blockOf(quietStart), n - 1);
     if (this.isBetweenChapters(n)) {
       const { journal } = this.source;
       let last = blockOf(journal[countAppliedInputs(journal, n * BLOCK_EVENTS) - 1]?.event ?? 0);
@@ -147,16 +178,35 @@ export class StepIndex {
 
   private scanPast(n: number, event: EventNumber): readonly Step[] | null {
     // A story cannot reuse a scan after an action. Start a new scan, which stops at the next step instead of the end of the block.
-    if (this.story?.usesScripts === true && !this.blocks.has(n) && !this.scans.has(n)) this.scans.set(n, new BlockScan(this.source, n));
+    if (this.story?.usesScripts === true && !this.blocks.has(n) && !this.scans.has(n) && !this.tryQuietScan(n))
+      this.scans.set(n, new BlockScan(this.source, n));
     return this.scans.get(n)?.scanPast(event, this.story) ?? null;
   }
 
+  /** Caches the block if it has only heavy, undisturbed load. Returns whether it has. */
+  private tryQuietScan(n: number): boolean {
+    const { source, quietEnd } = this;
+    const { journal } = source;
+    const start = n * BLOCK_EVENTS;
+    if (n === 0 || this.busyBlocks.has(n)) return false;
+    this.mayHaveLoad ??= source.momentAt(0).load.isHeavy || journal.some(({ input }) => input.kind === 'set');
+    if (!this.mayHaveLoad || countAppliedInputs(journal, start) < countAppliedInputs(journal, start + BLOCK_EVENTS)) return false;
+    const moment = quietEnd?.event === start ? quietEnd : source.momentAt(start);
+    while (moment.event < start) if (!tryToAdvance(moment, journal)) break;
+    const block = moment.event === start ? scanQuietBlock(moment, journal) : null;
+    this.quietEnd = block && moment;
+    if (block === null) this.busyBlocks.add(n);
+    else this.blocks.set(n, block);
+    return block !== null;
+  }
+
   private block(n: number): StepBlock {
+    if (!this.blocks.has(n) && !this.scans.has(n)) this.tryQuietScan(n);
     const block = this.blocks.get(n) ?? (this.scans.get(n) ?? new BlockScan(this.source, n)).finish(this.story);
     this.scans.delete(n);
     this.blocks.delete(n);
     this.blocks.set(n, block);
-    if (this.blocks.size > MAX_CACHED_BLOCKS) this.blocks.delete(this.blocks.keys().next().value!);
+    while (this.blocks.size > MAX_CACHED_BLOCKS) this.blocks.delete(this.blocks.keys().next().value!);
     return block;
   }
 }

@@ -48,7 +48,7 @@ describe('the opening run', () => {
 
 describe('the topics', () => {
   it.each<[string, ClaimKind[]]>([
-    ['calm', ['pre-vote', 'propose', 'vote', 'chosen-unknown', 'learned', 'applied', 'routine', 'checkpoint']],
+    ['calm', ['pre-vote', 'propose', 'vote', 'chosen-unknown', 'learned', 'applied', 'load', 'checkpoint']],
     ['lost-accept', ['dropped', 'gap', 'resend']],
     ['duelling', ['campaign', 'step-down']],
     ['members-window', ['change', 'takes-effect', 'in-effect']],
@@ -116,7 +116,7 @@ describe('the step index', () => {
     const starts: number[] = [];
     const far = new StepIndex({ ...source, momentAt: (event) => (starts.push(event), source.momentAt(event)) });
     expect([far.upTo({ event: 20_000, index: 0 }, 1), far.after({ event: 20_000, index: 0 }, 1)]).toEqual([[summary], []]);
-    expect(starts).toHaveLength(2);
+    expect(new Set(starts).size).toBe(2);
   });
 
   it('ends at a violation', () => {

@@ -21,6 +21,13 @@ export const boardHandlers = {
     workAfterPaint(context).catch(context.deps.failed);
   },
 
+  zoom: (context, { to }) =>
+    queueQuery(context, ({ steps }) => {
+      steps.zoom(to);
+      context.sender.changed(false);
+      context.playbackLoop.nudge();
+    }),
+
   'display-notation': (context, { notation }) => context.sender.setNotation(notation),
 
   'frame-at': (context, { event, view, stepIndex, log }) =>

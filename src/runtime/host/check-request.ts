@@ -139,6 +139,8 @@ const requestSchema = v.variant('type', [
     view: v.nullable(v.picklist(BOARD_VIEWS)),
     slots: v.optional(v.pipe(v.array(slot), v.maxLength(REQUEST_LIMITS.slots))),
   }),
+  // Under load, shows the single messages and the log's cells, or the load as a whole.
+  withFields('zoom', { to: v.picklist(['in', 'out']) }),
   // Returns the frame and its board at an event of the current branch, for an export.
   withFields('frame-at', {
     event: eventNumberSchema,

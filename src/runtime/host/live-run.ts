@@ -130,6 +130,7 @@ export class LiveRun {
     this.recorder.recordAction(action.value);
     this.steps.index.reuseBlocks(stepsBefore, this.timeline.shown.event);
     this.steps.select(null);
+    if (!joined) this.steps.zoomForAction(inputs);
     return ok({ ...action.value, keptBranch: action.value.forked ? keptBranch : undefined });
   }
 

@@ -98,7 +98,7 @@ export const playbackHandlers = {
 
 /** A stop belongs to the history that was ahead when playback began, so an action cancels it. */
 function makeStopCondition(
-  { playhead }: HandlerContext,
+  { playhead, sender }: HandlerContext,
   { timeline, steps }: LiveRun,
   { toTip = false, until, untilStep = 0 }: Extract<EngineRequest, { type: 'play' }>,
 ): PlaybackStopCondition | null {
@@ -111,9 +111,10 @@ function makeStopCondition(
   return {
     holds: () => {
       if (timeline.current !== branch || branch.journal.at(-1) !== lastInput || timeline.shown.event < stop.event) return false;
-      return playhead.tempo === null || steps.position.index >= stop.index || steps.nextOfSameEvent() === undefined;
+      const passesSteps = playhead.tempo === null || steps.overviewRate(sender.board?.view) !== null;
+      return passesSteps || steps.position.index >= stop.index || steps.nextOfSameEvent() === undefined;
     },
-    // A fixed speed does not go through the steps of an event.
+    // A fixed speed or the zoomed-out board does not go through the steps of an event.
     done: (reached) => reached && stop === requested && steps.select(stop),
   };
 }

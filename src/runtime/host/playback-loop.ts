@@ -15,6 +15,8 @@ const COMMIT_INTERVAL_MS = 100;
 const MAX_COMMIT_LAG_MS = 300;
 /** Maximum real time by which event execution may lag behind the playback position. */
 const MAX_LAG_MS = 500;
+/** The virtual time that one glide of the zoomed-out board covers. It is renewed before it ends. */
+const GLIDE_MICROS: Micros = 10_000_000;
 
 /** A condition that stops playback when the `holds` callback returns true. `done` is called exactly once, even if interrupted. */
 export interface PlaybackStopCondition {
@@ -34,7 +36,7 @@ export class PlaybackLoop {
   private running = false;
   /** Playback has stopped only because the run waits for the user, so it continues after the next action. */
   private isSuspended = false;
-  /** The state through which the playhead glides at the automatic speed. */
+  /** Identifies the state, or the zoomed-out rate, through which the playhead glides at the automatic speed. */
   private glideKey = '';
   private committedAt = Number.NEGATIVE_INFINITY;
   private wake: () => void = () => undefined;
@@ -120,12 +122,26 @@ export class PlaybackLoop {
     const run = this.parts.run();
     if (run === null || !playhead.playing) return 0;
     await this.commitIfDue(run);
-    const millis = await (playhead.tempo === null ? this.playAtFixedSpeed(run) : this.playAtAutomaticSpeed(run));
+    const rate = playhead.tempo === null ? null : run.steps.overviewRate(sender.board?.view);
+    if (rate !== null) this.glideAt(rate, run);
+    const millis = await (playhead.tempo === null || rate !== null ? this.playToPlayhead(run) : this.playStateByState(run));
     sender.flush(false);
     return Math.min(MAX_SLEEP_MS, millis);
   }
 
-  private async playAtFixedSpeed(run: LiveRun): Promise<number> {
+  /** Lets the playhead advance steadily, whatever the events are. */
+  private glideAt(rate: number, { timeline }: LiveRun): void {
+    const { playhead } = this.parts;
+    const key = `zoomed out ${rate}`;
+    if (key === this.glideKey && playhead.isGliding && playhead.glideMillisLeft() > MAX_SLEEP_MS) return;
+    this.glideKey = key;
+    const from = Math.max(timeline.shown.at, playhead.at());
+    playhead.set(from);
+    playhead.glideTo(from, from + GLIDE_MICROS, GLIDE_MICROS / 1_000_000 / rate);
+  }
+
+  /** Executes the events up to the playhead. */
+  private async playToPlayhead(run: LiveRun): Promise<number> {
     const { queue, playhead, sender } = this.parts;
     const clock = queue.slice();
     const { timeline } = run;
@@ -150,15 +166,16 @@ export class PlaybackLoop {
     if (playhead.playing && behind) this.limitLag(timeline.nextAt() ?? horizon, horizon);
     sender.changed(true);
     const next = timeline.nextAt();
-    return behind || next === null ? 0 : playhead.millisTo(next);
+    return behind || next === null || !playhead.playing ? 0 : playhead.millisTo(next);
   }
 
   /** Shows each state for its screen time, and each of an event's steps in turn. */
-  private async playAtAutomaticSpeed(run: LiveRun): Promise<number> {
+  private async playStateByState(run: LiveRun): Promise<number> {
     const { queue, playhead, sender } = this.parts;
     const { timeline, steps } = run;
     const clock = queue.slice();
     while (playhead.playing) {
+      if (steps.overviewRate(sender.board?.view) !== null) return 0;
       const sibling = steps.nextOfSameEvent();
       if (sibling === undefined && run.blockedReason() !== null) break;
       const { event, index } = steps.position;
@@ -183,7 +200,7 @@ export class PlaybackLoop {
   // Moves the playback position back so that event execution never lags behind it by more than `MAX_LAG_MS`.
   private limitLag(executed: Micros, horizon: Micros): void {
     const { playhead } = this.parts;
-    const maxLagMicros = MAX_LAG_MS * 1000 * playhead.speed;
+    const maxLagMicros = MAX_LAG_MS * 1000 * playhead.rate;
     if (horizon - executed > maxLagMicros) playhead.set(executed + maxLagMicros);
   }
 

@@ -73,8 +73,8 @@ export class Playhead {
     return this.anchoredAtMs + (this.glide?.millis ?? 0) - this.now();
   }
 
-  /** Returns the real time in ms until playback at the fixed speed reaches the virtual time `at`. */
+  /** Returns the real time in ms until playback at a steady rate reaches the virtual time `at`. */
   millisTo(at: Micros): number {
-    return Math.max(0, (at - this.at()) / MICROS_PER_MILLI / this.speed);
+    return Math.max(0, (at - this.at()) / MICROS_PER_MILLI / this.rate);
   }
 }

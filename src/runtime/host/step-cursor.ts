@@ -5,17 +5,19 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import { StepIndex, type StepSource, type StepDetail } from '../../core/steps/step-index.ts';
 import type { Inquiry } from '../../core/steps/why/inquiry.ts';
 import { LAST_STEP_INDEX, selectsStep, type Step, type StepPosition } from '../../core/view/board/step.ts';
-import type { BoardFrame, StepMarker } from '../../core/view/board/board-frame.ts';
+import type { BoardFrame, BoardZoom, StepMarker } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../core/steps/project-board.ts';
+import { canZoomOut, findOverviewStep, overviewRate } from '../../core/steps/overview.ts';
+import type { BoardView } from '../../core/history/run-annotations.ts';
 import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
 import type { InputJournalEntry } from '../../core/sim/types.ts';
 import { rewordViolations } from './reword-violations.ts';
 import { findBranchStory, findTimelineStory, type Story } from '../../core/steps/story/stories.ts';
 
-export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly onlyAtSteps: boolean };
+export type BoardOptions = Omit<BoardRequest, 'stepIndex' | 'zoom'> & { readonly onlyAtSteps: boolean };
 
 /** `between` looks at no more events than this, so that it answers quickly. */
 const MAX_LISTED_EVENTS = 8_192;
@@ -37,6 +39,8 @@ export class StepCursor {
   private selected: StepPosition | null = null;
   private passage: { readonly step: Step; readonly seconds: readonly number[] } | null = null;
   private move: Pick<Motion, 'from' | 'to'> | null = null;
+  /** Set while the user follows single messages under load. */
+  private isZoomedIn = false;
 
   constructor(timeline: Timeline) {
     this.timeline = timeline;
@@ -61,6 +65,26 @@ export class StepCursor {
   select(position: StepPosition | null, from?: EventNumber): void {
     this.selected = position;
     this.move = position === null || from === undefined ? null : { from, to: position.event };
+  }
+
+  zoom(to: BoardZoom): void {
+    this.isZoomedIn = to === 'in';
+    if (to === 'out') this.select(null);
+  }
+
+  /** Zooms to where the effect of an action is seen: in for a command or a demonstration, and out for a setting or a fault. */
+  zoomForAction(inputs: readonly InputJournalEntry[]): void {
+    const { input, script } = inputs[0]!;
+    const isDemonstration = script?.role !== 'touch' && (script?.name === 'gap' || script?.name === 'checkpoint');
+    this.isZoomedIn = this.timeline.shown.load.isHeavy && (isDemonstration || input.kind === 'command');
+  }
+
+  /** Returns the rate of the automatic speed if it plays the view zoomed out, and otherwise null. */
+  overviewRate(view: BoardView | undefined): number | null {
+    const { shown } = this.timeline;
+    if (view === undefined || (this.isZoomedIn && view === 'both') || !canZoomOut(shown, view)) return null;
+    const { source, index } = this.steps();
+    return overviewRate(shown.at, findOverviewStep(shown, source.journal, index));
   }
 
   /** Returns the motion to the displayed board, once. */
@@ -123,6 +147,7 @@ export class StepCursor {
     const board = buildBoardFrame(this.timeline.shown, source, isFast ? null : index, {
       ...request,
       stepIndex: this.position.index,
+      zoom: this.isZoomedIn && request.view === 'both' ? 'in' : this.isSelected ? undefined : 'out',
     });
     const story = findTimelineStory(this.timeline)?.buildFrame?.(this.timeline.shown, this.position, source, index);
     return story === undefined ? board : { ...board, story };

@@ -27,6 +27,7 @@ import { ONE_VALUE_EVENT_CHECKS } from './one-value-checks.ts';
 import { ONE_VALUE_STATE_CHECKS } from './one-value-state-checks.ts';
 import { RULE_CODE_CHECKS } from './rule-code-checks.ts';
 import { DELAY_CHECKS } from './delay-checks.ts';
+import { LOAD_CHECKS } from './load-checks.ts';
 
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
@@ -44,6 +45,7 @@ const CHECKS: Checks<ClaimKind> = {
   ...REPAIR_CHECKS,
   ...CLIENT_CHECKS,
   ...MEMBERSHIP_CHECKS,
+  ...LOAD_CHECKS,
   ...RUN_CHECKS,
   ...RULE_CODE_CHECKS,
   ...SETTING_CHECKS,

@@ -264,6 +264,10 @@ test.describe('checks and measurements', () => {
     expect(await script.run()).toContain(`\n${count} of ${count} obligations are proved.`);
   });
 
+  testJob('limits', 'confirms a named limit by experiment', async (script) => {
+    expect(await script.run('--seeds', '6..6')).toMatch(/^1 configurations: 1 clear, 1 named, 0 wrong\.$/m);
+  });
+
   testJob('round-trips', 'compares digests', async (script) => {
     expect(await script.run('--seeds', '1..1')).toMatch(/ [1-9][\d,]* digests compared, 0 runs differ\./);
   });

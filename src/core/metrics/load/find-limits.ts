@@ -17,6 +17,8 @@ const CLOSE_SHARE = 0.65;
 const MIN_REPLIES = 6;
 /** A resource that is busy for this share of the time has a standing queue. */
 const SATURATED = 0.95;
+/** A window frees several slots at once, so it limits the throughput even if it is full for only this share of the time. */
+const FULL_WINDOW = 0.6;
 
 type SerialResource = Extract<LoadLimit, 'disks' | 'cpu' | 'card' | 'links'>;
 
@@ -48,15 +50,17 @@ function measureUtilization(bins: readonly LoadBin[], deciding: NodeId | null): 
 /** Whether commands waited all the time, for the window or for one resource. */
 export function isSaturated(bins: readonly LoadBin[], config: WorldConfig): boolean {
   const utilization = measureUtilization(bins, findDecidingNode(bins, config));
-  return Math.max(leaderShare(bins, 'windowFull'), ...Object.values(utilization)) >= SATURATED;
+  return leaderShare(bins, 'windowFull') >= FULL_WINDOW || Math.max(...Object.values(utilization)) >= SATURATED;
 }
 
 /** Returns the factor by which the throughput would grow without elections, as far as the clients want more. */
 function estimateElectionGain(bins: readonly LoadBin[], config: WorldConfig): number {
   const done = perSecondOver(bins, (bin) => bin.done);
   if (config.load === 'open') return perSecondOver(bins, (bin) => bin.offered) / done;
-  const latencies = bins.flatMap(({ fastestMicros }) => fastestMicros ?? []);
-  return latencies.length === 0 ? Infinity : (config.clients * 1_000_000) / (Math.min(...latencies) + config.thinkMicros) / done;
+  // Every reply may have waited for an election, so the fastest one can understate what the clients would get.
+  const fastest = Math.min(...bins.flatMap(({ fastestMicros }) => fastestMicros ?? []));
+  const undisturbed = (config.clients * 1_000_000) / (fastest + config.thinkMicros);
+  return done === 0 ? Infinity : Math.max(undisturbed / done, 1 / meanOver(bins, ({ leader }) => 1 - leader.absent));
 }
 
 function estimateGains(bins: readonly LoadBin[], world: AnyWorld): Partial<Record<LoadLimit, number>> {
@@ -68,7 +72,7 @@ function estimateGains(bins: readonly LoadBin[], world: AnyWorld): Partial<Recor
   const headroom = (except?: SerialResource): number =>
     Math.min(MAX_GAIN, ...resources.filter((name) => name !== except).map((name) => 1 / utilization[name]));
   const windowUsed = leaderShare(bins, 'windowUsed');
-  const isWindowFull = leaderShare(bins, 'windowFull') >= 0.5;
+  const isWindowFull = leaderShare(bins, 'windowFull') >= FULL_WINDOW;
   const isOpenLoop = config.load === 'open' && sumOver(bins, (bin) => bin.unsent) === 0;
   // Open-loop clients that get all their replies gain nothing from a faster cluster.
   const isSatisfied = isOpenLoop && !isSaturated(bins, config);

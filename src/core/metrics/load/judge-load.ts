@@ -3,6 +3,7 @@
 import type { NodeId } from '../../../base/index.ts';
 import { configuredQuorumSize } from '../../sim/quorums.ts';
 import type { AnyWorld } from '../../sim/types.ts';
+import { latencyPercentiles } from '../counters.ts';
 import { findDecidingNode, findLimits, isSaturated } from './find-limits.ts';
 import { LOAD_BIN_MICROS, perSecondOver, sumForNode, sumOver, type LoadBin } from './load-bin.ts';
 import type { LoadReport, LoadState, OutageCause } from './load-report.ts';
@@ -17,7 +18,7 @@ const PATIENCE_BINS = 8;
 const MIN_REPLIES = 6;
 /** Under open-loop load, fewer waiting commands than this are no queue. */
 const MIN_QUEUE = 24;
-/** Elections recur if they start in this many of the last `MAX_EVIDENCE_BINS`, and until no bin of the summary has one. */
+/** Elections recur if they start in this many of the last `MAX_EVIDENCE_BINS`, and until a pause is much longer than the earlier ones. */
 const MIN_ELECTION_BINS = 3;
 /** The wait for a run's first leader is no outage, unless it lasts longer than this. */
 const STARTUP_BINS = 3;
@@ -76,16 +77,21 @@ const canElect = (world: AnyWorld): boolean =>
 
 function electionsRecur(bins: readonly LoadBin[], world: AnyWorld, wasUnstable: boolean): boolean {
   // A node that is cut off campaigns without disturbing the leader.
-  const hasElection = ({ campaigns, leader }: LoadBin): boolean => campaigns > 0 && leader.absent > 0;
-  const recurs = wasUnstable ? bins.some(hasElection) : bins.slice(-MAX_EVIDENCE_BINS).filter(hasElection).length >= MIN_ELECTION_BINS;
+  const positions = bins.flatMap(({ campaigns, leader }, i) => (campaigns > 0 && leader.absent > 0 ? [i] : []));
+  const longestGap = Math.max(0, ...positions.map((position, i) => position - (positions[i - 1] ?? position)));
+  const calmBins = bins.length - 1 - (positions.at(-1) ?? -Infinity);
+  const recent = positions.filter((position) => position >= bins.length - MAX_EVIDENCE_BINS);
+  const recurs = wasUnstable
+    ? calmBins <= TREND_BINS + 3 * longestGap
+    : calmBins === 0 && recent.length >= MIN_ELECTION_BINS && bins.length - recent[0]! > TREND_BINS;
   return recurs && canElect(world);
 }
 
 function findOutage(bins: readonly LoadBin[]): OutageCause | null {
-  const { waiting, stranded, offered, done, leader } = bins.at(-1)!;
+  const { waiting, stranded, offered, done, leaderId } = bins.at(-1)!;
   const hasStopped = waiting > 0 && done <= 0.2 * Math.max(offered, bins.at(-2)?.done ?? 0);
   if (!hasStopped || stranded < 0.8 * waiting) return null;
-  return leader.absent >= 0.5 ? 'no-leader' : 'stranded';
+  return leaderId === null ? 'no-leader' : 'stranded';
 }
 
 /** Whether nothing has been answered or synced for a long time, although a leader has the commands. */
@@ -104,9 +110,25 @@ function countShrinkingBins(bins: readonly LoadBin[], binsSinceInput: number): n
   return waiting >= MIN_QUEUE && shrinkage >= Math.max(MIN_QUEUE, 0.2 * sumOver(trend, (bin) => bin.done)) ? TREND_BINS : 0;
 }
 
+/** Drops the first bins until the replies come at about the same rate in both halves of the rest. */
+function trimToSteadyRate(bins: readonly LoadBin[]): readonly LoadBin[] {
+  const isSteadyFrom = (first: number): boolean => {
+    const half = (bins.length - first) >> 1;
+    const [early, late] = [bins.slice(first, first + half), bins.slice(bins.length - half)].map((part) => sumOver(part, (bin) => bin.done));
+    const most = Math.max(early!, late!);
+    return bins[first]!.done > 0 && Math.abs(early! - late!) <= most / 5 + 2 * Math.sqrt(most);
+  };
+  const first = bins.findIndex((_, i) => isSteadyFrom(i));
+  return first < 0 ? bins : bins.slice(first);
+}
+
 /** Returns null while the evidence does not suffice. `steady` are the bins since the last disturbance. */
-function findSteadyState(steady: readonly LoadBin[], { config }: AnyWorld, previous: LoadState | undefined): LoadState | null {
-  const isPatient = steady.length < PATIENCE_BINS;
+function findSteadyState(
+  steady: readonly LoadBin[],
+  { config }: AnyWorld,
+  previous: LoadState | undefined,
+  isPatient: boolean,
+): LoadState | null {
   if (steady.length < MIN_TREND_BINS || (isPatient && sumOver(steady, (bin) => bin.done) < MIN_REPLIES)) return null;
   const trend = steady.slice(-TREND_BINS);
   const total = (figure: 'offered' | 'unsent' | 'done' | 'timeouts'): number => sumOver(trend, (bin) => bin[figure]);
@@ -127,7 +149,7 @@ function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence
   const since = (first: number): readonly LoadBin[] => (first < endBin ? bins.slice(first - endBin) : []);
   const sinceInput = since(judgment.inputBin);
   const lastElection = endBin - bins.length + bins.findLastIndex(({ leader }) => leader.absent > 0);
-  const steady = since(Math.max(judgment.steadyBin, endBin - MAX_EVIDENCE_BINS, hasStableLeader ? lastElection + 1 : 0));
+  const undisturbed = since(Math.max(judgment.steadyBin, endBin - MAX_EVIDENCE_BINS, hasStableLeader ? lastElection + 1 : 0));
   const previous = judgment.report?.state;
   if (hasStableLeader && electionsRecur(sinceInput, world, previous === 'unstable'))
     return { state: 'unstable', binCount: Math.min(MAX_EVIDENCE_BINS, sinceInput.length) };
@@ -137,9 +159,13 @@ function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence
   const mayDrain = QUEUED_STATES.includes(previous) && (judgment.isOutdated || (previous !== 'overloaded' && previous !== 'retrying'));
   const shrinkingBins = mayDrain ? countShrinkingBins(bins, sinceInput.length) : 0;
   if (shrinkingBins > 0) return { state: 'draining', binCount: shrinkingBins };
-  const state = findSteadyState(steady, world, previous);
+  // Without clients, the rest of a queue is neither an overload nor a steady load.
+  if (world.config.clients === 0) return null;
+  const steady = trimToSteadyRate(undisturbed);
+  const state = findSteadyState(steady, world, previous, undisturbed.length < PATIENCE_BINS);
   if (state === null) return null;
-  return { state, binCount: state === previous && !judgment.isOutdated ? steady.length : Math.min(steady.length, PATIENCE_BINS) };
+  const binsSinceFull = state === 'keeping-up' ? steady.length - 1 - steady.findLastIndex(({ unsent }) => unsent > 0) : Infinity;
+  return { state, binCount: Math.min(steady.length, binsSinceFull, state === previous && !judgment.isOutdated ? Infinity : PATIENCE_BINS) };
 }
 
 function findLagging(bins: readonly LoadBin[], deciding: NodeId | null, before: readonly NodeId[]): NodeId[] {
@@ -174,7 +200,7 @@ function makeReport({ state, binCount }: Finding, { bins: all, endBin, world }: 
     timeouts: rate('timeouts'),
     waitingBefore: waitingBefore(all, binCount),
     waiting: bins.at(-1)!.waiting,
-    medianMicros: bins.findLast((bin) => bin.medianMicros !== null)?.medianMicros ?? null,
+    medianMicros: latencyPercentiles(bins.flatMap((bin) => bin.medianMicros ?? [])).p50Micros,
     campaigns: sumOver(bins, (bin) => bin.campaigns),
     limits: isSteady && config.election !== 'basic' ? findLimits(bins, world, state === 'unstable') : [],
     disk: syncs === 0 ? null : { syncMicros: Math.round(ofDisk('syncMicros') / syncs), recordsPerSync: ofDisk('synced') / syncs },
@@ -188,11 +214,12 @@ const differs = (a: number, b: number): boolean => Math.max(a, b) > DRIFT_FACTOR
 /** Returns null if the earlier report still describes the load. */
 function compareReports(earlier: LoadReport, report: LoadReport): LoadNews | null {
   const hasNewLaggard = report.lagging.some((node) => !earlier.lagging.includes(node));
-  if (report.state !== earlier.state || hasNewLaggard) return { report, isUpdate: false };
+  const hasFirstLimit = earlier.limits.length === 0 && report.limits.length > 0;
+  if (report.state !== earlier.state || hasNewLaggard || hasFirstLimit) return { report, isUpdate: false };
   const [limit] = report.limits;
   const hasOtherLimit = limit !== undefined && !earlier.limits.includes(limit);
-  const hasOtherDetails =
-    report.outage !== earlier.outage || report.lagging.length !== earlier.lagging.length || (report.unsent > 0 && earlier.unsent === 0);
+  const hasFilled = report.state !== 'unavailable' && report.unsent > 0 && earlier.unsent === 0;
+  const hasOtherDetails = report.outage !== earlier.outage || report.lagging.length !== earlier.lagging.length || hasFilled;
   const hasDrifted = report.state !== 'unavailable' && report.state !== 'draining' && differs(report.done, earlier.done);
   return hasOtherLimit || hasOtherDetails || hasDrifted ? { report, isUpdate: true } : null;
 }

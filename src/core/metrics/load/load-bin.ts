@@ -59,6 +59,8 @@ export interface LoadBin extends CommandCounts {
   /** At the end of the bin, the commands without a reply, and those of them that were last sent to a node other than a working leader. */
   readonly waiting: number;
   readonly stranded: number;
+  /** The leader that reaches a quorum at the end of the bin. */
+  readonly leaderId: NodeId | null;
   /** The elections that nodes have started. */
   readonly campaigns: number;
   readonly leader: LeaderLoad;

@@ -1,5 +1,6 @@
 // The state of a cluster under load, with the figures that establish it.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
+import type { WorldConfig } from '../../sim/types.ts';
 
 /**
  * - `keeping-up`: no resource has a standing queue.
@@ -36,7 +37,7 @@ export interface LoadReport {
   /** The commands without a reply, at the start and at the end of the interval. */
   readonly waitingBefore: number;
   readonly waiting: number;
-  /** The median latency in the interval's last bin with a reply. */
+  /** The median of the bins' median latencies. */
   readonly medianMicros: Micros | null;
   /** The elections that nodes have started in the interval. */
   readonly campaigns: number;
@@ -48,10 +49,24 @@ export interface LoadReport {
   readonly outage: OutageCause | null;
 }
 
+/** The settings in force, as far as the sentences about load name them. */
+export interface LoadSetup extends Pick<WorldConfig, 'clients' | 'syncPolicy' | 'clientTimeoutMicros' | 'electionTimeoutMicros'> {
+  /** The rate that all open-loop clients together are set to. Null for a closed loop. */
+  readonly perSecond: number | null;
+  readonly hasReads: boolean;
+  /** The number of slots that the leader may have open. `isAlpha` if a larger window setting would not raise it. */
+  readonly window: number;
+  readonly isAlpha: boolean;
+  /** Whether the clients are only the background of the run. */
+  readonly isBackground: boolean;
+}
+
 export interface LoadChange {
   readonly report: LoadReport;
+  readonly setup: LoadSetup;
   /** The number of events after the one that ended the report's interval. */
   readonly event: EventNumber;
+  readonly at: Micros;
   /** Set if only the figures or details differ from the report before. */
   readonly isUpdate: boolean;
 }

@@ -1,15 +1,31 @@
 // The recent load of a run, in fixed bins of virtual time. The summary is part of every `Moment`, so its figures depend only on the run,
 // and a seek restores them from a keyframe. It is bounded, and has no part in the digests.
 import { USER_CLIENT_ID, type EventNumber, type Micros } from '../../../base/index.ts';
+import { fixedAlphaOf, windowOf } from '../../sim/node-settings.ts';
 import type { AnyWorld, NormalizedEventRecord } from '../../sim/types.ts';
 import { isHeavyLoad } from './heavy-load.ts';
 import { LOAD_BIN_MICROS, type LoadBin } from './load-bin.ts';
-import type { LoadChange } from './load-report.ts';
+import type { LoadChange, LoadSetup } from './load-report.ts';
 import { judgeLoad, NO_JUDGMENT, restartJudgment, type LoadJudgment } from './judge-load.ts';
 import { OpenBin, SAMPLES_PER_BIN } from './open-bin.ts';
 
 const MAX_BINS = 64;
 const MAX_CHANGES = 16;
+
+function describeSetup(world: AnyWorld, isHeavy: boolean): LoadSetup {
+  const { clients, syncPolicy, clientTimeoutMicros, electionTimeoutMicros, load, openPerSecond, readPercent } = world.config;
+  return {
+    clients,
+    syncPolicy,
+    clientTimeoutMicros,
+    electionTimeoutMicros,
+    perSecond: load === 'open' ? clients * openPerSecond : null,
+    hasReads: readPercent > 0,
+    window: windowOf(world),
+    isAlpha: windowOf(world) === fixedAlphaOf(world),
+    isBackground: !isHeavy,
+  };
+}
 
 export class LoadSummary {
   /** The latest complete bins, oldest first. */
@@ -24,11 +40,10 @@ export class LoadSummary {
   isHeavy: boolean;
   /** The commands that clients have given up since the run began. */
   unsent = 0;
-  /**
-   * The number of events at the last disturbance: an input other than a setting, a change of role, or an instant at which commands waited
-   * for a leader or the user waited for a reply.
-   */
+  /** The number of events at the last fault, repair or change of role, or at the last sample without a leader. */
   disturbedAt: EventNumber = 0;
+  /** The number of events at the user's last command, or at the last sample at which the user waited for a reply. */
+  userWaitedAt: EventNumber = -Infinity;
   private judgment: LoadJudgment = NO_JUDGMENT;
   private open = new OpenBin();
   private sampleNumber = 0;
@@ -54,7 +69,7 @@ export class LoadSummary {
     while (this.dueAt <= at) {
       const binStart = this.binNumber * LOAD_BIN_MICROS;
       if (this.sampleNumber === SAMPLES_PER_BIN) {
-        this.closeBin(world);
+        this.closeBin(world, at);
         continue;
       }
       if (this.waiting > 0) this.sample(world);
@@ -70,8 +85,12 @@ export class LoadSummary {
       if (kind === 'campaigned' || kind === 'elected' || kind === 'stepped-down') this.disturbedAt = world.events;
     if (happening.kind !== 'input') return;
     const { kind } = happening.input;
+    if (kind === 'command') {
+      this.userWaitedAt = world.events;
+      return;
+    }
     if (kind !== 'set' && kind !== 'set-node-sync') this.disturbedAt = world.events;
-    if (kind !== 'command') this.judgment = restartJudgment(this.judgment, this.binNumber);
+    this.judgment = restartJudgment(this.judgment, this.binNumber);
     this.updateHeaviness(world);
   }
 
@@ -82,13 +101,11 @@ export class LoadSummary {
   }
 
   private sample(world: AnyWorld): void {
-    const hasLeader = this.open.sample(world, this.dueAt);
-    // Only heavy load hides steps, and its many sessions are not worth searching otherwise.
-    if (this.isHeavy && (!hasLeader || world.sessions.some(({ client, state }) => client === USER_CLIENT_ID && state !== 'idle')))
-      this.disturbedAt = world.events;
+    if (!this.open.sample(world, this.dueAt)) this.disturbedAt = world.events;
+    if (world.sessions.some(({ client, state }) => client === USER_CLIENT_ID && state !== 'idle')) this.userWaitedAt = world.events;
   }
 
-  private closeBin(world: AnyWorld): void {
+  private closeBin(world: AnyWorld, at: Micros): void {
     const bin = this.open.close(world, this.bins.at(-1));
     this.bins = [...this.bins.slice(1 - MAX_BINS), bin];
     this.unsent += bin.unsent;
@@ -98,12 +115,13 @@ export class LoadSummary {
     if (world.config.oneValue || (world.config.clients === 0 && !this.isHeavy)) return;
     const { judgment, news } = judgeLoad(this.judgment, { bins: this.bins, endBin: this.binNumber, world });
     this.judgment = judgment;
+    const setup = describeSetup(world, this.isHeavy);
     this.updateHeaviness(world);
     if (news === null) return;
     // The event that closes the bin is about to be executed. If it closes several bins, the last report stands for all.
     const event = world.events + 1;
     const isUpdate = news.isUpdate && this.changes.at(-1)?.event !== event;
-    this.latest = { report: news.report, event, isUpdate };
+    this.latest = { report: news.report, setup, event, at, isUpdate };
     if (!isUpdate) this.changes = [...this.changes.filter((change) => change.event < event).slice(1 - MAX_CHANGES), this.latest];
   }
 

@@ -1,6 +1,7 @@
 // Measures the current bin. Commands, records and messages are counted, and the queues are sampled at fixed instants.
 import { isClient, type Address, type Micros } from '../../../base/index.ts';
 import { repliesBeforeSync } from '../../sim/config.ts';
+import { isBlockedBySync } from '../../sim/disk.ts';
 import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/disk-fields.ts';
 import { configuredQuorumSize } from '../../sim/quorums.ts';
 import { windowOf } from '../../sim/node-settings.ts';
@@ -105,6 +106,7 @@ export class OpenBin {
       fastestMicros: this.latencies.length === 0 ? null : Math.min(...this.latencies),
       waiting: waiting.length,
       stranded: waiting.filter(({ to, client }) => to !== leaderId || world.isCut(client, to)).length,
+      leaderId: leaderId ?? null,
       campaigns: this.campaigns,
       leader: Object.fromEntries(shares) as LeaderLoad,
       nodes: world.nodes.map((node) => {
@@ -130,11 +132,11 @@ export class OpenBin {
     return copy;
   }
 
-  private sampleLeader(world: AnyWorld, { id, node, busyUntil, inbox }: AnySimNode, at: Micros): void {
+  private sampleLeader(world: AnyWorld, { id, node, busyUntil, inbox, disk }: AnySimNode, at: Micros): void {
     const { config, network } = world;
     const { leader } = this;
     const reader = nodeStateReaderOf(world);
-    if (busyUntil > at || inbox.length > 0) leader.cpuBusy++;
+    if (busyUntil > at || (inbox.length > 0 && !isBlockedBySync(disk, config))) leader.cpuBusy++;
     // A message reserves the card while the CPU still prepares it.
     if (network.cardBusyUntil(id) > Math.max(at, busyUntil)) leader.cardBusy++;
     if (config.bandwidthKibPerSecond > 0) {

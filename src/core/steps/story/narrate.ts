@@ -30,6 +30,8 @@ const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
   'loss-unknown',
   'rule-skipped',
   'summary',
+  'load',
+  'follower-lag',
 ]);
 
 /** These steps are left out even after the user has interfered. */

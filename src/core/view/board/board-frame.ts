@@ -14,6 +14,8 @@ export type StepMarker = Pick<Step, 'event' | 'index' | 'at' | 'kind' | 'label' 
   readonly command?: string;
   /** Set if the step only changes a setting. */
   readonly changesSetting?: true;
+  /** Set if the step only gives the figures of a few background clients. */
+  readonly isBackground?: true;
 };
 
 /** The nodes that stored a chosen value before the current leader was elected. */
@@ -22,6 +24,8 @@ export interface EarlierQuorum {
   readonly ballot: BallotViewModel | null;
   readonly nodes: readonly NodeId[];
 }
+
+export type BoardZoom = 'in' | 'out';
 
 export interface BoardFrame {
   readonly view: BoardView;
@@ -40,6 +44,8 @@ export interface BoardFrame {
   readonly later: readonly StepMarker[];
   /** Set if `later` has only the first few steps. The next frame has the rest. */
   readonly isPartial?: true;
+  /** Set if the user can zoom: `out` shows the load as a whole, and `in` the single messages and the log's cells. */
+  readonly zoom?: BoardZoom;
   /** Set if the run tells the story. */
   readonly story?: StoryFrame;
   /** In Paxos for one value, the first value that each node is asked to propose in this branch, even later, in that order. */

@@ -4,7 +4,7 @@ import type { Claim, ClaimKind } from '../../claims/claim.ts';
 import type { BallotViewModel, LogCellViewModel } from '../frame.ts';
 import type { DrawnMessage, MessageRef } from '../../claims/parts.ts';
 import type { MessageContent } from '../../sim/messages/content.ts';
-import type { Operation } from '../../../consensus/index.ts';
+import type { Entry, Operation } from '../../../consensus/index.ts';
 import type { StepCall } from '../../claims/rule-code-claims.ts';
 
 /** A message that a step is about. */
@@ -85,15 +85,35 @@ export interface Step extends StepContent, StepPosition {
   readonly foldedInto?: EventNumber;
 }
 
+const OVERVIEW_KINDS: readonly ClaimKind[] = [
+  'start',
+  'load',
+  'follower-lag',
+  'load-unchanged',
+  'time-passes',
+  'input',
+  'crash',
+  'restart',
+];
+
 /** Whether the step only summarizes a stretch of the run. */
-export const isRoutineStep = ({ kind }: Pick<StepContent, 'kind'>): boolean => kind === 'routine' || kind === 'time-passes';
+export const isRoutineStep = ({ kind }: Pick<StepContent, 'kind'>): boolean =>
+  kind === 'routine' || kind === 'time-passes' || kind === 'load-unchanged';
+
+/** Whether the step is about the cluster as a whole, so that the board stays zoomed out for it under load. */
+export const isOverviewStep = ({ kind }: Pick<StepContent, 'kind'>): boolean => OVERVIEW_KINDS.includes(kind);
+
+/** Returns the log entries that a claim is about. */
+export function slotEntriesOf(claim: Claim): readonly { readonly entry: Entry }[] {
+  const slots = 'entry' in claim ? [claim] : 'entries' in claim ? claim.entries : claim.kind === 'chosen-unknown' ? claim.votes : [];
+  return slots.flatMap(({ entry }) => (entry ? [{ entry }] : []));
+}
 
 /** Returns the client operations that a claim is about. */
 export function operationsOf(claim: Claim): readonly Operation[] {
   if ('operation' in claim) return [claim.operation];
   if (claim.kind === 'request' || claim.kind === 'retry') return claim.commands.map((c) => c.operation);
-  const slots = 'entry' in claim ? [claim] : 'entries' in claim ? claim.entries : claim.kind === 'chosen-unknown' ? claim.votes : [];
-  return slots.flatMap(({ entry }) => (entry?.type === 'commands' ? entry.commands.map((c) => c.operation) : []));
+  return slotEntriesOf(claim).flatMap(({ entry }) => (entry.type === 'commands' ? entry.commands.map((c) => c.operation) : []));
 }
 
 /** Selects an event's last step. It is above every index that a bookmark or a lesson can store. */

@@ -46,7 +46,7 @@ export function choosePassageSteps(steps: readonly StepMarker[], isForBeginners:
   const candidates = steps.filter(
     (step) =>
       step === steps.find(({ kind, label }) => kind === step.kind && (kind !== 'input' || label === step.label)) &&
-      (isForBeginners ? BEGINNER_KINDS.includes(step.kind) : !isRoutineStep(step) && step.kind !== 'summary'),
+      (isForBeginners ? BEGINNER_KINDS.includes(step.kind) : !isRoutineStep(step) && step.isBackground !== true && step.kind !== 'summary'),
   );
   const others = candidates.filter((step) => !isFaultStep(step));
   const unusual = others.filter((step) => rankOf(step) < 0).length;

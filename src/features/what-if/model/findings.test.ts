@@ -160,7 +160,7 @@ describe('comparing two runs', () => {
   });
 
   it('names the bottleneck', { tags: ['slow'] }, () => {
-    const run = runFromScenario('title Busy\ncluster n1 n2 n3 clients=16 think=0 delay=1ms jitter=0 window=32 alpha=32\nrun 1s');
+    const run = runFromScenario('title Busy\ncluster n1 n2 n3 clients=16 think=0 delay=5ms jitter=0 window=32 alpha=32\nrun 2s');
     const pace = runComparison(run, { window: 1 }).verdict.find((c) => c.kind === 'pace');
     expect(pace!.text).toMatch(/times slower.*the window is now the limit\.$/);
   });

@@ -11,7 +11,8 @@ import {
   type Slot,
   formatInSlot,
 } from '../../../base/index.ts';
-import { findBottleneck, predictSteadyLoad, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
+import { nameLimits } from '../../../core/claims/load-claims.ts';
+import type { LoadLimit } from '../../../core/metrics/load/load-report.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import type { WorldConfig, Violation } from '../../../core/sim/types.ts';
 import { termsOf } from '../../../core/sim/protocol-catalog.ts';
@@ -35,6 +36,8 @@ export interface CompletedRunResult {
   readonly violation: Violation | null;
   /** True if the run halted before the end of the comparison. */
   readonly stopped: boolean;
+  /** What limits the throughput at the end of the run, if that is established. */
+  readonly limits: readonly LoadLimit[];
 }
 
 /** One finding of a what-if comparison. In each pair, the first value belongs to the original run. */
@@ -58,8 +61,6 @@ export type RunPair<T> = readonly [T, T];
 const MIN_REPLIES = 10;
 /** Without results from other seeds, a metric is mentioned only if its values in the two runs differ by at least this factor. */
 const NOTABLE_RATIO = 1.15;
-/** A bottleneck is named only if the performance model predicts the throughput ratio of the runs to within this factor. */
-const MODEL_TOLERANCE = 1.25;
 
 /** The texts call the original run "this run". They mention the alternative run first, because the user asked about it. */
 export function compareRunResults(
@@ -98,7 +99,7 @@ function* metricFindings(a: CompletedRunResult, b: CompletedRunResult, repetitio
   /** Describes each metric's values, in order of significance, or returns false if they are not worth reporting. */
   const descriptions: Readonly<Record<RunMetricName, (x: number, y: number) => string | false>> = {
     elections: (x, y) => `In the other run ${describeElections(y)}, in this run ${x === 0 ? 'none' : x}.`,
-    pace: (x, y) => hasEnough('acknowledged') && `${describeThroughput(x, y)}${describeBottleneck(a.config, b.config, y / x)}.`,
+    pace: (x, y) => hasEnough('acknowledged') && `${describeThroughput(x, y)}${describeLimits(a, b)}.`,
     latency: (x, y) => !hasEnough('acknowledged') && `Median latency is ${bothDurations(x, y)}.`,
     silence: (x, y) => Math.max(x, y) > a.config.electionTimeoutMicros && `The longest pause between replies is ${bothDurations(x, y)}.`,
     messages: (x, y) =>
@@ -204,24 +205,10 @@ function describeThroughput(original: number, alternative: number): string {
   return `The other run is ${formatOneDecimal(ratio)} times ${alternative > original ? 'faster' : 'slower'}: ${counts}`;
 }
 
-const BOTTLENECK_LABELS: Readonly<Record<ThroughputBottleneck, string>> = {
-  window: 'the window',
-  processor: 'the leader’s processor',
-  network: 'the bandwidth',
-  disk: 'disk throughput',
-  delay: 'network delay',
-  sync: 'fsync latency',
-  load: 'client load',
-};
-
-// The model ignores faults and elections, so it may not explain the measured ratio of the throughputs.
-function describeBottleneck(a: WorldConfig, b: WorldConfig, measuredRatio: number): string {
-  const [p, q] = [predictSteadyLoad(a).perSecond, predictSteadyLoad(b).perSecond];
-  const explains =
-    p !== null && q !== null && Math.sign(q - p) === Math.sign(measuredRatio - 1) && ratioOf(q / p, measuredRatio) <= MODEL_TOLERANCE;
-  const limit = explains ? findBottleneck(b) : null;
-  if (limit === null) return '';
-  return `. According to the performance model, ${BOTTLENECK_LABELS[limit]} is ${findBottleneck(a) === limit ? 'still' : 'now'} the limit`;
+/** Names the other run's limit at its end, as the steps would. */
+function describeLimits({ limits: original }: CompletedRunResult, { limits }: CompletedRunResult): string {
+  if (limits.length === 0) return '';
+  return `. At its end, ${nameLimits(limits, original.length === 0 ? undefined : original[0] === limits[0] ? 'still' : 'now')}`;
 }
 
 // Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election

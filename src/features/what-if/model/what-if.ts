@@ -164,6 +164,7 @@ const resultOf = ({ timeline, outcomes }: ComparedRun): CompletedRunResult => ({
   outcomes,
   violation: timeline.violation,
   stopped: timeline.stopped() !== null,
+  limits: timeline.live.load.current?.report.limits ?? [],
 });
 
 const MIN_SETTLE_MICROS: Micros = 500_000;

@@ -20,6 +20,7 @@ import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 
 const BookmarkText = lazyComponent(async () => (await import('./BookmarkText.tsx')).BookmarkText);
 const WaitingRunHint = lazyComponent(async () => (await import('./WaitingRunHint.tsx')).WaitingRunHint);
+const LoadControls = lazyComponent(async () => (await import('./LoadControls.tsx')).LoadControls);
 const WhyCard = lazyComponent(async () => (await import('./WhyAnswer.tsx')).WhyCard);
 
 /** `children` are the buttons at the caption's end. */
@@ -46,6 +47,7 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
     );
   const Caption = (embed ? undefined : panel?.Caption) ?? Fragment;
   const isAtEnd = !playing && !isHidden && !isFollowing && frame?.board?.later.every(({ kind }) => kind === 'summary') === true;
+  const hasLoad = frame?.board !== undefined && (frame.board.zoom !== undefined || frame.config.clients > 0);
   return (
     <section className="explanation" aria-label="Explanation" data-part="now">
       <Suspense>
@@ -58,6 +60,7 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
       <SuggestionsSlot />
       <div className="explanation-next">
         <Suspense>{isAtEnd && <WaitingRunHint frame={frame} />}</Suspense>
+        <Suspense>{hasLoad && why === null && !isHidden && <LoadControls board={frame.board!} />}</Suspense>
         {why !== null && (
           <Button autoFocus onClick={() => void returnToQuestion(why)}>
             Back to the question

@@ -66,5 +66,10 @@ export function explainFrame(
   if (hidesBallots) return { headline: step.headlineWithoutBallots, sentences: [], colors };
   const { headline } = step;
   const sentences = suggestsExperiment ? [...step.sentences, ...suggestWriteToEachSide(step, frame)] : step.sentences;
-  return { headline, sentences, colors, ...(!playing && frame.event > step.event && { lastEvent: formatSimulationStatus(frame, false) }) };
+  return {
+    headline,
+    sentences,
+    colors,
+    ...(!playing && frame.event > step.event && frame.board?.zoom !== 'out' && { lastEvent: formatSimulationStatus(frame, false) }),
+  };
 }

@@ -1,0 +1,105 @@
+// The steps about load, and which other steps it hides. They depend only on a moment's `LoadSummary`.
+import { USER_CLIENT_ID, type EventNumber } from '../../base/index.ts';
+import { clientOfSession } from '../../consensus/index.ts';
+import type { Claim, ClaimKind } from '../claims/claim.ts';
+import type { Moment } from '../history/moment.ts';
+import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
+import type { LoadChange } from '../metrics/load/load-report.ts';
+import type { InputJournalEntry } from '../sim/types.ts';
+import { slotEntriesOf, type Step } from '../view/board/step.ts';
+import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
+import { renderStep, vocabularyOf } from './render-step.ts';
+import { commandsOf, type Claims } from './step-context.ts';
+
+/** Under heavy load, the protocol's own steps are shown for this many events after a disturbance. */
+const DETAIL_EVENTS = 1024;
+
+/** Under heavy load, these happen all the time, so only a demonstration has steps for them. */
+const ROUTINE_KINDS: ReadonlySet<ClaimKind> = new Set(['resend', 'gap', 'blocked', 'checkpoint', 'checkpoint-round']);
+
+/** The steps that heavy load never hides, besides those of an input. */
+const HARM_KINDS: ReadonlySet<ClaimKind> = new Set(['violation', 'missed-violation']);
+
+const isDisturbed = ({ load, event }: Moment, journal: readonly InputJournalEntry[]): boolean =>
+  event - load.disturbedAt < DETAIL_EVENTS || findRunningScript(journal, event - 1) !== undefined;
+
+const awaitsUser = ({ load, event }: Moment): boolean => event - load.userWaitedAt < DETAIL_EVENTS;
+
+/** Whether heavy load hides all steps of the protocol at this moment. */
+export const isQuiet = (moment: Moment, journal: readonly InputJournalEntry[]): boolean =>
+  moment.load.isHeavy && !isDisturbed(moment, journal) && !awaitsUser(moment);
+
+function isAboutUser(claim: Claim): boolean {
+  if ('client' in claim) return claim.client === USER_CLIENT_ID;
+  if (claim.kind === 'applied') return claim.replies.some(({ to }) => to === USER_CLIENT_ID);
+  if (claim.kind === 'request' || claim.kind === 'retry') return true;
+  return commandsOf(slotEntriesOf(claim)).some(({ session }) => clientOfSession(session) === USER_CLIENT_ID);
+}
+
+/** Whether a step that the moment's event has produced is shown. */
+export function survivesLoad([headline]: Claims, moment: Moment, journal: readonly InputJournalEntry[]): boolean {
+  const { load, record, event } = moment;
+  if (!load.isHeavy || record!.happening.kind === 'input' || HARM_KINDS.has(headline!.kind)) return true;
+  if (!ROUTINE_KINDS.has(headline!.kind)) return isDisturbed(moment, journal) || (awaitsUser(moment) && isAboutUser(headline!));
+  const last = journal[countAppliedInputs(journal, event) - 1];
+  return findRunningScript(journal, event - 1) !== undefined || (last?.input.kind === 'checkpoint' && event - last.event < DETAIL_EVENTS);
+}
+
+function claimChange({ report, setup, event }: LoadChange): Claims {
+  const events = [event - 1];
+  const load: Claim = { kind: 'load', report, setup, events };
+  if (report.lagging.length === 0) return [load];
+  const lag: Claim = { kind: 'follower-lag', nodes: report.lagging, events };
+  return report.state === 'keeping-up' ? [lag, load] : [load, lag];
+}
+
+/** Behind a few background clients, the steps of a fault say more than the outage that it causes. */
+const isWorthStep = ({ report: { state }, setup }: LoadChange): boolean =>
+  !setup.isBackground || (state !== 'unavailable' && state !== 'draining');
+
+function makeStep(claims: Claims, { world }: Moment, position: Pick<Step, 'event' | 'index' | 'at'>): Step {
+  const vocabulary = vocabularyOf(world.config);
+  const load = claims.find(({ kind }) => kind === 'load');
+  const episode = load === undefined ? NORMAL_OPERATION : episodeOf(load, NORMAL_OPERATION, vocabulary);
+  return { ...renderStep(claims, vocabulary), episode, ...position };
+}
+
+/** Returns the step for a change of the load's state at the moment's event, if there is one. Next and Back pass over an update. */
+export function findLoadStep(moment: Moment, index: number): Step | null {
+  const { event, at, load } = moment;
+  if (load.latest?.event !== event || !isWorthStep(load.latest)) return null;
+  const step = makeStep(claimChange(load.latest), moment, { event, index, at });
+  return load.latest.isUpdate ? { ...step, foldedInto: event } : step;
+}
+
+/** Returns the steps of the recent changes before `event`, without a search. Each selects the last step of its event. */
+export const listLoadChanges = (moment: Moment, event: EventNumber, index: number): Step[] =>
+  moment.load.changes
+    .filter((change) => change.event < event && isWorthStep(change))
+    .map((change) => makeStep(claimChange(change), moment, { event: change.event, index, at: change.at }));
+
+/**
+ * Returns the step for a block in which clients are busy and nothing else happens. It bounds the search for the adjacent step: Next
+ * passes over reminders, and stops at one if no other step is near. `since` is the start of the block.
+ */
+export function makeReminder(moment: Moment, since: Pick<Step, 'event' | 'at'>): Step | null {
+  const { event, at, load, world } = moment;
+  if (!load.isHeavy && (world.config.clients === 0 || world.config.oneValue)) return null;
+  const change = load.current;
+  const claims: Claims =
+    change === null || !isWorthStep(change)
+      ? [{ kind: 'time-passes', micros: at - since.at, events: [since.event - 1, event - 1] }]
+      : [{ kind: 'load-unchanged', micros: at - change.at, events: [change.event - 1] }, ...claimChange(change)];
+  return { ...makeStep(claims, moment, { event, index: 0, at }), foldedInto: event };
+}
+
+/** Under heavy load, returns an event after which no step but an update or a reminder lies, up to the moment. */
+export function findQuietStart({ load, event }: Moment, journal: readonly InputJournalEntry[]): EventNumber {
+  const last = journal[countAppliedInputs(journal, event) - 1];
+  return Math.max(
+    Math.max(load.disturbedAt, load.userWaitedAt) + DETAIL_EVENTS,
+    load.changes.at(-1)?.event ?? 0,
+    (last?.event ?? 0) + 1,
+    last?.script?.stageEnds.at(-1) ?? 0,
+  );
+}

@@ -1,0 +1,40 @@
+// The buttons beside a caption under load: zooming in on one write or out again, and the way past a limit that the run cannot change.
+import { MAX_WINDOW } from '../../../core/sim/fields.ts';
+import type { BoardFrame, BoardZoom } from '../../../core/view/board/board-frame.ts';
+import { Button } from '../../kit/Button.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { requestOrShowError } from '../../state/actions.ts';
+import { assignedBookmark } from '../../state/bookmark-queries.ts';
+import { engine } from '../../state/engine-client.ts';
+import { startPlayback } from '../../state/playback.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { runScript } from '../../state/scripts.ts';
+import { isFreePlay } from '../../state/sequence-guide.ts';
+
+const zoom = (to: BoardZoom): Promise<unknown> => requestOrShowError('Could not change the view', () => engine.request('zoom', { to }));
+
+/** A write of the user's own has steps up to its reply. Where it would spoil a lesson or an assignment, the board only zooms in. */
+async function followOneWrite(): Promise<void> {
+  const { run, locks, playing } = useRunState.getState();
+  if (!isFreePlay() || run?.readOnly !== false || locks?.commands !== undefined || assignedBookmark(run) !== undefined) {
+    await zoom('in');
+    return;
+  }
+  await runScript('send');
+  if (playing) await startPlayback();
+}
+
+export function LoadControls({ board }: { readonly board: BoardFrame }) {
+  const isOut = board.zoom === 'out';
+  const hasSmallWindow = board.recentStep?.claims.some(
+    (claim) => claim.kind === 'load' && claim.report.limits.includes('window') && claim.setup.window < MAX_WINDOW,
+  );
+  return (
+    <>
+      {hasSmallWindow === true && isFreePlay() && <CommandButton command="enlargeWindow" icon={undefined} />}
+      {board.zoom !== undefined && (
+        <Button onClick={() => void (isOut ? followOneWrite() : zoom('out'))}>{isOut ? 'Follow one write' : 'Zoom out'}</Button>
+      )}
+    </>
+  );
+}
