@@ -136,10 +136,10 @@ function findSteadyState(
   const wasOverloaded = previous === 'overloaded' || previous === 'retrying';
   const hasQueue = config.load === 'closed' || wasOverloaded || waiting >= MIN_QUEUE;
   const isFull = wasOverloaded ? trend.some((bin) => isSaturated([bin], config)) : isSaturated(trend, config);
-  if (total('unsent') > 0 || (hasQueue && isFull)) {
-    if (previous === 'draining' && total('unsent') === 0 && waiting < trend[0]!.waiting) return previous;
+  const outpacesClients = config.load === 'open' && perSecondOver(trend, (bin) => bin.done) > 1.05 * config.clients * config.openPerSecond;
+  if (hasQueue && isFull && outpacesClients && total('unsent') === 0 && waiting < trend[0]!.waiting) return 'draining';
+  if (total('unsent') > 0 || (hasQueue && isFull))
     return total('timeouts') > total('done') * (previous === 'retrying' ? 0.02 : 0.25) ? 'retrying' : 'overloaded';
-  }
   return isPatient && (isFull || total('done') < 0.85 * total('offered')) ? null : 'keeping-up';
 }
 
@@ -160,10 +160,11 @@ function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence
   const shrinkingBins = mayDrain ? countShrinkingBins(bins, sinceInput.length) : 0;
   if (shrinkingBins > 0) return { state: 'draining', binCount: shrinkingBins };
   // Without clients, the rest of a queue is neither an overload nor a steady load.
-  if (world.config.clients === 0) return null;
+  if (world.config.clients === 0) return bins.at(-1)!.waiting < waitingBefore(bins, 1) ? { state: 'draining', binCount: 1 } : null;
   const steady = trimToSteadyRate(undisturbed);
   const state = findSteadyState(steady, world, previous, undisturbed.length < PATIENCE_BINS);
   if (state === null) return null;
+  if (state === 'draining') return { state, binCount: Math.min(steady.length, TREND_BINS) - 1 };
   const binsSinceFull = state === 'keeping-up' ? steady.length - 1 - steady.findLastIndex(({ unsent }) => unsent > 0) : Infinity;
   return { state, binCount: Math.min(steady.length, binsSinceFull, state === previous && !judgment.isOutdated ? Infinity : PATIENCE_BINS) };
 }

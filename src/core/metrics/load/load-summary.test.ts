@@ -86,6 +86,11 @@ describe('a report', { tags: ['slow'] }, () => {
     expect(report).toMatchObject({ state: 'unavailable', outage: 'no-leader', limits: [] });
   });
 
+  it.each(['set rate=5', 'set clients=0'])('finds a slow drain after “%s”', (line) => {
+    const report = reportAfter(`${steadyLoad('sync=40ms sync-policy=each client-timeout=60s')}\nrun 4s\n${line}`, 6);
+    expect(report.state).toBe('draining');
+  });
+
   it('is outdated by a setting until the next one', () => {
     expect(runUntil(FOUR_PHASES, 2.2).load).toMatchObject({ current: null, latest: { report: { state: 'keeping-up' } } });
   });

@@ -28,7 +28,8 @@ export function StoryControls() {
   if (story !== undefined && story.next !== null && !canReturnToOriginal) {
     const label = story.status === 'detour' ? 'Back to the story' : `Chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`;
     // The button would cut short what the user has started, so it stands out only after that.
-    const isBusy = story.status === 'detour' && later.some((ahead) => ahead.kind !== 'summary' && !isRoutineStep(ahead));
+    const hasMore = frame.config.clients > 0 || later.some((ahead) => ahead.kind !== 'summary' && !isRoutineStep(ahead));
+    const isBusy = story.status === 'detour' && hasMore;
     return <StoryButton label={label} isProminent={!isBusy} onClick={continueStory} />;
   }
   if (!hasScriptedStory)
