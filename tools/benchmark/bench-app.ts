@@ -9,6 +9,7 @@ import { withProductionBuild, withServedPage } from './bench-site.ts';
 import { findBrowser } from '../setup/browser.mjs';
 import { serveFolder } from '../../src/cli/static-server.mjs';
 import { benchmarkBoard } from './bench-board.ts';
+import { benchmarkLoad } from './bench-load.ts';
 
 /** The client think time is chosen so that playback at 100× speed processes about 85,000 events per second. */
 const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
@@ -16,12 +17,19 @@ const SPEED = 100;
 const ROUND_MS = 3_000;
 
 /** Benchmarks the page, or returns the reason that it cannot. */
-export async function benchmarkApp(options: BenchOptions): Promise<Partial<Record<'firstStep' | 'board' | 'page', BrowserBenchResult>>> {
+export async function benchmarkApp(
+  options: BenchOptions,
+): Promise<Partial<Record<'firstStep' | 'board' | 'load' | 'page', BrowserBenchResult>>> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { page: { why: 'No Chromium or Chrome was found: the page was not measured.' } };
   const benchmarkPlayback = (folder: string): Promise<BenchMetric[]> =>
     withServedPage(executablePath, serveFolder(folder), (page) => play(page, options.rounds));
   return withProductionBuild(async (folder) => {
+    const measureLoad = async (): Promise<BrowserBenchResult> => ({
+      name: 'Five nodes and 600 writes per second',
+      figures: await withServedPage(executablePath, serveFolder(folder), (page) => benchmarkLoad(page, options)),
+    });
+    if (options.loadOnly) return { load: await measureLoad() };
     const name = `A first visit on a slow phone, best of ${options.rounds} rounds`;
     const firstStep = { name, figures: await benchmarkFirstStep(executablePath, folder, options) };
     if (!selectBenchParts(options).includes('playback')) return { firstStep };
@@ -38,6 +46,7 @@ export async function benchmarkApp(options: BenchOptions): Promise<Partial<Recor
     return {
       firstStep,
       board: { name: 'The guided view', figures: board },
+      load: await measureLoad(),
       page: { name: `The page at ${SPEED}×, nine nodes and 32 clients`, figures },
     };
   });

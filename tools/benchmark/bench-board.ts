@@ -105,7 +105,7 @@ function openLongRun(page: Page, events: number): Promise<number> {
 }
 
 /** Runs in the browser. Both results are per second. */
-async function sampleFrames(millis: number): Promise<Record<'frames' | 'changed', number>> {
+export async function sampleFrames(millis: number): Promise<Record<'frames' | 'changed', number>> {
   const changedFrames = new Set<number>();
   let frames = 0;
   const observer = new MutationObserver(() => changedFrames.add(frames));

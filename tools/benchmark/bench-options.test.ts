@@ -2,10 +2,11 @@ import { expect, it } from 'vitest';
 import { parseBenchOptions, selectBenchParts } from './bench-options.ts';
 
 it.each([
-  [[], ['node', 'worker', 'firstStep', 'playback']],
+  [[], ['node', 'worker', 'firstStep', 'playback', 'load']],
   [['--node'], ['node']],
-  [['--page'], ['firstStep', 'playback']],
+  [['--page'], ['firstStep', 'playback', 'load']],
   [['--first-step'], ['firstStep']],
+  [['--load'], ['load']],
   [['--page', '--first-step'], ['firstStep']],
 ])('%j measures %j', (args, parts) => {
   expect(selectBenchParts(parseBenchOptions(args))).toEqual(parts);
@@ -15,6 +16,6 @@ it('an option after --quick overrides it', () => {
   expect(parseBenchOptions(['--quick', '--rounds', '1'])).toMatchObject({ events: 30_000, rounds: 1 });
 });
 
-it.each(['--page', '--first-step'])('--node excludes %s', (flag) => {
+it.each(['--page', '--first-step', '--load'])('--node excludes %s', (flag) => {
   expect(() => parseBenchOptions(['--node', flag])).toThrow('cannot be used');
 });

@@ -30,7 +30,7 @@ async function main(): Promise<void> {
   const print = (text: string): void => void (options.json || process.stdout.write(`${text}\n`));
   const parts = selectBenchParts(options);
   const engine = parts.includes('node') ? await benchmarkEngine(options, print) : {};
-  const app = parts.includes('firstStep') ? await benchmarkApp(options) : {};
+  const app = parts.includes('firstStep') || parts.includes('load') ? await benchmarkApp(options) : {};
   for (const result of Object.values(app)) print('why' in result ? result.why : formatTable(result.name, result.figures));
   if (options.json) process.stdout.write(`${JSON.stringify({ node: process.version, ...options, ...engine, ...app }, null, 1)}\n`);
 }

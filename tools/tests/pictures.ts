@@ -11,7 +11,7 @@ import { chromium } from '@playwright/test';
 import { readArgumentsOrExit } from '../arguments.ts';
 import { requireBrowser } from '../setup/browser.mjs';
 import { selectScreenshotStates, parseScreenshotOptions, SCREENSHOT_USAGE, type ScreenshotOptions } from './screenshots/command-line.ts';
-import { ANIMATION, DOCS_PICTURES, writeDocsPicture } from './screenshots/docs-pictures.ts';
+import { ANIMATIONS, DOCS_PICTURES, writeDocsPicture } from './screenshots/docs-pictures.ts';
 import { SCREENSHOT_STATES } from './screenshots/states.ts';
 import { captureUiState, type CaptureResult, type CaptureOptions } from './screenshots/capture.ts';
 
@@ -85,7 +85,7 @@ function report(name: string, { failures, seen, differs }: CaptureResult): reado
 
 const options = readArgumentsOrExit(SCREENSHOT_USAGE, parseScreenshotOptions);
 const names = selectScreenshotStates(
-  options.docs ? [...Object.keys(DOCS_PICTURES), ANIMATION] : Object.keys(SCREENSHOT_STATES),
+  options.docs ? [...Object.keys(DOCS_PICTURES), ...Object.keys(ANIMATIONS)] : Object.keys(SCREENSHOT_STATES),
   options.only,
 );
 if (typeof names === 'string') exitWithError(names);

@@ -9,7 +9,9 @@ import { waitForStablePage } from './settle.ts';
 import { SCREENSHOT_STATES } from './states.ts';
 import { browserContextOptions } from './variants.ts';
 
-export const ANIMATION = 'failover.gif';
+type Recorder = (driver: PageDriver) => Promise<Uint8Array>;
+
+export const ANIMATIONS: Readonly<Record<string, Recorder>> = { 'failover.gif': recordFailover, 'overload.gif': recordOverload };
 
 /** The screenshot state behind each picture. A picture shows the first of `SUBJECTS` that is on the page. */
 export const DOCS_PICTURES: Readonly<Record<string, string>> = {
@@ -42,7 +44,8 @@ const SUBJECTS = ['.export-figure-preview', '[role=dialog]', 'body'];
 const VIEWPORT = { width: 1280, height: 720 };
 
 export async function writeDocsPicture(browser: Browser, address: string, folder: string, file: string): Promise<void> {
-  const reducedMotion = file === ANIMATION ? 'no-preference' : 'reduce';
+  const record = ANIMATIONS[file];
+  const reducedMotion = record === undefined ? 'reduce' : 'no-preference';
   // The figure is only a small part of its dialog.
   const deviceScaleFactor = file === 'figure.png' ? 2 : 1;
   const options = { ...browserContextOptions('desk'), viewport: VIEWPORT, deviceScaleFactor, reducedMotion } as const;
@@ -51,7 +54,7 @@ export async function writeDocsPicture(browser: Browser, address: string, folder
     // Functions passed to the page call `__name`, a helper that the compiler inserts.
     await context.addInitScript('globalThis.__name = (f) => f;');
     const driver = new PageDriver(context, await context.newPage(), 'desk');
-    await writeFile(join(folder, file), await (file === ANIMATION ? recordFailover(driver) : takePicture(driver, DOCS_PICTURES[file]!)));
+    await writeFile(join(folder, file), await (record?.(driver) ?? takePicture(driver, DOCS_PICTURES[file]!)));
   } finally {
     await context.close();
   }
@@ -68,6 +71,12 @@ const FAILOVER_STEPS = 7;
 const FRAME_MS = 80;
 const READING_SECONDS = 2.2;
 
+function makeGif(): ReturnType<typeof Gif.makeGifWriter> {
+  // Node.js can load the encoder's library only as CommonJS.
+  const { makeGifWriter } = require('../../../src/features/export/job/gif.ts', import.meta.url) as typeof Gif;
+  return makeGifWriter(VIEWPORT.width, VIEWPORT.height, 'light');
+}
+
 /** The page's clock advances by one frame per screenshot, so the speed of the machine does not matter. */
 async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
   const { page, lab } = driver;
@@ -76,9 +85,7 @@ async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
   await lab.nextUntil('proposes y=2');
   await waitForStablePage(page);
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
-  // Node.js can load the encoder's library only as CommonJS.
-  const { makeGifWriter } = require('../../../src/features/export/job/gif.ts', import.meta.url) as typeof Gif;
-  const gif = makeGifWriter(VIEWPORT.width, VIEWPORT.height, 'light');
+  const gif = makeGif();
   const addFrame = async (seconds: number): Promise<void> => {
     await page.clock.runFor(FRAME_MS);
     gif.add(await readPixels(page), seconds);
@@ -92,6 +99,32 @@ async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
     do await addFrame(FRAME_MS / 1000);
     while (await page.locator('.board-picture[data-moving]').isVisible());
     await addFrame(READING_SECONDS);
+  }
+  return gif.end();
+}
+
+const OVERLOAD = `cluster 3 seed=31 window=64 alpha=64 delay=5ms sync=8ms sync-policy=each load=open rate=20 clients=3 reads=0% client-timeout=2s
+timeout n1
+run 2s
+set rate=60
+run 2s
+set sync-policy=group
+run 2s`;
+const OVERLOAD_MICROS = { first: 1_600_000, last: 5_600_000, perFrame: 50_000 } as const;
+
+/** Seeks from frame to frame, and rests at each new caption. */
+async function recordOverload(driver: PageDriver): Promise<Uint8Array> {
+  const { page } = driver;
+  await driver.open('', { view: 'guided' });
+  await page.evaluate((text) => window.synod.openScenario('An overload and its cure', text), OVERLOAD);
+  const gif = makeGif();
+  let previous = '';
+  for (let at = OVERLOAD_MICROS.first; at <= OVERLOAD_MICROS.last; at += OVERLOAD_MICROS.perFrame) {
+    await page.evaluate((micros) => window.synod.seekTime(micros), at);
+    await waitForStablePage(page);
+    const headline = await page.evaluate(() => window.synod.frame()!.board!.recentStep!.headline);
+    gif.add(await readPixels(page), headline === previous && at < OVERLOAD_MICROS.last ? FRAME_MS / 1000 : READING_SECONDS);
+    previous = headline;
   }
   return gif.end();
 }

@@ -40,13 +40,15 @@ test('every script in package.json has a job', () => {
 });
 
 test.describe('benchmarks', () => {
-  const SMALL = words('--events 1000 --rounds 1 --samples 3');
+  const SMALL = words('--events 1000 --rounds 1 --samples 3 --overload 1');
 
   testJob('bench', 'measures Node, the worker, a long run, the page and a baseline', async (script) => {
     type Section = { readonly figures: BenchMetric[] };
     const output = await script.run(...SMALL, '--long', '150000', '--baseline', 'dist', '--json');
-    const result = JSON.parse(output) as Section & Record<'browser' | 'firstStep' | 'board' | 'page', Section>;
-    const figures = [result, result.browser, result.firstStep, result.board, result.page].flatMap((section) => section.figures);
+    const result = JSON.parse(output) as Section & Record<'browser' | 'firstStep' | 'board' | 'load' | 'page', Section>;
+    const figures = [result, result.browser, result.firstStep, result.board, result.load, result.page].flatMap(
+      (section) => section.figures,
+    );
     expect(figures.filter(({ value }) => !Number.isFinite(value))).toEqual([]);
     expect(figures.filter(({ value }) => value > 0).map(({ name }) => name)).toEqual(
       expect.arrayContaining([
@@ -56,6 +58,8 @@ test.describe('benchmarks', () => {
         'time to the first step',
         'frames in which the picture moves',
         'an action in the story, p95',
+        'keeping up: the load slider, p95',
+        'after 1 s of overload: memory of the tab',
         'animation frames',
         'time : time of the baseline',
         'baseline: animation frames',

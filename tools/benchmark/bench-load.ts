@@ -1,0 +1,74 @@
+// Benchmarks of the zoomed-out board: five nodes at the load slider's maximum, first keeping up and then overloaded.
+import { execFileSync } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page } from '@playwright/test';
+import { quantile } from 'd3-array';
+import type {} from '../../src/app/console.ts';
+import { sampleFrames } from './bench-board.ts';
+import type { BenchOptions } from './bench-options.ts';
+import { limitSamples, metricWithUpperLimit, type BenchMetric } from './bench-sections.ts';
+
+const SCENARIO = 'cluster 5 window=64 alpha=64 pre-vote=no client-timeout=600ms sync=8ms load=open clients=3 rate=200 reads=0%\ntimeout n1';
+const ROUND_MS = 3_000;
+const GESTURES = 20;
+const PAUSE_MS = 500;
+const RESPONSE_TARGET_MS = 100;
+const MEMORY_LIMIT_MB = 1000;
+
+async function measurePlay(page: Page, name: string, options: BenchOptions): Promise<BenchMetric[]> {
+  const { frames, changed } = await page.evaluate(sampleFrames, options.rounds * ROUND_MS);
+  const slider = page.getByRole('slider', { name: 'load' });
+  const responses: number[] = [];
+  for (let i = 0; i < limitSamples(GESTURES, options); i++) {
+    responses.push(await slider.evaluate(timeLoadSlider, i % 2 === 0 ? 'ArrowLeft' : 'ArrowRight'));
+    await sleep(PAUSE_MS);
+  }
+  await slider.evaluate(timeLoadSlider, 'End');
+  return [
+    { name: `${name}: animation frames`, value: frames, unit: 'a second', aim: 'at least 55', holds: frames >= 55 },
+    { name: `${name}: frames in which the picture moves`, value: changed, unit: 'a second' },
+    metricWithUpperLimit(RESPONSE_TARGET_MS, `${name}: the load slider, p95`, quantile(responses, 0.95)!, 'ms'),
+  ];
+}
+
+/** Returns the resident memory of the process that runs the page and its engine worker. */
+async function measureTabMegabytes(page: Page): Promise<number> {
+  const session = await page.context().browser()!.newBrowserCDPSession();
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
+  const kibibytes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' }).trim().split(/\s+/).map(Number);
+  return (Math.max(...kibibytes) * 1024) / 1e6;
+}
+
+export async function benchmarkLoad(page: Page, options: BenchOptions): Promise<BenchMetric[]> {
+  await page.waitForFunction(() => window.synod?.ready());
+  await page.evaluate((text) => window.synod.openScenario('Under load', text), SCENARIO);
+  // The console plays at a fixed speed. The second position of the slider is the automatic one.
+  for (const key of ['Home', 'ArrowRight']) await page.getByRole('slider', { name: 'speed' }).press(key);
+  await page.waitForFunction(() => window.synod.frame()!.at > 500_000);
+  const keepingUp = await measurePlay(page, 'keeping up', options);
+  await page.getByRole('switch', { name: 'Group commit' }).click();
+  // The page pauses when nobody touches it.
+  for (let second = 0; second < options.overload; second++) await Promise.all([page.mouse.move(second % 2, 0), sleep(1000)]);
+  const name = `after ${options.overload} s of overload`;
+  return [
+    ...keepingUp,
+    ...(await measurePlay(page, name, options)),
+    { name: `${name}: events`, value: await page.evaluate(() => window.synod.frame()!.event), unit: 'events' },
+    metricWithUpperLimit(MEMORY_LIMIT_MB, `${name}: memory of the tab`, await measureTabMegabytes(page), 'MB'),
+  ];
+}
+
+/** Runs in the browser. Moves and releases the slider, and returns the time until the new rate's caption has been painted. */
+async function timeLoadSlider(slider: HTMLElement, key: string): Promise<number> {
+  const caption = (): string | undefined => document.querySelector('[aria-label=Explanation] h2')?.textContent;
+  const position = slider.getAttribute('aria-valuenow');
+  for (const type of ['keydown', 'keyup']) slider.dispatchEvent(new KeyboardEvent(type, { key, bubbles: true }));
+  await new Promise(requestAnimationFrame);
+  if (slider.getAttribute('aria-valuenow') === position) return 0;
+  const [before, startedAt] = [caption(), performance.now()];
+  slider.closest('.load')!.dispatchEvent(new PointerEvent('pointerup', { bubbles: true }));
+  while (caption() === before && performance.now() - startedAt < 10_000) await new Promise(requestAnimationFrame);
+  await new Promise((painted) => setTimeout(painted));
+  return performance.now() - startedAt;
+}
