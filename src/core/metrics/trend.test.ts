@@ -32,10 +32,12 @@ test('is not affected by intermediate reads', { tags: ['slow'] }, () => {
   expect(collectTrend(3_000_000, [100_000, 900_000, 2_000_000]).seen).toEqual(collectTrend(3_000_000).seen);
 });
 
-test("reports the leader's queue, messages per command and latency", () => {
+test("reports the offered and unanswered commands, the leader's queue, messages per command and latency", () => {
   const { bins } = collectTrend(4_000_000).seen;
   const bin = bins.at(-2)!;
   expect(bin.queued).toBeGreaterThanOrEqual(3);
+  expect(bin.unanswered).toBe(6);
+  expect(Math.abs(bin.offered - bin.answered)).toBeLessThanOrEqual(6);
   expect(bin.p50Micros).toBeGreaterThan(40_000);
   expect(bin.p99Micros).toBeGreaterThanOrEqual(bin.p50Micros!);
   expect((bin.phase1 + bin.phase2) / bin.answered).toBeCloseTo(8, -1);

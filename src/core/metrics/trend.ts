@@ -1,12 +1,17 @@
-// Time series of a run's replies, latencies, messages and leader queue length, binned by virtual time. Memory is bounded: adjacent bins are
+// Time series of a run's commands, latencies, messages and queues, binned by virtual time. Memory is bounded: adjacent bins are
 // merged when there are too many, and latency samples are halved when a bin is full.
 import type { Micros } from '../../base/index.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../sim/index.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './counters.ts';
+import { countFirstAttempts, countUnsent } from './load/offered-commands.ts';
 import { addEventToTotals, makeEventTotals } from './totals.ts';
 
 interface BinCounts {
+  /** New commands, including those that the clients could not send. */
+  offered: number;
   answered: number;
+  /** Peak number of commands without a reply. */
+  unanswered: number;
   /** Peak number of requests waiting for a slot at a leader. */
   queued: number;
   phase1: number;
@@ -37,6 +42,7 @@ export class TrendCollector {
   private width = INITIAL_BIN_MICROS;
   private bins: Bin[] = [];
   private queued = 0;
+  private unanswered = 0;
   private readonly totals = makeEventTotals();
 
   /** `world` is the state after the event. */
@@ -45,7 +51,12 @@ export class TrendCollector {
     this.queued = leaderQueueLength(world);
     bin.queued = Math.max(bin.queued, this.queued);
     const { phase1, phase2 } = this.totals;
-    const reply = addEventToTotals(this.totals, nodeStateReaderOf(world).common(record));
+    const event = nodeStateReaderOf(world).common(record);
+    const reply = addEventToTotals(this.totals, event);
+    const sent = countFirstAttempts(event);
+    bin.offered += sent + countUnsent(event);
+    this.unanswered += sent - (reply === null ? 0 : 1);
+    bin.unanswered = Math.max(bin.unanswered, this.unanswered);
     bin.phase1 += this.totals.phase1 - phase1;
     bin.phase2 += this.totals.phase2 - phase2;
     if (reply === null) return;
@@ -71,8 +82,9 @@ export class TrendCollector {
       this.width *= 2;
     }
     const index = Math.floor(time / this.width);
-    // The leader's queue length carries over into time bins without events.
-    while (this.bins.length <= index) this.bins.push({ answered: 0, latencies: [], queued: this.queued, phase1: 0, phase2: 0 });
+    // The queues carry over into time bins without events.
+    const { queued, unanswered } = this;
+    while (this.bins.length <= index) this.bins.push({ offered: 0, answered: 0, unanswered, latencies: [], queued, phase1: 0, phase2: 0 });
     return this.bins[index]!;
   }
 }
@@ -90,7 +102,9 @@ const mergeAdjacentBins = (bins: readonly Bin[]): Bin[] =>
 function mergeBins(a: Bin, b: Bin): Bin {
   const both = [...a.latencies, ...b.latencies];
   return {
+    offered: a.offered + b.offered,
     answered: a.answered + b.answered,
+    unanswered: Math.max(a.unanswered, b.unanswered),
     latencies: both.length > MAX_LATENCY_SAMPLES ? halveSamples(both) : both,
     queued: Math.max(a.queued, b.queued),
     phase1: a.phase1 + b.phase1,

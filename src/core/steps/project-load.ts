@@ -23,6 +23,9 @@ const CHART_BINS = 40;
 const RECENT_BINS = 4;
 const DOT_SIZES = [1, 10, 20, 50, 100, 200, 500, 1000, 10_000];
 const MAX_DOTS_PER_BIN = 7;
+/** For this many bins, a burst may have this multiple of the usual number of dots. */
+const MAX_BURST_BINS = 6;
+const MAX_BURST_DENSITY = 3;
 /** The slots and records that a search for the end of a range reads at most. */
 const MAX_SCANNED_SLOTS = 2048;
 const MAX_SCANNED_RECORDS = 64;
@@ -37,16 +40,17 @@ export function buildLoadFrame(moment: Moment, journal: readonly InputJournalEnt
   const from = (binNumber - shown.length) * LOAD_BIN_MICROS;
   const marks = listActionMarks(moment, journal, from);
   const binsSinceAction = binNumber - Math.ceil((marks.at(-1)?.at ?? 0) / LOAD_BIN_MICROS);
-  const recent = bins.slice(-Math.max(1, Math.min(RECENT_BINS, binsSinceAction)));
+  const recent = takeSteadyEnd(bins.slice(-Math.max(1, Math.min(RECENT_BINS, binsSinceAction))));
   const disks = world.nodes.map((node): DiskLoad => ({ syncedSlot: findSyncedSlot(world, node), recentSync: measureSyncs(recent, node) }));
   return {
     from,
     to: from + CHART_BINS * LOAD_BIN_MICROS,
-    points: shown.map((bin) => ({ ...measureRates([bin]), isLeaderless: bin.leader.absent >= 0.5 })),
+    points: shown.map((bin) => ({ ...measureRates([bin]), isOutage: isOutage(bin) })),
     recent: recent.length === 0 ? null : measureRates(recent),
     marks,
     waiting: load.waiting,
     unsent: load.unsent,
+    isLosingCommands: bins.slice(-RECENT_BINS).some(({ unsent }) => unsent > 0),
     streams: listStreams(world, bins),
     messagesPerDot: chooseDotSize(shown),
     disks,
@@ -56,7 +60,18 @@ export function buildLoadFrame(moment: Moment, journal: readonly InputJournalEnt
   };
 }
 
-const measureRates = (bins: readonly LoadBin[]): Omit<LoadPoint, 'isLeaderless'> => ({
+const isOutage = ({ waiting, stranded, offered, done, leader }: LoadBin): boolean =>
+  waiting > 0 && (leader.absent >= 0.5 || (stranded >= 0.8 * waiting && done <= 0.2 * offered));
+
+/** Leaves out the bins before a change of the throughput that random arrivals cannot explain, such as the start of an outage. */
+function takeSteadyEnd(bins: readonly LoadBin[]): readonly LoadBin[] {
+  const last = bins.at(-1);
+  const differs = (bin: LoadBin): boolean =>
+    isOutage(bin) !== isOutage(last!) || Math.abs(bin.done - last!.done) > 3 * Math.sqrt(bin.done + last!.done);
+  return bins.slice(bins.findLastIndex(differs) + 1);
+}
+
+const measureRates = (bins: readonly LoadBin[]): Omit<LoadPoint, 'isOutage'> => ({
   offered: perSecondOver(bins, (bin) => bin.offered),
   done: perSecondOver(bins, (bin) => bin.done),
   medianMicros: bins.at(-1)!.medianMicros,
@@ -99,7 +114,9 @@ function findChosenSlot({ world, checks }: Moment, commitIndex: Slot): Slot {
 
 function canCarryMessages(world: AnyWorld, from: Address, to: Address): boolean {
   if (from !== 0 && world.node(from).status !== 'up') return false;
-  if (from !== 0 && to !== 0) return !world.isCut(from, to);
+  // A follower only answers, so its stream to a node that has just gone down is already over.
+  if (from !== 0 && to !== 0)
+    return !world.isCut(from, to) && (world.node(to).status === 'up' || world.node(from).node.role !== 'follower');
   return world.sessions.some(({ client }) => !world.isCut(from || client, to || client));
 }
 
@@ -114,10 +131,11 @@ function listStreams(world: AnyWorld, bins: readonly LoadBin[]): MessageStream[]
   return [...streams.values()].filter(({ from, to }) => canCarryMessages(world, from, to)).sort((a, b) => a.from - b.from || a.to - b.to);
 }
 
-/** Ignores the two busiest bins, so that a short burst does not change the scale. */
+/** A burst changes the scale only if its dots would merge into a line. */
 function chooseDotSize(bins: readonly LoadBin[]): number {
-  const peaks = bins.map(({ traffic }) => Math.max(0, ...traffic.map(({ messages }) => messages))).sort((a, b) => b - a);
-  const peak = peaks[Math.min(2, peaks.length >> 2)] ?? 0;
+  const peaks = bins.map(({ traffic }) => Math.max(0, ...traffic.map(({ messages }) => messages)));
+  const usual = peaks.toSorted((a, b) => b - a)[Math.min(MAX_BURST_BINS, peaks.length >> 2)] ?? 0;
+  const peak = Math.max(usual, Math.max(...peaks.slice(-STREAM_BINS)) / MAX_BURST_DENSITY);
   return DOT_SIZES.find((size) => peak / size <= MAX_DOTS_PER_BIN) ?? DOT_SIZES.at(-1)!;
 }
 

@@ -10,6 +10,7 @@ import type { AnySimNode, AnyWorld, NormalizedEventRecord, WorldConfig } from '.
 import { findWorkingLeader } from '../../sim/working-leader.ts';
 import { latencyPercentiles } from '../counters.ts';
 import type { CommandCounts, LeaderLoad, LoadBin, NodeLoad } from './load-bin.ts';
+import { countFirstAttempts, countUnsent } from './offered-commands.ts';
 
 /** A prime, so that the samples do not keep step with periodic work such as heartbeats. */
 export const SAMPLES_PER_BIN = 31;
@@ -55,18 +56,14 @@ export class OpenBin {
   }
 
   /** Runs for every event. */
-  count({ happening, worldNotes, notes, sent, written, actor, at }: NormalizedEventRecord): void {
+  count(record: NormalizedEventRecord): void {
+    const { happening, worldNotes, notes, sent, written, actor, at } = record;
     const { counts } = this;
     if (happening.kind === 'client' && happening.what === 'timeout') counts.timeouts++;
-    const isNew = happening.kind === 'input' || (happening.kind === 'client' && happening.what === 'next');
-    for (const note of worldNotes) {
-      if (note.kind === 'answered') this.countReply(note.afterMicros);
-      else if (isNew && note.kind === 'invoke') counts.offered++;
-      else if (note.kind === 'refused' && happening.kind === 'client') {
-        counts.offered++;
-        counts.unsent++;
-      }
-    }
+    const unsent = countUnsent(record);
+    counts.offered += countFirstAttempts(record) + unsent;
+    counts.unsent += unsent;
+    for (const note of worldNotes) if (note.kind === 'answered') this.countReply(note.afterMicros);
     for (const note of notes) if (note.kind === 'campaigned') this.campaigns++;
     for (const { from, to } of sent) {
       const key = endpointOf(from) * LINK_KEY_BASE + endpointOf(to);

@@ -3,6 +3,7 @@ import type { ThemeColors } from '../drawing/colors.ts';
 import type { Frame, NodeViewModel } from '../frame.ts';
 import { listMessageMarks, listNodeMarks, type Mark } from './cluster-legend.ts';
 import { listLogMarks } from './log-legend.ts';
+import { listLoadMarks } from '../load/load-legend.ts';
 import { buildOneValueLegend } from '../one-value/legend.ts';
 import { modeOf } from '../../sim/protocol-catalog.ts';
 
@@ -15,9 +16,13 @@ export function buildLegend(frame: Frame, colors: ThemeColors): Readonly<Record<
   const { sides: _, ...unpartitioned } = frame;
   const scene = { frame: { ...unpartitioned, nodes, clients: [], flights: [], cuts: [] }, step: null, t: 1, progress: 1, colors };
   if (modeOf(frame.config).board === 'roles') return buildOneValueLegend(scene, SAMPLE_AREA);
+  const load = { 'Under load': listLoadMarks(scene, SAMPLE_AREA) };
   return {
+    // The zoomed-out board's marks come first while it is shown.
+    ...(frame.board?.load && load),
     Disks: listLogMarks(scene, SAMPLE_AREA),
     Nodes: listNodeMarks(scene, SAMPLE_AREA),
     Messages: listMessageMarks(scene, SAMPLE_AREA),
+    ...load,
   };
 }

@@ -36,7 +36,7 @@ export interface TimeChart {
 export const positionOfTime = ({ from, to, left, right }: TimeAxis, at: Micros): number =>
   left + ((at - from) / (to - from)) * (right - left);
 
-const ROUND_FACTORS = [1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10];
+const ROUND_FACTORS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10];
 
 function roundUp(value: number): number {
   let decade = 1;

@@ -28,8 +28,12 @@ function describeClients({ frame: { config } }: BoardScene, { recent, waiting, u
   const latency = recent?.medianMicros ?? null;
   return [
     config.clients === 0 ? 'There is no background load.' : setting,
-    ...(recent === null ? [] : [`Commands per second: ${formatPerSecond(recent.offered)} offered, ${formatPerSecond(recent.done)} done.`]),
-    latency === null ? 'There are no recent replies, so the latency is unknown.' : `The median latency is ${formatLatency(latency)}.`,
+    ...(recent === null
+      ? []
+      : [
+          `Commands per second: ${formatPerSecond(recent.offered)} offered, ${formatPerSecond(recent.done)} done.`,
+          latency === null ? 'There are no recent replies, so the latency is unknown.' : `The median latency is ${formatLatency(latency)}.`,
+        ]),
     `Waiting for a reply: ${pluralize(waiting, 'command')}.`,
     ...(unsent === 0 ? [] : [`The clients could not send ${pluralize(unsent, 'command')}.`]),
   ];

@@ -58,10 +58,13 @@ function defineRateChart({ points, recent }: LoadHistory, c: ThemeColors): Title
   const typicalDone = done.values.toSorted((a, b) => b - a)[points.length >> 2] ?? 0;
   return {
     titles: ['Commands per second', 'Commands/s', 'Per second'],
-    readings: [
-      { content: `${formatPerSecond(recent?.offered ?? 0)} offered`, color: c.ink2, line: offered },
-      { content: `${formatPerSecond(recent?.done ?? 0)} done`, color: c.ok, line: done },
-    ],
+    readings:
+      recent === null
+        ? []
+        : [
+            { content: `${formatPerSecond(recent.offered)} offered`, color: c.ink2, line: offered },
+            { content: `${formatPerSecond(recent.done)} done`, color: c.ok, line: done },
+          ],
     binMicros: LOAD_BIN_MICROS,
     lines: [done, offered],
     format: formatPerSecond,
@@ -72,9 +75,10 @@ function defineRateChart({ points, recent }: LoadHistory, c: ThemeColors): Title
 function defineLatencyChart({ points, recent }: LoadHistory, c: ThemeColors): TitledChart {
   const values = points.map(({ medianMicros }) => medianMicros);
   const micros = recent?.medianMicros ?? null;
+  const reading = micros === null ? { content: 'no replies', color: c.ink2 } : { content: formatLatency(micros), color: c.ink };
   return {
     titles: ['Median latency', 'Latency'],
-    readings: [micros === null ? { content: 'no replies', color: c.ink2 } : { content: formatLatency(micros), color: c.ink }],
+    readings: recent === null ? [] : [reading],
     binMicros: LOAD_BIN_MICROS,
     lines: [{ values, color: c.ink, isFilled: true }],
     format: formatDuration,
@@ -97,26 +101,20 @@ function drawTitle({ titles, readings }: TitledChart, { right, text, colors: c }
   return [...(title === undefined ? [] : [textShape(0, y, title, text, c.ink, { weight: 700 })]), ...shapes];
 }
 
-/** Shades each period without a leader. Only the longest one is labeled. */
-function drawLeaderlessPeriods(
-  { points, from }: LoadHistory,
-  axis: TimeAxis,
-  top: number,
-  bottom: number,
-  isLabeled: boolean,
-): ImageShape[] {
+/** Shades each outage. Only the longest one is labeled. */
+function drawOutages({ points, from }: LoadHistory, axis: TimeAxis, top: number, bottom: number, isLabeled: boolean): ImageShape[] {
   const { text, colors: c } = axis;
   const xOf = (bin: number): number => positionOfTime(axis, from + bin * LOAD_BIN_MICROS);
-  const periods = points.flatMap(({ isLeaderless }, bin) => {
-    if (!isLeaderless || points[bin - 1]?.isLeaderless === true) return [];
-    const end = points.findIndex((point, later) => later > bin && !point.isLeaderless);
+  const periods = points.flatMap(({ isOutage }, bin) => {
+    if (!isOutage || points[bin - 1]?.isOutage === true) return [];
+    const end = points.findIndex((point, later) => later > bin && !point.isOutage);
     return { x: xOf(bin), w: xOf(end < 0 ? points.length : end) - xOf(bin) };
   });
   const longest = periods.toSorted((a, b) => b.w - a.w)[0];
-  const hasLabel = isLabeled && longest !== undefined && longest.w >= estimateTextWidth('no leader', text);
+  const hasLabel = isLabeled && longest !== undefined && longest.w >= estimateTextWidth('outage', text);
   return [
     ...periods.map(({ x, w }) => rectShape(x, top, w, bottom - top, 0, { fill: c.badSoft })),
-    ...(hasLabel ? [textShape(longest.x + longest.w / 2, bottom - text * 0.4, 'no leader', text, c.bad, { anchor: 'middle' })] : []),
+    ...(hasLabel ? [textShape(longest.x + longest.w / 2, bottom - text * 0.4, 'outage', text, c.bad, { anchor: 'middle' })] : []),
   ];
 }
 
@@ -145,11 +143,11 @@ function drawMarkLabels(marks: readonly ActionMark[], axis: TimeAxis, y: number)
 function drawStack(
   history: LoadHistory,
   charts: readonly TitledChart[],
-  { width, height, text }: BoardArea,
+  { width, height, text, minText = 0 }: BoardArea,
   colors: ThemeColors,
 ): ImageShape[] {
   const axis = { from: history.from, to: history.to, left: text * SCALE_WIDTH, right: width, text, colors };
-  const scaleAxis = { ...axis, text: text * 0.92 };
+  const scaleAxis = { ...axis, text: Math.max(minText, text * 0.92) };
   const axisTop = height - text * AXIS_HEIGHT;
   const pitch = (axisTop + text * CHART_GAP) / charts.length;
   const marked = history.marks.map(({ at }) => positionOfTime(axis, at));
@@ -159,7 +157,7 @@ function drawStack(
     const lines = marked.map((x) => [x, top, x, bottom + (isLast ? text * 1.45 : 0)]);
     return [
       ...drawTitle(chart, axis, top - text * 0.6),
-      ...drawLeaderlessPeriods(history, scaleAxis, top, bottom, isLast && bottom - top > text * 2.6),
+      ...drawOutages(history, scaleAxis, top, bottom, isLast && bottom - top > text * 2.6),
       ...segmentShapes(lines, { stroke: colors.ink3, dash: [text * 0.15, text * 0.22] }),
       ...drawTimeChart(chart, scaleAxis, top, bottom),
     ];

@@ -2,15 +2,8 @@
 import { formatInteger, pluralize, type Micros, type NodeId } from '../../../base/index.ts';
 import type { WorldConfig } from '../../sim/types.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
-import {
-  boxesOf,
-  boxShape,
-  circleShape,
-  coversNodeOrClients,
-  fittedText,
-  layOutCluster,
-  type ClusterLayout,
-} from '../board/cluster-layout.ts';
+import { boxesOf, boxShape, circleShape, coversNodeOrClients, layOutCluster, type ClusterLayout } from '../board/cluster-layout.ts';
+import { drawLabel, type Label } from '../board/draw-cell.ts';
 import { drawPerson } from '../board/draw-clients.ts';
 import type { BoardCluster } from '../board/draw-cluster.ts';
 import { drawCuts, drawLinks } from '../board/draw-flows.ts';
@@ -21,9 +14,9 @@ import { listNodeNotes, type NodeNote } from '../board/node-notes.ts';
 import { makeGroupShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import type { NodeViewModel } from '../frame.ts';
-import { limitStyle } from './draw-queues.ts';
 import { drawDots, drawRates, drawStreams, drawUsedLinks } from './draw-streams.ts';
 import type { LoadFrame } from './load-frame.ts';
+import { clientLimitStyle, limitStyle } from './row-painter.ts';
 
 /** A node that is blocked for less time than this would only make its note flicker. */
 const MIN_NOTED_BLOCK_MICROS: Micros = 100_000;
@@ -40,30 +33,36 @@ function listLastingNotes(scene: BoardScene, { diagnosis }: LoadFrame, node: Nod
 }
 
 /** Returns the load that the settings ask for. A closed loop of clients has no set rate. */
-export const formatSetLoad = ({ load, clients, openPerSecond }: WorldConfig): string =>
+const formatSetLoad = ({ load, clients, openPerSecond }: WorldConfig): string =>
   clients === 0 ? 'No load' : load === 'open' ? `${formatInteger(clients * openPerSecond)}/s` : pluralize(clients, 'client');
 
 function drawClients({ frame: { config }, colors: c }: BoardScene, load: LoadFrame, layout: ClusterLayout): ImageShape[] {
-  const { text, clients: box } = layout;
-  const { waiting, unsent, diagnosis } = load;
-  const hasRateRow = box.h >= text * 6 && config.clients > 0 && config.load === 'open';
-  const titleHeight = text * (box.h >= text * 6 ? 2.1 : 1.5);
+  const { text, minText, clients: box } = layout;
+  const { waiting, unsent, isLosingCommands, diagnosis } = load;
+  const isTall = box.h >= text * 6;
+  const hasRateRow = isTall && config.clients > 0 && config.load === 'open';
+  const titleHeight = text * (isTall ? 2.1 : 1.5);
   const isQueued = diagnosis.limits.some((limit) => limit !== 'clients');
-  const rows = [
-    ...(hasRateRow ? [{ content: `offer ${formatSetLoad(config)}`, color: c.ink }] : []),
-    { content: `${formatInteger(waiting)} waiting`, color: isQueued ? c.warn : c.ink },
-    ...(unsent > 0 ? [{ content: `${formatInteger(unsent)} not sent`, color: c.bad }] : []),
+  const rate = formatSetLoad(config);
+  const lost = [`${formatInteger(unsent)} not sent`, `${formatInteger(unsent)} unsent`, `${Math.round(unsent / 1000)}k unsent`];
+  const rows: Label[] = [
+    ...(hasRateRow ? [{ wordings: [`${rate} offered`, rate], color: c.ink }] : []),
+    {
+      wordings: [`${formatInteger(waiting)} waiting`, `${formatInteger(waiting)} wait`],
+      color: isQueued ? c.warn : c.ink,
+      isBold: isQueued,
+    },
+    ...(unsent > 0 || hasRateRow ? [{ wordings: lost, color: isLosingCommands ? c.bad : c.ink3, isBold: isLosingCommands }] : []),
   ];
   const pitch = Math.min(text * 1.4, (box.h - titleHeight - text * 0.2) / (hasRateRow ? 3 : 2));
-  const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - text * 0.2 };
-  const rowBox = (i: number): Omit<CenteredBox, 'h'> => ({ x: box.x, y: titleHeight + (i + 0.55) * pitch, w: box.w - text * 0.8 });
+  const draw = (left: number, y: number, size: number, label: Label): ImageShape =>
+    makeGroupShape(left, 0, drawLabel({ w: box.w - left, h: pitch, text, minText, colors: c }, y, size, label, 'start'));
+  const titles = hasRateRow ? ['Clients', ''] : [rate, config.load === 'closed' ? `× ${config.clients}` : ''];
   return [
-    boxShape(box, text * 0.5, diagnosis.limits.includes('clients') ? limitStyle(c, text) : { fill: c.sunken }),
+    boxShape(box, text * 0.5, diagnosis.limits.includes('clients') ? clientLimitStyle(c, text) : { fill: c.sunken }),
     drawPerson(0, 0, titleHeight, c.ink2),
-    fittedText(layout, titleBox, hasRateRow ? 'Clients' : formatSetLoad(config), text * 1.08, c.ink, { weight: 700, anchor: 'start' }),
-    ...rows.map(({ content, color }, i) =>
-      fittedText(layout, rowBox(i), content, text, color, { weight: color === c.ink ? 500 : 700, anchor: 'start' }),
-    ),
+    draw(titleHeight + text * 0.1, titleHeight * 0.58, text * 1.08, { wordings: titles, color: c.ink, isBold: true }),
+    ...rows.map((label, i) => draw(text * 0.4, titleHeight + (i + 0.55) * pitch, text, label)),
   ];
 }
 
@@ -78,7 +77,7 @@ function drawKey(
   const size = Math.max(minText, text * 0.85);
   const wordings = showsRates
     ? ['messages per second', 'messages/s']
-    : [pluralize(load.messagesPerDot, 'message'), `× ${load.messagesPerDot}`];
+    : [`= ${pluralize(load.messagesPerDot, 'message')}`, `= ${load.messagesPerDot}`];
   const places = wordings.flatMap((content) => {
     const [w, h] = [estimateTextWidth(content, size) + size, size * 1.3];
     const corners = [width - w / 2, w / 2].flatMap((x) => [h / 2, height - h / 2].map((y) => ({ x, y, w, h })));

@@ -1,114 +1,20 @@
 // Draws the queues of the zoomed-out board: one row for each disk, and below them the leader's window and its other resources.
-import { capitalize, formatInteger, nameRange, type Slot } from '../../../base/index.ts';
+import { capitalize, formatDuration, nameRange, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
-import { drawLabel, type CellBox, type Label } from '../board/draw-cell.ts';
+import type { Label } from '../board/draw-cell.ts';
 import { findDiskCondition } from '../board/draw-disk-status.ts';
 import { boardLogOf, diskContentsOf } from '../board/log-content.ts';
 import type { Column } from '../board/log-layout.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
-import {
-  lineShape,
-  makeGroupShape,
-  pathShape,
-  rectShape,
-  roundCoordinate,
-  type ImageShape,
-  type Point,
-  type ShapeStyle,
-} from '../drawing/shapes.ts';
+import { lineShape, makeGroupShape, type ImageShape, type Point } from '../drawing/shapes.ts';
 import type { NodeViewModel } from '../frame.ts';
-import { formatLatency } from './draw-load-charts.ts';
 import type { DiskLoad, LoadFrame, ResourceQueue } from './load-frame.ts';
 import type { QueueLayout, RowColumns } from './queue-layout.ts';
-
-/** A queue is drawn up to this length, unless its bars would be narrower than `MIN_BAR_PITCH` times the text size. */
-const MAX_BARS = 64;
-const MIN_BAR_PITCH = 0.2;
+import { laggingStyle, limitStyle, RowPainter } from './row-painter.ts';
 
 export const RESOURCE_NAMES: Readonly<Record<ResourceQueue['resource'], string>> = { cpu: 'CPU', card: 'network card', links: 'links' };
-
-/** The outline still shows in forced colors, which have no fill. */
-export const limitStyle = (c: ThemeColors, text: number): ShapeStyle => ({ fill: c.highlight, stroke: c.warn, width: text * 0.09 });
-
-export type RowSizes = Pick<QueueLayout, 'text' | 'minText' | 'rowHeight'>;
-
-/** Draws the parts of one row, whose top left corner is at the origin. */
-export class RowPainter {
-  private readonly sizes: RowSizes;
-  private readonly colors: ThemeColors;
-  private readonly cellHeight: number;
-
-  constructor(sizes: RowSizes, colors: ThemeColors) {
-    this.sizes = sizes;
-    this.colors = colors;
-    this.cellHeight = Math.min(sizes.rowHeight * 0.74, sizes.text * 1.7);
-  }
-
-  background(left: number, right: number, style: ShapeStyle): ImageShape {
-    const { rowHeight, text } = this.sizes;
-    return rectShape(left, rowHeight * 0.05, right - left, rowHeight * 0.9, text * 0.4, style);
-  }
-
-  label({ left, width }: Column, label: Label, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
-    const { text, minText, rowHeight } = this.sizes;
-    const box: CellBox = { w: width, h: rowHeight, text, minText, colors: this.colors };
-    return width <= 0 ? [] : drawLabel(box, rowHeight / 2, text * 0.94, label, anchor).map((shape) => shiftRight(shape, left));
-  }
-
-  /** Draws a labeled block, such as a range of slots. */
-  block({ left, width }: Column, style: ShapeStyle, label: Label): ImageShape[] {
-    const { text, rowHeight } = this.sizes;
-    const inner = { left: left + text * 0.15, width: width - text * 0.3 };
-    const shape = rectShape(inner.left, (rowHeight - this.cellHeight) / 2, inner.width, this.cellHeight, text * 0.3, style);
-    return width <= 0 ? [] : [shape, ...this.label(inner, label)];
-  }
-
-  /**
-   * Draws one bar for each item. The first `active` bars are solid. An arrow ends a queue that is too long to draw. With a `capacity`, the
-   * free places are drawn too, and a capacity that is too large is drawn to scale.
-   */
-  bars(
-    column: Column,
-    color: string,
-    queue: { readonly length: number; readonly active?: number; readonly capacity?: number },
-  ): ImageShape[] {
-    const { text, rowHeight } = this.sizes;
-    const { capacity = 0 } = queue;
-    const [left, width] = [column.left + text * 0.4, column.width - text * 1.1];
-    const places = Math.max(1, Math.min(MAX_BARS, Math.floor(width / (text * MIN_BAR_PITCH))));
-    const pitch = width / places;
-    const toBars = (count: number): number => Math.min(places, capacity > places ? Math.ceil((count * places) / capacity) : count);
-    const [active, length] = [toBars(queue.active ?? 0), toBars(queue.length)];
-    const [top, bottom] = [-1, 1].map((sign) => roundCoordinate(rowHeight / 2 + sign * this.cellHeight * 0.44));
-    const draw = (from: number, to: number, stroke: string, share: number): ImageShape => {
-      let d = '';
-      for (let i = from; i < to; i++) d += `M${roundCoordinate(left + (i + 0.5) * pitch)} ${top}V${bottom}`;
-      return pathShape(d, { stroke, width: pitch * share });
-    };
-    const [end, middle, size] = [left + width + text * 0.15, rowHeight / 2, text * 0.36];
-    const arrow = `M${roundCoordinate(end)} ${roundCoordinate(middle - size)}L${roundCoordinate(end + size * 1.3)} ${roundCoordinate(middle)}L${roundCoordinate(end)} ${roundCoordinate(middle + size)}Z`;
-    // Without colors, the widths tell the three kinds of bars apart.
-    return [
-      ...(toBars(capacity) > length
-        ? [draw(length, toBars(capacity), mixColors(this.colors.lineStrong, 0.45, this.colors.surface), 0.22)]
-        : []),
-      ...(length > active ? [draw(active, length, mixColors(color, 0.62, this.colors.surface), 0.55)] : []),
-      ...(active > 0 ? [draw(0, active, this.colors.ink, 0.86)] : []),
-      ...(capacity === 0 && queue.length > places ? [pathShape(arrow, { fill: color })] : []),
-    ];
-  }
-
-  count(column: Column, count: number, isAlarming: boolean): ImageShape[] {
-    const { colors: c } = this;
-    const wordings = [formatInteger(count), `${Math.round(count / 1000)}k`];
-    return this.label(column, { wordings, color: isAlarming ? c.warn : count === 0 ? c.ink3 : c.ink, isBold: true });
-  }
-}
-
-const shiftRight = (shape: ImageShape, distance: number): ImageShape =>
-  shape.kind === 'text' ? { ...shape, x: shape.x + distance } : makeGroupShape(distance, 0, [shape]);
 
 /** The words are left out before the numbers are. */
 function wordRange(scene: BoardScene, first: Slot, last: Slot): string[] {
@@ -147,7 +53,7 @@ function drawSyncedSlots(
 
 export function wordSyncs({ records, micros }: NonNullable<DiskLoad['recentSync']>): string[] {
   const count = records >= 10 ? Math.round(records) : Math.round(records * 10) / 10;
-  const duration = formatLatency(micros < 1000 ? micros : Math.round(micros / 100) * 100);
+  const duration = formatDuration(Number(micros.toPrecision(2)));
   return [`${count} record${count === 1 ? '' : 's'} in ${duration}`, `${count} in ${duration}`, `${count} at once`, `×${count}`];
 }
 
@@ -168,7 +74,7 @@ function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout
   const disk = load.disks[node.id - 1]!;
   const [isLimit, isLagging] = [load.diagnosis.limitingDisks.includes(node.id), load.diagnosis.lagging.includes(node.id)];
   const isPointedAt = highlight?.nodes.includes(node.id) === true || (highlight?.part === 'disk' && highlight.nodes.length === 0);
-  const plain = { fill: isPointedAt ? c.highlight : c.cell, ...(isLagging && { stroke: c.warn, dash: [text * 0.3, text * 0.25] }) };
+  const plain = { fill: isPointedAt ? c.highlight : c.cell, ...(isLagging && laggingStyle(c, text)) };
   const queue = { length: written - synced, active: sync === null ? 0 : sync.covers - synced };
   return [
     row.background(columns.range.left, layout.diskWidth, isLimit ? limitStyle(c, text) : plain),

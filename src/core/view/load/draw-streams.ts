@@ -52,8 +52,13 @@ export function placeDots({ counts }: MessageStream, { from, points, messagesPer
   });
 }
 
+interface StreamStyle {
+  readonly color: string;
+  readonly isReply: boolean;
+}
+
 /** As on the zoomed-in board, requests are filled and replies are outlined, and only the nodes' messages have a ballot's color. */
-function styleOf({ frame, colors }: BoardScene, { from, to }: MessageStream): { readonly color: string; readonly isReply: boolean } {
+function styleOf({ frame, colors }: BoardScene, { from, to }: MessageStream): StreamStyle {
   if (from === 0 || to === 0) return { color: colors.ink2, isReply: to === 0 };
   const [sender, receiver] = [frame.nodes[from - 1]!, frame.nodes[to - 1]!];
   return { color: ballotColor(colors, sender.ballot), isReply: sender.role === 'follower' && receiver.role !== 'follower' };
@@ -69,8 +74,9 @@ export function drawDots(dots: readonly Point[], text: number, color: string, in
 }
 
 export function drawStreams(scene: BoardScene, load: LoadFrame, layout: ClusterLayout): ImageShape[] {
-  const { text } = layout;
-  const groups = new Map<string, ReturnType<typeof styleOf> & { readonly dots: Point[] }>();
+  // Among many small nodes, dots of the usual size would merge.
+  const text = Math.min(layout.text, layout.radius * 0.58);
+  const groups = new Map<string, StreamStyle & { readonly dots: Point[] }>();
   for (const stream of load.streams) {
     const style = styleOf(scene, stream);
     const key = `${style.color} ${style.isReply}`;

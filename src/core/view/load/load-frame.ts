@@ -9,8 +9,8 @@ export interface LoadPoint {
   readonly done: number;
   /** Null without replies. */
   readonly medianMicros: Micros | null;
-  /** Whether commands waited while no leader could reach a quorum, for most of the bin. */
-  readonly isLeaderless: boolean;
+  /** Whether commands waited because there was no working leader, or because they had been sent to another node. */
+  readonly isOutage: boolean;
 }
 
 /** An action of the user or of a scenario. */
@@ -72,13 +72,15 @@ export interface LoadFrame {
   readonly to: Micros;
   /** The complete bins. */
   readonly points: readonly LoadPoint[];
-  /** The rates of the last second, or since the last action if that is later, with the latest latency. Null during the first bin. */
-  readonly recent: Omit<LoadPoint, 'isLeaderless'> | null;
+  /** The rates of the last second, or since the last action or sudden change, with the latest latency. Null during the first bin. */
+  readonly recent: Omit<LoadPoint, 'isOutage'> | null;
   readonly marks: readonly ActionMark[];
   /** The commands without a reply. */
   readonly waiting: number;
   /** The commands that clients could not send since the run began. */
   readonly unsent: number;
+  /** Whether `unsent` has grown in the last second. */
+  readonly isLosingCommands: boolean;
   /** Only the links that can carry messages now. */
   readonly streams: readonly MessageStream[];
   readonly messagesPerDot: number;

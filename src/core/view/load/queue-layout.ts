@@ -27,11 +27,11 @@ const HEADER_HEIGHT = 1.5;
 const RULE_HEIGHT = 0.5;
 const CHARTS_GAP = 0.7;
 const GROUP_GAP = 0.7;
-const ROW_HEIGHT = { min: 1.4, comfortable: 1.7, max: 2.5 } as const;
+const ROW_HEIGHT = { min: 1.3, comfortable: 1.5, max: 2.5 } as const;
 const MIN_GROUP_WIDTH = 11;
 const MIN_WIDTH = 34;
 /** Rows grow only once the charts have this height. */
-const COMFORTABLE_CHARTS_HEIGHT = 15;
+const COMFORTABLE_CHARTS_HEIGHT = 15.5;
 
 /** The first entry whose `from` the row's width reaches is used. */
 const COLUMN_WIDTHS = [
@@ -61,7 +61,7 @@ export function layOutQueues(
   leaderRows: number,
 ): QueueLayout {
   const largest = Math.min(preferred, Math.max(limit ?? 0, width / MIN_WIDTH));
-  const smallest = Math.min(largest, limit ?? Math.max(10, preferred * 0.8));
+  const smallest = Math.min(largest, limit ?? Math.max(10, preferred * 0.7));
   const options = [1, 2, 3]
     .filter((groups) => groups === 1 || width / groups >= smallest * MIN_GROUP_WIDTH)
     .map((groups) => {

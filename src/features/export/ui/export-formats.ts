@@ -16,7 +16,7 @@ export const MAIN_FORMATS: readonly FormatDescription[] = [
   {
     id: 'picture',
     title: 'Picture',
-    sentence: 'The current moment as a color slide: the cluster, the log, the space–time diagram or a chart.',
+    sentence: 'The current moment as a color slide: the cluster, the log, the space–time diagram or the load.',
   },
   {
     id: 'figure',

@@ -1,30 +1,24 @@
-// Charts and a table of leader, throughput, latency, queue length and messages per time bin. The engine replays the run on demand to
+// Charts and a table of leader, throughput, latency, queues and messages per time bin. The engine replays the run on demand to
 // compute them. Clicking a chart seeks to that time.
 import { scaleLinear } from 'd3-scale';
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { errorMessageOf, formatAddress, formatDuration, formatTime } from '../../../base/index.ts';
+import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
+import { drawTimeChart, drawTimeTicks, type TimeAxis } from '../../../core/view/drawing/time-chart.ts';
 import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
-import { makeYAxis, type ChartDimensions } from '../../kit/axis.ts';
 import { TableHead } from '../../kit/Lists.tsx';
 import { useElementMetrics } from '../../kit/observe-size.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { makeScrubHandlers } from '../../kit/scrub.ts';
 import { ErrorMessage } from '../../kit/Status.tsx';
+import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { seekTime } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { coalesceCalls } from '../../state/throttle.ts';
-import {
-  formatTrendBin,
-  lastLeaderInRange,
-  metricValuesPerBin,
-  stepChartPath,
-  TREND_CHARTS,
-  trendBinAt,
-  type TrendChartSpec,
-} from './trend-rows.ts';
+import { formatTrendBin, lastLeaderInRange, metricValuesPerBin, TREND_CHARTS, trendBinAt, type TrendChartSpec } from './trend-rows.ts';
 import { useTerms } from '../../state/run-mode.ts';
 import './over-time.css';
 
@@ -74,7 +68,8 @@ function TrendCharts({ trend }: { readonly trend: TrendViewModel }) {
       <ChartStack trend={trend} leaderSpans={leaderSpans} bin={bin} onHoverBin={setHoveredBin} />
       <p className="kit-sentence">
         The charts cover this whole branch in simulated time. The values beside the titles are{' '}
-        {hoveredBin === null ? 'at the playhead' : `at ${formatTime(bin * trend.binMicros)} ms`}. Click a chart to go to that time.
+        {hoveredBin === null ? 'at the playhead' : `at ${formatTime(bin * trend.binMicros)} ms`}. The second value is the dashed line. Click
+        a chart to go to that time.
       </p>
       <TrendTable trend={trend} leaderSpans={leaderSpans} />
     </div>
@@ -138,7 +133,7 @@ function ChartStack({ trend, leaderSpans, bin, onHoverBin }: ChartStackProps) {
   const left = LEFT * em;
   const end = Math.max(1, trend.bins.length * trend.binMicros);
   const x = scaleLinear([0, end], [left, Math.max(left + 1, width)]);
-  const frame = { width, height: HEIGHT * rem, left, right: 0, top: 0.2 * rem, bottom: 1 };
+  const axis = { from: 0, to: end, left, right: x(end), text: em, colors: CSS_THEME_COLORS };
   const playheadX = (t: number): string => `${Math.min(width, x(t))}px`;
   const timeAt = (offset: number): number => Math.max(0, Math.min(trend.at, x.invert(offset)));
   const hover = (offset: number | null): void =>
@@ -162,12 +157,11 @@ function ChartStack({ trend, leaderSpans, bin, onHoverBin }: ChartStackProps) {
         <>
           <LeaderSpans leaderSpans={leaderSpans} at={trend.at} x={x} />
           {TREND_CHARTS.map((row) => (
-            <Row key={row.id} row={row} trend={trend} bin={bin} x={x} frame={frame} />
+            <Row key={row.id} row={row} trend={trend} bin={bin} axis={axis} height={HEIGHT * rem} />
           ))}
-          <div className="trend-times" aria-hidden>
-            <span style={{ left: x(0) }}>0</span>
-            <span style={{ right: width - x(end) }}>{formatDuration(end)}</span>
-          </div>
+          <svg className="trend-times notranslate" width={width} height={1.4 * em} aria-hidden>
+            <SvgShapes shapes={drawTimeTicks(axis, 0)} />
+          </svg>
           <div ref={(future) => onPaint((_, t) => future!.style.setProperty('left', playheadX(t)))} className="trend-future" />
           <div
             ref={(head) => onPaint((_, t) => head!.style.setProperty('transform', `translateX(${playheadX(t)})`))}
@@ -202,32 +196,25 @@ interface RowProps {
   readonly row: TrendChartSpec;
   readonly trend: TrendViewModel;
   readonly bin: number;
-  readonly x: TimeScale;
-  readonly frame: ChartDimensions;
+  readonly axis: TimeAxis;
+  readonly height: number;
 }
 
-function Row({ row, trend, bin, x, frame }: RowProps) {
-  const lines = row.lines.map(({ of }) => metricValuesPerBin(trend, of));
-  const { y, ticks } = makeYAxis(lines.flat(), frame);
-  const top = ticks.at(-1) ?? 0;
+function Row({ row, trend, bin, axis, height }: RowProps) {
+  const { ink, ink3 } = axis.colors;
+  const lines = row.lines.map(({ of }, i) => ({
+    values: metricValuesPerBin(trend, of),
+    ...(i === 0 ? { color: ink, isFilled: true } : { color: ink3, isDashed: true }),
+  }));
+  const shapes = drawTimeChart({ binMicros: trend.binMicros, lines, format: row.format }, axis, axis.text * 0.3, height - 1);
   return (
     <figure className="trend-row">
       <figcaption>
         <span>{row.title}</span>
         <b className="mono">{formatTrendBin(row, trend, bin)}</b>
       </figcaption>
-      <svg width={frame.width} height={frame.height} aria-hidden>
-        {[0, top].map((t) => (
-          <g key={t} transform={`translate(0 ${y(t)})`}>
-            <line className="trend-grid" x1={frame.left} x2={frame.width} />
-            <text className="trend-tick" x={frame.left - 4} dy={t === 0 ? '0' : '0.7em'} textAnchor="end">
-              {row.format(t)}
-            </text>
-          </g>
-        ))}
-        {lines.map((values, i) => (
-          <path key={i} className="trend-line" data-of={i} d={stepChartPath(values, (b) => x(b * trend.binMicros), y)} />
-        ))}
+      <svg className="notranslate" width={axis.right} height={height} aria-hidden>
+        <SvgShapes shapes={shapes} />
       </svg>
     </figure>
   );

@@ -4,14 +4,31 @@ import {
   trendBinAt,
   lastLeaderInRange,
   formatTrendBin,
-  stepChartPath,
   TREND_CHARTS,
   metricValuesPerBin,
   type TimestampedTrendSeries,
 } from './trend-rows.ts';
 
-const BIN: MetricsTimeBucket = { answered: 4, p50Micros: 40_000, p99Micros: 45_000, queued: 2, phase1: 0, phase2: 32 };
-const EMPTY: MetricsTimeBucket = { answered: 0, p50Micros: null, p99Micros: null, queued: 1, phase1: 8, phase2: 0 };
+const BIN: MetricsTimeBucket = {
+  offered: 6,
+  answered: 4,
+  unanswered: 7,
+  p50Micros: 40_000,
+  p99Micros: 45_000,
+  queued: 2,
+  phase1: 0,
+  phase2: 32,
+};
+const EMPTY: MetricsTimeBucket = {
+  offered: 3,
+  answered: 0,
+  unanswered: 9,
+  p50Micros: null,
+  p99Micros: null,
+  queued: 1,
+  phase1: 8,
+  phase2: 0,
+};
 const makeTrend = (at: number, ...bins: MetricsTimeBucket[]): TimestampedTrendSeries => ({ binMicros: 100_000, bins, at });
 const [rate, latency, queued, messages] = TREND_CHARTS as readonly [
   (typeof TREND_CHARTS)[0],
@@ -28,26 +45,14 @@ test('the last bin uses its elapsed time, and has no value when it has no data y
 
 test('formats the values of a bin', () => {
   const s = makeTrend(300_000, BIN, EMPTY, BIN);
-  expect(TREND_CHARTS.map((r) => formatTrendBin(r, s, 0))).toEqual(['40', '40 ms · p99 45 ms', '2', '8']);
-  expect([rate, latency, queued, messages].map((r) => formatTrendBin(r, s, 1))).toEqual(['0', 'no replies', '1', 'no replies']);
+  expect(TREND_CHARTS.map((r) => formatTrendBin(r, s, 0))).toEqual(['40 · offered 60', '40 ms · p99 45 ms', '7 · leader’s queue 2', '8']);
+  expect([rate, latency, queued, messages].map((r) => formatTrendBin(r, s, 1))).toEqual([
+    '0 · offered 30',
+    'no replies',
+    '9 · leader’s queue 1',
+    'no replies',
+  ]);
   expect(formatTrendBin(queued, { ...s, at: 210_000 }, 2)).toBe('no data yet');
-});
-
-test('a step path is horizontal within a bin, vertical between bins, and broken at missing values', () => {
-  expect(
-    stepChartPath(
-      [1, 2, null, 3],
-      (b) => b * 10,
-      (v) => v,
-    ),
-  ).toBe('M0 1H10V2H20M30 3H40');
-  expect(
-    stepChartPath(
-      [null],
-      (b) => b,
-      (v) => v,
-    ),
-  ).toBe('');
 });
 
 test('finds the bin at a time and the leader in a range', () => {

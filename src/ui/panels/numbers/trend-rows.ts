@@ -1,4 +1,4 @@
-// Definitions of the trend charts: the metrics that each plots, their step paths and their text form.
+// Definitions of the trend charts: the metrics that each plots, and their text form.
 import { formatDuration, formatInteger, type Micros } from '../../../base/index.ts';
 import type { MetricsTimeBucket, TrendSeries } from '../../../core/metrics/trend.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
@@ -8,7 +8,7 @@ export type TimestampedTrendSeries = TrendSeries & { readonly at: Micros };
 type BinMetric = (bin: MetricsTimeBucket, spanMicros: Micros) => number | null;
 
 export interface TrendChartSpec {
-  readonly id: 'rate' | 'latency' | 'queued' | 'messages';
+  readonly id: 'rate' | 'latency' | 'unanswered' | 'messages';
   readonly title: string;
   /** The chart's lines, main line first. `name` is set only if the chart has several lines. */
   readonly lines: readonly { readonly name: string; readonly of: BinMetric }[];
@@ -24,7 +24,10 @@ export const TREND_CHARTS: readonly TrendChartSpec[] = [
   {
     id: 'rate',
     title: 'Throughput (per second)',
-    lines: [{ name: '', of: (b, span) => (b.answered * 1_000_000) / span }],
+    lines: [
+      { name: 'done', of: (b, span) => (b.answered * 1_000_000) / span },
+      { name: 'offered', of: (b, span) => (b.offered * 1_000_000) / span },
+    ],
     format: formatRate,
   },
   {
@@ -36,7 +39,15 @@ export const TREND_CHARTS: readonly TrendChartSpec[] = [
     ],
     format: (y) => (y === 0 ? '0' : formatDuration(y)),
   },
-  { id: 'queued', title: 'Leader queue length', lines: [{ name: '', of: (b) => b.queued }], format: formatInteger },
+  {
+    id: 'unanswered',
+    title: 'Unanswered commands',
+    lines: [
+      { name: 'all', of: (b) => b.unanswered },
+      { name: 'leader’s queue', of: (b) => b.queued },
+    ],
+    format: formatInteger,
+  },
   {
     id: 'messages',
     title: 'Messages per command',
@@ -62,20 +73,7 @@ export const metricValuesPerBin = (trend: TimestampedTrendSeries, of: BinMetric)
 export const trendBinAt = ({ bins, binMicros }: TrendSeries, at: Micros): number | null =>
   bins.length === 0 ? null : Math.max(0, Math.min(bins.length - 1, Math.floor(at / binMicros)));
 
-/** SVG path of a step chart, broken at null values. */
-export function stepChartPath(values: readonly (number | null)[], x: (bin: number) => number, y: (value: number) => number): string {
-  let d = '';
-  let before: number | null = null;
-  values.forEach((v, i) => {
-    if (v !== null) d += `${before === null ? `M${round(x(i))} ${round(y(v))}` : `V${round(y(v))}`}H${round(x(i + 1))}`;
-    before = v;
-  });
-  return d;
-}
-
-const round = (n: number): number => Math.round(n * 10) / 10;
-
-/** Formats a chart's values for one bin, such as `40 ms · 99 % 45 ms`. */
+/** Formats a chart's values for one bin, such as `40 ms · p99 45 ms`. */
 export function formatTrendBin({ lines, format }: TrendChartSpec, trend: TimestampedTrendSeries, bin: number): string {
   if (elapsedInBin(trend, bin) === null) return 'no data yet';
   const parts = lines.flatMap(({ name, of }, i) => {
