@@ -59,6 +59,7 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'rival',
   'adopted-vote',
   'summary',
+  'load-unchanged',
 ]);
 
 function findRejection(check: () => void): string | null {
