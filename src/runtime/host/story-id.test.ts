@@ -4,6 +4,7 @@ import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import { executeScenario } from '../../core/scenario/execute-scenario.ts';
 import { readScenario, writeScenarioJson } from '../../core/scenario/scenario-json.ts';
 import { toStudentTrace } from '../../core/scenario/student-copy.ts';
+import { settingsAddedAfter } from '../../core/sim/config.ts';
 import { STORY_IDS } from '../../core/sim/story-id.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { encodeMetaRecord, type StoredHeader } from '../storage/store-layout.ts';
@@ -22,7 +23,8 @@ const releasedTextOf = (id: string): string =>
 const execute = (text: string): ReturnType<typeof executeScenario> => executeScenario(unwrapOrReject(readScenario(text)));
 const storyIdOfTrace = (text: string): string | undefined => unwrapOrReject(readTrace(text)).run.header.storyId;
 const headerLineOf = (trace: string): unknown => JSON.parse(trace.split('\n')[0]!);
-const toVersion7 = (trace: string): string => trace.replace('"version":8', '"version":7').replace(/"storyId":[^,]+,/, '');
+const VERSION_8_FIELDS = new RegExp(`"(${['storyId', ...Object.keys(settingsAddedAfter(7))].join('|')})":[^,]+,`, 'g');
+const toVersion7 = (trace: string): string => trace.replace('"version":8', '"version":7').replace(VERSION_8_FIELDS, '');
 const save = async (page: HostTestPage): Promise<string> => (await page.request('save')).text;
 const rename = (page: HostTestPage, title: string): Promise<unknown> => page.request('rename-run', { run: page.run.id, title });
 const openText = (scenario: string): Promise<HostTestPage> => HostTestPage.open(undefined, { fallback: { title: '', scenario } });
