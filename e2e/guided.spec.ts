@@ -113,6 +113,7 @@ test('a run without bookmarks is presented by its steps', async ({ lab, page }) 
   await lab.button('Teach').click();
   await page.getByRole('menuitem', { name: /this screen/i }).click();
   const caption = page.locator('.hall-sentence');
+  await expect(page.locator('.hall-caption').getByRole('group', { name: 'Things to try' })).toContainText('Press Next');
   for (const text of ['A leader failover', 'now chosen', 'times out', 'sends Prepare', 'becomes the leader', 'adopts']) {
     await expect(caption).toContainText(text);
     await page.keyboard.press('PageDown');

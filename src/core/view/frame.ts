@@ -359,7 +359,6 @@ export interface Frame {
   readonly clients: readonly ClientViewModel[];
   /** The user's latest answered commands, and the last one of each idle simulated client. */
   readonly answers?: readonly AnswerViewModel[];
-  /** The number of commands that the user has sent. */
   readonly userCommandCount?: number;
   readonly flights: readonly MessageViewModel[];
   /** Total number of in-flight messages. May exceed the length of `flights`, which is capped. */

@@ -23,7 +23,7 @@ import './lecture.css';
 import { FittedText } from '../../../ui/kit/FittedText.tsx';
 import { ColoredText } from '../../../ui/panels/guided/ColoredText.tsx';
 import { QuestionCaption } from '../../../ui/panels/guided/QuestionCaption.tsx';
-import { useShowsSuggestions } from '../../../ui/panels/start/SuggestionsSlot.tsx';
+import { SuggestionsSlot } from '../../../ui/panels/start/SuggestionsSlot.tsx';
 import { SpeedControl } from '../../../ui/panels/transport/SpeedControls.tsx';
 
 export function AudienceView() {
@@ -40,6 +40,7 @@ export function AudienceView() {
     <main className="hall" data-question-room={questionRoom} data-projects={isProjector || undefined}>
       <div className="hall-caption">
         {shown === null ? <p className="hall-sentence">The cluster is starting.</p> : <Caption frame={shown} slide={slide} />}
+        {shown !== null && <SuggestionsSlot />}
       </div>
       <div className="hall-board">
         {shown !== null && <Board plain={plain} {...(showsRule && { view: 'both' })} />}
@@ -57,8 +58,6 @@ export function AudienceView() {
 function Caption({ frame, slide }: { readonly frame: Frame; readonly slide: LectureSlideContent | null }) {
   const playing = useRunState((s) => s.playing);
   const isDimmed = useIsCaptionDimmed(frame) && slide === null;
-  const suggestions = useRunState((s) => s.run?.suggestions);
-  const showsSuggestions = useShowsSuggestions() && slide === null && frame.openingCaption !== undefined;
   const { headline: stepHeadline, sentences, lastEvent, colors } = explainFrame(frame, playing);
   const stepReason = lastEvent === undefined ? sentences : [...sentences, `Latest event: ${lastEvent}`];
   const { headline, reason } = slide === null ? { headline: stepHeadline, reason: stepReason.join(' ') } : slideTexts(slide, frame);
@@ -73,7 +72,6 @@ function Caption({ frame, slide }: { readonly frame: Frame; readonly slide: Lect
           <ColoredText text={reason} colors={colors} />
         </p>
       )}
-      {showsSuggestions && <p className="hall-suggestions">{`Things to try: ${suggestions!.join(' ')}`}</p>}
     </FittedText>
   );
 }
