@@ -31,6 +31,22 @@ for (const story of ['story', 'raft-story'])
     await expect(effect).toContainText(/Last write [6-9]\d(\.\d)? ms/);
   });
 
+test('load is a detour from the story, which asks to stop it', async ({ lab, page }) => {
+  await lab.open();
+  await lab.nextUntil('becomes the leader');
+  const load = page.getByRole('slider', { name: 'load' });
+  await load.press('End');
+  await page.getByRole('switch', { name: 'Group commit', checked: true }).click();
+  await expect
+    .poll(async () => (await lab.frame()).config)
+    .toMatchObject({ clients: 3, openPerSecond: 200, syncPolicy: 'each', alpha: 64 });
+  await lab.button('Back to the story').click();
+  await expect(page.getByRole('dialog')).toContainText('Set clients to 0');
+  await lab.button('Repair and continue').click();
+  await expect(load).toHaveAttribute('aria-valuetext', '0 writes per second');
+  await expect.poll(async () => (await lab.frame()).board?.story?.status).not.toBe('detour');
+});
+
 test('switching the protocol of a story keeps the nodes and the fsync latency', async ({ lab, page }) => {
   await lab.open();
   await lab.button('More nodes').click();

@@ -1,6 +1,7 @@
 // The step for a change of the load. The settings that change at one instant share the step of the last one.
 import type { EventNumber } from '../../base/index.ts';
 import { changesLoad } from '../sim/client-load.ts';
+import { modeOf } from '../sim/protocol-catalog.ts';
 import type { InputJournalEntry, SimulationInput } from '../sim/types.ts';
 import { claim, type Claims, type StepContext } from './step-context.ts';
 
@@ -10,7 +11,7 @@ export function explainLoadInput(c: StepContext, input: SimulationInput): Claims
   const { clients, load, openPerSecond, readPercent } = c.world.config;
   const action = claim(c, 'input', { input });
   // Without clients, the other settings change no load.
-  if (clients === 0 && !stopsClients(input)) return [action];
+  if (!modeOf(c.world.config).hasClients || (clients === 0 && !stopsClients(input))) return [action];
   return [{ ...action, isImplied: true }, claim(c, 'load-set', { clients, load, openPerSecond, readPercent })];
 }
 

@@ -18,6 +18,7 @@ import { isOverviewStep, isRoutineStep, LAST_STEP_INDEX, operationsOf, selectsSt
 import type { Frame } from '../view/frame.ts';
 import { buildPictureFrame } from '../view/project-frame.ts';
 import { buildLogFrame, type LogViewport } from '../view/project-log.ts';
+import { buildFoldedLog } from '../view/project-no-op-range.ts';
 import { findEarlierQuorum } from '../view/project-quorums.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { SpaceTimeCollector } from '../view/space-time/collect.ts';
@@ -88,6 +89,7 @@ export function buildBoardFrame(
     ...(log && { fixed: log }),
   };
   const shownLog = buildLogFrame(world, columns.fixed ?? viewportOf(columns), checks);
+  const foldedLog = columns.fixed === undefined && moment.violation === null ? buildFoldedLog(world, columns, checks) : undefined;
   const elected = step?.claims.find((claim) => claim.kind === 'elected');
   return {
     view,
@@ -102,6 +104,7 @@ export function buildBoardFrame(
     ...(view === 'both' && moment.load.isHeavy && { zoom: isZoomedOut ? 'out' : 'in' }),
     ...(world.config.oneValue && { firstProposals: listFirstProposals(source.journal) }),
     log: shownLog,
+    ...(foldedLog && { foldedLog }),
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
     ...collectPast(moment, source, view),

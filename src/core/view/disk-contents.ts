@@ -11,10 +11,12 @@ export interface StoredPromise {
 
 /** The entry and its ballot come from the disk. Only the states `chosen`, `applied` and `gap` can depend on a running node's memory. */
 export interface DiskCell extends LogCellViewModel {
+  /** Set if the cell stands for the no-ops that its row has in a range of slots. */
+  readonly noOpCount?: number;
   /** Set until fsync returns, even if the node already knows that the entry is chosen. */
   readonly isUnsynced?: true;
   /** The synced entry that an unsynced record replaces or deletes. A crash can bring it back. */
-  readonly replaced?: LogCellViewModel;
+  readonly replaced?: DiskCell;
   /** The entry that the last crash erased. */
   readonly lost?: LogCellViewModel;
   readonly isDamaged?: true;

@@ -1,6 +1,7 @@
 // Short labels for ballots, commands, log cells and answer options, and the constructors of log cells that all protocols share.
 import { pluralize } from '../../base/index.ts';
 import { formatBallot, formatCommandId, formatEntry, type Ballot, type Entry } from '../../consensus/index.ts';
+import type { DiskCell } from './disk-contents.ts';
 import type { BallotViewModel, CheckpointContents, DiskRecordViewModel, Frame, LogCellViewModel, MessageViewModel } from './frame.ts';
 import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 
@@ -65,6 +66,10 @@ export const makeLogCell = (state: LogCellViewModel['state'], entry: Entry, ball
 
 /** Returns a cell's value in words where the compact text has a symbol: `no-op` for `∅`, and `read x` for `x?`. */
 export const spellOutCell = ({ noop, text }: LogCellViewModel): string => (noop ? 'no-op' : text.replace(/^(\S+)\?$/, 'read $1'));
+
+/** Like `spellOutCell`, but counts the no-ops of a range: `63 no-ops`. */
+export const nameCellContent = (cell: DiskCell): string =>
+  cell.noOpCount === undefined ? spellOutCell(cell) : pluralize(cell.noOpCount, 'no-op');
 
 export const isKnownChosen = ({ state }: LogCellViewModel): boolean => state === 'chosen' || state === 'applied';
 

@@ -36,6 +36,14 @@ it.each([
   expect(faultsOf(checkRun(makeRandomRun(seed, protocol)))).toEqual([]);
 });
 
+it('the claims about a change of the load are true, and a wrong rate is rejected', () => {
+  const text = 'cluster 3 clients=0\ntimeout n1\nrun 100ms\nset load=open\nset rate=60\nset clients=3\nrun 50ms\nset clients=0';
+  const result = checkRun({ ...scenarioToRun(text), events: QUICK_EVENTS });
+  expect(faultsOf(result)).toEqual([]);
+  const planted = checkPlantedErrors(result).filter(({ claim, field }) => claim.kind === 'load-set' && field === 'openPerSecond');
+  expect(new Set(planted.map(({ isRejected }) => isRejected))).toEqual(new Set([true]));
+});
+
 it('the claims about the built-in and test scenarios are true', { tags: ['soak'] }, () => {
   for (const [name, text] of listScenarios()) expect(faultsOf(checkRun(scenarioToRun(text))), name).toEqual([]);
 });

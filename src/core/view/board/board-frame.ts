@@ -27,6 +27,11 @@ export interface EarlierQuorum {
 
 export type BoardZoom = 'in' | 'out';
 
+export interface BoardLog extends LogViewModel {
+  /** These slots share one column. The cells of the first one stand for all of them. */
+  readonly noOpRange?: { readonly first: Slot; readonly last: Slot };
+}
+
 export interface BoardFrame {
   readonly view: BoardView;
   /** The step that the frame shows, or null if the frame lies between two steps. */
@@ -51,6 +56,8 @@ export interface BoardFrame {
   /** In Paxos for one value, the first value that each node is asked to propose in this branch, even later, in that order. */
   readonly firstProposals?: readonly { readonly node: NodeId; readonly value: string }[];
   readonly log: LogViewModel;
+  /** Set if a long range of no-ops is in view. It takes the place of `log`, unless single slots are needed. */
+  readonly foldedLog?: BoardLog;
   readonly columns?: ColumnChoice;
   /** Set at the step in which a leader is elected. */
   readonly earlierQuorum?: EarlierQuorum | null;

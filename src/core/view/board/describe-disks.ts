@@ -1,16 +1,18 @@
 // Describes the board's log in sentences, for screen readers and as the alt text of images.
-import { capitalize, formatDuration, type NodeId, type Slot, type Terms } from '../../../base/index.ts';
+import { capitalize, formatDuration, nameRange, sameJson, type NodeId, type Slot, type Terms } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskCell, DiskContents, StoredPromise } from '../disk-contents.ts';
-import type { CheckpointContents, Frame, LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
-import { formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
+import type { CheckpointContents, Frame, LogCellViewModel, NodeViewModel } from '../frame.ts';
+import { formatCheckpointValues, isKnownChosen, nameCellContent } from '../labels.ts';
+import { MAX_BOARD_COLUMNS, type BoardLog } from './board-frame.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
 import { listValueWordings } from './draw-cell.ts';
-import { boardLogOf, chosenCellAt, diskContentsOf, findSlotMarks, shownCellAt } from './log-content.ts';
+import { chosenCellAt, diskContentsOf, findSlotMarks, foldedLogOf, shownCellAt } from './log-content.ts';
+import { lastSlotOfColumn, toColumnNumber, toColumnSlot } from './no-op-range.ts';
 
 const nameEntry = (cell: LogCellViewModel, t: Terms): string =>
-  cell.ballot === null ? spellOutCell(cell) : `${spellOutCell(cell)}, ${t.nameBallot(cell.ballot.text)}`;
+  cell.ballot === null ? nameCellContent(cell) : `${nameCellContent(cell)}, ${t.nameBallot(cell.ballot.text)}`;
 
 /** Returns the facts about a cell that its entry and state leave out. */
 export function listCellDetails(cell: DiskCell, t: Terms): string[] {
@@ -31,17 +33,38 @@ function describeCellContent(cell: DiskCell, t: Terms): string {
 }
 
 /** Names a cell of the board's grid, as in `n1, slot 2: y=2, ballot 2.n2, chosen`. A `node` of null is the global view. */
-export function describeGridCell(frame: Frame, log: LogViewModel, node: NodeId | null, slot: Slot): string {
+export function describeGridCell(frame: Frame, log: BoardLog, node: NodeId | null, slot: Slot): string {
   const t = termsOf(frame.config);
   const cell = node === null ? chosenCellAt({ frame }, log, slot) : shownCellAt({ step: null }, log, node, slot);
   const content = describeCellContent(cell, t) || (cell.state === 'folded' ? `in a ${t.checkpoint.singular}` : 'empty');
-  return `${node === null ? 'Global view' : `n${node}`}, ${t.slot.singular} ${slot}: ${content}`;
+  return `${node === null ? 'Global view' : `n${node}`}, ${nameRange(t.slot, slot, lastSlotOfColumn(log, slot))}: ${content}`;
 }
 
-function describeCells(title: string, cells: readonly { readonly slot: Slot; readonly cell: DiskCell }[], t: Terms): string {
-  const described = cells.flatMap(({ slot, cell }) => {
+interface ColumnCell {
+  readonly slot: Slot;
+  /** The last slot, if the cell stands for a range. */
+  readonly last?: Slot;
+  readonly cell: DiskCell;
+}
+
+/** Joins the cells of a takeover into ranges, where more equal no-ops follow each other than the board has columns. */
+function joinNoOps(cells: readonly ColumnCell[]): ColumnCell[] {
+  const runs: ColumnCell[][] = [];
+  for (const next of cells) {
+    const previous = runs.at(-1)?.at(-1);
+    if (next.cell.noop && previous?.slot === next.slot - 1 && sameJson(previous.cell, next.cell)) runs.at(-1)!.push(next);
+    else runs.push([next]);
+  }
+  return runs.flatMap((run) => {
+    const { slot, cell } = run[0]!;
+    return run.length > MAX_BOARD_COLUMNS ? { slot, last: run.at(-1)!.slot, cell: { ...cell, noOpCount: run.length } } : run;
+  });
+}
+
+function describeCells(title: string, cells: readonly ColumnCell[], t: Terms): string {
+  const described = cells.flatMap(({ slot, last = slot, cell }) => {
     const content = describeCellContent(cell, t);
-    return content === '' ? [] : `${t.slot.singular} ${slot}: ${content}`;
+    return content === '' ? [] : `${nameRange(t.slot, slot, last)}: ${content}`;
   });
   return `${title}: ${described.join('; ') || 'nothing'}.`;
 }
@@ -74,18 +97,18 @@ function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: T
 
 /** Leaves out the rows of a board that offers "Why?", because its grid names each cell. */
 export function describeBoardLog(
-  scene: Pick<BoardScene, 'frame' | 'step' | 'hidden' | 'canAsk'>,
-  log: LogViewModel = boardLogOf(scene),
+  scene: Pick<BoardScene, 'frame' | 'step' | 'hidden' | 'canAsk' | 'highlight'>,
+  log: BoardLog = foldedLogOf(scene),
 ): string[] {
   const t = termsOf(scene.frame.config);
-  const slots = log.truth.map((_, i) => log.first + i);
+  const slots = log.truth.map((_, i) => log.first + i).filter((slot) => toColumnSlot(log, toColumnNumber(log, slot)) === slot);
   const describeRow = (title: string, cellIn: (slot: Slot) => DiskCell): string[] =>
     scene.canAsk === true
       ? []
       : [
           describeCells(
             title,
-            slots.map((slot) => ({ slot, cell: cellIn(slot) })),
+            slots.map((slot) => ({ slot, last: lastSlotOfColumn(log, slot), cell: cellIn(slot) })),
             t,
           ),
         ];
@@ -98,12 +121,14 @@ export function describeBoardLog(
       ...(contents.checkpoint === null ? [] : [describeCheckpoint(node.id, contents.checkpoint, t)]),
       ...(report === undefined
         ? describeRow(`Log of n${node.id}`, (slot) => shownCellAt(scene, log, node.id, slot))
-        : [describeCells(`n${node.id} reported`, report.votes, t)]),
+        : [describeCells(`n${node.id} reported`, joinNoOps(report.votes), t)]),
     ];
   });
   return [
     ...rows,
-    ...(takeover?.proposals.map((proposal) => describeCells(`n${takeover.leader} proposes`, [proposal], t)) ?? []),
+    ...(takeover === undefined
+      ? []
+      : joinNoOps(takeover.proposals).map((proposal) => describeCells(`n${takeover.leader} proposes`, [proposal], t))),
     ...(hides(scene, 'chosen') ? [] : describeRow('Global view', (slot) => chosenCellAt(scene, log, slot))),
     ...findSlotMarks(scene, slots, log).map(({ text }) => text),
   ];

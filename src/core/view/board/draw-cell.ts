@@ -5,7 +5,7 @@ import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { CheckpointContents, LogCellViewModel } from '../frame.ts';
-import { isKnownChosen, spellOutCell } from '../labels.ts';
+import { isKnownChosen, nameCellContent } from '../labels.ts';
 
 export interface CellBox {
   readonly w: number;
@@ -80,7 +80,7 @@ export function minCellWidth(box: Pick<CellBox, 'h' | 'minText'>, value: string,
 
 const isMembershipEntry = (cell: LogCellViewModel): boolean => cell.text.startsWith('{');
 
-export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntry(cell) ? 'members' : spellOutCell(cell));
+export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntry(cell) ? 'members' : nameCellContent(cell));
 
 function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string, ink: string, ballotInk: string): ImageShape[] {
   const { w, h, minText } = box;

@@ -13,7 +13,7 @@ import { openFailover, sceneAtEnd, scenesOfSteps } from './cluster-testing.ts';
 import { describeBoardLog } from './describe-disks.ts';
 import { cellValueOf, drawCell } from './draw-cell.ts';
 import { drawBoardLog } from './draw-log.ts';
-import { shownCellAt } from './log-content.ts';
+import { findSlotMarks, foldedLogOf, shownCellAt } from './log-content.ts';
 import { countHiddenSlots } from './log-layout.ts';
 import { withoutAnswers } from './without-answers.ts';
 
@@ -187,4 +187,47 @@ it.each(['light', 'dark'] as const)('gives the text of every cell a contrast of 
       const [background, ...texts] = shapes.flatMap((s) => (s.kind === 'group' ? [] : luminanceOf(s.fill!) + 0.05));
       expect(texts.map((text) => Math.max(text / background!, background! / text) >= 4.5)).toEqual([true, true]);
     }
+});
+
+describe('the no-ops of a membership change', { tags: ['slow'] }, () => {
+  const changeWith = (alpha: number, rest: string): BoardScene[] =>
+    scenesOf(
+      `cluster 3 seed=5 clients=0 window=${alpha} alpha=${alpha} checkpoint=0\ntimeout n1\nrun 200ms\n${writes(['x=1'])}\nadd-node\nreconfigure n1 n2 n3 n4 by alpha-window\n${rest}`,
+    );
+  const sceneOf = (scenes: readonly BoardScene[], kind: string): BoardScene => scenes.findLast(({ step }) => step?.kind === kind)!;
+
+  it.each([LAPTOP, PHONE, PROJECTOR])('share one column at a width of $width', (area) => {
+    const scene = sceneOf(changeWith(64, 'run 600ms'), 'window');
+    const { log } = drawBoardLog(scene, area);
+    expect(log.slots).toContain(3);
+    expect(log.slots.filter((slot) => slot > 3 && slot < 66)).toEqual([]);
+    expect(countHiddenSlots(log).later).toBe(0);
+    expect(textsOf(scene, area).filter((text) => text.includes('no-op') || text.endsWith('3–65'))).toEqual([
+      expect.stringContaining('3–65'),
+      '63 no-ops',
+    ]);
+  });
+
+  it('are described as one range, between their neighbors', () => {
+    const scenes = changeWith(64, `run 600ms\n${writes(['y=2'])}`);
+    expect(describeBoardLog(sceneOf(scenes, 'window')).join()).toMatch(
+      /Log of n1: [^\n]*; slots 3–65: 63 no-ops, ballot 1.n1, before fsync\./,
+    );
+    const last = sceneOf(scenes, 'learned');
+    expect(describeBoardLog(last).join()).toContain('slots 3–65: 63 no-ops, ballot 1.n1, chosen; slot 66: y=2');
+    expect(drawBoardLog(last, LAPTOP).log.slots.slice(0, 4)).toEqual([1, 2, 3, 66]);
+    expect(findSlotMarks(last, [3], foldedLogOf(last))).toEqual([]);
+  });
+
+  it('are described as one range at a takeover', () => {
+    const scenes = changeWith(64, 'run until sent Accept 60\nrun 14ms\ncrash n1\nrun 2s');
+    const description = describeBoardLog(sceneOf(scenes, 'adopt'));
+    expect(description.filter((line) => line.includes('proposes'))).toEqual([expect.stringContaining('slots 3–65: 63 no-ops')]);
+  });
+
+  it('keep their own cells with the default α, and when one of them is highlighted', () => {
+    expect(drawBoardLog(sceneOf(changeWith(8, 'run 600ms'), 'window'), LAPTOP).log.slots).toEqual(expect.arrayContaining([3, 4, 5, 9]));
+    const scene = sceneOf(changeWith(64, 'run 600ms'), 'window');
+    expect(textsOf({ ...scene, highlight: { nodes: [], slots: [4] } })).not.toContain('63 no-ops');
+  });
 });

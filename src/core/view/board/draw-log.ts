@@ -20,6 +20,7 @@ import { cellBoxOf, drawChosenRow, drawNodeRow, drawProposalRow, drawRowBackgrou
 import { findSlotMarks, type SlotMark } from './log-content.ts';
 import { countHiddenSlots, layOutLog, rowTop, slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { drawLogKey, wordLogNote } from './log-note.ts';
+import { lastSlotOfColumn } from './no-op-range.ts';
 
 /** The layout of a drawn log, and the position of its top left corner on the board. */
 export type PlacedLog = LogLayout & Point;
@@ -129,10 +130,12 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
     const [column, isFocused] = [slotColumn(layout, slot), focus.includes(slot)];
     const before = i === 0 && hidden.earlier > 0 ? '‹ ' : '';
     const after = i === slots.length - 1 && hidden.later > 0 ? ' ›' : '';
+    const last = lastSlotOfColumn(layout.log, slot);
+    const numbers = last === slot ? String(slot) : `${slot}–${last}`;
     const wordings = [
-      `${before}${hasWord || i === 0 ? nameRange(terms.slot, slot) : slot}${after}`,
-      `${before}${slot}${after}`,
-      String(slot),
+      `${before}${hasWord || i === 0 ? nameRange(terms.slot, slot, last) : numbers}${after}`,
+      `${before}${numbers}${after}`,
+      numbers,
     ];
     const box = { ...cellBoxOf(scene, layout, column.width - cellGap / 2), h: headerHeight - titleHeight - 2 };
     return [

@@ -2,7 +2,7 @@
 import { protocolInfoOf, termsOf } from '../../sim/protocol-catalog.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
 import { EMPTY_CELL, isKnownChosen, LOG_GAP_CELL, spellOutCell } from '../labels.ts';
-import { isViolationAhead } from './board-frame.ts';
+import { isViolationAhead, type BoardLog } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { Takeover } from './step.ts';
 import { formatNodeList, formatWordList, type NodeId, type Slot, formatInSlot } from '../../../base/index.ts';
@@ -10,6 +10,12 @@ import { hides } from './conclusions.ts';
 import type { DiskCell, DiskContents } from '../disk-contents.ts';
 
 export const boardLogOf = ({ frame }: Pick<BoardScene, 'frame'>): LogViewModel => frame.board?.log ?? frame.log;
+
+/** Returns the log with a range of no-ops in one column, if it has one. A takeover and a highlight are about single slots. */
+export function foldedLogOf(scene: Pick<BoardScene, 'frame' | 'step' | 'highlight'>): BoardLog {
+  const needsSingleSlots = scene.step?.takeover !== undefined || (scene.highlight?.slots.length ?? 0) > 0;
+  return (needsSingleSlots ? undefined : scene.frame.board?.foldedLog) ?? boardLogOf(scene);
+}
 
 /** Returns a node's cell, or the global view's for a `node` of null. At a takeover, a node that has promised shows what it reported. */
 export function cellAt(log: LogViewModel, node: NodeId | null, slot: Slot, takeover?: Takeover): LogCellViewModel {

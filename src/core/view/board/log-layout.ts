@@ -4,10 +4,11 @@ import type { Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskContents } from '../disk-contents.ts';
 import type { LogViewModel } from '../frame.ts';
-import { firstBoardSlot, MAX_BOARD_COLUMNS, slotsToShow, type ColumnChoice } from './board-frame.ts';
+import { firstBoardSlot, MAX_BOARD_COLUMNS, slotsToShow, type BoardLog, type ColumnChoice } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { cellValueOf, formatPromise, minCellWidth } from './draw-cell.ts';
-import { boardLogOf, diskContentsOf } from './log-content.ts';
+import { boardLogOf, diskContentsOf, foldedLogOf } from './log-content.ts';
+import { lastSlotOfColumn, toColumnNumber, toColumnNumbers, toColumnSlot } from './no-op-range.ts';
 
 export interface Column {
   readonly left: number;
@@ -34,10 +35,11 @@ type ColumnName = 'name' | 'promise' | 'checkpoint' | 'slots' | 'fsync' | 'memor
 
 export interface LogLayout extends RowLayout {
   readonly width: number;
-  readonly log: LogViewModel;
+  readonly log: BoardLog;
   /** One for each row of `log`. */
   readonly disks: readonly DiskContents[];
   readonly columns: Readonly<Record<ColumnName, Column>>;
+  /** The first slot of each column. */
   readonly slots: readonly Slot[];
   readonly slotWidth: number;
   /** The first slot that can have a column. Earlier slots exist only in checkpoints. */
@@ -84,10 +86,10 @@ function layOutRows(nodeCount: number, { width, height, text: preferred, minText
 }
 
 /** The board's own part of the log surrounds the step. The frame's part follows the user's scrolling. */
-function chooseLog(scene: BoardScene): LogViewModel {
+function chooseLog(scene: BoardScene): BoardLog {
   const { logFirst, frame } = scene;
+  if (logFirst === undefined) return foldedLogOf(scene);
   const log = boardLogOf(scene);
-  if (logFirst === undefined) return log;
   if (logFirst === 'end') return frame.log;
   return logFirst >= log.first && Math.min(log.last + 1, logFirst + MAX_BOARD_COLUMNS) <= log.first + log.count ? log : frame.log;
 }
@@ -129,8 +131,9 @@ export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {
   const rows = layOutRows(disks.length, area);
   const choice = chooseColumns(scene, log);
   const { fixed, slots: wanted } = choice;
-  const needed = measureContents(scene, rows, log, wanted);
-  const span = wanted.length === 0 ? 1 : Math.max(...wanted) - Math.min(...wanted) + 1;
+  const needed = measureContents(scene, rows, log, log.noOpRange === undefined ? wanted : [...wanted, log.noOpRange.first]);
+  const columnOf = (slot: Slot): number => toColumnNumber(log, slot);
+  const span = wanted.length === 0 ? 1 : columnOf(Math.max(...wanted)) - columnOf(Math.min(...wanted)) + 1;
   const required = fixed ? log.count : Math.min(span, MAX_BOARD_COLUMNS);
   const checkpointed = Math.max(...disks.map(({ checkpoint }) => checkpoint?.index ?? 0));
 
@@ -151,17 +154,20 @@ export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {
   const count = fixed ? log.count : Math.max(1, Math.min(MAX_BOARD_COLUMNS, capacity, Math.max(comfortable, PREFERRED_SLOTS, required)));
 
   const startSlot = Math.min(checkpointed + 1, ...disks.map(({ firstSlot }) => firstSlot ?? Infinity), ...wanted);
-  const preferred = typeof scene.logFirst === 'number' ? Math.min(scene.logFirst, log.last - count + 1) : firstBoardSlot(choice, count);
+  const preferred =
+    typeof scene.logFirst === 'number'
+      ? Math.min(scene.logFirst, log.last - count + 1)
+      : firstBoardSlot(toColumnNumbers(log, choice), count);
   // A column that the frame lacks would look empty, which is right only after the end of the log.
-  const lastPossible = log.first + log.count > log.last ? Infinity : log.first + log.count - count;
-  const first = fixed ? log.first : Math.max(log.first, Math.min(lastPossible, Math.max(startSlot, preferred)));
+  const lastPossible = log.first + log.count > log.last ? Infinity : columnOf(log.first + log.count) - count;
+  const first = fixed ? log.first : Math.max(log.first, Math.min(lastPossible, Math.max(columnOf(startSlot), preferred)));
   return {
     ...rows,
     width: area.width,
     log,
     disks,
     columns: placeColumns(widths),
-    slots: Array.from({ length: count }, (_, i) => first + i),
+    slots: Array.from({ length: count }, (_, i) => toColumnSlot(log, first + i)),
     slotWidth: widths.slots / count,
     startSlot,
   };
@@ -177,8 +183,8 @@ function placeColumns(widths: Readonly<Record<ColumnName, number>>): LogLayout['
   return { name, promise, checkpoint, slots, fsync, memory: after(fsync, widths.memory) };
 }
 
-export const slotColumn = ({ columns, slots, slotWidth }: LogLayout, slot: Slot): Column => ({
-  left: columns.slots.left + (slot - slots[0]!) * slotWidth,
+export const slotColumn = ({ columns, slots, slotWidth, log }: LogLayout, slot: Slot): Column => ({
+  left: columns.slots.left + (toColumnNumber(log, slot) - toColumnNumber(log, slots[0]!)) * slotWidth,
   width: slotWidth,
 });
 
@@ -189,5 +195,5 @@ export const rowTop = ({ disks, headerHeight, rowHeight, lastRowTop }: LogLayout
 /** Returns how many slots of the log are out of view on each side. */
 export const countHiddenSlots = ({ slots, startSlot, log }: LogLayout): Readonly<Record<'earlier' | 'later', number>> => ({
   earlier: Math.max(0, slots[0]! - startSlot),
-  later: Math.max(0, log.last - slots.at(-1)!),
+  later: Math.max(0, log.last - lastSlotOfColumn(log, slots.at(-1)!)),
 });

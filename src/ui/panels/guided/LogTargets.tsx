@@ -72,6 +72,8 @@ function CellGrid({ layout, rows }: GridProps) {
   const t = useTerms();
   const asked = useWhyQuestion(({ open }) => (open?.isAway === false ? open.question : null));
   const ref = useRef<HTMLDivElement>(null);
+  // The focus moves by columns, and a range of no-ops is one column.
+  const firstColumn = layout.slots[0]!;
   const { position, moveTo, onKeyDown } = useCellFocus(ref, { ...logWindowOf(layout), count: rows[0]!.cells.length }, rows.length);
   return (
     <div ref={ref} role="grid" aria-label={`Log: ${t.entry.plural} by nodes. Enter asks why.`} aria-readonly>
@@ -86,11 +88,11 @@ function CellGrid({ layout, rows }: GridProps) {
               aria-label={label}
               data-row={node ?? 0}
               data-selected={(asked?.kind === 'slot' && asked.slot === slot && asked.node === node) || undefined}
-              tabIndex={position.row === row && position.slot === slot ? 0 : -1}
+              tabIndex={position.row === row && position.slot === firstColumn + column ? 0 : -1}
               style={cellBounds(layout, { row, slot })}
               onKeyDown={onKeyDown}
               onClick={(event) => {
-                moveTo({ row, slot });
+                moveTo({ row, slot: firstColumn + column });
                 void askWhy({ kind: 'slot', slot, node }, event.detail === 0 ? event.currentTarget : null);
               }}
             />

@@ -6,6 +6,7 @@ import type { SlotVote } from '../../../../core/claims/parts.ts';
 import type { SimulationInput } from '../../../../core/sim/types.ts';
 import { explainCrash, explainFailedSync } from '../../../../core/steps/disk-steps.ts';
 import { explainInput } from '../../../../core/steps/input-steps.ts';
+import { listJoinedLoadInputs } from '../../../../core/steps/load-input-steps.ts';
 import { claim, type Claims } from '../../../../core/steps/step-context.ts';
 import type { Draft } from './draft.ts';
 import { isDiskFull, type EventContext } from './event-context.ts';
@@ -79,6 +80,7 @@ function draftFault(c: EventContext, explanation: Claims): Draft {
 }
 
 function draftInput(c: EventContext, input: SimulationInput): Draft[] {
+  if (c.hasCode && listJoinedLoadInputs(c.journal).includes(c.record.number)) return [];
   const claims = explainInput(c, input, c.world.config);
   const [headline, ...rest] = claims;
   if (headline === undefined)

@@ -6,7 +6,7 @@ import type { Draft } from './draft.ts';
 import type { EventContext } from './event-context.ts';
 
 const SETUP: readonly ClaimKind[] = ['start', 'conditions', 'initial-disks', 'unsafe'];
-const FAULTS: readonly ClaimKind[] = ['input', 'input-refused', 'crash', 'restart'];
+const FAULTS: readonly ClaimKind[] = ['input', 'input-refused', 'load-set', 'crash', 'restart'];
 const DISKS: readonly ClaimKind[] = ['sync-retried', 'records-kept', 'records-lost', 'still-chosen', 'battery-outcome', 'entry-erased'];
 const NETWORK: readonly ClaimKind[] = ['dropped', 'delivery-changed', 'message-lost', 'messages-held', 'losses-end', 'sent-while-blocked'];
 const REQUESTS: readonly ClaimKind[] = ['request', 'retry', 'retry-at-leader', 'sent', 'not-leader', 'redirect', 'will-retry'];
