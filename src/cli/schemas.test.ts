@@ -22,6 +22,7 @@ interface Schema {
   readonly required?: readonly string[];
   readonly additionalProperties?: boolean;
   readonly items?: Schema;
+  readonly maxItems?: number;
   readonly pattern?: string;
   readonly minLength?: number;
   readonly maxLength?: number;
@@ -29,7 +30,7 @@ interface Schema {
   readonly maximum?: number;
 }
 const SUPPORTED_KEYWORDS =
-  '$schema title description $ref $defs oneOf const enum type properties required additionalProperties items pattern minLength maxLength minimum maximum';
+  '$schema title description $ref $defs oneOf const enum type properties required additionalProperties items maxItems pattern minLength maxLength minimum maximum';
 
 function load(name: string): Schema {
   const schema = JSON.parse(readFileSync(`public/${name}`, 'utf8')) as Schema;
@@ -61,7 +62,8 @@ function matchesSchema(root: Schema, s: Schema, v: unknown): boolean {
       (s.pattern === undefined || new RegExp(s.pattern).test(v)) && v.length >= (s.minLength ?? 0) && v.length <= (s.maxLength ?? Infinity)
     );
   if (typeof v === 'number') return v >= (s.minimum ?? -Infinity) && v <= (s.maximum ?? Infinity);
-  if (Array.isArray(v)) return s.items === undefined || v.every((item) => matchesSchema(root, s.items!, item));
+  if (Array.isArray(v))
+    return v.length <= (s.maxItems ?? Infinity) && (s.items === undefined || v.every((item) => matchesSchema(root, s.items!, item)));
   return typeof v !== 'object' || v === null || fieldsMatch(root, s, v);
 }
 

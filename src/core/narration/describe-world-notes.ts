@@ -1,5 +1,4 @@
 // Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
-import { isBlockedBySync } from '../sim/disk.ts';
 import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID, verbatim } from '../../base/index.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../consensus/index.ts';
 import type { SimulatorNote, AnyProtocol, AnyWorld } from '../sim/types.ts';
@@ -17,7 +16,7 @@ import {
   type NarrationContext,
 } from './narration-helpers.ts';
 import { termsOf } from '../sim/protocol-catalog.ts';
-import { diskRowsBetween } from '../sim/disk.ts';
+import { diskRowsBetween, isBlockedBySync } from '../sim/disk.ts';
 import { describeStaleness } from './client-reply.ts';
 
 type WorldNote = SimulatorNote<AnyProtocol>;

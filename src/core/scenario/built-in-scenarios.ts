@@ -54,9 +54,9 @@ const ORDER = [
     'wiped-disk',
     'power-failure',
   ],
-  ['client-retries', 'race', 'busy'],
+  ['client-retries', 'retried-request', 'race', 'busy'],
   ['epochs', 'leader-busy', 'card-full', 'past-capacity'],
-  ['phantom-right', 'sync-bottleneck', 'slow-follower', 'retried-request'],
+  ['phantom-right', 'sync-bottleneck', 'slow-follower'],
   ['phantom', 'stale-checkpoint', 'own-value', 'disjoint-quorums', 'runs-twice', 'read-asks-nobody', 'lease-no-bound', 'early-answers'],
   [
     'raft-figure-7',

@@ -143,9 +143,8 @@ export interface NodeViewModel {
   /** All slots up to this slot are covered by the node's checkpoint and truncated from its log. */
   readonly logFloor?: Slot;
   readonly leases?: readonly LeaseViewModel[];
-  /** When the node's processor becomes idle, and the length of its queue. */
+  /** When the node's processor becomes idle, and the length of its queue. While an fsync blocks the node, `blockedBySync` has the queue. */
   readonly processor?: { readonly busyUntil: Micros; readonly waiting: number };
-  /** Set while an fsync blocks the node. `waiting` events are queued for that reason, and `processor` does not count them. */
   readonly blockedBySync?: { readonly waiting: number };
   /** When the network card finishes sending its queue. Absent if bandwidth is unlimited. */
   readonly cardBusyUntil?: Micros;
