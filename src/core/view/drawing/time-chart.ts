@@ -102,7 +102,7 @@ export function drawTimeChart(
   const label = (value: string, y: number): ImageShape => textShape(left - text * 0.45, y, value, text, c.ink3, { anchor: 'end' });
   const grid = [top, (top + bottom) / 2].map((y) => [left, y, right, y]);
   return [
-    ...segmentShapes(grid, { stroke: c.lineSoft }),
+    ...segmentShapes(grid, { stroke: c.line, opacity: 0.55 }),
     lineShape(left, bottom, right, bottom, { stroke: c.lineStrong }),
     label('0', bottom),
     ...(largest === 0 ? [] : [label(format(scaleEnd), top + text * 0.6)]),
@@ -113,18 +113,16 @@ export function drawTimeChart(
   ];
 }
 
-/** Draws the times below a plot that ends at the height `y`. No label lies on one of the positions `avoided`. */
-export function drawTimeTicks(axis: TimeAxis, y: number, avoided: readonly number[] = []): ImageShape[] {
+/** Draws the times below a plot that ends at the height `y`. */
+export function drawTimeTicks(axis: TimeAxis, y: number): ImageShape[] {
   const { from, to, left, right, text, colors: c } = axis;
   const { every, at } = computeTimeTicks(from, to, ((to - from) * text * 4.6) / Math.max(1, right - left));
   const ticks = at.map((time) => ({ x: positionOfTime(axis, time), content: formatTick(time, every) }));
   const lines = ticks.map(({ x }) => [x, y, x, y + text * 0.25]);
   return [
     ...segmentShapes(lines, { stroke: c.lineStrong }),
-    ...ticks.flatMap(({ x, content }) => {
-      const half = estimateTextWidth(content, text) / 2;
-      const middle = Math.min(x, right - half);
-      if (avoided.some((position) => Math.abs(position - middle) < half + text * 0.15)) return [];
+    ...ticks.map(({ x, content }) => {
+      const middle = Math.min(x, right - estimateTextWidth(content, text) / 2);
       return textShape(middle, y + text * 1.2, content, text, c.ink3, { anchor: 'middle' });
     }),
   ];

@@ -16,11 +16,12 @@ import {
 } from '../drawing/time-chart.ts';
 import type { ActionMark, LoadFrame } from './load-frame.ts';
 
-export type LoadHistory = Pick<LoadFrame, 'from' | 'to' | 'points' | 'recent' | 'marks'>;
+type LoadHistory = Pick<LoadFrame, 'from' | 'to' | 'points' | 'recent' | 'marks'>;
 
 /** Sizes in multiples of the text size. */
 const TITLE_HEIGHT = 1.7;
-const AXIS_HEIGHT = 2.75;
+const MARKS_HEIGHT = 1.15;
+const AXIS_HEIGHT = 1.6;
 const SCALE_WIDTH = 3.9;
 const CHART_GAP = 0.6;
 const MIN_PLOT_HEIGHT = 2.3;
@@ -29,8 +30,8 @@ const SAMPLE_WIDTH = 1.7;
 
 /** The height of one chart, and of two above each other, in multiples of the text size. */
 export const MIN_CHARTS_HEIGHT = {
-  one: TITLE_HEIGHT + MIN_PLOT_HEIGHT + AXIS_HEIGHT,
-  two: 2 * (TITLE_HEIGHT + MIN_PLOT_HEIGHT) + CHART_GAP + AXIS_HEIGHT,
+  one: TITLE_HEIGHT + MARKS_HEIGHT + MIN_PLOT_HEIGHT + AXIS_HEIGHT,
+  two: 2 * (TITLE_HEIGHT + MIN_PLOT_HEIGHT) + MARKS_HEIGHT + CHART_GAP + AXIS_HEIGHT,
 } as const;
 
 /** A current value in a chart's title. With a line, it is also that line's key. */
@@ -118,16 +119,16 @@ function drawOutages({ points, from }: LoadHistory, axis: TimeAxis, top: number,
   ];
 }
 
-/** Later actions get room first. A label touches its line, and is left out if no wording fits. */
+/** Draws the labels above the height `y`. Later actions get room first. A label touches its line, and is left out if no wording fits. */
 function drawMarkLabels(marks: readonly ActionMark[], axis: TimeAxis, y: number): ImageShape[] {
   const { text, colors: c } = axis;
-  const gap = text * 0.7;
+  const gap = text * 0.3;
   let end = axis.right;
   return marks.toReversed().flatMap(({ at, wordings }, i, reversed) => {
     const x = positionOfTime(axis, at);
     const previous = reversed[i + 1];
     const fitting = wordings
-      .map((content) => ({ content, width: estimateTextWidth(content, text) * 1.04 }))
+      .map((content) => ({ content, width: estimateTextWidth(content, text) + text * 0.8 }))
       .filter(({ width }) => width <= end);
     if (x > end + gap / 2 || fitting.length === 0) return [];
     // A label keeps clear of the previous line if it can, so that this line gets its label too.
@@ -135,7 +136,10 @@ function drawMarkLabels(marks: readonly ActionMark[], axis: TimeAxis, y: number)
     const { content, width } = fitting.find((wording) => clearFrom + wording.width <= end) ?? fitting.at(-1)!;
     const start = Math.max(0, Math.min(end - width, Math.max(x - width / 2, Math.min(clearFrom, x))));
     end = start - gap;
-    return textShape(start + width / 2, y, content, text, c.ink, { weight: 500, anchor: 'middle' });
+    return [
+      rectShape(start, y - text * 1.4, width, text * 1.3, text * 0.65, { fill: c.cell }),
+      textShape(start + width / 2, y - text * 0.4, content, text, c.ink, { weight: 500, anchor: 'middle' }),
+    ];
   });
 }
 
@@ -149,20 +153,22 @@ function drawStack(
   const axis = { from: history.from, to: history.to, left: text * SCALE_WIDTH, right: width, text, colors };
   const scaleAxis = { ...axis, text: Math.max(minText, text * 0.92) };
   const axisTop = height - text * AXIS_HEIGHT;
-  const pitch = (axisTop + text * CHART_GAP) / charts.length;
+  const pitch = (axisTop + text * (CHART_GAP - MARKS_HEIGHT)) / charts.length;
+  const plotsTop = text * (TITLE_HEIGHT + MARKS_HEIGHT);
   const marked = history.marks.map(({ at }) => positionOfTime(axis, at));
   const plots = charts.flatMap((chart, i) => {
-    const [top, bottom] = [i * pitch + text * TITLE_HEIGHT, (i + 1) * pitch - text * CHART_GAP];
+    const top = plotsTop + i * pitch;
+    const bottom = top + pitch - text * (TITLE_HEIGHT + CHART_GAP);
     const isLast = i === charts.length - 1;
-    const lines = marked.map((x) => [x, top, x, bottom + (isLast ? text * 1.45 : 0)]);
+    const lines = marked.map((x) => [x, top, x, bottom]);
     return [
-      ...drawTitle(chart, axis, top - text * 0.6),
+      ...drawTitle(chart, axis, i === 0 ? text * (TITLE_HEIGHT - 0.6) : top - text * 0.6),
       ...drawOutages(history, scaleAxis, top, bottom, isLast && bottom - top > text * 2.6),
       ...segmentShapes(lines, { stroke: colors.ink3, dash: [text * 0.15, text * 0.22] }),
       ...drawTimeChart(chart, scaleAxis, top, bottom),
     ];
   });
-  return [...plots, ...drawTimeTicks(scaleAxis, axisTop, marked), ...drawMarkLabels(history.marks, scaleAxis, height - text * 0.3)];
+  return [...plots, ...drawTimeTicks(scaleAxis, axisTop), ...drawMarkLabels(history.marks, scaleAxis, plotsTop)];
 }
 
 /** In a low area, the charts stand side by side. If that is too narrow, the latency is only a figure. */

@@ -4,7 +4,7 @@ import { scaleLinear } from 'd3-scale';
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { errorMessageOf, formatAddress, formatDuration, formatTime } from '../../../base/index.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
-import { drawTimeChart, drawTimeTicks, type TimeAxis } from '../../../core/view/drawing/time-chart.ts';
+import { drawTimeChart, drawTimeTicks, findBurstCap, type TimeAxis } from '../../../core/view/drawing/time-chart.ts';
 import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
 import { TableHead } from '../../kit/Lists.tsx';
@@ -206,7 +206,8 @@ function Row({ row, trend, bin, axis, height }: RowProps) {
     values: metricValuesPerBin(trend, of),
     ...(i === 0 ? { color: ink, isFilled: true } : { color: ink3, isDashed: true }),
   }));
-  const shapes = drawTimeChart({ binMicros: trend.binMicros, lines, format: row.format }, axis, axis.text * 0.3, height - 1);
+  const cap = findBurstCap(trend.bins.map((_, i) => Math.max(...lines.map(({ values }) => values[i] ?? 0))));
+  const shapes = drawTimeChart({ binMicros: trend.binMicros, lines, format: row.format, cap }, axis, axis.text * 0.3, height - 1);
   return (
     <figure className="trend-row">
       <figcaption>
