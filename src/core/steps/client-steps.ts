@@ -27,6 +27,7 @@ import {
   type Claims,
   type StepContext,
 } from './step-context.ts';
+import { isHandled } from './step-memory.ts';
 import { explainWait, findMissingReply, tallyOpenRound, type Exchange } from './waits.ts';
 import { factsOf, hasAcknowledgment, type CommandRecord } from './commands/facts.ts';
 import { findMissedWrite } from './commands/missed-writes.ts';
@@ -159,7 +160,7 @@ function findDeliveredRequest({ record: { happening }, world }: StepContext): Se
 export function explainRetryArrival(c: StepContext): Claims {
   const { happening, actor: node } = c.record;
   const command = findDeliveredRequest(c);
-  if (command === null || happening.kind !== 'deliver') return [];
+  if (command === null || happening.kind !== 'deliver' || !isHandled(c.record)) return [];
   const sent = c.memory.takeExpected({ kind: 'unshown-request', command, node });
   return sent === happening.flight.sentBy ? [claim(c, 'retry-arrives', command)] : [];
 }

@@ -30,6 +30,7 @@ it.each([
   ['a candidate that has already lost', 73, 'multi-paxos'],
   ['a term that a full disk could not store', 115, 'raft'],
   ['a rival candidate that is no member', 88, 'raft'],
+  ['a retry that is queued at a blocked node', 26, 'raft'],
   ['a pending read through the log', 18, 'raft'],
   ['a stale read of an entry that was applied before its fsync', 58, 'raft'],
 ] as const)('the claims about %s are true', (_name, seed, protocol) => {
