@@ -57,7 +57,7 @@ test('the bar of episodes follows an action in a busy cluster, and lists its con
   await expect(bar).toContainText((await lab.frame()).board!.later.find(({ kind }) => kind === 'crash' || kind === 'elected')!.episode);
 });
 
-test('the notice about a new branch ends with the next step', async ({ lab, page }) => {
+test('the notice about a new branch ends with the next step', async ({ lab }) => {
   await lab.open('#world=failover');
   await expect(lab.headline()).toHaveText('A leader failover, step by step');
   await lab.button('Back').click();

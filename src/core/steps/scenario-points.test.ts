@@ -71,7 +71,10 @@ eachByTier(
   const { header, journal, opening } = opened.value;
   const { index } = makeSteppedRun(header, journal);
   const position = { event: opening.event, index: 0 };
-  const atOpening = index.upTo(position, 1).filter(({ event }) => event === opening.event);
-  const steps = [...atOpening, ...index.after(position, MAX_STEPS_TO_POINT, Infinity)];
-  expect(steps.flatMap(({ claims }) => claims.map(({ kind }) => kind))).toContain(point);
+  const steps = index.upTo(position, 1).filter(({ event }) => event === opening.event);
+  const listKinds = (): ClaimKind[] => steps.flatMap(({ claims }) => claims.map(({ kind }) => kind));
+  // Under steady load, the steps after the point lie far apart, so the search ends at the point.
+  for (let count = 0; count < MAX_STEPS_TO_POINT && !listKinds().includes(point); count++)
+    steps.push(...index.after(steps.at(-1) ?? position, 1, Infinity));
+  expect(listKinds()).toContain(point);
 });
