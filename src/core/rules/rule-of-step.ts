@@ -134,6 +134,11 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   learned: ({ leader, entries }, t) => at(leader, 'commit', { chosen: nameSlots(slotsOf(entries), t.terms) }),
   acknowledged: ({ node, tally }) => at(node, 'commit', { quorum: nameQuorumSize(tally), wait: formatNodeNames(tally.nodes) }),
   routine: ({ slots }, t) => general('commit', 'The rule at the leader', { chosen: nameSlots(slots, t.terms) }),
+  load({ report: { limits, outage } }) {
+    if (outage === 'no-leader' || limits[0] === 'elections') return general('campaign', 'The rule at each node');
+    if (limits[0] === 'window') return general('request', 'The rule at the leader');
+    return general('accept', 'The rule at each node, for every entry');
+  },
   'lease-wait': ({ leader, holders }) => at(leader, 'follower-lease', { wait: formatNodeNames(holders) }),
   gap: ({ leader, open }, t) => at(leader, 'apply', { gap: nameSlots([open], t.terms) }),
   applied: ({ node, slots, replies }, t) => at(node, 'apply', { apply: nameSlots(slots, t.terms), reply: replies.length > 0 && '' }),

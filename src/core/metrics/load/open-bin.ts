@@ -3,21 +3,22 @@ import { isClient, type Address, type Micros } from '../../../base/index.ts';
 import { repliesBeforeSync } from '../../sim/config.ts';
 import { isBlockedBySync } from '../../sim/disk.ts';
 import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/disk-fields.ts';
+import { MAX_TOTAL_NODES } from '../../sim/node-limits.ts';
 import { configuredQuorumSize } from '../../sim/quorums.ts';
 import { windowOf } from '../../sim/node-settings.ts';
 import { nodeStateReaderOf } from '../../sim/reader.ts';
 import type { AnySimNode, AnyWorld, NormalizedEventRecord, WorldConfig } from '../../sim/types.ts';
 import { findWorkingLeader } from '../../sim/working-leader.ts';
 import { latencyPercentiles } from '../counters.ts';
-import type { CommandCounts, LeaderLoad, LoadBin, NodeLoad } from './load-bin.ts';
+import type { CommandCounts, LeaderLoad, LinkTraffic, LoadBin, NodeLoad } from './load-bin.ts';
 import { countFirstAttempts, countUnsent } from './offered-commands.ts';
 
 /** A prime, so that the samples do not keep step with periodic work such as heartbeats. */
 export const SAMPLES_PER_BIN = 31;
 /** Beyond this many latencies, every second one is dropped, and only half as many of the later ones are kept. */
 const MAX_LATENCIES = 256;
-/** Above every node ID. */
-const LINK_KEY_BASE = 100;
+/** The nodes, and all clients together. */
+const ENDPOINTS = MAX_TOTAL_NODES + 1;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -25,6 +26,8 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type NodeSums = Mutable<Omit<NodeLoad, 'backlog'>>;
 
 const NO_NODE_SUMS: NodeSums = { written: 0, syncs: 0, synced: 0, syncMicros: 0, meanUnsynced: 0, diskBusy: 0 };
+
+const NO_MESSAGES: readonly number[] = Array.from({ length: ENDPOINTS * ENDPOINTS }, () => 0);
 
 const endpointOf = (address: Address): Address => (isClient(address) ? 0 : address);
 
@@ -48,7 +51,8 @@ export class OpenBin {
   private latencyStride = 1;
   private leader: Mutable<LeaderLoad> = { absent: 0, cpuBusy: 0, cardBusy: 0, linksBusy: 0, windowFull: 0, windowUsed: 0 };
   private nodes: NodeSums[] = [];
-  private messages = new Map<number, number>();
+  /** The messages on each link, at the index `from × ENDPOINTS + to`. */
+  private messages: number[] = NO_MESSAGES.slice();
 
   /** By how many the commands without a reply have grown since the bin began. */
   get growth(): number {
@@ -65,10 +69,7 @@ export class OpenBin {
     counts.unsent += unsent;
     for (const note of worldNotes) if (note.kind === 'answered') this.countReply(note.afterMicros);
     for (const note of notes) if (note.kind === 'campaigned') this.campaigns++;
-    for (const { from, to } of sent) {
-      const key = endpointOf(from) * LINK_KEY_BASE + endpointOf(to);
-      if (from !== to) this.messages.set(key, (this.messages.get(key) ?? 0) + 1);
-    }
+    for (const { from, to } of sent) if (from !== to) this.messages[endpointOf(from) * ENDPOINTS + endpointOf(to)]!++;
     if (written.length > 0 && actor > 0) this.sumsOf(actor).written += written.length;
     if (happening.kind !== 'sync' || happening.rows === 0) return;
     const sums = this.sumsOf(happening.node);
@@ -111,11 +112,7 @@ export class OpenBin {
         const [meanUnsynced, diskBusy] = [sums.meanUnsynced / SAMPLES_PER_BIN, sums.diskBusy / SAMPLES_PER_BIN];
         return { ...sums, meanUnsynced, diskBusy, backlog: measureBacklog(node, leader) };
       }),
-      traffic: [...this.messages].map(([key, messages]) => {
-        const [from, to] = [Math.floor(key / LINK_KEY_BASE), key % LINK_KEY_BASE];
-        const before = previous?.traffic.find((link) => link.from === from && link.to === to);
-        return { from, to, messages, earlier: before === undefined ? 0 : before.earlier + before.messages };
-      }),
+      traffic: this.listTraffic(previous),
     };
   }
 
@@ -125,8 +122,19 @@ export class OpenBin {
     copy.latencies = this.latencies.slice();
     copy.leader = { ...this.leader };
     copy.nodes = this.nodes.map((sums) => ({ ...sums }));
-    copy.messages = new Map(this.messages);
+    copy.messages = this.messages.slice();
     return copy;
+  }
+
+  private listTraffic(previous: LoadBin | undefined): LinkTraffic[] {
+    const traffic: LinkTraffic[] = [];
+    this.messages.forEach((messages, link) => {
+      if (messages === 0) return;
+      const [from, to] = [Math.floor(link / ENDPOINTS), link % ENDPOINTS];
+      const before = previous?.traffic.find((other) => other.from === from && other.to === to);
+      traffic.push({ from, to, messages, earlier: before === undefined ? 0 : before.earlier + before.messages });
+    });
+    return traffic;
   }
 
   private sampleLeader(world: AnyWorld, { id, node, busyUntil, inbox, disk }: AnySimNode, at: Micros): void {
