@@ -69,6 +69,11 @@ describe('in a steady load', () => {
     expect(next!.event).toBeLessThanOrEqual(3_000 + 9 * BLOCK_EVENTS);
   });
 
+  it('a search for several steps ends too', () => {
+    const steps = openSteppedScenario(steadyLoad()).index.after({ event: 1_000, index: 0 }, 2);
+    expect(steps.map(({ kind }) => kind)).toEqual(['load-unchanged', 'load-unchanged']);
+  });
+
   it('Back finds the last change without scanning the blocks in between', () => {
     const { source } = openSteppedScenario(steadyLoad());
     const requested: number[] = [];

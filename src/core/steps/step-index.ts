@@ -97,8 +97,8 @@ export class StepIndex {
     for (let n = blockOf(position.event); steps.length < count; n = this.nextBlock(n)) {
       const block = this.block(n);
       steps.push(...block.steps.filter((step) => compareStepPositions(step, position) > 0 && isListed(step, detail)));
-      const end = steps.length === 0 ? findSearchEnd(block, n - blockOf(position.event)) : undefined;
-      if (end !== undefined) return [end];
+      const end = findSearchEnd(block, n - blockOf((steps.at(-1) ?? position).event));
+      if (end !== undefined) steps.push(end);
       if (block.isLast || block.isSettled || (steps.length > 0 && n >= blockOf(position.event + maxEvents))) break;
     }
     return steps.slice(0, count);

@@ -78,8 +78,11 @@ function estimateGains(bins: readonly LoadBin[], world: AnyWorld): Partial<Recor
   const isSatisfied = isOpenLoop && !isSaturated(bins, config);
   // A command circulates through the window if that is full, and otherwise through its client.
   const circulating = isWindowFull ? windowOf(world) : config.load === 'closed' ? config.clients : meanOver(bins, (bin) => bin.waiting);
-  const commandsPerSlot = isWindowFull || deciding === null ? 1 : sumOver(bins, (bin) => bin.done) / sumForNode(bins, deciding, 'written');
-  const atDisk = deciding === null ? 0 : (sumForNode(bins, deciding, 'meanUnsynced') / bins.length) * Math.max(1, commandsPerSlot);
+  const slots = deciding === null ? 0 : sumForNode(bins, deciding, 'written');
+  const commandsPerSlot = Math.min(config.batchSize, Math.max(1, sumOver(bins, (bin) => bin.done) / Math.max(1, slots)));
+  const atDisk = deciding === null ? 0 : (sumForNode(bins, deciding, 'meanUnsynced') / bins.length) * (isWindowFull ? 1 : commandsPerSlot);
+  // Closed-loop clients save only the time that they wait for a slot.
+  const windowGain = config.load === 'closed' ? 1 / (1 - leaderShare(bins, 'meanQueued') / config.clients) : isWindowFull ? MAX_GAIN : 1;
   const gainOf = (name: SerialResource): number => {
     if (isSatisfied) return 1;
     if (utilization[name] >= SATURATED) return headroom(name);
@@ -87,11 +90,16 @@ function estimateGains(bins: readonly LoadBin[], world: AnyWorld): Partial<Recor
     return Math.min(headroom(name), 1 / (1 - timeShare / 2));
   };
   return {
-    window: isWindowFull ? headroom() : 1,
-    clients: isWindowFull ? 1 : Math.min(headroom(), 1 / windowUsed),
+    window: Math.min(headroom(), windowGain),
+    // More clients fill the rest of the window and of its batches.
+    clients: isWindowFull ? 1 : Math.min(headroom(), config.batchSize / commandsPerSlot / windowUsed),
     ...Object.fromEntries(resources.map((name) => [name, gainOf(name)])),
   };
 }
+
+/** Whether leaders are elected, and then last only while proposals stand in for their heartbeats. More clients can end such elections. */
+const dependsOnTraffic = (bins: readonly LoadBin[], { heartbeatMicros, electionTimeoutMicros }: WorldConfig): boolean =>
+  heartbeatMicros > electionTimeoutMicros && meanOver(bins, ({ leader }) => leader.absent) < 0.8;
 
 /** `hasElections` if elections have recurred during the bins. */
 export function findLimits(bins: readonly LoadBin[], world: AnyWorld, hasElections: boolean): LoadLimit[] {
@@ -104,5 +112,6 @@ export function findLimits(bins: readonly LoadBin[], world: AnyWorld, hasElectio
     .filter(([, gain]) => gain >= MIN_GAIN)
     .sort((a, b) => b[1] - a[1]);
   if (best === undefined) return [];
+  if (best[0] === 'elections' && hasReplies && dependsOnTraffic(bins, world.config)) return ['elections', 'clients'];
   return second !== undefined && second[1] - 1 >= CLOSE_SHARE * (best[1] - 1) ? [best[0], second[0]] : [best[0]];
 }

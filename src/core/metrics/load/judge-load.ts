@@ -119,7 +119,15 @@ function trimToSteadyRate(bins: readonly LoadBin[]): readonly LoadBin[] {
     return bins[first]!.done > 0 && Math.abs(early! - late!) <= most / 5 + 2 * Math.sqrt(most);
   };
   const first = bins.findIndex((_, i) => isSteadyFrom(i));
-  return first < 0 ? bins : bins.slice(first);
+  // Slow replies come in bursts. They count from the first bin in which the leader had work.
+  return bins.slice(
+    first >= 0
+      ? first
+      : Math.max(
+          0,
+          bins.findIndex(({ leader }) => leader.windowUsed > 0),
+        ),
+  );
 }
 
 /** Returns null while the evidence does not suffice. `steady` are the bins since the last disturbance. */

@@ -19,7 +19,7 @@ export interface NodeLoad {
   readonly backlog: number;
 }
 
-/** Shares of the bin's time, from 0 to 1. */
+/** Shares of the bin's time, from 0 to 1, and means over it. */
 export interface LeaderLoad {
   /** No leader could reach a quorum. */
   readonly absent: number;
@@ -27,10 +27,12 @@ export interface LeaderLoad {
   readonly cardBusy: number;
   /** The links to enough followers for a quorum were all sending. */
   readonly linksBusy: number;
-  /** Requests waited for a slot, and the window had none. */
+  /** A whole batch of requests waited for a slot, and the window had none. */
   readonly windowFull: number;
   /** The mean share of the window that was in use. */
   readonly windowUsed: number;
+  /** The mean number of requests that waited while the window had no slot. */
+  readonly meanQueued: number;
 }
 
 /** `from` or `to` is 0 for all clients together. */

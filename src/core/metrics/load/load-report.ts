@@ -19,7 +19,7 @@ export type LoadLimit = 'disks' | 'window' | 'cpu' | 'card' | 'links' | 'electio
 export type OutageCause = 'no-leader' | 'stranded';
 
 /** The disk that completes the fastest quorum. */
-export interface DecidingDisk {
+interface DecidingDisk {
   readonly syncMicros: Micros;
   readonly recordsPerSync: number;
 }

@@ -49,7 +49,7 @@ export class OpenBin {
   private latencies: Micros[] = [];
   /** One of this many replies adds its latency. */
   private latencyStride = 1;
-  private leader: Mutable<LeaderLoad> = { absent: 0, cpuBusy: 0, cardBusy: 0, linksBusy: 0, windowFull: 0, windowUsed: 0 };
+  private leader: Mutable<LeaderLoad> = { absent: 0, cpuBusy: 0, cardBusy: 0, linksBusy: 0, windowFull: 0, windowUsed: 0, meanQueued: 0 };
   private nodes: NodeSums[] = [];
   /** The messages on each link, at the index `from × ENDPOINTS + to`. */
   private messages: number[] = NO_MESSAGES.slice();
@@ -152,7 +152,9 @@ export class OpenBin {
     }
     const used = Math.min(1, Math.max(reader.open(node), node.log.last() - node.commitIndex) / windowOf(world));
     leader.windowUsed += used;
-    if (used === 1 && reader.queued(node) > 0) leader.windowFull++;
+    if (used < 1) return;
+    leader.meanQueued += reader.queued(node);
+    if (reader.queued(node) >= config.batchSize) leader.windowFull++;
   }
 
   private countReply(micros: Micros): void {
