@@ -29,7 +29,7 @@ export const ANIMATION_CUTOFF_SPEED = 20;
 /** A view update that is late by less than this much real time does not move the playhead backward. */
 const BACKWARD_TOLERANCE_MS = 120;
 
-const rateOf = ({ automatic, speed }: ViewUpdateMessage): number => automatic?.rate ?? speed;
+export const playbackRateOf = ({ automatic, speed }: ViewUpdateMessage): number => automatic?.rate ?? speed;
 
 /** A caption must change together with the picture. */
 const hasOtherCaption = ({ board: a }: Frame, { board: b }: Frame): boolean =>
@@ -121,7 +121,7 @@ export class FrameSource {
     const m = this.#message;
     if (m === null || this.#host === null) return 0;
     if (!m.playing) return m.shownAt;
-    const t = this.#anchor + (this.#host.now() - this.#since) * MICROS_PER_MILLI * rateOf(m);
+    const t = this.#anchor + (this.#host.now() - this.#since) * MICROS_PER_MILLI * playbackRateOf(m);
     return m.frame.nextAt === null ? t : Math.min(t, m.frame.nextAt);
   }
 
@@ -129,7 +129,7 @@ export class FrameSource {
   #continues(last: ViewUpdateMessage, next: ViewUpdateMessage, before: Micros): boolean {
     if (!last.playing || !next.playing || next.frame.event < last.frame.event) return false;
     const ahead = before - next.shownAt;
-    return ahead > 0 && ahead < BACKWARD_TOLERANCE_MS * MICROS_PER_MILLI * rateOf(next);
+    return ahead > 0 && ahead < BACKWARD_TOLERANCE_MS * MICROS_PER_MILLI * playbackRateOf(next);
   }
 
   #wake(): void {

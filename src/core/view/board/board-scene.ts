@@ -51,6 +51,8 @@ export interface BoardScene {
   readonly delivery?: { readonly flight: number; readonly share: number };
   /** Virtual time, which positions the messages in flight. */
   readonly t: Micros;
+  /** Positions the dots of the zoomed-out board instead of `t`. During playback, it can be slightly ahead. */
+  readonly streamTime?: Micros | undefined;
   /** How far the step's new messages and proposals have come into view, from 0 to 1. */
   readonly progress: number;
   readonly colors: ThemeColors;

@@ -8,7 +8,7 @@ import { drawLoadCharts } from './draw-load-charts.ts';
 import { drawLoadCluster } from './draw-load-cluster.ts';
 import { countLeaderRows, drawQueues, placeDiskRow } from './draw-queues.ts';
 import type { LoadFrame } from './load-frame.ts';
-import { layOutQueues } from './queue-layout.ts';
+import { layOutQueues, type QueueLayout } from './queue-layout.ts';
 
 /** The charts change once per bin, but are drawn on every animation frame. The page does not render the same array again. */
 let lastCharts: { readonly key: string; readonly shapes: readonly ImageShape[] } | null = null;
@@ -18,6 +18,17 @@ function drawChartsOnce({ from, to, points, recent, marks }: LoadFrame, area: Bo
   const key = JSON.stringify([history, area, colors, currentNotation()]);
   if (lastCharts?.key !== key) lastCharts = { key, shapes: drawLoadCharts(history, area, colors) };
   return lastCharts.shapes;
+}
+
+/** One frame can be drawn many times while only its dots move. */
+let lastQueues: { readonly inputs: readonly unknown[]; readonly shapes: readonly ImageShape[] } | null = null;
+
+function drawQueuesOnce(scene: BoardScene, load: LoadFrame, layout: QueueLayout): readonly ImageShape[] {
+  const { frame, step, colors, highlight, hidden } = scene;
+  const inputs = [frame, load, step, colors, currentNotation(), JSON.stringify([layout, highlight, hidden])];
+  if (lastQueues?.inputs.every((input, i) => input === inputs[i]) !== true)
+    lastQueues = { inputs, shapes: drawQueues(scene, load, layout) };
+  return lastQueues.shapes;
 }
 
 /** Draws the queues and the charts in an area whose top left corner is at `x` and `y`. */
@@ -33,7 +44,7 @@ export function drawLoadPanel(
   const { chartsTop, text, minText, diskWidth: w, rowHeight: h } = layout;
   const charts = drawChartsOnce(load, { width: area.width, height: area.height - chartsTop, text, minText }, scene.colors);
   return {
-    shapes: [makeGroupShape(x, y, drawQueues(scene, load, layout)), makeGroupShape(x, y + chartsTop, charts)],
+    shapes: [makeGroupShape(x, y, drawQueuesOnce(scene, load, layout)), makeGroupShape(x, y + chartsTop, charts)],
     disks: nodes.map(({ id }, i) => {
       const corner = placeDiskRow(layout, i);
       return { node: id, box: { x: x + corner.x + w / 2, y: y + corner.y + h / 2, w, h } };

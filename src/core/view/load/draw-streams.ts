@@ -82,7 +82,7 @@ export function drawStreams(scene: BoardScene, load: LoadFrame, layout: ClusterL
     const key = `${style.color} ${style.isReply}`;
     if (!groups.has(key)) groups.set(key, { ...style, dots: [] });
     const lane = laneBetween(layout, stream.from, stream.to, text * LANE_OFFSET);
-    groups.get(key)!.dots.push(...placeDots(stream, load, scene.t).map((share) => pointBetween(...lane, share)));
+    groups.get(key)!.dots.push(...placeDots(stream, load, scene.streamTime ?? scene.t).map((share) => pointBetween(...lane, share)));
   }
   return [...groups.values()].flatMap(({ dots, color, isReply }) =>
     dots.length === 0 ? [] : drawDots(dots, text, color, isReply ? scene.colors.surface : null),

@@ -25,6 +25,7 @@ import { BoardDescription } from './BoardDescription.tsx';
 import { BoardTargets } from './BoardTargets.tsx';
 import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
+import { useStreamTime } from './use-stream-time.ts';
 import './board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
@@ -143,8 +144,10 @@ interface MovingPictureProps {
 /** The part of the board that follows the playhead on every animation frame. */
 function MovingPicture({ published, sceneAt, draw, motion, canAsk, isHeld }: MovingPictureProps) {
   const isTooFast = useRunState((s) => s.playing && s.speed > 1);
-  const scene = sceneAt(usePlayhead(published, isTooFast ? null : frameSource));
-  const { frame } = scene;
+  const isPlaying = useRunState((s) => s.playing);
+  const atPlayhead = sceneAt(usePlayhead(published, isTooFast ? null : frameSource));
+  const { frame, isStill = false } = atPlayhead;
+  const scene = { ...atPlayhead, streamTime: useStreamTime(isPlaying && !isStill && frame.board?.load !== undefined) };
   const drawing = isHeld ? null : draw(scene);
   return (
     <>
