@@ -36,6 +36,14 @@ it.each(['', 'engine 6\n'])('shows the description only at the opening, and keep
   expect([page.frame.frame.openingCaption, page.frame.frame.board?.step?.kind]).toEqual([undefined, 'elected']);
 });
 
+it('keeps the description on the zoomed-out board until the first step about the load', async () => {
+  const page = await openFile(findBuiltInScenario('busy')!.text);
+  await page.request('run-until', { condition: 'acknowledged 30', speed: null });
+  expect(page.frame.frame.openingCaption?.title).toBe('A full pipeline window');
+  await page.request('run-until', { condition: 'acknowledged 160', speed: null });
+  expect([page.frame.frame.openingCaption, page.frame.frame.board?.recentStep?.kind]).toEqual([undefined, 'load']);
+});
+
 it('keeps the introduction in the store and in a link', async () => {
   const device = new FakeBrowserStorage();
   const page = await openFile(SCENARIO, device);

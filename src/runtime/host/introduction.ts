@@ -1,5 +1,5 @@
 // A scenario's description and suggestions, as a run stores them and as the page shows them.
-import { currentNotation, truncateText } from '../../base/index.ts';
+import { currentNotation, truncateText, type EventNumber } from '../../base/index.ts';
 import { findForkParent } from '../../core/history/branch.ts';
 import { ANNOTATION_LIMITS, type Introduction } from '../../core/history/run-annotations.ts';
 import type { LoadedScenario } from '../../core/scenario/execute-scenario.ts';
@@ -34,10 +34,16 @@ export function wordIntroduction({ timeline: { annotations } }: LiveRun): Scenar
   return rewordBuiltInProse?.(stored) ?? stored;
 }
 
+/** Whether the zoomed-out board has moved on from `opening`, and has had no step since. */
+const awaitsFirstStep = (board: Frame['board'], event: EventNumber, opening: EventNumber): boolean =>
+  board?.zoom === 'out' && opening < event && (board.recentStep?.event ?? 0) <= opening;
+
 /** A move to a step at the same event shows that step's caption instead, so that no step is hidden. So does a violation. */
-export function findOpeningCaption(run: LiveRun): Frame['openingCaption'] {
+export function findOpeningCaption(run: LiveRun, board: Frame['board']): Frame['openingCaption'] {
   const { shown, current, annotations } = run.timeline;
-  const isAtOpening = shown.event === annotations.introduction?.event && findForkParent(current, shown.event).parent === null;
+  const opening = annotations.introduction?.event;
+  if (opening === undefined || findForkParent(current, shown.event).parent !== null) return undefined;
+  const isAtOpening = shown.event === opening || awaitsFirstStep(board, shown.event, opening);
   if (!isAtOpening || run.steps.isSelected || shown.violation !== null) return undefined;
   const { title, description } = wordIntroduction(run)!;
   return description === '' ? undefined : { title, description };

@@ -169,12 +169,13 @@ export class PageUpdateSender {
     this.frameDue = false;
     this.unpainted = true;
     const { violationCause, notices } = this.engineFaultsOf(run.timeline);
-    const openingCaption = findOpeningCaption(run);
+    const boardPart = this.boardOf(run);
+    const openingCaption = findOpeningCaption(run, boardPart.board);
     const frame = {
       ...buildDisplayedFrame(run.timeline, this.view),
       ...(violationCause === null ? {} : { violationCause }),
       ...(openingCaption && { openingCaption }),
-      ...this.boardOf(run),
+      ...boardPart,
     };
     this.wasBoardPartial = frame.board?.isPartial === true;
     this.frameDue = this.wasBoardPartial;
