@@ -1,5 +1,6 @@
 // Injects each disk fault by keyboard and checks the node card, stored log and event list. Also covers rejoining under a new identity after
 // disk loss (rule D8).
+import { findBuiltInScenario } from '../src/core/scenario/built-in-scenarios.ts';
 import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
@@ -101,7 +102,7 @@ test(
     await expect(lab.card(3)).toHaveAccessibleName(/record 3 of its log is damaged/);
 
     await user.closeDrawer();
-    await user.world('Disk: battery-backed cache');
+    await lab.world(findBuiltInScenario('disk-battery')!.text);
     const disks = await user.drawerFromMenu('Experiment', 'Disks');
     await user.choose(disks.getByRole('radiogroup', { name: 'Node', exact: true }), 'n2');
     await user.press(disks.getByRole('button', { name: 'Fail battery' }));

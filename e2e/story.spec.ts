@@ -15,6 +15,7 @@ test('the chapters play from their buttons, and the story survives a detour and 
   await expect(lab.headline()).toHaveText('The no-op has unblocked the log.');
   await lab.button('Chapter 5: Take a checkpoint').click();
   await expect(lab.button('See it in Raft')).toBeVisible();
+  await expect(lab.button('See it under load')).toBeVisible();
   expect((await lab.run()).branches).toHaveLength(1);
 
   await page.reload();

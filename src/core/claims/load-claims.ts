@@ -100,6 +100,11 @@ function describeSharedFsync({ report: { disk }, setup }: Load): string[] {
   return [`With group commit, one fsync of about ${formatDuration(roundMicros(disk.syncMicros))} covers ${records} records on average.`];
 }
 
+const describeBatching = ({ setup }: Load): string[] =>
+  setup.batchSize === 1
+    ? []
+    : [`With batching, up to ${setup.batchSize} ${nounOf(setup)}s share one log entry, so they need fewer messages and fsyncs.`];
+
 function wordKeepingUp(load: Load, t: Vocabulary): string[] {
   const { report, setup } = load;
   const latency =
@@ -107,11 +112,16 @@ function wordKeepingUp(load: Load, t: Vocabulary): string[] {
   if (setup.perSecond !== null) {
     const isSpare = report.limits.length === 1 && report.limits[0] === 'clients';
     const sentence = latency.map((text) => `${text}${isSpare ? ', and only the clients’ rate limits the throughput' : ''}.`);
-    return [`The cluster keeps up with ${nameRate(setup.perSecond, setup)}.`, ...sentence, ...describeSharedFsync(load)];
+    return [
+      `The cluster keeps up with ${nameRate(setup.perSecond, setup)}.`,
+      ...sentence,
+      ...describeSharedFsync(load),
+      ...describeBatching(load),
+    ];
   }
   const limit = report.limits.length === 0 ? '' : `, and ${nameLimits(report.limits)}`;
   const reasons = report.limits.length > 1 || report.limits[0] !== 'clients' ? explainLimits(load, t) : describeSharedFsync(load);
-  return [describeRates(load), ...latency.map((text) => `${text}${limit}.`), ...reasons];
+  return [describeRates(load), ...latency.map((text) => `${text}${limit}.`), ...reasons, ...describeBatching(load)];
 }
 
 function wordOverload(load: Load, t: Vocabulary): string[] {

@@ -11,6 +11,8 @@ import { parseScenario } from './parse-scenario.ts';
 import { DEFAULT_SCENARIO, BUILT_IN_SCENARIOS, LISTED_SCENARIOS, builtInScenarioText } from './built-in-scenarios.ts';
 
 const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
+  'under-load': 'I5',
+  'raft-under-load': 'R4',
   'one-phase': 'I6',
   phantom: 'I9',
   'own-value': 'I5',
@@ -25,6 +27,8 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   'raft-trust-heartbeat': 'R5',
   'raft-longest-log': 'R4',
 };
+/** These scenarios open before a violation that their own lines cause. */
+const VIOLATIONS_IN_SETUP: Readonly<Record<string, string>> = { 'one-phase': 'I5', 'under-load': 'I4' };
 /** The conditions that must hold, in order, when each scenario continues without inputs. */
 const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'five-chapters': ['election'],
@@ -37,6 +41,8 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'late-proposer': ['adoption 1 n5', 'chosen 1 v=tea on n5'],
   livelock: ['refusal', 'back-off n4', 'chosen 1 v=milk everywhere'],
   'two-proposers': [],
+  'under-load': ['election'],
+  'raft-under-load': ['election'],
   failover: ['election n1', 'no-op 4'],
   calm: ['election', 'applied 3 everywhere'],
   'nine-nodes': ['applied 8 everywhere'],
@@ -61,7 +67,9 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'catch-up': ['catch-up n4', 'applied 16 everywhere'],
   lossy: ['loss any', 'acknowledged 12'],
   'heavy-tail': ['election', 'step-down n1', 'acknowledged 20'],
+  'nearest-quorum': ['applied 2 on n3'],
   'three-regions': ['answer c3', 'acknowledged 30', 'leader n1'],
+  'slow-minority': ['applied 3 on n2'],
   'slow-disk': ['acknowledged 20'],
   'group-commit': ['acknowledged 60'],
   'torn-tail': ['acknowledged 10'],
@@ -99,6 +107,7 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'lease-drift': ['lease-refusal', 'election', 'leader n2 or leader n3'],
   'follower-read': ['applied 2 on n2'],
   'follower-lease': ['read', 'acknowledged 30'],
+  'batched-writes': ['acknowledged 500'],
   epochs: ['proposal', 'acknowledged 120'],
   'leader-busy': ['acknowledged 60'],
   'card-full': ['acknowledged 60'],
@@ -184,8 +193,7 @@ describe('each built-in scenario', () => {
     BUILT_IN_SCENARIOS.map((w) => [w.id, w] as const),
   )('%s opens in the expected state and continues as expected', (id, w) => {
     const o = openOrThrow(w.text);
-    // This chapter opens at its start, and its lines continue past the violation.
-    const violationInSetup = id === 'one-phase' ? 'I5' : undefined;
+    const violationInSetup = VIOLATIONS_IN_SETUP[id];
     expect(o.violation?.invariant).toBe(violationInSetup);
     const { world, checks, violation } = replayToStart(o);
     expect(violation?.invariant).toBe(violationInSetup);

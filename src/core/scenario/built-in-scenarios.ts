@@ -7,7 +7,19 @@ export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.
 
 /** The IDs in display order, with one array for each group. */
 const ORDER = [
-  ['five-chapters', 'raft-five-chapters', 'story', 'raft-story', 'intro', 'raft-intro', 'failover', 'calm', 'nine-nodes'],
+  [
+    'five-chapters',
+    'raft-five-chapters',
+    'story',
+    'raft-story',
+    'intro',
+    'raft-intro',
+    'under-load',
+    'raft-under-load',
+    'failover',
+    'calm',
+    'nine-nodes',
+  ],
   ['one-phase', 'late-proposer', 'livelock', 'two-proposers'],
   ['leader-dies', 'duelling', 'by-hand', 'paused', 'churn', 'short-timeout', 'lazy', 'basic'],
   [
@@ -21,6 +33,7 @@ const ORDER = [
     'catch-up',
     'lossy',
     'heavy-tail',
+    'nearest-quorum',
     'three-regions',
   ],
   [
@@ -39,6 +52,7 @@ const ORDER = [
   ['read-modes', 'lease-drift', 'follower-lease', 'follower-read'],
   ['transfer', 'ballot-election', 'flexible-quorums', 'thrifty', 'thrifty-leader', 'witness'],
   [
+    'slow-minority',
     'slow-disk',
     'blocking-fsync',
     'group-commit',
@@ -55,7 +69,7 @@ const ORDER = [
     'power-failure',
   ],
   ['client-retries', 'retried-request', 'race', 'busy'],
-  ['epochs', 'leader-busy', 'card-full', 'past-capacity'],
+  ['batched-writes', 'epochs', 'leader-busy', 'card-full', 'past-capacity'],
   ['phantom-right', 'sync-bottleneck', 'slow-follower'],
   ['phantom', 'stale-checkpoint', 'own-value', 'disjoint-quorums', 'runs-twice', 'read-asks-nobody', 'lease-no-bound', 'early-answers'],
   [
@@ -97,6 +111,19 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'recovery',
   'torn-tail',
   'lost-disk',
+  'slow-disk',
+  'three-regions',
+  'epochs',
+  // Replaced by the story about load, and by the lesson on fsync.
+  'sync-bottleneck',
+  'group-commit',
+  'disk-spinning',
+  'disk-ssd',
+  'disk-nvme',
+  'disk-battery',
+  'early-answers',
+  // Raft's first story offers it.
+  'raft-under-load',
 ]);
 
 const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>

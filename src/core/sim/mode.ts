@@ -36,6 +36,8 @@ export interface Mode extends Capabilities {
   readonly unusedSettings: readonly ConfigFieldName[];
   /** The ID of the built-in scenario that tells the opening story in this mode. */
   readonly storyScenarioId: string;
+  /** The ID of the built-in scenario about load, which the opening story offers at its end. */
+  readonly loadScenarioId?: string;
   /** The terms and the help texts follow the current notation. */
   readonly terms: Terms;
   readonly help: ProtocolHelp;

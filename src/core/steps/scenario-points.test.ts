@@ -8,7 +8,10 @@ import { makeSteppedRun } from './testing.ts';
 
 const MAX_STEPS_TO_POINT = 15;
 
-/** The claim that makes each scenario's point. `by-hand` and `two-proposers` have none, because they wait for the user. */
+/**
+ * The claim that makes each scenario's point. `by-hand` and `two-proposers` have none, because they wait for the user. The scenarios
+ * under heavy load are in `load-scenarios.test.ts`.
+ */
 const POINTS: Readonly<Record<string, ClaimKind>> = {
   failover: 'fill',
   calm: 'applied',
@@ -26,6 +29,8 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   chain: 'vote-refused',
   'catch-up': 'catch-up',
   lossy: 'resend',
+  'heavy-tail': 'timeout-too-short',
+  'nearest-quorum': 'remote-quorum',
   'checkpoints-coordinated': 'checkpoint-round-ended',
   'checkpoint-recovery': 'restart',
   'members-pause': 'in-effect',
@@ -37,6 +42,7 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'ballot-election': 'elected',
   'flexible-quorums': 'learned',
   witness: 'catch-up',
+  'slow-minority': 'quorum-fsync',
   'disk-full': 'not-awaited',
   'torn-write': 'entry-erased',
   'wiped-disk': 'not-awaited',

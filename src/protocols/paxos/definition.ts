@@ -73,6 +73,7 @@ const MULTI_PAXOS_MODE: Mode = {
   ...LOG_MODE,
   config: { protocol: 'multi-paxos', oneValue: false },
   storyScenarioId: 'five-chapters',
+  loadScenarioId: 'under-load',
   unusedSettings: ONE_VALUE_SETTINGS,
   get terms(): Terms {
     return paxosTerms();

@@ -33,6 +33,7 @@ export const RAFT_DEFINITION: ProtocolDefinition<Raft> = {
       config: { protocol: 'raft', oneValue: false },
       unusedSettings: [],
       storyScenarioId: 'raft-five-chapters',
+      loadScenarioId: 'raft-under-load',
       terms: RAFT_TERMS,
       help: RAFT_HELP,
     },

@@ -57,7 +57,7 @@ export const LOAD_CHECKS: Checks<'load' | 'follower-lag' | 'load-unchanged'> = {
     const { config } = scene.previous;
     checkFigures(claim, scene);
     checkState(claim);
-    for (const name of ['clients', 'syncPolicy', 'clientTimeoutMicros', 'electionTimeoutMicros'] as const)
+    for (const name of ['clients', 'batchSize', 'syncPolicy', 'clientTimeoutMicros', 'electionTimeoutMicros'] as const)
       ensureEqual(setup[name], config[name], name);
     ensureEqual(setup.perSecond, config.load === 'open' ? config.clients * config.openPerSecond : null, 'rate');
     ensure(setup.hasReads || config.readPercent === 0, 'the clients also read');

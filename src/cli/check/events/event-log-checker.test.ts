@@ -43,6 +43,7 @@ describe('runs with all rules on', () => {
       'one-phase': ['quorum', 'agreement'],
       'own-value': ['adoption', 'agreement'],
       'disjoint-quorums': ['agreement', 'results', 'digest', 'linearizability'],
+      'under-load': expect.arrayContaining(['sent-before-sync']),
       'early-answers': ['sent-before-sync', 'quorum'],
     });
   });

@@ -50,7 +50,10 @@ export interface LoadReport {
 }
 
 /** The settings in force, as far as the sentences about load name them. */
-export interface LoadSetup extends Pick<WorldConfig, 'clients' | 'syncPolicy' | 'clientTimeoutMicros' | 'electionTimeoutMicros'> {
+export interface LoadSetup extends Pick<
+  WorldConfig,
+  'clients' | 'batchSize' | 'syncPolicy' | 'clientTimeoutMicros' | 'electionTimeoutMicros'
+> {
   /** The rate that all open-loop clients together are set to. Null for a closed loop. */
   readonly perSecond: number | null;
   readonly hasReads: boolean;

@@ -13,9 +13,10 @@ const MAX_BINS = 64;
 const MAX_CHANGES = 16;
 
 function describeSetup(world: AnyWorld, isHeavy: boolean): LoadSetup {
-  const { clients, syncPolicy, clientTimeoutMicros, electionTimeoutMicros, load, openPerSecond, readPercent } = world.config;
+  const { clients, batchSize, syncPolicy, clientTimeoutMicros, electionTimeoutMicros, load, openPerSecond, readPercent } = world.config;
   return {
     clients,
+    batchSize,
     syncPolicy,
     clientTimeoutMicros,
     electionTimeoutMicros,

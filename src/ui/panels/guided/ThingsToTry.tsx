@@ -1,11 +1,13 @@
-// What a visitor can do at a summary: experiments that suit the cluster's state and, after the story, the other protocol and the lessons.
-import { termsOf } from '../../../core/sim/protocol-catalog.ts';
+// What a visitor can do at a summary: experiments that suit the cluster's state and, after the story, what to see next.
+import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { modeOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { restartNode, sendSimInput, setNodeSyncLatency } from '../../state/actions.ts';
+import { openBuiltInScenario } from '../../state/open-run.ts';
 import type { Permissions } from '../../state/run-state.ts';
 import { runScript } from '../../state/scripts.ts';
 
@@ -41,6 +43,7 @@ function listSuggestions(frame: Frame): Suggestion[] {
 export function ThingsToTry({ frame }: { readonly frame: Frame }) {
   const isPaxos = (frame.config.protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL;
   const otherProtocol = termsOf({ protocol: isPaxos ? 'raft' : DEFAULT_PROTOCOL }).title;
+  const { loadScenarioId } = modeOf(frame.config);
   const suggestions = listSuggestions(frame).slice(0, MAX_SUGGESTIONS);
   return (
     <div className="story-controls" role="group" aria-label="What to try next">
@@ -51,6 +54,9 @@ export function ThingsToTry({ frame }: { readonly frame: Frame }) {
       ))}
       {frame.board?.story !== undefined && (
         <>
+          {loadScenarioId !== undefined && (
+            <Button onClick={() => void openBuiltInScenario(findBuiltInScenario(loadScenarioId)!)}>See it under load</Button>
+          )}
           <CommandButton command={isPaxos ? 'useRaft' : 'usePaxos'} label={`See it in ${otherProtocol}`} />
           <CommandButton command="continuePath" label="Go on to the lessons" variant="primary" />
         </>

@@ -127,7 +127,7 @@ describe('the built-in scenarios', () => {
   });
   it.each([
     ['failover', /^failover$/],
-    ['fsync', /^(slow-disk|sync-bottleneck)$/],
+    ['fsync', /^(slow-minority|blocking-fsync|under-load)$/],
     ['snapshot', /^(narrow-link|slow-follower)$/],
     ['install', /^(narrow-link|slow-follower)$/],
     ['InstallSnapshot', /^(narrow-link|slow-follower)$/],
@@ -140,7 +140,7 @@ describe('the built-in scenarios', () => {
     ['compaction', /^slow-follower$/],
     ['noop', /^(failover|lost-accept)$/],
     ['prevote', /^chain$/],
-    ['WAL', /^(torn-write|sync-bottleneck|checkpoint-recovery)$/],
+    ['WAL', /^(torn-write|slow-minority|checkpoint-recovery)$/],
     ['exactly once', /retr/],
     ['gc pause', /^paused$/],
   ])('rank a relevant scenario first for “%s”', (query, id) => {
