@@ -20,5 +20,5 @@ test('the chapters play from their buttons, and the story survives a detour and 
 
   await page.reload();
   await lab.button('See it in Raft').click();
-  await expect.poll(async () => (await lab.run()).title).toBe('Raft in five chapters');
+  await expect.poll(async () => (await lab.run()).title).toBe('Raft: a story in five chapters');
 });

@@ -88,7 +88,7 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'blocking-fsync': ['step-down n1', 'acknowledged 2'],
   'blocking-checkpoint': ['applied 2 everywhere'],
   'idle-checkpoint': ['truncated 50 everywhere'],
-  'independent-checkpoints': ['truncated 3 everywhere'],
+  'own-checkpoints': ['truncated 3 everywhere'],
   'checkpoint-pause': ['checkpointed', 'acknowledged 40'],
   'narrow-link': ['installed n5', 'applied 36 everywhere'],
   recovery: ['acknowledged 40'],

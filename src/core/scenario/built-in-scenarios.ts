@@ -38,7 +38,7 @@ const ORDER = [
   ],
   [
     'checkpoints-own',
-    'independent-checkpoints',
+    'own-checkpoints',
     'checkpoints-coordinated',
     'checkpoint-pause',
     'blocking-checkpoint',

@@ -18,8 +18,10 @@ export const canZoomOut = ({ load, world }: Moment, view: BoardView): boolean =>
 /** Returns the last input's step or the load's last report, whichever is later. Neither needs a search. */
 export function findOverviewStep({ event, load }: Moment, journal: readonly InputJournalEntry[], steps: StepIndex): Step | null {
   const input = journal[countAppliedInputs(journal, event) - 1];
-  for (const at of [(input?.event ?? -1) + 1, load.latest?.event ?? 0, 0].sort((a, b) => b - a)) {
-    const step = steps.at(at).findLast(isOverviewStep);
+  // Until the first report, the election says more than the start without a leader.
+  const isShown = (step: Step): boolean => isOverviewStep(step) || (load.latest === null && step.kind === 'elected');
+  for (const at of [(input?.event ?? -1) + 1, load.latest?.event ?? load.disturbedAt, 0].sort((a, b) => b - a)) {
+    const step = steps.at(at).findLast(isShown);
     if (step !== undefined) return step;
   }
   return null;

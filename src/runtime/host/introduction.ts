@@ -34,9 +34,9 @@ export function wordIntroduction({ timeline: { annotations } }: LiveRun): Scenar
   return rewordBuiltInProse?.(stored) ?? stored;
 }
 
-/** Whether the zoomed-out board has moved on from `opening`, and has had no step since. */
+/** Whether the zoomed-out board has moved on from `opening`, and has had no step since but the first election. */
 const awaitsFirstStep = (board: Frame['board'], event: EventNumber, opening: EventNumber): boolean =>
-  board?.zoom === 'out' && opening < event && (board.recentStep?.event ?? 0) <= opening;
+  board?.zoom === 'out' && opening < event && ((board.recentStep?.event ?? 0) <= opening || board.recentStep?.kind === 'elected');
 
 /** A move to a step at the same event shows that step's caption instead, so that no step is hidden. So does a violation. */
 export function findOpeningCaption(run: LiveRun, board: Frame['board']): Frame['openingCaption'] {

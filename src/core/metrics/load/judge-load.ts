@@ -173,8 +173,12 @@ function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence
   const state = findSteadyState(steady, world, previous, undisturbed.length < PATIENCE_BINS);
   if (state === null) return null;
   if (state === 'draining') return { state, binCount: Math.min(steady.length, TREND_BINS) - 1 };
-  const binsSinceFull = state === 'keeping-up' ? steady.length - 1 - steady.findLastIndex(({ unsent }) => unsent > 0) : Infinity;
-  return { state, binCount: Math.min(steady.length, binsSinceFull, state === previous && !judgment.isOutdated ? Infinity : PATIENCE_BINS) };
+  // The bins in which a queue was still full or draining say nothing about the load that is being kept up with.
+  const hasQueue = (bin: LoadBin): boolean =>
+    bin.unsent > 0 || (bin.done - bin.offered >= MIN_QUEUE / 2 && isSaturated([bin], world.config));
+  const binCount = steady.length - (state === 'keeping-up' ? 1 + steady.findLastIndex(hasQueue) : 0);
+  if (binCount < MIN_TREND_BINS) return null;
+  return { state, binCount: state === previous && !judgment.isOutdated ? binCount : Math.min(binCount, PATIENCE_BINS) };
 }
 
 function findLagging(bins: readonly LoadBin[], deciding: NodeId | null, before: readonly NodeId[]): NodeId[] {

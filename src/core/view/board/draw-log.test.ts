@@ -228,6 +228,6 @@ describe('the no-ops of a membership change', { tags: ['slow'] }, () => {
   it('keep their own cells with the default α, and when one of them is highlighted', () => {
     expect(drawBoardLog(sceneOf(changeWith(8, 'run 600ms'), 'window'), LAPTOP).log.slots).toEqual(expect.arrayContaining([3, 4, 5, 9]));
     const scene = sceneOf(changeWith(64, 'run 600ms'), 'window');
-    expect(textsOf({ ...scene, highlight: { nodes: [], slots: [4] } })).not.toContain('63 no-ops');
+    expect(textsOf({ ...scene, highlight: { nodes: [], slots: [4], clients: [] } })).not.toContain('63 no-ops');
   });
 });
