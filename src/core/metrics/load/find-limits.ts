@@ -86,7 +86,7 @@ function estimateGains(bins: readonly LoadBin[], world: AnyWorld): Partial<Recor
   const gainOf = (name: SerialResource): number => {
     if (isSatisfied) return 1;
     if (utilization[name] >= SATURATED) return headroom(name);
-    const timeShare = name === 'disks' ? Math.min(1, atDisk / circulating) : utilization[name] ** 2 / 2;
+    const timeShare = name === 'disks' ? Math.min(1, atDisk / circulating) : (utilization[name] * utilization[name]) / 2;
     return Math.min(headroom(name), 1 / (1 - timeShare / 2));
   };
   return {
