@@ -61,14 +61,15 @@ export async function benchmarkLoad(page: Page, options: BenchOptions): Promise<
 
 /** Runs in the browser. Moves and releases the slider, and returns the time until the new rate's caption has been painted. */
 async function timeLoadSlider(slider: HTMLElement, key: string): Promise<number> {
-  const caption = (): string | undefined => document.querySelector('[aria-label=Explanation] h2')?.textContent;
+  const caption = '[aria-label=Explanation] h2';
   const position = slider.getAttribute('aria-valuenow');
   for (const type of ['keydown', 'keyup']) slider.dispatchEvent(new KeyboardEvent(type, { key, bubbles: true }));
   await new Promise(requestAnimationFrame);
   if (slider.getAttribute('aria-valuenow') === position) return 0;
-  const [before, startedAt] = [caption(), performance.now()];
+  const [before, startedAt] = [document.querySelector(caption)?.textContent, performance.now()];
   slider.closest('.load')!.dispatchEvent(new PointerEvent('pointerup', { bubbles: true }));
-  while (caption() === before && performance.now() - startedAt < 10_000) await new Promise(requestAnimationFrame);
+  while (document.querySelector(caption)?.textContent === before && performance.now() - startedAt < 10_000)
+    await new Promise(requestAnimationFrame);
   await new Promise((painted) => setTimeout(painted));
   return performance.now() - startedAt;
 }
