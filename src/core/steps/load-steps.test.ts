@@ -64,7 +64,7 @@ describe('in a steady load', () => {
   it('Next stops at a reminder a bounded distance away', () => {
     const { index } = openSteppedScenario(steadyLoad());
     const [next] = index.after({ event: 3_000, index: 0 }, 1);
-    expect(next!.headline).toMatch(/^Nothing has changed for /);
+    expect(next!.headline).toMatch(/^After .*, the load is still in the same state/);
     expect(next!.sentences[0]).toBe('The cluster keeps up with 60 writes per second.');
     expect(next!.event).toBeLessThanOrEqual(3_000 + 9 * BLOCK_EVENTS);
   });
