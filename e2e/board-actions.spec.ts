@@ -47,7 +47,9 @@ class BoardUser {
   }
 
   press(name: string): Promise<void> {
-    return this.apply(name, () => this.activate(this.lab.button(name)));
+    // An episode of the step bar can have the same name.
+    const button = this.lab.page.getByRole('group', { name: 'Try it' }).getByRole('button', { name, exact: true });
+    return this.apply(name, () => this.activate(button));
   }
 
   choose(target: Locator, path: string): Promise<void> {

@@ -18,7 +18,10 @@ interface BinCounts {
   phase2: number;
 }
 
-export type MetricsTimeBucket = Readonly<BinCounts> & LatencyPercentiles;
+/** The bins of engine 3 lack these counts. */
+type NewerCounts = 'offered' | 'unanswered';
+
+export type MetricsTimeBucket = Readonly<Omit<BinCounts, NewerCounts> & Partial<Pick<BinCounts, NewerCounts>>> & LatencyPercentiles;
 
 export interface TrendSeries {
   readonly binMicros: Micros;
