@@ -48,7 +48,7 @@ class BoardUser {
 
   press(name: string): Promise<void> {
     // An episode of the step bar can have the same name.
-    const button = this.lab.page.getByRole('group', { name: 'Try it' }).getByRole('button', { name, exact: true });
+    const button = this.lab.button(name).and(this.lab.page.locator('.kit-button'));
     return this.apply(name, () => this.activate(button));
   }
 

@@ -37,7 +37,7 @@ test("reports the offered and unanswered commands, the leader's queue, messages 
   const bin = bins.at(-2)!;
   expect(bin.queued).toBeGreaterThanOrEqual(3);
   expect(bin.unanswered).toBe(6);
-  expect(Math.abs(bin.offered - bin.answered)).toBeLessThanOrEqual(6);
+  expect(Math.abs(bin.offered! - bin.answered)).toBeLessThanOrEqual(6);
   expect(bin.p50Micros).toBeGreaterThan(40_000);
   expect(bin.p99Micros).toBeGreaterThanOrEqual(bin.p50Micros!);
   expect((bin.phase1 + bin.phase2) / bin.answered).toBeCloseTo(8, -1);

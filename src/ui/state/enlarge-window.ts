@@ -5,6 +5,7 @@ import type { WorldConfig } from '../../core/sim/types.ts';
 import { formatRunTitleFromConfig } from '../panels/controls/world-draft.ts';
 import { showNotice } from './notices.ts';
 import { openNewCluster, openStoredRun } from './open-run.ts';
+import { startPlayback } from './playback.ts';
 import { useRunState } from './run-state.ts';
 
 export async function openClusterWithLargestWindow(): Promise<void> {
@@ -13,6 +14,8 @@ export async function openClusterWithLargestWindow(): Promise<void> {
   const usesAlpha = protocolUsesSetting(frame.config, 'alpha');
   const config: WorldConfig = { ...frame.config, window: MAX_WINDOW, ...(usesAlpha && { alpha: MAX_WINDOW }) };
   if (!(await openNewCluster(formatRunTitleFromConfig(config), config, { electsLeader: true })).ok) return;
+  // As with the load controls, the effect shows only over time.
+  await startPlayback();
   const isKept = run.storage.kind === 'indexeddb';
   showNotice({
     id: 'enlarged-window',
