@@ -180,5 +180,8 @@ export const LOAD_WORDINGS: Wordings<LoadClaims> = {
     text: `${nodesAndVerb(nodes, 'falls', 'fall')} behind, but a quorum does not wait for ${agree(nodes, 'it', 'them')}.`,
     nodes,
   }),
-  'load-unchanged': ({ micros }) => ({ label: 'Same state', text: `After ${formatDuration(micros)}, the load is still in the same state.` }),
+  'load-unchanged': ({ micros }) => ({
+    label: 'Same state',
+    text: `After ${formatDuration(micros)}, the load is still in the same state.`,
+  }),
 };
