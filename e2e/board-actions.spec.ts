@@ -47,9 +47,7 @@ class BoardUser {
   }
 
   press(name: string): Promise<void> {
-    // An episode of the step bar can have the same name.
-    const button = this.lab.button(name).and(this.lab.page.locator('.kit-button'));
-    return this.apply(name, () => this.activate(button));
+    return this.apply(name, () => this.activate(this.lab.button(name)));
   }
 
   choose(target: Locator, path: string): Promise<void> {
@@ -92,7 +90,8 @@ for (const engine of [3, 4, 5]) {
       await user.press('Repair and continue');
     }
     for (const name of engine > 3 ? ['Checkpoint'] : ['Checkpoint', 'Make a gap', 'Show the rule']) {
-      await pressEnter(lab.button(name));
+      // An episode of the step bar can have the same name.
+      await pressEnter(lab.button(name).and(page.locator('.kit-button')));
       await pressEnter(lab.button(`Dismiss: This run’s engine ${engine} cannot do that`));
     }
     await pressEnter(lab.button('More nodes'));
