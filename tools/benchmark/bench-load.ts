@@ -48,7 +48,7 @@ export async function benchmarkLoad(page: Page, options: BenchOptions): Promise<
   await page.waitForFunction(() => window.synod.frame()!.at > 500_000);
   const keepingUp = await measurePlay(page, 'keeping up', options);
   await page.getByRole('switch', { name: 'Group commit' }).click();
-  // The page pauses when nobody touches it.
+  // The page pauses after three minutes without input, so keep moving the mouse.
   for (let second = 0; second < options.overload; second++) await Promise.all([page.mouse.move(second % 2, 0), sleep(1000)]);
   const name = `after ${options.overload} s of overload`;
   return [

@@ -161,7 +161,7 @@ function wordElections(load: Load, t: Vocabulary): string[] {
   const elections = `Nodes have started ${pluralize(campaigns, 'election')} in ${formatDuration(to - from)}.`;
   const cause = limits.includes('elections') ? `: ${nameLimits(limits)}` : '';
   const rest = cause !== '' ? explainLimits(load, t) : limits.length === 0 ? [] : [`Even so, ${nameLimits(limits)}.`];
-  return [`The leader keeps changing${cause}.`, elections, describeRates(load), ...rest];
+  return [`Nodes keep starting elections${cause}.`, elections, describeRates(load), ...rest];
 }
 
 const WORDINGS_BY_STATE: Readonly<Record<LoadState, (load: Load, t: Vocabulary) => string[]>> = {

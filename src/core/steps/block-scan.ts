@@ -31,7 +31,7 @@ export interface StepBlock {
   readonly isSettled: boolean;
   /** True if a new input after the block cannot change its steps. */
   readonly isFinal: boolean;
-  /** If known, an event after which no main step lies before the block. */
+  /** Set under steady load. No main step lies between this event and the block, so a backward search can jump here. */
   readonly quietStart?: EventNumber;
 }
 

@@ -1,4 +1,4 @@
-// Draws a cluster under steady load. Each seed aims at one cause, but only the experiment says what its limit is.
+// Generates a random cluster under steady load. The seed makes one resource scarce, and the experiment finds the actual limit.
 import { makeRandomStream, pickRandom, randomBetween, type RandomStream } from '../../../src/base/prng.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../src/core/sim/config.ts';
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol-registry.ts';

@@ -9,9 +9,9 @@ import type { LoadLimit } from './load-report.ts';
 
 /** Doubling one resource at best doubles the throughput. */
 const MAX_GAIN = 2;
-/** A limit must promise this factor. */
+/** A resource is named as a limit only if doubling it is estimated to multiply the throughput by at least this factor. */
 const MIN_GAIN = 1.15;
-/** A second limit is named if it promises this share of the best limit's increase. */
+/** A second limit is named if its estimated increase in throughput is at least this share of the first one's. */
 const CLOSE_SHARE = 0.65;
 /** Fewer replies than this say nothing about a limit, unless elections prevent them. */
 const MIN_REPLIES = 6;
@@ -86,6 +86,7 @@ function estimateGains(bins: readonly LoadBin[], world: AnyWorld): Partial<Recor
   const gainOf = (name: SerialResource): number => {
     if (isSatisfied) return 1;
     if (utilization[name] >= SATURATED) return headroom(name);
+    // The share of a command's time is measured only at the disks. For the other resources, it is a rough estimate from their utilization.
     const timeShare = name === 'disks' ? Math.min(1, atDisk / circulating) : (utilization[name] * utilization[name]) / 2;
     return Math.min(headroom(name), 1 / (1 - timeShare / 2));
   };

@@ -23,7 +23,7 @@ const MIN_ELECTION_BINS = 3;
 /** The wait for a run's first leader is no outage, unless it lasts longer than this. */
 const STARTUP_BINS = 3;
 const MIN_BACKLOG = 32;
-/** Figures that have changed by this factor get an update. */
+/** The report is updated if the throughput has risen or fallen by this factor while the state stays the same. */
 const DRIFT_FACTOR = 1.4;
 
 export interface LoadJudgment {
