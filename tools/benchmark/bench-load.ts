@@ -1,5 +1,6 @@
 // Benchmarks of the zoomed-out board: five nodes at the load slider's maximum, first keeping up and then overloaded.
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { quantile } from 'd3-array';
@@ -31,13 +32,18 @@ async function measurePlay(page: Page, name: string, options: BenchOptions): Pro
   ];
 }
 
+/** A minimal Linux system has no `ps`, and macOS has no `/proc`. */
+function readResidentKibibytes(processId: number): number {
+  if (process.platform !== 'linux') return Number(execFileSync('ps', ['-o', 'rss=', '-p', String(processId)], { encoding: 'utf8' }));
+  return Number(/^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${processId}/status`, 'utf8'))?.[1] ?? 0);
+}
+
 /** Returns the resident memory of the process that runs the page and its engine worker. */
 async function measureTabMegabytes(page: Page): Promise<number> {
   const session = await page.context().browser()!.newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
-  const kibibytes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' }).trim().split(/\s+/).map(Number);
-  return (Math.max(...kibibytes) * 1024) / 1e6;
+  return (Math.max(...ids.map(readResidentKibibytes)) * 1024) / 1e6;
 }
 
 export async function benchmarkLoad(page: Page, options: BenchOptions): Promise<BenchMetric[]> {
