@@ -220,7 +220,7 @@ export function measureNextStep(timeline: Timeline, length: string, presses: num
     const from = timeline.shown.event;
     timeline.seek(step.event);
     cursor.select(step, from);
-    cursor.takeMotion(cursor.board({ view: 'both', onlyAtSteps: false }, false));
+    cursor.takeMotion(cursor.board({ view: 'both', onlyAtSteps: false }, 'paused'));
     return performance.now() - startedAt;
   });
   timeline.seek(timeline.tipEvent);

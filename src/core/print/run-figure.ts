@@ -123,7 +123,7 @@ function drawLoadFigure(given: BoardScene, load: LoadFrame): FigurePart[] {
   const sizes = { width: FIGURE_WIDTH - 2, text: MIN_FIGURE_TEXT_SIZE + 0.5, minText: MIN_FIGURE_TEXT_SIZE };
   const cluster = { ...sizes, height: clusterHeightFor(Math.min(5, length)) };
   const panel = { ...sizes, height: 165 + 15 * (length + countLeaderRows(load)) };
-  const shapes = [makeGroupShape(1, 1, drawLoadCluster(scene, load, cluster).shapes)];
+  const shapes = [makeGroupShape(1, 1, drawLoadCluster(scene, load, cluster).cluster.shapes)];
   return [
     { width: FIGURE_WIDTH, height: cluster.height, shapes, description: '' },
     { ...panel, shapes: drawLoadPanel(scene, load, panel).shapes, description: describeLoadBoard(scene, load).join(' ') },

@@ -64,13 +64,17 @@ function makeStep(claims: Claims, { world }: Moment, position: Pick<Step, 'event
   return { ...renderStep(claims, vocabulary), episode, ...position };
 }
 
-/** Returns the step for a change of the load's state at the moment's event, if there is one. Next and Back pass over an update. */
-export function findLoadStep(moment: Moment, index: number): Step | null {
-  const { event, at, load } = moment;
-  if (load.latest?.event !== event || !isWorthStep(load.latest)) return null;
-  const step = makeStep(claimChange(load.latest), moment, { event, index, at });
-  return load.latest.isUpdate ? { ...step, foldedInto: event } : step;
+/** Returns null if the change gets no step. Next and Back pass over an update. */
+export function makeLoadStep(change: LoadChange, moment: Moment, index: number): Step | null {
+  if (!isWorthStep(change)) return null;
+  const { event, at } = change;
+  const step = makeStep(claimChange(change), moment, { event, index, at });
+  return change.isUpdate ? { ...step, foldedInto: event } : step;
 }
+
+/** Returns the step for a change of the load's state at the moment's event, if there is one. */
+export const findLoadStep = (moment: Moment, index: number): Step | null =>
+  moment.load.latest?.event === moment.event ? makeLoadStep(moment.load.latest, moment, index) : null;
 
 /** Returns the steps of the recent changes before `event`, without a search. Each selects the last step of its event. */
 export const listLoadChanges = (moment: Moment, event: EventNumber, index: number): Step[] =>

@@ -16,7 +16,11 @@ export const canZoomOut = ({ load, world }: Moment, view: BoardView): boolean =>
   view === 'chart' ? load.isHeavy || (world.config.clients > 0 && !world.config.oneValue) : view === 'both' && load.isHeavy;
 
 /** Returns the last input's step or the load's last report, whichever is later. Neither needs a search. */
-export function findOverviewStep({ event, load }: Moment, journal: readonly InputJournalEntry[], steps: StepIndex): Step | null {
+export function findOverviewStep(
+  { event, load }: Moment,
+  journal: readonly InputJournalEntry[],
+  steps: Pick<StepIndex, 'at'>,
+): Step | null {
   const input = journal[countAppliedInputs(journal, event) - 1];
   // Until the first report, the election says more than the start without a leader.
   const isShown = (step: Step): boolean => isOverviewStep(step) || (load.latest === null && step.kind === 'elected');

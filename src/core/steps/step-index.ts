@@ -132,7 +132,7 @@ export class StepIndex {
   }
 
   /** Returns all steps of one event. */
-  at(event: EventNumber): Step[] {
+  at(event: EventNumber): readonly Step[] {
     const n = blockOf(event);
     return (this.scanPast(n, event) ?? this.block(n).steps).filter((step) => step.event === event);
   }

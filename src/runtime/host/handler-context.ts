@@ -62,6 +62,8 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
         context.sender.notice(BRANCH_LIMIT_NOTICE);
       }
       context.sender.changed(true);
+      // Under load, every further slice of playback adds rows to store, and the result would wait for those too.
+      if (context.playhead.playing && run.timeline.shown.load.isHeavy) await context.sender.sendNow();
       context.playbackLoop.nudge();
     }
   });

@@ -17,6 +17,8 @@ const MAX_COMMIT_LAG_MS = 300;
 const MAX_LAG_MS = 500;
 /** The virtual time that one glide of the zoomed-out board covers. It is renewed before it ends. */
 const GLIDE_MICROS: Micros = 10_000_000;
+/** The zoomed-out board gets a frame this often, and each costs a save to browser storage. The page moves the streams in between. */
+const OVERVIEW_FRAME_MS = 80;
 
 /** A condition that stops playback when the `holds` callback returns true. `done` is called exactly once, even if interrupted. */
 export interface PlaybackStopCondition {
@@ -39,6 +41,7 @@ export class PlaybackLoop {
   /** Identifies the state, or the zoomed-out rate, through which the playhead glides at the automatic speed. */
   private glideKey = '';
   private committedAt = Number.NEGATIVE_INFINITY;
+  private frameDueAt = Number.NEGATIVE_INFINITY;
   private wake: () => void = () => undefined;
 
   constructor(parts: PlaybackLoopDeps) {
@@ -124,7 +127,8 @@ export class PlaybackLoop {
     await this.commitIfDue(run);
     const rate = playhead.tempo === null ? null : run.steps.overviewRate(sender.board?.view);
     if (rate !== null) this.glideAt(rate, run);
-    const millis = await (playhead.tempo === null || rate !== null ? this.playToPlayhead(run) : this.playStateByState(run));
+    const frameMillis = rate !== null && run.timeline.shown.load.isHeavy ? OVERVIEW_FRAME_MS : 0;
+    const millis = await (playhead.tempo === null || rate !== null ? this.playToPlayhead(run, frameMillis) : this.playStateByState(run));
     sender.flush(false);
     return Math.min(MAX_SLEEP_MS, millis);
   }
@@ -140,9 +144,9 @@ export class PlaybackLoop {
     playhead.glideTo(from, from + GLIDE_MICROS, GLIDE_MICROS / 1_000_000 / rate);
   }
 
-  /** Executes the events up to the playhead. */
-  private async playToPlayhead(run: LiveRun): Promise<number> {
-    const { queue, playhead, sender } = this.parts;
+  /** Executes the events up to the playhead. `frameMillis` is the minimum interval between frames. */
+  private async playToPlayhead(run: LiveRun, frameMillis: number): Promise<number> {
+    const { queue, playhead, sender, now } = this.parts;
     const clock = queue.slice();
     const { timeline } = run;
     const horizon = playhead.at();
@@ -164,9 +168,12 @@ export class PlaybackLoop {
       }
     }
     if (playhead.playing && behind) this.limitLag(timeline.nextAt() ?? horizon, horizon);
-    sender.changed(true);
+    if (frameMillis === 0 || now() >= this.frameDueAt) {
+      this.frameDueAt = now() + frameMillis;
+      sender.changed(true);
+    }
     const next = timeline.nextAt();
-    return behind || next === null || !playhead.playing ? 0 : playhead.millisTo(next);
+    return behind || next === null || !playhead.playing ? 0 : Math.max(playhead.millisTo(next), this.frameDueAt - now());
   }
 
   /** Shows each state for its screen time, and each of an event's steps in turn. */

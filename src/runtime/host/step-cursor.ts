@@ -10,7 +10,8 @@ import type { Motion } from '../../core/view/board/motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../core/steps/project-board.ts';
-import { canZoomOut, findOverviewStep, overviewRate } from '../../core/steps/overview.ts';
+import { canZoomOut, overviewRate } from '../../core/steps/overview.ts';
+import { PlayingOverview } from '../../core/steps/playing-overview.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
 import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
 import type { InputJournalEntry } from '../../core/sim/types.ts';
@@ -18,6 +19,9 @@ import { rewordViolations } from './reword-violations.ts';
 import { findBranchStory, findTimelineStory, type Story } from '../../core/steps/story/stories.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex' | 'zoom'> & { readonly onlyAtSteps: boolean };
+
+/** Fast playback has no steps, because they would change faster than anyone can read. */
+export type BoardPace = 'paused' | 'playing' | 'fast';
 
 /** `between` looks at no more events than this, so that it answers quickly. */
 const MAX_LISTED_EVENTS = 8_192;
@@ -31,6 +35,7 @@ interface BranchSteps {
   readonly story: Story | undefined;
   readonly source: StepSource;
   readonly index: StepIndex;
+  readonly overview: PlayingOverview;
 }
 
 export class StepCursor {
@@ -82,9 +87,11 @@ export class StepCursor {
   /** Returns the rate of the automatic speed if it plays the view zoomed out, and otherwise null. */
   overviewRate(view: BoardView | undefined): number | null {
     const { shown } = this.timeline;
-    if (view === undefined || (this.isZoomedIn && view === 'both') || !canZoomOut(shown, view)) return null;
-    const { source, index } = this.steps();
-    return overviewRate(shown.at, findOverviewStep(shown, source.journal, index));
+    return view !== undefined && this.playsZoomedOut(view) ? overviewRate(shown.at, this.steps().overview.findCaption(shown)) : null;
+  }
+
+  private playsZoomedOut(view: BoardView): boolean {
+    return !(this.isZoomedIn && view === 'both') && canZoomOut(this.timeline.shown, view);
   }
 
   /** Returns the motion to the displayed board, once. */
@@ -141,15 +148,19 @@ export class StepCursor {
     return this.passage.seconds[this.position.event - step.event] ?? 0;
   }
 
-  /** Fast playback has no steps, because they would change faster than anyone can read. */
-  board(request: BoardOptions, isFast: boolean): BoardFrame {
-    const { source, index } = this.steps();
-    const board = buildBoardFrame(this.timeline.shown, source, isFast ? null : index, {
-      ...request,
-      stepIndex: this.position.index,
-      zoom: this.isZoomedIn && request.view === 'both' ? 'in' : this.isSelected ? undefined : 'out',
-    });
-    const story = findTimelineStory(this.timeline)?.buildFrame?.(this.timeline.shown, this.position, source, index);
+  board(request: BoardOptions, pace: BoardPace): BoardFrame {
+    const { shown } = this.timeline;
+    const { source, index, overview } = this.steps();
+    const playsOverview = pace === 'playing' && shown.load.isHeavy && this.playsZoomedOut(request.view);
+    const board = {
+      ...buildBoardFrame(shown, source, pace === 'fast' || playsOverview ? null : index, {
+        ...request,
+        stepIndex: this.position.index,
+        zoom: this.isZoomedIn && request.view === 'both' ? 'in' : this.isSelected ? undefined : 'out',
+      }),
+      ...(playsOverview && overview.listSteps(shown)),
+    };
+    const story = findTimelineStory(this.timeline)?.buildFrame?.(shown, this.position, source, index);
     return story === undefined ? board : { ...board, story };
   }
 
@@ -183,13 +194,8 @@ export class StepCursor {
       return this.cache;
     const source = { journal: branch.journal, momentAt: (event: EventNumber) => timeline.momentAt(Math.min(event, timeline.tipEvent)) };
     const story = findBranchStory(timeline.header, branch.journal);
-    return (this.cache = {
-      branch,
-      lastInput: branch.journal.at(-1),
-      notation,
-      story,
-      source,
-      index: new StepIndex(source, story),
-    });
+    const index = new StepIndex(source, story);
+    const overview = new PlayingOverview(source, index);
+    return (this.cache = { branch, lastInput: branch.journal.at(-1), notation, story, source, index, overview });
   }
 }

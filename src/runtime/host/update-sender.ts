@@ -121,9 +121,16 @@ export class PageUpdateSender {
   async catchUp(): Promise<void> {
     const keepsPlaying = (): boolean => this.sentPlaying && this.playhead.playing;
     while (this.waiting !== null && !keepsPlaying()) await this.waiting;
-    if (this.frameDue && !keepsPlaying()) this.unpainted = false;
+    if (keepsPlaying()) this.flush(true);
+    else await this.sendNow();
+  }
+
+  /** Resolves once the current state has been sent, without waiting for the page to paint the previous one. */
+  async sendNow(): Promise<void> {
+    while (this.waiting !== null) await this.waiting;
+    if (this.frameDue) this.unpainted = false;
     this.flush(true);
-    if (!keepsPlaying()) await this.waiting;
+    await this.waiting;
   }
 
   /** Sends the pending messages that are ready. `now` bypasses the throttle on updates of the run-level state. */
@@ -204,9 +211,8 @@ export class PageUpdateSender {
     const { playing, speed, tempo } = this.playhead;
     const followsSteps = playing ? tempo !== null : steps.isSelected;
     if (board === null || (board.onlyAtSteps && !followsSteps)) return {};
-    return {
-      board: steps.board({ ...board, allowsPartial: !this.wasBoardPartial }, playing && tempo === null && speed > MAX_SPEED_WITH_STEPS),
-    };
+    const pace = !playing ? 'paused' : tempo === null && speed > MAX_SPEED_WITH_STEPS ? 'fast' : 'playing';
+    return { board: steps.board({ ...board, allowsPartial: !this.wasBoardPartial }, pace) };
   }
 
   /** Describes the faults up to the displayed event. `notices` is empty unless one of the faults is new to the page. */

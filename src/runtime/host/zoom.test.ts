@@ -59,6 +59,44 @@ describe('under load', () => {
     expect(boardOf(sought)).toEqual(boardOf(played));
   });
 
+  it.each([
+    { kind: 'set', field: 'openPerSecond', value: 60 },
+    { kind: 'set', field: 'syncMicros', value: 30_000 },
+    { kind: 'set', field: 'syncPolicy', value: 'each' },
+    { kind: 'set', field: 'syncPolicy', value: 'early' },
+    { kind: 'set', field: 'clients', value: 0 },
+    { kind: 'set-node-sync', node: 2, micros: 50_000 },
+    { kind: 'crash', node: 2 },
+  ] as const)('the frame before the reply to %j has its caption, which a pause does not change', async (input) => {
+    const page = await openLoaded(`${steadyLoad()}\nrun 2s`, 2);
+    await page.request('play', { speed: 1, tempo: 1 });
+    await page.advance(500);
+    const from = page.messages.length;
+    await page.request('input', { input });
+    const shown = page.messages.slice(from).findLast((message) => message.type === 'frame')!;
+    const { headline, sentences, event } = shown.frame.board!.recentStep!;
+    expect(shown).toMatchObject({ playing: true, frame: { event, board: { omitsLaterSteps: true } } });
+    await page.request('pause');
+    await page.request('show-step', { to: { event, index: 0 } });
+    expect(boardOf(page).step).toMatchObject({ headline, sentences });
+    expect(boardOf(page).later).not.toEqual([]);
+  });
+
+  it('playback sends about a dozen frames per second, with the captions of a paused board', async () => {
+    const page = await openLoaded(FOUR_PHASES, 1.5);
+    const from = page.messages.length;
+    await play(page, 12);
+    const frames = page.messages.slice(from).flatMap((m) => (m.type === 'frame' && m.playing ? [m.frame] : []));
+    expect(frames.length / 12).toBeGreaterThan(10);
+    expect(frames.length / 12).toBeLessThan(15);
+    for (const { event, board } of frames.filter((_, i) => i % 10 === 0)) {
+      await page.request('seek', { event });
+      const { headline, sentences } = board!.recentStep!;
+      expect(boardOf(page).recentStep).toMatchObject({ headline, sentences });
+      expect(boardOf(page).isCaptionPast).toBe(board!.isCaptionPast);
+    }
+  });
+
   it('the bar lists the earlier changes, however far back they lie', async () => {
     const page = await openLoaded(FOUR_PHASES, 9);
     expect(boardOf(page).earlier.map(({ label }) => label)).toEqual(expect.arrayContaining(['Overload', 'Draining', 'Outage']));

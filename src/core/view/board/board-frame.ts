@@ -49,6 +49,8 @@ export interface BoardFrame {
   readonly later: readonly StepMarker[];
   /** Set if `later` has only the first few steps. The next frame has the rest. */
   readonly isPartial?: true;
+  /** Set while the zoomed-out board plays. `later` is then empty, although steps follow. */
+  readonly omitsLaterSteps?: true;
   /** Set if the user can zoom: `out` shows the load as a whole, and `in` the single messages and the log's cells. */
   readonly zoom?: BoardZoom;
   /** Set if the run tells the story. */

@@ -91,7 +91,13 @@ function drawKey(
   return { shapes: [...dot, textShape(left + size, box.y + size * 0.35, content, size, scene.colors.ink3)], boxes: [box] };
 }
 
-export function drawLoadCluster(given: BoardScene, load: LoadFrame, area: BoardArea): BoardCluster {
+export interface LoadCluster {
+  readonly cluster: BoardCluster;
+  /** Returns the cluster's shapes with the dots at another time. */
+  readonly shapesAt: (streamTime: Micros) => ImageShape[];
+}
+
+export function drawLoadCluster(given: BoardScene, load: LoadFrame, area: BoardArea): LoadCluster {
   const { frame, colors: c } = given;
   // A step's highlights are true only at its own event.
   const scene = given.step?.event === frame.event ? given : { ...given, step: null };
@@ -102,15 +108,19 @@ export function drawLoadCluster(given: BoardScene, load: LoadFrame, area: BoardA
   const notes = placeNotes(layout, [...nodeNotes, ...listGroupNotes(scene)], key.boxes);
   const captions = placeGroupCaptions(scene, layout, [...key.boxes, ...boxesOf(notes)], []);
   const timers = load.diagnosis.limits.includes('elections') ? [...layout.nodes.values()] : [];
-  const layers = [
+  const below = [
     [...drawPartition(scene, layout), ...drawHalos(scene, layout)],
     timers.map((node) => circleShape(node, layout.radius * 1.17, limitStyle(c, layout.text))),
     [...drawLinks(scene, layout), ...drawUsedLinks(scene, load, layout), ...drawCuts(scene, layout)],
-    showsRates ? drawRates(scene, load, layout, [...key.boxes, ...boxesOf([...notes, ...captions])]) : drawStreams(scene, load, layout),
+  ];
+  const rates = showsRates ? drawRates(scene, load, layout, [...key.boxes, ...boxesOf([...notes, ...captions])]) : null;
+  const above = [
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     drawClients(scene, load, layout),
     [...key.shapes, ...notes.flatMap((note) => drawNote(c, layout, note, true))],
     captions.flatMap((caption) => drawGroupCaption(c, layout, caption)),
   ];
-  return { shapes: layers.map((shapes) => makeGroupShape(0, 0, shapes)), cards: layout.nodes, layout, tokens: [] };
+  const shapesAt = (streamTime: Micros): ImageShape[] =>
+    [...below, rates ?? drawStreams({ ...scene, streamTime }, load, layout), ...above].map((shapes) => makeGroupShape(0, 0, shapes));
+  return { cluster: { shapes: shapesAt(scene.t), cards: layout.nodes, layout, tokens: [] }, shapesAt };
 }

@@ -1,5 +1,5 @@
 // Invisible buttons over the drawn nodes, clients, messages and links. They are rendered on every animation frame during playback.
-import { Suspense, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
+import { memo, Suspense, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
 import { CircleQuestionMark } from 'lucide-react';
 import { formatAddress, isClient, phrase } from '../../../base/index.ts';
 import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
@@ -43,7 +43,7 @@ interface BoardTargetsProps {
 
 const positionOf = ({ x, y, w, h }: CenteredBox): CSSProperties => ({ left: x - w / 2, top: y - h / 2, width: w, height: h });
 
-export function BoardTargets({ frame, cluster, canAsk = false, selects = false }: BoardTargetsProps) {
+export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk = false, selects = false }: BoardTargetsProps) {
   const selection = useUiState((c) => c.selection);
   const pointedNode = usePointedNode((s) => s.node);
   const isPlaying = useRunState((s) => s.playing);
@@ -141,7 +141,7 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
       })}
     </>
   );
-}
+});
 
 function VoteTargets({ votes = [] }: { readonly votes: BoardCluster['votes'] }) {
   return votes.map(({ node, box }) => (

@@ -32,12 +32,14 @@ interface EpisodeBarProps {
   readonly chapters: readonly StoryChapter[];
   /** False in a lesson, whose stops belong to several runs. */
   readonly isTimed: boolean;
+  /** True if the steps ahead are unknown, so that the last cell ends at the playhead. */
+  readonly isOpenEnded: boolean;
 }
 
 const labelOf = ({ step, stop }: SequenceItem): string =>
   stop !== null ? captionOf(step, stop) : [step!.label, step!.command].filter(Boolean).join(' ');
 
-export function EpisodeBar({ sequence, chapters, isTimed }: EpisodeBarProps): ReactNode {
+export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: EpisodeBarProps): ReactNode {
   const ref = useRef<HTMLOListElement>(null);
   const { width, rem } = useElementMetrics(ref);
   // The cells stay under the pointer during a drag.
@@ -65,7 +67,7 @@ export function EpisodeBar({ sequence, chapters, isTimed }: EpisodeBarProps): Re
   };
   const renderCell = (item: SequenceItem, isButton: boolean): ReactNode => (
     <StepCell key={itemKeyOf(item)} item={item} isButton={isButton} offset={items.indexOf(item) - at}>
-      {item === items[at] && <Needle from={item.step?.at} to={sequence.later[0]?.step?.at} />}
+      {item === items[at] && <Needle from={item.step?.at} to={sequence.later[0]?.step?.at} isAtEnd={isOpenEnded} />}
     </StepCell>
   );
   return (
@@ -168,16 +170,22 @@ const dragTo = coalesceCalls(async (target: SequenceItem | Micros) => {
   finishMotion();
 });
 
+interface NeedleProps {
+  readonly from: Micros | undefined;
+  readonly to: Micros | undefined;
+  readonly isAtEnd: boolean;
+}
+
 /** Marks the playhead within the cell of a step that lasts from `from` to `to`. */
-function Needle({ from = Infinity, to = 0 }: { readonly from: Micros | undefined; readonly to: Micros | undefined }): ReactNode {
+function Needle({ from = Infinity, to = 0, isAtEnd }: NeedleProps): ReactNode {
   const ref = useRef<HTMLSpanElement>(null);
   useLayoutEffect(
     () =>
       onPaint((_, t) => {
-        const share = to > from ? Math.min(1, Math.max(0, (t - from) / (to - from))) : 0;
+        const share = to > from ? Math.min(1, Math.max(0, (t - from) / (to - from))) : isAtEnd ? 1 : 0;
         ref.current!.style.left = `${Math.round(100 * share)}%`;
       }),
-    [from, to],
+    [from, to, isAtEnd],
   );
   return <span ref={ref} className="step-needle" />;
 }

@@ -60,6 +60,7 @@ export function StepBar(): ReactNode {
             sequence={hidesStepsAhead ? { ...sequence, later: [] } : sequence}
             chapters={isFollowing ? [] : (frame?.board?.story?.chapters ?? [])}
             isTimed={guide?.sequence === undefined}
+            isOpenEnded={frame?.board?.omitsLaterSteps === true && guide?.sequence === undefined}
           />
         )}
       </KeepLast>
