@@ -16,6 +16,7 @@ import {
 import type { Motion } from '../view/board/motion.ts';
 import { isOverviewStep, isRoutineStep, LAST_STEP_INDEX, operationsOf, selectsStep, type Step } from '../view/board/step.ts';
 import type { Frame } from '../view/frame.ts';
+import { findLastLostSlot } from '../view/project-disk.ts';
 import { buildPictureFrame } from '../view/project-frame.ts';
 import { buildLogFrame, type LogViewport } from '../view/project-log.ts';
 import { buildFoldedLog } from '../view/project-no-op-range.ts';
@@ -82,9 +83,10 @@ export function buildBoardFrame(
   const partial = allowsPartial === true ? steps?.partlyAfter(position)?.slice(0, MAX_NEIGHBORS) : undefined;
   const later = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents) ?? [];
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
+  const lastLost = findLastLostSlot(world);
   const columns = keptColumns ?? {
-    last,
-    commitIndex,
+    // Entries that no log has any more matter more than a commit index that the restart has reset.
+    ...(lastLost > last ? { last: lastLost, commitIndex: last } : { last, commitIndex }),
     slots: slots.length > 0 ? slots : slotsToShow(recentStep),
     ...(log && { fixed: log }),
   };

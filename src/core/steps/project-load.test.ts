@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { diskRowsBetween, findChosenByQuorum, nodeStateReaderOf } from '../sim/index.ts';
 import { loadScenesAt, overloadAndCure } from '../view/load/load-testing.ts';
+import { openSteppedScenario } from './testing.ts';
 
 describe.each(['', 'protocol=raft'])('the load frame of an overload and its cure %s', (options) => {
   const [overloaded, cured, crashed, outage, recovered] = loadScenesAt(overloadAndCure(3, options), [2990, 3990, 4001, 4760, 6500]);
@@ -45,6 +46,16 @@ describe.each(['', 'protocol=raft'])('the load frame of an overload and its cure
     expect(cured!.load.streams.map(({ from, to }) => `${from}>${to}`)).toEqual(['0>1', '1>0', '1>2', '1>3', '2>1', '3>1']);
     expect(crashed!.load.streams.map(({ from, to }) => `${from}>${to}`)).toEqual(['0>1']);
   });
+});
+
+it.each(['under-load', 'raft-under-load'])('the power failure of %s ends the streams, and the columns reach the last lost write', (id) => {
+  const failedAt = openSteppedScenario(id).source.journal.at(-1)!.at;
+  const { load, frame } = loadScenesAt(id, [failedAt / 1000])[0]!;
+  expect(load.streams).toEqual([]);
+  const { columns, log } = frame.board!;
+  const lost = log.rows[0]!.disk!.cells.flatMap((cell) => cell.lost?.text ?? []);
+  expect(lost).toEqual(['z=46', 'y=66', 'w=56', 'y=1']);
+  expect(columns!.last).toBe(log.last + lost.length);
 });
 
 const OPEN_LOAD = 'cluster 3 load=open rate=30 clients=2 reads=0% checkpoint=0';

@@ -114,6 +114,8 @@ function findChosenSlot({ world, checks }: Moment, commitIndex: Slot): Slot {
 
 function canCarryMessages(world: AnyWorld, from: Address, to: Address): boolean {
   if (from !== 0 && world.node(from).status !== 'up') return false;
+  // A node that replays its log has just restarted, so its messages from before the crash are over.
+  if ([from, to].some((address) => address !== 0 && world.node(address).readyAt > world.now)) return false;
   // A follower only answers, so its stream to a node that has just gone down is already over.
   if (from !== 0 && to !== 0)
     return !world.isCut(from, to) && (world.node(to).status === 'up' || world.node(from).node.role !== 'follower');

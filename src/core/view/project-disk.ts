@@ -20,6 +20,13 @@ export function toCheckpointContents({ index, state }: NonNullable<RecordContent
 export const recentlyLostRows = (world: AnyWorld, n: AnySimNode): readonly DiskRow[] =>
   hasOnlyDisk(n) || n.readyAt >= world.now ? n.disk.lost : [];
 
+const listLostEntries = (world: AnyWorld, n: AnySimNode): StoredEntry[] =>
+  recentlyLostRows(world, n).flatMap(({ record }) => frameBuilderOf(world).recordContents?.(record).stored ?? []);
+
+/** Returns the highest slot whose entry is shown as lost, or 0. After a power failure, it can lie beyond the end of every log. */
+export const findLastLostSlot = (world: AnyWorld): Slot =>
+  world.nodes.flatMap((n) => listLostEntries(world, n)).reduce((last, { slot }) => Math.max(last, slot), 0);
+
 function toStoredPromise(promise: RecordContents['promise']): StoredPromise | null {
   const ballot = toBallotViewModel(promise?.ballot ?? NO_BALLOT);
   return ballot && { ...promise, ballot };
@@ -45,7 +52,7 @@ export function projectDiskContents(world: AnyWorld, n: AnySimNode, first: Slot,
   scan.advanceTo(n.disk.rows.length);
   const [entries, promise] = [readEntries(), toStoredPromise(scan.promise)];
   const lastStored = first + entries.findLastIndex((entry) => entry !== undefined);
-  const lostEntries = recentlyLostRows(world, n).flatMap(({ record }) => builder.recordContents!(record).stored ?? []);
+  const lostEntries = listLostEntries(world, n);
 
   const cells = entries.map((stored, i): DiskCell => {
     const [slot, earlier] = [first + i, synced.entries[i]];

@@ -25,4 +25,5 @@ it('leaves a gap at an unknown value', () => {
 it('cuts off a short burst, but not a steady rise', () => {
   expect(draw([20, 20, 900, 20, 20]).texts).toEqual(['0', '30', '↑ 900']);
   expect(draw([50, 60, 70, 80, 100]).texts).toEqual(['0', '100']);
+  expect(draw([12, 12, 90, 180, 300]).texts).toEqual(['0', '300']);
 });

@@ -44,10 +44,11 @@ function roundUp(value: number): number {
   return ROUND_FACTORS.map((factor) => factor * decade).find((round) => round >= value && Number.isInteger(round))!;
 }
 
-/** Returns a cap that cuts off one or two values if they are far above all others. */
+/** Returns a cap that cuts off one or two past values if they are far above all others. The latest value may be the start of a trend. */
 export function findBurstCap(values: readonly (number | null)[]): number {
-  const sorted = values.filter((value) => value !== null).sort((a, b) => b - a);
-  return (sorted[2] ?? 0) > 0 ? sorted[2]! * 1.5 : Infinity;
+  const known = values.filter((value) => value !== null);
+  const third = known.toSorted((a, b) => b - a)[2] ?? 0;
+  return third > 0 ? Math.max(third * 1.5, known.at(-1)!) : Infinity;
 }
 
 /** Returns the runs of consecutive items that pass the test. */

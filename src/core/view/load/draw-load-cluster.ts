@@ -26,7 +26,11 @@ function listLastingNotes(scene: BoardScene, { diagnosis }: LoadFrame, node: Nod
   const { sync } = node.disk;
   const isLongBlocked = node.blockedBySync !== undefined && sync !== null && sync.dueAt - sync.began >= MIN_NOTED_BLOCK_MICROS;
   const notes = listNodeNotes(scene, node, false).filter(
-    ({ kind }) => kind === 'role' || kind === 'property' || (kind === 'waiting' && isLongBlocked),
+    ({ kind }) =>
+      kind === 'role' ||
+      kind === 'property' ||
+      (kind === 'waiting' && isLongBlocked) ||
+      (kind === 'activity' && node.disk.replay !== undefined),
   );
   const lagging: NodeNote = { kind: 'promise', color: scene.colors.warn, wordings: ['falling behind', 'behind'] };
   return diagnosis.lagging.includes(node.id) ? [lagging, ...notes] : notes;
