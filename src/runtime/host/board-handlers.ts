@@ -1,5 +1,6 @@
 // Handlers for the board: its view, and moving by steps.
 import { queueQuery, queuePausedMutation, type RequestHandlerMap, type HandlerContext } from './handler-context.ts';
+import { findStepBehindOpening } from './introduction.ts';
 import { assertRunWritable } from './live-run.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { continueStory } from './script-handlers.ts';
@@ -38,7 +39,7 @@ export const boardHandlers = {
   'show-step': (context, { to }) =>
     queuePausedMutation(context, async (run) => {
       const { timeline, steps } = run;
-      const target = to === 'next' ? steps.next() : to === 'previous' ? steps.previous() : to;
+      const target = to === 'next' ? (findStepBehindOpening(run) ?? steps.next()) : to === 'previous' ? steps.previous() : to;
       if (target === undefined) {
         const { shown, current } = timeline;
         const startsChapter =

@@ -36,6 +36,18 @@ it.each(['', 'engine 6\n'])('shows the description only at the opening, and keep
   expect([page.frame.frame.openingCaption, page.frame.frame.board?.step?.kind]).toEqual([undefined, 'elected']);
 });
 
+it.each([
+  ['lost-accept', ['gap', 'resend']],
+  ['disk-full', ['crash', 'propose']],
+  ['flexible-quorums', ['propose', 'learned']],
+])('Next shows the step at the opening of %s, unless an input has caused it', async (id, kinds) => {
+  const page = await openFile(findBuiltInScenario(id)!.text);
+  for (const kind of kinds) {
+    await page.request('show-step', { to: 'next' });
+    expect([page.frame.frame.openingCaption, page.frame.frame.board?.step?.kind]).toEqual([undefined, kind]);
+  }
+});
+
 it('keeps the description on the zoomed-out board until the first step about the load', async () => {
   const page = await openFile(findBuiltInScenario('busy')!.text);
   await page.request('run-until', { condition: 'acknowledged 30', speed: null });

@@ -4,6 +4,7 @@ import { findForkParent } from '../../core/history/branch.ts';
 import { ANNOTATION_LIMITS, type Introduction } from '../../core/history/run-annotations.ts';
 import type { LoadedScenario } from '../../core/scenario/execute-scenario.ts';
 import type { ScenarioProse } from '../../core/scenario/first-visit-scenarios.ts';
+import { isRoutineStep, type Step } from '../../core/view/board/step.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { LiveRun } from './live-run.ts';
 
@@ -47,4 +48,14 @@ export function findOpeningCaption(run: LiveRun, board: Frame['board']): Frame['
   if (!isAtOpening || run.steps.isSelected || shown.violation !== null) return undefined;
   const { title, description } = wordIntroduction(run)!;
   return description === '' ? undefined : { title, description };
+}
+
+/**
+ * Returns the step of the displayed event, if the opening caption hides it. A description stands for the scenario's own last input, but
+ * not for what the nodes do afterward, whose step gives the reason.
+ */
+export function findStepBehindOpening(run: LiveRun): Step | undefined {
+  const { shown, current } = run.timeline;
+  if (findOpeningCaption(run, undefined) === undefined || (current.journal.at(-1)?.event ?? -1) >= shown.event - 1) return undefined;
+  return run.steps.index.at(shown.event).find((step) => !isRoutineStep(step) && step.foldedInto === undefined);
 }
