@@ -2,7 +2,8 @@
 import type { NodeId, Slot } from '../../base/index.ts';
 import type { CommonNodeDecision } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
-import { isUnsafeConfig, nodeStateReaderOf, type AnySimNode } from '../sim/index.ts';
+import { membersOf } from '../claims/parts.ts';
+import { DEFAULT_CONFIG, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
 import { explainRequestNote } from './client-steps.ts';
 import { explainLag } from './connectivity.ts';
 import { explainApplied } from './proposal-steps.ts';
@@ -37,18 +38,43 @@ export const shownValues = (items: readonly (readonly [string, string | null, ..
   return present.length > MAX_SHOWN_VALUES ? null : present;
 };
 
-// Only the first node to reach a checkpoint gets a step, unless the user has requested the checkpoint.
+const CHECKPOINT_SETTINGS = ['checkpointEvery', 'checkpointPolicy', 'checkpointMode', 'serialiseMicrosPerKib'] as const;
+
+/** Whether an automatic checkpoint of the slot gets a step. Only the first node to save it does, except for each node's first checkpoint. */
+function isCheckpointNotable({ world, memory, record }: StepContext, slot: Slot): boolean {
+  const { config } = world;
+  const isTuned = CHECKPOINT_SETTINGS.some((name) => config[name] !== DEFAULT_CONFIG[name]);
+  // Simulated clients cause checkpoints forever, which would displace the steps that the run is about.
+  if (!isTuned && config.clients > 0) return false;
+  const isFirstNode = world.nodes.every((n) => n.id === record.actor || (nodeStateReaderOf(world).checkpoint(n.node)?.index ?? 0) < slot);
+  if (isFirstNode && memory.takeTopic({ kind: 'checkpoint' })) return true;
+  return isTuned && config.checkpointPolicy === 'own' && slot === config.checkpointEvery;
+}
+
+/** Names a member that the leader cannot reach, if the acting leader's checkpoint is the first to replace entries that this member lacks. */
+function claimForcedTransfer(c: StepContext, slot: Slot): Claims {
+  const { world } = c;
+  const { id: leader, node: state } = world.node(c.record.actor);
+  if (state.role !== 'leader' || state.log.floor < slot || world.config.clients === 0) return [];
+  const node = membersOf(c.protocol.electorates(c, leader, 'phase2')).find((id) => {
+    const lag = slot - world.node(id).node.log.last();
+    return lag > 0 && lag <= world.config.checkpointEvery && (world.node(id).status !== 'up' || world.isCut(leader, id));
+  });
+  return node === undefined ? [] : [claim(c, 'needs-checkpoint', { node, leader })];
+}
+
 function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
-  const checkpointOf = (n: AnySimNode) => nodeStateReaderOf(world).checkpoint(n.node);
   const own = world.node(record.actor);
   if (!hasSyncedCheckpoint(c, own.id, slot)) return [];
   const isRequested = c.memory.takeExpected({ kind: 'checkpoint', node: own.id, slot }) !== null;
-  const isFirst = world.nodes.every((n) => n === own || (checkpointOf(n)?.index ?? 0) < slot);
-  if (!isRequested && !(isFirst && c.memory.takeTopic({ kind: 'checkpoint' }))) return [];
-  const items = checkpointOf(own)?.index === slot ? checkpointOf(own)!.state?.items : undefined;
+  const forcedTransfer = claimForcedTransfer(c, slot);
+  if (!isRequested && !isCheckpointNotable(c, slot) && forcedTransfer.length === 0) return [];
+  const checkpoint = nodeStateReaderOf(world).checkpoint(own.node);
+  const items = checkpoint?.index === slot ? checkpoint.state?.items : undefined;
   return [
     claimCheckpoint(c, slot, items === undefined ? null : shownValues(items)),
+    ...forcedTransfer,
     ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions')),
   ];
 }

@@ -96,5 +96,5 @@ it('a quiet block has the steps that the detector finds', () => {
 it('a few background clients get their figures once, and hide no step', () => {
   const steps = listSteps('calm', 4);
   expect(statesOf(steps)).toEqual(['keeping-up']);
-  expect(steps.map(({ kind }) => kind)).toContain('checkpoint');
+  expect(steps.map(({ kind }) => kind)).toContain('applied');
 });

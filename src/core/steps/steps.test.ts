@@ -48,7 +48,7 @@ describe('the opening run', () => {
 
 describe('the topics', () => {
   it.each<[string, ClaimKind[]]>([
-    ['calm', ['pre-vote', 'propose', 'vote', 'chosen-unknown', 'learned', 'applied', 'load', 'checkpoint']],
+    ['calm', ['pre-vote', 'propose', 'vote', 'chosen-unknown', 'learned', 'applied', 'load']],
     ['lost-accept', ['dropped', 'gap', 'resend']],
     ['duelling', ['campaign', 'step-down']],
     ['members-window', ['change', 'takes-effect', 'in-effect']],
