@@ -67,6 +67,7 @@ const ORDER = [
     'lost-disk',
     'wiped-disk',
     'power-failure',
+    'power-loss',
   ],
   ['client-retries', 'retried-request', 'race', 'busy'],
   ['batched-writes', 'epochs', 'leader-busy', 'card-full', 'past-capacity'],
@@ -75,6 +76,7 @@ const ORDER = [
   [
     'raft-figure-7',
     'raft-figure-8',
+    'raft-early-commit',
     'raft-forget-vote',
     'raft-always-truncate',
     'raft-trust-heartbeat',
@@ -114,6 +116,8 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'slow-disk',
   'three-regions',
   'epochs',
+  'power-failure',
+  'raft-figure-8',
   // Replaced by the story about load, and by the lesson on fsync.
   'sync-bottleneck',
   'group-commit',
