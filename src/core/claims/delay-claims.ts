@@ -19,6 +19,8 @@ export interface DelayClaims {
    * if `isLost`, was lost, and the receiver has handled no such message since the loss.
    */
   'leader-unheard': { message: MessageRef; isLost: boolean };
+  /** The link from `from` to `to` is cut, and the link back is not. */
+  'one-way-cut': { from: NodeId; to: NodeId };
   /** The node has sent no other node a request for its election in this ballot, because the requests wait for its fsync. */
   'election-unsent': { node: NodeId; ballot: Ballot };
   /** The node resumed in the claim's first event, when a leader had applied up to `slot`. It reaches that slot in this event. */
@@ -37,6 +39,9 @@ export const DELAY_WORDINGS: Wordings<DelayClaims> = {
   }),
   'leader-unheard': ({ message: { from, to, type }, isLost }) => ({
     text: `n${from} is the leader, but its ${type} to n${to} ${isLost ? 'was lost' : 'has not arrived yet'}.`,
+  }),
+  'one-way-cut': ({ from, to }) => ({
+    text: `The link from n${from} to n${to} is cut in one direction: n${to} can still send to n${from}.`,
   }),
   'election-unsent': ({ node, ballot }, t) => ({
     text: `The disk of n${node} has held up its election: n${node} must sync ${nameBallot(ballot, t)} before it can ask for ${t.promise.plural}.`,

@@ -51,6 +51,8 @@ export interface ElectionClaims {
   'pre-vote-granted': { message: MessageRef };
   /** The node handles this message, and begins to take its sender for the leader. */
   follows: { message: MessageRef };
+  /** In ballot leader election, a probe round ends in which the owner of `elected` has not reported a quorum. The node moves to `ballot`. */
+  'ballot-raised': { node: NodeId; ballot: Ballot; elected: Ballot };
   /** The node starts an election. The trigger is `forced` if an input fires its timer, and `basic` for a request in Basic Paxos mode. */
   campaign: { node: NodeId; ballot: Ballot; trigger: ElectionTrigger };
   /** The node has an occasion to start an election, and starts none. The reason is null unless it is one of these. */
@@ -129,17 +131,17 @@ export interface ElectionClaims {
   'vote-forgotten': { node: NodeId; candidate: NodeId; ballot: Ballot };
 }
 
-const TRIGGERS: Readonly<Record<ElectionTrigger, string>> = {
+const triggers = perVocabulary((): Readonly<Record<ElectionTrigger, string>> => ({
   timeout: 'times out and starts',
   retry: 'tries again and starts',
   request: 'has a command and no leader, so it starts',
   asked: 'is told to start',
   transfer: 'gets a request to take over, and starts',
-  elected: 'wins the ballot leader election, and starts',
+  elected: `has the highest ${phrase('ballot')} of the nodes that answer its probes and reach a quorum, so it starts`,
   'pre-vote': 'wins its pre-vote and starts',
   forced: 'has its election timer fired manually, and starts',
   basic: 'has a command to propose, so it starts',
-};
+}));
 
 const OCCASIONS = {
   timeout: 'times out',
@@ -187,9 +189,17 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     nodes: [message.to],
     messages: draw([message], 'arrived'),
   }),
+  'ballot-raised': ({ node, ballot, elected }, t) => ({
+    label: 'Probe',
+    text: [
+      `The elected node, n${elected.node}, has not told n${node} in this probe round that it reaches a quorum, so n${node} moves to ${nameOtherBallot('higher', ballot, t)}.`,
+      `Each node answers a probe only with its own ${t.ballot.singular}, so a node that cannot reach n${node} does not try to outbid it.`,
+    ],
+    nodes: [node],
+  }),
   campaign: ({ node, ballot, trigger }, t) => ({
     label: trigger === 'timeout' || trigger === 'retry' ? 'Timeout' : 'Election',
-    text: `n${node} ${TRIGGERS[trigger]} an election ${inBallot(ballot, t)}.`,
+    text: `n${node} ${triggers()[trigger]} an election ${inBallot(ballot, t)}.`,
     nodes: [node],
   }),
   'no-campaign': ({ node, occasion, reason, ...lease }) => ({

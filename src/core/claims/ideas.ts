@@ -17,6 +17,8 @@ export const explainAccept = (t: Vocabulary): string => `Accept asks each node t
 export const IDEAS = {
   /** The run is in Basic Paxos mode. */
   basic: () => `This run uses Basic Paxos: it has no stable leader, so a node needs a new ${phrase('ballot')} for each new command.`,
+  /** A request makes a node start a pre-vote or an election, in lazy mode. */
+  lazy: () => 'In lazy mode, a timeout alone starts no election.',
   /** A leader proposes or resends an entry, in a run with thrifty quorums. */
   thrifty: () => `${articleAOr('The')} thrifty leader asks only a quorum at first, and the other members if a reply is late.`,
   /** A standing loss of heartbeats begins. */
@@ -95,6 +97,8 @@ export const IDEAS = {
     `After a restart, a node rebuilds its state from its ${t.checkpoint.singular} and the entries after it.`,
   /** A node stops because its fsync fails. */
   'failed-fsync': () => 'Trying again would be unsafe: a second fsync can report success for data that the first has discarded.',
+  /** A node stops because its disk is full, in a safe run. */
+  'full-disk': () => `${articleAOr('Each')} node must store a record before it acknowledges it, so it cannot continue without free space.`,
   /** A reply is held until a sync, without rule code. For one value, the run is safe. */
   fsync: () => 'fsync makes a write safe on disk. Until it ends, a crash could erase the write, so the reply must wait.',
   /** A reply is held until a sync. The run may break that rule elsewhere. */
@@ -126,6 +130,11 @@ export const IDEAS = {
   retry: () => 'The retry has the same sequence number, so the cluster can tell if it has already executed the command.',
   /** A leader holds a read for a quorum. */
   'read-check': () => `${articleAOr('Some')} newer leader could have completed writes that this node has not seen.`,
+  /** A leader answers a read that a quorum has confirmed, in a safe run. */
+  'quorum-read': () =>
+    'Such a read is linearizable: it sees every write that was acknowledged before it began, though not always one that overlaps it.',
+  /** A client gets an outdated value for a read in the mode `stale`. */
+  'stale-mode': () => 'In the stale read mode, a node answers from its own state without any check, so the read is not linearizable.',
   /** A leader answers a read under its lease, in a safe run. */
   'leader-lease': () => 'While the lease lasts, no other node can be elected, so the leader needs no messages.',
   /** A leader holds a read for which the client allows a lease, in a run with leases. */

@@ -114,9 +114,9 @@ export interface LogClaims {
   'vote-unconfirmed': SlotVote & { node: NodeId };
   /**
    * The node gets these entries from a message: chosen entries in Multi-Paxos, and the leader's entries in Raft. If `gap` is set, the
-   * node still lacks that earlier slot.
+   * node still lacks that earlier slot. The message also has the entries of `alreadyHeld`, which the node had as votes or chosen entries.
    */
-  'catch-up': { node: NodeId; gap?: Slot; entries: readonly SlotEntry[]; messages: readonly MessageRef[] };
+  'catch-up': { node: NodeId; gap?: Slot; alreadyHeld?: readonly Slot[]; entries: readonly SlotEntry[]; messages: readonly MessageRef[] };
   /** The node had the vote `old`, and now has the other entry `entry` in that slot, as a vote or as a chosen entry. */
   replaced: { node: NodeId; old: SlotVote; entry: SlotEntry['entry']; messages: readonly MessageRef[] };
   /** A Raft server deletes this many entries after one that conflicts with the leader's. */
@@ -327,9 +327,9 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   'vote-unconfirmed': ({ node, slot, ballot, entry }, t) => ({
     text: `n${node} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
   }),
-  'catch-up': ({ node, entries, gap, messages }, t) => ({
+  'catch-up': ({ node, entries, gap, alreadyHeld, messages }, t) => ({
     label: 'Catch up',
-    text: `n${node} ${gap === undefined ? 'catches up: it ' : ''}copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from n${messages[0]!.from}`}${gap === undefined ? '' : `, but cannot apply ${agree(entries, 'it', 'them')} while it lacks ${nameSlots([gap], t)}`}.`,
+    text: `n${node} ${gap === undefined ? 'catches up: it ' : ''}copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from n${messages[0]!.from}`}${alreadyHeld === undefined ? '' : ` (it already had ${nameSlots(alreadyHeld, t)})`}${gap === undefined ? '' : `, but cannot apply ${agree(entries, 'it', 'them')} while it lacks ${nameSlots([gap], t)}`}.`,
     nodes: [node],
     slots: slotsOf(entries),
     messages: draw(messages, 'arrived'),

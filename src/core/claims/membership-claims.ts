@@ -123,7 +123,12 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
       label: 'New members',
       text: [
         `The change to ${formatNodeNames(members)} is chosen in slot ${slot}, and takes effect at slot ${from}.`,
-        ...(from > slot + 1 ? [`That is α = ${from - slot} slots later; until then, ${formatNodeNames(old)} still decide.`] : []),
+        ...(from > slot + 1
+          ? [
+              `That is α = ${from - slot} slots later, because a leader may propose in the slots between before it knows of the change.`,
+              `Until then, ${formatNodeNames(old)} still decide.`,
+            ]
+          : []),
       ],
       slots: [slot],
       captions: { ...captionAll(removed, `member until ${from - 1}`), ...captionAll(added, `member from ${from}`) },

@@ -321,7 +321,6 @@ const NODE_STATES = {
   damaged: ['takes no part because of its disk', 'take no part because of their disks', 'disk damaged'],
   'cut-back': ['cannot reply over its cut link', 'cannot reply over their cut links', 'cannot reply'],
   paused: ['is paused', 'are paused', ''],
-  cut: ['is cut off', 'are cut off', ''],
   refused: ['has refused the request', 'have refused the request', 'refused'],
   'refusal-lost': ['sent a refusal that was lost', 'sent refusals that were lost', 'refusal lost'],
   erased: ['lost its new record in a crash', 'lost their new records in a crash', 'record lost'],
@@ -339,6 +338,7 @@ function describeMissingGroup(group: readonly MissingReply[]): string {
   const [missing, nodes] = [group[0]!, group.map((m) => m.node)];
   const names = formatNodeNames(nodes);
   if (missing.reason === 'standing-loss') return `the network drops every ${missing.type} of ${names}`;
+  if (missing.reason === 'cut') return `the ${agree(nodes, 'link', 'links')} to ${names} ${agree(nodes, 'is', 'are')} cut`;
   if (!('message' in missing)) return nodesAndVerb(nodes, NODE_STATES[missing.reason][0], NODE_STATES[missing.reason][1]);
   const { type, from, to } = missing.message;
   if (missing.reason === 'was-down') return `${nodesAndVerb(nodes, 'was', 'were')} down and missed the ${type}`;
@@ -352,7 +352,9 @@ export function wordMissingReplies(missing: readonly MissingReply[], ending = ''
   const keyOf = (m: MissingReply): string =>
     `${m.reason} ${'message' in m ? `${m.message.type} ${m.isQueued === true}` : 'type' in m ? m.type : ''}`;
   const clauses = [...groupBy(missing, keyOf).values()].map(describeMissingGroup);
-  const captions = missing.flatMap((m) => ('message' in m || 'type' in m ? [] : [[m.node, NODE_STATES[m.reason][2]] as const]));
+  const captions = missing.flatMap((m) =>
+    'message' in m || 'type' in m || m.reason === 'cut' ? [] : [[m.node, NODE_STATES[m.reason][2]] as const],
+  );
   return {
     text: clauses.length === 0 ? [] : [sentenceCase(`${joinClauses(clauses)}${ending}.`)],
     messages: missing.flatMap((m) =>

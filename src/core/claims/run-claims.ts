@@ -76,9 +76,10 @@ export interface RunClaims {
   'time-passes': { micros: Micros };
   /**
    * The run has no later input, unless `endsChapter`. `leader` is the leader with the highest ballot among the nodes that are up. It is null
-   * if so many members are bound to a higher ballot that this node has no quorum left, and in a run with rule code.
+   * if so many members are bound to a higher ballot that this node has no quorum left, and in a run with rule code. `awaitsDelivery` if
+   * a message waits for manual delivery.
    */
-  summary: { leader: { readonly node: NodeId; readonly ballot: Ballot } | null; endsChapter?: true };
+  summary: { leader: { readonly node: NodeId; readonly ballot: Ballot } | null; endsChapter?: true; awaitsDelivery?: true };
   /** These nodes are up, are no witnesses, and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
   agreed: { nodes: readonly NodeId[]; slot: Slot; values: readonly (readonly [string, string])[] | null };
   /** The nodes are up, and have applied exactly the log up to `slot`. Each group has another value for the key, or none (null). */
@@ -187,9 +188,9 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     text: `Meanwhile, ${pluralize(commands, 'more command has', 'more commands have')} been ${isChosen ? '' : 'treated as '}${t.choose.participle}, ${inSlots(slots, t)}.`,
   }),
   'time-passes': ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` }),
-  summary: ({ leader, endsChapter }, t) => ({
+  summary: ({ leader, endsChapter, awaitsDelivery }, t) => ({
     label: 'Summary',
-    text: `${endsChapter === true ? 'The chapter ends' : 'The run has settled'}, with ${leader === null ? 'no leader' : `n${leader.node} as the leader ${inBallot(leader.ballot, t)}`}.`,
+    text: `${endsChapter === true ? 'The chapter ends' : awaitsDelivery === true ? 'The run waits for you to deliver a message' : 'The run has settled'}, with ${leader === null ? 'no leader' : `n${leader.node} as the leader ${inBallot(leader.ballot, t)}`}.`,
     nodes: leader === null ? [] : [leader.node],
   }),
   agreed({ nodes, slot, values }, t) {
@@ -237,7 +238,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       label: 'Missing rule',
       text: [
         `${node === null ? 'Each node' : `n${node}`} ${describeUnsafeAction(claim, t)}.`,
-        `One rule is missing here: ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, ruleSwitch))}`,
+        `In this run, ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, ruleSwitch))}`,
         ...(node === null || difference === '' ? [] : [`With the rule, n${node} would ${difference}.`]),
         'This was the last chance to prevent the violation.',
       ],

@@ -36,8 +36,10 @@ export interface SettingClaims {
   'lease-margin': { leaseMicros: Micros; driftPpm: number };
   /** The node's clock runs slow by this rate, in a run with the switch `no-drift-bound`. */
   'slow-clock': { node: NodeId; driftPpm: number };
-  /** The node's crash leaves a torn record. If `isRemoved`, its restart removes one instead. */
-  'torn-record': { node: NodeId; isRemoved: boolean };
+  /** The node's crash leaves a torn record. If `isRemoved`, its restart removes one instead. `isSafe` in a safe run. */
+  'torn-record': { node: NodeId; isRemoved: boolean; isSafe?: true };
+  /** Of these members, the leader needs `write` for its next slot and `election` to be elected. The sizes differ, and such quorums intersect. */
+  'quorum-sizes': { leader: NodeId; members: number; election: number; write: number };
   /** The node is a witness. */
   witness: { node: NodeId };
 }
@@ -125,10 +127,13 @@ export const SETTING_WORDINGS: Wordings<SettingClaims> = {
   'slow-clock': ({ node, driftPpm }) => ({
     text: `The clock of n${node} runs ${formatPpm(driftPpm)} slow, and its lease does not allow for that.`,
   }),
-  'torn-record': ({ node, isRemoved }) => ({
+  'torn-record': ({ node, isRemoved, isSafe }) => ({
     text: isRemoved
-      ? `n${node} discards the torn record at the end of its log, whose fsync had not completed.`
-      : `The crash interrupts a disk write, which leaves a torn record at the end of the log of n${node}.`,
+      ? `n${node} discards the torn record at the end of its log, whose fsync had not completed.${isSafe === true ? ' That is safe, because a node acknowledges a record only after fsync.' : ''}`
+      : `The disk had just begun to write a record from the cache, so the log of n${node} ends in a torn record, whose checksum is wrong.`,
+  }),
+  'quorum-sizes': ({ members, election, write }) => ({
+    text: `A write needs ${write} of the ${members} members, and an election needs ${election}. That is safe, because any ${write} and any ${election} have a member in common.`,
   }),
   witness: ({ node }) => ({
     text: `n${node} is a witness: it stores the log and counts toward a quorum, but has no state and never leads.`,

@@ -242,7 +242,8 @@ function explainAnswer(c: StepContext, id: CommandId, violation: Violation | nul
   const { result, at, sentAt } = acknowledgment;
   const timeouts = world.session(command.session)!.attempt - 1;
   const answered = claim(c, 'answered', { ...command, result, micros: at - sentAt, timeouts, message: toMessageRef(happening.flight) });
-  if (write !== undefined) return [answered, claimMissedWrite(c, command, write, happening.flight.message.appliedIndex)];
+  const { appliedIndex, mode } = happening.flight.message;
+  if (write !== undefined) return [answered, claimMissedWrite(c, command, write, appliedIndex), ...idea(c, 'stale-mode', mode === 'stale')];
   // The violation may have lost a write that is older than the history.
   const isUncertain = violation !== null && history.start > 0 && command.operation.op === 'get';
   return [answered, ...(isUncertain ? [claimPastViolation(c, violation)] : claimLogged(c, record))];
@@ -332,5 +333,6 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
     ...(write === null && isCurrent ? [claim(c, 'state-current', { node })] : []),
     ...(write === null ? [] : [claim(c, 'unapplied-write', { node, slot: write.slot, operation: write.command.operation }, [write.event])]),
     ...idea(c, leads ? 'leader-lease' : 'follower-lease', by === 'lease' && !isUnsafeConfig(world.config)),
+    ...idea(c, 'quorum-read', by === 'quorum' && appliesOnlyChosen),
   ];
 }

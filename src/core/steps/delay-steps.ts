@@ -51,9 +51,14 @@ export function claimUnheardLeader(c: StepContext, node: NodeId): Claims {
   const [leader] = runningLeaders(c.world);
   if (leader === undefined) return claimTimeoutBelowRoundTrip(c, node);
   const lost = c.memory.lostAnnouncements.get(node);
-  if (lost !== undefined && lost.flight.from === leader)
-    return [claim(c, 'leader-unheard', { message: toMessageRef(lost.flight), isLost: true }, [lost.event])];
   const isConnected = !c.world.isCut(leader, node);
+  if (lost !== undefined && lost.flight.from === leader) {
+    const isOneWay = !isConnected && !c.world.isCut(node, leader) && c.memory.takeTopic({ kind: 'one-way-cut' });
+    return [
+      claim(c, 'leader-unheard', { message: toMessageRef(lost.flight), isLost: true }, [lost.event]),
+      ...(isOneWay ? [claim(c, 'one-way-cut', { from: leader, to: node })] : []),
+    ];
+  }
   const blocked = isConnected ? claimBlockedLeader(c, leader) : [];
   if (blocked.length > 0) return blocked;
   const flight = c.world.flights().find(({ from, to, message }) => from === leader && to === node && 'commitIndex' in message);

@@ -4,7 +4,7 @@ import { NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
 import type { Claim, ClaimFields } from '../claims/claim.ts';
 import { isQuorum } from '../claims/parts.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
-import { nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
+import { isUnsafeConfig, nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
 import { factsOf } from './commands/facts.ts';
 import { claimUnawareOfRemoval, explainConnectivity, explainLag, reachOf } from './connectivity.ts';
 import { findFollowed } from './proposal-steps.ts';
@@ -57,6 +57,7 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
     ...(votes.length > 0 ? [claim(c, 'chosen-unknown', { votes, isEarlier: true }, choiceEvents)] : []),
     ...reason,
     ...(reason.length > 0 && hasQuorum ? [] : silence.length > 0 ? silence : connectivity),
+    ...idea(c, 'full-disk', cause === 'disk-full' && !isUnsafeConfig(world.config)),
     ...idea(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0 && !canLoseSyncedRows(world, id)),
   ];
 }

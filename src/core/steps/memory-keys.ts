@@ -8,7 +8,7 @@ import type { Electorate, MissingReply } from '../claims/parts.ts';
 export type Topic = Readonly<
   // Elections. All nodes that cannot reach a quorum share one topic, whose `node` is null.
   | { kind: 'pre-vote' | 'futile-election'; node: NodeId | null }
-  | { kind: 'election-blocked-by-lease' | 'old-promise' }
+  | { kind: 'election-blocked-by-lease' | 'old-promise' | 'ballot-raised' | 'one-way-cut' }
   | { kind: 'adoption' | 'promise'; ballot: Ballot }
   | { kind: 'rejection'; request: 'Prepare' | 'Accept'; ballot: Ballot }
   | { kind: 'recovery'; node: NodeId; ballot: Ballot }
@@ -43,7 +43,7 @@ export const isOfKind =
   (topic) =>
     kinds.includes(topic.kind);
 
-export const isElectionTopic = isOfKind('pre-vote', 'futile-election', 'election-blocked-by-lease', 'old-promise');
+export const isElectionTopic = isOfKind('pre-vote', 'futile-election', 'election-blocked-by-lease', 'old-promise', 'ballot-raised');
 
 export const isCommandTopic = (topic: Topic): boolean => 'command' in topic;
 
@@ -53,8 +53,8 @@ export const isCatchUpOf = (topic: Topic, node: NodeId): boolean =>
 /** Something that gets a step only the first time. */
 export type Milestone = Readonly<
   | { kind: 'first-vote' | 'first-choice' | 'first-apply' | 'first-commit-index' | 'divergence' }
-  | { kind: 'slow-leader-sync' | 'lease-margin' | 'first-lease-wait' }
-  | { kind: 'remote-quorum'; leader: NodeId }
+  | { kind: 'slow-leader-sync' | 'lease-margin' | 'first-lease-wait' | 'quorum-sizes' }
+  | { kind: 'remote-quorum'; leader: NodeId; region: string }
   | { kind: 'quorum'; electorates: readonly Electorate[] }
   | { kind: 'configuration-chosen' | 'configuration-applied' | 'configuration-in-effect'; slot: Slot }
   | { kind: 'round-rejected'; ballot: Ballot }

@@ -98,6 +98,7 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
     claim(c, 'summary', {
       leader: leader === undefined || fenced.length > 0 ? null : { node: leader, ballot: ballotOf(world, leader) },
       ...(endsChapter && { endsChapter }),
+      ...(world.flights().some(({ waits }) => waits === true) && { awaitsDelivery: true }),
     }),
     ...fenced,
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),

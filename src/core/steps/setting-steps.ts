@@ -5,10 +5,10 @@ import type { ClaimFields } from '../claims/claim.ts';
 import type { MessageRef } from '../claims/parts.ts';
 import type { BlockingCause } from '../claims/setting-claims.ts';
 import { isBlockedBySync } from '../sim/disk.ts';
-import type { AnyInFlightMessage, AnyWorld } from '../sim/index.ts';
+import { isUnsafeConfig, type AnyInFlightMessage, type AnyWorld } from '../sim/index.ts';
 import { protocolUsesSetting } from '../sim/protocol-catalog.ts';
 import { hasRegions, linkDelay, regionLabel, regionOfAddress } from '../sim/regions.ts';
-import { claim, deliveredMessages, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, idea, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 
 /** A background checkpoint that is serialized faster than this has no step until it is saved. */
 const MIN_SHOWN_CHECKPOINT_MICROS: Micros = 10_000;
@@ -105,6 +105,8 @@ export function explainCheckpointStart(c: StepContext, slot: Slot, bytes: number
 export const withSettings = (c: StepContext, claims: Claims): Claims =>
   claims.toSpliced(claims[1]?.kind === 'idea' ? 2 : 1, 0, ...claimSettings(c, claims));
 
+const isLazy = ({ world: { config } }: StepContext): boolean => config.election === 'lazy' && protocolUsesSetting(config, 'election');
+
 function claimSettings(c: StepContext, claims: Claims): Claims {
   const headline = claims[0]!;
   const { leaseMicros, driftPpm, switches } = c.world.config;
@@ -130,9 +132,15 @@ function claimSettings(c: StepContext, claims: Claims): Claims {
         ? [claim(c, 'torn-record', { node: headline.node, isRemoved: false })]
         : [];
     case 'restart':
-      return worldNotes.some((n) => n.kind === 'cut-tail') ? [claim(c, 'torn-record', { node: headline.node, isRemoved: true })] : [];
+      return worldNotes.some((n) => n.kind === 'cut-tail')
+        ? [claim(c, 'torn-record', { node: headline.node, isRemoved: true, ...(!isUnsafeConfig(c.world.config) && { isSafe: true }) })]
+        : [];
     case 'learned':
-      return claimRemoteQuorum(c, headline.leader, claims);
+      return [...claimRemoteQuorum(c, headline.leader, claims), ...claimQuorumSizes(c, headline.leader, claims)];
+    case 'pre-vote':
+      return idea(c, 'lazy', headline.occasion === 'request' && isLazy(c));
+    case 'campaign':
+      return idea(c, 'lazy', headline.trigger === 'request' && isLazy(c));
     case 'elected':
       return claimWitness(c, headline.tally.nodes);
     case 'catch-up':
@@ -155,16 +163,28 @@ function claimSlowLink(c: StepContext, message: MessageRef | undefined): Claims 
   return micros > linkDelay(config, flight.from, flight.to) ? [claim(c, 'slow-link', { message: message!, kibPerSecond, micros })] : [];
 }
 
-/** Names the most distant member of a leader's first quorum, if it is in another region. */
+/** Names the most distant member of a leader's quorum, if it is in a region that no step has named for that leader. */
 function claimRemoteQuorum(c: StepContext, leader: NodeId, claims: Claims): Claims {
   const { config } = c.world;
   if (!hasRegions(config)) return [];
   const quorum = claims.flatMap((other) => (other.kind === 'acknowledged' ? other.tally.nodes : []));
   const remote = quorum.filter((id) => regionOfAddress(config, id) !== regionOfAddress(config, leader));
   const [node] = remote.toSorted((a, b) => linkDelay(config, leader, b) - linkDelay(config, leader, a));
-  if (node === undefined || !c.memory.takeMilestone({ kind: 'remote-quorum', leader })) return [];
+  if (node === undefined) return [];
   const region = regionLabel(regionOfAddress(config, node));
+  if (!c.memory.takeMilestone({ kind: 'remote-quorum', leader, region })) return [];
   return [claim(c, 'remote-quorum', { leader, node, region, micros: 2 * linkDelay(config, leader, node) })];
+}
+
+/** Names the sizes of flexible quorums, when a write first succeeds without some members. */
+function claimQuorumSizes(c: StepContext, leader: NodeId, claims: Claims): Claims {
+  if (claims.every(({ kind }) => kind !== 'not-awaited') || isUnsafeConfig(c.world.config)) return [];
+  const [[election, ...others], [write]] = [c.protocol.electorates(c, leader, 'phase1'), c.protocol.electorates(c, leader, 'phase2')];
+  const members = election!.members.length;
+  const isFlexible = others.length === 0 && election!.members.join() === write!.members.join() && election!.needed !== write!.needed;
+  return isFlexible && election!.needed + write!.needed > members && c.memory.takeMilestone({ kind: 'quorum-sizes' })
+    ? [claim(c, 'quorum-sizes', { leader, members, election: election!.needed, write: write!.needed })]
+    : [];
 }
 
 function claimWitness(c: StepContext, nodes: readonly NodeId[]): Claims {

@@ -71,6 +71,8 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'timeout-too-short',
   'slow-link',
   'remote-quorum',
+  'quorum-sizes',
+  'one-way-cut',
   'torn-record',
   'witness',
 ]);

@@ -71,7 +71,10 @@ const STORIES: Record<string, { tells: string[]; omits?: RegExp }> = {
   'late-promise': { tells: ['n3 adopts y=2 in slot 1.', 'The promise of n2 arrives only now, after the election'] },
   'loss-before-a-cut': { tells: ['send b=2 again, to n2.', 'The Accept messages to n3 and n4 were lost.'], omits: /n3 cannot reply/ },
   'lost-disk': { tells: ['n2 takes no part because of its disk'], omits: /n2 is down/ },
-  'paused-behind-a-cut': { tells: ['The Accept to n3 was lost, and n4 and n5 are cut off.'], omits: /and n4 is paused|That is safe/ },
+  'paused-behind-a-cut': {
+    tells: ['The Accept to n3 was lost, and the links to n4 and n5 are cut.'],
+    omits: /and n4 is paused|That is safe/,
+  },
   'raft-deleted-suffix': { tells: ['n2 also deletes the entry after it', 'n1 also deletes the entry after it'] },
   duel: { tells: ['n1 is told to start an election in ballot 2.n1.', 'n1 abandons its election'], omits: /2\.n1\.[^]*n1 sends Prepare/ },
   'gap-from-slow-disks': {

@@ -55,6 +55,10 @@ export const DELAY_CHECKS: Checks<keyof DelayClaims> = {
     const heard = scene.sent(from, to).filter((m) => 'commitIndex' in m.message && scene.fateOf(m) === 'handled');
     ensure(!claim.isLost || heard.every((m) => m.handledIn! < claim.events[0]!), 'the receiver has heard from the leader since');
   },
+  'one-way-cut'(claim, scene) {
+    const { world } = scene.eventOf(claim);
+    ensure(world.isCut(claim.from, claim.to) && !world.isCut(claim.to, claim.from), 'the link is not cut in that direction alone');
+  },
   'election-unsent'(claim, scene) {
     const { isRequest } = exchangeOf({ ...claim, slot: null }, scene);
     const others = scene.nodes.filter(({ id }) => id !== claim.node);

@@ -182,6 +182,14 @@ export const ELECTION_CHECKS: Checks<Exclude<keyof ElectionClaims, ReconnectionK
     ensureOccasion(claim.occasion, now);
     ensure(now.event.timer !== 'resend', 'the node only repeats its requests');
   },
+  'ballot-raised'(claim, scene) {
+    const now = scene.eventOf(claim, claim.node);
+    const [before, after] = [now.previous, now].map((at) => at.node(claim.node).paxos?.ble);
+    ensure(now.event.timer === 'probe' && now.config.election === 'ble', 'no probe round ends');
+    ensureEqual([claim.elected, claim.ballot], [before?.elected, after?.ballot], 'ballots');
+    ensure(isAbove(claim.ballot, claim.elected) && isAbove(claim.ballot, before!.ballot), 'the node does not raise its ballot');
+    ensure(before!.replies.get(claim.elected.node)?.connected !== true, 'the elected node has reported a quorum');
+  },
   campaign(claim, scene) {
     const now = scene.eventOf(claim, claim.node);
     ensure(startsCampaign(now.event, claim.node), 'the node starts no election');

@@ -68,6 +68,19 @@ const isHeldByLease =
 
 const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
   basic: ({ config, isRaft }) => !isRaft && config.election === 'basic',
+  lazy: (scene) =>
+    !scene.isRaft &&
+    scene.config.election === 'lazy' &&
+    either(
+      has('pre-vote', ({ occasion }) => occasion === 'request'),
+      has('campaign', ({ trigger }) => trigger === 'request'),
+    )(scene),
+  'full-disk': inSafeRun(has('crash', ({ cause }) => cause === 'disk-full')),
+  'quorum-read': inSafeRun(has('local-read', ({ by }) => by === 'quorum')),
+  'stale-mode': has('answered', ({ message: ref }, scene) => {
+    const { message } = scene.message(ref);
+    return message.type === 'Reply' && message.mode === 'stale';
+  }),
   thrifty: (scene) => !scene.isRaft && scene.config.thrifty && (has('propose')(scene) || has('resend')(scene)),
   'no-heartbeats': ({ event: { input } }) => input?.kind === 'drop-every' && ['Heartbeat', 'AppendEntries'].includes(input.type),
   crash: (scene) =>

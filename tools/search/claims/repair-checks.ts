@@ -1,7 +1,7 @@
 // Checks of the claims about catching up and replaced entries.
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
 import { isAbove, knownEntryOf, knowsChosen, voteOf } from './nodes.ts';
-import { refusesRequest } from './rounds.ts';
+import { refusesRequest, restarts } from './rounds.ts';
 import { entriesIn, includesEntry, votesWrittenIn, type Checks } from './scene.ts';
 import { checkpointIn } from './executions.ts';
 
@@ -55,6 +55,7 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
       entriesIn(message).every(({ slot }) => slot !== claim.slot),
       'the message has the entry',
     );
+    ensure(!scene.past.slice(claim.events[0]).some(({ input }) => restarts(input, claim.message.to)), 'the receiver has restarted since');
     ensureEqual(claim.isSenderDown, scene.node(from).status === 'crashed', 'the sender is down');
   },
   'not-asked'(claim, scene) {
@@ -99,6 +100,14 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     const [before, after] = [now.previous.node(claim.node), now.node(claim.node)];
     const next = after.commitIndex + 1;
     ensureEqual(claim.gap, !now.isRaft && next < claim.entries[0]!.slot ? next : undefined, 'gap');
+    for (const slot of claim.alreadyHeld ?? []) {
+      const vote = voteOf(before, slot);
+      const hasVote = vote !== undefined && includesEntry(entriesIn(message), { slot, entry: vote.entry });
+      ensure(
+        entriesIn(message).some((e) => e.slot === slot) && (knowsChosen(before, slot) || hasVote),
+        `the node did not have the entry of slot ${slot}`,
+      );
+    }
     for (const e of claim.entries) {
       ensure(includesEntry(entriesIn(message), e), `the message does not have that entry in slot ${e.slot}`);
       const isNew = now.isRaft ? includesEntry(votesWrittenIn(now.event), e) : !knowsChosen(before, e.slot) && knowsChosen(after, e.slot);

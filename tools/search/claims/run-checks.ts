@@ -96,6 +96,7 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
       highest === undefined || isFenced(highest, scene) ? null : { node: highest.id, ballot: highest.ballot },
       'leader',
     );
+    ensure(claim.awaitsDelivery !== true || scene.world.flights().some(({ waits }) => waits === true), 'no message waits for delivery');
     if (claim.endsChapter === true) return; // The next chapter may follow at once.
     if (scene.siblings('run-ended').some(({ violation }) => violation !== null)) return; // Such a summary does not say that the run has settled.
     const change = scene.undisturbedFuture.find(

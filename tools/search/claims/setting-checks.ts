@@ -5,7 +5,7 @@ import type { AnyMessage } from '../../../src/core/sim/events.ts';
 import { linkDelay, regionLabel, regionOfAddress } from '../../../src/core/sim/regions.ts';
 import { ensure, ensureEqual, ensureList, isEqual } from './ensure.ts';
 import { checkpointIn } from './executions.ts';
-import { hasRole, hasSwitch, isWitness, memberListsOf } from './nodes.ts';
+import { electoratesOf, hasRole, hasSwitch, isWitness, memberListsOf } from './nodes.ts';
 import { ballotOf, slotOf, type Checks, type Scene } from './scene.ts';
 
 /** Returns the time until the node's block ends, after checking its cause. */
@@ -139,6 +139,13 @@ export const SETTING_CHECKS: Checks<keyof SettingClaims> = {
       return rows.length > 0 && rows.get(rows.length - 1)!.flaw === 'torn';
     };
     ensureEqual([endsTorn(now.previous), endsTorn(now)], [claim.isRemoved, !claim.isRemoved], 'torn record before and after');
+    ensure(claim.isSafe !== true || now.isSafe, 'the run is not safe');
+  },
+  'quorum-sizes'(claim, scene) {
+    const leader = scene.eventOf(claim, claim.leader).node(claim.leader);
+    const sizesFor = (phase: 'election' | 'proposal'): number[][] => electoratesOf(leader, phase).map((e) => [e.members.length, e.needed]);
+    ensureEqual([sizesFor('election'), sizesFor('proposal')], [[[claim.members, claim.election]], [[claim.members, claim.write]]], 'sizes');
+    ensure(claim.election !== claim.write && claim.election + claim.write > claim.members, 'the quorums are equal, or do not intersect');
   },
   witness: (claim, scene) => ensure(isWitness(scene.eventOf(claim).node(claim.node)), 'the node is no witness'),
 };

@@ -16,7 +16,7 @@ interface Case {
   readonly falsified: readonly [ClaimKind, object];
 }
 
-const EVENTS_AFTER_INPUTS = 200;
+const EVENTS_AFTER_INPUTS = 250;
 
 const withLeader = (options: string): string => `cluster 3 exact ${options}; timeout n1; run until leader n1; run 60ms`;
 const withWrite = (options: string): string => `${withLeader(options)}; command x=1 to n1; run until acknowledged 1`;
@@ -109,6 +109,28 @@ const CASES: readonly (readonly [string, Case])[] = [
       script: `${findBuiltInScenario('torn-tail')!.text}\nrestart n3`,
       tells: 'n3 discards the torn record',
       falsified: ['torn-record', { isRemoved: false }],
+    },
+    'the second region': {
+      script: 'nearest-quorum',
+      tells: 'n3 in another region (West Europe)',
+      falsified: ['remote-quorum', { node: 2 }],
+    },
+    'flexible quorums': { script: 'flexible-quorums', tells: 'an election needs 4', falsified: ['quorum-sizes', { election: 5 }] },
+    'a one-way cut': { script: 'one-way', tells: 'n2 can still send to n1', falsified: ['one-way-cut', { from: 2, to: 1 }] },
+    'ballot leader election': {
+      script: 'ballot-election',
+      tells: 'so n1 moves to the higher ballot 2.n1',
+      falsified: ['ballot-raised', { elected: { round: 1, node: 2 } }],
+    },
+    'the entries that a node need not copy': {
+      script: 'catch-up',
+      tells: '(it already had slots 19–21)',
+      falsified: ['catch-up', { alreadyHeld: [7] }],
+    },
+    'manual delivery': {
+      script: 'by-hand',
+      tells: 'The run waits for you to deliver a message',
+      falsified: ['summary', { endsChapter: true }],
     },
     'a witness': { script: 'witness', tells: 'n3 is a witness: it stores the log', falsified: ['witness', { node: 2 }] },
     regions: { script: 'three-regions', tells: 'The quorum includes n2 in another region', falsified: ['remote-quorum', { node: 1 }] },

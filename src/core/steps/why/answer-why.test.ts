@@ -20,7 +20,7 @@ describe('a cell', () => {
   it('that is empty names the lost message and the cut that lost it', () => {
     expect(ask(`${led()}; isolate n3; command x=1 to n1; run until acknowledged 1`, cell(1, 3))).toEqual([
       'n3 has no entry in slot 1. x=1 is chosen in slot 1, and n1 knows it. n3 cannot exchange entries and acknowledgments with the leader n1.',
-      expect.stringMatching(/^n3 is (cut off|isolated)/),
+      expect.stringMatching(/^(The link to n3 is cut|n3 is isolated)/),
       'n1 proposes x=1 in slot 1, and sends Accept.',
       'The Accept from n1 to n3 is lost on the cut link.',
     ]);
@@ -67,7 +67,7 @@ describe('a node', () => {
   it('that is a candidate names the reason for each missing vote', () => {
     const [state] = ask('cluster 3 clients=0 protocol=raft; crash n2; isolate n3; timeout n1; run 40ms', { kind: 'node', node: 1 });
     expect(state).toBe(
-      'n1 is a candidate in term 1. n1 has 1 of the 2 votes that it needs for the election. n2 is down, and n3 is cut off.',
+      'n1 is a candidate in term 1. n1 has 1 of the 2 votes that it needs for the election. n2 is down, and the link to n3 is cut.',
     );
   });
 });

@@ -161,6 +161,8 @@ const newestBallotOf = ({ promised, leaderBallot }: MultiPaxos['node']): Ballot 
 function claimCommitHeard(c: Context, sender: NodeId, slot: Slot): Claims {
   const heard = c.memory.commitAnnouncements.get(c.record.actor);
   if (heard?.flight.from !== sender || !('commitIndex' in heard.flight.message) || heard.flight.message.commitIndex < slot) return [];
+  // A restart erases what the node has heard.
+  if (heard.event < (c.memory.restarts.get(c.record.actor) ?? -1)) return [];
   const isSenderDown = c.world.node(sender).status === 'crashed';
   if (!isSenderDown && !c.memory.takeMilestone({ kind: 'first-commit-index' })) return [];
   return [claim(c, 'commit-heard', { message: toMessageRef(heard.flight), slot, isSenderDown }, [heard.event])];
@@ -206,6 +208,14 @@ function claimThriftySkip(c: Context, slot: Slot): Claims {
   return isUnderWay ? [] : [claim(c, 'thrifty-skipped', { node: record.actor, message: toMessageRef(first) })];
 }
 
+/** Returns the slots of the delivered CatchUpReply that the acting node has not copied, because its log has the same entries. */
+function listUncopiedSlots({ record: { happening, actor }, world }: Context, copied: readonly Slot[]): Slot[] {
+  if (happening.kind !== 'deliver' || happening.flight.message.type !== 'CatchUpReply') return [];
+  const { log } = world.node(actor).node;
+  const { fromSlot, entries } = happening.flight.message;
+  return entries.map((_, i) => fromSlot + i).filter((slot) => slot > log.floor && log.chosen(slot) !== undefined && !copied.includes(slot));
+}
+
 export function explainCatchUp(c: Context, choices: readonly Note<'chosen'>[]): Claims[] {
   const { id, node } = c.world.node(c.record.actor);
   const outdated = choices.flatMap(({ slot, entry }) => {
@@ -215,10 +225,12 @@ export function explainCatchUp(c: Context, choices: readonly Note<'chosen'>[]): 
   const replaced = outdated.slice(0, 1).map(({ old, entry }) => explainReplaced(c, old, entry));
   if (c.memory.takeExpected({ kind: 'catch-up', node: id }) === null) return replaced;
   const gap = node.commitIndex + 1;
+  const alreadyHeld = listUncopiedSlots(c, slotsOf(choices));
   const copy = claim(c, 'catch-up', {
     node: id,
     entries: choices.map(toSlotEntry),
     ...(gap < choices[0]!.slot && { gap }),
+    ...(alreadyHeld.length > 0 && { alreadyHeld }),
     messages: deliveredMessages(c),
   });
   return [[copy, ...idea(c, 'catch-up', !isUnsafeConfig(c.world.config))], ...replaced];

@@ -28,7 +28,7 @@ import {
   type ProtocolSteps,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { compareBallots, configurationForSlot, sameBallot, type Ballot } from '../../../consensus/index.ts';
+import { compareBallots, configurationForSlot, nodeBit, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import { activeConfigurations, requiredVotes, isQuorum } from '../algorithm/configuration.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';
 import { collectConfigurations } from '../presentation/paxos-extent.ts';
@@ -62,6 +62,8 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
       return [note.stage === 'asked' ? explainPreVote(c) : note.stage === 'refused' ? explainPreVoteRefusal(c, note) : []];
     case 'candidate':
       return [explainCampaign(c, note.ballot, deliveredMessages(c)[0]?.type === 'PreVoteReply' ? 'pre-vote' : note.why, 'ballot')];
+    case 'ble':
+      return note.stage === 'raised' ? [explainRaisedBallot(c, note.ballot)] : [];
     case 'lease':
       return note.what === 'refused' && note.whose === 'leader' ? [explainLeaseBlock(c)] : [];
     case 'promised':
@@ -150,6 +152,15 @@ function explainPreVoteRefusal(c: Context, { node: candidate }: Note<'pre-vote'>
   return explainRefusal(c, candidate, true, {
     reason: node.role === 'leader' ? 'leads' : hasHeard ? 'heard' : 'lease',
   });
+}
+
+/** Only the first node to miss the elected ballot gets a step (rule E8). */
+function explainRaisedBallot(c: Context, ballot: Ballot): Claims {
+  const { id, node } = c.world.node(c.record.actor);
+  const { elected, connected } = node.ble!;
+  // A node that has restarted still reaches a quorum, but with its lowest ballot.
+  if ((connected & nodeBit(elected.node)) !== 0) return [];
+  return c.memory.takeTopic({ kind: 'ballot-raised' }) ? [claim(c, 'ballot-raised', { node: id, ballot, elected })] : [];
 }
 
 function explainLeaseBlock(c: Context): Claims {
