@@ -20,6 +20,7 @@ import {
 import type { ExportedFile, LectureSource, VideoExportJob } from './export-types.ts';
 import { makeGifEncoder } from './gif.ts';
 import { describePauses, listPauses, seekToPause } from './lecture-pauses.ts';
+import { generateTimeLapse, timeLapseSeconds } from './time-lapse.ts';
 import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 
 export const exportVideo = (job: VideoExportJob, cursor: RunCursor, report: ProgressCallback): Promise<ExportedFile> =>
@@ -109,8 +110,10 @@ async function exportLecture(
     cursor.motion === undefined
       ? []
       : pauses.map((pause, i) => {
+          const from = ahead.at;
           const frame = seekToPause(ahead, pause, pause.stills[0]!.shown, report);
-          return scheduleArrival(ahead, pauses[i - 1]?.event, frame).seconds + ENTRY_SECONDS;
+          const timeLapse = timeLapseSeconds(i === 0 ? frame.at : from, frame);
+          return timeLapse ?? scheduleArrival(ahead, pauses[i - 1]?.event, frame).seconds + ENTRY_SECONDS;
         });
   const motionFrames = countMotionFrames(motionSeconds, fps, MAX_VIDEO_FRAMES[job.as] - stills.length);
   const moving = [...transitions.map(countAnimatedFrames), ...motionFrames].reduce((sum, frames) => sum + frames, 0);
@@ -131,8 +134,18 @@ async function exportLecture(
   for (const [i, pause] of pauses.entries()) {
     const { view } = pause;
     for (const { shown, seconds: duration } of pause.stills) {
+      const start = cursor.fork();
       const frame = seekToPause(cursor, pause, shown, report);
-      const frames = shown.revealed ? 0 : (motionFrames[i] ?? 0);
+      const arrivalFrames = shown.revealed ? 0 : (motionFrames[i] ?? 0);
+      const isTimeLapse = frame.board?.load !== undefined && previous !== undefined;
+      if (isTimeLapse) {
+        // The caption of a single message would be false almost at once.
+        const isBlank = previous!.frame.board?.load === undefined || skipsSteps(previous!.frame, pause);
+        const { sentence, reason = '' } = isBlank ? { sentence: '' } : previous!.shown;
+        for (const { frame: passing, t } of generateTimeLapse(start, frame, arrivalFrames))
+          await add(passing, { ...shown, sentence, reason }, { view, t, captionFrame: previous!.frame });
+      }
+      const frames = isTimeLapse ? 0 : arrivalFrames;
       const schedule = scheduleArrival(cursor, frames > 0 ? previous?.frame.event : undefined, frame);
       for (let k = 0; k < frames; k++) {
         const elapsed = (motionSeconds[i]! * k) / frames;

@@ -1,0 +1,24 @@
+// The way to a zoomed-out step in a video. Single events are too brief to follow under load, so the video shows the time pass instead.
+import type { Micros } from '../../../base/index.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { RunCursor } from '../../../runtime/engines/engine.ts';
+
+const MAX_SECONDS = 4;
+
+/** Returns how long the way from the time `from` lasts: as long as in the run, up to a limit. Null unless the destination is zoomed out. */
+export const timeLapseSeconds = (from: Micros, destination: Frame): number | null =>
+  destination.board?.load === undefined ? null : Math.min(MAX_SECONDS, (destination.at - from) / 1_000_000);
+
+/** Advances the cursor towards the destination, and yields `count` frames at equal distances in time. */
+export function* generateTimeLapse(
+  cursor: RunCursor,
+  destination: Frame,
+  count: number,
+): Generator<{ readonly frame: Frame; readonly t: Micros }> {
+  const from = cursor.at;
+  for (let k = 0; k < count; k++) {
+    const t = from + Math.floor(((destination.at - from) * k) / count);
+    while (cursor.event < destination.event - 1 && cursor.nextAt()! <= t) cursor.on();
+    yield { frame: { ...cursor.frame(), board: cursor.board!(destination.board!.view, null) }, t };
+  }
+}
