@@ -11,8 +11,11 @@ export interface LoadClaims {
   load: { report: LoadReport; setup: LoadSetup };
   /** Before the claim's event, these nodes were up, and each had over 16 unsynced records or missing entries, far more than a quorum. */
   'follower-lag': { nodes: readonly NodeId[] };
-  /** The last report of the load was made this long ago, and no input but a command has followed. */
-  'load-unchanged': { micros: Micros };
+  /**
+   * The last report of the load was made this long ago, and no input but a command has followed. If the latency has risen since,
+   * `latencyMicros` has the report's median and that of the last complete bin.
+   */
+  'load-unchanged': { micros: Micros; state: LoadState; latencyMicros: readonly [Micros, Micros] | null };
 }
 
 type Load = Readonly<LoadClaims['load']>;
@@ -24,6 +27,15 @@ export const LOAD_STATE_LABELS: Readonly<Record<LoadState, string>> = {
   draining: 'Draining',
   unavailable: 'Outage',
   unstable: 'Repeated elections',
+};
+
+const CONTINUING_STATES: Readonly<Record<LoadState, string>> = {
+  'keeping-up': 'the cluster still keeps up',
+  overloaded: 'the overload continues',
+  retrying: 'the retries continue',
+  draining: 'the queue is still draining',
+  unavailable: 'the outage continues',
+  unstable: 'the elections continue',
 };
 
 const LIMIT_NAMES: Readonly<Record<LoadLimit, string>> = {
@@ -38,6 +50,8 @@ const LIMIT_NAMES: Readonly<Record<LoadLimit, string>> = {
 
 /** A mean or a median has no more than two significant digits. */
 const roundMicros = (micros: Micros): Micros => Number(micros.toPrecision(2));
+
+const formatLatency = (micros: Micros): string => formatDuration(roundMicros(micros));
 
 const nounOf = ({ hasReads }: LoadSetup): string => (hasReads ? 'command' : 'write');
 
@@ -64,7 +78,9 @@ function explainLimit(limit: LoadLimit, load: Load, t: Vocabulary): string {
     case 'window':
       return `the leader may have only ${pluralize(window, `open ${t.slot.singular}`, `open ${t.slot.plural}`)}${isAlpha ? ' (α)' : ''}, so requests wait for one`;
     case 'cpu':
-      return 'messages wait for the leader’s CPU, which sends and receives for every follower';
+      return load.report.state === 'retrying' && load.setup.hasReceiveCost
+        ? `each retry that reaches the leader uses its CPU, which leaves less for new ${nounOf(load.setup)}s`
+        : 'messages wait for the leader’s CPU, which sends and receives for every follower';
     case 'card':
       return 'messages wait for the leader’s network card, which sends a copy to every follower';
     case 'links':
@@ -72,6 +88,7 @@ function explainLimit(limit: LoadLimit, load: Load, t: Vocabulary): string {
     case 'elections':
       return `the election timeout of ${formatDuration(electionTimeoutMicros)} keeps expiring`;
     case 'clients':
+      if (load.report.limits[0] === 'elections') return 'the traffic of more clients might keep a leader in place';
       return perSecond === null
         ? 'each client waits for its reply, and more clients would get more done'
         : 'more clients would get more done';
@@ -86,11 +103,23 @@ function explainLimits(load: Load, t: Vocabulary): string[] {
 
 const nameRate = (perSecond: number, setup: LoadSetup): string => `${pluralize(perSecond, nounOf(setup))} per second`;
 
-function describeRates({ report: { done }, setup }: Load): string {
+/** A caption stays while the run goes on, so it names its interval by the clock. */
+const nameInterval = ({ from, to }: LoadReport): string => `(measured from ${from / 1_000_000} to ${to / 1_000_000} s)`;
+
+function nameRates({ report: { done }, setup }: Load): string {
   const { clients, perSecond } = setup;
-  if (clients === 0) return `About ${nameRate(done, setup)} complete, and the clients send no more.`;
-  if (perSecond !== null) return `The clients offer ${nameRate(perSecond, setup)}, and about ${formatInteger(done)} complete.`;
-  return `${pluralize(clients, 'client completes', 'clients complete')} about ${nameRate(done, setup)}.`;
+  if (clients === 0) return `The clients send no more, and about ${nameRate(done, setup)} complete`;
+  if (perSecond !== null) return `The clients offer ${nameRate(perSecond, setup)}, and about ${formatInteger(done)} complete`;
+  return `${pluralize(clients, 'client completes', 'clients complete')} about ${nameRate(done, setup)}`;
+}
+
+const describeRates = (load: Load): string => `${nameRates(load)} ${nameInterval(load.report)}.`;
+
+function describeLoss({ report: { lostMessages, timeouts, from, to }, setup }: Load): string[] {
+  if (lostMessages === 0) return [];
+  const timeout = timeouts === 0 ? '' : ` or for its client’s timeout of ${formatDuration(setup.clientTimeoutMicros)}`;
+  const delay = `A ${nounOf(setup)} that needs a lost message takes longer, because it waits for a resend${timeout}.`;
+  return [`The network has lost ${pluralize(lostMessages, 'message')} in ${formatDuration(to - from)}.`, delay];
 }
 
 function describeSharedFsync({ report: { disk }, setup }: Load): string[] {
@@ -108,20 +137,23 @@ const describeBatching = ({ setup }: Load): string[] =>
 function wordKeepingUp(load: Load, t: Vocabulary): string[] {
   const { report, setup } = load;
   const latency =
-    report.medianMicros === null ? [] : [`A ${nounOf(setup)} takes about ${formatDuration(roundMicros(report.medianMicros))}`];
+    report.medianMicros === null
+      ? []
+      : [`${report.lostMessages === 0 ? `A ${nounOf(setup)} takes about` : 'The median latency is'} ${formatLatency(report.medianMicros)}`];
   if (setup.perSecond !== null) {
     const isSpare = report.limits.length === 1 && report.limits[0] === 'clients';
     const sentence = latency.map((text) => `${text}${isSpare ? ', and only the clients’ rate limits the throughput' : ''}.`);
     return [
       `The cluster keeps up with ${nameRate(setup.perSecond, setup)}.`,
       ...sentence,
+      ...describeLoss(load),
       ...describeSharedFsync(load),
       ...describeBatching(load),
     ];
   }
   const limit = report.limits.length === 0 ? '' : `, and ${nameLimits(report.limits)}`;
   const reasons = report.limits.length > 1 || report.limits[0] !== 'clients' ? explainLimits(load, t) : describeSharedFsync(load);
-  return [describeRates(load), ...latency.map((text) => `${text}${limit}.`), ...reasons, ...describeBatching(load)];
+  return [describeRates(load), ...latency.map((text) => `${text}${limit}.`), ...describeLoss(load), ...reasons, ...describeBatching(load)];
 }
 
 function wordOverload(load: Load, t: Vocabulary): string[] {
@@ -132,11 +164,14 @@ function wordOverload(load: Load, t: Vocabulary): string[] {
     return [
       `Clients time out after ${formatDuration(setup.clientTimeoutMicros)} and retry${cause}`,
       describeRates(load),
+      `Clients also send about ${pluralize(load.report.timeouts, 'retry', 'retries')} per second.`,
       ...explainLimits(load, t),
+      ...describeLoss(load),
     ];
-  const grows = setup.perSecond !== null && unsent === 0 && waiting > waitingBefore;
+  const isFull = setup.perSecond === null || unsent > 0;
+  const trend = isFull ? 'The queue stays full' : waiting > waitingBefore ? 'The queue grows' : 'A queue remains';
   const full = unsent === 0 ? [] : [`The clients have too many ${nounOf(setup)}s outstanding to send the rest.`];
-  return [`${grows ? 'The queue grows' : 'The queue stays full'}${cause}`, describeRates(load), ...explainLimits(load, t), ...full];
+  return [`${trend}${cause}`, describeRates(load), ...explainLimits(load, t), ...full, ...describeLoss(load)];
 }
 
 function wordDraining(load: Load): string[] {
@@ -180,8 +215,8 @@ export const LOAD_WORDINGS: Wordings<LoadClaims> = {
     text: `${nodesAndVerb(nodes, 'falls', 'fall')} behind, but a quorum does not wait for ${agree(nodes, 'it', 'them')}.`,
     nodes,
   }),
-  'load-unchanged': ({ micros }) => ({
-    label: 'Same state',
-    text: `After ${formatDuration(micros)}, the load is still in the same state.`,
-  }),
+  'load-unchanged': ({ micros, state, latencyMicros }) => {
+    const rise = latencyMicros === null ? '' : `, and latency has risen from ${latencyMicros.map(formatLatency).join(' to ')}`;
+    return { label: 'Same state', text: `After ${formatDuration(micros)}, ${CONTINUING_STATES[state]}${rise}.` };
+  },
 };

@@ -1,6 +1,7 @@
 // @module-tag slow
 import '../../protocols/register/all.ts';
 import { describe, expect, it } from 'vitest';
+import { removeGuards } from '../../base/index.ts';
 import { eachByTier } from '../../base/tier-testing.ts';
 import type { Step } from '../view/board/step.ts';
 import { BlockScan } from './block-scan.ts';
@@ -35,7 +36,7 @@ describe.each(['multi-paxos', 'raft'])('the steps of %s under load', (protocol) 
     expect(phases[1]!.map(({ kind }) => kind)).toEqual(['input', 'load']);
     expect(phases[1]![1]!.headline).toBe('The queue grows: the disks are the limit.');
     expect(phases[1]![1]!.sentences.join(' ')).toMatch(
-      /offer 180 writes per second, and about 12\d complete\. Each record needs its own fsync of about 8/,
+      /offer 180 writes per second, and about 12\d complete \(measured from 2\.\d+ to 3(\.\d+)? s\)\. Each record needs its own fsync of about 8/,
     );
     expect(phases[3]!.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['crash', 'election-request', 'elected']));
     expect(steps.filter(({ kind }) => kind === 'resend' || kind === 'routine')).toEqual([]);
@@ -60,11 +61,28 @@ eachByTier(it, { slow: 1 }, [
   expect(listSteps(steadyLoad(options), 65).filter(({ at }) => at > 5e6)).toEqual([]);
 });
 
+const OPEN_LOOP = 'load=open clients=3 reads=0% window=64 alpha=64 client-timeout=5s';
+
+// Each cluster is within a tenth of its capacity, where its queue comes and goes.
+eachByTier(it, { slow: 2 }, [
+  ['keeping-up', `${OPEN_LOOP} rate=32 sync=11ms sync-policy=each batch=2`],
+  ['keeping-up', `${OPEN_LOOP} rate=13 sync=25ms sync-policy=each`],
+  ['keeping-up', `${OPEN_LOOP} rate=40 sync=8ms sync-policy=each`],
+  ['overloaded', `${OPEN_LOOP} rate=43 sync=8ms sync-policy=each`],
+  ['keeping-up', `${OPEN_LOOP} rate=44 protocol=raft send=1ms receive=1ms`],
+  ['overloaded', `${OPEN_LOOP} rate=48 protocol=raft send=1ms receive=1ms`],
+  ['keeping-up', 'load=open clients=3 rate=32 window=2 alpha=2'],
+  ['keeping-up', 'clients=6 think=0 window=64 alpha=64 send=1ms receive=1ms'],
+  ['overloaded', 'clients=7 think=0 window=64 alpha=64 send=1ms receive=1ms'],
+] as const)('a steady minute near capacity has the one step “%s” (%s)', (state, options) => {
+  expect(statesOf(listSteps(`cluster 3 seed=3 ${options}\ntimeout n1`, 60))).toEqual([state]);
+});
+
 describe('in a steady load', () => {
   it('Next stops at a reminder a bounded distance away', () => {
     const { index } = openSteppedScenario(steadyLoad());
     const [next] = index.after({ event: 3_000, index: 0 }, 1);
-    expect(next!.headline).toMatch(/^After .*, the load is still in the same state/);
+    expect(next!.headline).toMatch(/^After .*, the cluster still keeps up\.$/);
     expect(next!.sentences[0]).toBe('The cluster keeps up with 60 writes per second.');
     expect(next!.event).toBeLessThanOrEqual(3_000 + 9 * BLOCK_EVENTS);
   });
@@ -97,4 +115,27 @@ it('a few background clients get their figures once, and hide no step', () => {
   const steps = listSteps('calm', 4);
   expect(statesOf(steps)).toEqual(['keeping-up']);
   expect(steps.map(({ kind }) => kind)).toContain('applied');
+});
+
+describe('the caption', () => {
+  const readSentences = ({ headline, sentences }: Step): string => removeGuards([headline, ...sentences].join(' '));
+
+  it('of a lossy network names the lost messages, and not the clients', () => {
+    const captions = listSteps('lossy', 6)
+      .filter(({ kind }) => kind === 'load')
+      .map(readSentences);
+    expect(captions[0]).toMatch(/has lost \d+ messages in \d+ ms\. A command that needs a lost message takes longer/);
+    expect(captions.join(' ')).not.toMatch(/number of clients/);
+  });
+
+  it('of a retry storm says that the retries use the CPU, and that the latency rises', () => {
+    const steps = [...openSteppedScenario('past-capacity').index.between(0, 12 * BLOCK_EVENTS, 'all')];
+    const captionsOf = (kind: Step['kind']): string =>
+      steps
+        .filter((step) => step.kind === kind)
+        .map(readSentences)
+        .join(' ');
+    expect(captionsOf('load')).toMatch(/about [\d,]+ retries per second\. Each retry that reaches the leader uses its CPU/);
+    expect(captionsOf('load-unchanged')).toMatch(/the retries continue, and latency has risen from/);
+  });
 });

@@ -5,6 +5,7 @@ import type { Claim, ClaimKind } from '../claims/claim.ts';
 import type { Moment } from '../history/moment.ts';
 import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
 import type { LoadChange } from '../metrics/load/load-report.ts';
+import { isOverload } from '../metrics/load/steady-state.ts';
 import type { InputJournalEntry } from '../sim/types.ts';
 import { slotEntriesOf, type Step } from '../view/board/step.ts';
 import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
@@ -13,6 +14,9 @@ import { commandsOf, type Claims } from './step-context.ts';
 
 /** Under heavy load, the protocol's own steps are shown for this many events after a disturbance. */
 const DETAIL_EVENTS = 1024;
+
+/** A reminder mentions the latency if it has risen by this factor since the report. */
+const LATENCY_RISE_FACTOR = 1.25;
 
 /** Under heavy load, these happen all the time, so only a demonstration has steps for them. */
 const ROUTINE_KINDS: ReadonlySet<ClaimKind> = new Set(['resend', 'gap', 'blocked', 'checkpoint', 'checkpoint-round']);
@@ -51,6 +55,14 @@ function claimChange({ report, setup, event }: LoadChange): Claims {
   if (report.lagging.length === 0) return [load];
   const lag: Claim = { kind: 'follower-lag', nodes: report.lagging, events };
   return report.state === 'keeping-up' ? [lag, load] : [load, lag];
+}
+
+function claimUnchanged({ report, at, event }: LoadChange, moment: Moment): Claim {
+  const { state, medianMicros: before } = report;
+  const now = moment.load.bins.at(-1)!.medianMicros;
+  // Without an overload, the latency of one bin varies too much to show a trend.
+  const hasRisen = isOverload(state) && before !== null && now !== null && now >= LATENCY_RISE_FACTOR * before;
+  return { kind: 'load-unchanged', micros: moment.at - at, state, latencyMicros: hasRisen ? [before, now] : null, events: [event - 1] };
 }
 
 /** Behind a few background clients, the steps of a fault say more than the outage that it causes. */
@@ -93,7 +105,7 @@ export function makeReminder(moment: Moment, since: Pick<Step, 'event' | 'at'>):
   const claims: Claims =
     change === null || !isWorthStep(change)
       ? [{ kind: 'time-passes', micros: at - since.at, events: [since.event - 1, event - 1] }]
-      : [{ kind: 'load-unchanged', micros: at - change.at, events: [change.event - 1] }, ...claimChange(change)];
+      : [claimUnchanged(change, moment), ...claimChange(change)];
   return { ...makeStep(claims, moment, { event, index: 0, at }), foldedInto: event };
 }
 

@@ -37,6 +37,8 @@ function checkFigures({ report }: Claim<'load'>, scene: Scene): void {
   ensureEqual(report.unsent, perSecond(unsent), 'unsent');
   ensureEqual(report.done, perSecond(latencies.length), 'done');
   ensureEqual(report.timeouts, perSecond(timeouts.length), 'timeouts');
+  const lost = events.filter(({ happening }) => happening.kind === 'lose' && happening.why === 'loss');
+  ensure(report.lostMessages === 0 || report.lostMessages === lost.length, 'another number of messages was lost');
   ensureEqual([report.waitingBefore, report.waiting], [waitingAt(from), waitingAt(to)], 'waiting commands');
   ensure(report.medianMicros === null ? latencies.length === 0 : latencies.includes(report.medianMicros), 'no reply had that latency');
 }
@@ -61,6 +63,7 @@ export const LOAD_CHECKS: Checks<'load' | 'follower-lag' | 'load-unchanged'> = {
       ensureEqual(setup[name], config[name], name);
     ensureEqual(setup.perSecond, config.load === 'open' ? config.clients * config.openPerSecond : null, 'rate');
     ensure(setup.hasReads || config.readPercent === 0, 'the clients also read');
+    ensureEqual(setup.hasReceiveCost, config.receiveMicros > 0, 'cost of receiving');
     const { alpha, window } = scene.run.header.config;
     ensureEqual(setup.window, scene.isRaft ? config.window : Math.min(config.window, Math.max(alpha, window)), 'window');
   },
@@ -74,10 +77,19 @@ export const LOAD_CHECKS: Checks<'load' | 'follower-lag' | 'load-unchanged'> = {
       ensure(Math.max(disk.rows.length - disk.durable, committed - node.log.last()) > 16, `n${id} has no backlog`);
     }
   },
-  'load-unchanged'({ micros, events }, scene) {
+  'load-unchanged'({ micros, latencyMicros, events }, scene) {
     const [reportedIn = scene.count] = events;
     ensureEqual(micros, scene.event.at - scene.run.events[reportedIn]!.at, 'time');
     const later = scene.past.slice(reportedIn + 1);
     ensure(!later.some(({ input }) => input !== null && input.kind !== 'command'), 'an input has followed');
+    if (latencyMicros === null) return;
+    const [before, now] = latencyMicros;
+    const binEnd = scene.event.at - (scene.event.at % BIN_MICROS);
+    const inLastBin = listCommandTimes(scene).filter(({ answeredAt }) => binEnd - BIN_MICROS <= answeredAt && answeredAt < binEnd);
+    ensure(before < now, 'the latency has not risen');
+    ensure(
+      inLastBin.some(({ sentAt, answeredAt }) => answeredAt - sentAt === now),
+      'no recent reply had that latency',
+    );
   },
 };

@@ -17,6 +17,17 @@ eachByTier(it, { slow: 'all' }, [
   expect(result, describeExperiment(result)).toMatchObject({ clearLimit: cause, verdict: 'right' });
 });
 
+// More clients give the largest gain, although a resource is saturated or the run begins with repeated elections.
+eachByTier(
+  it,
+  { slow: 'all' },
+  [3166, 3172, 3192, 3212, 3235],
+)('the steps name no other limit than the clients with seed %i', (seed) => {
+  const result = runLimitExperiment(drawLoadedCluster(seed));
+  expect(result.clearLimit).toBe('clients');
+  expect(result.verdict, describeExperiment(result)).not.toBe('wrong');
+});
+
 for (const { seeds, label, tags } of seedRangesByTier({ soak: 60 }))
   it(`no named limit fails its experiment, and 90% are named, with ${label}`, { tags }, () => {
     const clear = seeds.map((seed) => runLimitExperiment(drawLoadedCluster(seed))).filter(({ verdict }) => verdict !== 'unclear');

@@ -12,7 +12,8 @@ type Result = LimitExperiment & { readonly protocol: string };
 
 function summarize(results: readonly Result[]): string {
   const count = (verdict: Result['verdict']): number => results.filter((result) => result.verdict === verdict).length;
-  return `${results.length} clear, ${count('right')} named, ${count('wrong')} wrong`;
+  const pairs = results.filter(({ named }) => named.some((limits) => limits.length > 1)).length;
+  return `${results.length} clear, ${count('right')} named, ${count('wrong')} wrong, ${pairs} with two limits in a step`;
 }
 
 function main(): number {

@@ -1,23 +1,18 @@
-// Decides the state of the load at the end of each bin, and whether that is news. Each state is harder to enter than to keep, so that
-// random arrivals do not make a steady load change its state.
+// Decides the state of the load at the end of each bin, and whether that is news.
 import type { NodeId } from '../../../base/index.ts';
 import { configuredQuorumSize } from '../../sim/quorums.ts';
 import type { AnyWorld } from '../../sim/types.ts';
 import { latencyPercentiles } from '../counters.ts';
-import { findDecidingNode, findLimits, isSaturated } from './find-limits.ts';
-import { LOAD_BIN_MICROS, perSecondOver, sumForNode, sumOver, type LoadBin } from './load-bin.ts';
+import { findLimits } from './find-limits.ts';
+import { hasElection, isLossy, LOAD_BIN_MICROS, perSecondOver, sumForNode, sumOver, type LoadBin } from './load-bin.ts';
 import type { LoadReport, LoadState, OutageCause } from './load-report.ts';
+import { findSteadyState, isOverload, MIN_QUEUE, MIN_TREND_BINS, TREND_BINS } from './steady-state.ts';
+import { findDecidingNode, isSaturated } from './utilization.ts';
 
-/** A trend needs this many bins, and is judged by no more than the latest `TREND_BINS`. */
-const MIN_TREND_BINS = 3;
-const TREND_BINS = 4;
 /** The figures come from at most this many bins. */
 const MAX_EVIDENCE_BINS = 16;
 /** Up to this many bins, a report waits for more replies, or for the replies to match the load. */
 const PATIENCE_BINS = 8;
-const MIN_REPLIES = 6;
-/** Under open-loop load, fewer waiting commands than this are no queue. */
-const MIN_QUEUE = 24;
 /** Elections recur if they start in this many of the last `MAX_EVIDENCE_BINS`, and until a pause is much longer than the earlier ones. */
 const MIN_ELECTION_BINS = 3;
 /** The wait for a run's first leader is no outage, unless it lasts longer than this. */
@@ -25,6 +20,8 @@ const STARTUP_BINS = 3;
 const MIN_BACKLOG = 32;
 /** The report is updated if the throughput has risen or fallen by this factor while the state stays the same. */
 const DRIFT_FACTOR = 1.4;
+/** In an overload, the throughput does not vary with the random arrivals. */
+const OVERLOAD_DRIFT_FACTOR = 1.2;
 
 export interface LoadJudgment {
   readonly report: LoadReport | null;
@@ -34,9 +31,11 @@ export interface LoadJudgment {
   readonly inputBin: number;
   /** The first bin after the last input, outage or shrinking queue. Earlier bins are no evidence of a steady state. */
   readonly steadyBin: number;
+  /** Whether retries have been reported in the current overload. If they then come and go, the report is only updated. */
+  readonly hasRetried: boolean;
 }
 
-export const NO_JUDGMENT: LoadJudgment = { report: null, isOutdated: true, inputBin: 0, steadyBin: 0 };
+export const NO_JUDGMENT: LoadJudgment = { report: null, isOutdated: true, inputBin: 0, steadyBin: 0, hasRetried: false };
 
 /** Call after an input in the bin `binNumber`. */
 export const restartJudgment = (judgment: LoadJudgment, binNumber: number): LoadJudgment => ({
@@ -44,6 +43,7 @@ export const restartJudgment = (judgment: LoadJudgment, binNumber: number): Load
   isOutdated: true,
   inputBin: binNumber + 1,
   steadyBin: binNumber + 1,
+  hasRetried: false,
 });
 
 export interface LoadEvidence {
@@ -76,8 +76,7 @@ const canElect = (world: AnyWorld): boolean =>
   });
 
 function electionsRecur(bins: readonly LoadBin[], world: AnyWorld, wasUnstable: boolean): boolean {
-  // A node that is cut off campaigns without disturbing the leader.
-  const positions = bins.flatMap(({ campaigns, leader }, i) => (campaigns > 0 && leader.absent > 0 ? [i] : []));
+  const positions = bins.flatMap((bin, i) => (hasElection(bin) ? [i] : []));
   const longestGap = Math.max(0, ...positions.map((position, i) => position - (positions[i - 1] ?? position)));
   const calmBins = bins.length - 1 - (positions.at(-1) ?? -Infinity);
   const recent = positions.filter((position) => position >= bins.length - MAX_EVIDENCE_BINS);
@@ -130,27 +129,6 @@ function trimToSteadyRate(bins: readonly LoadBin[]): readonly LoadBin[] {
   );
 }
 
-/** Returns null while the evidence does not suffice. `steady` are the bins since the last disturbance. */
-function findSteadyState(
-  steady: readonly LoadBin[],
-  { config }: AnyWorld,
-  previous: LoadState | undefined,
-  isPatient: boolean,
-): LoadState | null {
-  if (steady.length < MIN_TREND_BINS || (isPatient && sumOver(steady, (bin) => bin.done) < MIN_REPLIES)) return null;
-  const trend = steady.slice(-TREND_BINS);
-  const total = (figure: 'offered' | 'unsent' | 'done' | 'timeouts'): number => sumOver(trend, (bin) => bin[figure]);
-  const { waiting } = trend.at(-1)!;
-  const wasOverloaded = previous === 'overloaded' || previous === 'retrying';
-  const hasQueue = config.load === 'closed' || wasOverloaded || waiting >= MIN_QUEUE;
-  const isFull = wasOverloaded ? trend.some((bin) => isSaturated([bin], config)) : isSaturated(trend, config);
-  const outpacesClients = config.load === 'open' && perSecondOver(trend, (bin) => bin.done) > 1.05 * config.clients * config.openPerSecond;
-  if (hasQueue && isFull && outpacesClients && total('unsent') === 0 && waiting < trend[0]!.waiting) return 'draining';
-  if (total('unsent') > 0 || (hasQueue && isFull))
-    return total('timeouts') > total('done') * (previous === 'retrying' ? 0.02 : 0.25) ? 'retrying' : 'overloaded';
-  return isPatient && (isFull || total('done') < 0.85 * total('offered')) ? null : 'keeping-up';
-}
-
 function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence): Finding | null {
   // Basic Paxos has no stable leader by design.
   const hasStableLeader = world.config.election !== 'basic';
@@ -161,16 +139,26 @@ function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence
   const previous = judgment.report?.state;
   if (hasStableLeader && electionsRecur(sinceInput, world, previous === 'unstable'))
     return { state: 'unstable', binCount: Math.min(MAX_EVIDENCE_BINS, sinceInput.length) };
-  if (hasStableLeader && endBin > STARTUP_BINS && findOutage(bins) !== null) return { state: 'unavailable', binCount: 1 };
+  // In an overload, clients that time out together all try another node, which soon redirects them.
+  const isSameOverload = isOverload(previous) && !judgment.isOutdated && undisturbed.length > 0 && bins.at(-1)!.leaderId !== null;
+  if (hasStableLeader && endBin > STARTUP_BINS && !isSameOverload && findOutage(bins) !== null)
+    return { state: 'unavailable', binCount: 1 };
   if (isStalled(sinceInput)) return { state: 'unavailable', binCount: PATIENCE_BINS };
   // A queue near its limit also shrinks by chance, so only an input or the end of an outage starts a drain within one bin.
-  const mayDrain = QUEUED_STATES.includes(previous) && (judgment.isOutdated || (previous !== 'overloaded' && previous !== 'retrying'));
+  const mayDrain = QUEUED_STATES.includes(previous) && (judgment.isOutdated || !isOverload(previous));
   const shrinkingBins = mayDrain ? countShrinkingBins(bins, sinceInput.length) : 0;
   if (shrinkingBins > 0) return { state: 'draining', binCount: shrinkingBins };
   // Without clients, the rest of a queue is neither an overload nor a steady load.
   if (world.config.clients === 0) return bins.at(-1)!.waiting < waitingBefore(bins, 1) ? { state: 'draining', binCount: 1 } : null;
   const steady = trimToSteadyRate(undisturbed);
-  const state = findSteadyState(steady, world, previous, undisturbed.length < PATIENCE_BINS);
+  const state = findSteadyState({
+    steady,
+    config: world.config,
+    previous,
+    isSettled: endBin - judgment.steadyBin > MAX_EVIDENCE_BINS,
+    isSameLoad: !judgment.isOutdated,
+    isPatient: undisturbed.length < PATIENCE_BINS,
+  });
   if (state === null) return null;
   if (state === 'draining') return { state, binCount: Math.min(steady.length, TREND_BINS) - 1 };
   // The bins in which a queue was still full or draining say nothing about the load that is being kept up with.
@@ -215,26 +203,36 @@ function makeReport({ state, binCount }: Finding, { bins: all, endBin, world }: 
     waiting: bins.at(-1)!.waiting,
     medianMicros: latencyPercentiles(bins.flatMap((bin) => bin.medianMicros ?? [])).p50Micros,
     campaigns: sumOver(bins, (bin) => bin.campaigns),
-    limits: isSteady && config.election !== 'basic' ? findLimits(bins, world, state === 'unstable') : [],
+    lostMessages: isLossy(bins) ? sumOver(bins, (bin) => bin.lostMessages) : 0,
+    limits: isSteady && config.election !== 'basic' ? findLimits(bins, world, state) : [],
     disk: syncs === 0 ? null : { syncMicros: Math.round(ofDisk('syncMicros') / syncs), recordsPerSync: ofDisk('synced') / syncs },
     lagging: isSteady && state !== 'unstable' ? findLagging(bins, deciding, previous?.lagging ?? []) : [],
     outage: state === 'unavailable' ? findOutage(all) : null,
   };
 }
 
-const differs = (a: number, b: number): boolean => Math.max(a, b) > DRIFT_FACTOR * Math.min(a, b) + 2;
+const differs = (a: number, b: number, factor: number): boolean => Math.max(a, b) > factor * Math.min(a, b) + 2;
 
 /** Returns null if the earlier report still describes the load. */
-function compareReports(earlier: LoadReport, report: LoadReport): LoadNews | null {
+function compareReports(earlier: LoadReport, report: LoadReport, hasRetried: boolean): LoadNews | null {
   const hasNewLaggard = report.lagging.some((node) => !earlier.lagging.includes(node));
-  const hasFirstLimit = earlier.limits.length === 0 && report.limits.length > 0;
-  if (report.state !== earlier.state || hasNewLaggard || hasFirstLimit) return { report, isUpdate: false };
+  // A limit completes a recent step that had only the figures. Later, it is an update.
+  const isRecent = report.to - earlier.to <= MAX_EVIDENCE_BINS * LOAD_BIN_MICROS;
+  const hasFirstLimit = isRecent && report.state !== 'keeping-up' && earlier.limits.length === 0 && report.limits.length > 0;
+  const isSameState = report.state === earlier.state || (hasRetried && isOverload(report.state));
+  if (!isSameState || hasNewLaggard || hasFirstLimit) return { report, isUpdate: false };
+  if (report.state !== earlier.state) return { report, isUpdate: true };
   const [limit] = report.limits;
   const hasOtherLimit = limit !== undefined && !earlier.limits.includes(limit);
   const hasFilled = report.state !== 'unavailable' && report.unsent > 0 && earlier.unsent === 0;
   const hasOtherDetails = report.outage !== earlier.outage || report.lagging.length !== earlier.lagging.length || hasFilled;
-  const hasDrifted = report.state !== 'unavailable' && report.state !== 'draining' && differs(report.done, earlier.done);
-  return hasOtherLimit || hasOtherDetails || hasDrifted ? { report, isUpdate: true } : null;
+  const hasDrifted =
+    report.state !== 'unavailable' &&
+    report.state !== 'draining' &&
+    differs(report.done, earlier.done, isOverload(report.state) ? OVERLOAD_DRIFT_FACTOR : DRIFT_FACTOR);
+  // While a problem lasts, new figures alone do not withdraw its established limit.
+  const losesLimit = report.state !== 'keeping-up' && earlier.limits.length > 0 && limit === undefined;
+  return hasOtherLimit || hasOtherDetails || (hasDrifted && !losesLimit) ? { report, isUpdate: true } : null;
 }
 
 export function judgeLoad(judgment: LoadJudgment, evidence: LoadEvidence): { judgment: LoadJudgment; news: LoadNews | null } {
@@ -242,10 +240,11 @@ export function judgeLoad(judgment: LoadJudgment, evidence: LoadEvidence): { jud
   if (finding === null) return { judgment, news: null };
   const { report: earlier, isOutdated } = judgment;
   const report = makeReport(finding, evidence, earlier);
-  const news = earlier === null || isOutdated ? { report, isUpdate: false } : compareReports(earlier, report);
+  const news = earlier === null || isOutdated ? { report, isUpdate: false } : compareReports(earlier, report, judgment.hasRetried);
   const isPassing = finding.state === 'unavailable' || (finding.state === 'draining' && finding.binCount === 1);
   const hasChanged = earlier !== null && !isOutdated && earlier.state !== finding.state && finding.state !== 'unstable';
   const { endBin } = evidence;
   const steadyBin = isPassing ? endBin : hasChanged ? Math.max(judgment.steadyBin, endBin - TREND_BINS) : judgment.steadyBin;
-  return { judgment: { ...judgment, report: news?.report ?? earlier, isOutdated: false, steadyBin }, news };
+  const hasRetried = finding.state === 'retrying' || (judgment.hasRetried && finding.state === 'overloaded');
+  return { judgment: { ...judgment, report: news?.report ?? earlier, isOutdated: false, steadyBin, hasRetried }, news };
 }

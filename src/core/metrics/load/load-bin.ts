@@ -27,6 +27,10 @@ export interface LeaderLoad {
   readonly cardBusy: number;
   /** The links to enough followers for a quorum were all sending. */
   readonly linksBusy: number;
+  /** The mean time for which a new message would have waited for the CPU, the card, and the links to a quorum. */
+  readonly cpuWaitMicros: Micros;
+  readonly cardWaitMicros: Micros;
+  readonly linksWaitMicros: Micros;
   /** A whole batch of requests waited for a slot, and the window had none. */
   readonly windowFull: number;
   /** The mean share of the window that was in use. */
@@ -65,6 +69,8 @@ export interface LoadBin extends CommandCounts {
   readonly leaderId: NodeId | null;
   /** The elections that nodes have started. */
   readonly campaigns: number;
+  /** The messages that packet loss has dropped. Cut links and nodes that are down do not count. */
+  readonly lostMessages: number;
   readonly leader: LeaderLoad;
   /** In the order of the nodes' IDs. */
   readonly nodes: readonly NodeLoad[];
@@ -82,3 +88,14 @@ export const perSecondOver = (bins: readonly LoadBin[], read: (bin: LoadBin) => 
 /** Returns the sum of a node's figure. A node that was added later has none in the earlier bins. */
 export const sumForNode = (bins: readonly LoadBin[], node: NodeId, figure: keyof NodeLoad): number =>
   sumOver(bins, ({ nodes }) => nodes[node - 1]?.[figure] ?? 0);
+
+/** A node that is cut off campaigns without disturbing the leader, which is no election in this sense. */
+export const hasElection = ({ campaigns, leader }: LoadBin): boolean => campaigns > 0 && leader.absent > 0;
+
+/** A smaller share of lost messages is not worth reporting. */
+const MIN_LOST_SHARE = 0.005;
+
+export function isLossy(bins: readonly LoadBin[]): boolean {
+  const sent = sumOver(bins, ({ traffic }) => traffic.reduce((sum, { messages }) => sum + messages, 0));
+  return sumOver(bins, (bin) => bin.lostMessages) > MIN_LOST_SHARE * sent;
+}

@@ -3,7 +3,7 @@ import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import type { WorldConfig } from '../../sim/types.ts';
 
 /**
- * - `keeping-up`: no resource has a standing queue.
+ * - `keeping-up`: an open loop gets replies at its rate, or no resource of a closed loop has a standing queue.
  * - `overloaded`: a resource has a standing queue, which grows or is full.
  * - `retrying`: overloaded, and many commands time out.
  * - `draining`: an earlier queue shrinks.
@@ -41,6 +41,8 @@ export interface LoadReport {
   readonly medianMicros: Micros | null;
   /** The elections that nodes have started in the interval. */
   readonly campaigns: number;
+  /** The messages that packet loss has dropped in the interval. 0 if they are a negligible share. */
+  readonly lostMessages: number;
   /** The limit with the largest expected gain, and one that is close to it, if any. Empty if the evidence does not suffice. */
   readonly limits: readonly LoadLimit[];
   readonly disk: DecidingDisk | null;
@@ -57,6 +59,8 @@ export interface LoadSetup extends Pick<
   /** The rate that all open-loop clients together are set to. Null for a closed loop. */
   readonly perSecond: number | null;
   readonly hasReads: boolean;
+  /** Whether a node's CPU spends time on each message that it receives. */
+  readonly hasReceiveCost: boolean;
   /** The number of slots that the leader may have open. `isAlpha` if a larger window setting would not raise it. */
   readonly window: number;
   readonly isAlpha: boolean;

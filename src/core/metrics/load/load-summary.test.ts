@@ -73,6 +73,12 @@ describe('a report', { tags: ['slow'] }, () => {
     expect(limits.toSorted()).toEqual(['disks', 'window']);
   });
 
+  it('does not count the network card as busy while the CPU prepares its messages', () => {
+    const { bins } = runUntil(steadyLoad('send=4ms receive=4ms card=5000 client-timeout=60s resend=10s timeout=5s'), 2).load;
+    expect(bins.at(-1)!.leader.cpuBusy).toBe(1);
+    expect(bins.at(-1)!.leader.cardBusy).toBeLessThan(0.05);
+  });
+
   it('names no limit without enough replies', () => {
     expect(reportAfter('cluster 3 clients=1 think=900ms\ntimeout n1', 2.6)).toMatchObject({ state: 'keeping-up', limits: [] });
   });

@@ -22,6 +22,7 @@ function describeSetup(world: AnyWorld, isHeavy: boolean): LoadSetup {
     electionTimeoutMicros,
     perSecond: load === 'open' ? clients * openPerSecond : null,
     hasReads: readPercent > 0,
+    hasReceiveCost: world.config.receiveMicros > 0,
     window: windowOf(world),
     isAlpha: windowOf(world) === fixedAlphaOf(world),
     isBackground: !isHeavy,

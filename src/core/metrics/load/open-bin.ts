@@ -27,6 +27,19 @@ type NodeSums = Mutable<Omit<NodeLoad, 'backlog'>>;
 
 const NO_NODE_SUMS: NodeSums = { written: 0, syncs: 0, synced: 0, syncMicros: 0, meanUnsynced: 0, diskBusy: 0 };
 
+const NO_LEADER_SUMS: LeaderLoad = {
+  absent: 0,
+  cpuBusy: 0,
+  cardBusy: 0,
+  linksBusy: 0,
+  cpuWaitMicros: 0,
+  cardWaitMicros: 0,
+  linksWaitMicros: 0,
+  windowFull: 0,
+  windowUsed: 0,
+  meanQueued: 0,
+};
+
 const NO_MESSAGES: readonly number[] = Array.from({ length: ENDPOINTS * ENDPOINTS }, () => 0);
 
 const endpointOf = (address: Address): Address => (isClient(address) ? 0 : address);
@@ -46,10 +59,11 @@ function measureBacklog({ status, node, disk }: AnySimNode, leader: AnySimNode |
 export class OpenBin {
   private counts: Mutable<CommandCounts> = { offered: 0, unsent: 0, done: 0, timeouts: 0 };
   private campaigns = 0;
+  private lostMessages = 0;
   private latencies: Micros[] = [];
   /** One of this many replies adds its latency. */
   private latencyStride = 1;
-  private leader: Mutable<LeaderLoad> = { absent: 0, cpuBusy: 0, cardBusy: 0, linksBusy: 0, windowFull: 0, windowUsed: 0, meanQueued: 0 };
+  private leader: Mutable<LeaderLoad> = { ...NO_LEADER_SUMS };
   private nodes: NodeSums[] = [];
   /** The messages on each link, at the index `from × ENDPOINTS + to`. */
   private messages: number[] = NO_MESSAGES.slice();
@@ -64,6 +78,7 @@ export class OpenBin {
     const { happening, worldNotes, notes, sent, written, actor, at } = record;
     const { counts } = this;
     if (happening.kind === 'client' && happening.what === 'timeout') counts.timeouts++;
+    if (happening.kind === 'lose' && happening.why === 'loss') this.lostMessages++;
     const unsent = countUnsent(record);
     counts.offered += countFirstAttempts(record) + unsent;
     counts.unsent += unsent;
@@ -106,6 +121,7 @@ export class OpenBin {
       stranded: waiting.filter(({ to, client }) => to !== leaderId || world.isCut(client, to)).length,
       leaderId: leaderId ?? null,
       campaigns: this.campaigns,
+      lostMessages: this.lostMessages,
       leader: Object.fromEntries(shares) as LeaderLoad,
       nodes: world.nodes.map((node) => {
         const sums = this.sumsOf(node.id);
@@ -141,14 +157,26 @@ export class OpenBin {
     const { config, network } = world;
     const { leader } = this;
     const reader = nodeStateReaderOf(world);
-    if (busyUntil > at || (inbox.length > 0 && !isBlockedBySync(disk, config))) leader.cpuBusy++;
-    // A message reserves the card while the CPU still prepares it.
-    if (network.cardBusyUntil(id) > Math.max(at, busyUntil)) leader.cardBusy++;
+    const cpuFreeAtMicros = Math.max(at, busyUntil);
+    const queuedEvents = isBlockedBySync(disk, config) ? 0 : inbox.length;
+    if (cpuFreeAtMicros > at || queuedEvents > 0) leader.cpuBusy++;
+    // On average, the leader sends one message for each that it receives.
+    leader.cpuWaitMicros += cpuFreeAtMicros - at + queuedEvents * (config.receiveMicros + config.sendMicros);
+    // A message reserves the card and its link while the CPU still prepares it. They are idle for the rest of that preparation.
+    const busyShareOf = (waitMicros: Micros): number =>
+      Math.min(1, waitMicros / (cpuFreeAtMicros > at ? Math.max(1, config.sendMicros) : 1));
+    const cardFreeAtMicros = Math.max(cpuFreeAtMicros, network.cardBusyUntil(id));
+    leader.cardBusy += busyShareOf(cardFreeAtMicros - cpuFreeAtMicros);
+    leader.cardWaitMicros += cardFreeAtMicros - cpuFreeAtMicros;
     if (config.bandwidthKibPerSecond > 0) {
-      const since = Math.max(at, busyUntil, network.cardBusyUntil(id));
       const members = reader.members(node);
-      const idle = members.filter((to) => world.node(to).status === 'up' && network.linkBusyUntil(id, to) <= since);
-      if (idle.length < configuredQuorumSize(config, 'phase2', members.length)) leader.linksBusy++;
+      const waits = members
+        .filter((to) => world.node(to).status === 'up')
+        .map((to) => Math.max(0, network.linkBusyUntil(id, to) - cardFreeAtMicros))
+        .sort((a, b) => a - b);
+      const quorumWaitMicros = waits[configuredQuorumSize(config, 'phase2', members.length) - 1] ?? 0;
+      leader.linksBusy += busyShareOf(quorumWaitMicros);
+      leader.linksWaitMicros += quorumWaitMicros;
     }
     const used = Math.min(1, Math.max(reader.open(node), node.log.last() - node.commitIndex) / windowOf(world));
     leader.windowUsed += used;

@@ -1,0 +1,89 @@
+// Decides whether a cluster with a stable leader keeps up with its load. Each state is harder to enter than to keep, so that random
+// arrivals do not make a steady load change its state.
+import type { WorldConfig } from '../../sim/types.ts';
+import { sumOver, type LoadBin } from './load-bin.ts';
+import type { LoadState } from './load-report.ts';
+import { comparePace, estimateCapacityRatio, FULLY_SATURATED, isSaturated, NEARLY_SATURATED } from './utilization.ts';
+
+/** A trend needs this many bins, and is judged by no more than the latest `TREND_BINS`. */
+export const MIN_TREND_BINS = 3;
+export const TREND_BINS = 4;
+const MIN_REPLIES = 6;
+/** Under open-loop load, fewer waiting commands than this are no queue. */
+export const MIN_QUEUE = 24;
+/** A queue of this length has had the chance to fill the batches. */
+const LONG_QUEUE = 128;
+/** Over this many bins, any deficit of a saturated cluster is an overload. */
+const LONG_BINS = 12;
+
+/** The bins since the last disturbance, and what was reported before them. */
+interface SteadyEvidence {
+  readonly steady: readonly LoadBin[];
+  readonly config: WorldConfig;
+  readonly previous: LoadState | undefined;
+  /** Whether `previous` was reported after the last input. The load has then not changed, and another state needs more evidence. */
+  readonly isSameLoad: boolean;
+  /** Whether the last input, outage or change of state is long past. */
+  readonly isSettled: boolean;
+  /** Whether the report can wait for more bins. */
+  readonly isPatient: boolean;
+}
+
+type QueueState = Extract<LoadState, 'keeping-up' | 'overloaded' | 'draining'>;
+
+export const isOverload = (state: LoadState | undefined): boolean => state === 'overloaded' || state === 'retrying';
+
+const isNearCapacity = (steady: readonly LoadBin[], config: WorldConfig): boolean =>
+  [steady.slice(-TREND_BINS), steady].some((bins) => isSaturated(bins, config, NEARLY_SATURATED));
+
+function judgeClosedLoop({ steady, config, previous, isSameLoad, isPatient }: SteadyEvidence): QueueState | null {
+  const trend = steady.slice(-TREND_BINS);
+  if (isSameLoad && isOverload(previous)) return isNearCapacity(steady, config) ? 'overloaded' : 'keeping-up';
+  if (isSameLoad && previous === 'keeping-up')
+    return !isPatient && isSaturated(steady, config, FULLY_SATURATED) ? 'overloaded' : 'keeping-up';
+  if (isSaturated(trend, config)) return 'overloaded';
+  return isPatient && isSaturated(trend.slice(-2), config) ? null : 'keeping-up';
+}
+
+/** Near its capacity, a cluster has a queue that comes and goes. Only the rate of its replies shows whether it keeps up. */
+function judgeOpenLoop({ steady, config, previous, isSameLoad, isSettled, isPatient }: SteadyEvidence): QueueState | null {
+  const trend = steady.slice(-TREND_BINS);
+  const total = (figure: 'offered' | 'unsent' | 'done'): number => sumOver(trend, (bin) => bin[figure]);
+  if (total('unsent') > 0) return isPatient && comparePace(trend, config) === 'faster' ? null : 'overloaded';
+  const { waiting } = trend.at(-1)!;
+  const isFull = isSaturated(trend, config);
+  const hasPace = (pace: 'slower' | 'faster'): boolean =>
+    [trend, steady].some((bins) => isSaturated(bins, config) && comparePace(bins, config) === pace);
+  const hasQueue = isFull && waiting >= MIN_QUEUE;
+  const hasKeptUp = isSameLoad && previous === 'keeping-up';
+  if (hasQueue && hasPace('slower') && (estimateCapacityRatio(trend, config) < 1 || waiting >= LONG_QUEUE)) return 'overloaded';
+  // A small deficit is established only by a long interval.
+  if (isSaturated(steady, config) && estimateCapacityRatio(steady, config) < 1) {
+    const hasLastingQueue = waiting >= 3 * MIN_QUEUE && steady.every((bin) => bin.waiting >= MIN_QUEUE);
+    const isLong = steady.length >= LONG_BINS;
+    if (isLong && hasQueue && (!hasKeptUp || hasLastingQueue)) return 'overloaded';
+    if (!isLong && !isOverload(previous)) return null;
+  }
+  const isSameOverload = isSameLoad && isOverload(previous);
+  // The capacity varies too, so a queue also shrinks for a while in a lasting overload.
+  if (hasQueue && !hasKeptUp && !(isSameOverload && isSettled) && hasPace('faster')) {
+    if (waiting < trend[0]!.waiting) return 'draining';
+    if (previous === 'draining') return null;
+  }
+  const hadQueue = isSaturated(steady, config) || (isNearCapacity(steady, config) && steady.some((bin) => bin.waiting >= MIN_QUEUE));
+  if ((isOverload(previous) && hasQueue) || (isSameOverload && hadQueue)) return 'overloaded';
+  return isPatient && (isFull || total('done') < 0.85 * total('offered')) ? null : 'keeping-up';
+}
+
+/** Returns null while the evidence does not suffice. */
+export function findSteadyState(evidence: SteadyEvidence): LoadState | null {
+  const { steady, config, previous, isSameLoad, isPatient } = evidence;
+  if (steady.length < MIN_TREND_BINS || (isPatient && sumOver(steady, (bin) => bin.done) < MIN_REPLIES)) return null;
+  const state = config.load === 'open' ? judgeOpenLoop(evidence) : judgeClosedLoop(evidence);
+  if (state !== 'overloaded') return state;
+  const hasRetries = (bins: readonly LoadBin[], share: number): boolean =>
+    sumOver(bins, (bin) => bin.timeouts) > share * sumOver(bins, (bin) => bin.done);
+  const trend = steady.slice(-TREND_BINS);
+  if (previous !== 'retrying') return hasRetries(trend, 0.25) ? 'retrying' : 'overloaded';
+  return hasRetries(trend, 0.02) || (isSameLoad && hasRetries(steady, 0.02)) ? 'retrying' : 'overloaded';
+}
