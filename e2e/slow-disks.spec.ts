@@ -41,7 +41,7 @@ test('load is a detour from the story, which asks to stop it', async ({ lab, pag
     .poll(async () => (await lab.frame()).config)
     .toMatchObject({ clients: 3, openPerSecond: 200, syncPolicy: 'each', alpha: 64 });
   await lab.button('Back to the story').click();
-  await expect(page.getByRole('dialog')).toContainText('Set clients to 0');
+  await expect(page.getByRole('dialog')).toContainText('Set the load to 0');
   await lab.button('Repair and continue').click();
   await expect(load).toHaveAttribute('aria-valuetext', '0 writes per second');
   await expect.poll(async () => (await lab.frame()).board?.story?.status).not.toBe('detour');

@@ -7,10 +7,13 @@ import { TextList } from '../../ui/kit/Lists.tsx';
 import { currentTerms } from '../../ui/state/run-mode.ts';
 import { closeRepairPrompt, type RepairPrompt } from '../../ui/state/scripts.ts';
 
-const describeRepair = (repair: Repair): string =>
-  repair.kind === 'rewind'
-    ? 'Go back to an earlier point of the story. Your experiment stays on its own branch.'
-    : `${describeInput(repair, currentTerms())}.`;
+/** The load slider and the Group commit switch do not use the names of their settings. */
+function describeRepair(repair: Repair): string {
+  if (repair.kind === 'rewind') return 'Go back to an earlier point of the story. Your experiment stays on its own branch.';
+  if (repair.kind === 'set' && repair.field === 'clients' && repair.value === 0) return 'Set the load to 0.';
+  if (repair.kind === 'set' && repair.field === 'syncPolicy' && repair.value === 'group') return 'Turn group commit on.';
+  return `${describeInput(repair, currentTerms())}.`;
+}
 
 export function RepairDialog({ repairs, approve }: RepairPrompt) {
   const confirm = (): void => {

@@ -231,3 +231,12 @@ describe('the no-ops of a membership change', { tags: ['slow'] }, () => {
     expect(textsOf({ ...scene, highlight: { nodes: [], slots: [4], clients: [] } })).not.toContain('63 no-ops');
   });
 });
+
+it('shows the slots of the newest checkpoint as chosen, although a crashed node has an older one', () => {
+  const scene = sceneAtEnd('cluster 3 clients=3 think=0 checkpoint=10\ntimeout n1\nrun 400ms\ncrash n3\nrun 1500ms');
+  const checkpoints = scene.frame.nodes.map(({ checkpoint }) => checkpoint!.index);
+  expect(checkpoints[2]).toBeLessThan(checkpoints[0]! - 30);
+  const chosen = textsOf(scene).flatMap((text) => /^(?:slots )?1–(\d+)$/.exec(text)?.[1] ?? []);
+  expect(chosen).toHaveLength(1);
+  expect(Number(chosen[0])).toBeGreaterThan(checkpoints[0]! - 12);
+});

@@ -57,6 +57,8 @@ export function FsyncControl() {
   const ownLatencies = useRunState(useShallow(({ frame }) => (frame === null ? [] : ownLatenciesOf(frame))));
   const { hasClients } = useMode();
   const isFrozen = useFrozenEngine() !== null;
+  // The chart has the latency, and timing a write that waited in a queue replays thousands of events.
+  const isChartPlaying = useRunState((s) => s.playing && s.frame?.board?.load !== undefined);
   const { draft: committed, commitSoon, flush } = useDraftValue(applyDraft);
   const [dragged, setDragged] = useState<FsyncDraft | null>(null);
   const isPointerDown = useRef(false);
@@ -88,7 +90,9 @@ export function FsyncControl() {
       />
       {hasClients && (
         <div className="fsync-effect">
-          <Suspense>{!isFrozen && <WriteTimeBar draftMicros={draft?.syncMicros ?? null} />}</Suspense>
+          <Suspense>
+            {!isFrozen && !(isChartPlaying && draft === null) && <WriteTimeBar draftMicros={draft?.syncMicros ?? null} />}
+          </Suspense>
         </div>
       )}
     </div>

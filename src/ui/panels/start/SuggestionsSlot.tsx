@@ -1,4 +1,5 @@
 import { Suspense } from 'react';
+import { useLayoutMode } from '../../kit/layout-mode.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -14,7 +15,10 @@ export function useShowsSuggestions(): boolean {
 /** Shows the suggestions of the run's scenario, if it has any. */
 export function SuggestionsSlot() {
   const run = useRunState((s) => s.run);
-  if (!useShowsSuggestions()) return null;
+  // A violation has the longest caption, which needs their room on a phone.
+  const isAtViolation = useRunState((s) => s.frame?.board?.step?.kind === 'violation');
+  const isPhone = useLayoutMode() === 'phone';
+  if (!useShowsSuggestions() || (isPhone && isAtViolation)) return null;
   return (
     <Suspense>
       <ScenarioSuggestions key={run!.id} suggestions={run!.suggestions!} />
