@@ -237,7 +237,10 @@ export class LabPage {
   /** Presses Next, and waits for the new position. */
   async next(): Promise<void> {
     const readPosition = (): Promise<unknown> =>
-      this.page.evaluate(() => [window.synod.frame()!.event, window.synod.frame()!.board?.step?.index]);
+      this.page.evaluate(() => {
+        const { event, board, openingCaption } = window.synod.frame()!;
+        return [event, board?.step?.index, openingCaption];
+      });
     const before = await readPosition();
     await this.button('Next').click();
     await expect.poll(readPosition).not.toEqual(before);
