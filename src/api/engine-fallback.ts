@@ -1,7 +1,8 @@
 // Keeps programs working that name no engine and were written for an earlier one. If a call cannot finish on the current engine, the
 // program's calls are repeated on an earlier engine, under the rules in docs/reference/compatibility.md.
 import type { Micros } from '../base/index.ts';
-import { hasUnexpectedViolation, isUnexpectedViolation } from '../core/trace/describe-engine-faults.ts';
+import { isUnexpectedViolation } from '../core/trace/describe-engine-faults.ts';
+import { hasUnexpectedViolation } from '../core/trace/unexpected-violation.ts';
 import type { ScenarioInterpreter } from '../core/scenario/interpreter.ts';
 import { replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
 

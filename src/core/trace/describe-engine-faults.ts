@@ -1,10 +1,8 @@
 // Tells violations that the user provoked from those that reveal a fault of the engine, and describes the faults of earlier engines.
 import { formatEventNumber } from '../../base/index.ts';
 import { KNOWN_FAULTS, type KnownFault, type KnownFaultOccurrence } from '../../consensus/known-faults.ts';
-import { checkLinearizability } from '../checks/linearizability/check.ts';
-import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { isUnsafeConfig } from '../sim/config.ts';
-import { ENGINE_VERSION, type AnyEventRecord, type Violation } from '../sim/index.ts';
+import { ENGINE_VERSION, type Violation } from '../sim/index.ts';
 import { replayFlattenedRun, type FlattenedRun } from './exports/replay-events.ts';
 import { completeFrozenConfig } from './upgrade.ts';
 import { isOnlyWarning } from '../sim/invariant-checks.ts';
@@ -19,22 +17,6 @@ export function isUnexpectedViolation(run: Pick<FlattenedRun, 'header' | 'journa
     if (input.kind === 'set') config = { ...config, [input.field]: input.value };
   }
   return !isUnsafeConfig(config);
-}
-
-export interface CheckedEvent {
-  readonly record: AnyEventRecord;
-  readonly violation: Violation | null;
-}
-
-/** Like `isUnexpectedViolation`, but finds the violation in the run's events, and also checks the whole history for linearizability. */
-export function hasUnexpectedViolation(run: FlattenedRun, events: Iterable<CheckedEvent>): boolean {
-  const history = new ClientHistory();
-  let first: Violation | null = null;
-  for (const { record, violation } of events) {
-    history.observe(record);
-    first ??= violation;
-  }
-  return isUnexpectedViolation(run, first ?? (checkLinearizability(history).window === null ? null : { event: run.events }));
 }
 
 export interface EngineFaultReport {

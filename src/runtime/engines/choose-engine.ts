@@ -6,13 +6,8 @@ import { executeScenario, type LinePrinter } from '../../core/scenario/execute-s
 import { scenarioOnEngine, type Scenario } from '../../core/scenario/parse-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import { describeRetiredSwitch, ENGINE_VERSION, isFrozenEngine, newestEngineWith } from '../../core/sim/index.ts';
-import {
-  describeViolationCause,
-  findViolationCause,
-  hasUnexpectedViolation,
-  isUnexpectedViolation,
-  type CheckedEvent,
-} from '../../core/trace/describe-engine-faults.ts';
+import { describeViolationCause, findViolationCause, isUnexpectedViolation } from '../../core/trace/describe-engine-faults.ts';
+import { hasUnexpectedViolation, type CheckedEvent } from '../../core/trace/unexpected-violation.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { rewriteForLegacyEngine } from './legacy-scenario.ts';
 import type { RunCursor } from './engine.ts';

@@ -1,8 +1,9 @@
 // The host's code for questions about the open run, which the story does not need. Use `loadDeferredCode` to import it.
 import { findConditionWarnings } from '../../core/scenario/warnings.ts';
 import { answerWhy } from '../../core/steps/why/answer-why.ts';
+import { checkHistory } from './check-history.ts';
 import { beginBranchComparison } from './compare-branches.ts';
 
-export const DEFERRED_CODE = { findConditionWarnings, answerWhy, beginBranchComparison };
+export const DEFERRED_CODE = { findConditionWarnings, answerWhy, beginBranchComparison, checkHistory };
 
 export type DeferredCode = typeof DEFERRED_CODE;

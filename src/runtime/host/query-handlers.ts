@@ -1,9 +1,6 @@
 // Read-only handlers for events, slots, stored rows, recoveries, metrics, the digest, the client history, assignments and the space-time
 // diagram. Events are recovered by replay.
 import { formatAddress, formatDigest, notate, titleToFileName, removeGuards, type NodeId } from '../../base/index.ts';
-import { describeClientOperation, formatClientResult, type NonLinearizableWindow } from '../../core/checks/linearizability/check.ts';
-import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
-import { checkTimelineLinearizable } from '../../core/history/client-log.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { replayEventRange } from '../../core/history/searching.ts';
 import { TrendCollector } from '../../core/metrics/trend.ts';
@@ -15,7 +12,6 @@ import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../../cor
 import { writeTrace } from '../../core/trace/trace-writer.ts';
 import { digestAfterReplay, truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
 import { toMessageFrame } from '../../core/view/project-flight.ts';
-import { clientOfSession, formatCommandId, formatOperation } from '../../consensus/entry.ts';
 import { protocolPresentationOf } from '../../core/trace/protocol-presentation.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import type { RunStore } from '../storage/persistent-store.ts';
@@ -24,7 +20,7 @@ import type { StoredRow } from '../storage/run-database.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import { queueQuery, type RequestHandlerMap } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
-import type { EngineReplies, EventFilter, HistoryOperation, NonlinearizableWindow } from './protocol.ts';
+import type { EngineReplies, EventFilter } from './protocol.ts';
 import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
 import { collectSpaceTimeData } from './space-time-query.ts';
 import { loadDeferredCode } from './load-deferred-code.ts';
@@ -150,9 +146,8 @@ export const queryHandlers = {
 
   'check-history': (context) =>
     queueQuery(context, async ({ timeline }) => {
-      const { event } = timeline.shown;
-      const verdict = await context.queue.drive(checkTimelineLinearizable(timeline));
-      return { ...verdict, event, window: verdict.window && describeWindow(verdict.window) };
+      const { checkHistory } = await loadDeferredCode();
+      return context.queue.drive(checkHistory(timeline));
     }),
 
   assignment: (context, { title, text }) =>
@@ -262,23 +257,3 @@ async function disksMatch(world: AnyWorld, store: RunStore): Promise<boolean> {
   }
   return true;
 }
-
-const describeWindow = ({ key, says, facts, operations, last }: NonLinearizableWindow): NonlinearizableWindow => ({
-  key,
-  says,
-  facts,
-  operations: operations.map((o) => toHistoryOperation(o, o.session === last.session && o.sequence === last.sequence)),
-});
-
-const toHistoryOperation = (o: ClientOperation, wrong: boolean): HistoryOperation => ({
-  client: clientOfSession(o.session),
-  command: formatCommandId(o.session, o.sequence),
-  text: describeClientOperation(o),
-  operation: formatOperation(o.operation),
-  told: o.result === null ? '' : formatClientResult(o.result),
-  invoked: o.invoked,
-  invokedAt: o.invokedAt,
-  answered: o.answered,
-  answeredAt: o.answeredAt,
-  wrong,
-});
