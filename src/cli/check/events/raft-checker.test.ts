@@ -98,6 +98,7 @@ describe('Raft runs with a disabled rule', () => {
     expect(Object.fromEntries(verdicts.filter(([, rules]) => rules.length > 0))).toEqual({
       'raft-under-load': expect.arrayContaining(['sent-before-sync']),
       'raft-figure-8': expect.arrayContaining(['leader-completeness']),
+      'raft-early-commit': expect.arrayContaining(['leader-completeness']),
       'raft-forget-vote': expect.arrayContaining(['sent-before-sync', 'durability', 'one-vote', 'election-safety']),
       'raft-always-truncate': expect.arrayContaining(['leader-completeness']),
       'raft-trust-heartbeat': expect.arrayContaining(['state-machine-safety']),
