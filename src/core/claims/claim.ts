@@ -10,7 +10,7 @@ import { MEMBERSHIP_WORDINGS, type MembershipClaims } from './membership-claims.
 import type { Vocabulary, Wording, Wordings } from './parts.ts';
 import { RUN_WORDINGS, type RunClaims } from './run-claims.ts';
 import { SETTING_WORDINGS, type SettingClaims } from './setting-claims.ts';
-import { STATE_WORDINGS, type StateClaims } from './state-claims.ts';
+import type { StateClaims } from './state-claims.ts';
 import { TAKEOVER_WORDINGS, type TakeoverClaims } from './takeover-claims.ts';
 import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
 import { DISK_WORDINGS, type DiskClaims } from './disk-claims.ts';
@@ -62,6 +62,7 @@ export interface RunVocabulary extends Vocabulary {
   readonly wordings?: ModeWordings;
 }
 
+/** The other wordings load on demand, with their mode or with the answers to "Why?". */
 const WORDINGS: ModeWordings = {
   ...FAULT_WORDINGS,
   ...DISK_WORDINGS,
@@ -78,9 +79,8 @@ const WORDINGS: ModeWordings = {
   ...LOAD_WORDINGS,
   ...RUN_WORDINGS,
   ...SETTING_WORDINGS,
-  ...STATE_WORDINGS,
   idea: ({ name }, t) => ({ text: IDEAS[name](t) }),
-} satisfies Wordings<Omit<ClaimFields, keyof OneValueClaims | keyof RuleCodeClaims>>;
+} satisfies Wordings<Omit<ClaimFields, keyof OneValueClaims | keyof RuleCodeClaims | keyof StateClaims>>;
 
 export function wordClaim<K extends ClaimKind>(claim: Claim<K>, t: RunVocabulary): Wording {
   const word = (t.wordings?.[claim.kind] ?? WORDINGS[claim.kind]) as Wordings<ClaimFields>[K];

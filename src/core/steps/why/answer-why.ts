@@ -3,6 +3,7 @@ import type { ClientId, EventNumber, NodeId, Slot } from '../../../base/index.ts
 import type { CommandId } from '../../../consensus/index.ts';
 import { wordClaim, type Claim } from '../../claims/claim.ts';
 import type { MissingReply } from '../../claims/parts.ts';
+import { STATE_WORDINGS } from '../../claims/state-claims.ts';
 import type { Step, StepPosition } from '../../view/board/step.ts';
 import { renderStep, vocabularyOf } from '../render-step.ts';
 import { findCut, findStop, type Cause, type Findings, type Inquiry } from './inquiry.ts';
@@ -28,7 +29,8 @@ export interface WhyAnswer extends Pick<Findings, 'commands'> {
 /** The node in question must exist. */
 export function answerWhy(inquiry: Inquiry, question: WhyQuestion): WhyAnswer {
   const { world, event, at } = inquiry.moment;
-  const t = vocabularyOf(world.config);
+  const vocabulary = vocabularyOf(world.config);
+  const t = { ...vocabulary, wordings: { ...STATE_WORDINGS, ...vocabulary.wordings } };
   const findings = investigate(inquiry, question);
   const { claims, causes, commands } = world.config.rules ? ruleCodeSupport().steps.reviseFindings(inquiry, question, findings) : findings;
   const all = [...causes, findObstacle(inquiry, claims)].filter((cause) => cause !== undefined);

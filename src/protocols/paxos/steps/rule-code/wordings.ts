@@ -37,6 +37,7 @@ import {
 } from '../actions/action-wordings.ts';
 import { EVENT_WORDINGS } from '../actions/event-wordings.ts';
 import { SHARED_CLAIM_WORDINGS } from '../actions/shared-wordings.ts';
+import { STATE_WORDINGS as LOG_STATE_WORDINGS } from '../../../../core/claims/state-claims.ts';
 import { STATE_WORDINGS } from '../actions/state-wordings.ts';
 
 const LEARNING_SOURCES: Readonly<Partial<Record<MessageRef['type'], string>>> = {
@@ -193,6 +194,7 @@ export const RULE_CODE_WORDINGS: ModeWordings = {
   broadcast: EVENT_WORDINGS.broadcast,
   'reply-sync': wordReplySync,
   'messages-held': STATE_WORDINGS['messages-held'],
+  leaderless: LOG_STATE_WORDINGS.leaderless,
   summary: SHARED_CLAIM_WORDINGS.summary!,
   start: ({ nodes }, t) => ({
     label: 'Start',
