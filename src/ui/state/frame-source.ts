@@ -35,6 +35,9 @@ export const playbackRateOf = ({ automatic, speed }: ViewUpdateMessage): number 
 const hasOtherCaption = ({ board: a }: Frame, { board: b }: Frame): boolean =>
   a?.recentStep?.event !== b?.recentStep?.event || a?.isCaptionPast !== b?.isCaptionPast;
 
+/** Under load, the caption changes rarely, and usually as the result of an action. */
+const changesOverviewCaption = (before: Frame, after: Frame): boolean => after.board?.load !== undefined && hasOtherCaption(before, after);
+
 export class FrameSource {
   #host: RenderLoopDeps | null = null;
   #painters = new Set<PaintCallback>();
@@ -71,7 +74,7 @@ export class FrameSource {
     this.#since = host.now();
     this.#acknowledge = true;
     // Paint synchronously so that an action's result is visible even if the page gets no animation frames.
-    if (message.playing && last?.playing === true) this.#dirty = true;
+    if (message.playing && last?.playing === true && !changesOverviewCaption(last.frame, message.frame)) this.#dirty = true;
     else this.#paint(message, host);
     this.#wake();
     for (const listener of this.#frameListeners) listener(message);
