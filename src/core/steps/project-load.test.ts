@@ -95,3 +95,8 @@ it.each([
   expect(leader.resources.map((queue) => queue.resource)).toEqual([resource]);
   expect(leader.resources[0]!.messages).toBeGreaterThan(10);
 });
+
+it('gives the share of time that a new leader’s CPU is busy only after it has led for a whole bin', () => {
+  const shares = loadScenesAt('past-capacity', [300, 1500]).map(({ load }) => load.leader.resources[0]!.busyShare);
+  expect(shares).toEqual([null, expect.closeTo(1, 1)]);
+});

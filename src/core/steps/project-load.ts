@@ -150,7 +150,7 @@ function measureLeaderQueues(world: AnyWorld, bin: LoadBin | undefined): LeaderQ
   // A message is sent when it leaves the card, which it reaches once the CPU has prepared it.
   const preparedAt: Micros = Math.max(now, leader?.busyUntil ?? 0);
   const queueIf = (isLimited: boolean, resource: ResourceQueue['resource'], messages: number): ResourceQueue[] =>
-    isLimited ? [{ resource, messages, busyShare: bin?.leader[`${resource}Busy`] ?? 0 }] : [];
+    isLimited ? [{ resource, messages, busyShare: bin?.leader.absent === 0 ? bin.leader[`${resource}Busy`] : null }] : [];
   const onLinks = flights.filter(({ sentAt, transmittedAt = 0 }) => sentAt <= now && now < transmittedAt);
   return {
     node: leader?.id ?? null,

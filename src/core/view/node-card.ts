@@ -15,4 +15,8 @@ export function nodeRoleLabel(n: NodeViewModel): string {
 export const canStartElection = ({ membership = 'member', witness }: Pick<NodeViewModel, 'membership' | 'witness'>): boolean =>
   membership === 'member' && witness !== true;
 
-export const isNodeIsolated = (n: NodeViewModel, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
+/** Returns a label for a node that can send to no other node. After one-way cuts, it still receives their messages. */
+export function describeIsolation({ id, cutTo }: NodeViewModel, nodes: readonly NodeViewModel[]): string | undefined {
+  if (nodes.length === 1 || cutTo.length < nodes.length - 1) return undefined;
+  return nodes.every((other) => other.id === id || other.cutTo.includes(id)) ? 'isolated' : 'cannot send';
+}

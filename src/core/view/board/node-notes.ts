@@ -5,7 +5,7 @@ import { isStaleLeader } from '../describe-cluster.ts';
 import { ballotColor } from '../drawing/colors.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { isTermLabel } from '../labels.ts';
-import { isNodeIsolated, nodeRoleLabel } from '../node-card.ts';
+import { describeIsolation, nodeRoleLabel } from '../node-card.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hasTimedOut } from './draw-node.ts';
 import { compareBallots } from '../../../consensus/ballot.ts';
@@ -112,7 +112,7 @@ function describeProperties({ frame, colors: c, t }: BoardScene, node: NodeViewM
     ...noteIf('property', c.ink2, node.region),
     ...noteIf('property', c.ink, configuration === undefined ? standing !== 'member' && standing : `${configuration} member`),
     ...noteIf('property', c.bad, isUp && isStaleLeader(node, frame) && 'deposed, unaware', 'deposed'),
-    ...noteIf('property', c.bad, isUp && isNodeIsolated(node, frame.nodes.length) && 'isolated'),
+    ...noteIf('property', c.bad, isUp && describeIsolation(node, frame.nodes)),
     ...noteIf('property', c.ok, lease && `lease ${formatDuration(Math.ceil((lease.until - t) / 1000) * 1000)}`, 'lease'),
     ...noteIf('property', c.warn, isChanging && 'reconfiguring'),
     ...noteIf('activity', c.warn, isChanging && queued > 0 && `${queued} queued`),

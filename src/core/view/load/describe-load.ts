@@ -60,7 +60,7 @@ function describeLeader({ frame }: BoardScene, { leader: { node, window, openSlo
     `Waiting for ${slot.withArticle}: ${pluralize(queued, 'command')}.`,
     ...resources.map(
       ({ resource, messages, busyShare }) =>
-        `n${node}’s ${RESOURCE_NAMES[resource]}: ${Math.round(busyShare * 100)}% busy, with ${pluralize(messages, 'message')} waiting.`,
+        `n${node}’s ${RESOURCE_NAMES[resource]}: ${busyShare === null ? '' : `${Math.round(busyShare * 100)}% busy, with `}${pluralize(messages, 'message')} waiting.`,
     ),
   ];
 }

@@ -139,7 +139,7 @@ function drawLeaderRows(row: RowPainter, scene: BoardScene, load: LoadFrame, lay
       ...title(`Waiting for ${slot.withArticle}`, `No ${slot.singular} yet`),
     ],
     ...resources.map(({ resource, messages, busyShare }) => [
-      ...drawQueue(limits.includes(resource), messages, [`${Math.round(busyShare * 100)}% busy`]),
+      ...drawQueue(limits.includes(resource), messages, [busyShare === null ? 'messages' : `${Math.round(busyShare * 100)}% busy`]),
       ...title(
         `Waiting for ${owner} ${RESOURCE_NAMES[resource]}`,
         `${owner} ${RESOURCE_NAMES[resource]}`,

@@ -41,8 +41,8 @@ export interface DiskLoad {
 export interface ResourceQueue {
   readonly resource: Extract<LoadLimit, 'cpu' | 'card' | 'links'>;
   readonly messages: number;
-  /** The share of the last bin in which the resource was busy. */
-  readonly busyShare: number;
+  /** The share of the last bin in which the resource was busy. Null unless a node has led throughout that bin. */
+  readonly busyShare: number | null;
 }
 
 /** All counts are 0 without a leader. */
