@@ -118,8 +118,8 @@ const describeRates = (load: Load): string => `${nameRates(load)} ${nameInterval
 function describeLoss({ report: { lostMessages, timeouts, from, to }, setup }: Load): string[] {
   if (lostMessages === 0) return [];
   const timeout = timeouts === 0 ? '' : ` or for its client’s timeout of ${formatDuration(setup.clientTimeoutMicros)}`;
-  const delay = `A ${nounOf(setup)} that needs a lost message takes longer, because it waits for a resend${timeout}.`;
-  return [`The network has lost ${pluralize(lostMessages, 'message')} in ${formatDuration(to - from)}.`, delay];
+  const loss = `The network has lost ${pluralize(lostMessages, 'message')} in ${formatDuration(to - from)}`;
+  return [`${loss}, and a ${nounOf(setup)} that needs a lost message waits for a resend${timeout}.`];
 }
 
 function describeSharedFsync({ report: { disk }, setup }: Load): string[] {
@@ -208,8 +208,18 @@ const WORDINGS_BY_STATE: Readonly<Record<LoadState, (load: Load, t: Vocabulary) 
   unstable: wordElections,
 };
 
+/** With the headline. Each wording starts with its most important sentences. */
+const MAX_SENTENCES = 4;
+
 export const LOAD_WORDINGS: Wordings<LoadClaims> = {
-  load: (load, t) => ({ label: LOAD_STATE_LABELS[load.report.state], text: WORDINGS_BY_STATE[load.report.state](load, t) }),
+  load(load, t) {
+    const { state, lagging } = load.report;
+    // A follower that falls behind has a sentence of its own in the same step.
+    return {
+      label: LOAD_STATE_LABELS[state],
+      text: WORDINGS_BY_STATE[state](load, t).slice(0, MAX_SENTENCES - Math.min(1, lagging.length)),
+    };
+  },
   'follower-lag': ({ nodes }) => ({
     label: 'Falling behind',
     text: `${nodesAndVerb(nodes, 'falls', 'fall')} behind, but a quorum does not wait for ${agree(nodes, 'it', 'them')}.`,

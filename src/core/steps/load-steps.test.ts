@@ -124,7 +124,7 @@ describe('the caption', () => {
     const captions = listSteps('lossy', 6)
       .filter(({ kind }) => kind === 'load')
       .map(readSentences);
-    expect(captions[0]).toMatch(/has lost \d+ messages in \d+ ms\. A command that needs a lost message takes longer/);
+    expect(captions[0]).toMatch(/has lost \d+ messages in \d+ ms, and a command that needs a lost message waits for a resend/);
     expect(captions.join(' ')).not.toMatch(/number of clients/);
   });
 
