@@ -1,5 +1,5 @@
 // Commands that start a new run.
-import { MAX_WINDOW } from '../../core/sim/fields.ts';
+import { MAX_WINDOW } from '../../core/sim/node-limits.ts';
 import type { WorldConfig } from '../../core/sim/types.ts';
 import type { Mode } from '../../core/sim/mode.ts';
 import { modeOf, oneValueMode, protocolUsesSetting, termsOf } from '../../core/sim/protocol-catalog.ts';

@@ -12,12 +12,9 @@ import {
   fieldGroup,
   type ConfigFieldSpec,
 } from './field-spec.ts';
-import { MAX_INITIAL_NODES, MAX_TOTAL_NODES } from './node-limits.ts';
+import { MAX_INITIAL_NODES, MAX_TOTAL_NODES, MAX_WINDOW } from './node-limits.ts';
 import { REGION_FIELDS } from './regions.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from './protocol-registry.ts';
-
-/** The largest window, and the largest α. */
-export const MAX_WINDOW = 64;
 
 const CLUSTER_FIELDS = fieldGroup('cluster', {
   seed: {

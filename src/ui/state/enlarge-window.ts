@@ -1,5 +1,5 @@
 // Starts the open cluster again with the largest window. A running cluster cannot change its α.
-import { MAX_WINDOW } from '../../core/sim/fields.ts';
+import { MAX_WINDOW } from '../../core/sim/node-limits.ts';
 import { protocolUsesSetting } from '../../core/sim/protocol-catalog.ts';
 import type { WorldConfig } from '../../core/sim/types.ts';
 import { formatRunTitleFromConfig } from '../panels/controls/world-draft.ts';

@@ -1,5 +1,5 @@
 // The buttons beside a caption under load: zooming in on one write or out again, and the way past a limit that the run cannot change.
-import { MAX_WINDOW } from '../../../core/sim/fields.ts';
+import { MAX_WINDOW } from '../../../core/sim/node-limits.ts';
 import type { BoardFrame, BoardZoom } from '../../../core/view/board/board-frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
