@@ -6,6 +6,7 @@ import { Moment } from '../history/moment.ts';
 import { DEFAULT_CONFIG, type InputJournalEntry, type SimulationInput, type WorldConfig } from '../sim/index.ts';
 import { staysIdle } from './stays-idle.ts';
 import { BLOCK_EVENTS, StepDetector } from './step-detector.ts';
+import { openSteppedScenario } from './testing.ts';
 
 function makeRandomRun(protocol: WorldConfig['protocol'], seed: number) {
   const random = makeRandomStream(seed, 'idle');
@@ -19,6 +20,7 @@ function makeRandomRun(protocol: WorldConfig['protocol'], seed: number) {
     preVote: pick([true, false]),
     syncMicros: pick([1_000, 1_000, 100_000, 500_000]),
     checkpointEvery: pick([2, 50]),
+    ...(seed % 3 === 0 && { window: 64, alpha: 64 }),
   };
   const moment = Moment.first({ config });
   const journal: InputJournalEntry[] = [];
@@ -59,4 +61,12 @@ it.each(['multi-paxos', 'raft'] as const)('is never followed by a step in %s', (
     return true;
   });
   expect(idleSeeds.length).toBeGreaterThan(0);
+});
+
+// Otherwise the first picture, and each action, would wait for a scan of a whole block of heartbeats.
+it.each(['five-chapters', 'raft-five-chapters'])('recognizes the settings of %s', (id) => {
+  const { source } = openSteppedScenario(id);
+  const moment = source.momentAt(0);
+  while (moment.event < BLOCK_EVENTS / 2 && !staysIdle(moment, Math.max(0, moment.at - 500_000))) moment.step(source.journal);
+  expect(moment.event).toBeLessThan(BLOCK_EVENTS / 2);
 });

@@ -17,6 +17,8 @@ const HARMLESS_SETTINGS: ReadonlySet<keyof WorldConfig> = new Set([
   'preVote',
   'syncMicros',
   'checkpointEvery',
+  'window',
+  'alpha',
 ]);
 
 const hasReliableHeartbeats = (config: WorldConfig): boolean =>
