@@ -208,7 +208,7 @@ const WORDINGS_BY_STATE: Readonly<Record<LoadState, (load: Load, t: Vocabulary) 
   unstable: wordElections,
 };
 
-/** With the headline. Each wording starts with its most important sentences. */
+/** The limit for a step's sentences, including its headline. Each wording lists its most important sentences first. */
 const MAX_SENTENCES = 4;
 
 export const LOAD_WORDINGS: Wordings<LoadClaims> = {

@@ -36,9 +36,9 @@ export interface SettingClaims {
   'lease-margin': { leaseMicros: Micros; driftPpm: number };
   /** The node's clock runs slow by this rate, in a run with the switch `no-drift-bound`. */
   'slow-clock': { node: NodeId; driftPpm: number };
-  /** The node's crash leaves a torn record. If `isRemoved`, its restart removes one instead. `isSafe` in a safe run. */
+  /** A crash leaves a partly written record on the node's disk, or a restart removes it (`isRemoved`). `isSafe` is set in a safe run. */
   'torn-record': { node: NodeId; isRemoved: boolean; isSafe?: true };
-  /** Of these members, the leader needs `write` for its next slot and `election` to be elected. The sizes differ, and such quorums intersect. */
+  /** Flexible quorums: of `members` nodes, a write needs `write` and an election needs `election`. The sizes differ, and the quorums intersect. */
   'quorum-sizes': { leader: NodeId; members: number; election: number; write: number };
   /** The node is a witness. */
   witness: { node: NodeId };

@@ -15,7 +15,7 @@ import { isSettingInput } from './story/chapters.ts';
 
 type PlayingSteps = Pick<BoardFrame, 'recentStep' | 'isCaptionPast' | 'earlier' | 'omitsLaterSteps'>;
 
-/** Belongs to one journal, as its index does. */
+/** Create a new instance when the journal changes, as for `StepIndex`. */
 export class PlayingOverview {
   private readonly source: StepSource;
   private readonly index: StepIndex;

@@ -85,7 +85,7 @@ export function buildBoardFrame(
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
   const lastLost = findLastLostSlot(world);
   const columns = keptColumns ?? {
-    // Entries that no log has any more matter more than a commit index that the restart has reset.
+    // Keep lost entries beyond the log's end in view. A restart can reset the commit index, which would scroll the log to its start.
     ...(lastLost > last ? { last: lastLost, commitIndex: last } : { last, commitIndex }),
     slots: slots.length > 0 ? slots : slotsToShow(recentStep),
     ...(log && { fixed: log }),

@@ -93,7 +93,7 @@ function estimateGains(bins: readonly LoadBin[], world: AnyWorld, state: LoadSta
     const savedShare = measureWaitShare(name, bins, world) / (name === 'disks' ? 2 : 1);
     return Math.min(headroom(name), 1 / (1 - savedShare));
   };
-  // Closed-loop clients save only the time that they wait for a slot.
+  // In a closed loop, a larger window removes only the time that commands spend waiting for a free slot.
   const windowGain = config.load === 'closed' ? 1 / (1 - meanWithLeader(bins, 'meanQueued') / config.clients) : isWindowFull ? MAX_GAIN : 1;
   return {
     window: Math.min(headroom(), windowGain),

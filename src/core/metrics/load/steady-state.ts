@@ -11,9 +11,9 @@ export const TREND_BINS = 4;
 const MIN_REPLIES = 6;
 /** Under open-loop load, fewer waiting commands than this are no queue. */
 export const MIN_QUEUE = 24;
-/** A queue of this length has had the chance to fill the batches. */
+/** With this many commands waiting, the leader's batches are assumed to be full. */
 const LONG_QUEUE = 128;
-/** Over this many bins, any deficit of a saturated cluster is an overload. */
+/** A saturated cluster is overloaded if it completes fewer commands than are offered over this many bins, however small the difference. */
 const LONG_BINS = 12;
 
 /** The bins since the last disturbance, and what was reported before them. */
@@ -65,7 +65,7 @@ function judgeOpenLoop({ steady, config, previous, isSameLoad, isSettled, isPati
     if (!isLong && !isOverload(previous)) return null;
   }
   const isSameOverload = isSameLoad && isOverload(previous);
-  // The capacity varies too, so a queue also shrinks for a while in a lasting overload.
+  // Throughput fluctuates, so a queue that shrinks briefly during a long overload does not count as draining.
   if (hasQueue && !hasKeptUp && !(isSameOverload && isSettled) && hasPace('faster')) {
     if (waiting < trend[0]!.waiting) return 'draining';
     if (previous === 'draining') return null;
@@ -75,7 +75,7 @@ function judgeOpenLoop({ steady, config, previous, isSameLoad, isSettled, isPati
   return isPatient && (isFull || total('done') < 0.85 * total('offered')) ? null : 'keeping-up';
 }
 
-/** Returns null while the evidence does not suffice. */
+/** Returns the state of the load, or null if more bins are needed to decide it. */
 export function findSteadyState(evidence: SteadyEvidence): LoadState | null {
   const { steady, config, previous, isSameLoad, isPatient } = evidence;
   if (steady.length < MIN_TREND_BINS || (isPatient && sumOver(steady, (bin) => bin.done) < MIN_REPLIES)) return null;

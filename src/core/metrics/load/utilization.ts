@@ -19,7 +19,7 @@ export const SATURATED: SaturationLevel = { busy: 0.95, windowFull: 0.6 };
 export const NEARLY_SATURATED: SaturationLevel = { busy: 0.85, windowFull: 0.35 };
 export const FULLY_SATURATED: SaturationLevel = { busy: 0.99, windowFull: 0.8 };
 
-/** The replies differ from the clients' rate if they do so by this many standard deviations of the random arrivals. */
+/** The reply rate counts as different from the offered rate beyond this many standard deviations of the random arrivals. */
 const SIGNIFICANT_DEVIATIONS = 1.5;
 
 /** Returns the node whose disk completes the fastest quorum, among the nodes that take part in the writes. */
@@ -72,7 +72,7 @@ export function measureCommandsPerSlot(bins: readonly LoadBin[], config: WorldCo
   return Math.min(config.batchSize, Math.max(1, sumOver(bins, (bin) => bin.done) / Math.max(1, slots)));
 }
 
-/** Returns the replies as a multiple of what open-loop clients offer. */
+/** Returns the number of replies divided by the number of commands that open-loop clients are expected to offer. */
 export const measureReplyRatio = (bins: readonly LoadBin[], config: WorldConfig): number =>
   sumOver(bins, (bin) => bin.done) / countExpectedCommands(bins, config);
 

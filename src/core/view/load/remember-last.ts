@@ -1,5 +1,5 @@
 /**
- * Returns a function that computes again only if an input has changed. The zoomed-out board is drawn on every animation frame while only
+ * Memoizes the last result, until one of the inputs changes. The zoomed-out board is drawn on every animation frame while only
  * its dots move, and the page does not render the same array of shapes again.
  */
 export function rememberLast<T>(): (inputs: readonly unknown[], compute: () => T) => T {

@@ -1,11 +1,11 @@
-// The way to a zoomed-out step in a video. Single events are too brief to follow under load, so the video shows the time pass instead.
+// The time-lapse that precedes a zoomed-out step in a video. Under load, single events are too brief to animate.
 import type { Micros } from '../../../base/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { RunCursor } from '../../../runtime/engines/engine.ts';
 
 const MAX_SECONDS = 4;
 
-/** Returns how long the way from the time `from` lasts: as long as in the run, up to a limit. Null unless the destination is zoomed out. */
+/** Returns the virtual time from `from` to the destination in seconds, up to a limit. Null unless the destination is zoomed out. */
 export const timeLapseSeconds = (from: Micros, destination: Frame): number | null =>
   destination.board?.load === undefined ? null : Math.min(MAX_SECONDS, (destination.at - from) / 1_000_000);
 

@@ -15,7 +15,7 @@ export function useShowsSuggestions(): boolean {
 /** Shows the suggestions of the run's scenario, if it has any. */
 export function SuggestionsSlot() {
   const run = useRunState((s) => s.run);
-  // A violation has the longest caption, which needs their room on a phone.
+  // On a phone, a violation's long caption needs the space that the suggestions take.
   const isAtViolation = useRunState((s) => s.frame?.board?.step?.kind === 'violation');
   const isPhone = useLayoutMode() === 'phone';
   if (!useShowsSuggestions() || (isPhone && isAtViolation)) return null;
