@@ -41,8 +41,12 @@ export class KeyframeIndex {
 
   /** Call after every executed or replayed event. Replay adds keyframes too, because a run that was just opened has only a few. */
   addIfDue(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
+    if (moment.event % this.interval === 0) this.add(branch, moment, branches);
+  }
+
+  /** Adds a keyframe at any event. One that lies between the periodic keyframes lasts until the interval doubles. */
+  add(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
     const { event } = moment;
-    if (event % this.interval !== 0) return;
     const { keyframes } = findForkParent(branch, event);
     const index = partitionPoint(keyframes.length, (i) => keyframes[i]!.event < event);
     if (keyframes[index]?.event === event) return;
@@ -76,6 +80,13 @@ export class KeyframeIndex {
     const count = partitionPoint(keyframes.length, (i) => keyframes[i]!.event <= event && keyframes[i]!.at <= at);
     // The recursion ends, because the root branch has a snapshot at event 0.
     return keyframes[count - 1] ?? this.nearest(parent!, Math.min(event, forkEvent), at);
+  }
+
+  /** Returns the state of the latest matching keyframe up to `event`, or else of the first keyframe. */
+  latestWith(branch: Branch, event: EventNumber, matches: (moment: Moment) => boolean): Moment {
+    let found = this.nearest(branch, event);
+    while (found.event > 0 && !matches(found.moment())) found = this.nearest(branch, found.event - 1);
+    return found.moment();
   }
 
   private thin(branches: Iterable<Branch>): void {

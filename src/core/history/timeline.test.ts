@@ -82,6 +82,17 @@ describe('seeking', () => {
     }
   });
 
+  it('keeps the state before an action under load, within the limit on keyframes', { tags: ['slow'] }, () => {
+    const t = makeTestTimeline({ clients: 6 }, { maxKeyframes: 8 });
+    advanceTimeline(t, 1500);
+    applyUserInput(t, { kind: 'set', field: 'clients', value: 7 });
+    expect(t.keyframeBefore(1501)).toBe(1500);
+    expect(t.momentAt(1501).world.digest()).toBe(referenceDigest(t, 1501));
+    for (let clients = 8; clients < 20; clients++) applyUserInput(t, { kind: 'set', field: 'clients', value: clients });
+    expect(t.current.keyframes.length).toBeLessThanOrEqual(8);
+    for (let event = 1499; event < t.tipEvent; event++) expect(t.momentAt(event).world.digest()).toBe(referenceDigest(t, event));
+  });
+
   it('reaches any point in a run of 100,000 events', { tags: ['slow'] }, () => {
     const t = makeTestTimeline({ seed: 3 });
     advanceTimeline(t, 100_000);

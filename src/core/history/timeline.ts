@@ -125,12 +125,7 @@ export class Timeline {
 
   /** Returns the latest matching state snapshot up to the displayed event, or else the first snapshot. Do not mutate the result. */
   latestWith(matches: (moment: Moment) => boolean): Moment {
-    for (let event = this.shown.event; ; event--) {
-      const found = this.keyframes.nearest(this.current, event);
-      const moment = found.moment();
-      if (found.event === 0 || matches(moment)) return moment;
-      event = found.event;
-    }
+    return this.keyframes.latestWith(this.current, this.shown.event, matches);
   }
 
   /** Displays the state after `event` events. */
@@ -225,6 +220,8 @@ export class Timeline {
       const forkResult = this.fork(this.past ?? this.live.clone(), this.nameOf(input, false));
       if (!forkResult.ok) return forkResult;
     } else this.current.journal.length -= pending.length;
+    // An input's caption needs the state before it. Under load, replaying up to that state would delay the response.
+    if (!forked && this.live.load.isHeavy) this.keyframes.add(this.current, this.live, this.branches.all());
     const entries = inputs.map((entry, i): InputJournalEntry => (joined || i > 0 ? { ...entry, joined: true } : entry));
     this.current.journal.push(...entries);
     return ok({ entries, branch: this.current, forked, replacedFrom: forked ? null : (pending[0]?.event ?? null) });
