@@ -82,6 +82,7 @@ export default defineConfig({
           groups: [
             { name: 'shared', tags: ['$initial'], test: (id) => !ENTRY_ONLY.test(id) },
             { name: 'page', test: /[\\/]src[\\/]app[\\/]start-page\.ts$/ },
+            { name: 'sliders', test: /[\\/](ClusterSettings|SpeedSlider)\.tsx$/ },
             { name: 'popups', test: /[\\/](Menu|Tooltip)Popup\.tsx$/ },
             SANDBOX_LIBRARY,
             { name: 'editor-library', test: /[\\/]node_modules[\\/]@(codemirror|lezer)[\\/]/ },

@@ -2,18 +2,8 @@
 import { capitalize, phrase, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameCheckpoint } from './disk-claims.ts';
-import {
-  agree,
-  describeValues,
-  draw,
-  inSlots,
-  nameEntry,
-  nameSlots,
-  nodesAndVerb,
-  type MessageRef,
-  type SlotEntry,
-  type Wordings,
-} from './parts.ts';
+import { agree, describeValues, draw, inSlots, nameSlots, nodesAndVerb, type MessageRef, type SlotEntry, type Wordings } from './parts.ts';
+import { nameEntry } from './entry-names.ts';
 
 export interface CheckpointClaims {
   /** The node's checkpoint of `slot` is on disk. `values` are the keys and values after that slot, or null if they are not shown. */

@@ -16,8 +16,6 @@ import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-he
 import {
   draw,
   inSlots,
-  nameKey,
-  nameOperation,
   wordMissingReplies,
   type ClientCommand,
   type MessageRef,
@@ -25,6 +23,7 @@ import {
   type Wording,
   type Wordings,
 } from './parts.ts';
+import { nameKey, nameOperation } from './entry-names.ts';
 
 /** `basic`: the node leads in Basic Paxos mode, and has proposed its command. */
 export type QueueReason = Extract<CommonNodeDecision, { kind: 'queue' }>['why'] | 'basic';

@@ -8,7 +8,6 @@ import {
   inSlots,
   nameBallot,
   nameEntries,
-  nameEntry,
   nameSlots,
   nodesAndVerb,
   slotsOf,
@@ -20,6 +19,7 @@ import {
   type Vocabulary,
   type Wordings,
 } from './parts.ts';
+import { nameEntry } from './entry-names.ts';
 
 /**
  * How a disk lost a record. `unsynced`: the node stopped before a sync covered it. `false-sync`: the node stopped after a sync had

@@ -15,7 +15,6 @@ import {
   inSlots,
   nameBallot,
   nameEntries,
-  nameEntry,
   nameQuorum,
   nameSlots,
   nodesAndVerb,
@@ -33,6 +32,7 @@ import {
   type Tally,
   type Wordings,
 } from './parts.ts';
+import { nameEntry } from './entry-names.ts';
 
 export interface LogClaims {
   /**

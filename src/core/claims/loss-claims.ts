@@ -4,7 +4,8 @@ import { formatWordList, pluralize, type NodeId, type Slot } from '../../base/in
 import { formatCommandId, type Operation } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
-import { agree, inSlots, nameOperation, sentenceCase, type ClientCommand, type Wordings } from './parts.ts';
+import { agree, inSlots, sentenceCase, type ClientCommand, type Wordings } from './parts.ts';
+import { nameOperation } from './entry-names.ts';
 
 export interface LossClaims {
   /** These writes are acknowledged, and no disk, no running node and no message has them. Others may be lost too. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { notate } from '../../base/index.ts';
-import { joinClauses, nameOperation } from './parts.ts';
+import { joinClauses } from './parts.ts';
+import { nameOperation } from './entry-names.ts';
 
 describe('nameOperation', () => {
   it('keeps the condition of a compare-and-set whose value is shortened', () => {

@@ -6,10 +6,7 @@ import {
   formatAddress,
   USER_CLIENT_ID,
   groupBy,
-  truncateText,
   verbatim,
-  currentNotation,
-  parseNodeName,
   type Address,
   type Micros,
   type NodeId,
@@ -18,7 +15,6 @@ import {
 } from '../../base/index.ts';
 import {
   formatBallot,
-  formatShortOperation,
   formatStateItem,
   type Ballot,
   type Vote,
@@ -30,6 +26,7 @@ import {
 import type { AnyMessageType } from '../sim/messages/table.ts';
 import { formatNodeNames, formatSlotRanges } from '../narration/narration-helpers.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
+import { nameEntry } from './entry-names.ts';
 
 export interface MessageRef {
   readonly id: number;
@@ -205,31 +202,6 @@ export const nameSlots = (slots: readonly Slot[], t: Terms): string => formatSlo
 export const inSlots = (slots: readonly Slot[], t: Vocabulary): string => `${t.slotPreposition} ${nameSlots(slots, t)}`;
 
 export const slotsOf = (entries: readonly { readonly slot: Slot }[]): Slot[] => entries.map((e) => e.slot);
-
-/** A plain value that is also the name of a node keeps its key, so that a step does not say “You send B to A”. */
-function keepKeyOfAmbiguousValue(operation: Operation): string {
-  const text = formatShortOperation(operation);
-  return operation.op === 'put' && parseNodeName(operation.value, currentNotation()) !== null ? verbatim(text) : text;
-}
-
-const MAX_KEY_CHARS = 28;
-
-export const nameKey = ({ key }: Operation): string => verbatim(truncateText(key, MAX_KEY_CHARS));
-
-/** A read and a condition are spelled out, because the board's legend does not explain `x?` or `if v1`. */
-export function nameOperation(operation: Operation, determiner: 'a' | 'that' = 'a'): string {
-  if (operation.op === 'get') return `${determiner} read of ${nameKey(operation)}`;
-  if (operation.op !== 'cas') return keepKeyOfAmbiguousValue(operation);
-  const { key, value, expect } = operation;
-  return `${keepKeyOfAmbiguousValue({ op: 'put', key, value })} (if the key ${expect === 0 ? 'is absent' : `has version ${expect}`})`;
-}
-
-export function nameEntry(entry: Entry, determiner: 'a' | 'that' = 'a'): string {
-  if (entry.type === 'configuration') return entry.old === undefined ? 'the new configuration' : 'the joint configuration';
-  if (entry.type === 'noop') return `${determiner} no-op`;
-  const { commands } = entry;
-  return commands.length === 1 ? nameOperation(commands[0]!.operation, determiner) : `${determiner} batch of ${commands.length} commands`;
-}
 
 const MAX_NAMED_ENTRIES = 4;
 

@@ -25,9 +25,6 @@ import {
   nameEntries,
   slotsOf,
   joinClauses,
-  nameEntry,
-  nameKey,
-  nameOperation,
   nameSlots,
   type ClientCommand,
   type MessageRef,
@@ -36,6 +33,7 @@ import {
   type SlotEntry,
   type Vocabulary,
 } from './parts.ts';
+import { nameEntry, nameKey, nameOperation } from './entry-names.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../sim/protocol-registry.ts';
 import { nameCheckpoint } from './disk-claims.ts';
 

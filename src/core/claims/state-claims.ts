@@ -7,9 +7,7 @@ import {
   describeSyncDoubts,
   inSlots,
   nameBallot,
-  nameEntry,
   nameReceivedMessage,
-  nameOperation,
   nameSlots,
   nodesAndVerb,
   sentenceCase,
@@ -20,6 +18,7 @@ import {
   type SyncDoubts,
   type Wordings,
 } from './parts.ts';
+import { nameEntry, nameOperation } from './entry-names.ts';
 import { wordWait, type Wait } from './wait-claims.ts';
 
 /** A node that has crashed, or stopped on a full disk, has only what its disk has. */

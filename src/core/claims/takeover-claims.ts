@@ -7,7 +7,6 @@ import {
   draw,
   inSlots,
   nameEntries,
-  nameEntry,
   nameSlots,
   slotsOf,
   type MessageRef,
@@ -17,6 +16,7 @@ import {
   type Wording,
   type Wordings,
 } from './parts.ts';
+import { nameEntry } from './entry-names.ts';
 
 export interface TakeoverClaims {
   /** The promises of a new leader. The highest commit index or checkpoint in them is `chosenUpTo`, if that is above the leader's own. */

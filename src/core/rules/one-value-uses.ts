@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/index.ts';
 import { formatBallot } from '../../consensus/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { OneValueEventClaims } from '../claims/one-value-claims.ts';
-import { nameEntry } from '../claims/parts.ts';
+import { nameEntry } from '../claims/entry-names.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import type { RuleName, RuleUse } from './rule.ts';
 

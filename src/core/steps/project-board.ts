@@ -23,7 +23,7 @@ import { buildFoldedLog } from '../view/project-no-op-range.ts';
 import { findEarlierQuorum } from '../view/project-quorums.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { SpaceTimeCollector } from '../view/space-time/collect.ts';
-import { initialDiagramRange } from '../view/space-time/layout.ts';
+import { initialDiagramRange } from '../view/space-time/initial-range.ts';
 import type { StepIndex, StepSource } from './step-index.ts';
 import { wordHeadlineInOtherVocabulary } from './render-step.ts';
 import { collectHistory } from '../view/one-value/project.ts';

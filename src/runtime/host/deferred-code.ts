@@ -3,7 +3,20 @@ import { findConditionWarnings } from '../../core/scenario/warnings.ts';
 import { answerWhy } from '../../core/steps/why/answer-why.ts';
 import { checkHistory } from './check-history.ts';
 import { beginBranchComparison } from './compare-branches.ts';
+import { listStoredRows, replayRecovery, reportDigest } from './disk-queries.ts';
+import { findEvents, findPastFlight, listEvents } from './event-queries.ts';
 
-export const DEFERRED_CODE = { findConditionWarnings, answerWhy, beginBranchComparison, checkHistory };
+export const DEFERRED_CODE = {
+  findConditionWarnings,
+  answerWhy,
+  beginBranchComparison,
+  checkHistory,
+  listEvents,
+  findEvents,
+  findPastFlight,
+  listStoredRows,
+  reportDigest,
+  replayRecovery,
+};
 
 export type DeferredCode = typeof DEFERRED_CODE;

@@ -51,6 +51,13 @@ export type RequestHandler<K extends EngineRequest['type']> = (
 ) => HandlerResult<K> | Promise<HandlerResult<K>>;
 export type RequestHandlerMap = { readonly [K in EngineRequest['type']]: RequestHandler<K> };
 
+/** Answers a request about the open run, from within the task queue. */
+export type RunQuery<K extends EngineRequest['type']> = (
+  run: LiveRun,
+  request: Extract<EngineRequest, { type: K }>,
+  context: HandlerContext,
+) => HandlerResult<K> | Promise<HandlerResult<K>>;
+
 /** Queues a task that modifies the open run, then notifies the page. */
 export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> {
   return queueQuery(context, async (run) => {

@@ -95,7 +95,7 @@ async function storesNamed(prefix: string, home: string): Promise<readonly strin
     async () => (await caches.keys()).forEach((name) => addName(name, MARKER_SUFFIX)),
   ];
   // Each API is unavailable in some browsers or over plain HTTP.
-  for (const scan of scans) await scan().catch(() => undefined);
+  await Promise.allSettled(scans.map((scan) => scan()));
   if (found.has(LEGACY_STORE_NAME) && !(await ownsLegacyStore(home))) found.delete(LEGACY_STORE_NAME);
   return [...found];
 }

@@ -11,7 +11,8 @@ import {
   valueEntry,
 } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
-import { nameEntry, nameOperation, type MessageRef } from '../../claims/parts.ts';
+import type { MessageRef } from '../../claims/parts.ts';
+import { nameEntry, nameOperation } from '../../claims/entry-names.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
 import type { BallotViewModel, Frame } from '../frame.ts';

@@ -2,8 +2,7 @@
 // arithmetic shared by drawing, hit testing and export.
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { formatAddress, type Address, type Micros, type NodeId } from '../../../base/index.ts';
-import type { WorldConfig } from '../../sim/types.ts';
-import { maxLinkDelay, type LinkDelayConfig } from '../../sim/regions.ts';
+import { initialSpanMicros, RECENTER_POSITION, type Delays } from './initial-range.ts';
 import type { DiagramMessage, SpaceTimeData } from './model.ts';
 
 /** Zoom and pan. `scale` is in pixels per millisecond; `x` is the offset of time 0 from the lane name column, in pixels. */
@@ -119,9 +118,8 @@ const bandOffset = ({ band, unit }: DiagramLayout, lane: DiagramLane, down: bool
 export const MIN_DIAGRAM_SCALE = 0.02;
 export const MAX_DIAGRAM_SCALE = 4000;
 
-/** Playhead positions as fractions of the width: during playback, after recentering, after scrolling a page, and the edge margins. */
+/** Playhead positions as fractions of the width: during playback, after scrolling a page, and the edge margins. */
 const PLAYING_POSITION = 0.72;
-const RECENTER_POSITION = 0.6;
 const PAGE_TURN_POSITION = 0.15;
 const EDGE = 0.04;
 const FAR_EDGE = 0.92;
@@ -132,16 +130,7 @@ const MIN_FOLLOW_MS = 1500;
 
 /** Returns the initial scale, which fits a few round trips so that a whole command is visible. */
 export const initialDiagramScale = (config: Delays, width: number): number =>
-  clampDiagramScale(width / Math.max(0.1, roundTrips(config) / 1000));
-
-type Delays = LinkDelayConfig & Pick<WorldConfig, 'syncMicros'>;
-const roundTrips = (config: Delays): Micros => maxLinkDelay(config) * 8 + config.syncMicros * 4;
-
-/** Returns the initial time range around `t`, a few round trips long. */
-export function initialDiagramRange(config: Delays, t: Micros): { readonly from: Micros; readonly to: Micros } {
-  const from = Math.max(0, t - roundTrips(config) * RECENTER_POSITION);
-  return { from, to: from + Math.max(100, roundTrips(config)) };
-}
+  clampDiagramScale(width / Math.max(0.1, initialSpanMicros(config) / 1000));
 
 export const clampDiagramScale = (scale: number): number => Math.max(MIN_DIAGRAM_SCALE, Math.min(MAX_DIAGRAM_SCALE, scale));
 

@@ -7,7 +7,7 @@ import { drawPicture, explainMoment } from '../../../core/view/board/draw-slide.
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { initialDiagramRange } from '../../../core/view/space-time/layout.ts';
+import { initialDiagramRange } from '../../../core/view/space-time/initial-range.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';

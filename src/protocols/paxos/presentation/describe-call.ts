@@ -2,7 +2,8 @@
 import { byVocabulary, formatWordList, groupBy, phrase, pluralize, type Slot } from '../../../base/index.ts';
 import { formatBallot, type Ballot, type Vote } from '../../../consensus/index.ts';
 import type { CodeBallot, CodeReply, CodeVote, RuleCall } from '../../../consensus/rule-code.ts';
-import { joinClauses, nameEntry, type SlotVote } from '../../../core/claims/parts.ts';
+import { joinClauses, type SlotVote } from '../../../core/claims/parts.ts';
+import { nameEntry } from '../../../core/claims/entry-names.ts';
 import type { NodeCall } from '../../../core/claims/rule-code-claims.ts';
 import { formatSlotRanges } from '../../../core/narration/narration-helpers.ts';
 import type { RulePropertyId } from '../../../core/rule-code/properties.ts';

@@ -1,6 +1,7 @@
 // Describes the decisions of a run with rule code. The usual descriptions give the built-in rules as reasons, and cite them.
 import { formatPossessive, formatWordList, phrase, pluralize } from '../../../base/index.ts';
-import { nameEntry, type SlotEntry } from '../../../core/claims/parts.ts';
+import type { SlotEntry } from '../../../core/claims/parts.ts';
+import { nameEntry } from '../../../core/claims/entry-names.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import {
   actorSentence,

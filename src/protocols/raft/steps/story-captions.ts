@@ -1,5 +1,5 @@
 // The story's captions for Raft.
-import { nameEntry } from '../../../core/claims/parts.ts';
+import { nameEntry } from '../../../core/claims/entry-names.ts';
 import { IDEAS } from '../../../core/claims/ideas.ts';
 import { caption, OWN_SENTENCES, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {

@@ -3,15 +3,13 @@ import { useEffect, useLayoutEffect, useRef, useState, type RefObject, Suspense 
 import { X } from 'lucide-react';
 import { capitalize } from '../../../base/index.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
+import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import type { MenuItem } from '../../kit/Menu.tsx';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { FsyncControl } from './FsyncControl.tsx';
-import { LoadControl } from './LoadControl.tsx';
-import { NodeCountControl } from './NodeCountControl.tsx';
 import './action-bar.css';
 import { assignedBookmark } from '../../state/bookmark-queries.ts';
 import { MoreMenu } from './MoreMenu.tsx';
@@ -19,7 +17,7 @@ import { lazyComponent } from '../../state/lazy-component.ts';
 import { useMode } from '../../state/run-mode.ts';
 
 const OneValueActions = lazyComponent(async () => (await import('./OneValueActions.tsx')).OneValueActions);
-const GroupCommitSwitch = lazyComponent(async () => (await import('./GroupCommitSwitch.tsx')).GroupCommitSwitch);
+const ClusterSettings = lazyComponent(async () => (await import('./ClusterSettings.tsx')).ClusterSettings);
 
 export type BarWidth = 'narrow' | 'medium' | 'wide';
 
@@ -115,24 +113,13 @@ function useRepairs(): readonly BarAction[] {
   return repairs;
 }
 
-/** The switch takes its room from the time of a write, so that no slider moves when it appears. It stays while it is off. */
-function Settings() {
-  const { hasClients } = useMode();
-  const policy = useRunState(({ frame }) =>
-    frame !== null && (frame.config.clients > 0 || frame.config.syncPolicy === 'each') ? frame.config.syncPolicy : null,
-  );
+/** The sliders load after the first picture, even if they are hidden. Their room is reserved, so nothing moves when they appear. */
+function Settings({ isHidden = false }: { readonly isHidden?: boolean }) {
   return (
-    <div className="action-settings">
-      <NodeCountControl />
-      {hasClients && <LoadControl />}
-      <FsyncControl />
-      {hasClients && policy !== null && (
-        <div className="group-commit">
-          <Suspense>
-            <GroupCommitSwitch policy={policy} />
-          </Suspense>
-        </div>
-      )}
+    <div className="action-settings" hidden={isHidden}>
+      <AfterPaint>
+        <ClusterSettings isHidden={isHidden} />
+      </AfterPaint>
     </div>
   );
 }
@@ -170,7 +157,7 @@ function CollapsedSettings() {
       >
         {isOpen ? <X className="kit-icon" aria-hidden /> : hasClients ? 'load, fsync' : 'fsync'}
       </Button>
-      {isOpen && <Settings />}
+      <Settings isHidden={!isOpen} />
     </div>
   );
 }

@@ -8,7 +8,7 @@ import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { AfterPaint } from '../../kit/AfterPaint.tsx';
+import { AfterPaint, useHasPainted } from '../../kit/AfterPaint.tsx';
 import { KeepLast } from '../../kit/KeepLast.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
@@ -91,6 +91,7 @@ function BoardPicture(props: BoardPictureProps) {
   const isStill = useReducedMotion() || isTooFast;
   // After a delivery by hand, the focus moves to the next waiting message, which must be there by then.
   const isHeld = useIsStarting(motion) && motion!.origin.flights.every(({ waits }) => waits === undefined);
+  const hasPainted = useHasPainted();
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
   const options = {
     progress: 1,
@@ -111,7 +112,7 @@ function BoardPicture(props: BoardPictureProps) {
     <>
       <MovingPicture published={published} sceneAt={sceneAt} draw={draw} motion={motion} canAsk={canAsk} isHeld={isHeld} />
       <KeepLast>
-        {!isHeld && (
+        {hasPainted && !isHeld && (
           <BoardDescription
             sentences={isPlaying ? null : renderer.describe(conceal(sceneAt({ frame: published, t: published.at })), view)}
           />

@@ -1,7 +1,7 @@
 // Takes the place of the pseudocode in a run with rule code: the functions that the step calls, with their executed lines.
 import { formatWordList, verbatim } from '../../../base/index.ts';
 import { CODE_NOOP, type RuleFailure } from '../../../consensus/rule-code.ts';
-import { nameEntry } from '../../../core/claims/parts.ts';
+import { nameEntry } from '../../../core/claims/entry-names.ts';
 import type { StepCall } from '../../../core/claims/rule-code-claims.ts';
 import { formatCall, formatResult } from '../../../core/rule-code/format-call.ts';
 import type { Step } from '../../../core/view/board/step.ts';

@@ -1,11 +1,12 @@
 // The speed control. Its scale starts with the automatic speeds, and continues with fixed speeds from 1/100 to 100.
-import { Slider } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { formatSpeed, formatTimePerSecond } from '../../kit/format.ts';
-import { Tooltip } from '../../kit/Tooltip.tsx';
+import { AfterPaint } from '../../kit/AfterPaint.tsx';
+import { lazyComponent } from '../../state/lazy-component.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { chooseSpeed, formatSpeedChoice, listSpeedChoices, nearestSpeedChoice, type SpeedChoice } from '../../state/speed.ts';
-import '../../kit/slider.css';
+
+const SpeedSlider = lazyComponent(async () => (await import('./SpeedSlider.tsx')).SpeedSlider);
 
 export const describeSpeed = (speed: number): string => `One second of playback shows ${formatTimePerSecond(speed)} of simulated time.`;
 
@@ -18,6 +19,7 @@ export function SpeedControl({ isCompact }: { readonly isCompact: boolean }): Re
   const nearest = useRunState(nearestSpeedChoice);
   const speed = useRunState((s) => s.speed);
   const trueSpeed = useRunState((s) => s.trueSpeed);
+  const hasFrame = useRunState((s) => s.frame !== null);
   const choice = { ...nearest, speed };
   const description =
     trueSpeed === null
@@ -49,19 +51,13 @@ export function SpeedControl({ isCompact }: { readonly isCompact: boolean }): Re
       <span className="speed-label" aria-hidden>
         speed
       </span>
-      <Tooltip text={`${description} Press [ or ] to change the speed.`}>
-        <Slider.Root
-          className="kit-slider-root speed-slider"
-          max={choices.length - 1}
-          value={[choices.indexOf(nearest)]}
-          onValueChange={([index]) => void chooseSpeed(choices[index!]!)}
-        >
-          <Slider.Track className="kit-slider-track">
-            <Slider.Range className="kit-slider-range" />
-          </Slider.Track>
-          <Slider.Thumb className="kit-slider-thumb" aria-label="Speed" aria-valuetext={`${formatSpeedChoice(choice)}. ${description}`} />
-        </Slider.Root>
-      </Tooltip>
+      <div className="speed-slider">
+        {hasFrame && (
+          <AfterPaint>
+            <SpeedSlider choices={choices} index={choices.indexOf(nearest)} label={formatSpeedChoice(choice)} description={description} />
+          </AfterPaint>
+        )}
+      </div>
       {value}
     </div>
   );

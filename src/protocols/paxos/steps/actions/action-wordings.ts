@@ -5,7 +5,6 @@ import type { ClaimFields } from '../../../../core/claims/claim.ts';
 import {
   inBallot,
   nameBallot,
-  nameEntry,
   nameOtherBallot,
   nameReceivedMessage,
   nodesAndVerb,
@@ -13,6 +12,7 @@ import {
   type Vocabulary,
   type Wording,
 } from '../../../../core/claims/parts.ts';
+import { nameEntry } from '../../../../core/claims/entry-names.ts';
 
 export const receiversOf = (messages: readonly MessageRef[]): NodeId[] => [...new Set(messages.map(({ to }) => to))];
 

@@ -19,7 +19,6 @@ import {
   inBallot,
   joinClauses,
   nameBallot,
-  nameEntry,
   nameMessage,
   nameOtherBallot,
   nameReceivedMessage,
@@ -30,6 +29,7 @@ import {
   type Vocabulary,
   type Wordings,
 } from '../../../../core/claims/parts.ts';
+import { nameEntry } from '../../../../core/claims/entry-names.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 import {
   describeBallotEnd,

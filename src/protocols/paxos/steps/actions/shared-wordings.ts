@@ -9,7 +9,8 @@ import {
   type RecordSummary,
 } from '../../../../core/claims/disk-claims.ts';
 import { FAULT_WORDINGS } from '../../../../core/claims/fault-claims.ts';
-import { nameBallot, nameEntry, nodesAndVerb, inBallot, type Vocabulary } from '../../../../core/claims/parts.ts';
+import { nameBallot, nodesAndVerb, inBallot, type Vocabulary } from '../../../../core/claims/parts.ts';
+import { nameEntry } from '../../../../core/claims/entry-names.ts';
 import { RUN_WORDINGS } from '../../../../core/claims/run-claims.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 

@@ -2,7 +2,8 @@
 import { byVocabulary, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
 import { ONE_VALUE_SLOT } from '../../../../consensus/index.ts';
 import type { OneValueStateClaims } from '../../../../core/claims/one-value-claims.ts';
-import { agree, inBallot, joinClauses, nameBallot, nameEntry, nodesAndVerb, type Wordings } from '../../../../core/claims/parts.ts';
+import { agree, inBallot, joinClauses, nameBallot, nodesAndVerb, type Wordings } from '../../../../core/claims/parts.ts';
+import { nameEntry } from '../../../../core/claims/entry-names.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 import { nameVote } from './action-wordings.ts';
 

@@ -11,8 +11,6 @@ import {
   inSlots,
   nameBallot,
   nameEntries,
-  nameEntry,
-  nameOperation,
   nameReceivedMessage,
   nameSlots,
   nodesAndVerb,
@@ -23,6 +21,7 @@ import {
   type Vocabulary,
   type Wordings,
 } from '../../../../core/claims/parts.ts';
+import { nameEntry, nameOperation } from '../../../../core/claims/entry-names.ts';
 import type { RequestAnswer, RuleCodeClaims } from '../../../../core/claims/rule-code-claims.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 import { describeProperty } from '../../../../core/rule-code/properties.ts';

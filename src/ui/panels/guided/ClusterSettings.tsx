@@ -1,0 +1,33 @@
+// The settings of the action bar: the number of nodes, the load, the fsync latency and group commit.
+import { Suspense } from 'react';
+import { lazyComponent } from '../../state/lazy-component.ts';
+import { useMode } from '../../state/run-mode.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { FsyncControl } from './FsyncControl.tsx';
+import { LoadControl } from './LoadControl.tsx';
+import { NodeCountControl } from './NodeCountControl.tsx';
+
+const GroupCommitSwitch = lazyComponent(async () => (await import('./GroupCommitSwitch.tsx')).GroupCommitSwitch);
+
+/** The switch takes its room from the time of a write, so that no slider moves when it appears. It stays while it is off. */
+export function ClusterSettings({ isHidden }: { readonly isHidden: boolean }) {
+  const { hasClients } = useMode();
+  const policy = useRunState(({ frame }) =>
+    frame !== null && (frame.config.clients > 0 || frame.config.syncPolicy === 'each') ? frame.config.syncPolicy : null,
+  );
+  if (isHidden) return null;
+  return (
+    <>
+      <NodeCountControl />
+      {hasClients && <LoadControl />}
+      <FsyncControl />
+      {hasClients && policy !== null && (
+        <div className="group-commit">
+          <Suspense>
+            <GroupCommitSwitch policy={policy} />
+          </Suspense>
+        </div>
+      )}
+    </>
+  );
+}
