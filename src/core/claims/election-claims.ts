@@ -265,7 +265,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     label: 'Election fails',
     text: `The election of n${node} times out with ${describeShortfall(tally, t.promise.plural)}.`,
     nodes: [node],
-    captions: captionAll(tally.nodes, `${t.promise.singular} counted`),
+    captions: { ...captionAll(tally.nodes, `${t.promise.singular} counted`), [node]: 'election failed' },
   }),
   'split-vote': ({ ballot, down, candidates }, t) => ({
     label: 'Split vote',

@@ -106,6 +106,8 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'raft-joint': ['member n5', 'handover n1', 'election', 'removed n2', 'acknowledged 16'],
   'raft-transfer': ['sent TimeoutNow', 'election n3', 'acknowledged 12'],
   'leader-leaves': ['configuration', 'handover n1', 'election', 'removed n1', 'acknowledged 12'],
+  'five-reads': ['applied 3 everywhere'],
+  'ballot-takeover': ['leader n1'],
   'read-modes': ['read', 'acknowledged 20'],
   'lease-drift': ['lease-refusal', 'election', 'leader n2 or leader n3'],
   'follower-read': ['applied 2 on n2'],

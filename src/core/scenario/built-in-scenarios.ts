@@ -49,8 +49,8 @@ const ORDER = [
     'narrow-link',
   ],
   ['members-pause', 'members-window', 'leader-leaves'],
-  ['read-modes', 'lease-drift', 'follower-lease', 'follower-read'],
-  ['transfer', 'ballot-election', 'flexible-quorums', 'thrifty', 'thrifty-leader', 'witness'],
+  ['read-modes', 'five-reads', 'lease-drift', 'follower-lease', 'follower-read'],
+  ['transfer', 'ballot-election', 'ballot-takeover', 'flexible-quorums', 'thrifty', 'thrifty-leader', 'witness'],
   [
     'slow-minority',
     'slow-disk',
@@ -108,6 +108,8 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'thrifty',
   'churn',
   'follower-lease',
+  'read-modes',
+  'ballot-election',
   // Replaced by a scenario that opens before its point and plays it.
   'minority',
   'recovery',

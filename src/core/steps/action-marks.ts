@@ -2,6 +2,7 @@
 import { formatDuration, formatInteger, groupBy, partitionPoint, pluralize, type Micros } from '../../base/index.ts';
 import type { Moment } from '../history/moment.ts';
 import { describeInput, lowercaseFirst } from '../narration/describe-input.ts';
+import { changesLoad } from '../sim/client-load.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
 import { termsOf } from '../sim/protocol-catalog.ts';
 import type { AnyWorld, ConfigFieldName, InputJournalEntry, SimulationInput, WorldConfig } from '../sim/index.ts';
@@ -56,7 +57,8 @@ export function listActionMarks({ world, event }: Moment, journal: readonly Inpu
     .filter(({ at, input }) => at > from && !UNMARKED_KINDS.includes(input.kind));
   const marks = [...groupBy(entries, ({ at }) => at).values()].map((group) => {
     const load = group.findLast(setsLoad);
-    const others = group.filter((entry) => !setsLoad(entry)).map(({ input }) => input);
+    // The load slider also sets the share of reads when it starts the clients.
+    const others = group.map(({ input }) => input).filter((input) => load === undefined || !changesLoad(input));
     const parts = [...(load ? [wordLoadAfter(load, journal, world)] : []), ...others.map((input) => wordInput(input, world))];
     const first = parts[0]!;
     const wordings =

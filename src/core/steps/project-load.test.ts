@@ -68,7 +68,7 @@ it('has no stream over a cut link', () => {
 it('gives one mark to the inputs of one instant, and to a dragged slider', () => {
   const script = [
     'run 1s',
-    'set clients=4\nset rate=50',
+    'set clients=4\nset reads=10%\nset rate=50',
     'run 1s',
     'set sync=5ms',
     'run 50ms',
