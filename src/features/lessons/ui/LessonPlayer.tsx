@@ -47,7 +47,7 @@ import { BlockMarkdown, InlineMarkdown } from './LessonProse.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
 import { LessonTaskLine, LessonTurnLine } from './LessonTask.tsx';
 import { PaxosRolesTable } from './PaxosRolesTable.tsx';
-import { PredictionFeedback, PredictionQuestion } from './PredictionQuestion.tsx';
+import { OpenPrediction, PredictionFeedback, PredictionQuestion } from './PredictionQuestion.tsx';
 import './lesson.css';
 import { invariantNameOf } from '../../../core/view/labels.ts';
 import { useAsksInCaption } from './LessonCaption.tsx';
@@ -175,10 +175,13 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
     />
   );
   const replied = givenAnswer !== null && question?.answered === 'at-once';
+  // The verdict on the previous prediction would look like the verdict on the one that the student has just made.
+  const awaitsOutcome = givenAnswer !== null && !replied && (isMoving || hasNewAnswer);
   const prediction = asksInCaption ? replied && <PredictionFeedback {...givenAnswer} showAnswer={false} /> : questionInPanel;
   return (
     <>
-      {pendingFeedback !== null && (
+      {awaitsOutcome && asksInCaption && <OpenPrediction {...givenAnswer} />}
+      {pendingFeedback !== null && !awaitsOutcome && (
         <CollapsibleFeedback>
           <PredictionFeedback {...pendingFeedback} showAnswer />
         </CollapsibleFeedback>

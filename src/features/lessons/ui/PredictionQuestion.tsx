@@ -91,3 +91,13 @@ export function PredictionFeedback({ question, option, showAnswer }: LessonAnswe
     </Status>
   );
 }
+
+/** Repeats a prediction while the run shows its outcome. */
+export function OpenPrediction({ option }: LessonAnswer) {
+  return (
+    <p className="lesson-note">
+      Your prediction: <InlineMarkdown source={option.text} />
+      {closingPunctuation(option.text)}
+    </p>
+  );
+}

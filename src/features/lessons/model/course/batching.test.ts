@@ -84,25 +84,25 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       ),
   },
   shared: {
-    'Throughput is 504 commands per second, and median latency is still 34 ms.': (at) =>
+    'Throughput is 469 commands per second, and median latency is still 34 ms.': (at) =>
       jsonEqual(
         [perSecond(metricsAtLessonStop(at)), medianMs(metricsAtLessonStop(at)), medianMs(metricsBeforeConfigChange(at))],
-        [504, 34, 34],
+        [469, 34, 34],
       ),
-    'A command now costs 0.935 messages.': (at) =>
+    'A command now costs 1 message.': (at) =>
       jsonEqual(
         [messagesPerCommand(metricsAtLessonStop(at)), metricsAtLessonStop(at).commands, metricsAtLessonStop(at).phase2Rounds],
-        [0.935, 124, 15],
+        [1, 256, 32],
       ),
     'An fsync takes 4 ms per record.': ({ world: w }) => w.config.syncMicros === 4_000,
   },
   off: {
-    'Throughput has fallen from 504 to 240 commands per second, and median latency has risen from 34 ms to 64 ms.': (at) =>
+    'Throughput has fallen from 469 to about 250 commands per second, and median latency has risen from 34 ms to 64 ms.': (at) =>
       jsonEqual(
         [metricsAtLessonStop(at), metricsBeforeConfigChange(at)].map((f) => [perSecond(f), medianMs(f)]),
         [
-          [240, 64],
-          [504, 34],
+          [252, 64],
+          [469, 34],
         ],
       ),
   },

@@ -124,8 +124,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   group: {
     'A single fsync on each disk cleared its whole queue of at least 52 records.': (at) =>
       jsonEqual(largestSyncs(at, 15_000), [55, 52, 52]) && perSecond(at) > 200,
-    'Median latency is 32 ms.': (at) => medianMs(at) === 32,
-    'So far 333 commands have been acknowledged.': (at) => answered(at).size === 333,
+    'Median latency is 31.2 ms.': (at) => medianMs(at) === 31.2,
+    'So far 500 commands have been acknowledged.': (at) => answered(at).size === 500,
     'n2 and n3 each have 4 records that are not yet fsynced when the power fails on all three nodes.': ({ world: w }) =>
       jsonEqual(unsyncedCounts(w), [0, 4, 4]),
   },
@@ -139,16 +139,16 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
           [3, 4],
         ],
       ),
-    'The last group, slots 335 to 338, had not been acknowledged, so its outcome is unknown.': ({ world: w }) =>
+    'The last group, slots 502 to 505, had not been acknowledged, so its outcome is unknown.': ({ world: w }) =>
       jsonEqual(
-        [334, 335, 336, 337, 338, 339].map((s) => disksWith(w, s)),
+        [501, 502, 503, 504, 505, 506].map((s) => disksWith(w, s)),
         [3, 1, 1, 1, 1, 0],
       ),
     'A node can also delay its fsync until 12 records are queued or 4 ms have passed.': 'reasoning',
   },
   early: {
-    'Median latency is 20 ms, compared with 32 ms for group commit.': (at) =>
-      answered(at).size === 95 && medianMs(at) === 20 && medianMs(runAt('group')) === 32,
+    'Median latency is 20 ms, compared with 31.2 ms for group commit.': (at) =>
+      answered(at).size === 95 && medianMs(at) === 20 && medianMs(runAt('group')) === 31.2,
     'But x=65 in slot 94 and x=87 in slot 95 have been acknowledged while they exist only in write caches.': (at) =>
       held(at.world) === 0 &&
       jsonEqual(lostAcknowledgedSlots(at), [94, 95]) &&
@@ -202,7 +202,7 @@ describe('The fsync bottleneck', () => {
   it('has every acknowledged command on a quorum of disks after the power failure', () => {
     const { world } = runAt('plug');
     const slots = [...answered(runAt('plug')).values()];
-    expect([slots.length, slots.filter((slot) => disksWith(world, slot) < 2)]).toEqual([333, []]);
+    expect([slots.length, slots.filter((slot) => disksWith(world, slot) < 2)]).toEqual([500, []]);
   });
 
   it('loses no data with a working battery, and violates I4 after the battery fails', () => {
