@@ -1,3 +1,4 @@
+import { stepUntilVisible } from './lesson-steps.ts';
 import { expect, test } from './new-user.ts';
 
 test('three gestures overload the disks, one cures it, and a write can be followed', async ({ lab, page }) => {
@@ -41,4 +42,33 @@ test('where α is the limit, a new run with a larger one keeps up', async ({ lab
   await expect(page.getByRole('region', { name: 'Explanation' })).toContainText('8 open slots (α)');
   await lab.button('New run with a larger window').click();
   await expect(lab.headline()).toHaveText('The cluster keeps up with 600 writes per second.');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('the whole caption of an overload is visible, with the settings open or closed', async ({ lab, page }) => {
+    await lab.open();
+    const settings = lab.button('load, fsync and nodes');
+    const hiddenPixels = (): Promise<number> => page.locator('.explanation-text').evaluate((box) => box.scrollHeight - box.clientHeight);
+    await settings.click();
+    await page.getByRole('slider', { name: 'load' }).press('End');
+    await page.getByRole('switch', { name: 'Group commit' }).click();
+    await page.getByRole('slider', { name: 'fsync' }).press('End');
+    await expect(lab.headline()).toContainText('the disks are the limit');
+    await expect.poll(hiddenPixels).toBe(0);
+    await settings.click();
+    await expect(lab.button('Follow one write')).toBeVisible();
+    await expect.poll(hiddenPixels).toBe(0);
+  });
+});
+
+test('a lesson replaces the previous verdict with the new prediction until its outcome is known', async ({ lab, page }) => {
+  await lab.open('#lesson=sync-bottleneck');
+  const player = page.locator('[data-part="lesson"]');
+  await page.getByRole('button', { name: /About 56/ }).click();
+  await stepUntilVisible(player.getByText('Correct.', { exact: true }));
+  await page.getByRole('button', { name: /Unchanged/ }).click();
+  await expect(player).toContainText('Your prediction: Unchanged');
+  await expect(player.locator('.lesson-reply')).toHaveCount(0);
 });

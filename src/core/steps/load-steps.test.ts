@@ -135,7 +135,9 @@ describe('the caption', () => {
         .filter((step) => step.kind === kind)
         .map(readSentences)
         .join(' ');
-    expect(captionsOf('load')).toMatch(/about [\d,]+ retries per second\. Each retry that reaches the leader uses its CPU/);
+    expect(captionsOf('load')).toMatch(
+      /about [\d,]+ retries per second, and have no room for more commands\. Each retry that reaches the leader uses its CPU/,
+    );
     expect(captionsOf('load-unchanged')).toMatch(/the retries continue, and latency has risen from/);
   });
 });

@@ -65,6 +65,12 @@ it('has no stream over a cut link', () => {
   expect(scene!.load.streams.filter(({ from }) => from === 1).map(({ to }) => to)).toEqual([0, 3]);
 });
 
+it('ends the streams at a power failure even if the nodes recover at once', () => {
+  const [before, after] = loadScenesAt('cluster 3 exact load=open rate=30 clients=2\ntimeout n1\nrun 1100ms\npower failure', [1099, 1101]);
+  expect(before!.load.streams).not.toEqual([]);
+  expect(after!.load.streams).toEqual([]);
+});
+
 it('gives one mark to the inputs of one instant, and to a dragged slider', () => {
   const script = [
     'run 1s',

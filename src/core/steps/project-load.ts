@@ -51,7 +51,7 @@ export function buildLoadFrame(moment: Moment, journal: readonly InputJournalEnt
     waiting: load.waiting,
     unsent: load.unsent,
     isLosingCommands: bins.slice(-RECENT_BINS).some(({ unsent }) => unsent > 0),
-    streams: listStreams(world, bins),
+    streams: listStreams(world, bins, binNumber * LOAD_BIN_MICROS),
     messagesPerDot: chooseDotSize(shown),
     disks,
     chosenSlot: findChosenSlot(moment, commitIndex),
@@ -112,17 +112,17 @@ function findChosenSlot({ world, checks }: Moment, commitIndex: Slot): Slot {
   return extendRange(slot, isChosen);
 }
 
-function canCarryMessages(world: AnyWorld, from: Address, to: Address): boolean {
+function canCarryMessages(world: AnyWorld, from: Address, to: Address, measuredUntil: Micros): boolean {
   if (from !== 0 && world.node(from).status !== 'up') return false;
-  // A node that replays its log has just restarted, so its messages from before the crash are over.
-  if ([from, to].some((address) => address !== 0 && world.node(address).readyAt > world.now)) return false;
+  // The measured messages of a node that has restarted since are from before its crash.
+  if ([from, to].some((address) => address !== 0 && world.node(address).readyAt >= measuredUntil)) return false;
   // A follower only answers, so its stream to a node that has just gone down is already over.
   if (from !== 0 && to !== 0)
     return !world.isCut(from, to) && (world.node(to).status === 'up' || world.node(from).node.role !== 'follower');
   return world.sessions.some(({ client }) => !world.isCut(from || client, to || client));
 }
 
-function listStreams(world: AnyWorld, bins: readonly LoadBin[]): MessageStream[] {
+function listStreams(world: AnyWorld, bins: readonly LoadBin[], measuredUntil: Micros): MessageStream[] {
   const streams = new Map<string, MessageStream & { readonly counts: MessageStream['counts'][number][] }>();
   for (let i = 0; i < STREAM_BINS; i++)
     for (const { from, to, earlier, messages } of bins.at(i - STREAM_BINS)?.traffic ?? []) {
@@ -130,7 +130,9 @@ function listStreams(world: AnyWorld, bins: readonly LoadBin[]): MessageStream[]
       if (!streams.has(key)) streams.set(key, { from, to, counts: Array.from({ length: STREAM_BINS }, () => [0, 0]) });
       streams.get(key)!.counts[i] = [earlier, earlier + messages];
     }
-  return [...streams.values()].filter(({ from, to }) => canCarryMessages(world, from, to)).sort((a, b) => a.from - b.from || a.to - b.to);
+  return [...streams.values()]
+    .filter(({ from, to }) => canCarryMessages(world, from, to, measuredUntil))
+    .sort((a, b) => a.from - b.from || a.to - b.to);
 }
 
 /** A burst changes the scale only if its dots would merge into a line. */

@@ -106,7 +106,7 @@ export function drawTimeChart(
     ...segmentShapes(grid, { stroke: c.line, opacity: 0.55 }),
     lineShape(left, bottom, right, bottom, { stroke: c.lineStrong }),
     label('0', bottom),
-    ...(largest === 0 ? [] : [label(format(scaleEnd), top + text * 0.6)]),
+    ...(largest === 0 ? [] : [label(format(scaleEnd), top + text * 0.8)]),
     ...strokes,
     ...peaks
       .filter((peak, i) => peaks.slice(i + 1).every(({ x, width }) => x >= peak.x + peak.width || x + width <= peak.x))

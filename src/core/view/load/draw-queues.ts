@@ -29,7 +29,7 @@ function drawNodeName(row: RowPainter, c: ThemeColors, { name }: RowColumns, nod
   return row.label(column, label(isNodeDown(node) ? c.bad : c.ink));
 }
 
-/** The checkpoint and the entries after it share the column. */
+/** The checkpoint and the entries after it share the column. If that leaves no room for their numbers, they form one range. */
 function drawSyncedSlots(
   row: RowPainter,
   scene: BoardScene,
@@ -41,12 +41,15 @@ function drawSyncedSlots(
   const checkpoint = node.checkpoint?.index ?? 0;
   const color = ballotColor(c, node.ballot);
   if (Math.max(checkpoint, syncedSlot) === 0) return row.label(range, { wordings: ['empty'], color: c.ink3 });
-  const checkpointWidth = checkpoint === 0 ? 0 : range.width * 0.42;
-  const titles = [`${termsOf(frame.config).checkpoint.singular} ${checkpoint}`, `1–${checkpoint}`, `≤${checkpoint}`, ''];
-  const entries = { left: range.left + checkpointWidth, width: syncedSlot > checkpoint ? range.width - checkpointWidth : 0 };
   const style = { fill: mixColors(color, 0.13, c.surface), stroke: color };
+  const checkpointWidth = range.width * 0.42;
+  const titles = [`${termsOf(frame.config).checkpoint.singular} ${checkpoint}`, `1–${checkpoint}`, `≤${checkpoint}`];
+  const title = { wordings: titles, color: c.surface, isBold: true };
+  if (checkpoint === 0 || !row.fitsInBlock(checkpointWidth, title))
+    return row.block(range, style, { wordings: wordRange(scene, 1, Math.max(checkpoint, syncedSlot)), color: c.ink });
+  const entries = { left: range.left + checkpointWidth, width: syncedSlot > checkpoint ? range.width - checkpointWidth : 0 };
   return [
-    ...row.block({ ...range, width: checkpointWidth }, { fill: c.ink2 }, { wordings: titles, color: c.surface, isBold: true }),
+    ...row.block({ ...range, width: checkpointWidth }, { fill: c.ink2 }, title),
     ...row.block(entries, style, { wordings: wordRange(scene, checkpoint + 1, syncedSlot), color: c.ink }),
   ];
 }

@@ -47,6 +47,13 @@ describe('the texts neither overlap nor leave the board', () => {
   });
 });
 
+it('a phone draws the synced slots as one range once the checkpoint’s number no longer fits', { tags: ['slow'] }, () => {
+  const [scene] = loadScenesAt('cluster 3 window=64 alpha=64 load=open clients=3 rate=200\ntimeout n1', [2500]);
+  const texts = listTexts(drawBoardView(scene!, 'both', SCREENS['390×664']!).shapes).map(({ text }) => text);
+  expect(scene!.frame.nodes[0]!.checkpoint!.index).toBeGreaterThan(1000);
+  expect(texts.filter((text) => /^(slots )?1–\d{4}$/.test(text))).toHaveLength(3);
+});
+
 describe('an overload', () => {
   const [before, overloaded, cured] = loadScenesAt(overloadAndCure(5), [2740, 2760, 3990]);
 

@@ -51,6 +51,12 @@ export class RowPainter {
     return width <= 0 ? [] : [shape, ...this.label(inner, label)];
   }
 
+  /** Whether a block of this width has room for one of the label's wordings. */
+  fitsInBlock(width: number, label: Label): boolean {
+    const shapes = this.block({ left: 0, width }, {}, { ...label, wordings: [...label.wordings, ''] });
+    return shapes.some((shape) => shape.kind === 'text' && shape.text !== '');
+  }
+
   /**
    * Draws one bar for each item. The first `active` bars are solid. An arrow ends a queue that is too long to draw. With a `capacity`, the
    * free places are drawn too, and a capacity that is too large is drawn to scale.
