@@ -164,8 +164,8 @@ function wordOverload(load: Load, t: Vocabulary): string[] {
     return [
       `Clients time out after ${formatDuration(setup.clientTimeoutMicros)} and retry${cause}`,
       describeRates(load),
-      `Clients also send about ${pluralize(load.report.timeouts, 'retry', 'retries')} per second${unsent === 0 ? '' : `, and have no room for more ${nounOf(setup)}s`}.`,
       ...explainLimits(load, t),
+      `Clients also send about ${pluralize(load.report.timeouts, 'retry', 'retries')} per second${unsent === 0 ? '' : `, and have no room for more ${nounOf(setup)}s`}.`,
       ...describeLoss(load),
     ];
   const isFull = setup.perSecond === null || unsent > 0;

@@ -136,7 +136,7 @@ describe('the caption', () => {
         .map(readSentences)
         .join(' ');
     expect(captionsOf('load')).toMatch(
-      /about [\d,]+ retries per second, and have no room for more commands\. Each retry that reaches the leader uses its CPU/,
+      /Each retry that reaches the leader uses its CPU.* about [\d,]+ retries per second, and have no room for more commands/,
     );
     expect(captionsOf('load-unchanged')).toMatch(/the retries continue, and latency has risen from/);
   });

@@ -29,7 +29,6 @@ interface GuidedViewProps {
 
 export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const hasSteps = useRunState((s) => s.frame?.board !== undefined);
-  const isUnderLoad = useRunState((s) => s.frame?.board?.zoom !== undefined);
   const isFrozen = useRunState(isOnFrozenEngine);
   const questionRoom = useRunState(findQuestionRoom);
   const boardLabel = useBoardViews().find(({ value }) => value === 'both')!.label;
@@ -57,7 +56,6 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
     <div
       className="guided"
       data-short={isPhone || undefined}
-      data-load={isUnderLoad || undefined}
       data-suggestions={showsSuggestions || undefined}
       data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}
     >
