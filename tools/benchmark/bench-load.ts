@@ -28,6 +28,7 @@ async function measurePlay(page: Page, name: string, options: BenchOptions): Pro
   return [
     { name: `${name}: animation frames`, value: frames, unit: 'a second', aim: 'at least 55', holds: frames >= 55 },
     { name: `${name}: frames in which the picture moves`, value: changed, unit: 'a second' },
+    { name: `${name}: the load slider, median`, value: quantile(responses, 0.5)!, unit: 'ms' },
     metricWithUpperLimit(RESPONSE_TARGET_MS, `${name}: the load slider, p95`, quantile(responses, 0.95)!, 'ms'),
   ];
 }
