@@ -19,7 +19,7 @@ const COMPARE_BATCH_ROWS = 2000;
 export const listStoredRows: RunQuery<'stored-rows'> = async (run, { node, from, count, atPlayhead = false }) => {
   const { store } = run.recorder;
   const { shown, live } = run.timeline;
-  // The store has only the rows of the tip. Replay reproduces those of an earlier moment.
+  // Browser storage has the disk rows only as of the latest event. Earlier rows come from the replayed state.
   if (atPlayhead && shown.event !== live.event) return { kind: store.kind, ...encodeDiskRows(shown.world, node, from, count) };
   const stored = store.counts().rowsOf[node - 1] ?? 0;
   const rows = await store.rows(node, from, count);

@@ -9,7 +9,7 @@ import { NodeCountControl } from './NodeCountControl.tsx';
 
 const GroupCommitSwitch = lazyComponent(async () => (await import('./GroupCommitSwitch.tsx')).GroupCommitSwitch);
 
-/** The switch takes its room from the time of a write, so that no slider moves when it appears. It stays while it is off. */
+/** The Group commit switch is shown if there are clients or it is off. It narrows the “Last write” bar, so no slider moves. */
 export function ClusterSettings({ isHidden }: { readonly isHidden: boolean }) {
   const { hasClients } = useMode();
   const policy = useRunState(({ frame }) =>

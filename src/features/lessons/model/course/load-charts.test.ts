@@ -1,5 +1,5 @@
 // @module-tag slow
-// A student checks a lesson's throughput against the chart, so each stop must run until the chart has left the previous setting behind.
+// A student checks a lesson's throughput against the chart, so the chart at each stop must measure only the current settings.
 import { expect, it } from 'vitest';
 import { loadScenesAt } from '../../../../core/view/load/load-testing.ts';
 import { getCourseLesson } from '../course-testing.ts';
