@@ -99,7 +99,7 @@ it('installed offline from a tarball, the package serves the lab and works as a 
   const licences = readFileSync(project.at('node_modules/synod/dist/licences.txt'), 'utf8');
   for (const built of ['react-dom', 'mediabunny', '@fontsource-variable/inter']) expect(licences).toContain(`\n${built} `);
   for (const path of project
-    .synod('--help')
+    .synod('table', '--help')
     .match(/\b[\w/-]+\.md\b/g)!
     .filter((p) => p.includes('/')))
     expect(existsSync(project.at(`node_modules/synod/${path}`)), path).toBe(true);

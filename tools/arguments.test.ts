@@ -77,10 +77,6 @@ describe('the CLI', () => {
     expect(write).toHaveBeenCalledWith(expect.stringMatching(/^--port is x;.*\n.*synod lab --help/));
   });
 
-  it.each(COMMAND_NAMES)('accepts every option in the usage line of %s', (command) =>
-    expect(optionNamesOf(command)).toEqual(expect.arrayContaining(COMMANDS[command].usage.match(/--[a-z-]+/g) ?? [])),
-  );
-
   it('reads an existing file whose name starts with a dash', () => {
     const root = process.cwd();
     onTestFinished(() => process.chdir(root));

@@ -40,9 +40,12 @@ export const EXIT_CODES = {
 export type ExitCode = (typeof EXIT_CODES)[keyof typeof EXIT_CODES];
 
 export interface Command {
-  /** The arguments and the main options, which the help shows after the command's name. */
+  /** The arguments and the required options, which the help shows after the command's name. */
   readonly usage: string;
+  /** One line in the list of commands. */
   readonly description: string;
+  /** Each example is what follows the command's name. `help.test.ts` runs them. */
+  readonly examples: readonly [string, ...string[]];
   /** The minimum and maximum number of positional arguments. The default is exactly one. */
   readonly fileCount?: readonly [number, number];
   readonly options: OptionTable;
@@ -58,25 +61,17 @@ export const CLI_EXPORT_FORMATS = [
   { id: 'svg', sentence: 'A slide of the cluster and its log at one event, or with --figure, a black-and-white figure.' },
   { id: 'pdf', sentence: 'A black-and-white figure of one event, with searchable text.' },
   { id: 'tikz', sentence: 'A black-and-white figure of one event, as LaTeX source.' },
-  { id: 'html', sentence: 'A standalone page that opens the run offline. Also accepts an assignment or a lesson.' },
-  { id: 'lesson', sentence: 'A lesson with one step for each bookmark (docs/reference/lessons.md).' },
+  { id: 'html', sentence: 'A web page that opens the run offline. Also accepts an assignment or a lesson.' },
+  { id: 'lesson', sentence: 'A lesson with one step for each step of the run’s lecture (docs/reference/lessons.md).' },
 ] as const;
 export const CLI_EXPORT_FORMAT_IDS = CLI_EXPORT_FORMATS.map(({ id }) => id);
 
 // Options that several commands take.
-const seed = integer('override the scenario’s seed, or set an exam’s seed (default: random)');
 const branch = text('B', 'name', 'the branch, by name or number (default: the current branch)');
-const event = integer(
-  'the event that an image shows, or that explore or table starts from (default: the last event), or at which html opens',
-);
 const paper = withDefault('a4', choice('P', ['a4', 'letter'], 'the paper size of pdf and latex: a4 or letter'));
-const out = text('FILE', 'file', 'or -o FILE: write the output to FILE atomically (default, or -: standard output)');
-const events = flag('show: print every event, not only the notable events; explore: print the steps of each execution');
-const json = flag('print only JSON: the grades, the scenario, the steps, or the result of explore, table or test');
+const out = text('FILE', 'file', 'write the output to FILE (default, or -: standard output)');
 const notation = option('LINE', parseNotationOption, 'the course’s notation, such as "names=S1 ballots=2.5" (docs/reference/notation.md)');
 const progress = flag('report progress on standard error even if it is not a terminal');
-const format = <const T extends string>(formats: readonly T[]): Option<T | null> =>
-  choice('F', formats, 'the output format; for a worksheet: html (default), pdf or latex; for an exam: pdf, latex or moodle');
 
 export const FIGURE_OPTIONS = {
   figure: withDefault('log', choice('VIEW', BOARD_VIEWS, `the content of a figure: ${BOARD_VIEWS.join(', ')}`)),
@@ -132,8 +127,9 @@ export const FILL_OPTIONS = {
 
 export const COMMANDS = {
   lab: {
-    usage: '[--port N] [--no-open] [--site FOLDER]',
+    usage: '',
     description: 'serve the laboratory locally and open it in a browser',
+    examples: ['--port 8080 --no-open'],
     fileCount: [0, 0],
     options: {
       port: integer(`the port to listen on (default: ${DEFAULT_PORT}, or any free port if ${DEFAULT_PORT} is in use)`, 65_535),
@@ -141,34 +137,43 @@ export const COMMANDS = {
       site: text('FOLDER', 'folder', 'serve a folder that the command site has written'),
     },
   },
-  site: {
-    usage: '[COURSE] [--out FOLDER]',
-    description: 'write the laboratory and a course as a static web site',
-    fileCount: [0, 1],
-    options: { out: text('FOLDER', 'folder', 'a new or empty folder, or an earlier site (default: only validate the course)'), progress },
-    problem: 'a file of the course has errors (nothing is written)',
-  },
   run: {
-    usage: 'SCENARIO [--seed N] [--until T] [--out FILE]',
-    description: 'run a scenario and write its trace',
-    options: { seed, until: duration('run until this virtual time, such as 500ms or 2.5s'), notation, out, progress },
+    usage: 'SCENARIO',
+    description: 'run a scenario and write its trace (a run file)',
+    examples: ['world:leader-dies --until 2s --out run.synod'],
+    options: {
+      seed: integer('override the scenario’s seed'),
+      until: duration('run until this virtual time, such as 500ms or 2.5s'),
+      notation,
+      out,
+      progress,
+    },
     problem: 'an invariant is violated (the trace is still written)',
   },
-  verify: {
-    usage: 'TRACE…',
-    description: 'replay traces and compare their digests',
-    fileCount: [1, Infinity],
-    options: { progress },
-    problem: 'the digests of a trace differ',
+  show: {
+    usage: 'RUN',
+    description: 'print a summary of a run, its steps, or every event',
+    examples: ['world:leader-dies --steps', 'run.synod --events'],
+    options: {
+      events: flag('print every event, not only the notable events'),
+      steps: flag('print the run’s steps, as the guided view explains them'),
+      json: flag('with --steps: print the steps and their claims as JSON'),
+      branch,
+      notation,
+      out,
+      progress,
+    },
+    problem: 'an invariant is violated, or the digests differ',
   },
   export: {
-    usage: 'TRACE --format FORMAT [--branch B] [--every T] [--event N] [--figure VIEW] [--out FILE]',
-    description: 'convert a trace to another format',
+    usage: 'RUN --format FORMAT',
+    description: 'convert a run to a figure, a web page or data for other tools',
+    examples: ['run.synod --format pdf --out log.pdf', 'world:leader-dies --format mermaid'],
     options: {
-      format: format(CLI_EXPORT_FORMAT_IDS),
+      format: choice('FORMAT', CLI_EXPORT_FORMAT_IDS, 'one of the formats above'),
       branch,
       every: withDefault('100ms', duration('the interval covered by each csv row', 1)),
-      event,
+      event: integer('the event that an image shows (default: the last event), or at which html opens'),
       ...FIGURE_OPTIONS,
       notation,
       studentCopy: flag('html, lesson: omit private notes'),
@@ -183,57 +188,131 @@ export const COMMANDS = {
       progress,
     },
   },
-  show: {
-    usage: 'TRACE [--events | --steps [--json]] [--branch B] [--out FILE]',
-    description: 'print a summary of a run, every event, or its steps',
-    options: { events, steps: flag('print the run’s steps, as the guided view explains them'), json, branch, notation, out, progress },
-    problem: 'an invariant is violated, or the digests differ',
-  },
-  explore: {
-    usage: 'SCENARIO [--timeouts N] [--crashes N] … [--can CONDITION] [--events] [--out FILE]',
-    description: 'model-check every order of events after the scenario, within bounds',
-    options: {
-      event,
-      ...BOUND_OPTIONS,
-      can: text('C', 'condition', 'check whether condition C is reachable (docs/reference/scenarios.md, Conditions)'),
-      events,
-      json,
-      out,
-      scenario: text('FILE', 'file', 'write the execution that violates an invariant to FILE as a scenario'),
-      progress,
-    },
-    problem: 'an invariant can be violated',
+  scenario: {
+    usage: 'SCENARIO',
+    description: 'convert a scenario to text or JSON',
+    examples: ['world:leader-dies --out failover.txt'],
+    options: { json: flag('write JSON instead of text'), out },
   },
   table: {
-    usage: 'TABLE [--read-as R] [--protocol P] [--event N] [--branch B] [--notation LINE] [--json]',
-    description: 'decide whether a table of logs or a sequence of messages is possible, what is chosen, and what can happen next',
+    usage: 'TABLE',
+    description: 'decide whether a table of logs or a sequence diagram is possible',
+    examples: ['logs.csv --protocol raft', 'run.synod --event 60'],
     options: {
       readAs: choice(
         'R',
         TEXT_READERS,
         'read the text as a table (of logs), rows (of messages) or a sequence, instead of choosing from its content',
       ),
-      protocol: choice('P', PROTOCOL_NAMES, PROTOCOL_NAMES.join(' or ')),
-      event,
+      protocol: choice('P', PROTOCOL_NAMES, `${PROTOCOL_NAMES.join(' or ')}, if the table fits both`),
+      event: integer('use a trace’s logs after event N (default: the last event)'),
       branch,
       notation,
-      json,
+      json: flag('print the table and the answers as JSON'),
     },
-    problem: 'the table is impossible',
+    problem: 'the table or diagram is impossible',
+  },
+  test: {
+    usage: 'RULES',
+    description: 'check a JavaScript file of Paxos rules for mistakes',
+    examples: ['rules.js --run harm.synod'],
+    options: {
+      json: flag('print the report as JSON'),
+      run: text('FILE', 'file', 'write the trace of a run that shows the harm of a finding to FILE'),
+    },
+    problem: 'a function violates a property, or a call fails',
+  },
+  explore: {
+    usage: 'SCENARIO',
+    description: 'model-check every order of events after a scenario, within bounds',
+    examples: ['scenario.txt --timeouts 1 --crashes 0'],
+    options: {
+      event: integer('start after event N (default: the end of the scenario)'),
+      ...BOUND_OPTIONS,
+      can: text('C', 'condition', 'check whether condition C is reachable (docs/reference/scenarios.md, Conditions)'),
+      events: flag('print the steps of each result’s shortest execution'),
+      json: flag('print the results as JSON'),
+      out: text('FILE', 'file', 'write the executions to FILE as the branches of a trace'),
+      scenario: text('FILE', 'file', 'write the execution that violates an invariant to FILE as a scenario'),
+      progress,
+    },
+    problem: 'an invariant can be violated',
+  },
+  check: {
+    usage: 'EVENTS',
+    description: 'check event lines for safety, or a history for linearizability',
+    examples: ['history.edn'],
+    options: {
+      initial: text('V', 'value', 'the value of every key at the start of a client history, in EDN (default: absent)'),
+      ignoreNilReads: flag('accept a read of nil in any state, as Knossos does'),
+      progress,
+    },
+    problem: 'a safety rule is violated, or the history is not linearizable',
+  },
+  verify: {
+    usage: 'TRACE…',
+    description: 'replay traces and compare their digests',
+    examples: ['run.synod'],
+    fileCount: [1, Infinity],
+    options: { progress },
+    problem: 'the digests of a trace differ',
+  },
+  move: {
+    usage: 'TRACE',
+    description: 'replay an older trace on the current engine, as a new trace',
+    examples: ['run.synod --out new.synod'],
+    options: { out, progress },
+  },
+  lesson: {
+    usage: 'LESSON…',
+    description: 'validate lessons and run their scenarios up to each step',
+    examples: ['lesson.md'],
+    fileCount: [1, Infinity],
+    options: {},
+    problem: 'a lesson has errors',
+  },
+  handout: {
+    usage: 'KIND [SOURCE…]',
+    description: 'generate a handout, teacher’s notes or Moodle questions',
+    examples: ['worksheet leader-dies --out handout.html'],
+    fileCount: [0, Infinity], // The command reports a missing KIND itself, and lists the kinds.
+    options: {
+      format: choice('F', ['html', 'pdf', 'latex'], 'the format of a worksheet: html (default), pdf or latex'),
+      paper,
+      onePerPage: flag('start a new page after each question of a worksheet'),
+      out,
+      progress,
+    },
+  },
+  exam: {
+    usage: '[QUESTION…]',
+    description: 'generate variants of an exam, with a separate answer key',
+    examples: ['raft:elected --edition 3 --seed 1 --out quiz.pdf'],
+    fileCount: [0, Infinity],
+    options: {
+      variants: withDefault(`${DEFAULT_EXAM.variants}`, count('the number of variants of an exam', MAX_EXAM_VARIANTS)),
+      edition: withDefault('1', count('the edition of the questions; use the latest for a new exam', QUESTION_EDITIONS.length)),
+      heading: withDefault(DEFAULT_EXAM.title, text('T', 'text', 'the title of an exam')),
+      key: text('FILE', 'file', 'the file for the answer key (default: the name of --out with -key before its extension)'),
+      duplex: flag('add blank pages so that every variant starts on a new sheet'),
+      seed: integer('generate the same exam again (default: a random seed, which is printed)'),
+      format: choice('F', EXAM_FORMATS, 'pdf, latex or moodle (default: latex if --out ends in .tex, moodle for .xml, and otherwise pdf)'),
+      notation,
+      paper,
+      out: text('FILE', 'file', 'write the exam to FILE; required for pdf (default: standard output)'),
+      progress,
+    },
   },
   grade: {
-    usage: 'CHALLENGE TRACE… [--json] [--marks CSV] [--gradebook CSV --out FILE]',
-    description: 'grade traces (files, folders or ZIP archives) against a challenge; print a table and JSON',
+    usage: 'ASSIGNMENT SUBMISSION…',
+    description: 'grade students’ submissions, and fill in a gradebook',
+    examples: ['assignment.txt submissions'],
     fileCount: [2, Infinity],
     options: {
-      json,
-      out,
+      json: flag('print only the JSON, without the table'),
+      out: text('FILE', 'file', 'write the gradebook to FILE as CSV, with the grades filled in'),
       marks: text('CSV', 'file', 'marks and comments for the written answers, in the CSV that Grade submissions saves'),
-      gradebook: text(
-        'CSV',
-        'file',
-        'a Moodle or Canvas export (or .xlsx) that verifies student IDs; --out FILE writes it as CSV with the grades filled in',
-      ),
+      gradebook: text('CSV', 'file', 'a Moodle or Canvas export (or .xlsx) to fill in, which also verifies student IDs'),
       ...FILL_OPTIONS,
       match: repeatable(
         option('SUBMISSION=STUDENT', parseMatch, 'assign a submission to a name, ID or email address in the gradebook, or to none'),
@@ -242,70 +321,15 @@ export const COMMANDS = {
       encoding: choice('E', LEGACY_ENCODING_NAMES, 'the encoding of CSV files that are not UTF-8, such as windows-1251'),
       progress,
     },
-    problem: 'a trace misses a goal or cannot be graded (the other traces are still graded)',
+    problem: 'a submission misses a goal or cannot be graded (the others are still graded)',
   },
-  lesson: {
-    usage: 'LESSON…',
-    description: 'validate lessons and run their scenarios up to each step',
-    fileCount: [1, Infinity],
-    options: {},
-    problem: 'a lesson has errors',
-  },
-  move: {
-    usage: 'TRACE [--out FILE]',
-    description: 'replay an older trace on the current engine, write the new trace and report the first difference',
-    options: { out, progress },
-  },
-  check: {
-    usage: 'EVENTS [--initial VALUE] [--ignore-nil-reads]',
-    description: 'check event lines for safety violations, or a client history for linearizability',
-    options: {
-      initial: text('V', 'value', 'the value of every key at the start of a client history, in EDN (default: absent)'),
-      ignoreNilReads: flag('accept a read of nil in any state, as Knossos does'),
-      progress,
-    },
-    problem: 'a safety rule is violated, or the history is not linearizable',
-  },
-  test: {
-    usage: 'RULES [--json] [--run FILE]',
-    description: 'try the functions in a JavaScript file of Paxos rules on small inputs',
-    options: { json, run: text('FILE', 'file', 'write the trace of a run that shows the harm of a finding to FILE') },
-    problem: 'a function violates a property, or a call fails',
-  },
-  scenario: {
-    usage: 'SCENARIO [--json] [--out FILE]',
-    description: 'convert a scenario to text or JSON',
-    options: { json, out },
-  },
-  handout: {
-    usage: 'KIND [LESSON …] [--format F] [--paper P] [--out FILE]',
-    description: 'generate Moodle questions, a worksheet or teacher’s notes from lessons',
-    fileCount: [0, Infinity], // The command reports a missing KIND itself, and lists the kinds.
-    options: {
-      format: format(['html', 'pdf', 'latex']),
-      paper,
-      onePerPage: flag('start a new page after each question of a worksheet'),
-      out,
-      progress,
-    },
-  },
-  exam: {
-    usage: '[QUESTION …] [--edition N] [--variants N] [--seed N] [--format F] [--out FILE] [--key FILE]',
-    description: 'generate variants of an exam, with a separate answer key',
-    fileCount: [0, Infinity],
-    options: {
-      variants: withDefault(`${DEFAULT_EXAM.variants}`, count('the number of variants of an exam', MAX_EXAM_VARIANTS)),
-      edition: withDefault('1', count('the edition of the questions; use the latest for a new exam', QUESTION_EDITIONS.length)),
-      heading: withDefault(DEFAULT_EXAM.title, text('T', 'text', 'the title of an exam')),
-      key: text('FILE', 'file', 'the file for the answer key (default: the name of --out with -key before its extension)'),
-      duplex: flag('add blank pages so that every variant starts on a new sheet'),
-      seed,
-      format: format(EXAM_FORMATS),
-      notation,
-      paper,
-      out,
-      progress,
-    },
+  site: {
+    usage: '[COURSE]',
+    description: 'write the laboratory and a course as a static web site',
+    examples: ['course --out site'],
+    fileCount: [0, 1],
+    options: { out: text('FOLDER', 'folder', 'a new or empty folder, or an earlier site (default: only validate the course)'), progress },
+    problem: 'a file of the course has errors (nothing is written)',
   },
 } as const satisfies Readonly<Record<string, Command>>;
 

@@ -2,7 +2,7 @@
 import { lstatSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
-import { COMMAND_NAMES, EXIT_CODES } from './commands.ts';
+import { EXIT_CODES } from './commands.ts';
 import { runCli, runNode, useCliFixture, useTempFolder } from './testing.ts';
 
 const { at, folder } = useTempFolder();
@@ -142,13 +142,7 @@ describe('npm run synod', () => {
     expect((await runCli(['lesson', at('good.md')])).code).toBe(0);
   });
 
-  it('prints general help and help for each command', async () => {
-    expect(await runCli(['--help'])).toMatchObject({ code: 0, out: expect.stringContaining('Exit codes') });
-    for (const command of COMMAND_NAMES) {
-      const help = await runCli([command, '--help']);
-      expect([help.code, help.err]).toEqual([0, '']);
-      expect(help.out).toMatch(new RegExp(`^npm run synod -- ${command} [\\s\\S]*Exit codes[\\s\\S]*\\b70\\b`));
-    }
+  it('documents every exit code and export format', () => {
     const documented = readFileSync('docs/reference/cli.md', 'utf8');
     for (const code of Object.values(EXIT_CODES)) expect(documented).toContain(`| ${code} |`);
     for (const { id } of EXPORT_FORMATS) expect(documented).toContain(`\`${id}\``);
