@@ -1,9 +1,7 @@
 // Judges the functions that change an acceptor's state: `onPrepare`, `onAccept` and `restore`.
 import type { CodeAcceptor, CodeSlotVote, CodeVote, RuleCall, RuleProgram } from '../../consensus/rule-code.ts';
-import { codeBallot, probe } from './probe.ts';
+import { LOWEST_BALLOT, probe } from './probe.ts';
 import { listViolated, type RulePropertyId } from './properties.ts';
-
-const LOWEST_BALLOT = codeBallot(1, 1);
 
 const isSameVote = (a: CodeVote | null, b: CodeVote | null): boolean => a?.ballot === b?.ballot && a?.value === b?.value;
 
@@ -31,6 +29,7 @@ export function judgeAccept({ args: [node, m], result }: RuleCall<'onAccept'>, p
   const isBelowVote = m.ballot < (node.vote?.ballot ?? 0);
   const isOutdated = m.ballot < node.promised;
   const hasStored = isSameVote(result.vote, m);
+  const isRefused = !isOutdated && !isBelowVote && !hasAccepted;
   return listViolated({
     'accept-respects-promise': hasAccepted && isOutdated && !isSameVote(node.vote, m),
     'accept-keeps-promise': result.promised < node.promised,
@@ -38,8 +37,16 @@ export function judgeAccept({ args: [node, m], result }: RuleCall<'onAccept'>, p
     'accept-keeps-vote': !hasAccepted && !isSameVote(result.vote, node.vote) && (!hasStored || isBelowVote),
     'accept-raises-promise': hasAccepted && hasStored && acceptsBelowVote(result, program),
     'accept-waits-for-fsync': hasAccepted && !result.waitsForSync,
-    'accept-is-answered': !isOutdated && !isBelowVote && !hasAccepted,
+    ...(isRefused && { [classifyRefusal(node, m, program)]: true }),
   });
+}
+
+/** In The Part-Time Parliament, an acceptor votes only in the ballot that it has promised, and only once. */
+function classifyRefusal({ promised, vote }: CodeAcceptor, m: CodeVote, program: RuleProgram): RulePropertyId {
+  const acceptsAfterPrepare = (earlierVote: CodeVote | null): boolean =>
+    probe(program, 'onAccept', [{ promised: m.ballot, vote: earlierVote }, m])?.result.reply === 'accepted';
+  if (m.ballot > promised && acceptsAfterPrepare(vote)) return 'accept-needs-no-prepare';
+  return isSameVote(vote, m) && acceptsAfterPrepare(null) ? 'accept-is-answered-again' : 'accept-is-answered';
 }
 
 export function judgeRestore({ args: [node, record], result }: RuleCall<'restore'>, program: RuleProgram): readonly RulePropertyId[] {

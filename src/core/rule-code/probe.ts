@@ -11,6 +11,9 @@ import type { NodeId } from '../../base/index.ts';
 
 export const codeBallot = (round: number, owner: NodeId): CodeBallot => round * 100 + owner;
 export const ownerOf = (ballot: CodeBallot): NodeId => ballot % 100;
+export const roundOf = (ballot: CodeBallot): number => Math.floor(ballot / 100);
+
+export const LOWEST_BALLOT: CodeBallot = codeBallot(1, 1);
 
 /** Returns null if the code omits the function or fails. The caller then assumes the built-in rule. */
 export function probe<Name extends RuleFunctionName>(program: RuleProgram, name: Name, args: RuleArguments[Name]): RuleCall<Name> | null {

@@ -6,10 +6,16 @@ export interface RuleProperty {
   /** Without a safety property, a run can lose or corrupt data. Without a progress property, it can stall. */
   readonly kind: 'safety' | 'progress';
   readonly description: string;
+  /** Set if a safe textbook variant lacks the property. Only Synod's leader needs it, so its absence is not a mistake about Paxos. */
+  readonly isSynodSpecific?: true;
 }
 
 const safety = (functionName: RuleFunctionName, description: string): RuleProperty => ({ functionName, kind: 'safety', description });
 const progress = (functionName: RuleFunctionName, description: string): RuleProperty => ({ functionName, kind: 'progress', description });
+const synodSpecific = (functionName: RuleFunctionName, description: string): RuleProperty => ({
+  ...progress(functionName, description),
+  isSynodSpecific: true,
+});
 
 export const RULE_PROPERTIES = {
   'prepare-keeps-promise': safety('onPrepare', 'A Prepare must never lower the promised ballot.'),
@@ -24,6 +30,14 @@ export const RULE_PROPERTIES = {
   'accept-raises-promise': safety('onAccept', 'After a vote, the acceptor must refuse lower ballots, which could replace that vote.'),
   'accept-waits-for-fsync': safety('onAccept', 'A vote must be on disk before Accepted is sent, even if it repeats an earlier one.'),
   'accept-is-answered': progress('onAccept', 'An acceptor must accept a ballot that is equal to or above its promise.'),
+  'accept-needs-no-prepare': synodSpecific(
+    'onAccept',
+    'Accepting only the promised ballot is safe, but Synod needs more than this textbook rule. Its Accept also goes to acceptors that missed the Prepare, so they must accept a higher ballot too.',
+  ),
+  'accept-is-answered-again': synodSpecific(
+    'onAccept',
+    'Answering an Accept only once is safe, but Synod needs more than this textbook rule. It repeats an Accept whose reply is lost, so the acceptor must reply Accepted again.',
+  ),
   'elected-by-quorum': safety('isElected', 'The nodes that elect a leader must overlap every set of nodes that can choose a value.'),
   'elected-ignores-duplicates': safety('isElected', 'Two promises from one node must count as one.'),
   'elected-ignores-old-ballots': safety('isElected', 'A promise for an earlier ballot must not count.'),

@@ -65,6 +65,7 @@ export const MORE_VARIANTS: Readonly<Record<string, string>> = {
   'acknowledges an existing vote again': edit('onAccept', REFUSE, `if (node.vote?.ballot === m.ballot) { fsync(); return accepted(); } ${REFUSE}`),
   'compares with the vote instead of raising the promise': edit('onAccept', RAISE, 'if (m.ballot < node.vote?.ballot) return reject();'),
   'elects with all nodes and chooses with one': edit('isElected', MAJORITY, '=== size') + edit('isChosen', MAJORITY, '>= 1'),
+  'skips Phase 1 in the lowest ballot': edit('isElected', MAJORITY, `${MAJORITY} || ballot === 101`),
   'chooses with half of the nodes': edit('isChosen', MAJORITY, '>= size / 2'),
   'breaks a tie with n1': (['isElected', 'isChosen'] as const).map((name) => edit(name, MAJORITY, `+ (current.some((r) => r.from === 1) ? 0.25 : 0) ${MAJORITY}`)).join(''),
   'succeeds at exactly the reply that makes a majority': edit('isChosen', MAJORITY, '=== Math.floor(size / 2) + 1'),

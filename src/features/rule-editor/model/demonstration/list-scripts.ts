@@ -62,6 +62,8 @@ const TEMPLATES: Readonly<Record<RulePropertyId, readonly Template[]>> = {
   'accept-raises-promise': [voteWithoutPrepare(false)],
   'accept-waits-for-fsync': [withRivals(crashBeforeVoteSync(false), crashBeforeVoteSync(true), replacedVote('crash-before-sync'))],
   'accept-is-answered': [withRivals(singleWrite, takeover, writeOverOldVote)],
+  'accept-needs-no-prepare': [withRivals(singleWrite, takeover, writeOverOldVote)],
+  'accept-is-answered-again': [],
   'elected-by-quorum': [minorityElects, nodeElectsItself],
   'elected-ignores-duplicates': [minorityElects],
   'elected-ignores-old-ballots': [delayedPromises(false), delayedPromises(true)],
