@@ -7,6 +7,7 @@ import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
 import { demonstrateFinding, type Demonstration } from '../model/demonstration/demonstrate.ts';
 import { judgeLevels } from '../model/ladder/judge-level.ts';
 import type { LevelOutcome, LevelProblem } from '../model/ladder/level.ts';
+import { findRunEvidence, type RunEvidence } from '../model/run-evidence.ts';
 
 interface DraftCheckRequest {
   readonly source: string;
@@ -22,7 +23,9 @@ export interface CheckedRun {
   readonly endEvent: EventNumber;
 }
 
-export interface DraftCheck {
+export type DraftCheck = DraftVerdict & RunEvidence;
+
+interface DraftVerdict {
   readonly source: string;
   /** Most useful first. The run shows the first one, unless its outcome is a success. */
   readonly problems: readonly LevelProblem[];
@@ -38,10 +41,11 @@ export interface DraftCheck {
 
 export async function checkDraft({ source, levelId, oneValue }: DraftCheckRequest): Promise<DraftCheck> {
   await loadRuleSandbox();
-  return levelId === null ? checkAllProperties(source, oneValue) : checkLevel(source, levelId);
+  const verdict = levelId === null ? checkAllProperties(source, oneValue) : checkLevel(source, levelId);
+  return { ...verdict, ...findRunEvidence(verdict) };
 }
 
-function checkAllProperties(source: string, oneValue: boolean): DraftCheck {
+function checkAllProperties(source: string, oneValue: boolean): DraftVerdict {
   const { failures, findings, warnings, functions, calls } = checkRules(source);
   const problems = [
     ...failures.map((failure): LevelProblem => ({ kind: 'failure', failure })),
@@ -51,7 +55,7 @@ function checkAllProperties(source: string, oneValue: boolean): DraftCheck {
   return { source, problems, warnings, run, oneValue: run?.oneValue ?? oneValue, coverage: { functions, calls } };
 }
 
-function checkLevel(source: string, levelId: string): DraftCheck {
+function checkLevel(source: string, levelId: string): DraftVerdict {
   const { problems, run } = judgeLevels(source, [levelId])[0]!;
   if (run === null) return { source, problems, warnings: [], run };
   const [problem] = problems;

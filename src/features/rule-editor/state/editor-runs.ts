@@ -11,6 +11,7 @@ import { afterTransitions, runTransition } from '../../../ui/state/transitions.t
 import { selectPhoneTab } from '../../../ui/state/ui-state.ts';
 import { describeUnsavedChanges } from '../../../ui/state/unsaved-changes.ts';
 import type { CheckedRun } from '../job/check-draft.ts';
+import type { RunEvidence } from '../model/run-evidence.ts';
 import { useEditorPlace } from './editor-place.ts';
 import { currentDocument, editorScope, sourceOf, useEditor, type RunPositions } from './editor-store.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
@@ -40,16 +41,18 @@ async function openOwnRun(title: string, scenario: string): Promise<boolean> {
 }
 
 /** Opens a check's run, paused at its start. A scenario opens at its end, which must not appear first. */
-export function openCheckedRun(title: string, { scenario, startEvent, endEvent }: CheckedRun): Promise<RunPositions | null> {
+export function openCheckedRun(
+  title: string,
+  { scenario, startEvent, endEvent }: CheckedRun,
+  { reported }: RunEvidence,
+): Promise<RunPositions | null> {
   const open = async (): Promise<RunPositions | null> => {
     if (!(await openOwnRun(title, scenario))) return null;
     const steps = await engine.request('steps-between', { from: 0, to: endEvent });
     const start = { event: steps.findLast(({ event }) => event <= startEvent)?.event ?? startEvent, index: LAST_STEP_INDEX };
     await engine.request('show-step', { to: start });
     const branch = useRunState.getState().run!.branches.find(({ current }) => current)!.id;
-    const wrongCalls = steps.filter(({ kind }) => kind === 'rule-broken');
-    const wrongCall = wrongCalls.find(({ event }) => event > startEvent) ?? wrongCalls[0];
-    return { branch, start, wrongCall, end: steps.at(-1) ?? start };
+    return { branch, start, wrongCall: reported?.inRun?.position, end: steps.at(-1) ?? start };
   };
   return runTransition(() => frameSource.holdDuring(open));
 }

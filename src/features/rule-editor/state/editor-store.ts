@@ -64,6 +64,10 @@ interface EditorState extends CheckState {
   /** The ID of the run that the editor opened last. */
   readonly ownRun: string | null;
   readonly cursorRequest: CursorRequest | null;
+  /** The source when the document or level was opened. A check of other code is an attempt. */
+  readonly openedSource: string;
+  /** True from the opening of a level until the first attempt or hint. */
+  readonly isRuleWithheld: boolean;
 }
 
 export const NO_CHECK: CheckState = { check: null, isChecking: false, jobError: null, positions: null, isIntroducing: false };
@@ -72,6 +76,8 @@ export const useEditor = create<EditorState>()(() => ({
   ...NO_CHECK,
   ...v.parse(v.fallback(StoredStateSchema, { lastDocument: null, ownRun: null }), readLocalJson(STORAGE_KEY, 'sessionStorage')),
   cursorRequest: null,
+  openedSource: '',
+  isRuleWithheld: false,
 }));
 
 useEditor.subscribe(({ lastDocument, ownRun }, before) => {
@@ -94,6 +100,8 @@ export function closeEditor(): void {
 export const currentDocument = (): EditorDocument => useEditor.getState().lastDocument!;
 
 export const sourceOf = ({ draftKey, initialSource }: EditorDocument): string => readDraft(draftKey) ?? initialSource;
+
+export const revealRule = (): void => useEditor.setState({ isRuleWithheld: false });
 
 export const focusCode = (target: CursorRequest['target']): void =>
   useEditor.setState({ cursorRequest: { target, takesFocus: true }, isIntroducing: false });

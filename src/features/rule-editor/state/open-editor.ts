@@ -33,7 +33,13 @@ async function openDocument(document: EditorDocument): Promise<void> {
   leaveLesson();
   useShownRule.setState({ isShown: false });
   useUiState.setState({ view: 'guided', drawer: null, phoneTab: 'lesson' });
-  useEditor.setState({ ...NO_CHECK, lastDocument: document, cursorRequest: { target: level?.functionName ?? 1, takesFocus: false } });
+  useEditor.setState({
+    ...NO_CHECK,
+    lastDocument: document,
+    cursorRequest: { target: level?.functionName ?? 1, takesFocus: false },
+    openedSource: sourceOf(document),
+    isRuleWithheld: level !== undefined,
+  });
   useEditorPlace.setState({ isOpen: true });
   await Promise.all([pausePlayback(), document.levelIds.length > 0 && runCheck({ opensLevel: true })]);
   // An earlier change of the address would be recorded in the previous run's history entry.

@@ -6,12 +6,16 @@ import { playUntil } from '../../../ui/state/playback.ts';
 import { findLevel } from '../model/ladder/levels.ts';
 import { saveDraftNow } from './drafts.ts';
 import { goToPosition, openCheckedRun } from './editor-runs.ts';
-import { checkJob, currentDocument, sourceOf, useEditor } from './editor-store.ts';
+import { checkJob, currentDocument, revealRule, sourceOf, useEditor } from './editor-store.ts';
 import { markLevelPassed } from './level-progress.ts';
 import { notationOfRun } from '../../../ui/state/notation.ts';
 
 /** Canceling a check does not stop the opening of its run, so the next check waits for it. */
 let opening: Promise<unknown> = Promise.resolve();
+
+const withoutSpaces = (source: string): string => source.replace(/\s/g, '');
+
+const isAttempt = (source: string): boolean => withoutSpaces(source) !== withoutSpaces(useEditor.getState().openedSource);
 
 /** With `opensLevel`, the run waits at its start. */
 export function runCheck({ opensLevel = false } = {}): Promise<void> {
@@ -25,7 +29,7 @@ export function runCheck({ opensLevel = false } = {}): Promise<void> {
       await Promise.allSettled([opening]);
       signal.throwIfAborted();
       const title = levelId === null ? 'A run with your code' : `Build Paxos: ${findLevel(levelId)!.title}`;
-      const opened = check.run && openCheckedRun(title, check.run);
+      const opened = check.run && openCheckedRun(title, check.run, check);
       opening = opened ?? opening;
       const positions = await opened;
       signal.throwIfAborted();
@@ -33,6 +37,7 @@ export function runCheck({ opensLevel = false } = {}): Promise<void> {
       if (levelId !== null && problem === undefined) markLevelPassed(draftKey, levelId);
       const isIntroducing = opensLevel && problem?.kind === 'finding' && check.levelOutcome?.kind !== 'success' && positions !== null;
       useEditor.setState({ check, positions, isChecking: false, isIntroducing });
+      if (problem !== undefined && isAttempt(check.source)) revealRule();
       if (problem?.kind === 'failure' && problem.failure.line !== null && check.source === sourceOf(document))
         useEditor.setState({ cursorRequest: { target: problem.failure.line, takesFocus: false } });
       if (opensLevel || positions === null) return;

@@ -1,22 +1,21 @@
 // The result of Check: the first problem with its call, or that nothing was found.
 import { useEffect, useRef, type PropsWithChildren } from 'react';
 import { formatInteger, formatWordList, verbatim } from '../../../base/index.ts';
-import type { RuleCall, RuleFailure } from '../../../consensus/rule-code.ts';
+import type { RuleFailure } from '../../../consensus/rule-code.ts';
 import type { RuleFinding } from '../../../core/rule-code/check-rules.ts';
-import { formatCall, formatResult } from '../../../core/rule-code/format-call.ts';
-import { RULE_PROPERTIES, type RulePropertyId, describeProperty } from '../../../core/rule-code/properties.ts';
+import { formatCall } from '../../../core/rule-code/format-call.ts';
+import { RULE_PROPERTIES, describeProperty } from '../../../core/rule-code/properties.ts';
 import { reveal } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import type { DraftCheck } from '../job/check-draft.ts';
 import type { Level } from '../model/ladder/level.ts';
 import { findLevel } from '../model/ladder/levels.ts';
+import type { ReportedCall } from '../model/run-evidence.ts';
 import { useEditor, type EditorDocument } from '../state/editor-store.ts';
 import { signatureOf } from './api-help.ts';
 import { CodeText } from './CodeText.tsx';
+import { WrongCall } from './WrongCall.tsx';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
-
-/** In any other finding, a missing fsync() would look like the cause. */
-const SYNC_PROPERTIES: readonly RulePropertyId[] = ['prepare-waits-for-fsync', 'accept-waits-for-fsync'];
 
 interface VerdictProps {
   readonly check: DraftCheck;
@@ -73,27 +72,18 @@ function Verdict({ check, level }: VerdictProps) {
       return <Summary title="A function is missing." text={`This level needs \`${signatureOf(problem.functionName)}\`.`} />;
     case 'scenario': {
       const text = check.levelOutcome?.kind === 'violation' ? check.levelOutcome.violation.says : `Its goal: ${level!.goal.description}`;
-      return <Summary title="The scenario fails." text={text} />;
+      return <Mistake title="The scenario fails." text={text} check={check} />;
     }
     case 'regression':
-      return (
-        <Finding
-          title={`Your code fails the earlier level “${findLevel(problem.levelId)!.title}”.`}
-          finding={problem.finding}
-          check={check}
-        />
-      );
-    case 'finding': {
-      const title = RULE_PROPERTIES[problem.finding.property].kind === 'safety' ? 'Unsafe.' : 'Can stall.';
-      return (
-        <Finding
-          title={check.levelOutcome?.kind === 'success' ? 'The scenario succeeds, but another case fails.' : title}
-          finding={problem.finding}
-          check={check}
-        />
-      );
-    }
+      return <Mistake title={`Your code fails the earlier level “${findLevel(problem.levelId)!.title}”.`} check={check} />;
+    case 'finding':
+      return <Mistake title={titleOfFinding(problem.finding, check)} check={check} />;
   }
+}
+
+function titleOfFinding({ property }: RuleFinding, check: DraftCheck): string {
+  if (check.levelOutcome?.kind === 'success') return 'The scenario succeeds, but another case fails.';
+  return RULE_PROPERTIES[property].kind === 'safety' ? 'Unsafe.' : 'Can stall.';
 }
 
 function NothingFound({ check: { coverage }, level }: VerdictProps) {
@@ -120,28 +110,27 @@ function Failure({ failure: { line, message, input } }: { readonly failure: Rule
   );
 }
 
-function Finding({ title, finding, check }: { readonly title: string; readonly finding: RuleFinding; readonly check: DraftCheck }) {
-  const others = check.problems.filter((problem) => 'finding' in problem).length - 1;
-  const remainder = others === 0 ? '' : ` (Finding 1 of ${others + 1}.)`;
+/** Shows the harm and the call first. In a level, the student gets a chance to derive the rule from them. */
+function Mistake({ title, text = '', check }: { readonly title: string; readonly text?: string; readonly check: DraftCheck }) {
+  const isRuleWithheld = useEditor((s) => s.isRuleWithheld);
+  const { reported, run } = check;
+  const isHarmless = run === null || run.outcome === 'success';
   return (
     <>
-      <Summary title={title} text={describeProperty(finding.property, !modeOf(check).hasLog) + remainder} />
-      <Call prefix="For example, " call={finding.call} mentionsSync={SYNC_PROPERTIES.includes(finding.property)} />
-      {finding.otherCall !== undefined && <Call prefix="Other nodes also form a quorum: " call={finding.otherCall} />}
-      {(check.run === null || check.run.outcome === 'success') && <p>Synod found no run in which this call causes harm.</p>}
+      <Summary title={title} text={isHarmless ? 'Synod found no run in which this call causes harm.' : text} />
+      {reported !== null && <WrongCall reported={reported} />}
+      {reported !== null && !isRuleWithheld && <BrokenRule reported={reported} check={check} />}
     </>
   );
 }
 
-interface CallProps {
-  readonly prefix: string;
-  readonly call: RuleCall;
-  readonly mentionsSync?: boolean;
+function BrokenRule({ reported: { property, otherCall }, check }: { readonly reported: ReportedCall; readonly check: DraftCheck }) {
+  const count = check.problems.filter((problem) => 'finding' in problem).length;
+  const sentences = [describeProperty(property, !modeOf(check).hasLog)];
+  if (otherCall?.name === 'isElected' || otherCall?.name === 'isChosen') {
+    const nodes = formatWordList(otherCall.args[1].map(({ from }) => `n${from}`));
+    sentences.push(`Here, \`${otherCall.name}\` returns true for a separate quorum: ${nodes}.`);
+  }
+  if (count > 1) sentences.push(`(Finding 1 of ${count}.)`);
+  return <Summary title="Rule:" text={sentences.join(' ')} />;
 }
-
-const Call = ({ prefix, call, mentionsSync = false }: CallProps) => (
-  <p className="check-call">
-    {prefix}
-    <code>{verbatim(formatCall(call))}</code> <span translate="no">{verbatim(formatResult(call, { mentionsSync }))}.</span>
-  </p>
-);

@@ -62,7 +62,7 @@ function RunButtons({
           {fails ? 'Replay' : 'Watch the run'}
         </Button>
       )}
-      {fails && wrongCall !== undefined && (
+      {wrongCall !== undefined && (
         <Button
           size="sm"
           variant="quiet"

@@ -6,7 +6,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { Level } from '../model/ladder/level.ts';
 import { findLevel } from '../model/ladder/levels.ts';
-import { useEditor, type EditorDocument } from '../state/editor-store.ts';
+import { revealRule, useEditor, type EditorDocument } from '../state/editor-store.ts';
 import { CodeText } from './CodeText.tsx';
 
 export function TaskDescription({ document: { kind, levelId, levelIds } }: { readonly document: EditorDocument }) {
@@ -59,12 +59,16 @@ function LevelTask({
     if (isAtEnd && isIntroducing) useEditor.setState({ isIntroducing: false, cursorRequest: { target: functionName, takesFocus: false } });
   }, [isAtEnd, isIntroducing, functionName]);
   const nextHint = hint === null ? 0 : hint + 1 < hints.length ? hint + 1 : null;
+  const showNextHint = (): void => {
+    setHint(nextHint);
+    revealRule();
+  };
   return (
     <div className="rule-editor-task">
       <div className="rule-editor-task-title">
         <FocusedHeading text={title} />
         {!isPassed && !isIntroducing && (
-          <Button size="sm" variant="quiet" icon={Lightbulb} onClick={() => setHint(nextHint)}>
+          <Button size="sm" variant="quiet" icon={Lightbulb} onClick={showNextHint}>
             {hint === null ? 'Hint' : nextHint === null ? 'Hide the hint' : 'Next hint'}
           </Button>
         )}

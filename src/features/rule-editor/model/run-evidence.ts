@@ -1,0 +1,54 @@
+// Finds what the run of a check shows: the wrong call, and the harm that follows from it.
+import type { EventNumber } from '../../../base/index.ts';
+import type { RuleCall } from '../../../consensus/rule-code.ts';
+import { compileRules } from '../../../consensus/rule-sandbox.ts';
+import type { NodeCall } from '../../../core/claims/rule-code-claims.ts';
+import { findDisjointQuorum } from '../../../core/rule-code/judge-quorum.ts';
+import type { RulePropertyId } from '../../../core/rule-code/properties.ts';
+import type { Step, StepPosition } from '../../../core/view/board/step.ts';
+import { listDemonstrationSteps } from './demonstration/demonstrate.ts';
+import type { LevelProblem } from './ladder/level.ts';
+
+/** The call that the result of Check shows. */
+export interface ReportedCall {
+  readonly call: RuleCall;
+  readonly property: RulePropertyId;
+  /** For an unsafe quorum: a disjoint quorum of the other function. */
+  readonly otherCall?: RuleCall;
+  /** Where the run on the board makes the call. Absent if the call is only one of Check's inputs. */
+  readonly inRun?: Omit<NodeCall, 'call'> & { readonly position: StepPosition };
+}
+
+export interface RunEvidence {
+  /** The check's problems. The one that the run shows comes first. */
+  readonly problems: readonly LevelProblem[];
+  /** Null if there is no problem, or if the first one is not about a completed call. */
+  readonly reported: ReportedCall | null;
+}
+
+interface CheckedSource {
+  readonly source: string;
+  readonly problems: readonly LevelProblem[];
+  readonly run: { readonly scenario: string; readonly endEvent: EventNumber } | null;
+}
+
+/** The sandbox must be loaded. */
+export function findRunEvidence({ source, problems, run }: CheckedSource): RunEvidence {
+  const [first] = problems;
+  if (first === undefined || first.kind === 'failure' || first.kind === 'missing-function') return { problems, reported: null };
+  const steps = run === null ? [] : listDemonstrationSteps(run);
+  const wrongCalls = steps.flatMap((step) => toReportedCall(step, source) ?? []);
+  for (const problem of problems) {
+    const reported = wrongCalls.find(({ property }) => !('finding' in problem) || property === problem.finding.property);
+    if (reported !== undefined) return { problems: [problem, ...problems.filter((other) => other !== problem)], reported };
+  }
+  return { problems, reported: 'finding' in first ? first.finding : null };
+}
+
+function toReportedCall({ claims, event, index }: Step, source: string): ReportedCall | null {
+  const broken = claims.find((claim) => claim.kind === 'rule-broken');
+  if (broken === undefined) return null;
+  const { call, property, node, slot, entriesByValue } = broken;
+  const otherCall = call.name === 'isElected' || call.name === 'isChosen' ? findDisjointQuorum(call, compileRules(source)) : null;
+  return { call, property, ...(otherCall && { otherCall }), inRun: { node, slot, entriesByValue, position: { event, index } } };
+}
