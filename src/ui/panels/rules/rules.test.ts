@@ -10,6 +10,13 @@ it('parses the text and heading of each rule', () => {
   for (const { text } of rules.values()) expect(text).toMatch(/^\S[^\n]{20,}[.\])]$/);
 });
 
+it.each(['paxos', 'raft'])('includes every example of a %s rule, which a blank line would cut off', (protocol) => {
+  const spec = read(`protocols/${protocol}/SPEC.md`);
+  const [sectionsWithRules] = spec.split('## Recoverability');
+  const shown = [...parseSpecRules(spec).values()].map(({ text }) => text).join(' ');
+  expect(sectionsWithRules!.match(/^\*Example:\*.*/gm)!.filter((example) => !shown.includes(example))).toEqual([]);
+});
+
 it('includes every rule that an event refers to', () => {
   const named = new Set(
     [...read('core/narration/testdata/sentences.txt').matchAll(/\. \[((?:[A-Z]\d+ ?)+)\] ·/g)].flatMap((m) => m[1]!.split(' ')),
