@@ -1,7 +1,14 @@
 // Parses the configuration options of `cluster` and `set`, such as `sync=3ms loss=5% fifo=yes sync.n3=40ms break=reply-early`. Valid ranges
 // are defined in core/sim/config.ts.
 import { parseNodeName, type Micros, type NodeId, type Notation } from '../../base/index.ts';
-import { DEFAULT_CONFIG, defaultConfigOf, validateConfigField, type WorldConfig, type ConfigFieldName } from '../sim/config.ts';
+import {
+  DEFAULT_CONFIG,
+  NO_SECONDARY_DELAYS,
+  defaultConfigOf,
+  validateConfigField,
+  type WorldConfig,
+  type ConfigFieldName,
+} from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/regions.ts';
 import { allRuleSwitches } from '../sim/switches.ts';
@@ -128,6 +135,5 @@ export const EXACT_TIMING_CONFIG: Partial<WorldConfig> = {
   clients: 0,
   jitterMicros: 0,
   syncJitterPercent: 0,
-  diskKibPerSecond: 0,
-  replayMicros: 0,
+  ...NO_SECONDARY_DELAYS,
 };

@@ -1,7 +1,7 @@
 // Generates the configuration for a search seed. Values are valid but biased toward bugs: a window of one, syncs slower than the network,
 // timeouts close to a round trip, and early retries.
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream, type Micros } from '../../base/index.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { DEFAULT_CONFIG, NO_SECONDARY_DELAYS, type WorldConfig } from '../sim/config.ts';
 import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 const NODES = [1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 7, 9];
@@ -46,8 +46,7 @@ export const LOW_LATENCY_CONFIG: Partial<WorldConfig> = {
   sendMicros: 0,
   bandwidthKibPerSecond: 0,
   cardKibPerSecond: 0,
-  diskKibPerSecond: 0,
-  replayMicros: 0,
+  ...NO_SECONDARY_DELAYS,
   stallPpm: 0,
   heartbeatMicros: 5_000,
 };

@@ -36,6 +36,9 @@ export const DEFAULT_CONFIG = {
   switches: [],
 } as unknown as WorldConfig;
 
+/** Turns off the delays that only add realism. Exact scenarios, the model checker and the searches that need fast nodes all apply it. */
+export const NO_SECONDARY_DELAYS = { diskKibPerSecond: 0, replayMicros: 0 } satisfies Partial<WorldConfig>;
+
 /** Returns the settings that a trace file version lacks, with the values that keep the behavior of that version. */
 export const settingsAddedAfter = (fileVersion: number): Partial<StoredConfig> =>
   Object.fromEntries(

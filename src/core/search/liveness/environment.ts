@@ -1,6 +1,6 @@
 // The inputs that set up the liveness check: timing that a correct protocol can work with, repairs, and permanent faults.
 import { makeRandomStream, pickRandom, randomChance, isClient, type RandomStream, type Micros, type NodeId } from '../../../base/index.ts';
-import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../../sim/config.ts';
+import { DEFAULT_CONFIG, NO_SECONDARY_DELAYS, type ConfigFieldName, type WorldConfig } from '../../sim/config.ts';
 import type { SimulationInput, AnyWorld } from '../../sim/types.ts';
 
 /** The election timeout T during the liveness check. */
@@ -31,8 +31,7 @@ export const STABLE_SETTINGS: Partial<Pick<WorldConfig, ConfigFieldName>> = {
   syncMicros: 1_000,
   groupSize: 1,
   stallPpm: 0,
-  diskKibPerSecond: 0,
-  replayMicros: 0,
+  ...NO_SECONDARY_DELAYS,
   batchMicros: 0,
   load: 'closed',
   clients: 2,

@@ -12,6 +12,7 @@ import {
   type AnySimNode,
   type AnyWorld,
   type WorldConfig,
+  NO_SECONDARY_DELAYS,
 } from '../../../core/sim/index.ts';
 import {
   toReconfigureInput,
@@ -80,8 +81,7 @@ const TIMELESS_CONFIG: Partial<WorldConfig> = {
   byHand: false,
   bandwidthKibPerSecond: 0,
   cardKibPerSecond: 0,
-  diskKibPerSecond: 0,
-  replayMicros: 0,
+  ...NO_SECONDARY_DELAYS,
   receiveMicros: 0,
   sendMicros: 0,
   stallPpm: 0,
