@@ -41,6 +41,11 @@ describe.each([...PAGES])('%s', (path, { links, codeSpans }) => {
   it('names only files that exist', () => expect(findMissingPaths(codeSpans)).toEqual([]));
 });
 
+it('the index of the manual lists every guide and reference page', () => {
+  const listed = PAGES.get('docs/README.md')!.links.map((link) => `docs/${link}`);
+  expect([...PAGES.keys()].filter((path) => /^docs\/(guide|reference)\//.test(path) && !listed.includes(path))).toEqual([]);
+});
+
 it('pages in the npm package link only to packed files, apart from the pictures', { tags: ['slow'] }, () => {
   const output = execSync('npm pack --dry-run --json --ignore-scripts', { encoding: 'utf8', stdio: 'pipe' });
   const [{ files }] = JSON.parse(output) as [{ readonly files: readonly { readonly path: string }[] }];
