@@ -36,7 +36,7 @@ test('levels go from the assignment link to the grades', async ({ lab, page, ope
   const { name, text } = await student.download(() => panel.getByRole('button', { name: 'Save submission' }).click());
   expect(text).toContain(JSON.stringify(startingSource(['gap', 'retry']) + REPAIR));
 
-  const endless = text.replace('Ada Lovelace', 'Ben Okri').replace('// Repaired by Ada', 'for (;;);');
+  const endless = text.replace('Ada Lovelace', 'Ben Okri').replace('// Repaired by Ada', 'function isDuplicate() { for (;;); }');
   await dropFiles(page, [
     ['ben.synod.json', endless],
     [name, text],

@@ -28,15 +28,18 @@ export const childrenOf = (node: AnyNode): AnyNode[] =>
     .filter(isNode)
     .sort((a, b) => a.start - b.start);
 
+export const normalizeSource = (source: string): string =>
+  source
+    .replace(/^\uFEFF/, '')
+    .replace(/^#!/, '//')
+    .replaceAll(/\r\n?/g, '\n');
+
 export function parseSource(source: string): ParsedSource {
   if (source.length > MAX_SOURCE_LENGTH) {
     const message = `The code has ${formatInteger(source.length)} characters. The limit is ${formatInteger(MAX_SOURCE_LENGTH)}.`;
     throw new RuleCodeError({ kind: 'limit', message, line: null, input: null });
   }
-  const text = source
-    .replace(/^\uFEFF/, '')
-    .replace(/^#!/, '//')
-    .replaceAll(/\r\n?/g, '\n');
+  const text = normalizeSource(source);
   const lineByOffset = text.split('\n').flatMap((line, index) => Array<number>(line.length + 1).fill(index + 1));
   const lineAt = (offset: number): number => lineByOffset[Math.min(offset, text.length)] ?? 1;
   const tree = parseTree(text, lineAt);

@@ -1,11 +1,10 @@
 // The job behind the editor's Check button: finds the problem to repair first, and the run that shows it.
 import type { EventNumber } from '../../../base/index.ts';
 import type { RuleFunctionName, RuleWarning } from '../../../consensus/rule-code.ts';
-import { compileRules } from '../../../consensus/rule-sandbox.ts';
 import { checkRules, type RuleFinding } from '../../../core/rule-code/check-rules.ts';
 import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
 import { demonstrateFinding, type Demonstration } from '../model/demonstration/demonstrate.ts';
-import { judgeLevels } from '../model/ladder/judge-level.ts';
+import { reviewLevel } from '../model/ladder/review-level.ts';
 import type { LevelOutcome, LevelProblem } from '../model/ladder/level.ts';
 import { findRunEvidence, type RunEvidence } from '../model/run-evidence.ts';
 
@@ -56,12 +55,11 @@ function checkAllProperties(source: string, oneValue: boolean): DraftVerdict {
 }
 
 function checkLevel(source: string, levelId: string): DraftVerdict {
-  const { problems, run } = judgeLevels(source, [levelId])[0]!;
-  if (run === null) return { source, problems, warnings: [], run };
+  const { problems, run, warnings, source: shownSource } = reviewLevel(source, levelId);
+  if (run === null) return { source, problems, warnings, run };
   const [problem] = problems;
   // A partial repair can survive the level's scenario. Another run then shows what is still wrong.
-  const otherRun = run.outcome.kind === 'success' && problem && 'finding' in problem ? findRun(source, problem.finding, false) : null;
-  const { warnings } = compileRules(source);
+  const otherRun = run.outcome.kind === 'success' && problem && 'finding' in problem ? findRun(shownSource, problem.finding, false) : null;
   return { source, problems, warnings, run: otherRun ?? { ...run, outcome: run.outcome.kind }, levelOutcome: run.outcome };
 }
 

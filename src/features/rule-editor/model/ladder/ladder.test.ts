@@ -43,7 +43,7 @@ it('ends with code that passes every level, and in which Check finds nothing', (
   const source = sourceAfter(IDS.length);
   const report = checkRules(source);
   expect(report).toMatchObject({ findings: [], failures: [], warnings: [] });
-  expect(failedIds(judgeLevels(source, IDS, report))).toEqual([]);
+  expect(failedIds(judgeLevels(source, IDS))).toEqual([]);
 });
 
 it('starts an assignment with the levels between its own repaired, and gives away no later level', () => {
@@ -102,16 +102,11 @@ describe('a level is not passed', () => {
     expect(judge(source, 'power-failure').problems[0]).toMatchObject({ kind: 'regression', levelId: 'late-accept' });
   });
 
-  it('if an earlier mistake in another function breaks its scenario', () => {
-    const source = writeLadderSource((id) => id !== 'second-proposer');
-    expect(judge(source, 'restart').problems).toMatchObject([{ kind: 'regression', levelId: 'second-proposer' }, { kind: 'scenario' }]);
-  });
-
   it.each([
-    ['syntax', 'function isChosen( {'],
-    ['exception', 'function onAccept() { throw new Error("no"); }'],
+    ['syntax', 'function restore( {'],
+    ['exception', 'function restore() { throw new Error("no"); }'],
     ['limit', 'function restore() { for (;;); }'],
-    ['invalid-result', 'function isElected() {}'],
+    ['invalid-result', 'function restore(node) { node.vote = 1; }'],
   ])('after a failure of kind %s', (kind, code) => {
     expect(judge(`${REFERENCE_SOURCE}\n${code}`, 'restart')).toMatchObject({
       problems: [{ kind: 'failure', failure: { kind } }],

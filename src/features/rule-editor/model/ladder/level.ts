@@ -65,4 +65,6 @@ export interface LevelResult {
   readonly problems: readonly LevelProblem[];
   /** Null if the code does not compile, or if a call fails during the scenario. */
   readonly run: LevelRun | null;
+  /** The code of the run and of the problems' calls. It has the draft's line numbers, but may lack the draft's other rules. */
+  readonly source: string;
 }
