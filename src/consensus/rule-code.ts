@@ -130,6 +130,21 @@ export interface RuleWarning {
   readonly line: number;
 }
 
+/** A likely mistake in the use of JavaScript that a call made, such as a read of a field that does not exist. */
+export interface RuleSlip {
+  /** Complete sentences, which name the line. */
+  readonly message: string;
+  readonly line: number;
+}
+
+export interface CallInspection {
+  readonly slips: readonly RuleSlip[];
+  /** The first lines of the call's console output. */
+  readonly printed: readonly string[];
+  /** The number of further lines. A print that begins past the limit counts as one. */
+  readonly omittedLines: number;
+}
+
 /** Compiled rule code. It keeps no state between calls. */
 export interface RuleProgram {
   /** The functions that the source defines. The others keep the built-in rule. */

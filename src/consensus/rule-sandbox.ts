@@ -1,11 +1,12 @@
 // The synchronous entry to the sandbox, and to the other code that only runs with rule code need. The first load omits all of it, and
 // `loadRuleSandbox` (runtime/sandbox) registers it as one object.
 import { assert } from '../base/index.ts';
-import type { RuleProgram } from './rule-code.ts';
+import type { CallInspection, RuleInput, RuleProgram } from './rule-code.ts';
 
 /** A higher layer adds the member that it needs by module augmentation. */
 export interface RuleCodeSupport {
   readonly compile: (source: string) => RuleProgram;
+  readonly inspect: (source: string, input: RuleInput) => CallInspection;
 }
 
 let registered: RuleCodeSupport | null = null;
@@ -23,3 +24,6 @@ export function ruleCodeSupport(): RuleCodeSupport {
 
 /** Compiles rule code, or returns the cached program. Throws a `RuleCodeError`. */
 export const compileRules = (source: string): RuleProgram => ruleCodeSupport().compile(source);
+
+/** Repeats a call that failed or had a wrong result, to help the author find the cause. The source must compile. */
+export const inspectRuleCall = (source: string, input: RuleInput): CallInspection => ruleCodeSupport().inspect(source, input);

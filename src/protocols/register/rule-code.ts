@@ -6,9 +6,10 @@ import { makeCodeDecisions } from '../paxos/algorithm/decisions/from-code.ts';
 import { PAXOS_RULE_CODE_STEPS } from '../paxos/steps/rule-code/index.ts';
 import { RULE_CODE_DESCRIBERS } from '../paxos/presentation/describe-rule-code.ts';
 
-export function registerRuleCode(compile: RuleCodeSupport['compile']): void {
+export function registerRuleCode({ compile, inspect }: Pick<RuleCodeSupport, 'compile' | 'inspect'>): void {
   registerRuleCodeSupport({
     compile,
+    inspect,
     makeDecisions: ({ source }) => makeCodeDecisions(compile(source)),
     findTraits: findCodeTraits,
     describers: RULE_CODE_DESCRIBERS,

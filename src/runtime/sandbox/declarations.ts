@@ -48,7 +48,7 @@ export function findDeclarations(source: ParsedSource): Declarations {
   if (log)
     warnings.push({
       line: source.lineAt(log.start),
-      message: 'The console shows nothing in rule code. Check shows the arguments and the result of a wrong call.',
+      message: 'Console output appears only below a call that fails. To see it for any other call, throw an error after you print.',
     });
   for (const node of source.nodes) {
     const name = definedFunctionName(node);

@@ -42,8 +42,11 @@ export type RawOutcome =
   | { readonly kind: 'not-a-function' };
 
 /** Wraps instrumented code in a function that runs its top level and returns the rules. The code keeps its line numbers. */
+export const toProgramExpression = (instrumented: string, ruleNames: readonly string[]): string =>
+  `(${COUNTER_NAME},{${PROVIDED_NAMES.join()},module,exports})=>(()=>{${instrumented}\n;return{${ruleNames.join()}}})()`;
+
 export const wrapSource = (instrumented: string, ruleNames: readonly string[]): string =>
-  `'use strict';(${COUNTER_NAME},{${PROVIDED_NAMES.join()},module,exports})=>(()=>{${instrumented}\n;return{${ruleNames.join()}}})()`;
+  `'use strict';${toProgramExpression(instrumented, ruleNames)}`;
 
 /** Removes the clock, randomness and code generation, and freezes every object that two calls could share. */
 export const LOCKDOWN_SCRIPT = `'use strict';

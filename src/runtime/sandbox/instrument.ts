@@ -5,9 +5,15 @@ import { childrenOf, COUNTER_NAME, type ParsedSource } from './parse-source.ts';
 const STATEMENT_LISTS: ReadonlySet<string> = new Set(['Program', 'BlockStatement', 'StaticBlock', 'SwitchCase']);
 const LOOPS: ReadonlySet<string> = new Set(['ForStatement', 'ForInStatement', 'ForOfStatement', 'WhileStatement', 'DoWhileStatement']);
 
-export const instrumentSource = (source: ParsedSource): string => printNode(source, source.tree);
+interface RewrittenSource extends ParsedSource {
+  /** Adds further instrumentation to the printed text of a node. */
+  readonly rewrite: (node: AnyNode, printed: string) => string;
+}
 
-function printNode(source: ParsedSource, node: AnyNode): string {
+export const instrumentSource = (source: ParsedSource, rewrite: RewrittenSource['rewrite'] = (_, printed) => printed): string =>
+  printNode({ ...source, rewrite }, source.tree);
+
+function printNode(source: RewrittenSource, node: AnyNode): string {
   if (node.type === 'ExportNamedDeclaration' || node.type === 'ExportDefaultDeclaration') return printExport(source, node);
   // The key and the value of a shorthand property overlap.
   const children = node.type === 'Property' && node.shorthand ? [node.value] : childrenOf(node);
@@ -20,8 +26,8 @@ function printNode(source: ParsedSource, node: AnyNode): string {
   return printed + source.text.slice(offset, node.end);
 }
 
-function printWithCounter(source: ParsedSource, node: AnyNode, parent: AnyNode): string {
-  const printed = printNode(source, node);
+function printWithCounter(source: RewrittenSource, node: AnyNode, parent: AnyNode): string {
+  const printed = source.rewrite(node, printNode(source, node));
   const count = `${COUNTER_NAME}(${source.lineAt(node.start)})`;
   if (node.type === 'BlockStatement') {
     return LOOPS.has(parent.type) && node.body.length === 0 ? `{${count};${printed}}` : printed;
@@ -36,7 +42,7 @@ function printWithCounter(source: ParsedSource, node: AnyNode, parent: AnyNode):
   return isLoopHead ? printed : `{${count};${printed}}`;
 }
 
-function printExport(source: ParsedSource, node: ExportNamedDeclaration | ExportDefaultDeclaration): string {
+function printExport(source: RewrittenSource, node: ExportNamedDeclaration | ExportDefaultDeclaration): string {
   const lineBreaks = (start: number, end: number): string => '\n'.repeat(source.lineAt(end) - source.lineAt(start));
   const { declaration } = node;
   const declaresName = declaration && (declaration.type === 'VariableDeclaration' || ('id' in declaration && declaration.id));

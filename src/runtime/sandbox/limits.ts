@@ -1,4 +1,6 @@
 // The limits of rule code in API version 1. They are counts, so they do not depend on the machine's speed.
+// The host's own stack is a further limit, and it differs between Node and browsers. A built-in function that recurses through thousands of
+// nested arrays can exhaust it before STACK_BYTES.
 
 export const MAX_SOURCE_LENGTH = 20_000;
 /** Statements in one call, including those at the top level of the source. */
@@ -9,3 +11,8 @@ export const STACK_BYTES = 64 * 1024;
 export const MEMORY_BYTES = 32 * 1024 * 1024;
 /** The interpreter's work in one call, in the units of meter-wasm.ts. It also limits built-in functions and regular expressions. */
 export const MAX_FUEL = 30_000_000;
+
+// These limit what is shown of an inspected call. They never stop the code.
+export const MAX_PRINTED_LINES = 20;
+export const MAX_PRINTED_LINE_LENGTH = 200;
+export const MAX_SLIPS = 3;

@@ -98,7 +98,7 @@ describe('a source', () => {
     ['function onPrepar() {}', 'Did you mean onPrepare?'],
     ['const seen = new Set()', 'cannot remember'],
     ['function restore() {}\nfunction restore() {}', 'defined again in line 2'],
-    ['console.log(1)', 'shows nothing'],
+    ['console.log(1)', 'below a call that fails'],
   ])('gets a warning: %j', (source, text) => {
     expect(compileRules(source).warnings).toEqual([{ line: 1, message: expect.stringContaining(text) }]);
   });

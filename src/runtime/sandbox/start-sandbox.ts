@@ -1,9 +1,11 @@
 // The root of the code that `loadRuleSandbox` loads on demand.
 import { registerRuleCode } from '../../protocols/register/rule-code.ts';
 import { loadQuickJsBinary } from '#quickjs-binary';
+import { inspectCall } from './inspect-call.ts';
 import { createInterpreter } from './interpreter.ts';
 import { createRuleCompiler } from './sandbox-program.ts';
 
 export async function startSandbox(): Promise<void> {
-  registerRuleCode(createRuleCompiler(await createInterpreter(await loadQuickJsBinary())));
+  const interpreter = await createInterpreter(await loadQuickJsBinary());
+  registerRuleCode({ compile: createRuleCompiler(interpreter), inspect: (source, input) => inspectCall(interpreter, source, input) });
 }
