@@ -9,6 +9,7 @@ const TURNS = [
   { id: 'one-value', step: 5, target: '[data-card="1"]', action: 'Crash' },
   { id: 'ballots', step: 3, target: '[data-card="1"]', action: 'Start an election' },
   { id: 'retries', step: 2, target: '[data-flight][aria-label$="from n2 to n1"]', action: 'Drop' },
+  { id: 'checkpoints', step: 3, target: '[data-card="2"]', action: 'Crash' },
 ];
 
 for (const { id, step, target, action } of TURNS)
@@ -42,7 +43,7 @@ test('a lesson is done before its optional steps, which the student can resume',
   await lab.button('Leave the lesson').click();
 
   const drawer = await lab.openDrawer('Learning path');
-  await expect(drawer).toContainText('1 of 9 done');
+  await expect(drawer).toContainText('1 of 11 done');
   await expect(drawer.getByText('The phantom write')).toBeHidden();
   await lab.button('Continue Why clients retry').click();
   await expect(player).toContainText('step 6 of 9');

@@ -19,10 +19,21 @@ it('lists each lesson after its prerequisites', () => {
   for (const { id, buildsOn = [] } of LESSONS) expect(ids.slice(0, ids.indexOf(id)), id).toEqual(expect.arrayContaining([...buildsOn]));
 });
 
-it.each(CORE_ITEMS.filter((item) => item.kind === 'Lesson'))('$id is short, and the student causes a fault in it', ({ lesson }) => {
-  const required = withoutOptionalStops(lesson);
-  expect(estimateLessonMinutes(required)).toBeLessThanOrEqual(10);
-  expect(required.stops.some((stop) => turnOf(stop) !== null)).toBe(true);
+const CORE_LESSONS = CORE_ITEMS.filter((item) => item.kind === 'Lesson');
+
+it.each(CORE_LESSONS)('$id is short', ({ lesson }) => {
+  expect(estimateLessonMinutes(withoutOptionalStops(lesson))).toBeLessThanOrEqual(10);
+});
+
+// The lesson on gaps starts after its five messages are lost.
+it.each(CORE_LESSONS.filter(({ id }) => id !== 'gaps'))('the student causes a fault in $id', ({ lesson }) => {
+  expect(withoutOptionalStops(lesson).stops.some((stop) => turnOf(stop) !== null)).toBe(true);
+});
+
+it('offers gaps and checkpoints to a student who has finished the rest of the core path', () => {
+  const progress = finished(CORE_ITEMS.filter(({ id }) => id !== 'gaps' && id !== 'checkpoints'));
+  expect(findUnfinishedItem(progress)?.id).toBe('gaps');
+  expect(findUnfinishedItem({ ...progress, gaps: { done: true } })?.id).toBe('checkpoints');
 });
 
 it('finds the first unfinished item, from the start or after an item', () => {

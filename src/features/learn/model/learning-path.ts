@@ -22,7 +22,18 @@ export interface PathUnit {
   readonly items: readonly PathItem[];
 }
 
-const CORE_LESSON_IDS = ['one-log', 'majority', 'one-value', 'ballots', 'phase-one', 'leader-dies', 'retries', 'persist-first'];
+const CORE_LESSON_IDS = [
+  'one-log',
+  'majority',
+  'one-value',
+  'ballots',
+  'phase-one',
+  'leader-dies',
+  'retries',
+  'persist-first',
+  'gaps',
+  'checkpoints',
+];
 
 const LADDER_ITEM: PathItem = {
   kind: 'Ladder',
