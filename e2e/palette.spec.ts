@@ -45,6 +45,22 @@ test('the palette opens a scenario, a lesson and the user guide', { tag: '@soak'
   await expect(guide.getByRole('heading', { name: 'Branches', exact: true })).toBeInViewport();
 });
 
+test.describe('while the palette downloads', () => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('a question and Enter are kept, and open the step that answers it', async ({ lab, page }) => {
+    await lab.openPaused();
+    let resumeDownload = (): void => undefined;
+    const typingDone = new Promise<void>((resolve) => (resumeDownload = resolve));
+    await page.route('**/CommandPalette-*.js', (route) => typingDone.then(() => route.continue()));
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('what is a fencing tokn');
+    await page.keyboard.press('Enter');
+    resumeDownload();
+    await expect(page.getByRole('heading', { name: 'Chubby adds locks', exact: true })).toBeVisible();
+  });
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 

@@ -5,7 +5,8 @@ import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/re
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { setCurrentNotation } from '../base/index.ts';
 import { COURSE_NOTATION } from '../base/notation/testing.ts';
-import { rankMatches } from '../core/text-search/rank-matches.ts';
+import { COURSE_QUESTIONS, findLessonsForQuestion, LESSONS } from '../features/lessons/model/index.ts';
+import { searchPalette } from '../features/palette/state/search-palette.ts';
 import { listPaletteEntries } from '../features/palette/state/palette-entries.ts';
 import { featureRegistry } from '../ui/state/feature-registry.ts';
 import { endRunScope } from '../ui/state/run-scope.ts';
@@ -18,10 +19,15 @@ import { Drawer } from './shell/Drawer.tsx';
 const ENTRIES = listPaletteEntries();
 const LOADING = { timeout: 20_000 };
 
+const findFirst = (count: number, query: string): readonly string[] =>
+  searchPalette(ENTRIES, query)
+    .results.slice(0, count)
+    .map(({ entry }) => `${entry.kind} ${entry.id}`);
+
 describe('the palette’s entries', () => {
   it.each([
     ['failover', 'Glossary glossary/failover'],
-    ['failover', 'Command crashLeader'],
+    ['failover', 'Command failover'],
     ['fsync', 'Glossary glossary/fsync'],
     ['fsync latency', 'Setting syncMicros'],
     ['snapshot', 'Scenario slow-follower'],
@@ -52,12 +58,60 @@ describe('the palette’s entries', () => {
     ['perfetto', 'Command export'],
     ['phantom', 'Lesson phantom'],
   ])('for “%s” have %s among the first five', (query, expected) => {
-    const first = rankMatches(ENTRIES, query).slice(0, 5);
-    expect(first.map(({ kind, id }) => `${kind} ${id}`)).toContain(expected);
+    expect(findFirst(5, query)).toContain(expected);
   });
 
   it.each(['what is a ballot', 'why no-op'])('for “%s” begin with a definition', (query) => {
-    expect(rankMatches(ENTRIES, query)[0]?.kind).toBe('Glossary');
+    expect(findFirst(1, query)[0]).toMatch(/^Glossary/);
+  });
+
+  it.each([
+    ['paxos vs raft', 'side-by-side'],
+    ['multi-paxos vs raft', 'relatives'],
+    ['persistent state', 'persist-first'],
+    ['pending requests', 'leader-dies'],
+    ['scalability', 'phase-one'],
+    ['phantom write', 'phantom'],
+    ['stale checkpoint', 'stale-checkpoint'],
+    ['sync bottleneck', 'sync-bottleneck'],
+    ['Which problem of plain Paxos is fixed by Multi-Paxos?', 'phase-one'],
+    ['Explain the optimisation of Phase 1', 'phase-one'],
+    ['The leader dies half-way through replication. What now?', 'leader-dies'],
+    ['Why is it important that the leader is stable?', 'stability'],
+    ['What is the purpose of checkpointing?', 'checkpoints'],
+    ['Remedies for a disk bottleneck', 'sync-bottleneck'],
+    ['How are changes of membership handled?', 'membership'],
+    ['Why is there no concurrency control?', 'race'],
+    ['Compare Raft with Multi-Paxos', 'relatives'],
+    ['What has to be persisted, and when?', 'persist-first'],
+    ['How do Spanner and Chubby extend it?', 'relatives'],
+    ['Basic Paxos versus Multi-Paxos', 'phase-one'],
+    ['How are truncation and gaps related?', 'checkpoints'],
+    ['A follower crashed and restarts', 'recovery'],
+    ['Why would a client have to retry?', 'retries'],
+    ['How does stability affect throughput?', 'stability'],
+    ['Blocking or background snapshots?', 'checkpoints'],
+    ['Why have a stable leader at all?', 'stability'],
+    ['Where do pending requests go when the leader dies?', 'leader-dies'],
+    ['Gains and risks of epoch batching', 'batching'],
+    ['diffrence between acepted and chosen', 'one-value'],
+    ['leader elec', 'elections'],
+  ])('for “%s” have the lesson %s among the first three', (query, id) => {
+    expect(findFirst(3, query)).toContain(`Lesson ${id}`);
+  });
+
+  it.each(COURSE_QUESTIONS)('for $ask have a lesson that teaches it among the first two', (question) => {
+    const lessons = findLessonsForQuestion(question, LESSONS).map(({ id }) => `Lesson ${id}`);
+    expect(findFirst(2, question.ask).filter((found) => lessons.includes(found))).not.toEqual([]);
+  });
+
+  it('for a command’s title begin with that command', () => {
+    for (const { id, title } of ENTRIES.filter(({ kind }) => kind === 'Command')) expect(findFirst(1, title)).toEqual([`Command ${id}`]);
+    expect(findFirst(1, 'crash the l')).toEqual(['Command crashLeader']);
+  });
+
+  it.each(['asdf qwer', 'best pizza in town', 'how do I bake a cake?', '?!'])('do not match “%s”', (query) => {
+    expect(findFirst(1, query)).toEqual([]);
   });
 
   it('are unique, and reach every drawer', () => {
@@ -107,6 +161,14 @@ describe('the palette', { timeout: 60_000 }, () => {
     expect([screen.getByText('No results').isConnected, field.getAttribute('aria-expanded')]).toEqual([true, 'false']);
     fireEvent.keyDown(field, { key: 'Escape' });
     await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Another field')));
+  });
+
+  it('shows the matching step and sentence of a lesson, and names a word that it did not find', async () => {
+    await searchFor('fencing token zebra');
+    const [first] = screen.getAllByRole('option');
+    expect(first!.textContent).toMatch(/Step 7: Chubby adds locks.*also known as a fencing token/);
+    expect(first!.querySelector('mark')!.textContent).toBe('fencing');
+    expect(screen.getByRole('dialog').textContent).toContain('Not found: zebra');
   });
 
   it('keeps the wording of built-in lessons in another notation', async () => {

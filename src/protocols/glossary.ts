@@ -12,6 +12,8 @@ export interface GlossaryEntry {
 const SHARED_TERMS: Readonly<Record<string, string>> = {
   applied: 'Executed by the state machine. Every node applies the same entries in log order.',
   branch: 'An alternative history of a run. An action in the past starts a new branch and keeps the old one.',
+  'Byzantine fault':
+    'A fault in which a node lies or behaves arbitrarily. The protocols in Synod do not tolerate it: they assume that every running node follows the rules.',
   candidate: 'A node that has started an election and is waiting for a quorum.',
   'check quorum': 'A rule that makes a leader step down when it stops hearing from a quorum.',
   'commit index': 'The position in the log up to which a node knows that every entry is final.',
@@ -19,6 +21,8 @@ const SHARED_TERMS: Readonly<Record<string, string>> = {
   'election timeout': 'How long a follower waits without hearing from a leader before it starts an election.',
   failover:
     'The replacement of a failed leader. A follower times out, wins an election, and completes the old leader’s unfinished entries.',
+  'fault tolerance':
+    'How many nodes can fail while the cluster keeps working. With majority quorums, 2f + 1 nodes tolerate f crashes: one of three, or two of five. Clusters usually have an odd number of nodes, because an even number tolerates no more crashes than one node fewer.',
   follower: 'A node that stores the entries that the leader sends.',
   fsync:
     'The system call that flushes written data to disk. A crash can lose data that is not yet synced, so a node waits for the fsync before it acknowledges a write.',
@@ -32,7 +36,8 @@ const SHARED_TERMS: Readonly<Record<string, string>> = {
     'The guarantee that every operation appears to take effect at one instant between its request and its reply. It rules out stale reads.',
   livelock:
     'A state in which nodes keep working but make no progress, as when dueling candidates keep preempting each other. Randomized timeouts end it.',
-  liveness: 'The property that the cluster eventually makes progress. Consensus provides it only while a quorum can communicate in time.',
+  liveness:
+    'The property that the cluster eventually makes progress. Consensus provides it only while a quorum can communicate in time. Without any bound on delays, no deterministic protocol can guarantee it if a node may crash (the FLP result).',
   'log compaction': 'Truncating old log entries once the state that they produced is saved on disk.',
   partition: 'A network failure that prevents some nodes from reaching others.',
   'pre-vote':
@@ -57,13 +62,20 @@ const protocolTerms = perVocabulary((): Readonly<Record<ProtocolName, Readonly<R
     acceptor: `The role that makes promises and ${byVocabulary('casts votes', 'accepts values')}. In Synod, each member is both an acceptor and a potential leader.`,
     [phrase('ballot')]:
       `${byVocabulary('A numbered', 'The number of an')} attempt to become the leader. 3.n2 is round 3 of node n2. ${phrase('Ballots')} are ordered by round, then by node, so 3.n2 is higher than 3.n1 and 2.n5.`,
+    'Basic Paxos': 'The consensus protocol that chooses a single value, in two phases. Each further value needs both phases again.',
     checkpoint:
       'A snapshot of the state machine at a slot. It replaces the log up to that slot, and a follower that is far behind installs one from another node.',
     chosen: `An entry is chosen when a quorum has ${phrase('voted for')} it ${phrase('in:ballot')} one ${phrase('ballot')}, even if no node knows that yet. A chosen entry never changes.`,
     gap: 'A slot that is still open although a later slot is in use. No entry after a gap can be applied until the gap is filled.',
+    'Multi-Paxos':
+      'Paxos for a log of commands. A leader runs Phase 1 once for all later slots, so each command needs only Phase 2: one round trip instead of the two of Basic Paxos.',
     'no-op': `An entry that does nothing. A new leader proposes a no-op to fill a gap for which its quorum reported no ${phrase('vote')}. Events and data exports abbreviate it as ∅.`,
+    'Phase 1': `The exchange of Prepare and Promise. It stops lower ${phrase('ballots')}, and tells the proposer which values may already be chosen.`,
+    'Phase 2': `The exchange of Accept and Accepted. The proposer must propose the value with the highest ${phrase('ballot')} that Phase 1 reported, and may use its own value only if there was none.`,
     Prepare: `The Phase 1 request, in which a candidate asks the nodes to promise its ${phrase('ballot')} and to report their ${phrase('votes')}.`,
     promise: `A node’s commitment not to ${phrase('vote:verb')} ${phrase('in:ballot')} any lower ${phrase('ballot')}, in any slot. The Promise message also reports the node’s earlier ${phrase('votes')}.`,
+    proposer:
+      'The role that runs both phases to get a value chosen by the acceptors. In Multi-Paxos, candidates and the leader are the proposers.',
     slot: 'A position in the replicated log.',
     [phrase('vote')]:
       `${byVocabulary('A node’s acceptance of an entry', 'An entry that a node has accepted')} for one slot ${phrase('in:ballot')} one ${phrase('ballot')}. ${phrase('A vote:counted')} counts only after the fsync.`,

@@ -117,8 +117,18 @@ export const PLAYBACK_COMMANDS = {
     shortcut: { key: 'End', group: 'Time', description: 'Go to the latest event' },
     run: seekToBranchTip,
   },
-  slower: { label: 'Decrease the speed', shortcut: { key: '[', group: 'Time', repeats: true }, run: () => changeSpeed(-1) },
-  faster: { label: 'Increase the speed', shortcut: { key: ']', group: 'Time', repeats: true }, run: () => changeSpeed(1) },
+  slower: {
+    label: 'Decrease the speed',
+    keywords: 'slow down playback',
+    shortcut: { key: '[', group: 'Time', repeats: true },
+    run: () => changeSpeed(-1),
+  },
+  faster: {
+    label: 'Increase the speed',
+    keywords: 'faster playback',
+    shortcut: { key: ']', group: 'Time', repeats: true },
+    run: () => changeSpeed(1),
+  },
   undo: {
     label: 'Undo the last action',
     icon: Undo2,

@@ -93,7 +93,7 @@ function HeaderMenus({ mode, isGuided }: { readonly mode: LayoutMode; readonly i
         icon={Search}
         label="Search"
         keys="palette"
-        tooltip="Find any action, setting or lesson."
+        tooltip="Ask a question, or find a command."
         onClick={() => runCommand('palette')}
       />
       <CommandMenu name="Share">

@@ -96,19 +96,23 @@ function waitForElement(
   check();
 }
 
-/** Focuses the element with this `data-key-target` once it is rendered. A field gets the text typed in the meantime, unless Esc cancels. */
+/** Focuses the element with this `data-key-target` once it is rendered. A field gets the keys typed in the meantime, unless Esc cancels. */
 export function focusWhenRendered(name: string, kind: 'field' | 'button'): void {
   let typed = '';
+  let isSubmitted = false;
   const bufferKey = (event: KeyboardEvent): boolean => {
     if (event.key === 'Escape' || kind === 'button') return false;
-    if (event.key.length > 1 || event.ctrlKey || event.metaKey || event.altKey) return true;
-    typed += event.key;
+    if (event.ctrlKey || event.metaKey || event.altKey) return true;
+    if (event.key === 'Enter' && typed !== '') isSubmitted = true;
+    else if (event.key === 'Backspace') typed = typed.slice(0, -1);
+    else if (event.key.length === 1) typed += event.key;
+    else return true;
     event.preventDefault();
     event.stopPropagation();
     return true;
   };
   const find = (): HTMLElement | null => document.querySelector(`[data-key-target="${name}"]`);
-  waitForElement(find, (target) => focusAndType(target, typed), bufferKey);
+  waitForElement(find, (target) => focusAndType(target, typed, isSubmitted), bufferKey);
 }
 
 /** Excludes secondary buttons, such as a slider's reset button. */
@@ -137,13 +141,14 @@ export function openDrawerAndFocus(drawer: DrawerName): void {
   focusWhenRendered(drawer, 'button');
 }
 
-function focusAndType(target: HTMLElement, text: string): void {
+function focusAndType(target: HTMLElement, text: string, isSubmitted: boolean): void {
   target.focus();
   if (!(target instanceof HTMLInputElement)) return;
   target.select();
   if (text === '') return;
   target.setRangeText(text, 0, target.value.length, 'end');
   target.dispatchEvent(new Event('input', { bubbles: true }));
+  if (isSubmitted) target.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
 }
 
 /** Moves focus to the next page region (an element with a `data-part` attribute), wrapping around. */

@@ -1,4 +1,6 @@
 // Collects everything that the command palette can find.
+import { once, withNotation } from '../../../base/index.ts';
+import { glossaryEntries } from '../../../protocols/glossary.ts';
 import { markupToPlainText } from '../../../core/markdown/markup.ts';
 import { LISTED_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
@@ -17,9 +19,8 @@ import { openBuiltInScenario } from '../../../ui/state/open-run.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { PATH_ITEMS } from '../../learn/model/learning-path.ts';
 import { openPathItem } from '../../learn/state/path-progress.ts';
-import { LESSON_TEXTS } from '../../lessons/model/texts.ts';
 import { resumeLesson } from '../../lessons/state/player.ts';
-import { GLOSSARY_PAGE_ID, guidePages } from '../../user-guide/model/guide-pages.ts';
+import { GLOSSARY_PAGE_ID, glossaryHeading, guidePages } from '../../user-guide/model/guide-pages.ts';
 import { openUserGuide } from '../../user-guide/state/guide-location.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import {
@@ -33,8 +34,9 @@ import {
 import { protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import { describeSetting, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { revealSetting } from '../../../ui/kit/focus.ts';
-import type { Searchable } from '../../../core/text-search/rank-matches.ts';
+import type { Searchable } from '../../../core/text-search/search-index.ts';
 import { currentMode, currentTerms } from '../../../ui/state/run-mode.ts';
+import { listLessonPassages, type PalettePassage } from './lesson-passages.ts';
 
 export interface PaletteEntry extends Searchable {
   /** Unique among the entries of one kind. */
@@ -42,6 +44,9 @@ export interface PaletteEntry extends Searchable {
   readonly kind: 'Command' | 'Setting' | 'Scenario' | 'Lesson' | 'Exercise' | 'Assignment' | 'Glossary' | 'Guide';
   /** The command whose keyboard shortcut the entry shows. */
   readonly command?: CommandId;
+  /** The page that contains a section of the guide. */
+  readonly location?: string;
+  readonly passages?: readonly PalettePassage[];
   readonly disabled?: boolean;
   readonly run: () => void;
 }
@@ -49,7 +54,7 @@ export interface PaletteEntry extends Searchable {
 /** Commands that only make sense as key presses. */
 const KEYBOARD_ONLY_COMMANDS: readonly CommandId[] = ['palette', 'clear', 'panels'];
 
-/** Lists the entries for the open run. Among equally good matches, earlier entries rank first. */
+/** Lists the entries for the open run. Among entries with the same title, earlier ones rank first. */
 export const listPaletteEntries = (): readonly PaletteEntry[] => [
   ...listCommandEntries(),
   ...listSettingEntries(),
@@ -95,22 +100,24 @@ const listPathEntries = (): readonly PaletteEntry[] =>
     title: item.title,
     keywords: item.id,
     description: item.description,
-    details: LESSON_TEXTS.get(item.id) ?? '',
+    passages: item.kind === 'Lesson' ? listLessonPassages(item.lesson) : [],
     run: () => void (item.kind === 'Lesson' ? resumeLesson(item.lesson) : openPathItem(item)),
   }));
 
 /** Lists each glossary term and each section of the user guide. */
-const listGuideEntries = (): readonly PaletteEntry[] =>
-  guidePages().flatMap((page) =>
+const listGuideEntries = once((): readonly PaletteEntry[] => {
+  const termByHeading = new Map(withNotation({}, glossaryEntries).map((entry) => [glossaryHeading(entry), entry.term]));
+  return guidePages().flatMap((page) =>
     page.sections.map(({ heading, anchor, body, level }): PaletteEntry => {
       const id = `${page.id}/${anchor}`;
       const text = markupToPlainText(body);
-      const run = (): void => openUserGuide(id);
-      return page.id === GLOSSARY_PAGE_ID && level > 1
-        ? { id, kind: 'Glossary', title: heading, description: text, run }
-        : { id, kind: 'Guide', title: heading, description: level > 1 ? page.title : '', details: text, run };
+      const section = { id, title: heading, run: (): void => openUserGuide(id) };
+      if (level === 1) return { ...section, kind: 'Guide', details: text };
+      if (page.id === GLOSSARY_PAGE_ID) return { ...section, kind: 'Glossary', name: termByHeading.get(heading)!, description: text };
+      return { ...section, kind: 'Guide', location: page.title, keywords: page.title, details: text };
     }),
   );
+});
 
 // Palette entries for the settings. Choosing one opens its drawer and focuses its control.
 
@@ -127,9 +134,8 @@ function listSettingEntries(): readonly PaletteEntry[] {
         id: name,
         kind: 'Setting',
         title: configFieldLabel(name, terms),
-        keywords: option,
+        keywords: `${option} ${group} ${part}`,
         description: describeSetting(name, config),
-        details: `${group} ${part}`,
         run: () => revealSetting(group, controlOf(name)),
       };
     });

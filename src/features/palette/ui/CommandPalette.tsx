@@ -3,30 +3,31 @@ import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type R
 import { Search, X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { pluralize, verbatim } from '../../../base/index.ts';
-import { rankMatches } from '../../../core/text-search/rank-matches.ts';
+import { MAX_QUERY_LENGTH } from '../../../core/text-search/parse-query.ts';
+import { highlightMatches } from '../../../core/text-search/snippet.ts';
 import { ToolButton } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { captureFocusChain, restoreFocus } from '../../../ui/kit/focus.ts';
 import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
-import { listPaletteEntries, type PaletteEntry } from '../state/palette-entries.ts';
+import { listPaletteEntries } from '../state/palette-entries.ts';
+import { searchPalette, type PaletteResult, type PaletteResults } from '../state/search-palette.ts';
 import { hideTooltip } from '../../../ui/kit/Tooltip.tsx';
 import { notateForOtherRun } from '../../../ui/state/other-run-notation.ts';
 import '../../../ui/kit/dialog.css';
 import './palette.css';
 
-const MAX_RESULTS = 50;
 const PAGE_SIZE = 6;
 const MOVE_BY_KEY: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1, PageDown: PAGE_SIZE, PageUp: -PAGE_SIZE };
 
 export function CommandPalette(): ReactNode {
   useEffect(hideTooltip, []);
   const [returnFocus] = useState(() => captureFocusChain(document.body));
-  const chosen = useRef<PaletteEntry | null>(null);
-  const choose = (entry: PaletteEntry): void => {
-    if (entry.disabled === true) return;
-    chosen.current = entry;
+  const chosen = useRef<PaletteResult | null>(null);
+  const choose = (result: PaletteResult): void => {
+    if (result.entry.disabled === true) return;
+    chosen.current = result;
     closeDialog();
   };
   // The entry runs after focus has been restored, so that it can move focus to a drawer or to another dialog.
@@ -48,14 +49,15 @@ export function CommandPalette(): ReactNode {
   );
 }
 
-function PaletteSearch({ onChoose }: { readonly onChoose: (entry: PaletteEntry) => void }): ReactNode {
+function PaletteSearch({ onChoose }: { readonly onChoose: (result: PaletteResult) => void }): ReactNode {
   const listId = useId();
   const [entries] = useState(listPaletteEntries);
   const [{ query, activeIndex }, setSearch] = useState({ query: '', activeIndex: 0 });
-  const matches = useMemo(() => rankMatches(entries, query), [entries, query]);
-  const results = matches.slice(0, MAX_RESULTS);
+  const matches = useMemo(() => searchPalette(entries, query), [entries, query]);
+  const { results } = matches;
   const active = results[activeIndex];
-  const activeId = `${listId}-${active?.kind}-${active?.id}`;
+  const optionIdOf = ({ entry }: PaletteResult): string => `${listId}-${entry.kind}-${entry.id}`;
+  const activeId = active === undefined ? '' : optionIdOf(active);
   useEffect(() => {
     document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
   }, [activeId, query]);
@@ -80,7 +82,8 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (entry: PaletteEntry) 
           aria-controls={listId}
           aria-activedescendant={active && activeId}
           data-key-target="palette"
-          placeholder="Search commands, settings, scenarios, lessons…"
+          placeholder="Ask a question, or find a command"
+          maxLength={MAX_QUERY_LENGTH}
           autoComplete="off"
           autoCapitalize="none"
           spellCheck={false}
@@ -92,35 +95,40 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (entry: PaletteEntry) 
         <ToolButton icon={X} label="Close" onClick={closeDialog} />
       </div>
       <ul id={listId} role="listbox" aria-label="Results" className="palette-results" tabIndex={-1} hidden={active === undefined}>
-        {results.map((entry, index) => (
+        {results.map((result, index) => (
           <li
-            key={`${entry.kind}-${entry.id}`}
-            id={`${listId}-${entry.kind}-${entry.id}`}
+            key={optionIdOf(result)}
+            id={optionIdOf(result)}
             role="option"
-            data-kind={entry.kind}
-            aria-selected={entry === active}
-            aria-disabled={entry.disabled}
+            data-kind={result.entry.kind}
+            aria-selected={result === active}
+            aria-disabled={result.entry.disabled}
             onMouseDown={(event) => event.preventDefault()}
-            onMouseMove={() => entry !== active && setSearch({ query, activeIndex: index })}
-            onClick={() => onChoose(entry)}
+            onMouseMove={() => result !== active && setSearch({ query, activeIndex: index })}
+            onClick={() => onChoose(result)}
           >
-            <EntrySummary entry={entry} />
+            <ResultSummary result={result} />
           </li>
         ))}
       </ul>
-      {active === undefined && <EmptyState title="No results" text="Try fewer words, or a term such as failover, fsync or snapshot." />}
+      {active === undefined && (
+        <EmptyState title="No results" text="Try other words, or a question such as “What happens if the leader crashes?”" />
+      )}
       <footer className="palette-footer">
-        <Status skipInitial>{describeCount(matches.length)}</Status>
+        <Status skipInitial>{describeResults(matches)}</Status>
         <span className="palette-keys">↑ ↓ to select · Enter to open · Esc to close</span>
       </footer>
     </>
   );
 }
 
-function EntrySummary({ entry: { title, description = '', kind, command, disabled } }: { readonly entry: PaletteEntry }): ReactNode {
+function ResultSummary({ result: { entry, location, snippet, stemScores } }: { readonly result: PaletteResult }): ReactNode {
+  const { title, kind, command, disabled } = entry;
   // Lessons and the user guide keep their own wording in every notation.
   const display = (text: string): string =>
     kind === 'Lesson' || kind === 'Guide' ? verbatim(text) : kind === 'Scenario' || kind === 'Assignment' ? notateForOtherRun(text) : text;
+  const highlight = (source: string): ReactNode =>
+    highlightMatches(source, stemScores).map(({ text, isMatch }, i) => (isMatch ? <mark key={i}>{display(text)}</mark> : display(text)));
   return (
     <>
       <span className="palette-title">{display(title)}</span>
@@ -128,13 +136,17 @@ function EntrySummary({ entry: { title, description = '', kind, command, disable
         {command !== undefined && <KeyHint shortcut={command} />}
         <span>{disabled === true ? 'Unavailable' : kind}</span>
       </span>
-      {description !== '' && description !== title && <span className="palette-description">{display(description)}</span>}
+      {location !== undefined && <span className="palette-location">{highlight(location)}</span>}
+      {snippet !== '' && snippet !== title && <span className="palette-description">{highlight(snippet)}</span>}
     </>
   );
 }
 
-const describeCount = (count: number): string =>
-  count > MAX_RESULTS ? `First ${MAX_RESULTS} of ${count} results` : pluralize(count, 'result');
+function describeResults({ results, matchCount, unknownWords }: PaletteResults): string {
+  const count = matchCount > results.length ? `First ${results.length} of ${matchCount} results` : pluralize(matchCount, 'result');
+  if (matchCount === 0 || unknownWords.length === 0) return count;
+  return `${count}. Not found: ${verbatim(unknownWords.join(', '))}`;
+}
 
 /** Arrow keys wrap around. Page keys stop at the ends of the list. */
 function moveIndex(index: number, move: number, count: number): number {

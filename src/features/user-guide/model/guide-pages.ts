@@ -82,8 +82,8 @@ function rewriteLinks(blocks: readonly MarkdownTokenNode[], pageId: string): voi
   }
 }
 
-const glossaryHeading = ({ term, protocol }: GlossaryEntry): string =>
-  protocol === undefined ? term : `${term} (${termsOf({ protocol }).family})`;
+export const glossaryHeading = ({ term, protocol }: GlossaryEntry): string =>
+  protocol === undefined || term.includes(termsOf({ protocol }).family) ? term : `${term} (${termsOf({ protocol }).family})`;
 
 const glossaryMarkdown = (): string =>
   ['# Glossary', ...withNotation({}, glossaryEntries).map((entry) => `## ${glossaryHeading(entry)}\n${entry.definition}`)].join('\n\n');

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { Play, RotateCcw, Table2 } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
 import { LISTED_SCENARIOS, describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { MAX_QUERY_LENGTH } from '../../../core/text-search/parse-query.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { openBuiltInScenario } from '../../state/open-run.ts';
 import { openDialog } from '../../state/ui-state.ts';
@@ -12,7 +13,7 @@ import { TextField } from '../../kit/Field.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { ListCard, TextList } from '../../kit/Lists.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { filterBuiltInScenarios, groupBuiltInScenarios } from './find-scenarios.ts';
+import { groupBuiltInScenarios, searchBuiltInScenarios } from './find-scenarios.ts';
 import './start.css';
 import { startPlayback } from '../../state/playback.ts';
 import { notateForOtherRun } from '../../state/other-run-notation.ts';
@@ -20,7 +21,7 @@ import { notateForOtherRun } from '../../state/other-run-notation.ts';
 export function ScenariosDrawer() {
   const [search, setSearch] = useState('');
   const title = useRunState((s) => s.run?.title ?? '');
-  const found = filterBuiltInScenarios(LISTED_SCENARIOS, search);
+  const found = searchBuiltInScenarios(search);
   const isSearching = search.trim() !== '';
   const sections = isSearching && found.length > 0 ? [{ group: 'Best matches', scenarios: found }] : groupBuiltInScenarios(found);
   return (
@@ -30,6 +31,7 @@ export function ScenariosDrawer() {
           label="Search scenarios"
           bare
           placeholder={`Search ${LISTED_SCENARIOS.length} scenarios`}
+          maxLength={MAX_QUERY_LENGTH}
           value={search}
           onChange={(e) => setSearch(e.target.value)}
         />
@@ -40,7 +42,7 @@ export function ScenariosDrawer() {
       {found.length === 0 && (
         <EmptyState
           title="No matching scenarios"
-          text="Try fewer words, or a term such as failover, fsync or snapshot."
+          text="Try other words, or a term such as failover, fsync or snapshot."
           action={
             <Button size="sm" onClick={() => setSearch('')}>
               Show all scenarios

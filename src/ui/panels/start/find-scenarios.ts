@@ -1,18 +1,20 @@
-import { groupBy } from '../../../base/index.ts';
-import { describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
-import { rankMatches, type Searchable } from '../../../core/text-search/rank-matches.ts';
+import { groupBy, perVocabulary } from '../../../base/index.ts';
+import { describeBuiltInScenario, LISTED_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { SearchIndex, type SearchDocument } from '../../../core/text-search/search-index.ts';
 
-export function toSearchableScenario(scenario: BuiltInScenario): Searchable {
-  const { title, description } = describeBuiltInScenario(scenario);
-  return { title, keywords: scenario.id, description, details: [scenario.group, ...scenario.suggestions].join(' ') };
+export function toSearchableScenario(scenario: BuiltInScenario): SearchDocument {
+  const { title, description, suggestions } = describeBuiltInScenario(scenario);
+  return { title, keywords: `${scenario.id} ${scenario.group}`, description, details: suggestions.join('\n') };
 }
 
-/** Returns the scenarios that match the query, best first. An empty query matches all. */
-export const filterBuiltInScenarios = (scenarios: readonly BuiltInScenario[], query: string): readonly BuiltInScenario[] =>
-  rankMatches(
-    scenarios.map((scenario) => ({ ...toSearchableScenario(scenario), scenario })),
-    query,
-  ).map(({ scenario }) => scenario);
+const scenarioIndex = perVocabulary(() => new SearchIndex(LISTED_SCENARIOS.map(toSearchableScenario)));
+
+/** Returns the listed scenarios that match the query, best first. A blank query matches all. */
+export function searchBuiltInScenarios(query: string): readonly BuiltInScenario[] {
+  if (query.trim() === '') return LISTED_SCENARIOS;
+  const { hits } = scenarioIndex().search(query);
+  return hits.map(({ itemIndex }) => LISTED_SCENARIOS[itemIndex]!);
+}
 
 export const groupBuiltInScenarios = (
   scenarios: readonly BuiltInScenario[],

@@ -3,7 +3,7 @@ import { LISTED_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
-import { filterBuiltInScenarios, groupBuiltInScenarios } from './find-scenarios.ts';
+import { groupBuiltInScenarios, searchBuiltInScenarios } from './find-scenarios.ts';
 import { formatSimulationStatus } from './describe-status.ts';
 import { suggestNextAction } from './suggest.ts';
 
@@ -120,10 +120,9 @@ describe('the built-in scenarios', () => {
     text: '',
   });
   const scenarios = [scenario('A slow disk', 'Disks'), scenario('Duel', 'Leaders'), scenario('Torn', 'Disks')];
-  it('match when any of their fields contain all search words', () => {
-    expect(filterBuiltInScenarios(scenarios, '').length).toBe(3);
-    expect(filterBuiltInScenarios(scenarios, 'disk CRASH').map((w) => w.title)).toEqual(['A slow disk', 'Torn']);
-    expect(filterBuiltInScenarios(scenarios, 'nothing')).toEqual([]);
+  it('all match a blank query, and none matches nonsense', () => {
+    expect(searchBuiltInScenarios(' ')).toEqual(LISTED_SCENARIOS);
+    expect(searchBuiltInScenarios('zebra')).toEqual([]);
   });
   it.each([
     ['failover', /^failover$/],
@@ -131,10 +130,10 @@ describe('the built-in scenarios', () => {
     ['snapshot', /^(narrow-link|slow-follower)$/],
     ['install', /^(narrow-link|slow-follower)$/],
     ['InstallSnapshot', /^(narrow-link|slow-follower)$/],
-    ['split-brain', /^minority-leader$/],
+    ['split-brain', /^(minority-leader|disjoint-quorums)$/],
     ['livelock', /^livelock$/],
-    ['dueling', /^livelock$/],
-    ['duelling', /^livelock$/],
+    ['dueling', /^(livelock|ballot-takeover)$/],
+    ['duelling', /^(livelock|ballot-takeover)$/],
     ['linearizability', /^read-asks-nobody$/],
     ['reconfiguration', /^members-/],
     ['compaction', /^slow-follower$/],
@@ -142,9 +141,10 @@ describe('the built-in scenarios', () => {
     ['prevote', /^chain$/],
     ['WAL', /^(torn-write|slow-minority|checkpoint-recovery)$/],
     ['exactly once', /retr/],
+    ['what happens when the dsik is full?', /^disk-full$/],
     ['gc pause', /^paused$/],
   ])('rank a relevant scenario first for “%s”', (query, id) => {
-    expect(filterBuiltInScenarios(LISTED_SCENARIOS, query)[0]?.id).toMatch(id);
+    expect(searchBuiltInScenarios(query)[0]?.id).toMatch(id);
   });
   it('are grouped', () => {
     expect(groupBuiltInScenarios(scenarios).map((g) => [g.group, g.scenarios.length])).toEqual([
