@@ -4,6 +4,7 @@ import 'fake-indexeddb/auto';
 import { EditorView } from '@codemirror/view';
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { RULE_PROPERTIES } from '../core/rule-code/properties.ts';
 import { REFERENCE_FUNCTIONS, REFERENCE_SOURCE } from '../core/rule-code/reference.ts';
 import { withRuleCode } from '../core/scenario/rule-code.ts';
 import { initContentStore, lessonContentStore } from '../features/lessons/state/content.ts';
@@ -161,8 +162,28 @@ it('leads through a level with one primary action at a time, and on to the endin
   await act(() => openLadder());
   await click('Finish');
   await screen.findByRole('button', { name: 'Run in a cluster' });
-  expect(primaryActions()).toEqual(['Run in a cluster']);
+  expect(primaryActions()).toEqual(['Try to break it']);
   expect(useUiState.getState().lessons[LADDER_ID]?.done).toBe(true);
+  await click('Show your code');
+  expect(await shownCode()).toBe(REFERENCE_SOURCE);
+  await click('Why it is safe');
+  await click('Try to break it');
+  await waitFor(() => expect(useUiState.getState().drawer).toBe('search'));
+  expect(currentFrame().config.rules?.source).toBe(REFERENCE_SOURCE);
+});
+
+it.each([
+  ['a hint', () => click('Hint')],
+  ['a failed attempt', () => check(NAIVE_SOURCE.replace('>= size', '=== size'))],
+])('states the rule of a level only after %s', async (_, reveal) => {
+  const rule = RULE_PROPERTIES['chosen-when-enough'].description;
+  await act(() => openLadder());
+  await check(`${NAIVE_SOURCE}\n`);
+  await waitFor(() => expect(document.body.textContent).toContain('Your isChosen goes wrong'));
+  expect(resultText()).toContain('ballot 101 is 1.n1');
+  expect(document.body.textContent).not.toContain(rule);
+  await reveal();
+  expect(resultText()).toContain(rule);
 });
 
 it('gives an assignment its own draft, and returns to its run', async () => {

@@ -8,6 +8,8 @@ export interface RuleCode {
   readonly source: string;
   /** The IDs of the properties whose violations get a step. All of them if absent. */
   readonly focus?: readonly string[];
+  /** In an exercise, the step of a wrong call does not state the rule that the call violates. */
+  readonly isExercise?: true;
 }
 
 /** `round * 100 + node`, so that `<` compares ballots. 0 means none. */

@@ -39,13 +39,19 @@ export interface MissedWrite {
   readonly write: ClientCommand;
 }
 
+/** A command that is chosen in the slot. */
+export interface LoggedCommand {
+  readonly command: ClientCommand;
+  readonly slot: Slot;
+}
+
 export interface RuleCodeClaims {
   /** The run's code defines exactly these functions. */
   'uses-code': { functions: readonly RuleFunctionName[] };
   /** The event makes this call. It `isWrong` if it violates a property in the run's focus. */
   'rule-call': StepCall;
-  /** The event makes this call, which violates the property. */
-  'rule-broken': NodeCall & { property: RulePropertyId };
+  /** The event makes this call, which violates the property. The text `omitsRule` if the run is an exercise. */
+  'rule-broken': NodeCall & { property: RulePropertyId; omitsRule?: true };
   /** As `rule-broken`, and an earlier call has violated the property too. */
   'rule-broken-again': NodeCall & { property: RulePropertyId };
   /** The next event cannot be executed, because the code fails in this way. */
@@ -80,6 +86,13 @@ export interface RuleCodeClaims {
   stalled: object;
   /** The claim `missed-write` was true when the command got its reply. */
   'write-was-missed': MissedWrite;
+  /**
+   * Apart from duplicates, `write` is the last write to the key before the read in the chosen log, but the read has not returned its value.
+   * Between the two, the replying node has executed the `repeated` write to that key again.
+   */
+  'read-contradicts-log': { read: LoggedCommand; write: LoggedCommand; repeated: LoggedCommand | null };
+  /** The command has no reply, and no running node treats its slot as chosen. */
+  'choice-unnoticed': LoggedCommand;
   /** The run has no later input, and this is its first violation so far. `repeated` is as in the claim `violation`. */
   'run-ended': { violation: Violation | null; repeated?: ClientCommand };
 }

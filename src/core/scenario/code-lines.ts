@@ -6,12 +6,13 @@ const JSON_STRING = /^"([^"\\\p{Cc}]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"$/u;
 /** Characters that an editor or the cleaning of imported text could change. */
 const FRAGILE_CHARACTERS = /(?!\t)[\p{Cc}\p{Cs}\u2028\u2029\ufeff\ufffd]/gu;
 
-/** Reads `api=1`, and optionally `focus` with the IDs of properties. */
+/** Reads `api=1`, optionally `exercise`, and optionally `focus` with the IDs of properties. */
 export function takeRulesOptions(words: TokenReader): string {
   words.require('api=1', 'api=1');
-  if (words.done) return 'api=1';
+  const options = words.takeIf('exercise') ? 'api=1 exercise' : 'api=1';
+  if (words.done) return options;
   words.require('focus', 'focus, or the end of the line');
-  return `api=1 focus ${words.rest()}`.trimEnd();
+  return `${options} focus ${words.rest()}`.trimEnd();
 }
 
 /** Reads the rest of a `code` line with its spaces. */
@@ -31,13 +32,20 @@ function encodeLine(line: string): string {
 
 /** Combines the texts of a `rules` line and its `code` lines. */
 export function assembleRuleCode(options: string, codeTexts: readonly string[]): RuleCode {
-  const [, focusKeyword, ...focus] = options.split(' ');
-  return { api: 1, source: codeTexts.map(decodeLine).join('\n'), ...(focusKeyword !== undefined && { focus }) };
+  const words = options.split(' ');
+  const isExercise = words[1] === 'exercise';
+  const [focusKeyword, ...focus] = words.slice(isExercise ? 2 : 1);
+  return {
+    api: 1,
+    source: codeTexts.map(decodeLine).join('\n'),
+    ...(focusKeyword !== undefined && { focus }),
+    ...(isExercise && { isExercise }),
+  };
 }
 
 export function printRuleCode(rules: RuleCode | undefined): string[] {
   if (rules === undefined) return [];
   const focus = rules.focus === undefined ? [] : ['focus', ...rules.focus];
   const code = rules.source.split('\n').map((line) => `code ${encodeLine(line)}`.trimEnd());
-  return [[`rules api=${rules.api}`, ...focus].join(' '), ...code];
+  return [[`rules api=${rules.api}`, ...(rules.isExercise ? ['exercise'] : []), ...focus].join(' '), ...code];
 }

@@ -5,7 +5,7 @@ import { hasRuleCode } from '../syntax/has-rule-code.ts';
 import { normalizeImportedText } from './clean-text.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
-import { withRuleCode } from './rule-code.ts';
+import { asExercise, withRuleCode } from './rule-code.ts';
 import { readScenario, writeScenarioJson, writeScenarioText } from './scenario-json.ts';
 
 const valueOf = <T>(result: Result<T>): T => (result.ok ? result.value : expect.fail(result.error));
@@ -24,19 +24,25 @@ const sources = fc.string({ unit: fc.oneof(fc.constantFrom(...PIECES), fc.string
 
 it('keeps any source exactly, in the text form, the JSON form and an imported file', { tags: ['slow'] }, () => {
   fc.assert(
-    fc.property(sources, fc.constantFrom(undefined, [], ['a-b', 'c']), (source, focus) => {
-      const text = withRuleCode(withRuleCode('title A\ncluster 3\nrun 1ms', 'earlier\ncode'), source, focus);
-      const scenario = valueOf(parseScenario(text));
-      const written = [
-        writeScenarioJson(scenario),
-        valueOf(writeScenarioText(scenario)),
-        printRunHeader({ config: scenario.config }).join('\n'),
-      ];
-      for (const form of [text, text.replaceAll('\n', ' \r\n'), ...written]) {
-        expect(hasRuleCode(form)).toBe(true);
-        expect(valueOf(readScenario(normalizeImportedText(form))).config.rules).toEqual({ api: 1, source, focus });
-      }
-    }),
+    fc.property(
+      sources,
+      fc.constantFrom(undefined, [], ['a-b', 'exercise']),
+      fc.constantFrom(undefined, true),
+      (source, focus, isExercise) => {
+        const plain = withRuleCode(withRuleCode('title A\ncluster 3\nrun 1ms', 'earlier\ncode'), source, focus);
+        const text = isExercise ? asExercise(plain) : plain;
+        const scenario = valueOf(parseScenario(text));
+        const written = [
+          writeScenarioJson(scenario),
+          valueOf(writeScenarioText(scenario)),
+          printRunHeader({ config: scenario.config }).join('\n'),
+        ];
+        for (const form of [text, text.replaceAll('\n', ' \r\n'), ...written]) {
+          expect(hasRuleCode(form)).toBe(true);
+          expect(valueOf(readScenario(normalizeImportedText(form))).config.rules).toEqual({ api: 1, source, focus, isExercise });
+        }
+      },
+    ),
     { numRuns: 300 },
   );
 });

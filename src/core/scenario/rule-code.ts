@@ -7,3 +7,6 @@ export function withRuleCode(scenario: string, source: string, focus?: readonly 
   const afterCluster = lines.findIndex((line) => /^\s*cluster\s/.test(line)) + 1;
   return lines.toSpliced(afterCluster, 0, ...printRuleCode({ api: 1, source, ...(focus && { focus }) })).join('\n');
 }
+
+/** Marks the code of a scenario from `withRuleCode` as an exercise. The scenario loses its description, which may state the rule. */
+export const asExercise = (scenario: string): string => scenario.replace(/^about .*\n/gm, '').replace(/^rules api=1/m, '$& exercise');

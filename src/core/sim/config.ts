@@ -130,9 +130,12 @@ export function findRuleCodeConfigError(config: WorldConfig): string | null {
 export const describeRuleCodeConflict = (feature: string): string => `A run with rule code cannot have ${feature}.`;
 
 function checkRuleCode(value: unknown): Result<unknown> {
-  const { api, source, focus = [], ...others } = (value ?? {}) as Record<string, unknown>;
+  const { api, source, focus = [], isExercise = true, ...others } = (value ?? {}) as Record<string, unknown>;
   const isFocusValid = Array.isArray(focus) && focus.every((id) => typeof id === 'string' && /^[\w-]+$/.test(id));
-  if (value === undefined || (api === 1 && typeof source === 'string' && isFocusValid && Object.keys(others).length === 0))
+  if (
+    value === undefined ||
+    (api === 1 && typeof source === 'string' && isFocusValid && isExercise === true && Object.keys(others).length === 0)
+  )
     return ok(value);
   return errorResult(`rules is ${quoteValue(value)}; expected {"api": 1, "source": "…"}.`);
 }

@@ -74,7 +74,7 @@ function currentSyntax(): string[] {
     ...new Set([
       ...paths,
       ...fields,
-      'config.rules: api 1, source, focus',
+      'config.rules: api 1, source, focus, isExercise',
       ...allRuleSwitches().map((name) => `config.switches = ${name}`),
     ]),
   ].sort();

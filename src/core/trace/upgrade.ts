@@ -30,7 +30,7 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
     ruleSwitch('retry-fsync'),
     setting('rules'),
   ],
-  8: [field('storyId'), field('introduction'), field('lectureEnd'), ruleSwitch('skip-no-op')],
+  8: [field('storyId'), field('introduction'), field('lectureEnd'), field('isExercise'), ruleSwitch('skip-no-op')],
 };
 
 function listSyntax(line: JsonObject): readonly string[] {
@@ -43,6 +43,7 @@ function listSyntax(line: JsonObject): readonly string[] {
   if (isJsonObject(input) && input['kind'] === 'break-rule') syntax.push(ruleSwitch(String(input['name'])));
   if (isJsonObject(question) && Object.hasOwn(question, 'hide')) syntax.push(field('hide'));
   if (!isJsonObject(config)) return syntax;
+  if (isJsonObject(config['rules']) && Object.hasOwn(config['rules'], 'isExercise')) syntax.push(field('isExercise'));
   const switches = Array.isArray(config['switches']) ? config['switches'].filter((name) => typeof name === 'string') : [];
   return [...syntax, ...Object.keys(config).map(setting), ...switches.map(ruleSwitch)];
 }

@@ -52,6 +52,8 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'start',
   'missed-write',
   'stale-read',
+  'read-contradicts-log',
+  'choice-unnoticed',
   'chosen-late',
   'rule-skipped',
   'follows',

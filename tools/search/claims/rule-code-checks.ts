@@ -1,12 +1,14 @@
 // Checks of the claims about a run with rule code. A call is checked against the event's notes, and is executed again.
+import type { Command } from '../../../src/consensus/index.ts';
 import { RULE_FUNCTION_NAMES, type RuleCall, type RuleProgram } from '../../../src/consensus/rule-code.ts';
 import { compileRules } from '../../../src/consensus/rule-sandbox.ts';
-import type { NodeCall, RuleCodeClaims } from '../../../src/core/claims/rule-code-claims.ts';
+import type { LoggedCommand, NodeCall, RuleCodeClaims } from '../../../src/core/claims/rule-code-claims.ts';
 import { judgeCall } from '../../../src/core/rule-code/judge-call.ts';
+import { isSameCommand } from '../../../src/core/steps/step-context.ts';
 import { ensureBallotEnds, ensureBallotStarts, ensureFirstChoice, ensureLearns, ensureRequest, forEachAction } from './action-checks.ts';
 import { ensure, ensureEqual, ensureList, isEqual, range, reject } from './ensure.ts';
 import { LOSS_CHECKS } from './loss-checks.ts';
-import { hasRole, knownEntryOf, voteOf } from './nodes.ts';
+import { hasRole, knownEntryOf, knowsChosen, voteOf } from './nodes.ts';
 import { decisionOf, firstChoiceOf, wantedBy } from './one-value-facts.ts';
 import type { RunEvent } from './run-record.ts';
 import { entriesIn, includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
@@ -39,6 +41,17 @@ const ensureNoLaterInput = ({ run, count }: Scene): void =>
     'the run has a later input',
   );
 
+function listChosenCommands(scene: Scene, slot: number): readonly Command[] {
+  const { entry } = firstChoiceOf(scene, slot) ?? reject(`slot ${slot} is not chosen`);
+  return entry.type === 'commands' ? entry.commands : [];
+}
+
+const ensureLogged = ({ command, slot }: LoggedCommand, scene: Scene): void =>
+  ensure(
+    listChosenCommands(scene, slot).some((each) => isSameCommand(each, scene.command(command))),
+    'the command is not chosen in that slot',
+  );
+
 export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
   'uses-code': ({ functions }, scene) =>
     ensureEqual(
@@ -55,6 +68,7 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
   'rule-broken'(claim, scene) {
     ensureCall(claim, scene.eventOf(claim));
     ensure(violatedBy(claim.call, scene).includes(claim.property), 'the call does not violate that property');
+    ensureEqual(claim.omitsRule, scene.run.header.config.rules!.isExercise, 'omission of the rule');
   },
   'rule-broken-again'(claim, scene) {
     const then = scene.eventOf(claim);
@@ -168,6 +182,39 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
     ensure(scene.isAnswered(command), 'the command has no reply');
     const { event } = command.answer!;
     LOSS_CHECKS['missed-write']({ ...claim, kind: 'missed-write', isLost: false, events: [event] }, scene.after(event));
+  },
+  'read-contradicts-log'(claim, scene) {
+    const { read, write, repeated } = claim;
+    scene.ensureSupport(claim);
+    for (const logged of [read, write]) ensureLogged(logged, scene);
+    const { result, reply } = scene.command(read.command).answer ?? reject('the read has no reply');
+    const { key } = read.command.operation;
+    const log = range(1, read.slot).flatMap((slot) => listChosenCommands(scene, slot));
+    const earlier = log.slice(
+      0,
+      log.findIndex((command) => isSameCommand(command, read.command)),
+    );
+    const originals = earlier.filter((a, i) => !earlier.slice(0, i).some((b) => b.session === a.session && b.sequence >= a.sequence));
+    const latest = originals.findLast(({ operation }) => operation.op !== 'get' && operation.key === key) ?? reject('the log has no write');
+    ensure(isSameCommand(latest, write.command), 'another write is the last one');
+    ensure(latest.operation.op === 'put' && latest.operation.value !== result.value, 'the read returns that write');
+    if (repeated === null) return;
+    ensureLogged(repeated, scene);
+    ensure(
+      repeated.command.operation.key === key && write.slot <= repeated.slot && repeated.slot <= read.slot,
+      'it is unrelated to the read',
+    );
+    const executions = scene.run.executions.onNode(reply.from, reply.sentIn + 1).filter((x) => isSameCommand(x, repeated.command));
+    ensure(
+      executions.slice(1).some(({ slot }) => slot === repeated.slot),
+      'that command is not executed again',
+    );
+  },
+  'choice-unnoticed'(claim, scene) {
+    scene.ensureSupport(claim);
+    ensureLogged(claim, scene);
+    ensure(!scene.isAnswered(scene.command(claim.command)), 'the command has a reply');
+    ensure(!scene.nodes.some((node) => node.status === 'up' && knowsChosen(node, claim.slot)), 'a node treats the slot as chosen');
   },
   'run-ended'(claim, scene) {
     const { violation } = scene.run;

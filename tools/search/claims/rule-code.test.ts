@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../src/base/tier-testing.ts';
 import { REFERENCE_SOURCE } from '../../../src/core/rule-code/reference.ts';
 import { RULE_CASES } from '../../../src/core/rule-code/testdata/cases.ts';
-import { LEVELS, NAIVE_SOURCE, startingSource } from '../../../src/features/rule-editor/model/ladder/levels.ts';
+import { findLevel, LEVELS, NAIVE_SOURCE, startingSource } from '../../../src/features/rule-editor/model/ladder/levels.ts';
 import { loadRuleSandbox } from '../../../src/runtime/sandbox/load-sandbox.ts';
 import { checkPlantedErrors, checkRun, scenarioToRun, type RunResult } from './check-run.ts';
 import { makeRandomOneValueRun } from './one-value-runs.ts';
@@ -67,6 +67,16 @@ it('rejects every planted error in a call and in the actions around it', { tags:
   );
   for (const kind of ['rule-broken', 'rule-call', 'ballot-started', 'request-answered', 'entries-proposed'])
     expect(new Set(planted.filter(({ claim }) => claim.kind === kind).map((p) => p.isRejected)), kind).toEqual(new Set([true]));
+});
+
+it.each([
+  ['node-down', 'choice-unnoticed'],
+  ['retry', 'read-contradicts-log'],
+])('rejects every planted error in the harm of the level %s', { tags: ['slow'] }, (id, kind) => {
+  const { scenario, endEvent } = runLevel(startingSource([id]), findLevel(id)!);
+  const planted = checkPlantedErrors(checkRun({ ...scenarioToRun(scenario), events: endEvent })).filter(({ claim }) => claim.kind === kind);
+  expect(planted).not.toEqual([]);
+  expect(planted.filter(({ isRejected }) => !isRejected)).toEqual([]);
 });
 
 it('names every receiver of several proposals that go to different nodes', { tags: ['slow'] }, () => {

@@ -2,6 +2,7 @@
 import type { EventNumber } from '../../../base/index.ts';
 import type { RuleFunctionName, RuleWarning } from '../../../consensus/rule-code.ts';
 import { checkRules, type RuleFinding } from '../../../core/rule-code/check-rules.ts';
+import { asExercise } from '../../../core/scenario/rule-code.ts';
 import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
 import { demonstrateFinding, type Demonstration } from '../model/demonstration/demonstrate.ts';
 import { reviewLevel } from '../model/ladder/review-level.ts';
@@ -40,7 +41,7 @@ interface DraftVerdict {
 
 export async function checkDraft({ source, levelId, oneValue }: DraftCheckRequest): Promise<DraftCheck> {
   await loadRuleSandbox();
-  const verdict = levelId === null ? checkAllProperties(source, oneValue) : checkLevel(source, levelId);
+  const verdict = levelId === null ? checkAllProperties(source, oneValue) : withholdRule(checkLevel(source, levelId));
   return { ...verdict, ...findRunEvidence(verdict) };
 }
 
@@ -61,6 +62,11 @@ function checkLevel(source: string, levelId: string): DraftVerdict {
   // A partial repair can survive the level's scenario. Another run then shows what is still wrong.
   const otherRun = run.outcome.kind === 'success' && problem && 'finding' in problem ? findRun(shownSource, problem.finding, false) : null;
   return { source, problems, warnings, run: otherRun ?? { ...run, outcome: run.outcome.kind }, levelOutcome: run.outcome };
+}
+
+/** The steps of a level's run never state the rule. The editor decides when to show it. */
+function withholdRule({ run, ...verdict }: DraftVerdict): DraftVerdict {
+  return { ...verdict, run: run && { ...run, scenario: asExercise(run.scenario) } };
 }
 
 function findRun(source: string, finding: RuleFinding, oneValue: boolean): (CheckedRun & Demonstration) | null {

@@ -1,13 +1,16 @@
 // Finds what the run of a check shows: the wrong call, and the harm that follows from it.
-import type { EventNumber } from '../../../base/index.ts';
+import { assert } from '../../../base/index.ts';
 import type { RuleCall } from '../../../consensus/rule-code.ts';
 import { compileRules } from '../../../consensus/rule-sandbox.ts';
 import type { NodeCall } from '../../../core/claims/rule-code-claims.ts';
 import { findDisjointQuorum } from '../../../core/rule-code/judge-quorum.ts';
 import type { RulePropertyId } from '../../../core/rule-code/properties.ts';
+import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
+import { vocabularyOf } from '../../../core/steps/render-step.ts';
 import type { Step, StepPosition } from '../../../core/view/board/step.ts';
 import { listDemonstrationSteps } from './demonstration/demonstrate.ts';
 import type { LevelProblem } from './ladder/level.ts';
+import { findHarm, type JudgedRun, type RunHarm } from './run-harm.ts';
 
 /** The call that the result of Check shows. */
 export interface ReportedCall {
@@ -24,20 +27,29 @@ export interface RunEvidence {
   readonly problems: readonly LevelProblem[];
   /** Null if there is no problem, or if the first one is not about a completed call. */
   readonly reported: ReportedCall | null;
+  /** Null unless a step of the run shows harm. */
+  readonly harm: RunHarm | null;
 }
 
 interface CheckedSource {
-  readonly source: string;
   readonly problems: readonly LevelProblem[];
-  readonly run: { readonly scenario: string; readonly endEvent: EventNumber } | null;
+  readonly run: JudgedRun | null;
 }
 
 /** The sandbox must be loaded. */
-export function findRunEvidence({ source, problems, run }: CheckedSource): RunEvidence {
+export function findRunEvidence({ problems, run }: CheckedSource): RunEvidence {
+  if (run === null || problems.length === 0) return { ...chooseCall(problems, []), harm: null };
+  const parsed = parseScenario(run.scenario);
+  assert(parsed.ok, 'the scenario of a check is valid', { parsed });
+  const { config } = parsed.value;
+  const steps = listDemonstrationSteps(run);
+  const wrongCalls = steps.flatMap((step) => toReportedCall(step, config.rules!.source) ?? []);
+  return { ...chooseCall(problems, wrongCalls), harm: findHarm(run, steps, vocabularyOf(config)) };
+}
+
+function chooseCall(problems: readonly LevelProblem[], wrongCalls: readonly ReportedCall[]): Omit<RunEvidence, 'harm'> {
   const [first] = problems;
   if (first === undefined || first.kind === 'failure' || first.kind === 'missing-function') return { problems, reported: null };
-  const steps = run === null ? [] : listDemonstrationSteps(run);
-  const wrongCalls = steps.flatMap((step) => toReportedCall(step, source) ?? []);
   for (const problem of problems) {
     const reported = wrongCalls.find(({ property }) => !('finding' in problem) || property === problem.finding.property);
     if (reported !== undefined) return { problems: [problem, ...problems.filter((other) => other !== problem)], reported };

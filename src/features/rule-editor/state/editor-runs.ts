@@ -1,6 +1,7 @@
 // Opens the editor's runs on the board, and moves through them.
 import { withRuleCode } from '../../../core/scenario/rule-code.ts';
 import { LAST_STEP_INDEX, type StepPosition } from '../../../core/view/board/step.ts';
+import { openDrawerAndFocus } from '../../../ui/kit/focus.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { frameSource } from '../../../ui/state/frame-source.ts';
 import { openScenarioPaused } from '../../../ui/state/open-run.ts';
@@ -44,7 +45,7 @@ async function openOwnRun(title: string, scenario: string): Promise<boolean> {
 export function openCheckedRun(
   title: string,
   { scenario, startEvent, endEvent }: CheckedRun,
-  { reported }: RunEvidence,
+  { reported, harm }: RunEvidence,
 ): Promise<RunPositions | null> {
   const open = async (): Promise<RunPositions | null> => {
     if (!(await openOwnRun(title, scenario))) return null;
@@ -52,7 +53,8 @@ export function openCheckedRun(
     const start = { event: steps.findLast(({ event }) => event <= startEvent)?.event ?? startEvent, index: LAST_STEP_INDEX };
     await engine.request('show-step', { to: start });
     const branch = useRunState.getState().run!.branches.find(({ current }) => current)!.id;
-    return { branch, start, wrongCall: reported?.inRun?.position, end: steps.at(-1) ?? start };
+    const last = steps.at(-1) ?? start;
+    return { branch, start, wrongCall: reported?.inRun?.position, end: harm?.position ?? last };
   };
   return runTransition(() => frameSource.holdDuring(open));
 }
@@ -73,12 +75,18 @@ export async function watchRun(positions: RunPositions): Promise<void> {
   await playUntil(positions.end);
 }
 
-export function runInCluster(): Promise<void> {
+/** Opens a cluster with the draft, and then calls `next`. */
+function openCluster(next: () => Promise<void> | void): Promise<void> {
   const document = currentDocument();
   const scenario = withRuleCode(CLUSTERS[modeOf(document).id], sourceOf(document));
   return afterTransitions(async () => {
     if (!(await runTransition(() => openOwnRun('A cluster with your code', scenario)))) return;
     selectPhoneTab('log');
-    await startPlayback();
+    await next();
   });
 }
+
+export const runInCluster = (): Promise<void> => openCluster(startPlayback);
+
+/** Random testing uses the code of the open run. */
+export const openRandomTesting = (): Promise<void> => openCluster(() => openDrawerAndFocus('search'));

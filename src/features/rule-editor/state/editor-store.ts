@@ -56,6 +56,8 @@ interface CheckState {
   readonly positions: RunPositions | null;
   /** True from the opening of a level until the user has seen what goes wrong. The result stays hidden until then. */
   readonly isIntroducing: boolean;
+  /** Whether the ladder's ending replaces the code. The final check must have found nothing. */
+  readonly isEndingShown: boolean;
 }
 
 interface EditorState extends CheckState {
@@ -70,7 +72,14 @@ interface EditorState extends CheckState {
   readonly isRuleWithheld: boolean;
 }
 
-export const NO_CHECK: CheckState = { check: null, isChecking: false, jobError: null, positions: null, isIntroducing: false };
+export const NO_CHECK: CheckState = {
+  check: null,
+  isChecking: false,
+  jobError: null,
+  positions: null,
+  isIntroducing: false,
+  isEndingShown: false,
+};
 
 export const useEditor = create<EditorState>()(() => ({
   ...NO_CHECK,
@@ -104,4 +113,4 @@ export const sourceOf = ({ draftKey, initialSource }: EditorDocument): string =>
 export const revealRule = (): void => useEditor.setState({ isRuleWithheld: false });
 
 export const focusCode = (target: CursorRequest['target']): void =>
-  useEditor.setState({ cursorRequest: { target, takesFocus: true }, isIntroducing: false });
+  useEditor.setState({ cursorRequest: { target, takesFocus: true }, isIntroducing: false, isEndingShown: false });

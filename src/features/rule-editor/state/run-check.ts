@@ -36,7 +36,8 @@ export function runCheck({ opensLevel = false } = {}): Promise<void> {
       const [problem] = check.problems;
       if (levelId !== null && problem === undefined) markLevelPassed(draftKey, levelId);
       const isIntroducing = opensLevel && problem?.kind === 'finding' && check.levelOutcome?.kind !== 'success' && positions !== null;
-      useEditor.setState({ check, positions, isChecking: false, isIntroducing });
+      const isEndingShown = opensLevel && document.kind === 'ladder' && levelId === null && problem === undefined;
+      useEditor.setState({ check, positions, isChecking: false, isIntroducing, isEndingShown });
       if (problem !== undefined && isAttempt(check.source)) revealRule();
       if (problem?.kind === 'failure' && problem.failure.line !== null && check.source === sourceOf(document))
         useEditor.setState({ cursorRequest: { target: problem.failure.line, takesFocus: false } });

@@ -113,11 +113,11 @@ function Failure({ failure: { line, message, input } }: { readonly failure: Rule
 /** Shows the harm and the call first. In a level, the student gets a chance to derive the rule from them. */
 function Mistake({ title, text = '', check }: { readonly title: string; readonly text?: string; readonly check: DraftCheck }) {
   const isRuleWithheld = useEditor((s) => s.isRuleWithheld);
-  const { reported, run } = check;
+  const { reported, harm, run } = check;
   const isHarmless = run === null || run.outcome === 'success';
   return (
     <>
-      <Summary title={title} text={isHarmless ? 'Synod found no run in which this call causes harm.' : text} />
+      <Summary title={title} text={isHarmless ? 'Synod found no run in which this call causes harm.' : (harm?.text ?? text)} />
       {reported !== null && <WrongCall reported={reported} />}
       {reported !== null && !isRuleWithheld && <BrokenRule reported={reported} check={check} />}
     </>

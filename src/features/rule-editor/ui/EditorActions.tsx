@@ -73,7 +73,12 @@ function RunButtons({
         </Button>
       )}
       {fails && (
-        <Button size="sm" variant="quiet" tooltip="Show how the run ends." onClick={() => void showOnBoard(positions, end)}>
+        <Button
+          size="sm"
+          variant="quiet"
+          tooltip="Show the consequence of the wrong call."
+          onClick={() => void showOnBoard(positions, end)}
+        >
           Harm
         </Button>
       )}

@@ -14,6 +14,7 @@ import { CheckResult } from './CheckResult.tsx';
 import { CodeEditor } from './CodeEditor.tsx';
 import type { LineMark } from './editor-extensions.ts';
 import { EditorActions } from './EditorActions.tsx';
+import { LadderEnding } from './LadderEnding.tsx';
 import { LevelList } from './LevelList.tsx';
 import { TaskDescription } from './TaskDescription.tsx';
 import './rule-editor.css';
@@ -26,6 +27,7 @@ interface DraftProps {
 export function RuleEditorPanel() {
   const document = useEditor((s) => s.lastDocument)!;
   const cursorRequest = useEditor((s) => s.cursorRequest);
+  const isEndingShown = useEditor((s) => s.isEndingShown);
   const { draftKey, levelId, levelIds } = document;
   const source = useDraft(draftKey) ?? document.initialSource;
   const marks = useLineMarks(source);
@@ -42,13 +44,19 @@ export function RuleEditorPanel() {
       actions={<DraftTools document={document} source={source} />}
       flush
     >
-      <div className="rule-editor-content">
-        <TaskDescription key={`${draftKey} ${levelId}`} document={document} />
-        <OtherVersion document={document} source={source} />
-        <CodeEditor key={draftKey} source={source} marks={marks} cursorRequest={cursorRequest} onChange={edit} />
-        <CheckResult document={document} source={source} />
-      </div>
-      <EditorActions document={document} source={source} />
+      {isEndingShown ? (
+        <LadderEnding />
+      ) : (
+        <>
+          <div className="rule-editor-content">
+            <TaskDescription key={`${draftKey} ${levelId}`} document={document} />
+            <OtherVersion document={document} source={source} />
+            <CodeEditor key={draftKey} source={source} marks={marks} cursorRequest={cursorRequest} onChange={edit} />
+            <CheckResult document={document} source={source} />
+          </div>
+          <EditorActions document={document} source={source} />
+        </>
+      )}
     </Panel>
   );
 }
@@ -89,12 +97,13 @@ function useLineMarks(source: string): readonly LineMark[] {
 }
 
 function DraftTools({ document: { kind, draftKey, initialSource }, source }: DraftProps) {
+  const isEndingShown = useEditor((s) => s.isEndingShown);
   return (
     <>
       <ToolButton
         icon={RotateCcw}
         label="Reset the code"
-        disabled={source === initialSource}
+        disabled={source === initialSource || isEndingShown}
         onClick={() => replaceDraft(draftKey, initialSource, initialSource)}
       />
       <ToolButton icon={Download} label="Download rules.js" onClick={() => downloadUserText('rules.js', source, 'text/javascript')} />

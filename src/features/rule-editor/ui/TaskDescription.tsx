@@ -1,5 +1,5 @@
-// The text above the editor: a level's hardship, task and hints, the ladder's ending, or what to do with code that has no levels.
-import { useEffect, useRef, useState } from 'react';
+// The text above the editor: a level's hardship, task and hints, the final check, or what to do with code that has no levels.
+import { useEffect, useState } from 'react';
 import { Lightbulb } from 'lucide-react';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
@@ -8,19 +8,25 @@ import type { Level } from '../model/ladder/level.ts';
 import { findLevel } from '../model/ladder/levels.ts';
 import { revealRule, useEditor, type EditorDocument } from '../state/editor-store.ts';
 import { CodeText } from './CodeText.tsx';
+import { FocusedHeading } from './FocusedHeading.tsx';
 
 export function TaskDescription({ document: { kind, levelId, levelIds } }: { readonly document: EditorDocument }) {
   const hasProblems = useEditor((s) => s.check !== null && s.check.problems.length > 0);
+  const isPassed = useEditor((s) => s.check?.problems.length === 0);
   if (levelId !== null) return <LevelTask level={findLevel(levelId)!} isFirst={levelId === levelIds[0]} />;
   if (kind === 'ladder')
     return (
       <div className="rule-editor-task">
-        <FocusedHeading text={hasProblems ? 'The final check' : 'You have built Multi-Paxos'} />
+        <div className="rule-editor-task-title">
+          <FocusedHeading text="The final check" />
+          {isPassed && (
+            <Button size="sm" variant="quiet" onClick={() => useEditor.setState({ isEndingShown: true })}>
+              Why it is safe
+            </Button>
+          )}
+        </div>
         <p>
-          You passed all {levelIds.length} levels.{' '}
-          {hasProblems
-            ? 'Check now tests all functions, and has found a problem.'
-            : 'Now run your code in a cluster, and try to break it with crashes and partitions.'}
+          You passed all {levelIds.length} levels. Check now tests all functions{hasProblems ? ', and has found a problem.' : '.'}
         </p>
       </div>
     );
@@ -29,17 +35,6 @@ export function TaskDescription({ document: { kind, levelId, levelIds } }: { rea
       {kind === 'imported' ? 'You are editing a copy, and your other drafts are unchanged.' : 'These functions replace the built-in rules.'}{' '}
       Change a line, and press Check to see what can go wrong.
     </p>
-  );
-}
-
-/** Takes the focus when it appears, because the button that opened the level is gone. */
-function FocusedHeading({ text }: { readonly text: string }) {
-  const ref = useRef<HTMLHeadingElement>(null);
-  useEffect(() => ref.current!.focus(), []);
-  return (
-    <h3 ref={ref} tabIndex={-1}>
-      {text}
-    </h3>
   );
 }
 

@@ -25,12 +25,12 @@ interface JudgedCall {
 
 export class CallExplainer {
   private readonly program: RuleProgram;
-  private readonly focus: RuleCode['focus'];
+  private readonly code: RuleCode;
   private readonly violatedSoFar = new Set<RulePropertyId>();
 
-  constructor(program: RuleProgram, focus: RuleCode['focus']) {
+  constructor(program: RuleProgram, code: RuleCode) {
     this.program = program;
-    this.focus = focus;
+    this.code = code;
   }
 
   /** Call once for each event, in order. */
@@ -40,7 +40,11 @@ export class CallExplainer {
     for (const judged of calls) {
       if (judged.newlyViolated === undefined) continue;
       const arrival = deliveredMessages(c).map((message) => claim(c, 'message-received', { message }));
-      const broken = claim(c, 'rule-broken', { ...judged.nodeCall, property: judged.newlyViolated });
+      const broken = claim(c, 'rule-broken', {
+        ...judged.nodeCall,
+        property: judged.newlyViolated,
+        ...(this.code.isExercise && { omitsRule: true }),
+      });
       const claims = [broken, ...[this.claimCall(c, judged), ...arrival].map(imply)];
       const effect = result.findIndex(({ note }) => note !== undefined && c.record.notes.indexOf(note) > judged.position);
       result.splice(effect < 0 ? result.length : effect, 0, { claims });
@@ -53,7 +57,7 @@ export class CallExplainer {
       if (note.kind !== 'rule-call') return [];
       const { call, entries, slot = null } = note;
       const node = record.noteActors?.[position] ?? record.actor;
-      const violated = judgeCall(call, this.program).filter((id) => this.focus?.includes(id) ?? true);
+      const violated = judgeCall(call, this.program).filter((id) => this.code.focus?.includes(id) ?? true);
       const explained = violated.filter((id) => isWorthShowing(id, call, node, world.config.nodes));
       const newlyViolated = explained.find((id) => !this.violatedSoFar.has(id));
       for (const id of explained) this.violatedSoFar.add(id);

@@ -14,6 +14,7 @@ import { isDiskFull, notesOf, type EventContext } from '../actions/event-context
 import { draftNeutral, isNeutral } from '../actions/neutral-claims.ts';
 import { claimDecisions, claimFinalOutcome, claimHeldMessages } from '../actions/state-claims.ts';
 import { CallExplainer } from './call-drafts.ts';
+import { addClientHarm } from './client-harm.ts';
 
 /** After the last input, this many ballots in a row may achieve nothing. Further ones get no steps, so that a livelock ends as a stall. */
 const MAX_FRUITLESS_BALLOTS = 2;
@@ -25,9 +26,9 @@ export class RuleCodeExplainer implements CodeExplainer {
   /** Set if the run's last reply has missed an acknowledged write. Only the summary follows that step. */
   private missedWrite: MissedWrite | null = null;
 
-  constructor({ source, focus }: RuleCode) {
-    this.program = compileRules(source);
-    this.calls = new CallExplainer(this.program, focus);
+  constructor(code: RuleCode) {
+    this.program = compileRules(code.source);
+    this.calls = new CallExplainer(this.program, code);
   }
 
   claimCode(): Claim {
@@ -49,7 +50,7 @@ export class RuleCodeExplainer implements CodeExplainer {
     if (this.missedWrite !== null) return [];
     // The decisions of a node whose write fails do not take effect.
     const withCalls = isDiskFull(c) ? actions : this.calls.addCalls(c, actions);
-    const all = [...withCalls, ...findClientSteps(c, c.violation).map((claims) => draftNeutral(c, claims))];
+    const all = [...withCalls, ...findClientSteps(c, c.violation).map((claims) => addClientHarm(c, draftNeutral(c, claims)))];
     const shown = this.fruitlessBallots > MAX_FRUITLESS_BALLOTS ? all.filter(({ claims }) => claims[0]?.kind === 'rule-broken') : all;
     const drafts = [...shown, harm];
     if (c.violation !== null && !hasPendingCommand(c)) this.missedWrite = findMissedWrite(drafts);

@@ -83,11 +83,12 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
     return { text: `Your ${name} receives ${input}${name === 'isDuplicate' ? '. It' : ', and'} ${action}.` };
   },
   'rule-broken'(claim, { oneValue = false }) {
-    const { node, slot, call, property } = claim;
+    const { node, slot, call, property, omitsRule } = claim;
+    const rule = omitsRule ? [] : [describeProperty(property, oneValue)];
     const { input, action } = describeCall({ ...claim, oneValue });
     return {
       label: 'Mistake',
-      text: [`Your ${call.name} goes wrong at n${node}: it ${action}.`, `It was given ${input}.`, describeProperty(property, oneValue)],
+      text: [`Your ${call.name} goes wrong at n${node}: it ${action}.`, `It was given ${input}.`, ...rule],
       nodes: [node],
       slots: slot === null ? [] : [slot],
       captions: { [node]: 'goes wrong' },
@@ -177,6 +178,17 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
   undecided: ({ nodes }) => ({ text: `${nodesAndVerb(nodes, 'has', 'have')} not reached a decision.`, nodes }),
   'write-was-missed': ({ command, write }) => ({
     text: sentenceCase(`${nameCommand(write)} was acknowledged, but ${nameCommand(command)} later missed it.`),
+  }),
+  'read-contradicts-log': ({ read, write, repeated }) => ({
+    text: [
+      `The result is wrong: ${nameCommand(read.command)} in slot ${read.slot} misses ${nameCommand(write.command)} from slot ${write.slot}.`,
+      ...(repeated === null ? [] : [`In slot ${repeated.slot}, ${nameCommand(repeated.command)} was executed again.`]),
+    ],
+    slots: [write.slot],
+  }),
+  'choice-unnoticed': ({ command, slot }) => ({
+    text: sentenceCase(`${nameCommand(command)} timed out although it was chosen in slot ${slot}: no running node treated it as chosen.`),
+    slots: [slot],
   }),
   stalled: () => ({ label: 'Stalled', text: 'The run has stalled.' }),
   'run-ended': ({ violation, repeated }) => ({
