@@ -31,6 +31,7 @@ test('levels go from the assignment link to the grades', async ({ lab, page, ope
   await student.page.keyboard.insertText(REPAIR);
   await student.page.getByRole('button', { name: 'Back to the assignment' }).click();
   await expect(panel.getByText('1 of 2 levels passed.')).toBeVisible();
+  await expect(panel.getByText('applyThrough: The level’s scenario fails.')).toBeVisible();
   await student.page.reload();
   await expect(panel.getByText('1 of 2 levels passed.')).toBeVisible();
   const { name, text } = await student.download(() => panel.getByRole('button', { name: 'Save submission' }).click());

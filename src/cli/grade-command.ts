@@ -102,7 +102,8 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const filled =
     gradebook === null || plan === null || out === null ? null : await writeGradebook(gradebook, plan, scores, out, isCsvGradebook);
   const summary = filled?.summary ?? '';
-  if (!json) printStdout(formatGradeTable(challenge, grades) + listOtherFiles(otherFiles) + summary, '');
+  if (!json)
+    printStdout(formatGradeTable(challenge, grades) + grades.map(listFailedLevels).join('') + listOtherFiles(otherFiles) + summary, '');
   // Scripts rely on null points for a refused run, even if its written answer has a mark.
   const jsonGrades = grades.map((grade) => (grade.verdict === 'refused' ? { ...grade, points: null } : grade));
   printJson({ challenge: challenge.title, grades: jsonGrades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });
@@ -172,6 +173,11 @@ const oneLine = (text: string): string => text.replaceAll('\n', ' ');
 
 const listOtherFiles = (files: readonly OtherFile[]): string =>
   files.length === 0 ? '' : `\nOther files, not graded:\n${files.map(({ file, why }) => `${oneLine(`${file}  ${why}`)}\n`).join('')}`;
+
+function listFailedLevels({ trace, goals }: GradeRow): string {
+  const reasons = goals.flatMap(({ goal, level }) => (level?.passed === false ? `  ${goal}  ${oneLine(level.message)}\n` : []));
+  return reasons.length === 0 ? '' : `\nNot passed in ${oneLine(trace)}:\n${reasons.join('')}`;
+}
 
 /** Returns a grade's reason with its conditions in the current notation. The JSON keeps the default one. */
 function formatReason({ verdict, goals, forbiddenAction, why }: TraceGrade): string {

@@ -62,6 +62,17 @@ describe('an assignment of levels', () => {
     expect(readFileSync(at('filled.csv'), 'utf8')).toMatch(/a@example.edu,100[^]*b@example.edu,75/);
   });
 
+  it('prints the reason for each level that is not passed', { tags: ['slow'] }, async () => {
+    const source = REFERENCE_SOURCE.replace('chosen.includes(applied + 1)', 'applied + 1 in chosen');
+    const { out } = await runCli(['grade', at('task.txt'), submit('Slip', source)]);
+    expect(out).toMatch(/ 3\/4 [^]*\n {2}level gap {2}Line \d+ uses “in”.* applyThrough: A node must/);
+  });
+
+  it('gives a student who is still working a reason without the rule', { tags: ['slow'] }, async () => {
+    const [result] = await judgeLevelGoals({ source: START, goals: ['level gap'], withholdsRules: true });
+    expect(result!.level!.message).toMatch(/^applyThrough: The level’s scenario fails\. /);
+  });
+
   it('does not judge code that exceeds the time limit, and judges the next code', async () => {
     const request = { source: REFERENCE_FUNCTIONS.applyThrough, goals: ['level gap'] };
     let now = 0;

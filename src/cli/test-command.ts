@@ -1,8 +1,10 @@
 // `synod test`: checks rule code on small inputs, and can write a run that shows the harm of a finding.
 import { capitalize, formatWordList, pluralize } from '../base/index.ts';
-import { RULE_FUNCTION_NAMES } from '../consensus/rule-code.ts';
+import { RULE_FUNCTION_NAMES, type RuleInput } from '../consensus/rule-code.ts';
+import { inspectRuleCall } from '../consensus/rule-sandbox.ts';
 import { checkRules, type RuleFinding, type RuleReport } from '../core/rule-code/check-rules.ts';
 import { formatFailure, formatFinding } from '../core/rule-code/format-call.ts';
+import { formatInspectedCall } from '../core/rule-code/format-inspection.ts';
 import { RULE_PROPERTIES } from '../core/rule-code/properties.ts';
 import { toPublicReport } from '../core/rule-code/public-report.ts';
 import { demonstrateFinding } from '../features/rule-editor/model/demonstration/demonstrate.ts';
@@ -42,12 +44,19 @@ const indent = (text: string): string => text.replace(/^/gm, '  ');
 
 function formatReport({ functions, failures, findings, calls }: RuleReport, source: string): string {
   const sourceLines = source.split('\n');
+  const withInspection = (text: string, call: RuleInput | null): string =>
+    call === null ? text : formatInspectedCall(text, inspectRuleCall(source, call));
   const problems = [
-    ...failures.map((failure) => `Error in ${failure.input?.name ?? 'the code'}\n${indent(formatFailure(failure))}`),
+    ...failures.map(
+      (failure) => `Error in ${failure.input?.name ?? 'the code'}\n${indent(withInspection(formatFailure(failure), failure.input))}`,
+    ),
     ...findings.map((finding) => {
       const { kind, functionName } = RULE_PROPERTIES[finding.property];
       const executed = finding.call.lines.map((line) => `${String(line).padStart(4)} | ${sourceLines[line - 1] ?? ''}`.trimEnd());
-      const details = [formatFinding(finding), ...(executed.length === 0 ? [] : ['Executed lines:', ...executed])];
+      const details = [
+        withInspection(formatFinding(finding), finding.call),
+        ...(executed.length === 0 ? [] : ['Executed lines:', ...executed]),
+      ];
       return `${capitalize(kind)} finding in ${functionName} (${finding.property})\n${indent(details.join('\n'))}`;
     }),
   ];

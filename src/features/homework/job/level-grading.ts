@@ -2,8 +2,6 @@
 import { errorMessageOf, titleToFileName } from '../../../base/index.ts';
 import { makeRunAnnotations, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { makeLinearRun } from '../../../core/history/run.ts';
-import { formatFailure } from '../../../core/rule-code/format-call.ts';
-import { RULE_PROPERTIES } from '../../../core/rule-code/properties.ts';
 import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
 import { LEVEL_ASSIGNMENT_SCENARIO, levelIdOf, levelIdsOf } from '../../../core/scenario/level-goal.ts';
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
@@ -17,9 +15,9 @@ import { runWithTimeLimit } from '../../../runtime/sandbox/time-limit.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 import { judgeLevels } from '../../rule-editor/model/ladder/judge-level.ts';
-import type { LevelProblem, LevelResult } from '../../rule-editor/model/ladder/level.ts';
 import { isGoalReached } from '../model/goal-results.ts';
 import { findLevelGoalError } from '../model/level-goals.ts';
+import { describeLevelResult } from './level-reasons.ts';
 
 /** For one source. It is below the watchdog of a job, which would stop the whole class. */
 const TIME_LIMIT_SECONDS = 30;
@@ -32,46 +30,38 @@ export function makeLevelAssignment(bookmark: Pick<Bookmark, 'title' | 'text'>):
   return { name: `${titleToFileName(bookmark.title)}.synod.json`, text, event: 0 };
 }
 
-interface LevelGoalsRequest {
+export interface LevelGoalsRequest {
   readonly source: string;
   readonly goals: readonly string[];
+  /** Set while the student is still working, so that the reasons do not give the answers away. */
+  readonly withholdsRules?: boolean;
 }
 
 /** @throws UserFacingError if the code was not judged */
-export async function judgeLevelGoals({ source, goals }: LevelGoalsRequest): Promise<readonly GoalProgress[]> {
-  const goalError = findLevelGoalError(goals);
+export async function judgeLevelGoals(request: LevelGoalsRequest): Promise<readonly GoalProgress[]> {
+  const goalError = findLevelGoalError(request.goals);
   if (goalError !== null) throw new UserFacingError(goalError);
   await loadRuleSandbox();
-  const results = judgeWithinLimit(source, levelIdsOf(goals));
+  const results = judgeWithinLimit(request);
   if (results === null)
     throw new UserFacingError(`Not judged: checking the code took more than ${TIME_LIMIT_SECONDS} seconds on this computer.`);
+  return results;
+}
+
+function judgeGoals({ source, goals, withholdsRules = false }: LevelGoalsRequest): readonly GoalProgress[] {
+  const results = judgeLevels(source, levelIdsOf(goals));
   return goals.map((goal) => {
-    const { isPassed, problems } = results.find(({ id }) => id === levelIdOf(goal))!;
-    return { goal, event: null, at: null, level: { passed: isPassed, message: problems[0] ? describeProblem(problems[0]) : '' } };
+    const result = results.find(({ id }) => id === levelIdOf(goal))!;
+    return { goal, event: null, at: null, level: { passed: result.isPassed, message: describeLevelResult(result, withholdsRules) } };
   });
 }
 
-function judgeWithinLimit(source: string, ids: readonly string[]): readonly LevelResult[] | null {
+function judgeWithinLimit(request: LevelGoalsRequest): readonly GoalProgress[] | null {
   try {
-    return runWithTimeLimit(TIME_LIMIT_SECONDS * 1000, () => judgeLevels(source, ids));
+    return runWithTimeLimit(TIME_LIMIT_SECONDS * 1000, () => judgeGoals(request));
   } catch (error) {
     // Even a bug that one student's code exposes must not stop the grading of the others.
     throw new UserFacingError(`Not judged, because of an internal error (a bug in Synod): ${errorMessageOf(error)}`);
-  }
-}
-
-function describeProblem(problem: LevelProblem): string {
-  switch (problem.kind) {
-    case 'failure':
-      return formatFailure({ ...problem.failure, input: null });
-    case 'missing-function':
-      return `The code does not define ${problem.functionName}.`;
-    case 'finding':
-      return RULE_PROPERTIES[problem.finding.property].description;
-    case 'regression':
-      return `The code fails an earlier level. ${RULE_PROPERTIES[problem.finding.property].description}`;
-    case 'scenario':
-      return 'The level’s scenario fails with this code.';
   }
 }
 

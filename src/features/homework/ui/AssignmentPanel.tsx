@@ -85,8 +85,9 @@ function RunAssignment(props: AssignmentProps) {
 function LevelAssignment(props: AssignmentProps) {
   const { run, assignment } = props;
   const draft = useAssignmentCode(run, assignment.goals);
-  const code = useIsReviewing(run) ? (run.submittedCode ?? '') : draft;
-  const progress = usePassedLevels(assignment, code);
+  const isReviewing = useIsReviewing(run);
+  const code = isReviewing ? (run.submittedCode ?? '') : draft;
+  const progress = usePassedLevels(assignment, code, isReviewing);
   return <OpenAssignment {...props} progress={progress} code={code} />;
 }
 

@@ -87,7 +87,7 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
   const label = `${verbatim(row.name)}: ${goal}`;
   if (level !== undefined) {
     const result = level.passed ? 'passed' : 'not passed';
-    return (
+    const cell = (
       <button
         type="button"
         className="grades-cell"
@@ -99,6 +99,7 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
         {result}
       </button>
     );
+    return level.passed ? cell : <Tooltip text={verbatim(level.message)}>{cell}</Tooltip>;
   }
   return (
     <button

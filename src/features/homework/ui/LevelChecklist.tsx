@@ -47,7 +47,7 @@ export function LevelChecklist({ run, title, assignment, progress, code, isRevie
                     {result && (result.passed ? 'Passed · ' : 'Not passed · ')}
                     {formatPoints(pointsOfGoal(assignment, i))}
                   </small>
-                  {isReviewing && result?.passed === false && <small>{verbatim(result.message)}</small>}
+                  {result?.passed === false && <small>{verbatim(result.message)}</small>}
                 </span>
               </li>
             );

@@ -6,6 +6,7 @@ import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { watchRun } from '../../../ui/state/watch-run.ts';
 import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
 import { engine, EngineLostError } from '../../../ui/state/engine-client.ts';
+import type { LevelGoalsRequest } from '../job/level-grading.ts';
 import { isGoalReached } from '../model/goal-results.ts';
 
 export interface ReachedGoals {
@@ -43,13 +44,13 @@ export function useReachedGoals({ goals, by }: HomeworkAssignment, from: number)
 }
 
 /** `reached` is empty until this source has been judged. */
-export function usePassedLevels({ goals }: HomeworkAssignment, source: string): ReachedGoals {
+export function usePassedLevels({ goals }: HomeworkAssignment, source: string, isReviewing: boolean): ReachedGoals {
   const [state, setState] = useState<ReachedGoals & { readonly queryKey: string }>();
-  const queryKey = JSON.stringify({ source, goals });
+  const queryKey = JSON.stringify({ source, goals, withholdsRules: !isReviewing });
   useEffect(() => {
     const cancel = new AbortController();
     const { signal } = cancel;
-    runJob('judgeLevelGoals', JSON.parse(queryKey) as { source: string; goals: string[] }, { signal }).then(
+    runJob('judgeLevelGoals', JSON.parse(queryKey) as LevelGoalsRequest, { signal }).then(
       (reached) => !signal.aborted && setState({ queryKey, reached, error: '' }),
       (cause: unknown) => !signal.aborted && setState({ queryKey, reached: [], error: errorMessageOf(cause) }),
     );

@@ -25,3 +25,11 @@ it('does not ask the student to deliver a message that a level holds', async () 
   const { run } = await checkDraft({ source: startingSource([id]), levelId: id, oneValue: false });
   expect(wordsOf(run!)).toContain('is held for later delivery');
 });
+
+it('inspects the call that it reports, even if another function is unfinished', async () => {
+  const attempt = 'function onAccept(node, m) {\n  console.log(m.ballot);\n  if (m.ballot < node.promise) return reject();';
+  const source = `${startingSource(['late-accept']).replace('function onAccept(node, m) {', attempt)}function isDuplicate(`;
+  const { reported, inspection } = await checkDraft({ source, levelId: 'late-accept', oneValue: false });
+  expect(reported).toMatchObject({ call: { args: [{}, { ballot: 101 }] }, inRun: { node: 2 } });
+  expect(inspection).toMatchObject({ printed: ['101'], slips: [{ message: expect.stringContaining('Did you mean promised?') }] });
+});

@@ -13,6 +13,7 @@ import { findLevel } from '../model/ladder/levels.ts';
 import type { ReportedCall } from '../model/run-evidence.ts';
 import { useEditor, type EditorDocument } from '../state/editor-store.ts';
 import { signatureOf } from './api-help.ts';
+import { ConsoleOutput, Slips } from './CallInspection.tsx';
 import { CodeText } from './CodeText.tsx';
 import { WrongCall } from './WrongCall.tsx';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
@@ -42,6 +43,7 @@ export function CheckResult({ document, source }: { readonly document: EditorDoc
     <div ref={ref} className="check-result" data-tone={isOutdated || isChecking ? undefined : tone} role="group" aria-label="Result">
       {isOutdated && <span className="check-outdated">Outdated</span>}
       <Content>
+        <Slips inspection={check.inspection} />
         <Verdict check={check} level={findLevel(document.levelId ?? '')} />
         {check.warnings.map(({ line, message }) => (
           <p key={`${line} ${message}`}>
@@ -67,7 +69,12 @@ function Verdict({ check, level }: VerdictProps) {
     case undefined:
       return <NothingFound check={check} level={level} />;
     case 'failure':
-      return <Failure failure={problem.failure} />;
+      return (
+        <>
+          <Failure failure={problem.failure} />
+          <ConsoleOutput inspection={check.inspection} />
+        </>
+      );
     case 'missing-function':
       return <Summary title="A function is missing." text={`This level needs \`${signatureOf(problem.functionName)}\`.`} />;
     case 'scenario': {
@@ -119,6 +126,7 @@ function Mistake({ title, text = '', check }: { readonly title: string; readonly
     <>
       <Summary title={title} text={isHarmless ? 'Synod found no run in which this call causes harm.' : (harm?.text ?? text)} />
       {reported !== null && <WrongCall reported={reported} />}
+      <ConsoleOutput inspection={check.inspection} />
       {reported !== null && !isRuleWithheld && <BrokenRule reported={reported} check={check} />}
     </>
   );

@@ -62,6 +62,16 @@ it('accepts a restore that is safe because of the student’s onAccept', () => {
   expect(failedIds(draftWith({ restore, onAccept }), ['restart'])).toEqual([]);
 });
 
+it('gives all points to code that skips Phase 1 in the lowest ballot', () => {
+  expect(failedIds(draftWith({ isElected: REFERENCE_FUNCTIONS.isElected.replace('return', 'return ballot === 101 ||') }))).toEqual([]);
+});
+
+it('gives all points to an acceptor that votes only in the promised ballot, and warns that Synod needs more', () => {
+  const draft = draftWith({ onAccept: REFERENCE_FUNCTIONS.onAccept.replace('<', '!==') });
+  expect(failedIds(draft)).toEqual([]);
+  expect(reviewLevel(draft, 'late-accept').warnings).toEqual([{ line: 2, message: expect.stringContaining('Synod needs more') }]);
+});
+
 it.each(IDS)('the editor runs the whole starting code of %s', (id) => {
   const source = startingSource([id]);
   expect(reviewLevel(source, id)).toMatchObject({ isPassed: false, source, warnings: [] });

@@ -46,10 +46,11 @@ export class DraftJudge {
 
   private judgeWith(level: Level, functions: readonly RuleFunctionName[]): LevelResult {
     const source = isolateRules(this.recovered.source, functions);
-    const toResult = (problems: readonly LevelProblem[], run: LevelRun | null): LevelResult => ({
+    const toResult = (problems: readonly LevelProblem[], run: LevelRun | null, tolerated: readonly RuleFinding[] = []): LevelResult => ({
       id: level.id,
       isPassed: problems.length === 0,
       problems: problems.map((problem) => this.traceToOmittedCode(problem)),
+      tolerated,
       run,
       source,
     });
@@ -59,7 +60,11 @@ export class DraftJudge {
       const run = runLevel(source, level);
       const report = this.reports.get(source) ?? checkRules(source);
       this.reports.set(source, report);
-      return toResult(listProblems(level, report, run), run);
+      const tolerated = report.findings.filter(
+        ({ property }) => RULE_PROPERTIES[property].isSynodSpecific && run.outcome.kind === 'success',
+      );
+      const findings = report.findings.filter((finding) => !tolerated.includes(finding));
+      return toResult(listProblems(level, { ...report, findings }, run), run, tolerated);
     } catch (error) {
       if (!(error instanceof RuleCodeError)) throw error;
       return toResult([{ kind: 'failure', failure: error.failure }], null);

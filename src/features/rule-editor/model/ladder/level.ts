@@ -63,6 +63,8 @@ export interface LevelResult {
   readonly isPassed: boolean;
   /** Why the level is not passed, most useful first. Empty if it is passed. */
   readonly problems: readonly LevelProblem[];
+  /** The findings of a safe textbook variant, where only Synod's leader needs more. They fail no level whose scenario succeeds. */
+  readonly tolerated: readonly RuleFinding[];
   /** Null if the code does not compile, or if a call fails during the scenario. */
   readonly run: LevelRun | null;
   /** The code of the run and of the problems' calls. It has the draft's line numbers, but may lack the draft's other rules. */

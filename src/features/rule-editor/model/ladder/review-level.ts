@@ -1,6 +1,7 @@
 // A level's result for the editor: the verdict of grading, the run to show, and warnings about the rest of the draft.
 import { RULE_FUNCTION_NAMES, RuleCodeError, type RuleWarning } from '../../../../consensus/rule-code.ts';
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
+import { RULE_PROPERTIES } from '../../../../core/rule-code/properties.ts';
 import { isolateRules } from '../../../../runtime/sandbox/isolate-rules.ts';
 import { DraftJudge, listJudgedFunctions } from './judge-level.ts';
 import type { Level, LevelResult, LevelRun } from './level.ts';
@@ -26,6 +27,7 @@ export function reviewLevel(draft: string, levelId: string): LevelReview {
       message: `${message} This level was checked without ${name ?? 'that statement'}.`,
     })),
     ...disruptions,
+    ...result.tolerated.map(({ call, property }) => ({ line: call.lines.at(-1) ?? 1, message: RULE_PROPERTIES[property].description })),
     // With omitted code, a helper could wrongly appear to be unused.
     ...(omitted.length === 0 ? compileRules(source).warnings : []),
   ];
