@@ -341,7 +341,7 @@ export class LabPage {
     await this.menuButton('Search').click();
     const palette = this.page.getByRole('dialog', { name: 'Command palette' });
     await palette.getByRole('combobox').fill(title);
-    await palette.locator('[role=option][data-kind=Command]').getByText(title, { exact: true }).click();
+    await palette.locator('[role=option][data-kind=Command] .palette-title').getByText(title, { exact: true }).click();
     await expect(palette).toHaveCount(0);
   }
 

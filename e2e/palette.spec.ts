@@ -71,7 +71,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: /^Search/ }).tap();
     await page.getByRole('dialog').getByRole('combobox').fill('split brain');
     await expectAccessibleDialog(lab);
-    await page.getByRole('option', { name: /minority partition/ }).tap();
+    await page.getByRole('option', { name: /^Split brain.*minority partition/ }).tap();
     await expect.poll(async () => (await lab.run()).title).toMatch(/^Split brain/);
   });
 });

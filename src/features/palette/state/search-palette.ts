@@ -74,9 +74,11 @@ function findHits(entries: readonly PaletteEntry[], query: string): SearchResult
 /** Returns the entries whose title is the phrase, and then the commands whose title starts with it. */
 function findByName(entries: readonly PaletteEntry[], phrase: string): readonly PaletteEntry[] {
   if (phrase === '') return [];
-  const candidates = entries.filter(({ title }) => normalize(title).startsWith(phrase));
-  const exact = candidates.filter(({ title, name = title }) => normalize(title) === phrase || normalize(name) === phrase);
-  return [...new Set([...exact, ...candidates.filter(({ kind }) => kind === 'Command')])];
+  // Spaces and hyphens are optional in a whole name, as in "prevote".
+  const isPhrase = (text: string): boolean => splitWords(text).join('') === phrase.replaceAll(' ', '');
+  const exact = entries.filter(({ title, name = title }) => isPhrase(title) || isPhrase(name));
+  const commands = entries.filter(({ kind, title }) => kind === 'Command' && normalize(title).startsWith(phrase));
+  return [...new Set([...exact, ...commands])];
 }
 
 function toResult(entry: PaletteEntry, { passageIndex, stemScores }: SearchHit): PaletteResult {
