@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { useTempFolder } from '../../../src/cli/testing.ts';
 import { parseExampleBlocks, runExamples } from './examples.ts';
 
-const FORMAT_PAGES = ['notation'];
+const FORMAT_PAGES = ['notation', 'rule-code'];
 
 const DOCS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((path) => `docs/${path}`);
 const PAGES = ['README.md', ...DOCS.filter((path) => path.endsWith('.md'))];

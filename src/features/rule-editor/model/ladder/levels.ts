@@ -88,13 +88,13 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'old-promise',
     title: 'An old promise',
-    hardship: 'n2’s promise to n1 is delayed while n3 gets `x=1` chosen. It arrives when n1 tries again with a new ballot.',
+    hardship: 'n1’s promise to n2 is delayed while n3 gets `x=1` chosen. It arrives when n2 tries again with a new ballot.',
     task: 'Change `isElected` so that a new leader hears of every chosen value, even if the network delays or duplicates messages.',
     explanation: 'An old promise omits the votes that came after it. A promise for this ballot is up to date.',
     functionName: 'isElected',
     properties: ['elected-ignores-old-ballots', 'elected-ignores-duplicates'],
     hints: [
-      'Which ballot does the late promise answer, and what has n2 done since it sent that promise?',
+      'Which ballot does the late promise answer, and what has n1 done since it sent that promise?',
       'An old promise omits the votes that came after it. Only promises for `ballot` count, and each sender counts once.',
       'Do what `isChosen` does: keep the promises with `p.ballot === ballot`, and count the different values of `p.from`.',
     ],
