@@ -12,7 +12,7 @@ export interface CallResult {
   readonly failure: string | null;
 }
 
-export type WorldCall<T = unknown> = (script: ScenarioInterpreter) => T;
+export type WorldCall<T = unknown> = (interpreter: ScenarioInterpreter) => T;
 
 export interface RunPosition {
   readonly digest: number;
@@ -23,27 +23,27 @@ export const positionOf = ({ runner }: ScenarioInterpreter): RunPosition => ({ d
 
 export class EngineFallback {
   /** The run on the earlier engine. It executes calls only when a call has failed on the current engine. */
-  readonly script: ScenarioInterpreter;
-  /** The calls that `script` has not executed yet. Null once the two runs differ, because the program has already seen the current run. */
+  readonly interpreter: ScenarioInterpreter;
+  /** The calls that `interpreter` has not executed yet. Null once the two runs differ, because the program has already seen the current run. */
   private pending: WorldCall[] | null = [];
 
-  constructor(script: ScenarioInterpreter) {
-    this.script = script;
+  constructor(interpreter: ScenarioInterpreter) {
+    this.interpreter = interpreter;
   }
 
   record(call: WorldCall): void {
     this.pending?.push(call);
   }
 
-  /** Repeats a call that failed in `current`, where it began at `start`. Returns its result if the program may continue on `script`. */
+  /** Repeats a call that failed in `current`, where it began at `start`. Returns its result if the program may continue on `interpreter`. */
   retry(call: WorldCall<CallResult>, current: ScenarioInterpreter, start: RunPosition): CallResult | null {
     if (this.pending === null || isUnexpectedViolation(current.runner, current.runner.violation)) return this.giveUp();
-    for (const earlier of this.pending.splice(0)) earlier(this.script);
-    const { digest, clock } = positionOf(this.script);
+    for (const earlier of this.pending.splice(0)) earlier(this.interpreter);
+    const { digest, clock } = positionOf(this.interpreter);
     if (digest !== start.digest || clock !== start.clock) return this.giveUp();
-    const result = call(this.script);
+    const result = call(this.interpreter);
     if (result.failure !== null) return null;
-    const { runner } = this.script;
+    const { runner } = this.interpreter;
     return hasUnexpectedViolation(runner, replayFlattenedRun(runner)) ? this.giveUp() : result;
   }
 

@@ -1,6 +1,6 @@
 // Public API of the `synod` package; see docs/reference/package.md. The published type declarations are generated from this file alone.
 // They use no engine types, so they stay stable when the engine changes.
-import { ScriptedSimulation } from './live-world.ts';
+import { LiveWorld } from './live-world.ts';
 import { loadAndCheckRules } from './test-rules.ts';
 import { loadRuleSandbox as loadSandbox } from '../runtime/sandbox/load-sandbox.ts';
 
@@ -9,7 +9,7 @@ import { loadRuleSandbox as loadSandbox } from '../runtime/sandbox/load-sandbox.
  * @param scenario Scenario text or JSON, or `world:ID` for a built-in scenario. Defaults to five nodes and two clients.
  * @throws Error if a line is invalid or cannot be executed. The message gives the line and the reason.
  */
-export const makeWorld = (scenario = ''): World => new ScriptedSimulation(scenario);
+export const makeWorld = (scenario = ''): World => new LiveWorld(scenario);
 
 /** Await this once before calling `makeWorld` with a scenario that has rule code. */
 export const loadRuleSandbox = (): Promise<void> => loadSandbox();

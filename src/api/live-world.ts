@@ -1,4 +1,4 @@
-// Implements the public `World` interface with a scenario script that accepts more lines at any time.
+// Implements the public `World` interface with a scenario interpreter that accepts more lines at any time.
 import '../protocols/register/all.ts';
 import { formatAddress, type Result, type Slot } from '../base/index.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
@@ -70,10 +70,10 @@ function slotsOf(first: Slot, cells: readonly LogCellViewModel[]): LogSlot[] {
   );
 }
 
-export class ScriptedSimulation implements World {
+export class LiveWorld implements World {
   private readonly title: string;
   private readonly storyId: StoryId | undefined;
-  private script: ScenarioInterpreter;
+  private interpreter: ScenarioInterpreter;
   /** The earlier engines, newest first. Empty if the scenario names its engine. */
   private fallbacks: readonly EngineFallback[];
 
@@ -88,55 +88,55 @@ export class ScriptedSimulation implements World {
     if (unsupported !== null) throw new Error(unsupported);
     if (read.config.rules !== undefined && !isRuleSandboxLoaded())
       throw new Error('The scenario has rule code. Call “await loadRuleSandbox()” before makeWorld.');
-    this.script = start(read.config.engine);
+    this.interpreter = start(read.config.engine);
     this.fallbacks = (read.engine === null ? BUILT_IN_ENGINES.filter((engine) => engine < read.config.engine).reverse() : [])
       .filter((engine) => findRunHeaderError({ config: { ...read.config, engine } }) === null)
       .map((engine) => new EngineFallback(start(engine)));
     const note = read.engine === null ? describeRetiredSwitch(read.config.switches) : null;
-    if (note !== null) this.script.warnings.push(note);
+    if (note !== null) this.interpreter.warnings.push(note);
     this.runBlocks(read.blocks);
-    this.storyId = resolveScenarioStory(read, this.script);
+    this.storyId = resolveScenarioStory(read, this.interpreter);
   }
 
   get engine(): number {
-    return this.script.runner.header.config.engine;
+    return this.interpreter.runner.header.config.engine;
   }
 
   get events(): number {
-    return this.script.runner.events;
+    return this.interpreter.runner.events;
   }
 
   get at(): number {
-    return this.script.runner.clock;
+    return this.interpreter.runner.clock;
   }
 
   get warnings(): readonly string[] {
-    return [...this.script.warnings];
+    return [...this.interpreter.warnings];
   }
 
   step(): Event | null {
     for (const fallback of this.fallbacks) fallback.record(stepCall);
-    const { runner } = this.script;
+    const { runner } = this.interpreter;
     if (runner.step() !== null) return null;
     const { event, at, actor, text, rules, cause } = describeEvent(runner.last!, runner.world);
     return { event, at, actor: actor === 0 ? null : formatAddress(actor), text, rules, cause };
   }
 
   do(lines: string): string {
-    return this.runBlocks(unwrap(parseScenarioLines(lines, this.script.runner.world.nodes.length)));
+    return this.runBlocks(unwrap(parseScenarioLines(lines, this.interpreter.runner.world.nodes.length)));
   }
 
   is(condition: string): boolean {
-    const { runner } = this.script;
+    const { runner } = this.interpreter;
     return runner.holds(unwrap(parseCondition(condition, runner.world.nodes.length)));
   }
 
   read(): State {
-    return buildApiClusterState(this.script.runner);
+    return buildApiClusterState(this.interpreter.runner);
   }
 
   check(): Violation | null {
-    const { runner } = this.script;
+    const { runner } = this.interpreter;
     const { missed } = runner.checks;
     const found = runner.violation ?? (missed && !isOnlyWarning(missed) ? missed : null);
     if (found === null) return null;
@@ -146,15 +146,15 @@ export class ScriptedSimulation implements World {
   }
 
   trace(): string {
-    const { header, journal, events: tip, world } = this.script.runner;
+    const { header, journal, events: tip, world } = this.interpreter.runner;
     const run = makeLinearRun(makeRunAnnotations(this.title), { ...header, ...(this.storyId && { storyId: this.storyId }) }, journal, tip);
     return writeTrace(run, new Map([[0, tip === 0 ? [] : [{ event: tip, digest: world.digest() }]]]));
   }
 
   private runBlocks(blocks: readonly ScenarioBlock[]): string {
-    const call = (script: ScenarioInterpreter): CallResult => executeBlocks(script, blocks);
-    const start = positionOf(this.script);
-    const first = call(this.script);
+    const call = (interpreter: ScenarioInterpreter): CallResult => executeBlocks(interpreter, blocks);
+    const start = positionOf(this.interpreter);
+    const first = call(this.interpreter);
     const { printed, failure } = first.failure === null ? first : (this.fallBack(call, start) ?? first);
     if (failure !== null) throw new Error(failure);
     for (const fallback of this.fallbacks) fallback.record(call);
@@ -164,9 +164,9 @@ export class ScriptedSimulation implements World {
   /** Switches to the newest earlier engine on which the call finishes. Returns null if there is none. */
   private fallBack(call: WorldCall<CallResult>, start: RunPosition): CallResult | null {
     for (const [index, fallback] of this.fallbacks.entries()) {
-      const retried = fallback.retry(call, this.script, start);
+      const retried = fallback.retry(call, this.interpreter, start);
       if (retried === null) continue;
-      this.script = fallback.script;
+      this.interpreter = fallback.interpreter;
       this.fallbacks = this.fallbacks.slice(index + 1);
       return retried;
     }
@@ -176,14 +176,14 @@ export class ScriptedSimulation implements World {
 
 const stepCall = ({ runner }: ScenarioInterpreter): void => void runner.step();
 
-function executeBlocks(script: ScenarioInterpreter, blocks: readonly ScenarioBlock[]): CallResult {
-  const { config, header, nodes } = script.runner.world;
-  script.warnings.push(...findWarningsInBlocks(blocks, { ...config, initialWindow: header.config.window, nodeCount: nodes.length }));
-  script.setEventRecording(hasShowEventsDirective({ blocks }));
+function executeBlocks(interpreter: ScenarioInterpreter, blocks: readonly ScenarioBlock[]): CallResult {
+  const { config, header, nodes } = interpreter.runner.world;
+  interpreter.warnings.push(...findWarningsInBlocks(blocks, { ...config, initialWindow: header.config.window, nodeCount: nodes.length }));
+  interpreter.setEventRecording(hasShowEventsDirective({ blocks }));
   let failure: string | null = null;
-  for (const block of blocks) failure ??= runScenarioBlock(script, block);
-  script.setEventRecording(false);
-  return { printed: script.take().join('\n'), failure };
+  for (const block of blocks) failure ??= runScenarioBlock(interpreter, block);
+  interpreter.setEventRecording(false);
+  return { printed: interpreter.take().join('\n'), failure };
 }
 
 function unwrap<T>(read: Result<T>): T {

@@ -47,7 +47,7 @@ export const WORKER_JOB_LOADERS = {
   previewExam: async () => (await import('../features/exam/job/exam-jobs.ts')).previewExam,
   createExamFile: async () => (await import('../features/exam/job/exam-jobs.ts')).createExamFile,
   readExternalLog: async () => (await import('../features/import-log/job/read-log.ts')).readExternalLogJob,
-  loadWhatIf: async () => withSandbox((await import('../features/what-if/job/what-if.ts')).loadWhatIfScript, ({ trace }) => [trace]),
+  loadWhatIf: async () => withSandbox((await import('../features/what-if/job/what-if.ts')).loadWhatIfActions, ({ trace }) => [trace]),
   compareWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).compareWhatIfRuns,
   seekWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).seekWhatIfRuns,
   writeWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).buildWhatIfExport,

@@ -13,7 +13,7 @@ import { parseRangeOption, throwInvalidValue, UsageError, type ParsedOption } fr
 import {
   choice,
   count,
-  duration,
+  durationOption,
   flag,
   integer,
   option,
@@ -143,7 +143,7 @@ export const COMMANDS = {
     examples: ['world:leader-dies --until 2s --out run.synod'],
     options: {
       seed: integer('override the scenario’s seed'),
-      until: duration('run until this virtual time, such as 500ms or 2.5s'),
+      until: durationOption('run until this virtual time, such as 500ms or 2.5s'),
       notation,
       out,
       progress,
@@ -172,7 +172,7 @@ export const COMMANDS = {
     options: {
       format: choice('FORMAT', CLI_EXPORT_FORMAT_IDS, 'one of the formats above'),
       branch,
-      every: withDefault('100ms', duration('the interval covered by each csv row', 1)),
+      every: withDefault('100ms', durationOption('the interval covered by each csv row', 1)),
       event: integer('the event that an image shows (default: the last event), or at which html opens'),
       ...FIGURE_OPTIONS,
       notation,

@@ -84,7 +84,7 @@ export function integer(description: string, max = 999_999_999): Option<number |
 }
 
 /** The value is in microseconds. */
-export function duration(description: string, minMicros = 0): Option<number | null> {
+export function durationOption(description: string, minMicros = 0): Option<number | null> {
   const parse = (given: ParsedOption): number => {
     const micros = readMicros(given.value ?? '');
     return micros !== null && micros >= minMicros ? micros : throwInvalidValue(given, 'a time like 500ms or 2.5s');

@@ -155,7 +155,7 @@ function throughputVersusModel(): void {
         receiveMicros: 20,
         sendMicros: 10,
       });
-      const model = predictCapacity(world.config).onePerSecond;
+      const model = predictCapacity(world.config).serialCommandsPerSecond;
       const off = (meter.throughput() / model - 1) * 100;
       return [
         `${delayMicros / 1000} ms`,
@@ -180,7 +180,7 @@ function pipeliningAndBatching(): void {
       return [
         window,
         batchSize,
-        formatNumber(predictCapacity(world.config).onePerSecond),
+        formatNumber(predictCapacity(world.config).serialCommandsPerSecond),
         formatNumber(meter.throughput()),
         formatMs(meter.latency().p50Micros),
         formatMs(meter.latency().p99Micros),

@@ -67,7 +67,7 @@ export function checkScenarioRoundTrip({ name, scenario }: (typeof ROUND_TRIP_SC
 function roundTrip(name: string, header: RunHeader, journal: readonly InputJournalEntry[], events: number): RoundTripResult {
   const expectedDigests = new Map<number, TraceDigest[]>();
   const t = new Timeline(header, journal, {
-    about: { ...makeRunAnnotations(name), author: 'é', notes: '“\ufffd”' },
+    annotations: { ...makeRunAnnotations(name), author: 'é', notes: '“\ufffd”' },
     observer: makeDigestRecorder(expectedDigests),
   });
   play(t, events);

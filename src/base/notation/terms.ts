@@ -89,18 +89,18 @@ export interface Terms {
   /** IDs of this protocol's SPEC.md rules, for citation in protocol-independent UI text. */
   readonly rules: Readonly<Record<'lease' | 'staleRead' | 'lostDisk' | 'oneChangeAtATime', string>>;
   /** Sentence fragments that explain what happens to a node when its disk is full or wiped. */
-  readonly diskFull: string;
-  readonly diskEmptied: string;
+  readonly diskFullEffect: string;
+  readonly diskWipedEffect: string;
   /** Whose messages keep a node from supporting an election. Raft: "a leader". */
-  readonly contact: string;
+  readonly electionBlockerPhrase: string;
   /** Raft: "appends". */
   readonly proposes: string;
   /** What a node does to a candidate that it does not support. Raft: "does not vote for". */
   readonly rejectsCandidate: string;
   /** What an election's supporters did for `candidate`. Raft: "voted for n1 in term 2". */
-  readonly supported: (candidate: string, ballot: string) => string;
+  readonly describeElectionSupport: (candidate: string, ballot: string) => string;
   /** What a node has done that binds it to a ballot. Raft: "moved to term 2". */
-  readonly bound: (ballot: string) => string;
+  readonly describePromiseMade: (ballot: string) => string;
 }
 
 export const makeNoun = (article: 'a' | 'an', singular: string, plural = `${singular}s`): Noun => ({

@@ -185,7 +185,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
   'initial-disks': ({ nodes, lastSlot }, t) => ({
     text:
       lastSlot === 0
-        ? `${nodesAndVerb(nodes, 'has', 'have')} already ${t.bound(t.ballot.withArticle)}.`
+        ? `${nodesAndVerb(nodes, 'has', 'have')} already ${t.describePromiseMade(t.ballot.withArticle)}.`
         : `${nodesAndVerb(nodes, 'already has a log on disk, which', 'already have logs on disk, and the longest')} ends at ${nameSlots([lastSlot], t)}.`,
   }),
   crash: ({ node, wasLeader, cause, lostRecords, lost }, t) => ({
@@ -261,7 +261,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
       nodes.length === 0
         ? 'No node had it on disk yet'
         : `Only ${names} had ${isSyncDoubtful ? 'completed an fsync for it' : 'it on disk'}, which is too few`;
-    const rejection = `; ${formatNodeNames(rejectedBy)} rejected it because ${agree(rejectedBy, 'it', 'they')} had ${t.bound(`a higher ${t.ballot.singular}`)}`;
+    const rejection = `; ${formatNodeNames(rejectedBy)} rejected it because ${agree(rejectedBy, 'it', 'they')} had ${t.describePromiseMade(`a higher ${t.ballot.singular}`)}`;
     return { text: `${copies}${rejectedBy.length === 0 ? '' : rejection}.` };
   },
   'checkpoint-delay': ({ node, slot, entry, micros, messages }, t) => ({

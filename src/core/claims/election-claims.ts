@@ -228,7 +228,8 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     const { node, candidate } = claim;
     const refuses = `n${node} ${claim.isPreVote ? 'says no to the pre-vote of' : t.rejectsCandidate} n${candidate}`;
     const shown = { label: 'Refused', nodes: [node, candidate], messages: draw(claim.messages, 'sent') };
-    if (claim.reason === 'higher-ballot') return { ...shown, text: `${refuses}, because it has ${t.bound(nameBallot(claim.ballot, t))}.` };
+    if (claim.reason === 'higher-ballot')
+      return { ...shown, text: `${refuses}, because it has ${t.describePromiseMade(nameBallot(claim.ballot, t))}.` };
     if (claim.reason === 'voted')
       return {
         ...shown,
@@ -245,7 +246,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
       };
     const reason = {
       leads: 'it is the leader',
-      heard: `it has heard from ${t.contact} within its election timeout`,
+      heard: `it has heard from ${t.electionBlockerPhrase} within its election timeout`,
       lease: describeLease(claim),
       'not-member': `n${candidate} is not a member`,
     }[claim.reason];
@@ -283,7 +284,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
           label: replies[0]?.type ?? 'Elected',
           text: [
             `n${leader} has ${t.promise.plural} from ${nameQuorumBriefly(tally.electorates)}, and becomes the leader.`,
-            `${formatNodeNames(tally.nodes)} ${t.supported(`n${leader}`, `${nameBallot(ballot, t)}${countsOldPromise ? ' or an earlier one' : ''}`)}.`,
+            `${formatNodeNames(tally.nodes)} ${t.describeElectionSupport(`n${leader}`, `${nameBallot(ballot, t)}${countsOldPromise ? ' or an earlier one' : ''}`)}.`,
           ],
           nodes: [leader],
           messages: [...draw(replies, 'arrived'), ...draw(late, 'late')],
@@ -320,7 +321,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     text: `n${node} does not know that n${leader} leads ${t.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
   }),
   fenced: ({ old, tally, isSafe }, t) => ({
-    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.bound(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of n${old}, which still acts as a leader`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.choose.participle}` : ''}.`,
+    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.describePromiseMade(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of n${old}, which still acts as a leader`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.choose.participle}` : ''}.`,
     captions: captionAll(tally.nodes, isSafe ? `rejects n${old}` : `higher ${t.ballot.singular}`),
   }),
   'second-vote': ({ node, candidate, earlier, ballot }, t) => ({

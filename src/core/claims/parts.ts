@@ -126,7 +126,8 @@ export type MissingReply = { readonly node: NodeId } & (
   | { readonly reason: 'fsync' | 'down' | 'damaged' | 'paused' | 'cut' | 'cut-back' | 'refused' | 'refusal-lost' | 'lease' | 'erased' }
 );
 
-export const isOnItsWay = ({ reason }: MissingReply): boolean => reason === 'in-flight' || reason === 'held' || reason === 'fsync';
+export const isReplyStillExpected = ({ reason }: MissingReply): boolean =>
+  reason === 'in-flight' || reason === 'held' || reason === 'fsync';
 
 /** A run's terms, with the options for wording its claims. */
 export interface Vocabulary extends Terms {

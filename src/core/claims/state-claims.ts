@@ -99,7 +99,7 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
   }),
   role({ node, role, ballot, leader }, t) {
     const named = nameBallot(ballot, t);
-    const follows = `${leader === 0 ? 'is a follower without a leader' : `follows n${leader}`}${ballot.round === 0 ? '' : `, and has ${t.bound(named)}`}`;
+    const follows = `${leader === 0 ? 'is a follower without a leader' : `follows n${leader}`}${ballot.round === 0 ? '' : `, and has ${t.describePromiseMade(named)}`}`;
     return {
       text: `n${node} ${role === 'follower' ? follows : `is ${role === 'leader' ? 'the' : 'a'} ${role} ${t.ballotPreposition} ${named}`}.`,
       nodes: [node],
@@ -113,7 +113,7 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
   'client-idle': ({ client }) => ({ text: `${formatClientAndVerb(client, 'has', 'have')} not sent a command yet.` }),
   replied: (claim) => ({ text: sentenceCase(`${nameCommand(claim)} got its reply after ${formatDuration(claim.micros)}.`) }),
   'promise-raised': ({ message, ballot }, t) => ({
-    text: `n${message.to} receives ${nameReceivedMessage(message)}, and has now ${t.bound(nameBallot(ballot, t))}.`,
+    text: `n${message.to} receives ${nameReceivedMessage(message)}, and has now ${t.describePromiseMade(nameBallot(ballot, t))}.`,
   }),
   conflicting: ({ nodes, slot, entry }, t) => ({
     text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntry(entry)} as ${t.choose.participle} there instead.`,

@@ -32,9 +32,9 @@ export class AnnotationStore {
   lecture: LectureContent | undefined;
   lectureEnd: BranchPoint | undefined;
   readonly introduction: Introduction | undefined;
-  private readonly placed = new Map<string, BookmarkWithTime>();
+  private readonly timedBookmarks = new Map<string, BookmarkWithTime>();
   /** Bookmarks whose event has not been executed yet, by branch and event. */
-  private readonly pending = new Map<string, readonly Bookmark[]>();
+  private readonly pendingBookmarks = new Map<string, readonly Bookmark[]>();
 
   constructor({
     title,
@@ -59,15 +59,15 @@ export class AnnotationStore {
     this.introduction = introduction;
     for (const b of bookmarks) {
       const key = keyOf(b.branch, b.event);
-      this.pending.set(key, [...(this.pending.get(key) ?? []), b]);
+      this.pendingBookmarks.set(key, [...(this.pendingBookmarks.get(key) ?? []), b]);
     }
     for (const b of bookmarks) this.resolveTime(b.branch, 0, 0);
   }
 
   /** Returns the annotations as plain data, with bookmarks sorted by branch and event. */
-  about(): RunAnnotations {
+  toAnnotations(): RunAnnotations {
     const { title, author, notes, privateNotes, submittedCode, notation, lecture, lectureEnd, introduction } = this;
-    const bookmarks = [...this.placed.values(), ...this.unplaced()].sort(compareBookmarks).map(pickBookmarkFields);
+    const bookmarks = [...this.timedBookmarks.values(), ...this.listPendingBookmarks()].sort(compareBookmarks).map(pickBookmarkFields);
     return pickAnnotations({
       title,
       author,
@@ -84,53 +84,53 @@ export class AnnotationStore {
 
   /** Returns the bookmarks whose time is known, sorted by branch and event. */
   bookmarks(): readonly BookmarkWithTime[] {
-    return [...this.placed.values()].sort(compareBookmarks);
+    return [...this.timedBookmarks.values()].sort(compareBookmarks);
   }
 
-  at(branch: number, event: EventNumber): BookmarkWithTime | undefined {
-    return [...this.placed.values()].find((b) => b.branch === branch && b.event === event);
+  bookmarkAt(branch: number, event: EventNumber): BookmarkWithTime | undefined {
+    return [...this.timedBookmarks.values()].find((b) => b.branch === branch && b.event === event);
   }
 
   /** Adds a bookmark, or replaces the bookmark at the same point. */
   put(bookmark: BookmarkWithTime): Result<null> {
     const key = bookmarkKeyOf(bookmark);
-    if (!this.placed.has(key) && this.placed.size >= ANNOTATION_LIMITS.bookmarks)
+    if (!this.timedBookmarks.has(key) && this.timedBookmarks.size >= ANNOTATION_LIMITS.bookmarks)
       return errorResult(`The run has ${ANNOTATION_LIMITS.bookmarks} lecture steps; remove one before you add another.`);
-    this.placed.set(key, bookmark);
+    this.timedBookmarks.set(key, bookmark);
     return ok(null);
   }
 
   remove(location: BookmarkLocation): Result<BookmarkWithTime> {
     const { branch, event } = location;
-    const found = this.placed.get(bookmarkKeyOf(location));
+    const found = this.timedBookmarks.get(bookmarkKeyOf(location));
     if (found === undefined) return errorResult(`There is no lecture step at event ${event} of branch ${branch}.`);
-    this.placed.delete(bookmarkKeyOf(location));
+    this.timedBookmarks.delete(bookmarkKeyOf(location));
     return ok(found);
   }
 
   /** Records the time of any pending bookmark at this event. Called for every newly executed event, so it must be cheap. */
   resolveTime(branch: number, event: EventNumber, time: Micros): void {
-    const found = this.pending.size === 0 ? undefined : this.pending.get(keyOf(branch, event));
+    const found = this.pendingBookmarks.size === 0 ? undefined : this.pendingBookmarks.get(keyOf(branch, event));
     if (found === undefined) return;
-    this.pending.delete(keyOf(branch, event));
-    for (const bookmark of found) this.placed.set(bookmarkKeyOf(bookmark), { ...bookmark, at: time });
+    this.pendingBookmarks.delete(keyOf(branch, event));
+    for (const bookmark of found) this.timedBookmarks.set(bookmarkKeyOf(bookmark), { ...bookmark, at: time });
   }
 
   /** Returns the bookmarks whose event has not been executed yet. */
-  unplaced(): readonly Bookmark[] {
-    return [...this.pending.values()].flat();
+  listPendingBookmarks(): readonly Bookmark[] {
+    return [...this.pendingBookmarks.values()].flat();
   }
 
   /** Drops the bookmarks of a deleted branch. */
-  forget(branch: number): void {
-    for (const [key, b] of this.placed) if (b.branch === branch) this.placed.delete(key);
-    for (const b of this.unplaced()) if (b.branch === branch) this.pending.delete(keyOf(branch, b.event));
+  removeBranchBookmarks(branch: number): void {
+    for (const [key, b] of this.timedBookmarks) if (b.branch === branch) this.timedBookmarks.delete(key);
+    for (const b of this.listPendingBookmarks()) if (b.branch === branch) this.pendingBookmarks.delete(keyOf(branch, b.event));
   }
 
   /** Call after restoring a run. Moves bookmarks whose event was never executed into the run's private notes. */
-  settle(): void {
-    this.privateNotes = appendBookmarksToNotes(this.privateNotes, this.unplaced().toSorted(compareBookmarks));
-    this.pending.clear();
+  movePendingToNotes(): void {
+    this.privateNotes = appendBookmarksToNotes(this.privateNotes, this.listPendingBookmarks().toSorted(compareBookmarks));
+    this.pendingBookmarks.clear();
   }
 }
 

@@ -136,9 +136,12 @@ describe('branches', () => {
     expect(t.branches.rename(3, '  First run ').ok).toBe(true);
     expect(t.current.name).toBe('First run (2)');
     expect(t.branches.rename(9, 'x').ok || t.branches.rename(1, '  ').ok).toBe(false);
-    expect(t.prune(1)).toMatchObject({ ok: false, error: '“First run” is the first branch: all others leave from it, so it stays.' });
-    expect(t.prune(9).ok).toBe(false);
-    expect(t.prune(2).ok).toBe(true);
+    expect(t.deleteBranchTree(1)).toMatchObject({
+      ok: false,
+      error: '“First run” is the first branch: all others leave from it, so it stays.',
+    });
+    expect(t.deleteBranchTree(9).ok).toBe(false);
+    expect(t.deleteBranchTree(2).ok).toBe(true);
     expect([t.branches.size, t.current.id, t.atTip, t.tipEvent]).toEqual([1, 1, true, 300]);
   });
 
@@ -148,7 +151,7 @@ describe('branches', () => {
     t.putBookmark({ branch: 3, event: 180, title: 'Look', text: 'Two are down.' });
     const original = t.run();
     const digests = [2, 3].map((id) => t.momentOf(t.branches.get(id)!, t.branches.get(id)!.tipEvent).world.digest());
-    const pruned = t.prune(2);
+    const pruned = t.deleteBranchTree(2);
     if (!pruned.ok) throw new Error(pruned.error);
     t.seek(77);
     const shown = t.shown.world.digest();
@@ -156,8 +159,8 @@ describe('branches', () => {
     expect([t.current.id, t.shown.event, t.shown.world.digest()]).toEqual([1, 77, shown]);
     expect(t.run()).toEqual({ ...original, current: 1 });
     expect([2, 3].map((id) => t.momentOf(t.branches.get(id)!, t.branches.get(id)!.tipEvent).world.digest())).toEqual(digests);
-    const again = t.prune(3);
-    t.prune(2);
+    const again = t.deleteBranchTree(3);
+    t.deleteBranchTree(2);
     expect(again.ok && drainGenerator(restoreDeletedBranches(t, again.value))).toMatchObject({
       ok: false,
       error: 'The branch that “crash (2)” left is not there any more.',

@@ -23,7 +23,7 @@ export interface CheckedClientHistory extends LinearizabilityResult {
 /** Checks the client history up to the displayed point by replaying the run, or only its last part if it is long. Yields between chunks. */
 export function* checkTimelineLinearizable(t: Timeline): Generator<void, CheckedClientHistory> {
   const { event, counters } = t.shown;
-  const start = t.latestWith((m) =>
+  const start = t.findLatestKeyframeState((m) =>
     counters.acknowledged <= MAX_HISTORY_OPERATIONS
       ? m.event === 0
       : counters.acknowledged - m.counters.acknowledged >= MIN_CHECKED_OPERATIONS,

@@ -32,11 +32,11 @@ function keyframeOf(moment: Moment): Keyframe {
 /** Maintains the keyframes of all branches. Owned by the timeline. */
 export class KeyframeIndex {
   interval = INITIAL_INTERVAL;
-  private total = 0;
-  private readonly max: number;
+  private keyframeCount = 0;
+  private readonly maxKeyframes: number;
 
   constructor(max = MAX_KEYFRAMES) {
-    this.max = max;
+    this.maxKeyframes = max;
   }
 
   /** Call after every executed or replayed event. Replay adds keyframes too, because a run that was just opened has only a few. */
@@ -51,26 +51,26 @@ export class KeyframeIndex {
     const index = partitionPoint(keyframes.length, (i) => keyframes[i]!.event < event);
     if (keyframes[index]?.event === event) return;
     keyframes.splice(index, 0, keyframeOf(moment));
-    if (++this.total > this.max) this.thin(branches);
+    if (++this.keyframeCount > this.maxKeyframes) this.doubleInterval(branches);
   }
 
   /** Adds state snapshots loaded from storage. None may precede the event at which the branch forked. */
   addPersisted(branch: Branch, persisted: readonly Keyframe[]): void {
     const existing = new Set(branch.keyframes.map((k) => k.event));
     const missing = persisted.filter((k) => !existing.has(k.event));
-    this.total += missing.length;
+    this.keyframeCount += missing.length;
     branch.keyframes = [...branch.keyframes, ...missing].sort((a, b) => a.event - b.event);
   }
 
   /** Adds the first state snapshot of a new branch. */
-  begin(branch: Branch, moment: Moment): void {
+  addFirst(branch: Branch, moment: Moment): void {
     branch.keyframes.push(keyframeOf(moment));
-    this.total++;
+    this.keyframeCount++;
   }
 
   /** Drops the state snapshots of a deleted branch. */
-  forget(branch: Branch): void {
-    this.total -= branch.keyframes.length;
+  removeBranch(branch: Branch): void {
+    this.keyframeCount -= branch.keyframes.length;
     branch.keyframes = [];
   }
 
@@ -83,18 +83,18 @@ export class KeyframeIndex {
   }
 
   /** Returns the state of the latest matching keyframe up to `event`, or else of the first keyframe. */
-  latestWith(branch: Branch, event: EventNumber, matches: (moment: Moment) => boolean): Moment {
+  findLatestState(branch: Branch, event: EventNumber, matches: (moment: Moment) => boolean): Moment {
     let found = this.nearest(branch, event);
     while (found.event > 0 && !matches(found.moment())) found = this.nearest(branch, found.event - 1);
     return found.moment();
   }
 
-  private thin(branches: Iterable<Branch>): void {
+  private doubleInterval(branches: Iterable<Branch>): void {
     this.interval *= 2;
-    this.total = 0;
+    this.keyframeCount = 0;
     for (const b of branches) {
       b.keyframes = b.keyframes.filter((k) => k.event % this.interval === 0);
-      this.total += b.keyframes.length;
+      this.keyframeCount += b.keyframes.length;
     }
   }
 }

@@ -28,7 +28,7 @@ export function* restoreTimeline(
   const own = (b: RunBranch) => run.journal.get(b.id) ?? [];
   const root = order.value[0]!;
   const header = { ...run.header, scripted: run.header.scripted ?? 0 };
-  const t = new Timeline(header, own(root), { ...options, about: run, first: root });
+  const t = new Timeline(header, own(root), { ...options, annotations: run, rootBranch: root });
   const total = order.value.reduce((sum, b) => sum + Math.max(0, b.tip - (saved.get(b.id)?.facts.event ?? b.forkEvent)), 0);
   let done = 0;
   for (const b of order.value) {
@@ -36,25 +36,25 @@ export function* restoreTimeline(
     if (parent === undefined || (parent !== null && parent.tipEvent < b.forkEvent)) continue;
     const from = saved.get(b.id);
     if (from !== undefined) t.addSavedBranch(b, own(b), from);
-    else if (parent !== null) t.adopt(b, parent, b.forkEvent, own(b));
+    else if (parent !== null) t.addRestoredBranch(b, parent, b.forkEvent, own(b));
     if (t.branches.get(b.id)!.tipEvent >= b.tip) continue;
-    t.settleAt(b.id);
+    t.switchWhileRestoring(b.id);
     const executed = yield* execute(t, b.tip, { done, total }, shouldStop);
     if (!executed.ok) return executed;
     done = executed.value;
   }
-  t.settleAt(run.current);
+  t.switchWhileRestoring(run.current);
   placeBookmarks(t);
   return ok(t);
 }
 
 // Finds the virtual times of bookmarks that the replay skipped. Bookmarks with no matching event move to the run's private notes.
 function placeBookmarks(t: Timeline): void {
-  for (const { branch: id, event } of t.annotations.unplaced()) {
+  for (const { branch: id, event } of t.annotations.listPendingBookmarks()) {
     const branch = t.branches.get(id);
     if (branch !== undefined && event <= branch.tipEvent) t.annotations.resolveTime(id, event, t.momentOf(branch, event).at);
   }
-  t.annotations.settle();
+  t.annotations.movePendingToNotes();
 }
 
 /**
@@ -75,13 +75,13 @@ export function* restoreDeletedBranches(
   const total = branches.reduce((sum, b) => sum + b.tip - b.forkEvent, 0);
   let done = 0;
   for (const b of branches) {
-    t.adopt(b, t.branches.get(b.parent!)!, b.forkEvent, journal.get(b.id) ?? []);
+    t.addRestoredBranch(b, t.branches.get(b.parent!)!, b.forkEvent, journal.get(b.id) ?? []);
     const executed = yield* execute(t, b.tip, { done, total }, () => false);
     if (!executed.ok) return executed;
     done = executed.value;
   }
   for (const b of bookmarks) t.annotations.put(b);
-  t.settleAt(current);
+  t.switchWhileRestoring(current);
   t.seek(event);
   return ok(null);
 }

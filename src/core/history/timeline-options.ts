@@ -17,7 +17,7 @@ export interface TimelineObserver {
 
 export interface TimelineOptions {
   /** The run's title, notes and bookmarks. */
-  readonly about?: RunAnnotations;
+  readonly annotations?: RunAnnotations;
   readonly observer?: TimelineObserver;
   /** Returns a label for an input, such as "crash n1". Used to name branches. */
   readonly describeAction?: (input: SimulationInput, terms: Terms) => string;
@@ -25,7 +25,7 @@ export interface TimelineOptions {
   /** Persists the live state. Called periodically as a branch grows, and when leaving a branch. */
   readonly persist?: (t: Timeline, occasion: 'interval' | 'leaving') => void;
   /** ID and name of the root branch, when restoring a run. */
-  readonly first?: { readonly id: number; readonly name: string };
+  readonly rootBranch?: { readonly id: number; readonly name: string };
 }
 
 /** The result of recording a user's action. `Timeline.forward()` applies each input when it is due. */

@@ -40,32 +40,32 @@ export class Timeline {
   /** Simulation state after the last executed event of the current branch. */
   live: Moment;
   /** Number of scripted inputs that the run started with. They are not user actions. */
-  private readonly scripted: number;
-  private past: Moment | null = null;
-  private restoring = false;
+  private readonly scenarioInputCount: number;
+  private pastMoment: Moment | null = null;
+  private isRestoring = false;
   private readonly keyframes: KeyframeIndex;
   private readonly options: TimelineOptions;
 
   /** `script` holds inputs to apply as the run reaches them. `header.scripted`, if set, is how many of them are not user actions. */
   constructor(header: RunHeader, script: readonly InputJournalEntry[] = [], options: TimelineOptions = {}) {
-    this.annotations = new AnnotationStore(options.about ?? makeRunAnnotations(''));
+    this.annotations = new AnnotationStore(options.annotations ?? makeRunAnnotations(''));
     this.options = options;
     this.keyframes = new KeyframeIndex(options.maxKeyframes);
     this.live = Moment.first(header);
-    this.scripted = Math.min(header.scripted ?? script.length, script.length);
+    this.scenarioInputCount = Math.min(header.scripted ?? script.length, script.length);
     const { scripted: _, ...rest } = header;
-    this.header = this.scripted === 0 ? rest : { ...rest, scripted: this.scripted };
-    this.current = this.branches.add(options.first ?? { name: FIRST_BRANCH_NAME }, null, { event: 0, at: 0 }, script);
-    this.keyframes.begin(this.current, this.live);
+    this.header = this.scenarioInputCount === 0 ? rest : { ...rest, scripted: this.scenarioInputCount };
+    this.current = this.branches.add(options.rootBranch ?? { name: FIRST_BRANCH_NAME }, null, { event: 0, at: 0 }, script);
+    this.keyframes.addFirst(this.current, this.live);
   }
 
   /** The displayed state. Owned by the timeline; do not mutate. */
   get shown(): Moment {
-    return this.past ?? this.live;
+    return this.pastMoment ?? this.live;
   }
 
   get atTip(): boolean {
-    return this.past === null;
+    return this.pastMoment === null;
   }
 
   get tipEvent(): EventNumber {
@@ -124,29 +124,29 @@ export class Timeline {
   }
 
   /** Returns the latest matching state snapshot up to the displayed event, or else the first snapshot. Do not mutate the result. */
-  latestWith(matches: (moment: Moment) => boolean): Moment {
-    return this.keyframes.latestWith(this.current, this.shown.event, matches);
+  findLatestKeyframeState(matches: (moment: Moment) => boolean): Moment {
+    return this.keyframes.findLatestState(this.current, this.shown.event, matches);
   }
 
   /** Displays the state after `event` events. */
   seek(event: EventNumber): void {
     const target = Math.max(0, Math.min(event, this.tipEvent));
-    if (target === this.tipEvent) this.past = null;
-    else if (this.past !== null && this.past.event <= target && target - this.past.event <= this.keyframes.interval)
-      this.runTo(this.past, this.current, target);
-    else this.past = this.momentAt(target);
+    if (target === this.tipEvent) this.pastMoment = null;
+    else if (this.pastMoment !== null && this.pastMoment.event <= target && target - this.pastMoment.event <= this.keyframes.interval)
+      this.runTo(this.pastMoment, this.current, target);
+    else this.pastMoment = this.momentAt(target);
   }
 
   /** Displays the state after the last event at or before virtual time `at`. */
   seekTime(at: Micros): void {
-    this.past = at >= this.live.at ? null : this.momentOfTime(this.current, at);
+    this.pastMoment = at >= this.live.at ? null : this.momentOfTime(this.current, at);
   }
 
   /** Advances by one event, replaying a past event or executing a new one. Returns null if none is scheduled or the run stopped. */
   forward(): AnyEventRecord | null {
-    if (this.past === null) return this.advance();
-    const record = this.past.step(this.current.journal);
-    if (this.past.event >= this.tipEvent) this.past = null;
+    if (this.pastMoment === null) return this.advance();
+    const record = this.pastMoment.step(this.current.journal);
+    if (this.pastMoment.event >= this.tipEvent) this.pastMoment = null;
     return record;
   }
 
@@ -217,7 +217,7 @@ export class Timeline {
     const isReplaceable = pending.length <= this.userInputCountOf(this.current) && pending.every(({ script }) => script !== undefined);
     const forked = !this.atTip || !isReplaceable;
     if (forked) {
-      const forkResult = this.fork(this.past ?? this.live.clone(), this.nameOf(input, false));
+      const forkResult = this.fork(this.pastMoment ?? this.live.clone(), this.nameOf(input, false));
       if (!forkResult.ok) return forkResult;
     } else this.current.journal.length -= pending.length;
     // An input's caption needs the state before it. Under load, replaying up to that state would delay the response.
@@ -233,14 +233,14 @@ export class Timeline {
 
   /** Number of user inputs on one branch, excluding inherited ones. */
   userInputCountOf(b: Branch): number {
-    return b.journal.length - b.inherited - (b.parent === null ? this.scripted : 0);
+    return b.journal.length - b.inherited - (b.parent === null ? this.scenarioInputCount : 0);
   }
 
   /** Returns the inputs of the last user action, which `undo` would revert. Empty if a scenario script supplied the action. */
   lastAction(): readonly InputJournalEntry[] {
     const action = inputsOfLastUserAction(this.current);
-    const position = action[0] === undefined || this.scripted === 0 ? -1 : this.branches.first().journal.indexOf(action[0]);
-    return position >= 0 && position < this.scripted ? [] : action;
+    const position = action[0] === undefined || this.scenarioInputCount === 0 ? -1 : this.branches.first().journal.indexOf(action[0]);
+    return position >= 0 && position < this.scenarioInputCount ? [] : action;
   }
 
   /**
@@ -266,10 +266,10 @@ export class Timeline {
   switchTo(id: number): Result<null> {
     const target = this.branches.get(id);
     if (target === undefined) return errorResult(`There is no branch ${id}.`);
-    this.past = null;
+    this.pastMoment = null;
     if (target === this.current) return ok(null);
     const end = this.endOf(target);
-    this.leave();
+    this.leaveCurrentBranch();
     this.current = target;
     this.live = end;
     target.end = null;
@@ -277,7 +277,7 @@ export class Timeline {
   }
 
   /** Deletes a branch and its descendants, and returns their data for undo. Switches to the parent if the current branch is deleted. */
-  prune(id: number): Result<DeletedBranches> {
+  deleteBranchTree(id: number): Result<DeletedBranches> {
     const found = this.branches.get(id);
     if (found === undefined) return errorResult(`There is no branch ${id}.`);
     if (found.parent === null) return errorResult(`“${found.name}” is the first branch: all others leave from it, so it stays.`);
@@ -289,7 +289,7 @@ export class Timeline {
       bookmarks,
     };
     if (deleted.includes(this.current)) this.switchTo(found.parent.id);
-    for (const b of deleted.reverse()) if (this.branches.get(b.id) === b) this.drop(b);
+    for (const b of deleted.reverse()) if (this.branches.get(b.id) === b) this.deleteBranch(b);
     return ok(pruned);
   }
 
@@ -306,7 +306,8 @@ export class Timeline {
   }
 
   private timeOf(branch: Branch, event: EventNumber): Micros {
-    const known = this.annotations.at(branch.id, event) ?? (branch === this.current && this.shown.event === event ? this.shown : undefined);
+    const known =
+      this.annotations.bookmarkAt(branch.id, event) ?? (branch === this.current && this.shown.event === event ? this.shown : undefined);
     return known?.at ?? this.momentOf(branch, event).at;
   }
 
@@ -314,7 +315,7 @@ export class Timeline {
   run(): Run {
     const all = [...this.branches.all()];
     return {
-      ...this.annotations.about(),
+      ...this.annotations.toAnnotations(),
       header: this.header,
       branches: all.map(toStoredBranch),
       journal: new Map(all.map((b) => [b.id, uninheritedInputs(b)])),
@@ -323,11 +324,11 @@ export class Timeline {
   }
 
   /** Adds a stored history branch and moves to its fork point, for `restore.ts`. The parent must have reached that event. */
-  adopt(identity: Required<BranchIdAndName>, parent: Branch, fork: EventNumber, own: readonly InputJournalEntry[]): void {
-    this.restoring = true;
+  addRestoredBranch(identity: Required<BranchIdAndName>, parent: Branch, fork: EventNumber, own: readonly InputJournalEntry[]): void {
+    this.isRestoring = true;
     this.switchTo(parent.id);
-    this.begin(identity, this.momentAt(fork), own);
-    this.restoring = false;
+    this.startBranch(identity, this.momentAt(fork), own);
+    this.isRestoring = false;
   }
 
   /** Adds a branch from saved state without switching to it, for `restore.ts`. The root branch already exists and is updated. */
@@ -347,44 +348,44 @@ export class Timeline {
   }
 
   /** Switches to the end of a history branch while restoring a run, without deleting or persisting the previous branch. */
-  settleAt(id: number): void {
-    this.restoring = true;
+  switchWhileRestoring(id: number): void {
+    this.isRestoring = true;
     this.switchTo(id);
-    this.restoring = false;
+    this.isRestoring = false;
   }
 
   // The new history branch takes ownership of the simulation state passed in, so the caller must not reuse that state.
   private fork(moment: Moment, name: string): Result<null> {
     const capacity = this.branches.checkCapacity();
     if (!capacity.ok) return capacity;
-    this.begin({ name: this.branches.uniqueName(name) }, moment);
+    this.startBranch({ name: this.branches.uniqueName(name) }, moment);
     return ok(null);
   }
 
-  private begin(identity: BranchIdAndName, moment: Moment, own: readonly InputJournalEntry[] = []): void {
+  private startBranch(identity: BranchIdAndName, moment: Moment, own: readonly InputJournalEntry[] = []): void {
     const parent = findForkParent(this.current, moment.event);
     const child = this.branches.add(identity, parent, moment, own);
     this.options.observer?.onFork(child, parent);
-    this.leave();
-    this.past = null;
+    this.leaveCurrentBranch();
+    this.pastMoment = null;
     this.current = child;
     this.live = moment;
     child.violated = moment.violation !== null;
-    this.keyframes.begin(child, moment);
+    this.keyframes.addFirst(child, moment);
   }
 
   // Deletes the outgoing history branch if it is empty, and otherwise persists it.
-  private leave(): void {
+  private leaveCurrentBranch(): void {
     const left = this.current;
     left.end = this.live;
-    if (this.restoring) return;
-    if (isEmptyBranch(left) && this.branches.subtree(left).length === 1) this.drop(left);
+    if (this.isRestoring) return;
+    if (isEmptyBranch(left) && this.branches.subtree(left).length === 1) this.deleteBranch(left);
     else this.options.persist?.(this, 'leaving');
   }
 
-  private drop(branch: Branch): void {
-    this.keyframes.forget(branch);
-    this.annotations.forget(branch.id);
+  private deleteBranch(branch: Branch): void {
+    this.keyframes.removeBranch(branch);
+    this.annotations.removeBranchBookmarks(branch.id);
     this.branches.drop(branch);
     this.options.observer?.onBranchDeleted(branch);
   }

@@ -58,7 +58,8 @@ describe('the model', () => {
   });
 
   it('predicts that the leader’s network card saturates sooner with more nodes', () => {
-    const full = (nodes: number): number => predictCapacity({ ...DEFAULT_CONFIG, nodes, cardKibPerSecond: 100, window: 64 }).fullPerSecond;
+    const full = (nodes: number): number =>
+      predictCapacity({ ...DEFAULT_CONFIG, nodes, cardKibPerSecond: 100, window: 64 }).pipelinedCommandsPerSecond;
     expect(full(3) / full(9)).toBeGreaterThan(3);
   });
 });

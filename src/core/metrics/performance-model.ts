@@ -11,9 +11,9 @@ interface CapacityPrediction {
   /** Time from proposal to commit on an idle cluster. Includes Phase 1 in Basic mode. */
   readonly commitMicros: Micros;
   /** Commands per second with one command outstanding. */
-  readonly onePerSecond: number;
+  readonly serialCommandsPerSecond: number;
   /** Commands per second with a full window, limited by the leader's processor and network card, the links and the disks. */
-  readonly fullPerSecond: number;
+  readonly pipelinedCommandsPerSecond: number;
   /** Messages that the leader sends and receives per command: Accepts, Accepteds, the request and the reply. */
   readonly leaderMessages: number;
 }
@@ -25,12 +25,12 @@ export function predictCapacity(c: WorldConfig): CapacityPrediction {
   if (c.election === 'basic') {
     // Basic Paxos (rules E4, D1): the candidate syncs its own promise before sending Prepares, and commands run one at a time.
     const commitMicros = Math.round(syncMicros(c, 0) + 2 * phase);
-    const onePerSecond = 1_000_000 / commitMicros;
-    return { commitMicros, onePerSecond, fullPerSecond: onePerSecond, leaderMessages: 4 * others + 2 };
+    const serialCommandsPerSecond = 1_000_000 / commitMicros;
+    return { commitMicros, serialCommandsPerSecond, pipelinedCommandsPerSecond: serialCommandsPerSecond, leaderMessages: 4 * others + 2 };
   }
   const commitMicros = Math.round(phase);
-  const fullPerSecond = Math.min(windowCapacity(c), processorCapacity(c), networkCapacity(c), diskCapacity(c));
-  return { commitMicros, onePerSecond: 1_000_000 / commitMicros, fullPerSecond, leaderMessages: 2 * others + 2 };
+  const pipelinedCommandsPerSecond = Math.min(windowCapacity(c), processorCapacity(c), networkCapacity(c), diskCapacity(c));
+  return { commitMicros, serialCommandsPerSecond: 1_000_000 / commitMicros, pipelinedCommandsPerSecond, leaderMessages: 2 * others + 2 };
 }
 
 function windowCapacity(c: WorldConfig): number {
@@ -60,16 +60,16 @@ export function findUnmodeledFeature(c: WorldConfig): string | null {
 /** Predicts steady-load performance from the nodes, network, disks and queueing. Ignores crashes, elections and jitter. */
 export function predictSteadyLoad(c: WorldConfig): SteadyLoadPrediction {
   if (findUnmodeledFeature(c) !== null) return NO_PREDICTION;
-  const { commitMicros, fullPerSecond } = predictCapacity(c);
+  const { commitMicros, pipelinedCommandsPerSecond } = predictCapacity(c);
   const closed = c.load === 'closed';
   // Rule B1: a batch never fills if there are fewer clients than its size.
   const batchWaitMicros = closed && c.batchSize > 1 && c.clients < c.batchSize ? c.batchMicros : 0;
   const idleLatency = 2 * c.delayMicros + commitMicros + batchWaitMicros;
   const offeredLoadAt = (latency: Micros): number =>
     closed ? (c.clients * 1_000_000) / (latency + c.thinkMicros) : c.clients * c.openPerSecond;
-  const entries = Math.min(fullPerSecond, offeredLoadAt(idleLatency)) / (c.batchSize * 1_000_000);
+  const entries = Math.min(pipelinedCommandsPerSecond, offeredLoadAt(idleLatency)) / (c.batchSize * 1_000_000);
   const loadedLatency = idleLatency + (c.election === 'basic' ? 0 : waitMicros(c, decidingVote(c).sync, entries));
-  const perSecond = Math.min(fullPerSecond, offeredLoadAt(loadedLatency));
+  const perSecond = Math.min(pipelinedCommandsPerSecond, offeredLoadAt(loadedLatency));
   // Little's law for closed-loop clients: latency = clients / throughput - think time.
   const latencyMicros = closed && c.clients > 0 ? Math.round((c.clients * 1_000_000) / perSecond) - c.thinkMicros : null;
   const messagesPerPhase = 2 * (c.nodes - 1);

@@ -140,7 +140,7 @@ const INPUT_EFFECTS: Partial<InputTexts<Sentences>> = {
   ],
   pause: ({ node }) => [`n${node} is paused.`, 'Its timers wait until it resumes, and messages to it wait in the network.'],
   resume: ({ node }) => `n${node} resumes, and handles its timers and the waiting messages that can still reach it.`,
-  'lose-disk': ({ node }, t) => `n${node}’s disk is wiped, so ${t.diskEmptied}.`,
+  'lose-disk': ({ node }, t) => `n${node}’s disk is wiped, so ${t.diskWipedEffect}.`,
   damage: ({ lsn, node }) => `Record ${lsn} of n${node}’s log is corrupted on disk.`,
   partition: ({ groups }) => [`The network is partitioned: ${groupsText(groups)}.`, 'Messages pass only within a group.'],
   cut: ({ from, to }) => [

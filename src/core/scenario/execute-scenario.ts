@@ -43,15 +43,15 @@ export function executeScenario(
   print?: LinePrinter,
 ): { readonly opened: LoadedScenario; readonly stuck: string | null; readonly refusals: readonly string[] } {
   const header = scenarioToRunHeader({ ...scenario, config: { ...scenario.config, seed } });
-  const script = new ScenarioInterpreter(header, print === undefined ? 'nothing' : 'asked', hasShowEventsDirective(scenario));
+  const interpreter = new ScenarioInterpreter(header, print === undefined ? 'nothing' : 'asked', hasShowEventsDirective(scenario));
   let stuck = findRunHeaderError({ config: header.config });
   for (const block of scenario.blocks) {
-    stuck ??= runScenarioBlock(script, block);
-    for (const line of script.take()) print?.(line);
+    stuck ??= runScenarioBlock(interpreter, block);
+    for (const line of interpreter.take()) print?.(line);
   }
-  const { journal, events, clock, violation } = script.runner;
+  const { journal, events, clock, violation } = interpreter.runner;
   const { title, description, suggestions, notation } = scenario;
-  const storyId = resolveScenarioStory(scenario, script);
+  const storyId = resolveScenarioStory(scenario, interpreter);
   // A story tells its inputs from the beginning. Its released texts have no `open here` line.
   const impliedOpening = storyId !== undefined && journal.length > 0 ? { event: 0, at: 0 } : { event: events, at: clock };
   const opened = {
@@ -63,21 +63,21 @@ export function executeScenario(
     journal,
     startEvent: events,
     startAt: clock,
-    opening: script.markedOpening ?? impliedOpening,
+    opening: interpreter.markedOpening ?? impliedOpening,
     violation,
   };
-  return { opened, stuck, refusals: script.warnings };
+  return { opened, stuck, refusals: interpreter.warnings };
 }
 
 /**
  * Returns the story of a scenario that `script` has executed. An edited copy whose captions could be false has none, and gets a warning if
  * it names one. The texts of release 0.3.0 have no `story` line.
  */
-export function resolveScenarioStory({ storyId, title }: Scenario, script: ScenarioInterpreter): StoryId | undefined {
-  const { header, journal } = script.runner;
+export function resolveScenarioStory({ storyId, title }: Scenario, interpreter: ScenarioInterpreter): StoryId | undefined {
+  const { header, journal } = interpreter.runner;
   const id = storyId ?? findStoryByLegacyTitle(title, header);
   if (id === undefined || (hasStoryCluster(id, header) && hasStoryInputs(id, journal))) return id;
   if (storyId !== null)
-    script.warnings.push(`“story ${id}” has no effect, because the cluster or the first actions differ from world:${id}.`);
+    interpreter.warnings.push(`“story ${id}” has no effect, because the cluster or the first actions differ from world:${id}.`);
   return undefined;
 }

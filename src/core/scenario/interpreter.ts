@@ -243,13 +243,13 @@ export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): bo
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
 
 /** Executes one block of scenario directives. If it ends early, returns the error, with any violation and known faults so far. */
-export function runScenarioBlock(script: ScenarioInterpreter, block: ScenarioBlock): string | null {
+export function runScenarioBlock(interpreter: ScenarioInterpreter, block: ScenarioBlock): string | null {
   for (const { where, directive } of block.steps)
     try {
-      script.do(directive, where);
+      interpreter.do(directive, where);
     } catch (error) {
       if (!(error instanceof ScenarioStuckError)) throw error;
-      const { runner } = script;
+      const { runner } = interpreter;
       const { violation, checks, header, world } = runner;
       const { notices } = describeEngineFaults(header.config.engine, runner, null, world.knownFaults);
       const missed = checks.missed ? [formatViolationLine(checks.missed), describeMissedViolation(header.config.engine)] : [];

@@ -27,17 +27,17 @@ export function runScenario(text: string): Result<ScenarioRun> {
 }
 
 function run(scenario: Scenario): ScenarioRun {
-  const script = new ScenarioInterpreter(scenarioToRunHeader(scenario), 'everything', hasShowEventsDirective(scenario));
+  const interpreter = new ScenarioInterpreter(scenarioToRunHeader(scenario), 'everything', hasShowEventsDirective(scenario));
   const output: string[] = [];
   let stuck: string | null = null;
   for (const block of scenario.blocks) {
     if (output.length > 0) output.push('');
     appendAll(output, block.source);
     if (stuck !== null || block.steps.length === 0) continue;
-    stuck = runScenarioBlock(script, block);
-    const lines = [...script.take(), ...(stuck === null ? [] : [`stuck: ${stuck}`])];
+    stuck = runScenarioBlock(interpreter, block);
+    const lines = [...interpreter.take(), ...(stuck === null ? [] : [`stuck: ${stuck}`])];
     if (lines.length > 0 || block.expected !== null) appendAll(output, ['----', ...lines]);
   }
-  const { header, journal, events, violation } = script.runner;
+  const { header, journal, events, violation } = interpreter.runner;
   return { output: `${output.join('\n')}\n`, header, journal, events, violation, stuck };
 }

@@ -19,20 +19,20 @@ import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
 type Inputs = readonly SimulationInput[];
 
 /** A multi-step fault. Yields the inputs to apply after each event. */
-export type FaultScript = Generator<Inputs, void>;
+export type FaultSequence = Generator<Inputs, void>;
 
 /** A protocol-specific multi-step fault. It may change the cluster membership. */
-export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScript;
+export type FaultSequenceFactory = (world: AnyWorld, s: RandomStream) => FaultSequence;
 /** Probability, in parts per million, of injecting a multi-step fault, if any is enabled for this fuzzing seed. */
-const SCRIPT_PPM = 200_000;
+const SEQUENCE_PPM = 200_000;
 
 /** Fault kinds to favor when a rule is disabled, for bugs that uniformly random faults rarely expose. */
 const FAULTS_BY_SWITCH: Partial<Record<AnyRuleSwitch, readonly FaultKind[]>> = {
   'no-drift-bound': ['depose', 'heal', 'campaign'],
   'two-memberships': ['reshape', 'add-node'],
   'forget-lease-holders': ['alone'],
-  'follow-old-leader': ['rare-script'],
-  'count-old-promise': ['rare-script'],
+  'follow-old-leader': ['rare-sequence'],
+  'count-old-promise': ['rare-sequence'],
 };
 const FAVORED_WEIGHT_FACTOR = 6;
 /** Number of events to wait for a lease to expire and a new election to finish. */
@@ -44,7 +44,7 @@ const OMIT_PPM = 350_000;
 const REPAIR_PPM = 120_000;
 const RECOVERY_ACTIONS: readonly FaultKind[] = ['restart', 'resume', 'heal', 'free-disk'];
 /** Fault kinds that are injected only when they are needed to expose the bug caused by a disabled protocol rule. */
-const OPT_IN_FAULTS: readonly FaultKind[] = ['alone', 'rare-script'];
+const OPT_IN_FAULTS: readonly FaultKind[] = ['alone', 'rare-sequence'];
 /** Maximum cluster size, including added nodes. */
 export const MAX_SEARCH_NODES = 9;
 
@@ -52,9 +52,9 @@ interface FaultOptions {
   readonly switches?: readonly AnyRuleSwitch[];
   /** Fault kinds that do not apply to the run. */
   readonly without?: readonly FaultKind[];
-  readonly scripts?: readonly FaultScriptFactory[];
-  /** Creates the multi-step fault that is injected for the fault kind `rare-script`. */
-  readonly rareScript?: FaultScriptFactory;
+  readonly sequences?: readonly FaultSequenceFactory[];
+  /** Creates the multi-step fault that is injected for the fault kind `rare-sequence`. */
+  readonly rareSequence?: FaultSequenceFactory;
 }
 
 /** What one fault leaves for the later faults of its run. */
@@ -67,23 +67,23 @@ interface InjectorState {
   /** Number of events until the next fault. */
   gap: number;
   /** The multi-step fault in progress. No other faults are injected until it ends. */
-  script: FaultScript | null;
-  readonly rareScript: FaultScriptFactory | undefined;
+  activeSequence: FaultSequence | null;
+  readonly rareSequence: FaultSequenceFactory | undefined;
 }
 
 /** Injects the random faults for one seed. Stateful; use one instance per run. */
 export class FaultInjector {
   private readonly stream: RandomStream;
   private readonly faults: readonly FaultKind[];
-  private readonly scripts: readonly FaultScriptFactory[];
+  private readonly sequences: readonly FaultSequenceFactory[];
   private readonly meanGap: number;
   /** Probabilities, in parts per million, of targeting a node right after it writes, syncs or becomes leader. */
-  private readonly afterWrite: number;
-  private readonly afterSync: number;
-  private readonly afterLead: number;
+  private readonly faultAfterWritePpm: number;
+  private readonly faultAfterSyncPpm: number;
+  private readonly faultAfterElectionPpm: number;
   private readonly state: InjectorState;
 
-  constructor(seed: number, { switches = [], without = [], scripts = [], rareScript }: FaultOptions = {}) {
+  constructor(seed: number, { switches = [], without = [], sequences = [], rareSequence }: FaultOptions = {}) {
     const s = (this.stream = makeRandomStream(seed, 'search faults'));
     const favored = switches.flatMap((name) => FAULTS_BY_SWITCH[name] ?? []);
     this.faults = (Object.keys(FAULTS) as FaultKind[]).flatMap((kind) => {
@@ -91,27 +91,27 @@ export class FaultInjector {
       const factor = favored.includes(kind) ? FAVORED_WEIGHT_FACTOR : isOmitted ? 0 : 1;
       return without.includes(kind) ? [] : Array<FaultKind>(factor * FAULTS[kind].weight).fill(kind);
     });
-    this.scripts = scripts;
+    this.sequences = sequences;
     this.meanGap = pickRandom(s, [8, 20, 50, 120, 300]);
-    this.afterWrite = pickRandom(s, [0, 0, 3_000, 20_000, 60_000]);
-    this.afterSync = pickRandom(s, [0, 0, 3_000, 20_000]);
-    this.afterLead = pickRandom(s, [0, 100_000, 500_000]);
+    this.faultAfterWritePpm = pickRandom(s, [0, 0, 3_000, 20_000, 60_000]);
+    this.faultAfterSyncPpm = pickRandom(s, [0, 0, 3_000, 20_000]);
+    this.faultAfterElectionPpm = pickRandom(s, [0, 100_000, 500_000]);
     const gap = 1 + randomBelow(s, 2 * this.meanGap);
     const prefersSlowLeader = switches.includes('no-drift-bound');
-    this.state = { harmed: new Set(), reconfigured: scripts.length > 0, prefersSlowLeader, gap, script: null, rareScript };
+    this.state = { harmed: new Set(), reconfigured: sequences.length > 0, prefersSlowLeader, gap, activeSequence: null, rareSequence };
   }
 
   /** Returns the inputs to apply after this event, in order. Usually empty. */
   after(record: AnyEventRecord, world: AnyWorld): Inputs {
     const { stream: s, state } = this;
-    const next = state.script?.next();
-    if (next?.done === true) state.script = null;
+    const next = state.activeSequence?.next();
+    if (next?.done === true) state.activeSequence = null;
     else if (next !== undefined) return next.value;
     const targeted = this.targetedFault(record, world);
     if (targeted.length > 0 || --state.gap > 0) return targeted;
     state.gap = 1 + randomBelow(s, 2 * this.meanGap);
-    if (this.scripts.length > 0 && randomChance(s, SCRIPT_PPM)) {
-      state.script = pickRandom(s, this.scripts)(world, s);
+    if (this.sequences.length > 0 && randomChance(s, SEQUENCE_PPM)) {
+      state.activeSequence = pickRandom(s, this.sequences)(world, s);
       return repairAll(world);
     }
     if (randomChance(s, REPAIR_PPM)) return repairAll(world);
@@ -125,9 +125,9 @@ export class FaultInjector {
     if (world.nodes[node - 1]?.status !== 'up') return [];
     const s = this.stream;
     const crash = (): Inputs => (randomChance(s, 500_000) ? bounce(node) : [{ kind: 'crash', node }]);
-    if (record.written.length > 0 && this.afterWrite > 0 && randomChance(s, this.afterWrite)) return crash();
-    if (record.happening.kind === 'sync' && this.afterSync > 0 && randomChance(s, this.afterSync)) return crash();
-    if (this.afterLead > 0 && isElection(record, world) && randomChance(s, this.afterLead))
+    if (record.written.length > 0 && this.faultAfterWritePpm > 0 && randomChance(s, this.faultAfterWritePpm)) return crash();
+    if (record.happening.kind === 'sync' && this.faultAfterSyncPpm > 0 && randomChance(s, this.faultAfterSyncPpm)) return crash();
+    if (this.faultAfterElectionPpm > 0 && isElection(record, world) && randomChance(s, this.faultAfterElectionPpm))
       return pickRandom(s, [crash, () => thin(world, node, s), (): Inputs => [{ kind: 'isolate', node }]])();
     return [];
   }
@@ -185,8 +185,8 @@ const FAULTS = {
   'fill-disk': fault(2, ({ node }) => [{ kind: 'fill-disk', node }]),
   'free-disk': fault(3, ({ world }) => freeDisks(world)),
   alone: fault(10, ({ world, node }) => [{ kind: 'partition', groups: [[node], peersOf(world, node)] }]),
-  'rare-script': fault(10, ({ world, s, state }) => {
-    state.script ??= state.rareScript?.(world, s) ?? null;
+  'rare-sequence': fault(10, ({ world, s, state }) => {
+    state.activeSequence ??= state.rareSequence?.(world, s) ?? null;
     return [];
   }),
 };

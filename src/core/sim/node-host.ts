@@ -141,7 +141,7 @@ function sendFrom(world: AnyWorld, n: AnySimNode, { to, message }: OutgoingMessa
 // Stops a node after a failed write. Its memory is ahead of its disk, so no action that depends on the write may run.
 function stopOnFullDisk(world: AnyWorld, n: AnySimNode): void {
   n.status = 'damaged';
-  n.node = { ...n.node, damage: `its disk is full: ${termsOf(world.config).diskFull}` };
+  n.node = { ...n.node, damage: `its disk is full: ${termsOf(world.config).diskFullEffect}` };
   n.timers.clear();
   n.inbox = [];
   const lost = dropUnsyncedRows(n.disk);

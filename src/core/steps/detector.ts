@@ -3,7 +3,7 @@ import type { Claim } from '../claims/claim.ts';
 import type { Vocabulary } from '../claims/parts.ts';
 import type { AnyEventRecord, InputJournalEntry } from '../sim/types.ts';
 import type { Step } from '../view/board/step.ts';
-import { NORMAL_OPERATION } from './episodes.ts';
+import { NORMAL_OPERATION_EPISODE } from './episodes.ts';
 import { renderStep } from './render-step.ts';
 
 /** The caller executes the events, and passes each to `observe`. */
@@ -35,5 +35,5 @@ export function insertStep({ steps, vocabulary }: Detector, headline: Claim, { e
   const previous = steps[i - 1];
   const index = previous?.event === event ? previous.index + 1 : 0;
   for (let j = i; steps[j]?.event === event; j++) steps[j] = { ...steps[j]!, index: index + 1 + j - i };
-  steps.splice(i, 0, { ...renderStep([headline], vocabulary), episode: previous?.episode ?? NORMAL_OPERATION, event, index, at });
+  steps.splice(i, 0, { ...renderStep([headline], vocabulary), episode: previous?.episode ?? NORMAL_OPERATION_EPISODE, event, index, at });
 }

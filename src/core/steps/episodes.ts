@@ -5,7 +5,7 @@ import { LOAD_STATE_LABELS } from '../claims/load-claims.ts';
 import type { SlotEntry, Vocabulary } from '../claims/parts.ts';
 import type { SimulationInput } from '../sim/index.ts';
 
-export const NORMAL_OPERATION = 'Normal operation';
+export const NORMAL_OPERATION_EPISODE = 'Normal operation';
 
 const INPUT_EPISODES: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
   partition: 'Partition',
@@ -62,11 +62,11 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
       return capitalize(t.checkpoint.singular);
     case 'load':
       return headline.setup.isBackground && headline.report.state === 'keeping-up'
-        ? NORMAL_OPERATION
+        ? NORMAL_OPERATION_EPISODE
         : LOAD_STATE_LABELS[headline.report.state];
     case 'routine':
     case 'time-passes':
-      return NORMAL_OPERATION;
+      return NORMAL_OPERATION_EPISODE;
     default:
       return current;
   }

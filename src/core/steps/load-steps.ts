@@ -8,7 +8,7 @@ import type { LoadChange } from '../metrics/load/load-report.ts';
 import { isOverload } from '../metrics/load/steady-state.ts';
 import type { InputJournalEntry } from '../sim/types.ts';
 import { slotEntriesOf, type Step } from '../view/board/step.ts';
-import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
+import { episodeOf, NORMAL_OPERATION_EPISODE } from './episodes.ts';
 import { renderStep, vocabularyOf } from './render-step.ts';
 import { commandsOf, type Claims } from './step-context.ts';
 
@@ -72,7 +72,7 @@ const isWorthStep = ({ report: { state }, setup }: LoadChange): boolean =>
 function makeStep(claims: Claims, { world }: Moment, position: Pick<Step, 'event' | 'index' | 'at'>): Step {
   const vocabulary = vocabularyOf(world.config);
   const load = claims.find(({ kind }) => kind === 'load');
-  const episode = load === undefined ? NORMAL_OPERATION : episodeOf(load, NORMAL_OPERATION, vocabulary);
+  const episode = load === undefined ? NORMAL_OPERATION_EPISODE : episodeOf(load, NORMAL_OPERATION_EPISODE, vocabulary);
   return { ...renderStep(claims, vocabulary), episode, ...position };
 }
 

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../base/index.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
-import { isQuorum, makeTally, isOnItsWay, type Round } from '../claims/parts.ts';
+import { isQuorum, makeTally, isReplyStillExpected, type Round } from '../claims/parts.ts';
 import { reaches, reachOf } from './connectivity.ts';
 import { ballotOf, claim, idea, type Claims, type StepContext } from './step-context.ts';
 import { findHandledRequests, findMissingReplies, tallyOpenRound } from './waits.ts';
@@ -12,7 +12,7 @@ function canStillWin(c: StepContext, round: Round): boolean {
   const counted = tallyOpenRound(c, round);
   if (counted === null) return false;
   const replying = findMissingReplies(c, round, counted).flatMap(({ missing: m }) =>
-    isOnItsWay(m) && (!('message' in m) || m.message.to === round.node) ? [m.node] : [],
+    isReplyStillExpected(m) && (!('message' in m) || m.message.to === round.node) ? [m.node] : [],
   );
   const isUndecided = (member: NodeId): boolean =>
     findHandledRequests(c, round, member).length === 0 &&

@@ -23,7 +23,7 @@ import { renderStep, vocabularyOf } from './render-step.ts';
 import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
 import { findSettingSteps, withSettings } from './setting-steps.ts';
 import { StepMemory } from './step-memory.ts';
-import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
+import { episodeOf, NORMAL_OPERATION_EPISODE } from './episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
 import { expectWriteDetails, explainAcknowledgment, explainFollowerLearning, isChapterWrite } from './story/write-steps.ts';
 import { CommandHistory } from './commands/command-history.ts';
@@ -103,7 +103,7 @@ export class StepDetector implements Detector {
   private lastPlannedEvent: EventNumber;
   private readonly base: Omit<StepContext, 'record'>;
   private config: WorldConfig;
-  private episode = NORMAL_OPERATION;
+  private episode = NORMAL_OPERATION_EPISODE;
   private last: Position;
   /** The last step, or the last reply to a client if that came later. */
   private lastActivity: Position;
@@ -348,7 +348,7 @@ export class StepDetector implements Detector {
   private add(found: readonly Claims[], position: Position): void {
     for (const [index, claims] of found.entries()) {
       const step = this.makeStep(claims, position, index);
-      this.episode = step.kind === 'summary' ? NORMAL_OPERATION : step.episode;
+      this.episode = step.kind === 'summary' ? NORMAL_OPERATION_EPISODE : step.episode;
       watchSentMessage(this.base, step);
       this.forgetRoutine(claims);
       this.steps.push(step);

@@ -3,7 +3,7 @@ import { isClient, type Address, type EventNumber, type NodeId } from '../../bas
 import { protocolInfoOf } from '../sim/protocol-catalog.ts';
 import type { Claim } from '../claims/claim.ts';
 import {
-  isOnItsWay,
+  isReplyStillExpected,
   makeTally,
   membersOf,
   type Electorate,
@@ -180,7 +180,7 @@ export function withExpectedReplies(c: StepContext, round: Round, tally: Tally):
   const willRefuse = (m: MissingReply): boolean =>
     'message' in m && m.message.from === round.node && c.protocol.refuses(c.world.node(m.node).node, round);
   const expected = findMissingReplies(c, round, tally).flatMap(({ missing }) =>
-    isOnItsWay(missing) && !willRefuse(missing) ? [missing.node] : [],
+    isReplyStillExpected(missing) && !willRefuse(missing) ? [missing.node] : [],
   );
   return makeTally(tally.electorates, (node) => tally.nodes.includes(node) || expected.includes(node));
 }

@@ -47,7 +47,7 @@ import { renumberTable, type NodeCells } from './table-numbering.ts';
 import { PROTOCOL_NAMES, type ProtocolName } from '../sim/protocol-registry.ts';
 
 export const MAX_TABLE_CHARACTERS = 200_000;
-export const TEXT_TOO_LONG = `The text is too long for a table; expected at most ${formatInteger(MAX_TABLE_CHARACTERS)} characters.`;
+export const TABLE_TOO_LONG_MESSAGE = `The text is too long for a table; expected at most ${formatInteger(MAX_TABLE_CHARACTERS)} characters.`;
 /** Leaves room for headings and remarks, and for the empty cells that a spreadsheet exports. */
 const MAX_ROWS = 300;
 const MAX_COLUMNS = 2_000;
@@ -79,7 +79,7 @@ export interface PastedTable {
 
 /** Uses `defaultProtocol` unless the headings or the entries fit only the other protocol. */
 export function readTableText(text: string, defaultProtocol: ProtocolName): Result<PastedTable> {
-  if (text.length > MAX_TABLE_CHARACTERS) return errorResult(TEXT_TOO_LONG);
+  if (text.length > MAX_TABLE_CHARACTERS) return errorResult(TABLE_TOO_LONG_MESSAGE);
   if (text.trim() === '') return errorResult('The text is empty; expected a table with one row for each node.');
   return catchRefusal(() => readTable(text, defaultProtocol));
 }

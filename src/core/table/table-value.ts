@@ -49,13 +49,13 @@ export const isPlainValue = (value: string | null): boolean =>
   value !== null && parseOperation(value)?.key === BARE_VALUE_KEY && !/[= ]/.test(value);
 
 /** Returns the operation that a run stores for an entry, or null for a no-op. An entry without a value stores its term, as in `x=3`. */
-export function entryOperation({ ballot, value }: TableEntry): Operation | null {
+export function tableEntryToOperation({ ballot, value }: TableEntry): Operation | null {
   return value === null ? { op: 'put', key: 'x', value: String(ballot.round) } : (parseOperation(value) ?? null);
 }
 
 /** Returns an entry's command as scenario lines write it, for example after `expect chosen 1`. */
 export function entryCommandText(entry: TableEntry): string {
-  const operation = entryOperation(entry);
+  const operation = tableEntryToOperation(entry);
   return operation === null ? NO_OP_KEYWORD : spellOperation(operation);
 }
 

@@ -11,9 +11,9 @@ import { buildLogFrame } from './project-log.ts';
 function logAfter(text: string, slots: number): LogViewModel {
   const scenario = readScenario(text);
   if (!scenario.ok) throw new Error(scenario.error);
-  const script = new ScenarioInterpreter(scenarioToRunHeader(scenario.value), 'nothing', false);
-  for (const block of scenario.value.blocks) expect(runScenarioBlock(script, block)).toBeNull();
-  return buildLogFrame(script.runner.world, { firstSlot: null, slots }, null);
+  const interpreter = new ScenarioInterpreter(scenarioToRunHeader(scenario.value), 'nothing', false);
+  for (const block of scenario.value.blocks) expect(runScenarioBlock(interpreter, block)).toBeNull();
+  return buildLogFrame(interpreter.runner.world, { firstSlot: null, slots }, null);
 }
 
 const SKIPPED_SLOT = `cluster 3 exact pre-vote=no check-quorum=no seed=1 break=apply-past-gap

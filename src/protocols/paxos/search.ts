@@ -5,7 +5,7 @@ import { SHARED_COVERAGE } from '../../core/search/shared-coverage.ts';
 import { hasFlexibleQuorums } from '../../core/sim/quorums.ts';
 import type { AnyProtocol, AnyWorld, EventRecord, SimulationInput, WorldConfig } from '../../core/sim/types.ts';
 import { activeConfigurations } from './algorithm/configuration.ts';
-import { lateHeartbeatFaultScript, latePromiseFaultScript } from './search/late-messages.ts';
+import { lateHeartbeatFaultSequence, latePromiseFaultSequence } from './search/late-messages.ts';
 import { PAXOS_EXPLORER_ADAPTER } from './search/paxos-adapter.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_COVERAGE } from './search/paxos-coverage.ts';
@@ -117,8 +117,8 @@ export const PAXOS_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<MultiPaxos> = {
   makeRunValidator: makePaxosRunValidator,
   planSeed(config) {
     const { seed, switches } = config;
-    const rareScript = switches.includes('count-old-promise') ? latePromiseFaultScript : lateHeartbeatFaultScript;
-    if (!usesPaxosVariants(config)) return { config: {}, faults: new FaultInjector(seed, { switches, rareScript }) };
+    const rareSequence = switches.includes('count-old-promise') ? latePromiseFaultSequence : lateHeartbeatFaultSequence;
+    if (!usesPaxosVariants(config)) return { config: {}, faults: new FaultInjector(seed, { switches, rareSequence }) };
     const variants = new PaxosVariantFuzzer(config);
     return { config: variants.config, faults: variants };
   },

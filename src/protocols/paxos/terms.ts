@@ -48,13 +48,13 @@ export const paxosTerms = perVocabulary((): Terms => ({
   records: { promise: 'promise', vote: phrase('vote'), votes: phrase('votes') },
 
   rules: { lease: 'Q3', staleRead: 'Q5', lostDisk: 'D8', oneChangeAtATime: 'M7' },
-  diskFull: 'what it would promise cannot be written',
-  diskEmptied: `its promises and ${phrase('votes')} are lost`,
-  contact: 'a leader or a candidate',
+  diskFullEffect: 'what it would promise cannot be written',
+  diskWipedEffect: `its promises and ${phrase('votes')} are lost`,
+  electionBlockerPhrase: 'a leader or a candidate',
   proposes: 'proposes',
   rejectsCandidate: 'rejects the Prepare of',
-  supported: (_, ballot) => `promised ${ballot}`,
-  bound: (ballot) => `promised ${ballot}`,
+  describeElectionSupport: (_, ballot) => `promised ${ballot}`,
+  describePromiseMade: (ballot) => `promised ${ballot}`,
 }));
 
 function describeVote(entry: string | null): string {

@@ -1,7 +1,7 @@
 import { FaultInjector } from '../../core/search/fault-injector.ts';
 import type { ProtocolVerificationHooks, SearchOption } from '../../core/search/protocol-search.ts';
 import { RAFT_EXPLORER_ADAPTER } from './search/raft-adapter.ts';
-import { pickRaftFaultScripts } from './search/raft-fault-scripts.ts';
+import { pickRaftFaultSequences } from './search/raft-fault-sequences.ts';
 import { raftAlgorithmOf, type Raft } from './simulation/raft.ts';
 import { RAFT_COVERAGE } from './search/raft-coverage.ts';
 
@@ -22,8 +22,8 @@ export const RAFT_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<Raft> = {
   ...RAFT_COVERAGE,
   options: RAFT_SEARCH_OPTIONS,
   planSeed({ seed, switches }) {
-    const { config, scripts } = pickRaftFaultScripts(seed, switches);
-    return { config, faults: new FaultInjector(seed, { switches, scripts }) };
+    const { config, sequences } = pickRaftFaultSequences(seed, switches);
+    return { config, faults: new FaultInjector(seed, { switches, sequences }) };
   },
   // The conditions of the section "Liveness" in SPEC.md.
   liveness: {

@@ -48,11 +48,11 @@ export const RAFT_TERMS: Terms = {
   records: { promise: 'term', vote: 'entry', votes: 'entries' },
 
   rules: { lease: 'RR2', staleRead: 'RR3', lostDisk: 'RP2', oneChangeAtATime: 'RM4' },
-  diskFull: 'votes and entries cannot be written',
-  diskEmptied: 'its term, its vote and its log are lost',
-  contact: 'a leader',
+  diskFullEffect: 'votes and entries cannot be written',
+  diskWipedEffect: 'its term, its vote and its log are lost',
+  electionBlockerPhrase: 'a leader',
   proposes: 'appends',
   rejectsCandidate: 'does not vote for',
-  supported: (candidate, term) => `voted for ${candidate} in ${term}`,
-  bound: (term) => `moved to ${term}`,
+  describeElectionSupport: (candidate, term) => `voted for ${candidate} in ${term}`,
+  describePromiseMade: (term) => `moved to ${term}`,
 };

@@ -39,7 +39,7 @@ export const actionHandlers = {
       if (!playhead.playing) playhead.set(action.at);
       const { record, world } = run.timeline.shown;
       const refusal = record && describeNodeRefusal(record, world);
-      if (refusal !== null) context.sender.notice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
+      if (refusal !== null) context.sender.sendNotice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
       await retryProposers(run, action.at);
       if (settles && !playhead.playing) await settleInput(run, playhead, input);
       return { forked: action.forked, keptBranch: action.keptBranch };
@@ -105,7 +105,7 @@ export const actionHandlers = {
     queueMutation(context, async (run) => {
       assertRunWritable(run);
       const before = run.timeline.current;
-      const pruned = unwrapOrReject(run.timeline.prune(branch));
+      const pruned = unwrapOrReject(run.timeline.deleteBranchTree(branch));
       run.pruned = pruned;
       if (run.timeline.current !== before) {
         const { at } = run.timeline.shown;
@@ -202,7 +202,7 @@ function updateMetadata<T>(context: HandlerContext, change: (run: LiveRun) => T)
     await run.recorder.commitAtTip(run.timeline);
     if (run.timeline.annotations.title !== title) await updateRunListEntry(context);
     void run.recorder.store.past.keepBookmarks(run.timeline);
-    context.sender.changed(true);
+    context.sender.scheduleUpdate(true);
     return done;
   });
 }

@@ -14,19 +14,19 @@ const PAINT_MS = 50;
 export const boardHandlers = {
   board: (context, { view, onlyAtSteps = false, slots = [] }) => {
     context.sender.board = view === null ? null : { view, onlyAtSteps, slots };
-    context.sender.changed(false);
+    context.sender.scheduleUpdate(false);
   },
 
   painted: (context) => {
-    context.sender.painted();
+    context.sender.onFramePainted();
     workAfterPaint(context).catch(context.deps.failed);
   },
 
   zoom: (context, { to }) =>
     queueQuery(context, ({ steps }) => {
       steps.zoom(to);
-      context.sender.changed(false);
-      context.playbackLoop.nudge();
+      context.sender.scheduleUpdate(false);
+      context.playbackLoop.wakeEarly();
     }),
 
   'display-notation': (context, { notation }) => context.sender.setNotation(notation),

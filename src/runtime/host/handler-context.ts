@@ -66,12 +66,12 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
     } finally {
       if (!run.hasWarnedOfBranchLimit && isNearBranchLimit(run.timeline) && run.isStory) {
         run.hasWarnedOfBranchLimit = true;
-        context.sender.notice(BRANCH_LIMIT_NOTICE);
+        context.sender.sendNotice(BRANCH_LIMIT_NOTICE);
       }
-      context.sender.changed(true);
+      context.sender.scheduleUpdate(true);
       // Under load, every further slice of playback adds rows to store, and the result would wait for those too.
       if (context.playhead.playing && run.timeline.shown.load.isHeavy) await context.sender.sendNow();
-      context.playbackLoop.nudge();
+      context.playbackLoop.wakeEarly();
     }
   });
 }

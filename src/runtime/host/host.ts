@@ -103,7 +103,7 @@ async function respond(context: HandlerContext, id: number, message: unknown): P
     const handler = requestHandlers[request.value.type] as RequestHandler<EngineRequest['type']>;
     const value = (await handler(context, request.value)) ?? null;
     if (!painted) await context.run?.recorder.commit(context.run.timeline);
-    if (!quiet) await context.sender.catchUp();
+    if (!quiet) await context.sender.waitUntilSent();
     post({ type: 'reply', id, ok: true, value });
   } catch (error) {
     post({ type: 'reply', id, ok: false, error: toErrorMessage(error) });

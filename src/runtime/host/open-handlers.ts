@@ -98,7 +98,7 @@ export const openHandlers = {
       await updateRunListEntry(context);
       resumeStoredRun(context, executed, opened, false, null);
       await before?.recorder.store.close();
-      for (const notice of opened.found.notices) context.sender.notice(notice);
+      for (const notice of opened.found.notices) context.sender.sendNotice(notice);
     }),
 
   /** Always rejects: the router migrates runs of earlier engines before the request reaches this host. */
@@ -112,7 +112,7 @@ export const openHandlers = {
       if (run?.recorder.id === id) {
         run.timeline.annotations.title = title;
         run.recorder.markMetadataChanged();
-        context.sender.changed(true);
+        context.sender.scheduleUpdate(true);
       } else
         await withStoredRun(context, id, ({ opened, run: found }) =>
           opened.store.commit({ rows: [], journal: [], branches: [], cut: found.cut, about: { ...pickAnnotations(found), title } }),

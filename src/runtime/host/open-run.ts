@@ -70,7 +70,7 @@ export async function timelineFromTrace(
   const { run, digests } = file.value;
   await loadCodeForRun(run.header);
   const replayed = await replayTraceFile(context, { run: ignoresStory ? { ...run, header: withoutStory(run.header) } : run, digests });
-  context.sender.opened();
+  context.sender.reportOpened();
   return replayed.ok
     ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at })
     : errorResult(`${verbatim(name)}: ${replayed.error}`);
@@ -78,7 +78,7 @@ export async function timelineFromTrace(
 
 export async function timelineFromHeader(
   context: HandlerContext,
-  about: RunAnnotations,
+  annotations: RunAnnotations,
   header: RunHeader,
   script: readonly InputJournalEntry[],
   isAtStart: (timeline: Timeline) => boolean,
@@ -86,7 +86,7 @@ export async function timelineFromHeader(
 ): Promise<TimelineToOpen> {
   await loadCodeForRun(header);
   const watch = new RunObserver();
-  const timeline = new Timeline(header, script, { ...makeTimelineOptions(watch), about });
+  const timeline = new Timeline(header, script, { ...makeTimelineOptions(watch), annotations });
   const slice = context.queue.slice();
   while (!isAtStart(timeline) && timeline.forward() !== null) if (timeline.tipEvent % 256 === 0 && slice.over()) await slice.pause();
   // If the replay stopped before the requested time `at`, keep the playback position at the next unexecuted event.
@@ -106,7 +106,7 @@ export async function storeAndActivateRun(
   const { store, id } = opened ?? (await library.create({ ...commonRunStoreOptions(context), replay: noReplay }));
   const before = context.run;
   if (before !== null) await updateRunListEntry(context);
-  const recorder = new RunPersister(store, (notice) => context.sender.notice(notice), id);
+  const recorder = new RunPersister(store, (notice) => context.sender.sendNotice(notice), id);
   await recorder.begin(timeline);
   const run = new LiveRun(timeline, watch, recorder);
   resumeScript(run);
@@ -121,14 +121,14 @@ const noReplay: OpenStoreOptions['replay'] = () => Promise.resolve({ ok: false, 
 
 const commonRunStoreOptions = (context: HandlerContext): Omit<OpenStoreOptions, 'replay'> => ({
   pastOf: (table, mayWrite) => new KeyframeStore(table, mayWrite),
-  notice: (notice) => context.sender.notice(notice),
+  notice: (notice) => context.sender.sendNotice(notice),
   lost: () => context.deps.post({ type: 'taken' }),
 });
 
 export async function updateRunListEntry({ run, library }: HandlerContext): Promise<void> {
   if (run === null || run.recorder.readOnly) return;
   const { timeline: t, recorder } = run;
-  const { title, author, notes, privateNotes, bookmarks } = t.annotations.about();
+  const { title, author, notes, privateNotes, bookmarks } = t.annotations.toAnnotations();
   const touched =
     t.userInputCount > 0 || t.branches.size > 1 || author !== '' || notes !== '' || privateNotes !== undefined || bookmarks.length > 0;
   await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched });
@@ -137,9 +137,9 @@ export async function updateRunListEntry({ run, library }: HandlerContext): Prom
 function setActiveRun(context: HandlerContext, run: LiveRun, at: number): void {
   context.run = run;
   context.playhead.set(at);
-  context.sender.show(run);
+  context.sender.setRun(run);
   context.sender.view = { ...context.sender.view, firstSlot: null };
-  context.sender.changed(true);
+  context.sender.scheduleUpdate(true);
 }
 
 /**
@@ -155,7 +155,7 @@ export const handleEngineStart: RequestHandler<'start'> = (context, request) =>
     );
     if (opened.found.kind === 'run' && executed !== null) resumeStoredRun(context, executed, opened, powerFailure, shown);
     else await storeAndActivateRun(context, await openFallback(context, fallback), opened);
-    for (const notice of opened.found.notices) context.sender.notice(notice);
+    for (const notice of opened.found.notices) context.sender.sendNotice(notice);
   });
 
 /** Opens a store and replays the run found in it, if any. */
@@ -187,12 +187,12 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
   const opened = await timelineFromTrace(context, name, text);
   if (!opened.ok) {
     const error = `${opened.error} “${verbatim(title)}” was opened instead.`;
-    context.sender.notice({ id: 'open', tone: 'error', title: `${verbatim(name)} was not opened`, text: error });
+    context.sender.sendNotice({ id: 'open', tone: 'error', title: `${verbatim(name)} was not opened`, text: error });
     return timelineFromScenario(context, title, scenario);
   }
   const { timeline, note } = opened.value;
   if (note !== null)
-    context.sender.notice({ id: 'opened', tone: 'warning', title: `${verbatim(name)} was only partly opened`, text: note });
+    context.sender.sendNotice({ id: 'opened', tone: 'warning', title: `${verbatim(name)} was only partly opened`, text: note });
   if (event !== null) timeline.seek(event);
   return { ...opened.value, at: timeline.shown.at };
 }
@@ -213,8 +213,8 @@ async function restoreRun(context: HandlerContext, run: Run, past: KeyframeStore
   const watch = new RunObserver();
   watch.past = past;
   const work = restoreTimeline(run, makeTimelineOptions(watch), undefined, past.known(run));
-  const restored = await context.queue.drive(work, (progress) => context.sender.opening(progress));
-  context.sender.opened();
+  const restored = await context.queue.drive(work, (progress) => context.sender.reportOpeningProgress(progress));
+  context.sender.reportOpened();
   return restored.ok ? ok({ timeline: restored.value, watch }) : restored;
 }
 
@@ -226,7 +226,7 @@ export function resumeStoredRun(
   powerFailure: boolean,
   shown: LastViewedPosition | null,
 ): void {
-  const recorder = new RunPersister(opened.store, (notice) => context.sender.notice(notice), opened.id);
+  const recorder = new RunPersister(opened.store, (notice) => context.sender.sendNotice(notice), opened.id);
   const run = new LiveRun(timeline, watch, recorder);
   recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
   // Apply any input that was persisted but not yet executed. A script's inputs wait for playback.

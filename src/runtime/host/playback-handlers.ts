@@ -38,7 +38,7 @@ export const playbackHandlers = {
       if (stuck !== null && mayStand) return;
       if (stuck !== null) throw new UserFacingError(stuck);
       if (run.isWaitingForUser && !mayStand && run.steps.nextOfSameEvent() === undefined)
-        context.sender.notice({ id: 'waiting', tone: 'info', title: 'The run waits for you', text: run.blockedReason()! });
+        context.sender.sendNotice({ id: 'waiting', tone: 'info', title: 'The run waits for you', text: run.blockedReason()! });
       context.playbackLoop.play(speed, makeStopCondition(context, run, request), tempo);
     }),
 

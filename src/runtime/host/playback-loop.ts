@@ -32,101 +32,101 @@ interface PlaybackLoopDeps extends Pick<HandlerContext, 'queue' | 'playhead' | '
 }
 
 export class PlaybackLoop {
-  private readonly parts: PlaybackLoopDeps;
-  private until: PlaybackStopCondition | null = null;
+  private readonly deps: PlaybackLoopDeps;
+  private stopCondition: PlaybackStopCondition | null = null;
   private eventsLeft = Infinity;
-  private running = false;
+  private isRunning = false;
   /** Playback has stopped only because the run waits for the user, so it continues after the next action. */
   private isSuspended = false;
   /** Identifies the state, or the zoomed-out rate, through which the playhead glides at the automatic speed. */
-  private glideKey = '';
-  private committedAt = Number.NEGATIVE_INFINITY;
-  private frameDueAt = Number.NEGATIVE_INFINITY;
+  private pacedStateKey = '';
+  private committedAtMs = Number.NEGATIVE_INFINITY;
+  private frameDueAtMs = Number.NEGATIVE_INFINITY;
   private wake: () => void = () => undefined;
 
   constructor(parts: PlaybackLoopDeps) {
-    this.parts = parts;
+    this.deps = parts;
   }
 
   /** Starts playback from the displayed state. Call only from the engine host's task queue. */
   play(speed: number, until: PlaybackStopCondition | null = null, tempo: number | null = null): void {
-    this.endUntil(false);
+    this.clearStopCondition(false);
     this.isSuspended = false;
-    this.until = until;
+    this.stopCondition = until;
     this.eventsLeft = until?.maxEvents ?? Infinity;
-    this.parts.playhead.play(speed, tempo);
-    this.parts.sender.changed(true);
-    this.nudge();
-    if (!this.running) this.loop().catch(this.parts.failed);
+    this.deps.playhead.play(speed, tempo);
+    this.deps.sender.scheduleUpdate(true);
+    this.wakeEarly();
+    if (!this.isRunning) this.loop().catch(this.deps.failed);
   }
 
   /** Pauses playback and saves the run up to the branch's last event. Call only from the task queue. */
   async pause(): Promise<void> {
     this.isSuspended = false;
     this.stop(false);
-    const run = this.parts.run();
+    const run = this.deps.run();
     if (run !== null) await run.recorder.commitAtTip(run.timeline);
   }
 
   resumeIfSuspended(): void {
-    const { speed, tempo } = this.parts.playhead;
+    const { speed, tempo } = this.deps.playhead;
     if (this.isSuspended) this.play(speed, null, tempo);
   }
 
   private async pauseAtEnd(run: LiveRun): Promise<void> {
-    const suspends = this.parts.playhead.playing && this.until === null && run.isWaitingForUser;
+    const suspends = this.deps.playhead.playing && this.stopCondition === null && run.isWaitingForUser;
     await this.pause();
     this.isSuspended = suspends;
-    if (suspends) this.parts.playhead.set(run.timeline.shown.at);
+    if (suspends) this.deps.playhead.set(run.timeline.shown.at);
   }
 
   setSpeed(speed: number, tempo: number | null): void {
-    this.parts.playhead.setSpeed(speed, tempo);
-    this.parts.sender.changed(true);
-    this.nudge();
+    this.deps.playhead.setSpeed(speed, tempo);
+    this.deps.sender.scheduleUpdate(true);
+    this.wakeEarly();
   }
 
   /** Wakes the playback loop after a change that could make an event due earlier. */
-  nudge(): void {
+  wakeEarly(): void {
     this.wake();
   }
 
   private stop(reached: boolean): void {
-    const { playhead } = this.parts;
+    const { playhead } = this.deps;
     if (playhead.playing) {
       playhead.pause();
-      const next = this.parts.run()?.timeline.nextAt() ?? null;
+      const next = this.deps.run()?.timeline.nextAt() ?? null;
       if (next !== null) playhead.set(Math.min(playhead.at(), next)); // Do not leave the playback position past an unexecuted event.
-      this.parts.sender.changed(true);
+      this.deps.sender.scheduleUpdate(true);
     }
-    this.endUntil(reached);
+    this.clearStopCondition(reached);
   }
 
-  private endUntil(reached: boolean): void {
-    const { until } = this;
-    this.until = null;
-    until?.done?.(reached);
+  private clearStopCondition(reached: boolean): void {
+    const { stopCondition } = this;
+    this.stopCondition = null;
+    stopCondition?.done?.(reached);
   }
 
   private async loop(): Promise<void> {
-    const { queue, playhead, sleep } = this.parts;
-    this.running = true;
+    const { queue, playhead, sleep } = this.deps;
+    this.isRunning = true;
     while (playhead.playing) {
-      const millis = await queue.run(() => this.slice());
+      const millis = await queue.run(() => this.runTimeSlice());
       const nudged = new Promise<void>((resolve) => (this.wake = resolve));
       if (playhead.playing) await (millis <= 0 ? sleep(0) : Promise.race([sleep(millis), nudged]));
     }
-    this.running = false;
+    this.isRunning = false;
   }
 
   // Runs one time slice and returns the ms until the next event is due.
-  private async slice(): Promise<number> {
-    const { playhead, sender } = this.parts;
-    const run = this.parts.run();
+  private async runTimeSlice(): Promise<number> {
+    const { playhead, sender } = this.deps;
+    const run = this.deps.run();
     if (run === null || !playhead.playing) return 0;
     await this.commitIfDue(run);
     const rate = playhead.tempo === null ? null : run.steps.overviewRate(sender.board?.view);
-    if (rate !== null) this.glideAt(rate, run);
+    if (rate !== null) this.advanceAtRate(rate, run);
     const frameMillis = rate !== null && run.timeline.shown.load.isHeavy ? OVERVIEW_FRAME_MS : 0;
     const millis = await (playhead.tempo === null || rate !== null ? this.playToPlayhead(run, frameMillis) : this.playStateByState(run));
     sender.flush(false);
@@ -134,19 +134,19 @@ export class PlaybackLoop {
   }
 
   /** Lets the playhead advance steadily, whatever the events are. */
-  private glideAt(rate: number, { timeline }: LiveRun): void {
-    const { playhead } = this.parts;
+  private advanceAtRate(rate: number, { timeline }: LiveRun): void {
+    const { playhead } = this.deps;
     const key = `zoomed out ${rate}`;
-    if (key === this.glideKey && playhead.isGliding && playhead.glideMillisLeft() > MAX_SLEEP_MS) return;
-    this.glideKey = key;
+    if (key === this.pacedStateKey && playhead.isInterpolating && playhead.interpolationMillisLeft() > MAX_SLEEP_MS) return;
+    this.pacedStateKey = key;
     const from = Math.max(timeline.shown.at, playhead.at());
     playhead.set(from);
-    playhead.glideTo(from, from + GLIDE_MICROS, GLIDE_MICROS / 1_000_000 / rate);
+    playhead.interpolateTo(from, from + GLIDE_MICROS, GLIDE_MICROS / 1_000_000 / rate);
   }
 
   /** Executes the events up to the playhead. `frameMillis` is the minimum interval between frames. */
   private async playToPlayhead(run: LiveRun, frameMillis: number): Promise<number> {
-    const { queue, playhead, sender, now } = this.parts;
+    const { queue, playhead, sender, now } = this.deps;
     const clock = queue.slice();
     const { timeline } = run;
     const horizon = playhead.at();
@@ -160,25 +160,25 @@ export class PlaybackLoop {
         // The run stops at a violation, so the page must show that step, which is the last of its event.
         if (violation?.event === event - 1) run.steps.select({ event, index: LAST_STEP_INDEX });
         if (record === null) await this.pause();
-        else if (this.until !== null) {
-          const reached = this.until.holds();
-          if (reached || --this.eventsLeft <= 0) await this.finishUntil(run, reached);
+        else if (this.stopCondition !== null) {
+          const reached = this.stopCondition.holds();
+          if (reached || --this.eventsLeft <= 0) await this.finishRunUntil(run, reached);
         }
         behind = n % EVENTS_PER_CLOCK_READ === 0 && clock.over();
       }
     }
     if (playhead.playing && behind) this.limitLag(timeline.nextAt() ?? horizon, horizon);
-    if (frameMillis === 0 || now() >= this.frameDueAt) {
-      this.frameDueAt = now() + frameMillis;
-      sender.changed(true);
+    if (frameMillis === 0 || now() >= this.frameDueAtMs) {
+      this.frameDueAtMs = now() + frameMillis;
+      sender.scheduleUpdate(true);
     }
     const next = timeline.nextAt();
-    return behind || next === null || !playhead.playing ? 0 : Math.max(playhead.millisTo(next), this.frameDueAt - now());
+    return behind || next === null || !playhead.playing ? 0 : Math.max(playhead.millisTo(next), this.frameDueAtMs - now());
   }
 
   /** Shows each state for its screen time, and each of an event's steps in turn. */
   private async playStateByState(run: LiveRun): Promise<number> {
-    const { queue, playhead, sender } = this.parts;
+    const { queue, playhead, sender } = this.deps;
     const { timeline, steps } = run;
     const clock = queue.slice();
     while (playhead.playing) {
@@ -187,18 +187,18 @@ export class PlaybackLoop {
       if (sibling === undefined && run.blockedReason() !== null) break;
       const { event, index } = steps.position;
       const key = [timeline.current.id, event, index].join();
-      if (key !== this.glideKey || !playhead.isGliding) {
-        this.glideKey = key;
+      if (key !== this.pacedStateKey || !playhead.isInterpolating) {
+        this.pacedStateKey = key;
         const { at } = timeline.shown;
-        playhead.glideTo(at, sibling === undefined ? timeline.nextAt()! : at, steps.screenSeconds());
-        sender.changed(true);
+        playhead.interpolateTo(at, sibling === undefined ? timeline.nextAt()! : at, steps.screenSeconds());
+        sender.scheduleUpdate(true);
       }
-      const millis = playhead.glideMillisLeft();
+      const millis = playhead.interpolationMillisLeft();
       if (millis > 0 || clock.over()) return millis;
       if (sibling !== undefined) steps.select({ event, index: sibling.index });
       else if (run.forward() === null) break;
       else steps.select({ event: event + 1, index: 0 });
-      if (this.until?.holds() === true) await this.finishUntil(run, true);
+      if (this.stopCondition?.holds() === true) await this.finishRunUntil(run, true);
     }
     await this.pauseAtEnd(run);
     return 0;
@@ -206,24 +206,24 @@ export class PlaybackLoop {
 
   // Moves the playback position back so that event execution never lags behind it by more than `MAX_LAG_MS`.
   private limitLag(executed: Micros, horizon: Micros): void {
-    const { playhead } = this.parts;
+    const { playhead } = this.deps;
     const maxLagMicros = MAX_LAG_MS * 1000 * playhead.rate;
     if (horizon - executed > maxLagMicros) playhead.set(executed + maxLagMicros);
   }
 
   // Saves the run to browser storage periodically, and waits for a save that is taking too long.
   private async commitIfDue({ recorder, timeline }: LiveRun): Promise<void> {
-    const { now } = this.parts;
+    const { now } = this.deps;
     if (recorder.busy) {
-      if (now() - this.committedAt > MAX_COMMIT_LAG_MS) await recorder.commit(timeline);
-    } else if (!recorder.isSafe && now() - this.committedAt > COMMIT_INTERVAL_MS) {
-      this.committedAt = now();
-      recorder.commit(timeline).catch(this.parts.failed);
+      if (now() - this.committedAtMs > MAX_COMMIT_LAG_MS) await recorder.commit(timeline);
+    } else if (!recorder.isSafe && now() - this.committedAtMs > COMMIT_INTERVAL_MS) {
+      this.committedAtMs = now();
+      recorder.commit(timeline).catch(this.deps.failed);
     }
   }
 
-  private async finishUntil(run: LiveRun, reached: boolean): Promise<void> {
-    this.parts.playhead.set(run.timeline.shown.at);
+  private async finishRunUntil(run: LiveRun, reached: boolean): Promise<void> {
+    this.deps.playhead.set(run.timeline.shown.at);
     this.stop(reached);
     await run.recorder.commitAtTip(run.timeline);
   }

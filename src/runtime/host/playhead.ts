@@ -9,11 +9,11 @@ export class Playhead {
   speed = 1;
   /** The multiplier of the automatic speed, or null to play at `speed`. */
   tempo: number | null = null;
-  private anchor: Micros = 0;
-  /** Real time in ms at which the playback position was at the virtual time `anchor`. */
+  private anchorMicros: Micros = 0;
+  /** Real time in ms at which the playback position was at the virtual time `anchorMicros`. */
   private anchoredAtMs = 0;
-  /** At the automatic speed, where and when the displayed state ends. Null until `glideTo` is called for that state. */
-  private glide: { readonly to: Micros; readonly millis: number } | null = null;
+  /** At the automatic speed, where and when the displayed state ends. Null until `interpolateTo` is called for that state. */
+  private interpolation: { readonly to: Micros; readonly millis: number } | null = null;
   private readonly now: () => number;
 
   constructor(now: () => number) {
@@ -22,25 +22,30 @@ export class Playhead {
 
   /** Virtual seconds per real second, right now. */
   get rate(): number {
-    const { glide } = this;
+    const { interpolation } = this;
     if (this.tempo === null) return this.speed;
-    return glide === null || glide.millis === 0 ? 0 : (glide.to - this.anchor) / MICROS_PER_MILLI / glide.millis;
+    return interpolation === null || interpolation.millis === 0
+      ? 0
+      : (interpolation.to - this.anchorMicros) / MICROS_PER_MILLI / interpolation.millis;
   }
 
-  get isGliding(): boolean {
-    return this.glide !== null;
+  get isInterpolating(): boolean {
+    return this.interpolation !== null;
   }
 
   /** Returns the current virtual time. */
   at(): Micros {
-    if (!this.playing) return this.anchor;
-    return Math.min(this.glide?.to ?? Infinity, Math.floor(this.anchor + (this.now() - this.anchoredAtMs) * MICROS_PER_MILLI * this.rate));
+    if (!this.playing) return this.anchorMicros;
+    return Math.min(
+      this.interpolation?.to ?? Infinity,
+      Math.floor(this.anchorMicros + (this.now() - this.anchoredAtMs) * MICROS_PER_MILLI * this.rate),
+    );
   }
 
   set(at: Micros): void {
-    this.anchor = at;
+    this.anchorMicros = at;
     this.anchoredAtMs = this.now();
-    this.glide = null;
+    this.interpolation = null;
   }
 
   play(speed: number, tempo: number | null): void {
@@ -60,17 +65,17 @@ export class Playhead {
   }
 
   /** Moves through the rest of a state that lasts from `from` to `to`. The whole state would take `seconds` at tempo 1. */
-  glideTo(from: Micros, to: Micros, seconds: number): void {
-    const lateMillis = this.glide === null ? 0 : Math.min(MAX_CATCH_UP_MS, Math.max(0, -this.glideMillisLeft()));
+  interpolateTo(from: Micros, to: Micros, seconds: number): void {
+    const lateMillis = this.interpolation === null ? 0 : Math.min(MAX_CATCH_UP_MS, Math.max(0, -this.interpolationMillisLeft()));
     this.set(Math.min(to, Math.max(from, this.at())));
     this.anchoredAtMs -= lateMillis;
-    const share = to === from ? 1 : (to - this.anchor) / (to - from);
-    this.glide = { to, millis: (1000 * seconds * share) / (this.tempo ?? 1) };
+    const share = to === from ? 1 : (to - this.anchorMicros) / (to - from);
+    this.interpolation = { to, millis: (1000 * seconds * share) / (this.tempo ?? 1) };
   }
 
   /** Returns the real time in ms until the displayed state ends. It is negative if the end is overdue. */
-  glideMillisLeft(): number {
-    return this.anchoredAtMs + (this.glide?.millis ?? 0) - this.now();
+  interpolationMillisLeft(): number {
+    return this.anchoredAtMs + (this.interpolation?.millis ?? 0) - this.now();
   }
 
   /** Returns the real time in ms until playback at a steady rate reaches the virtual time `at`. */

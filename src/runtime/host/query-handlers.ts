@@ -20,7 +20,7 @@ function deferQuery<K extends EngineRequest['type']>(select: (code: DeferredCode
 export const queryHandlers = {
   view: (context, { firstSlot, slots }) => {
     context.sender.view = { firstSlot, slots };
-    context.sender.changed(false);
+    context.sender.scheduleUpdate(false);
   },
 
   why: (context, { question }) =>

@@ -15,7 +15,7 @@ import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import { describeClusterDiagram } from '../../core/view/describe-cluster.ts';
-import { deriveWhatIfScript } from '../../features/what-if/model/derive-script.ts';
+import { deriveWhatIfActions } from '../../features/what-if/model/derive-actions.ts';
 import { runWhatIf } from '../../features/what-if/model/what-if.ts';
 import { durableDiskRows } from './disk-mirror.ts';
 import { prepareTraceExport } from './export-trace.ts';
@@ -139,7 +139,7 @@ describe('data from the other protocol', () => {
 describe('replaying a script on the other protocol', () => {
   const compared = (course: FlattenedRun, protocol: ProtocolName) =>
     unwrap(
-      finish(runWhatIf({ run: course, script: finish(deriveWhatIfScript(course)), change: { protocol }, from: 0, triggers: new Map() })),
+      finish(runWhatIf({ run: course, actions: finish(deriveWhatIfActions(course)), change: { protocol }, from: 0, triggers: new Map() })),
     );
 
   it.each([

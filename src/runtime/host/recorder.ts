@@ -147,7 +147,7 @@ export class RunPersister {
       journal: this.inputs,
       branches: this.branchesChanged ? branchesOf(t) : [],
       cut: { branch, event, at },
-      ...(this.aboutChanged ? { about: t.annotations.about() } : {}),
+      ...(this.aboutChanged ? { about: t.annotations.toAnnotations() } : {}),
     };
     this.settle(commit.cut);
     return commit;

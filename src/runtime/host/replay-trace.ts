@@ -26,7 +26,7 @@ export async function replayTraceFile(context: HandlerContext, file: TraceFile):
     const watch = new RunObserver();
     watch.extraListener = (branch, _record, moment) => verifier.verify(branch, moment);
     const work = restoreTimeline(run, makeTimelineOptions(watch), () => verifier.hasMismatch || isCanceled());
-    const restored = await context.queue.drive(work, (progress) => context.sender.opening(progress));
+    const restored = await context.queue.drive(work, (progress) => context.sender.reportOpeningProgress(progress));
     if (isCanceled()) return errorResult('opening was canceled.');
     return restored.ok ? ok({ timeline: restored.value, watch }) : restored;
   }

@@ -51,7 +51,7 @@ export function makeRoomForBranch(timeline: Timeline, recorder: RunPersister): v
     if (findOldestUnusedBranch(timeline) === undefined) detachCurrentBranch(timeline, recorder);
     const unused = findOldestUnusedBranch(timeline);
     if (unused === undefined) return;
-    timeline.prune(unused.id);
+    timeline.deleteBranchTree(unused.id);
     recorder.markBranchesChanged();
   }
 }

@@ -52,23 +52,23 @@ export class PageUpdateSender {
   /** The known faults of the open run that the page has been told about. */
   private readonly announcedFaults = new Set<KnownFault>();
   private notationLine = printNotation(DEFAULT_NOTATION);
-  private frameDue = false;
-  private unpainted = false;
+  private isFrameDue = false;
+  private isAwaitingPaint = false;
   private wasBoardPartial = false;
   /** Set while outgoing messages wait for the state they describe to be stored. */
-  private waiting: Promise<void> | null = null;
+  private pendingCommit: Promise<void> | null = null;
   /** The `playing` value sent with the latest view data. */
-  private sentPlaying = false;
-  private runDue = false;
-  private runSentAt = Number.NEGATIVE_INFINITY;
-  private openingSentAt = Number.NEGATIVE_INFINITY;
+  private wasPlayingInLastFrame = false;
+  private isRunUpdateDue = false;
+  private runSentAtMs = Number.NEGATIVE_INFINITY;
+  private openingSentAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(deps: EngineHostDeps, playhead: Playhead) {
     this.deps = deps;
     this.playhead = playhead;
   }
 
-  show(run: LiveRun): void {
+  setRun(run: LiveRun): void {
     this.run = run;
     this.announcedFaults.clear();
     // The page learns of the run's own notation only with the first frame, which should already have it.
@@ -78,7 +78,7 @@ export class PageUpdateSender {
   /** Sets the notation of this thread, and sends the view again if it has changed. */
   setNotation(line: string): void {
     setCurrentNotation(notationOf(line));
-    if (line !== this.notationLine) this.changed(true);
+    if (line !== this.notationLine) this.scheduleUpdate(true);
     this.notationLine = line;
     if (this.run !== null && needsIntroductionWording(this.run)) void this.resendWithIntroductionWording();
   }
@@ -86,84 +86,84 @@ export class PageUpdateSender {
   private async resendWithIntroductionWording(): Promise<void> {
     // If the file cannot be loaded, the introduction keeps the default vocabulary.
     await loadIntroductionWording().catch(() => undefined);
-    this.changed(true);
+    this.scheduleUpdate(true);
     this.flush(true);
   }
 
-  notice(notice: Notice): void {
+  sendNotice(notice: Notice): void {
     this.deps.post({ type: 'notice', notice });
   }
 
   /** Reports replay progress for a run that is being opened. Throttled. */
-  opening(progress: RunLoadProgress): void {
+  reportOpeningProgress(progress: RunLoadProgress): void {
     const tick = this.deps.now();
-    if (tick - this.openingSentAt < RUN_UPDATE_INTERVAL_MS) return;
-    this.openingSentAt = tick;
+    if (tick - this.openingSentAtMs < RUN_UPDATE_INTERVAL_MS) return;
+    this.openingSentAtMs = tick;
     this.deps.post({ type: 'opening', progress });
   }
 
-  opened(): void {
+  reportOpened(): void {
     this.deps.post({ type: 'opening', progress: null });
   }
 
   /** Schedules sending new view data and, if `full` is true, an update of the run-level state. */
-  changed(full: boolean): void {
-    this.frameDue = true;
-    this.runDue ||= full;
+  scheduleUpdate(full: boolean): void {
+    this.isFrameDue = true;
+    this.isRunUpdateDue ||= full;
   }
 
-  painted(): void {
-    this.unpainted = false;
+  onFramePainted(): void {
+    this.isAwaitingPaint = false;
     this.flush(false);
   }
 
   /** Resolves once the current state has been sent, even if the page is not painting. Forces no extra view updates during playback. */
-  async catchUp(): Promise<void> {
-    const keepsPlaying = (): boolean => this.sentPlaying && this.playhead.playing;
-    while (this.waiting !== null && !keepsPlaying()) await this.waiting;
+  async waitUntilSent(): Promise<void> {
+    const keepsPlaying = (): boolean => this.wasPlayingInLastFrame && this.playhead.playing;
+    while (this.pendingCommit !== null && !keepsPlaying()) await this.pendingCommit;
     if (keepsPlaying()) this.flush(true);
     else await this.sendNow();
   }
 
   /** Resolves once the current state has been sent, without waiting for the page to paint the previous one. */
   async sendNow(): Promise<void> {
-    while (this.waiting !== null) await this.waiting;
-    if (this.frameDue) this.unpainted = false;
+    while (this.pendingCommit !== null) await this.pendingCommit;
+    if (this.isFrameDue) this.isAwaitingPaint = false;
     this.flush(true);
-    await this.waiting;
+    await this.pendingCommit;
   }
 
   /** Sends the pending messages that are ready. `now` bypasses the throttle on updates of the run-level state. */
   flush(now: boolean): void {
     const { run } = this;
-    if (now) this.runSentAt = Number.NEGATIVE_INFINITY;
-    if (run === null || this.waiting !== null) return;
-    const messages = this.due(run);
+    if (now) this.runSentAtMs = Number.NEGATIVE_INFINITY;
+    if (run === null || this.pendingCommit !== null) return;
+    const messages = this.takeDueMessages(run);
     if (messages.length === 0) return;
     const send = (): void => messages.forEach((message) => this.deps.post(message()));
     const { recorder, timeline } = run;
     if (recorder.isSafe && !recorder.busy) return send();
-    this.waiting = recorder
+    this.pendingCommit = recorder
       .commit(timeline)
       .then(() => {
-        this.waiting = null;
+        this.pendingCommit = null;
         send();
         this.flush(false);
       })
       .catch((error: unknown) => {
-        this.waiting = null;
+        this.pendingCommit = null;
         this.deps.failed(error);
       });
   }
 
   // Builds the pending messages from the current state. The playhead position is read later, when each message is sent.
-  private due(run: LiveRun): (() => EngineWorkerMessage)[] {
+  private takeDueMessages(run: LiveRun): (() => EngineWorkerMessage)[] {
     const messages: (() => EngineWorkerMessage)[] = [];
     const tick = this.deps.now();
-    const hasFrame = this.frameDue && !this.unpainted;
-    if (this.runDue && tick - this.runSentAt >= RUN_UPDATE_INTERVAL_MS) {
-      this.runDue = false;
-      this.runSentAt = tick;
+    const hasFrame = this.isFrameDue && !this.isAwaitingPaint;
+    if (this.isRunUpdateDue && tick - this.runSentAtMs >= RUN_UPDATE_INTERVAL_MS) {
+      this.isRunUpdateDue = false;
+      this.runSentAtMs = tick;
       const full = runFrame(run);
       messages.push(() => ({
         type: 'run',
@@ -173,8 +173,8 @@ export class PageUpdateSender {
       }));
     }
     if (!hasFrame) return messages;
-    this.frameDue = false;
-    this.unpainted = true;
+    this.isFrameDue = false;
+    this.isAwaitingPaint = true;
     const { violationCause, notices } = this.engineFaultsOf(run.timeline);
     const boardPart = this.boardOf(run);
     const openingCaption = findOpeningCaption(run, boardPart.board);
@@ -185,13 +185,13 @@ export class PageUpdateSender {
       ...boardPart,
     };
     this.wasBoardPartial = frame.board?.isPartial === true;
-    this.frameDue = this.wasBoardPartial;
+    this.isFrameDue = this.wasBoardPartial;
     const motion = run.steps.takeMotion(frame.board);
     if (notices.length > 0) messages.push(() => ({ type: 'notice', notice: knownFaultNotice(notices) }));
     const live = run.timeline.atTip;
     const { playing, speed, tempo, rate } = this.playhead;
     messages.push(() => {
-      this.sentPlaying = playing;
+      this.wasPlayingInLastFrame = playing;
       return {
         type: 'frame',
         frame,

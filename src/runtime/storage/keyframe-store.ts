@@ -31,7 +31,7 @@ export class KeyframeStore {
   /** Serialized summary of each branch as of its latest keyframe, by branch ID. */
   private readonly facts = new Map<number, PersistedBranchSummary>();
   /** Keys of all keyframes except the latest of each branch. */
-  private older: KeyframeKey[] = [];
+  private olderKeyframeKeys: KeyframeKey[] = [];
   private pending: (() => KeyframeTableChange)[] = [];
   private interval = 1;
   private sum = new InputDigest([]);
@@ -49,7 +49,7 @@ export class KeyframeStore {
 
   /** Approximate size of the persisted keyframes. */
   get bytes(): number {
-    return (this.older.length + this.facts.size) * BYTES_PER_KEYFRAME;
+    return (this.olderKeyframeKeys.length + this.facts.size) * BYTES_PER_KEYFRAME;
   }
 
   /** Loads the latest keyframes for this session ID. Never rejects: without keyframes, the run replays from the start. */
@@ -60,7 +60,7 @@ export class KeyframeStore {
       if (found === undefined) return;
       this.latest = found.latest.filter((m) => m.stamp === this.stamp);
       for (const facts of found.facts) if (this.latest.some((m) => m.branch === facts.branch)) this.facts.set(facts.branch, facts);
-      this.older = found.places.filter(([branch, event]) => this.facts.get(branch)?.event !== event);
+      this.olderKeyframeKeys = found.places.filter(([branch, event]) => this.facts.get(branch)?.event !== event);
     } catch (thrown) {
       this.logFailure(thrown);
     }
@@ -76,7 +76,7 @@ export class KeyframeStore {
     this.stamp = `${session} ${ENGINE_VERSION}.${SNAPSHOT_FORMAT_ID}`;
     this.latest = [];
     this.facts.clear();
-    this.older = [];
+    this.olderKeyframeKeys = [];
     this.pending = [];
     this.interval = 1;
   }
@@ -97,7 +97,7 @@ export class KeyframeStore {
 
   /** Loads the older keyframes into the timeline. This is deferred because they are most of the data and are not needed to show the tip. */
   async recall(t: Timeline): Promise<void> {
-    if (!this.isUsed || this.older.length === 0) return;
+    if (!this.isUsed || this.olderKeyframeKeys.length === 0) return;
     const { stamp } = this;
     try {
       const found = (await this.table!.load()).moments.filter((m) => m.stamp === stamp);
@@ -150,7 +150,7 @@ export class KeyframeStore {
       this.sum = new InputDigest(branch.journal);
       const past = branch.keyframes.filter((k) => k.event > 0 && k.event < branch.tipEvent && k.event % KEYFRAME_SAVE_INTERVAL === 0);
       const moments = past.map((k) => ({ ...this.identify(branch.id, k), text: serializeSimState(k.moment()) }));
-      this.older.push(...past.map((k): KeyframeKey => [branch.id, k.event]));
+      this.olderKeyframeKeys.push(...past.map((k): KeyframeKey => [branch.id, k.event]));
       if (moments.length > 0) this.pending.push(() => ({ moments, facts: [], gone: [] }));
       if (branch.tipEvent > KEYFRAME_SAVE_INTERVAL) this.add(t, branch, observerState(branch));
       await this.flush();
@@ -186,17 +186,17 @@ export class KeyframeStore {
     this.table?.close();
   }
 
-  // Moves a superseded keyframe to `older` and returns the keys to delete. When there are too many keyframes, the interval doubles and
+  // Moves a superseded keyframe to `olderKeyframeKeys` and returns the keys to delete. When there are too many keyframes, the interval doubles and
   // those off the interval, including former branch tips, are deleted.
   private demote(key: KeyframeKey): readonly KeyframeKey[] {
     if (this.interval > 1 && key[1] % this.interval !== 0) return [key];
-    this.older.push(key);
+    this.olderKeyframeKeys.push(key);
     const gone: KeyframeKey[] = [];
-    while (this.older.length > this.maxKeyframes) {
+    while (this.olderKeyframeKeys.length > this.maxKeyframes) {
       this.interval = Math.max(KEYFRAME_SAVE_INTERVAL, this.interval) * 2;
       const isOnInterval = ([, event]: KeyframeKey): boolean => event % this.interval === 0;
-      gone.push(...this.older.filter((p) => !isOnInterval(p)));
-      this.older = this.older.filter(isOnInterval);
+      gone.push(...this.olderKeyframeKeys.filter((p) => !isOnInterval(p)));
+      this.olderKeyframeKeys = this.olderKeyframeKeys.filter(isOnInterval);
     }
     return gone;
   }

@@ -54,7 +54,7 @@ interface PlanDraft {
   readonly settle: (() => void)[];
   /** Numbers of disk rows and input journal entries after the transaction. */
   readonly nodes: { count: number; last: Lsn }[];
-  readonly entries: Map<number, number>;
+  readonly journalLengthByBranch: Map<number, number>;
 }
 
 /** @throws AssertionFailure if rows or entries are out of order, which is a bug in the caller. */
@@ -68,14 +68,14 @@ export function planCommit(storeIndex: RunStoreIndex, commit: StorageCommit, pro
     for (const branch of storeIndex.journal.keys())
       if (!commit.branches.some((b) => b.id === branch)) removeBranch(storeIndex, branch, draft);
   for (const { branch, entry } of commit.journal) {
-    const n = draft.entries.get(branch) ?? 0;
+    const n = draft.journalLengthByBranch.get(branch) ?? 0;
     draft.journal.push(encodeStoredEntry(branch, n, entry));
-    draft.entries.set(branch, n + 1);
+    draft.journalLengthByBranch.set(branch, n + 1);
     draft.settle.push(() => eventsOf(storeIndex, branch).push(entry.event));
   }
   const about = commit.about === undefined ? null : encodeMetaRecord('about', pickAnnotations(commit.about));
   const aboutSum = about?.sum ?? storeIndex.about;
-  const journal = [...draft.entries].map(([branch, count]) => ({ branch, count }));
+  const journal = [...draft.journalLengthByBranch].map(([branch, count]) => ({ branch, count }));
   const cut: StoredCut = { cut: commit.cut, progress, nodes: draft.nodes, journal, ...(aboutSum !== null && { about: aboutSum }) };
   const meta = [encodeMetaRecord('cut', cut)];
   if (about !== null) {
@@ -106,8 +106,8 @@ function toFullCommit(run: StoredRun): StorageCommit {
 
 function makeDraft(storeIndex: RunStoreIndex): PlanDraft {
   const nodes = storeIndex.lsns.map((l) => ({ count: l.length, last: l.at(-1) ?? 0 }));
-  const entries = new Map([...storeIndex.journal].map(([branch, events]) => [branch, events.length]));
-  return { deleteRows: [], deleteJournal: [], rows: [], journal: [], settle: [], nodes, entries };
+  const journalLengthByBranch = new Map([...storeIndex.journal].map(([branch, events]) => [branch, events.length]));
+  return { deleteRows: [], deleteJournal: [], rows: [], journal: [], settle: [], nodes, journalLengthByBranch };
 }
 
 // Resizes the disk list. The number of nodes can change on a branch switch or when a node is added.
@@ -171,13 +171,13 @@ function dropEntries(storeIndex: RunStoreIndex, branch: number, from: EventNumbe
   const keep = lowerBound(events, from);
   if (keep === events.length) return;
   draft.deleteJournal.push({ branch, from: keep });
-  draft.entries.set(branch, keep);
+  draft.journalLengthByBranch.set(branch, keep);
   draft.settle.push(() => (events.length = keep));
 }
 
 function removeBranch(storeIndex: RunStoreIndex, branch: number, draft: PlanDraft): void {
   draft.deleteJournal.push({ branch, from: 0 });
-  draft.entries.delete(branch);
+  draft.journalLengthByBranch.delete(branch);
   draft.settle.push(() => storeIndex.journal.delete(branch));
 }
 

@@ -72,7 +72,7 @@ class BranchMigration {
   private readonly walker: RunCursor;
   private readonly moment: Moment;
   private readonly journal: InputJournalEntry[];
-  private readonly stops: readonly ScheduledAction[];
+  private readonly scheduledActions: readonly ScheduledAction[];
   private ended = false;
 
   constructor(run: Run, old: RunBranch, walker: RunCursor, { moment, journal, parts }: BranchStart) {
@@ -85,7 +85,7 @@ class BranchMigration {
     const scripted = old.parent === null ? (run.header.scripted ?? 0) : 0;
     const bookmarks = run.bookmarks.filter((b) => b.branch === old.id);
     // Within one event, handle bookmarks and forks before inputs.
-    this.stops = [
+    this.scheduledActions = [
       ...[...new Set(bookmarks.map(({ event }) => event))].map((event) => ({
         event,
         act: () => this.migrateBookmarks(bookmarks.filter((b) => b.event === event)),
@@ -101,7 +101,7 @@ class BranchMigration {
 
   /** Migrates the branch to its end, yielding the number of original events processed so far. */
   *follow(): Generator<number> {
-    for (const { event, act } of [...this.stops, { event: this.old.tip, act: () => this.end() }]) {
+    for (const { event, act } of [...this.scheduledActions, { event: this.old.tip, act: () => this.end() }]) {
       while (this.walker.event < event && this.stepBoth()) yield this.walker.event - this.old.forkEvent;
       if (this.parts !== null) this.advanceTo(this.walker.at, true);
       act();

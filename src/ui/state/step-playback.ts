@@ -33,7 +33,7 @@ export const useStepPlayback = create<{ readonly hasControls: boolean }>()(() =>
 export const useShownRule = create<{ readonly isShown: boolean }>()(() => ({ isShown: false }));
 scopeToRun(() => useShownRule.setState({ isShown: false }));
 
-export const toggleRule = (): void => useShownRule.setState(({ isShown }) => ({ isShown: !isShown }));
+export const togglePseudocode = (): void => useShownRule.setState(({ isShown }) => ({ isShown: !isShown }));
 
 let lastMove = Promise.resolve(true);
 

@@ -27,7 +27,7 @@ export interface CaptionText {
 }
 
 /** Shows the step with its own sentences. */
-export const OWN_SENTENCES: CaptionText = {};
+export const DEFAULT_STEP_CAPTION: CaptionText = {};
 
 /** Returns null if the caption does not suit the step. A script uses each of its captions once. */
 export type Caption = (context: CaptionContext) => CaptionText | null;
@@ -36,7 +36,7 @@ export type StoryCaptions = Readonly<Record<Exclude<ScriptName, 'partition'> | '
 
 const isOfKind = <K extends ClaimKind>(claim: Claim, kind: K): claim is Claim & Claim<K> => claim.kind === kind;
 
-export function caption<K extends ClaimKind>(
+export function defineCaption<K extends ClaimKind>(
   kind: K,
   write: (claim: Claim<K>, context: CaptionContext) => CaptionText | string | null,
 ): Caption {

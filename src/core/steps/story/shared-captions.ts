@@ -1,19 +1,19 @@
 // The captions that both protocols use.
 import { IDEAS } from '../../claims/ideas.ts';
 import { nameEntries } from '../../claims/parts.ts';
-import { caption, findClaim, hasClaim, OWN_SENTENCES, type Caption } from './caption.ts';
+import { defineCaption, findClaim, hasClaim, DEFAULT_STEP_CAPTION, type Caption } from './caption.ts';
 import { commandsOf, isSameCommand } from '../step-context.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { WriteComparison } from './slow-write.ts';
 import { articleAOr, verbatim } from '../../../base/index.ts';
 import { BARE_VALUE_KEY } from '../../../consensus/index.ts';
 
-export const START = caption(
+export const START_CAPTION = defineCaption(
   'start',
   () => `${articleAOr('Each')} node is a server. The nodes must agree on one log, a numbered list of commands.`,
 );
 
-export const ELECTION_END = caption('summary', ({ leader }, context) =>
+export const ELECTION_END_CAPTION = defineCaption('summary', ({ leader }, context) =>
   leader === null || hasClaim(context, 'not-current') || findClaim(context.claims, 'agreed')?.nodes.length === 1
     ? null
     : {
@@ -23,20 +23,22 @@ export const ELECTION_END = caption('summary', ({ leader }, context) =>
       },
 );
 
-export const REQUEST = caption('request', (_claim, context) =>
-  hasClaim(context, 'unanswered') ? OWN_SENTENCES : 'You are the client, the program that uses these nodes. Your command sets a variable.',
+export const REQUEST_CAPTION = defineCaption('request', (_claim, context) =>
+  hasClaim(context, 'unanswered')
+    ? DEFAULT_STEP_CAPTION
+    : 'You are the client, the program that uses these nodes. Your command sets a variable.',
 );
 
-export const FSYNC = caption('vote', ({ waits }) => (waits ? IDEAS.fsync() : OWN_SENTENCES));
+export const FSYNC_CAPTION = defineCaption('vote', ({ waits }) => (waits ? IDEAS.fsync() : DEFAULT_STEP_CAPTION));
 
-export const ACKNOWLEDGMENT = caption(
+export const ACKNOWLEDGMENT_CAPTION = defineCaption(
   'acknowledgment-sent',
   ({ message: { type, from } }) => `${type} tells the leader that n${from} has the command on its disk.`,
 );
 
-export const FOLLOWER_LEARNS = caption('follower-learned', (_claim, { terms }) => IDEAS['commit-index'](terms));
+export const FOLLOWER_LEARNS_CAPTION = defineCaption('follower-learned', (_claim, { terms }) => IDEAS['commit-index'](terms));
 
-export const ANSWER = caption('answered', ({ message, operation }) => {
+export const CLIENT_REPLY_CAPTION = defineCaption('answered', ({ message, operation }) => {
   if (operation.op !== 'put') return null;
   const variable = operation.key === BARE_VALUE_KEY ? 'variable' : verbatim(operation.key);
   return {
@@ -52,20 +54,20 @@ function describeSlowDisks(comparison: WriteComparison | null): string {
   return `Such a write takes about ${formatDuration(actual.totalMicros)}. If ${change}, it would take ${formatDuration(slow.totalMicros)}.`;
 }
 
-export const WRITE_END = caption('summary', (_claim, { compareWrite }) => ({
+export const WRITE_END_CAPTION = defineCaption('summary', (_claim, { compareWrite }) => ({
   headline: 'Every write waits for the disks of a majority.',
   text: `${describeSlowDisks(compareWrite?.() ?? null)} Try the fsync slider.`,
 }));
 
-export const LEADER_CRASH = caption('crash', ({ wasLeader, lostRecords }, context) =>
+export const LEADER_CRASH_CAPTION = defineCaption('crash', ({ wasLeader, lostRecords }, context) =>
   wasLeader && lostRecords === 0 && !hasClaim(context, 'no-quorum') ? `${IDEAS.crash()} ${IDEAS['silent-leader']()}` : null,
 );
 
-export const TIMEOUT = caption('campaign', ({ trigger }, { terms }) =>
-  trigger === 'timeout' ? `${IDEAS.timeout()} The node picks a higher ${terms.ballot.singular}.` : OWN_SENTENCES,
+export const TIMEOUT_CAPTION = defineCaption('campaign', ({ trigger }, { terms }) =>
+  trigger === 'timeout' ? `${IDEAS.timeout()} The node picks a higher ${terms.ballot.singular}.` : DEFAULT_STEP_CAPTION,
 );
 
-export const FAILOVER_END = caption('summary', ({ leader }, { terms }) =>
+export const FAILOVER_END_CAPTION = defineCaption('summary', ({ leader }, { terms }) =>
   leader === null
     ? null
     : {
@@ -75,7 +77,7 @@ export const FAILOVER_END = caption('summary', ({ leader }, { terms }) =>
       },
 );
 
-const SETUP_RESTART = caption('restart', ({ node, isDamaged }) =>
+const SETUP_RESTART = defineCaption('restart', ({ node, isDamaged }) =>
   isDamaged
     ? null
     : {
@@ -84,17 +86,17 @@ const SETUP_RESTART = caption('restart', ({ node, isDamaged }) =>
       },
 );
 
-const SETUP_HEAL = caption('input', ({ input }) =>
+const SETUP_HEAL = defineCaption('input', ({ input }) =>
   input.kind === 'heal' ? { headline: 'First, all links are healed.', text: 'The next steps need nodes that can reach each other.' } : null,
 );
 
 export const SETUP_CAPTIONS: readonly Caption[] = [SETUP_HEAL, SETUP_RESTART];
 
-export const DOOMED_PROPOSAL = caption('propose', ({ entries, isRecovery }, { slot }) =>
+export const DOOMED_PROPOSAL_CAPTION = defineCaption('propose', ({ entries, isRecovery }, { slot }) =>
   !isRecovery && entries.some((entry) => entry.slot === slot) ? 'You have sent a new command. Watch its messages.' : null,
 );
 
-const RETRY = caption(
+const RETRY = defineCaption(
   'retry',
   () => `${articleAOr('The')} client cannot tell whether its command was lost or only the reply. It tries another node.`,
 );
@@ -102,42 +104,42 @@ const RETRY = caption(
 /** After a failover, the client finds the new leader. Each part of that search has a step, because its messages are on the board. */
 export const RETRY_CAPTIONS: readonly Caption[] = [
   RETRY,
-  caption('redirect', () => OWN_SENTENCES),
-  caption('propose', ({ isRecovery, entries }, context) => {
+  defineCaption('redirect', () => DEFAULT_STEP_CAPTION),
+  defineCaption('propose', ({ isRecovery, entries }, context) => {
     const repeated = context.earlier.flatMap((claim) => (claim.kind === 'retry' ? claim.commands : []));
     const isRepeated = !isRecovery && commandsOf(entries).some((command) => repeated.some((other) => isSameCommand(command, other)));
     if (!isRepeated) return null;
-    return hasClaim(context, 'proposed-again') ? OWN_SENTENCES : 'The command that you sent again goes to the end of the log.';
+    return hasClaim(context, 'proposed-again') ? DEFAULT_STEP_CAPTION : 'The command that you sent again goes to the end of the log.';
   }),
 ];
 
 export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
-  caption('crash', (claim, { node }) =>
+  defineCaption('crash', (claim, { node }) =>
     claim.node === node && claim.lostRecords === 0 ? 'While it is down, it misses every new command.' : null,
   ),
-  caption('learned', ({ entries }, { node, slot }) =>
+  defineCaption('learned', ({ entries }, { node, slot }) =>
     node !== 0 && entries.some((entry) => entry.slot === slot)
       ? { text: `${articleAOr('Any')} majority is enough, so ${nameEntries(entries)} does not need n${node}.`, asserts: 'node-down' }
       : null,
   ),
-  caption('input', ({ input }, { terms }) =>
+  defineCaption('input', ({ input }, { terms }) =>
     input.kind === 'checkpoint'
       ? `${articleAOr('The')} log cannot grow forever. ${articleAOr('Each')} ${terms.checkpoint.singular} is a copy of the node’s variables on its disk.`
       : null,
   ),
-  caption('checkpoint', ({ node, slot, isTruncated }, { terms }) =>
+  defineCaption('checkpoint', ({ node, slot, isTruncated }, { terms }) =>
     isTruncated
       ? `The ${terms.checkpoint.singular} replaces the log up to ${terms.slot.singular} ${slot}, so n${node} deletes those entries.`
-      : OWN_SENTENCES,
+      : DEFAULT_STEP_CAPTION,
   ),
-  caption('restart', ({ node }, context) =>
+  defineCaption('restart', ({ node }, context) =>
     hasClaim(context, 'behind')
       ? { headline: `n${node} restarts, and is behind.`, text: 'Its disk lacks entries that the leader has applied.' }
       : null,
   ),
-  caption('checkpoint-sent', ({ node, to }) => `n${to} needs entries that n${node} has deleted, so it gets their result instead.`),
-  caption('checkpoint-installed', IDEAS.install),
-  caption('summary', (_claim, { terms, endsStory }) =>
+  defineCaption('checkpoint-sent', ({ node, to }) => `n${to} needs entries that n${node} has deleted, so it gets their result instead.`),
+  defineCaption('checkpoint-installed', IDEAS.install),
+  defineCaption('summary', (_claim, { terms, endsStory }) =>
     endsStory === true
       ? {
           headline: 'That is the whole story. Now the cluster is yours.',
@@ -150,5 +152,5 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
 
 export const INTRO_RETRY_CAPTIONS: readonly Caption[] = [
   RETRY,
-  caption('answered', ({ timeouts }) => (timeouts > 0 ? 'The nodes recognize a repeated command, and apply it only once.' : null)),
+  defineCaption('answered', ({ timeouts }) => (timeouts > 0 ? 'The nodes recognize a repeated command, and apply it only once.' : null)),
 ];

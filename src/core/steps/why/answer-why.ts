@@ -6,7 +6,7 @@ import type { MissingReply } from '../../claims/parts.ts';
 import { STATE_WORDINGS } from '../../claims/state-claims.ts';
 import type { Step, StepPosition } from '../../view/board/step.ts';
 import { renderStep, vocabularyOf } from '../render-step.ts';
-import { findCut, findStop, type Cause, type Findings, type Inquiry } from './inquiry.ts';
+import { findCut, findNodeStopCause, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { explainClient } from './why-client.ts';
 import { explainNode } from './why-node.ts';
 import { explainSlot } from './why-slot.ts';
@@ -72,7 +72,7 @@ function findObstacle(inquiry: Inquiry, claims: readonly Claim[]): Cause | undef
       const cause = isCut
         ? findCut(inquiry, claim.node, m.node)
         : isStopped
-          ? findStop(inquiry, m.node)
+          ? findNodeStopCause(inquiry, m.node)
           : findLoss(inquiry, m, claim.events);
       if (cause !== undefined) return cause;
     }

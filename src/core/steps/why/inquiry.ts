@@ -107,7 +107,7 @@ const MAX_INPUTS = 4;
 const CUTTING_INPUTS: readonly string[] = ['partition', 'isolate', 'cut'];
 
 /** Returns the event that stopped a node that is not up. */
-export function findStop(inquiry: Inquiry, node: NodeId): Cause | undefined {
+export function findNodeStopCause(inquiry: Inquiry, node: NodeId): Cause | undefined {
   const { moment, source, steps } = inquiry;
   const { status, disk } = moment.world.node(node);
   if (status === 'up') return undefined;

@@ -1,7 +1,7 @@
 // What has become of a client's command. Unless the question names one, that is its oldest one without a reply, or else its last one.
 import type { ClientId } from '../../../base/index.ts';
 import type { CommandId } from '../../../consensus/index.ts';
-import { isOnItsWay, type ClientCommand } from '../../claims/parts.ts';
+import { isReplyStillExpected, type ClientCommand } from '../../claims/parts.ts';
 import type { NodeEvent } from '../../sim/types.ts';
 import { claimRetry, claimQueuedCommand, explainUnanswered, findPendingCommand } from '../client-steps.ts';
 import { claimOutranked, runningLeaders } from '../connectivity.ts';
@@ -58,7 +58,7 @@ function explainCommand(inquiry: Inquiry, { since, micros, ...command }: RecentC
   // A read that a node answers from its own state may need no leader.
   const needsLeader = command.operation.op !== 'get' || session.mode === 'log';
   const leadership = needsLeader && (runningLeaders(c.world).length === 0 || reasons.length === 0) ? explainLeadership(c) : [];
-  const isHopeless = reasons.some((r) => r.kind === 'request-orphaned' || (r.kind === 'unanswered' && !isOnItsWay(r.missing)));
+  const isHopeless = reasons.some((r) => r.kind === 'request-orphaned' || (r.kind === 'unanswered' && !isReplyStillExpected(r.missing)));
   return {
     claims: [
       claim(c, 'pending', { commands: [command] }),

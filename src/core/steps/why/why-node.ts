@@ -7,7 +7,7 @@ import { findWait } from '../../view/project-node.ts';
 import { claimOutranked, claimReach, explainConnectivity, findNodeWithQuorum, reaches, reachOf, runningLeaders } from '../connectivity.ts';
 import { claim, deliveredMessages, ballotOf, type Claims, type StepContext } from '../step-context.ts';
 import { explainWait, tallyOpenRound } from '../waits.ts';
-import { findStop, lastCauseIn, recentSteps, replay, type Findings, type Inquiry } from './inquiry.ts';
+import { findNodeStopCause, lastCauseIn, recentSteps, replay, type Findings, type Inquiry } from './inquiry.ts';
 import { nodeStateReaderOf } from '../../sim/index.ts';
 
 /** Says what the node is waiting for. A wait for replies comes with the reason for each missing one. */
@@ -48,7 +48,7 @@ export function explainNode(inquiry: Inquiry, node: NodeId): Findings {
   });
   const { status, node: state } = c.world.node(node);
   const wait = claimWait(c, node);
-  if (status !== 'up') return { claims: wait, causes: [findStop(inquiry, node)] };
+  if (status !== 'up') return { claims: wait, causes: [findNodeStopCause(inquiry, node)] };
   const { role, leader } = state;
   const ballot = ballotOf(c.world, node);
   // A follower's problem is that its leader is gone or does not reach it. That of any other node is that it reaches no quorum.
@@ -78,6 +78,6 @@ export function explainNode(inquiry: Inquiry, node: NodeId): Findings {
       ...obstacle,
       ...(isCutOff ? claimReach(c, node) : []),
     ],
-    causes: [isCurrent ? change : undefined, promise, election, isFollowing ? findStop(inquiry, leader) : undefined],
+    causes: [isCurrent ? change : undefined, promise, election, isFollowing ? findNodeStopCause(inquiry, leader) : undefined],
   };
 }

@@ -19,7 +19,7 @@ import {
 } from '../step-context.ts';
 import { claimCheckpoint, hasSyncedCheckpoint } from '../checkpoint-steps.ts';
 import { explainWait, findReplies, tallyOpenRound } from '../waits.ts';
-import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
+import { findNodeStopCause, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
 import { claimErased, isKnownAsNotChosen } from '../erasure-steps.ts';
 import { findSyncDoubts } from '../sync-doubts.ts';
@@ -50,7 +50,7 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
     const state = [claimOutcome(c, cells, slot), ...erased, ...(chosen === undefined ? groupVotes(cells) : groupConflicts(cells))];
     return { claims: [...state, ...explainOpenSlot(c, cells, slot)], causes: [origin, choice] };
   }
-  const stop = findStop(inquiry, node!);
+  const stop = findNodeStopCause(inquiry, node!);
   const stopped = c.world.node(node!).status === 'up' ? [] : claimWait(c, node!);
   if (cell.kind === 'known') {
     const { appliedIndex, commitIndex } = c.world.node(cell.node).node;

@@ -21,7 +21,7 @@ export type Mark = readonly [sample: readonly ImageShape[], meaning: string];
 const SAMPLE_BALLOT = { round: 1, node: 1, text: '' };
 
 /** Returns a layout with two invisible nodes, at the left and the right edge. */
-export function layOutSample({ width, height, text }: BoardArea): ClusterLayout {
+export function layOutLegendSample({ width, height, text }: BoardArea): ClusterLayout {
   const nodes = new Map([0, width].map((x, i) => [i + 1, { x, y: height / 2, w: 0, h: 0 }]));
   const sizes = { width, height, text, smallText: text * 0.9, minText: text * 0.7, isCompact: true, radius: 0 };
   return { ...sizes, center: { x: width / 2, y: height / 2 }, nodes, clients: { x: 0, y: 0, w: 0, h: 0 } };
@@ -31,7 +31,7 @@ export function layOutSample({ width, height, text }: BoardArea): ClusterLayout 
 export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
   const { frame, colors: c } = scene;
   const terms = termsOf(frame.config);
-  const layout = layOutSample(area);
+  const layout = layOutLegendSample(area);
   const box = { ...layout.center, w: area.width * 0.8, h: area.text * 1.5 };
   const single = { ...layout, text: area.text * 0.8, radius: area.height / 2, nodes: new Map([[1, box]]) };
   const node = (changes: Partial<NodeViewModel>): ImageShape[] => [
@@ -79,7 +79,7 @@ export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
 }
 
 export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
-  const layout = layOutSample(area);
+  const layout = layOutLegendSample(area);
   const route = { id: 1, from: 1, to: 2, sentAt: 0, arrivesAt: 1, duplicate: false };
   const content = { type: '', label: '', command: '', slot: 0, fields: [], ballot: SAMPLE_BALLOT };
   const request: MessageViewModel = { ...route, ...content, shape: 'phase2', answer: false };

@@ -91,7 +91,7 @@ export function drawFsync(box: CellBox, scene: BoardScene, node: NodeViewModel, 
   return drawLabels(small, syncMicros >= slowMicros ? slow : plain, waiting);
 }
 
-export function drawMemory(box: CellBox, scene: BoardScene, node: NodeViewModel): ImageShape[] {
+export function drawStateMachineValues(box: CellBox, scene: BoardScene, node: NodeViewModel): ImageShape[] {
   const { colors: c } = scene;
   const { slot, checkpoint } = termsOf(scene.frame.config);
   const { values, appliedIndex } = node;

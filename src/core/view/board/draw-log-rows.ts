@@ -21,7 +21,7 @@ import {
   drawPromise,
   type CellBox,
 } from './draw-cell.ts';
-import { drawFsync, drawMemory } from './draw-disk-status.ts';
+import { drawFsync, drawStateMachineValues } from './draw-disk-status.ts';
 import { chosenCellAt, shownCellAt } from './log-content.ts';
 import { slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { isRoutineStep, type Takeover } from './step.ts';
@@ -119,7 +119,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
     ...drawNodeName(scene, layout, node),
     ...(disk.checkpoint?.isUnsynced === true ? [drawCoveredSlots(scene, layout, index)] : []),
     makeGroupShape(0, 0, entries),
-    ...place(memory, (box) => drawMemory(box, scene, node)),
+    ...place(memory, (box) => drawStateMachineValues(box, scene, node)),
     ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise)),
     ...(index === 0 ? [] : place(checkpointSpan(layout, cells), (box) => drawCheckpointBlock(box, titles, disk.checkpoint))),
     ...(endsEarlier ? place(columns.slots, (box) => drawLabel(box, box.h / 2, detailSize(box), endLabel, 'start')) : []),

@@ -17,7 +17,7 @@ import {
 } from './cluster-layout.ts';
 import { LABEL_LINE_HEIGHT } from './message-label.ts';
 import type { MessageToken } from './message-tokens.ts';
-import { boxOnTrack, indexOnTrack } from './message-track.ts';
+import { boxOnTrack, trackPointIndexAt } from './message-track.ts';
 import type { StepMessage } from './step.ts';
 import { isRoutineHeartbeat } from './visible-messages.ts';
 import { modeOf } from '../../sim/protocol-catalog.ts';
@@ -85,7 +85,7 @@ function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken)
   const { text, radius, clients } = layout;
   const { track, box, flight, message, label } = token;
   const color = colorOf(scene, token);
-  const next = Math.floor(indexOnTrack(track, token.progress)) + 1;
+  const next = Math.floor(trackPointIndexAt(track, token.progress)) + 1;
   const [behind, ahead] = [track.points.slice(0, next), track.points.slice(next - 1)];
   // Every fourth point is enough for a smooth curve.
   const pathOf = (points: readonly Point[]): string => toPath(...points.filter((_, i) => i % 4 === 0 || i === points.length - 1));

@@ -16,7 +16,7 @@ import {
   type ClusterLayout,
 } from './cluster-layout.ts';
 import { buildMessageLabel, type LabelStyle, type MessageLabel } from './message-label.ts';
-import { boxOnTrack, DOT_SIZE, HEARTBEAT_SIZE, indexOnTrack, LANE_OFFSET, trackBetween, type Track } from './message-track.ts';
+import { boxOnTrack, DOT_SIZE, HEARTBEAT_SIZE, trackPointIndexAt, LANE_OFFSET, trackBetween, type Track } from './message-track.ts';
 import {
   groupMessages,
   hasFaded,
@@ -92,7 +92,7 @@ function sortByPriority({ frame, step, traffic, highlight }: BoardScene, tokens:
 
 /** Finds a free place for a token that does not travel. It stays on its own line, because on another it would seem to have another sender. */
 function findPlaceOnLine(layout: ClusterLayout, token: MessageToken, taken: readonly CenteredBox[]): MessageToken {
-  const wanted = indexOnTrack(token.track, token.progress);
+  const wanted = trackPointIndexAt(token.track, token.progress);
   const indexes = [wanted, ...token.track.points.keys()].sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
   for (const index of indexes) {
     const track = { ...token.track, first: index, last: index };

@@ -132,9 +132,9 @@ export function trackWithCorner(from: Point, via: Point, to: Point): Track {
 }
 
 /** Returns the fractional index of the point that a token has reached. `progress` runs from 0 to 1. */
-export const indexOnTrack = ({ first, last }: Track, progress: number): number => first + (last - first) * progress;
+export const trackPointIndexAt = ({ first, last }: Track, progress: number): number => first + (last - first) * progress;
 
 export function boxOnTrack(layout: ClusterLayout, track: Track, { w, h }: TokenSize, progress: number): CenteredBox {
-  const index = indexOnTrack(track, progress);
+  const index = trackPointIndexAt(track, progress);
   return keepInArea({ ...pointBetween(track.points[Math.floor(index)]!, track.points[Math.ceil(index)]!, index % 1), w, h }, layout);
 }

@@ -14,7 +14,7 @@ import {
 import { MAX_TOKENS } from './draw-flows.ts';
 import { buildMessageLabel, type LabelStyle, type MessageLabel } from './message-label.ts';
 import type { MessageToken } from './message-tokens.ts';
-import { boxOnTrack, indexOnTrack, trackBetween, trackWithCorner } from './message-track.ts';
+import { boxOnTrack, trackPointIndexAt, trackBetween, trackWithCorner } from './message-track.ts';
 import { toGroup, type VisibleMessage } from './visible-messages.ts';
 
 /** Sizes in multiples of the text size. The gap has room for two dashed outlines. */
@@ -76,7 +76,7 @@ function findPlace(
   if (beside !== null && !mayBeAnywhere) return null;
   const line = trackBetween(layout, from, to, size);
   const progress = PREFERRED_PROGRESS[isReply ? 'reply' : 'request'];
-  const preferred = indexOnTrack(line, progress);
+  const preferred = trackPointIndexAt(line, progress);
   const indexes = [...line.points.keys()];
   for (const first of indexes.sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred))) {
     const track = { ...line, first };

@@ -1,7 +1,7 @@
 // The legend of Paxos for one value. Its samples come from the functions that draw the board.
 import { phrase } from '../../../base/index.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
-import { layOutSample, listMessageMarks, type Mark } from '../board/cluster-legend.ts';
+import { layOutLegendSample, listMessageMarks, type Mark } from '../board/cluster-legend.ts';
 import { drawCell, drawPromise } from '../board/draw-cell.ts';
 import { drawProgress } from '../board/draw-disk-status.ts';
 import { ballotColor } from '../drawing/colors.ts';
@@ -20,7 +20,7 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
   const cell = { w: width, h: height, text, minText: text * 0.72, colors };
   const vote: LogCellViewModel = { ...EMPTY_CELL, state: 'voted', ballot, text: 'tea' };
   const box = { x: width / 2, y: height / 2, w: height, h: height };
-  const layout = { ...layOutSample(area), text: text * 0.8, radius: height / 2, nodes: new Map([[1, box]]) };
+  const layout = { ...layOutLegendSample(area), text: text * 0.8, radius: height / 2, nodes: new Map([[1, box]]) };
   const node = (changes: Partial<NodeViewModel>): ImageShape[] => [
     drawOneValueNode(scene, layout, { ...frame.nodes[0]!, ballot, timeout: null, ...changes }),
   ];

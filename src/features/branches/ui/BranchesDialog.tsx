@@ -245,17 +245,20 @@ const yPosition = (row: number): string => `calc((${row} + 0.5) * var(--tree-row
 function TreeLines({ rows, selected }: { readonly rows: readonly BranchTreeRow[]; readonly selected: number }) {
   return (
     <div className="tree-lines" aria-hidden>
-      {rows.map(({ branch, row, parentRow, from, to }) => (
+      {rows.map(({ branch, row, parentRow, forkFraction, tipFraction }) => (
         <span key={branch.id} data-current={branch.current || undefined} data-chosen={branch.id === selected || undefined}>
           {parentRow !== null && (
             <i
               className="tree-stem"
-              style={{ left: xPosition(from), top: yPosition(parentRow), height: `calc(${row - parentRow} * var(--tree-row))` }}
+              style={{ left: xPosition(forkFraction), top: yPosition(parentRow), height: `calc(${row - parentRow} * var(--tree-row))` }}
             />
           )}
-          <i className="tree-line" style={{ left: xPosition(from), top: yPosition(row), width: `${(to - from) * 94}%` }} />
-          {parentRow !== null && <i className="tree-fork" style={{ left: xPosition(from), top: yPosition(row) }} />}
-          <i className="tree-end" data-stops={branch.stops ?? undefined} style={{ left: xPosition(to), top: yPosition(row) }} />
+          <i
+            className="tree-line"
+            style={{ left: xPosition(forkFraction), top: yPosition(row), width: `${(tipFraction - forkFraction) * 94}%` }}
+          />
+          {parentRow !== null && <i className="tree-fork" style={{ left: xPosition(forkFraction), top: yPosition(row) }} />}
+          <i className="tree-end" data-stops={branch.stops ?? undefined} style={{ left: xPosition(tipFraction), top: yPosition(row) }} />
         </span>
       ))}
     </div>

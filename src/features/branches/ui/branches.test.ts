@@ -32,7 +32,7 @@ describe('branch tree', () => {
       [2, 1, 0],
       [4, 2, 2],
     ]);
-    expect(rows.map((r) => [r.from, r.to])).toEqual([
+    expect(rows.map((r) => [r.forkFraction, r.tipFraction])).toEqual([
       [0, 0.5],
       [0.3, 1],
       [0.1, 0.25],
@@ -40,8 +40,8 @@ describe('branch tree', () => {
     ]);
   });
   it('has no crossing lines: no row between a branch and its parent starts earlier', () => {
-    for (const { row, parentRow, from } of rows)
-      for (const between of rows.slice((parentRow ?? row) + 1, row)) expect(between.from).toBeGreaterThanOrEqual(from);
+    for (const { row, parentRow, forkFraction } of rows)
+      for (const between of rows.slice((parentRow ?? row) + 1, row)) expect(between.forkFraction).toBeGreaterThanOrEqual(forkFraction);
   });
   it('supports arrow key navigation', () => {
     const targetId = (from: number, key: string): number | undefined => findRowForNavigationKey(rows, from, key)?.branch.id;

@@ -9,8 +9,8 @@ export interface BranchTreeRow {
   /** Row of the parent branch, or null for the root. */
   readonly parentRow: number | null;
   /** Fork time and tip time, as fractions of the longest branch's duration. */
-  readonly from: number;
-  readonly to: number;
+  readonly forkFraction: number;
+  readonly tipFraction: number;
 }
 
 export function layoutBranchTree(branches: readonly BranchViewModel[]): readonly BranchTreeRow[] {
@@ -18,7 +18,7 @@ export function layoutBranchTree(branches: readonly BranchViewModel[]): readonly
   const rows: BranchTreeRow[] = [];
   const add = (branch: BranchViewModel, depth: number, parentRow: number | null): void => {
     const row = rows.length;
-    rows.push({ branch, depth, row, parentRow, from: branch.forkAt / end, to: branch.tipAt / end });
+    rows.push({ branch, depth, row, parentRow, forkFraction: branch.forkAt / end, tipFraction: branch.tipAt / end });
     const children = branches.filter((b) => b.parent === branch.id);
     for (const child of children.sort((a, b) => b.forkAt - a.forkAt || b.id - a.id)) add(child, depth + 1, row);
   };

@@ -4,7 +4,7 @@ import { describeChosenPrefix, hasTerms, listTableSlots, type LogTable } from '.
 import { answerTable, protectValues, type TableFinding } from '../../../core/table/table-answers.ts';
 import { tableSolverOf } from '../../../core/table/table-solver.ts';
 import { findCustomTableProblem } from './exam-request.ts';
-import { GAP_ASSUMPTIONS, NO_LEADER } from './paxos/wording.ts';
+import { GAP_ASSUMPTIONS_MESSAGE, NO_LEADER_MESSAGE } from './paxos/wording.ts';
 import {
   LATEST_QUESTION_EDITION,
   type ByTopic,
@@ -23,17 +23,17 @@ const PAXOS_PROMPTS: ByTopic<string> = {
   possible: `The leaders may propose any value in a gap. ${POSSIBLE_PROMPT}`,
   chosen: `Which values are chosen, and in which slots? ${HISTORY_HINT}`,
   elected: 'Which nodes can become the next leader?',
-  proposed: `${NO_LEADER} For each slot, which values must or may the next leader propose, and may it write a new entry?`,
+  proposed: `${NO_LEADER_MESSAGE} For each slot, which values must or may the next leader propose, and may it write a new entry?`,
   lost: `Messages may still be in flight. Which values can be lost, because another value can be chosen in their slot? ${HISTORY_HINT}`,
-  gaps: `${NO_LEADER} ${GAP_ASSUMPTIONS} In which slots is there a majority whose promises make the next leader propose a no-op?`,
+  gaps: `${NO_LEADER_MESSAGE} ${GAP_ASSUMPTIONS_MESSAGE} In which slots is there a majority whose promises make the next leader propose a no-op?`,
 };
 
 const RAFT_PROMPTS: ByTopic<string> = {
   possible: POSSIBLE_PROMPT,
   chosen: `No server has a higher term than the table shows or requires, and an entry on every server counts as committed. Which entries are committed? ${HISTORY_HINT}`,
-  elected: `${NO_LEADER} Which servers can become the next leader, in any higher term?`,
-  proposed: `${NO_LEADER} For each index, which entries must or may the next leader keep, and may it write a new entry?`,
-  lost: `${NO_LEADER} Which entries can still be lost?`,
+  elected: `${NO_LEADER_MESSAGE} Which servers can become the next leader, in any higher term?`,
+  proposed: `${NO_LEADER_MESSAGE} For each index, which entries must or may the next leader keep, and may it write a new entry?`,
+  lost: `${NO_LEADER_MESSAGE} Which entries can still be lost?`,
 };
 
 /** Fails unless the solver settles every line of the solution. An answer that provably depends on the history counts as settled. */

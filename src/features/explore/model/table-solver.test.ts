@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { tableToScenario } from '../../../core/table/log-table.ts';
-import { entryOperation } from '../../../core/table/table-value.ts';
+import { tableEntryToOperation } from '../../../core/table/table-value.ts';
 import { formatEntry, formatOperation, NOOP } from '../../../consensus/entry.ts';
 import { randomPossibleTable } from '../../../protocols/paxos/table/testing.ts';
 import { tableSolverOf } from '../../../core/table/table-solver.ts';
@@ -19,7 +19,7 @@ describe('the Multi-Paxos table solver and the model checker', () => {
         const says = (kind: 'chosen' | 'proposed' | 'lost', node: number): boolean =>
           tableSolverOf(table).decide(table, { kind, node, slot: 1 }).verdict === 'yes';
         const votes = table.rows.flatMap(({ entries: [entry] }, i) => {
-          const operation = entry ? entryOperation(entry) : null;
+          const operation = entry ? tableEntryToOperation(entry) : null;
           return entry
             ? [{ node: i + 1, round: entry.ballot.round, text: operation === null ? formatEntry(NOOP) : formatOperation(operation) }]
             : [];

@@ -17,7 +17,7 @@ const MAX_COMPARISONS = 256;
 /** Mutable; do not share an instance between explorations. */
 export class VisitedStates {
   size = 0;
-  private readonly subsumes: boolean;
+  private readonly skipsSubsumedStates: boolean;
   /** A group holds the states that differ only in their messages and in fault counts that affect nothing but the remaining budget. */
   private readonly groups: IntTupleHashSet;
   private readonly groupKey: Int32Array;
@@ -35,7 +35,7 @@ export class VisitedStates {
   private messages = new Int32Array(1024);
 
   constructor(partCount: number, subsumes: boolean) {
-    this.subsumes = subsumes;
+    this.skipsSubsumedStates = subsumes;
     this.groups = new IntTupleHashSet(partCount + 1);
     this.groupKey = new Int32Array(partCount + 1);
   }
@@ -60,7 +60,7 @@ export class VisitedStates {
     for (const id of inFlight) summary |= 1 << (id & 31);
     const newest = added >= 0 ? -1 : this.newestInGroup[group]!;
     let candidate = newest;
-    for (let n = this.subsumes ? MAX_COMPARISONS : 0; n > 0 && candidate >= 0; n--, candidate = this.previousInGroup[candidate]!)
+    for (let n = this.skipsSubsumedStates ? MAX_COMPARISONS : 0; n > 0 && candidate >= 0; n--, candidate = this.previousInGroup[candidate]!)
       if ((summary & ~this.summaries[candidate]!) === 0 && isWithinFaultCounts(this.faults[candidate]!, faults))
         if (this.hasMessages(candidate, inFlight)) return false;
     hashKey[0] = group;

@@ -152,8 +152,8 @@ const FRAME_SLOTS = 16;
 export function* generateLessonFrames(lesson: Lesson): Generator<Frame> {
   let index = 0;
   for (const last of lastLessonStopPerRun(lesson))
-    for (const script of visitLessonStops(lesson, index, last))
-      yield withNotation(figureNotationOf(lesson), () => captureFrame(script, lesson.stops[index++]!));
+    for (const interpreter of visitLessonStops(lesson, index, last))
+      yield withNotation(figureNotationOf(lesson), () => captureFrame(interpreter, lesson.stops[index++]!));
 }
 
 function captureFrame({ runner }: ScenarioInterpreter, step: LessonStop): Frame {

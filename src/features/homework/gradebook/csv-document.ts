@@ -190,7 +190,7 @@ export function parseGrade(cell: string, groupSign = ''): number | null {
 }
 
 /** Splits a header such as `Essay (Real)` or `Essay (7)`. The suffix is '' if the header does not end with parentheses. */
-export function splitHeader(header: string): { readonly name: string; readonly suffix: string } {
+export function splitColumnHeaderSuffix(header: string): { readonly name: string; readonly suffix: string } {
   const text = header.normalize('NFKC');
   const found = /\(([^()]+)\)$/.exec(text);
   return { name: text.slice(0, found?.index).trim(), suffix: found?.[1] ?? '' };

@@ -1,6 +1,6 @@
 // Writes the scores into one column of a gradebook, and their feedback into its feedback column. No other cell changes, so the platform's own
 // check for grades that were modified after the export keeps working.
-import { applyCsvEdits, cellAt, parseGrade, splitHeader, type CsvEdit, type CsvRow, type DecimalSign } from './csv-document.ts';
+import { applyCsvEdits, cellAt, parseGrade, splitColumnHeaderSuffix, type CsvEdit, type CsvRow, type DecimalSign } from './csv-document.ts';
 import type { Gradebook, GradebookStudent, GradeColumn } from './read-gradebook.ts';
 import { BREAKDOWN_PREFIX, feedbackOf, roundPoints, type Score } from './scores.ts';
 import { indexBy, pluralize, groupBy } from '../../../base/index.ts';
@@ -75,7 +75,7 @@ export const isNewColumn = ({ header }: Gradebook, { index }: GradeColumn): bool
 export function findGradeColumn({ format, columns }: Gradebook, title: string): GradeColumn | null {
   if (format === 'moodle-worksheet') return columns[0]!;
   const keyOf = (text: string): string => text.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
-  const names = columns.map(({ header }) => keyOf(splitHeader(header).name));
+  const names = columns.map(({ header }) => keyOf(splitColumnHeaderSuffix(header).name));
   // Moodle puts the activity type before the title. Most languages separate them with a colon, and French with only a space.
   const mayLackColon = format === 'moodle-gradebook' && !names.some((name) => /^[^ :]+ ?:/.test(name));
   const activityType = mayLackColon ? /^$|: ?$|^\S+ $/ : /^$|: ?$/;

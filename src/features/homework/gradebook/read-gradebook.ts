@@ -5,7 +5,7 @@ import {
   findCsvTable,
   parseGrade,
   plainInteger,
-  splitHeader,
+  splitColumnHeaderSuffix,
   type CsvDocument,
   type CsvFile,
   type CsvRow,
@@ -151,7 +151,7 @@ function holdsIds(body: readonly CsvRow[], index: number): boolean {
  */
 function readMoodle(header: CsvRow, rows: readonly CsvRow[], nameFields: readonly string[]): GradebookLayout | string | null {
   // A gradebook that starts with user names such as `s123` resembles a worksheet, and a worksheet's ID numbers may resemble times.
-  const lastItemIndex = header.cells.findLastIndex((text) => splitHeader(text).suffix !== '');
+  const lastItemIndex = header.cells.findLastIndex((text) => splitColumnHeaderSuffix(text).suffix !== '');
   const endsWithTime = isExportTime(rows[0]?.cells[lastItemIndex + 1] ?? '') && lastItemIndex >= 0;
   return (endsWithTime ? null : readWorksheet(header, rows)) ?? readCourseGradebook(header, rows, nameFields);
 }
@@ -270,7 +270,7 @@ function readCourseGradebook(header: CsvRow, rows: readonly CsvRow[], chosenName
 
 /** A user field may also end with parentheses, as `Apellido(s)` does. The items are those with a type that occurs next to the time. */
 function findItemColumns(header: CsvRow, timeIndex: number): readonly ItemColumn[] {
-  const all = header.cells.map((text, index) => ({ ...splitHeader(text), index }));
+  const all = header.cells.map((text, index) => ({ ...splitColumnHeaderSuffix(text), index }));
   const outwards = [...all.slice(0, timeIndex).reverse(), ...all.slice(timeIndex)];
   const types = new Set<string>();
   for (const { suffix } of outwards) {

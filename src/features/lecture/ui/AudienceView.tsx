@@ -3,7 +3,7 @@
 import { ChevronLeft, ChevronRight, Code, Expand, MonitorUp, Pause, Play, SkipForward, X } from 'lucide-react';
 import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
 import { runCommand } from '../../../ui/state/commands.ts';
-import { useShownRule, toggleRule } from '../../../ui/state/step-playback.ts';
+import { useShownRule, togglePseudocode } from '../../../ui/state/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { endLecture, skipToNextBookmark } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
@@ -126,7 +126,7 @@ function LectureControls() {
       )}
       <SpeedControl isCompact />
       <span className="kit-spacer" />
-      <IconButton icon={Code} label={showsRule ? 'Hide the rule' : 'Show the rule'} variant="quiet" onClick={toggleRule} />
+      <IconButton icon={Code} label={showsRule ? 'Hide the rule' : 'Show the rule'} variant="quiet" onClick={togglePseudocode} />
       <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
       <IconButton
         icon={MonitorUp}

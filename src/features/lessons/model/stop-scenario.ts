@@ -9,7 +9,7 @@ import { runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from '../.
 /** Returns the scenario text that leads from the start of the run to the given lesson stop. */
 export function scenarioUpToLessonStop(lesson: Lesson, stop: number): string {
   const first = firstLessonStopInRun(lesson, stop);
-  const parts = lesson.stops.slice(first + 1, stop + 1).map(lessonTransitionScript);
+  const parts = lesson.stops.slice(first + 1, stop + 1).map(lessonTransitionText);
   const opening = lesson.stops[first]!.scenario ?? lesson.scenario;
   const text = [`title ${lesson.title}`, `about ${lesson.about}`, opening.trim(), ...parts].filter((p) => p !== '').join('\n\n') + '\n';
   return lesson.engine === undefined ? text : insertEngineDirective(text, lesson.engine);
@@ -27,7 +27,7 @@ export const lastLessonStopPerRun = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 
 /** Returns the scenario lines that lead to a lesson stop from the previous stop. */
-const lessonTransitionScript = ({ script, actions, until }: LessonStop): string =>
+const lessonTransitionText = ({ script, actions, until }: LessonStop): string =>
   script ??
   [...actions.map((input) => printDirective({ kind: 'input', input })), ...(until === null ? [] : [`run until ${until}`])].join('\n');
 
@@ -35,14 +35,14 @@ const lessonTransitionScript = ({ script, actions, until }: LessonStop): string 
 export function* visitLessonStops(lesson: Lesson, first: number, last: number): Generator<ScenarioInterpreter> {
   const scenario = parseStopScenario(lesson, last);
   const { blocks } = scenario;
-  const script = new ScenarioInterpreter(scenarioToRunHeader(scenario), 'nothing', false);
+  const interpreter = new ScenarioInterpreter(scenarioToRunHeader(scenario), 'nothing', false);
   let blockIndex = 0;
   for (let stop = first; stop <= last; stop++) {
     for (const end = parseStopScenario(lesson, stop).blocks.length; blockIndex < end; blockIndex++) {
-      const stuck = runScenarioBlock(script, blocks[blockIndex]!);
+      const stuck = runScenarioBlock(interpreter, blocks[blockIndex]!);
       assert(stuck === null, 'a lesson’s run comes to each of its stops', { lesson: lesson.id, stop, stuck });
     }
-    yield script;
+    yield interpreter;
   }
 }
 

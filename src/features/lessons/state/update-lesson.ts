@@ -12,7 +12,7 @@ import { carryProgress, carryStop, matchStops, type CarriedProgress } from './ca
 import { lessonContentStore } from './content.ts';
 import type { UserLesson } from './user-lessons.ts';
 
-const scriptOf = (lesson: Lesson, stop: number): readonly string[] =>
+const scenarioTextsOf = (lesson: Lesson, stop: number): readonly string[] =>
   removeEngineDirective(scenarioUpToLessonStop({ ...lesson, title: '', about: '' }, stop))
     .split('\n')
     .filter((line) => line.trim() !== '');
@@ -20,7 +20,7 @@ const scriptOf = (lesson: Lesson, stop: number): readonly string[] =>
 /** Keeps the student's run only if the lesson still reaches the stop in the same way. */
 function carryPosition(before: Lesson, after: Lesson, { run, at }: ContentItem<'position'>): ContentItem<'position'> | null {
   const stop = carryStop(matchStops(before, after), at.stop, after);
-  return sameJson(scriptOf(before, at.stop), scriptOf(after, stop)) ? { run, at: { ...at, stop } } : null;
+  return sameJson(scenarioTextsOf(before, at.stop), scenarioTextsOf(after, stop)) ? { run, at: { ...at, stop } } : null;
 }
 
 /** Returns null if there is no progress to translate. */

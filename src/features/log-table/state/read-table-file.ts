@@ -1,7 +1,7 @@
 // Reads a table of logs from a text file or a workbook, for the page and the CLI.
 import { verbatim, formatWordList, errorResult, ok, type Result } from '../../../base/index.ts';
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
-import { MAX_TABLE_CHARACTERS, TEXT_TOO_LONG } from '../../../core/table/table-text.ts';
+import { MAX_TABLE_CHARACTERS, TABLE_TOO_LONG_MESSAGE } from '../../../core/table/table-text.ts';
 import {
   classifyText,
   describeBinaryFile,
@@ -45,7 +45,7 @@ export async function readTableFile(
   const kind = classifyText(text);
   const isOtherKind = JSON_DOCUMENT.test(start) || SCENARIO_LINE.test(start) || !TABLE_LIKE_KINDS.includes(kind);
   if (readAs === null && isOtherKind && !opensInTableEditor(kind)) return null;
-  if (text.length > MAX_TABLE_CHARACTERS) return errorResult(`${name}: ${TEXT_TOO_LONG}`);
+  if (text.length > MAX_TABLE_CHARACTERS) return errorResult(`${name}: ${TABLE_TOO_LONG_MESSAGE}`);
   // The cleaned text is for scenarios: it changes case and indentation, which matter in a table.
   const cleaned = decodeTextFile(bytes, name);
   if (!cleaned.ok) return cleaned;

@@ -84,7 +84,7 @@ export interface SweepPreset {
   /** Shown until the sweep has results. */
   readonly description: (t: Terms, help: ProtocolHelp) => string;
   readonly field: ConfigFieldName;
-  readonly busy: boolean;
+  readonly usesSaturatingWorkload: boolean;
   /** Settings that override the current run's configuration. */
   readonly overrides?: Partial<WorldConfig>;
 }
@@ -97,7 +97,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     description: (_, help) =>
       `If the timeout is too short for the network, followers can suspect a working leader. Throughput then falls, and ${help.churnCost}.`,
     field: 'electionTimeoutMicros',
-    busy: false,
+    usesSaturatingWorkload: false,
     overrides: { election: 'eager', preVote: false },
   },
   {
@@ -106,7 +106,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     subtitle: () => 'The cost of a slower disk',
     description: (t) => `Every ${t.records.vote} waits for fsync. How does a slower disk affect latency and throughput?`,
     field: 'syncMicros',
-    busy: true,
+    usesSaturatingWorkload: true,
   },
   {
     id: 'window',
@@ -115,7 +115,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     description: (t) =>
       `With more ${t.entry.plural} in flight, fewer requests wait at the leader. At which window does throughput stop rising?`,
     field: 'window',
-    busy: true,
+    usesSaturatingWorkload: true,
   },
   {
     id: 'nodes',
@@ -123,7 +123,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     subtitle: () => 'The cost of each additional node',
     description: () => 'Each node adds two messages per command. Does it also add latency?',
     field: 'nodes',
-    busy: true,
+    usesSaturatingWorkload: true,
   },
   {
     id: 'group',
@@ -132,7 +132,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     description: () =>
       'Compares one fsync per record with one fsync per group, on a spinning disk and a fast network. Two unsafe policies show the data that a crash would lose.',
     field: 'syncPolicy',
-    busy: true,
+    usesSaturatingWorkload: true,
     overrides: { syncMicros: 8_000, battery: false, delayMicros: 1_000, jitterMicros: 0 },
   },
 ];

@@ -27,7 +27,7 @@ const emitPoint = (worker: FakeJobWorker<'sweep'>, value: number): void =>
 
 beforeEach(() => {
   updateSweepRequest(DEFAULT_SWEEP_REQUEST);
-  useSweepStore.setState({ stage: 'idle', now: null, before: null });
+  useSweepStore.setState({ stage: 'idle', currentResult: null, previousResult: null });
   useRunState.setState({ notices: [] });
   useUiState.setState({ dialog: 'measure' });
 });
@@ -55,7 +55,7 @@ describe('sweep', () => {
     expect(useSweepStore.getState().progress).toMatchObject({ value: 20_000 });
     emitPoint(worker, 20_000);
     emitPoint(worker, 25_000);
-    expect(useSweepStore.getState().now?.points.map((p) => p.value)).toEqual([20_000, 25_000]);
+    expect(useSweepStore.getState().currentResult?.points.map((p) => p.value)).toEqual([20_000, 25_000]);
     await worker.finish(undefined);
     expect(useSweepStore.getState()).toMatchObject({ stage: 'done', progress: null });
     expect(useRunState.getState().notices).toEqual([]);
@@ -67,7 +67,7 @@ describe('sweep', () => {
     stopSweep();
     emitPoint(worker, 25_000);
     expect(worker.terminated).toBe(true);
-    expect(useSweepStore.getState()).toMatchObject({ stage: 'stopped', now: { points: [{ value: 20_000 }] } });
+    expect(useSweepStore.getState()).toMatchObject({ stage: 'stopped', currentResult: { points: [{ value: 20_000 }] } });
   });
 
   it('keeps the previous result only if it varied the same setting', async () => {
@@ -76,13 +76,13 @@ describe('sweep', () => {
     emitPoint(first, 25_000);
     await first.finish(undefined);
     startWithFakeWorker();
-    expect(useSweepStore.getState().before?.points).toHaveLength(2);
+    expect(useSweepStore.getState().previousResult?.points).toHaveLength(2);
     // A sweep with too few points to draw does not replace the previous result.
     startWithFakeWorker();
-    expect(useSweepStore.getState().before?.points).toHaveLength(2);
+    expect(useSweepStore.getState().previousResult?.points).toHaveLength(2);
     updateSweepRequest({ field: 'window', values: null });
     startWithFakeWorker();
-    expect(useSweepStore.getState().before).toBeNull();
+    expect(useSweepStore.getState().previousResult).toBeNull();
   });
 
   it('is canceled and discarded when another run opens', () => {
@@ -90,7 +90,7 @@ describe('sweep', () => {
     emitPoint(worker, 20_000);
     endRunScope([]);
     expect(worker.terminated).toBe(true);
-    expect(useSweepStore.getState()).toMatchObject({ stage: 'idle', now: null, before: null });
+    expect(useSweepStore.getState()).toMatchObject({ stage: 'idle', currentResult: null, previousResult: null });
   });
 
   it('shows a notice if it finishes while the dialog is closed', async () => {

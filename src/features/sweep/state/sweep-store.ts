@@ -25,7 +25,7 @@ export interface SweepRequest {
   /** Values of the swept setting. Null selects the defaults, which may depend on the run's settings. */
   readonly values: readonly SettingValue[] | null;
   /** Whether to replace the run's clients with a workload that keeps the cluster busy. */
-  readonly busy: boolean;
+  readonly usesSaturatingWorkload: boolean;
   /** Overrides of the run's other settings. */
   readonly overrides: Partial<WorldConfig>;
   readonly warmUpMicros: Micros;
@@ -42,7 +42,7 @@ export interface SweepResult {
 export const DEFAULT_SWEEP_REQUEST: SweepRequest = {
   field: 'electionTimeoutMicros',
   values: null,
-  busy: false,
+  usesSaturatingWorkload: false,
   overrides: { election: 'eager' },
   warmUpMicros: 2_000_000,
   spanMicros: 4_000_000,
@@ -52,9 +52,9 @@ export const DEFAULT_SWEEP_REQUEST: SweepRequest = {
 interface SweepState {
   readonly request: SweepRequest;
   readonly stage: 'idle' | 'working' | 'done' | 'stopped' | 'failed';
-  readonly now: SweepResult | null;
+  readonly currentResult: SweepResult | null;
   /** Previous sweep of the same setting, shown for comparison. */
-  readonly before: SweepResult | null;
+  readonly previousResult: SweepResult | null;
   /** Progress of the value being measured. */
   readonly progress: Extract<SweepUpdate, { readonly type: 'progress' }> | null;
   /** Error message if the sweep failed. */
@@ -65,8 +65,8 @@ interface SweepState {
 
 const NO_RESULTS: Omit<SweepState, 'request'> = {
   stage: 'idle',
-  now: null,
-  before: null,
+  currentResult: null,
+  previousResult: null,
   progress: null,
   error: '',
   highlighted: null,
@@ -79,17 +79,17 @@ export function updateSweepRequest(change: Partial<SweepRequest>): void {
 }
 
 /** Applies a preset to the sweep request, keeping the warm-up and measurement durations. */
-export const applySweepPreset = ({ field, busy, overrides = {} }: SweepPreset): void =>
-  updateSweepRequest({ field, values: null, busy, overrides });
+export const applySweepPreset = ({ field, usesSaturatingWorkload, overrides = {} }: SweepPreset): void =>
+  updateSweepRequest({ field, values: null, usesSaturatingWorkload, overrides });
 
 export const highlightSweepValue = (highlighted: SettingValue | null): void => useSweepStore.setState({ highlighted });
 
 export function buildSweep(
-  { field, values, busy, overrides, warmUpMicros, spanMicros, seeds }: SweepRequest,
+  { field, values, usesSaturatingWorkload, overrides, warmUpMicros, spanMicros, seeds }: SweepRequest,
   run: WorldConfig,
 ): ParameterSweep {
   const engine = isFrozenEngine(run.engine) ? ENGINE_VERSION : run.engine;
-  const base = { ...run, engine, ...(busy ? SATURATING_WORKLOAD : {}), ...overrides };
+  const base = { ...run, engine, ...(usesSaturatingWorkload ? SATURATING_WORKLOAD : {}), ...overrides };
   return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros, seeds };
 }
 
@@ -102,11 +102,11 @@ const runScope = scopeToRun(() => {
 
 /** Starts a sweep and cancels any sweep in progress. The previous result is kept if it varied the same setting. */
 export function startSweep(sweep: ParameterSweep): void {
-  useSweepStore.setState(({ now, before }) => ({
+  useSweepStore.setState(({ currentResult, previousResult }) => ({
     ...NO_RESULTS,
     stage: 'working',
-    now: { sweep, points: [] },
-    before: [now, before].find((m) => m !== null && m.points.length > 1 && m.sweep.field === sweep.field) ?? null,
+    currentResult: { sweep, points: [] },
+    previousResult: [currentResult, previousResult].find((m) => m !== null && m.points.length > 1 && m.sweep.field === sweep.field) ?? null,
   }));
   void slot.run(async ({ signal }) => {
     await runJob('sweep', sweep, { signal, onProgress: applyUpdate });
@@ -124,7 +124,7 @@ export function stopSweep(): void {
 
 /** Opens a measured value as a run, positioned at the end of the warm-up. The sweep stays, so that other values can be opened. */
 export function openSweepValue(value: SettingValue): void {
-  const { sweep, points } = useSweepStore.getState().now!;
+  const { sweep, points } = useSweepStore.getState().currentResult!;
   const { base, field } = sweep;
   const { warmUpMicros } = points.find((p) => p.value === value)!;
   const title = `${configFieldLabel(field, termsOf(base))} ${formatSweepValue(field, value)}`;
@@ -132,11 +132,14 @@ export function openSweepValue(value: SettingValue): void {
   void runScope.keepDuring(() => openNewCluster(title, configWithSetting(base, field, value), options));
 }
 
-export const clearPreviousSweep = (): void => useSweepStore.setState({ before: null });
+export const clearPreviousSweep = (): void => useSweepStore.setState({ previousResult: null });
 
 function applyUpdate(update: SweepUpdate): void {
   if (update.type === 'progress') useSweepStore.setState({ progress: update });
-  else useSweepStore.setState(({ now }) => ({ now: { ...now!, points: [...now!.points, update.point] } }));
+  else
+    useSweepStore.setState(({ currentResult }) => ({
+      currentResult: { ...currentResult!, points: [...currentResult!.points, update.point] },
+    }));
 }
 
 function fail(error: string): void {
@@ -153,7 +156,7 @@ export const openSweepLink = makeMeasurementLinkHandler(parseSweepUrlHash, (swee
   const { base, ...options } = sweep;
   const run = useRunState.getState().frame?.config ?? DEFAULT_CONFIG;
   const overrides = Object.fromEntries(changedConfigFields(run, base).map((name) => [name, base[name]]));
-  updateSweepRequest({ seeds: 1, ...options, busy: false, overrides });
+  updateSweepRequest({ seeds: 1, ...options, usesSaturatingWorkload: false, overrides });
   startSweep(sweep);
   openDialog('measure');
 });

@@ -31,7 +31,7 @@ import './measure.css';
 
 export function MeasureDialog() {
   const run = useRunState((s) => s.frame?.config);
-  const { stage, now, before } = useSweepStore();
+  const { stage, currentResult, previousResult } = useSweepStore();
   const [valid, setValid] = useState(true);
   const results = useRef<HTMLDivElement>(null);
   if (run === undefined) return <Dialog title="Measure" text="The cluster is still starting. Open this dialog again in a moment." />;
@@ -68,7 +68,7 @@ export function MeasureDialog() {
       <div className="measure">
         <MeasureForm run={run} onPreset={startPreset} onValidityChange={setValid} />
         <div ref={results} className="measure-results">
-          {now === null ? <NoResults /> : <Results now={now} before={before} />}
+          {currentResult === null ? <NoResults /> : <Results now={currentResult} before={previousResult} />}
         </div>
       </div>
     </Dialog>
@@ -148,10 +148,10 @@ function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigF
 
 /** The progress bar updates continuously; screen readers get one announcement per value. */
 function SweepProgressBar() {
-  const { stage, now, progress, error } = useSweepStore();
-  if (stage === 'idle' || now === null) return <div className="measure-state" />;
-  const total = now.sweep.values.length;
-  const ready = now.points.length;
+  const { stage, currentResult, progress, error } = useSweepStore();
+  if (stage === 'idle' || currentResult === null) return <div className="measure-state" />;
+  const total = currentResult.sweep.values.length;
+  const ready = currentResult.points.length;
   const part = progress === null ? 0 : progress.at / progress.end;
   return (
     <div className="measure-state" data-stage={stage}>

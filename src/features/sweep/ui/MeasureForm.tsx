@@ -80,10 +80,10 @@ export function MeasureForm({ run, onPreset, onValidityChange }: MeasureFormProp
       />
       <Segmented
         label="Clients"
-        value={request.busy ? 'busy' : 'run'}
+        value={request.usesSaturatingWorkload ? 'busy' : 'run'}
         disabled={busy}
         options={{ run: 'Same as this run', busy: '16 busy clients' }}
-        onChange={(of) => updateSweepRequest({ busy: of === 'busy' })}
+        onChange={(of) => updateSweepRequest({ usesSaturatingWorkload: of === 'busy' })}
       />
       <SettingOverrides run={run} />
       <div className="measure-times">

@@ -3,7 +3,7 @@ import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { writeTrace, readTrace } from '../../../core/trace/trace-file.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
-import { compareWhatIfRuns, loadWhatIfScript, seekWhatIfRuns, buildWhatIfExport } from './what-if.ts';
+import { compareWhatIfRuns, loadWhatIfActions, seekWhatIfRuns, buildWhatIfExport } from './what-if.ts';
 
 const opened = loadAndSetUpScenario(
   'cluster 3 clients=2 seed=3\ntimeout n1\nrun until acknowledged 2\nrun until in flight 1 Accept\ncrash n1\nrun 400ms',
@@ -21,8 +21,8 @@ it('rejects a comparison before a run is loaded', async () => {
 });
 
 it('lists the actions, compares the runs and shows both at any time', { tags: ['slow'] }, async () => {
-  const script = await loadWhatIfScript({ trace, branch: 0 }, context);
-  expect(script.map((s) => s.description)).toEqual(['Start an election on n1', 'Crash n1, the leader']);
+  const actions = await loadWhatIfActions({ trace, branch: 0 }, context);
+  expect(actions.map((s) => s.description)).toEqual(['Start an election on n1', 'Crash n1, the leader']);
   const frame = await compareWhatIfRuns('sync=20ms', context);
   expect(frame.verdict[0]).toMatch(/\.$/);
   expect(frame.difference!.at).toBeGreaterThan(0);
@@ -36,7 +36,7 @@ it('lists the actions, compares the runs and shows both at any time', { tags: ['
 });
 
 it('exports the alternative run as a trace and the actions as a scenario', { tags: ['slow'] }, async () => {
-  await loadWhatIfScript({ trace, branch: 0 }, context);
+  await loadWhatIfActions({ trace, branch: 0 }, context);
   const scenario = buildWhatIfExport('scenario');
   expect(loadAndSetUpScenario(scenario.text)).toMatchObject({ ok: true, value: { title: 'A crash' } });
   await compareWhatIfRuns('window=1', context);
@@ -45,7 +45,7 @@ it('exports the alternative run as a trace and the actions as a scenario', { tag
 });
 
 it('rejects invalid and out-of-order requests', async () => {
-  await loadWhatIfScript({ trace, branch: 0 }, context);
+  await loadWhatIfActions({ trace, branch: 0 }, context);
   await expect(compareWhatIfRuns('window=8', context)).rejects.toThrow(/Change at least one setting/);
   await expect(compareWhatIfRuns('widow=8', context)).rejects.toThrow(/expected an option/);
   expect(() => seekWhatIfRuns({ type: 'show', at: 1 })).toThrow(/Run a comparison first/);

@@ -1,5 +1,5 @@
 // The what-if jobs replay a run's actions with different settings, compare the two runs and export the results. They run in one
-// long-lived worker, which holds the loaded script and the latest comparison.
+// long-lived worker, which holds the loaded actions and the latest comparison.
 import { formatInteger, titleToFileName, type Micros } from '../../../base/index.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
@@ -8,14 +8,14 @@ import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { RunDifference } from '../model/findings.ts';
 import {
-  describeStepAction,
-  describeStepTrigger,
+  describeWhatIfAction,
+  describeActionTrigger,
   printTriggerCondition,
-  whatIfScriptToScenario,
-  type WhatIfScript,
-  type WhatIfStep,
-} from '../model/what-if-script.ts';
-import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/derive-script.ts';
+  whatIfActionsToScenario,
+  type WhatIfActions,
+  type WhatIfAction,
+} from '../model/what-if-actions.ts';
+import { MAX_WHAT_IF_EVENTS, deriveWhatIfActions } from '../model/derive-actions.ts';
 import { runWhatIf, type WhatIfResult, type WhatIfProgress } from '../model/what-if.ts';
 import { prepareTraceExport } from '../../../runtime/host/export-trace.ts';
 import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
@@ -27,7 +27,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
 import { withoutStory } from '../../../core/sim/story-id.ts';
 
-export interface ScriptActionDescription {
+export interface WhatIfActionDescription {
   readonly description: string;
   /** The action's timing, such as "When a node leads, 20 ms later". */
   readonly timing: string;
@@ -68,16 +68,16 @@ export interface ComparisonFrames {
   readonly frames: readonly [Frame, Frame];
 }
 
-interface LoadedScript {
+interface LoadedRun {
   readonly title: string;
   readonly run: FlattenedRun;
-  readonly script: WhatIfScript;
+  readonly actions: WhatIfActions;
 }
 
-let loaded: LoadedScript | null = null;
+let loaded: LoadedRun | null = null;
 let comparison: WhatIfResult | null = null;
 
-function requireScript(): LoadedScript {
+function requireLoadedRun(): LoadedRun {
   if (loaded === null) throw new UserFacingError('No run is loaded.');
   return loaded;
 }
@@ -88,56 +88,56 @@ function requireComparison(): WhatIfResult {
 }
 
 /** Loads a branch of a recorded run and returns the actions, such as crashes, that a what-if comparison will replay. */
-export async function loadWhatIfScript(
+export async function loadWhatIfActions(
   { trace, branch }: { readonly trace: string; readonly branch: number },
   context: JobContext<WhatIfProgress>,
-): Promise<readonly ScriptActionDescription[]> {
+): Promise<readonly WhatIfActionDescription[]> {
   const { run: tree } = unwrapOrReject(readTrace(trace));
   const run = toFlattenedRun(tree, branch);
   if (run.events > MAX_WHAT_IF_EVENTS)
     throw new UserFacingError(
       `The run has ${formatInteger(run.events)} events; What if replays at most ${formatInteger(MAX_WHAT_IF_EVENTS)}. Start a shorter run, or fork a branch at an earlier event.`,
     );
-  const script = await context.drive(deriveWhatIfScript(run), (events) => context.report(() => ({ label: 'Replaying the run', events })));
-  loaded = { title: tree.title, run, script };
+  const actions = await context.drive(deriveWhatIfActions(run), (events) => context.report(() => ({ label: 'Replaying the run', events })));
+  loaded = { title: tree.title, run, actions };
   comparison = null;
-  return script.map(describeScriptAction);
+  return actions.map(toActionDescription);
 }
 
 /** `specText` describes the comparison in the syntax of the `what-if` URL parameter (see `parseComparisonSpec`). */
 export async function compareWhatIfRuns(specText: string, context: JobContext<WhatIfProgress>): Promise<WhatIfViewModel> {
-  const { run, script } = requireScript();
+  const { run, actions } = requireLoadedRun();
   const spec = unwrapOrReject(parseComparisonSpec(specText));
   const tracks = [new TimelineMarkerCollector(), new TimelineMarkerCollector()] as const;
   const events = Math.min(run.events, spec.to ?? Infinity);
-  const steps = script.filter((s) => s.event < events);
-  const work = runWhatIf({ ...spec, run: { ...run, events }, script: steps, observers: tracks, repeat: true });
+  const steps = actions.filter((s) => s.event < events);
+  const work = runWhatIf({ ...spec, run: { ...run, events }, actions: steps, observers: tracks, repeatsWithOtherSeeds: true });
   comparison = unwrapOrReject(await context.drive(work, (progress) => context.report(() => progress)));
   return toWhatIfViewModel(comparison, spec.from, tracks);
 }
 
 /** Exports the alternative run as a trace, or the original run's actions as a scenario. */
 export function buildWhatIfExport(format: 'trace' | 'scenario'): { readonly name: string; readonly text: string } {
-  const { title, run, script } = requireScript();
+  const { title, run, actions } = requireLoadedRun();
   if (format === 'scenario')
-    return { name: `${titleToFileName(title)}.txt`, text: unwrapOrReject(whatIfScriptToScenario(run, script, title)) };
+    return { name: `${titleToFileName(title)}.txt`, text: unwrapOrReject(whatIfActionsToScenario(run, actions, title)) };
   const name = `${title} – what if`;
   const other = prepareTraceExport(requireComparison().sides[1].timeline);
   return { name, text: writeTrace({ ...other.run, title: name, header: withoutStory(other.run.header) }, other.digests) };
 }
 
-const describeScriptAction = (step: WhatIfStep): ScriptActionDescription => ({
-  description: describeStepAction(step),
-  timing: describeStepTrigger(step),
+const toActionDescription = (step: WhatIfAction): WhatIfActionDescription => ({
+  description: describeWhatIfAction(step),
+  timing: describeActionTrigger(step),
   when: printTriggerCondition(step),
   at: step.at,
 });
 
 /** Builds the view data for a what-if comparison. Both runs are identical up to event `from`. */
 function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly TimelineMarkerCollector[]): WhatIfViewModel {
-  const { script, sides, until, difference, verdict, repetitions, caveats } = result;
+  const { actions, sides, until, difference, verdict, repetitions, caveats } = result;
   return {
-    actions: script.map((_, i) => replayOutcomeOf(result, i, from)),
+    actions: actions.map((_, i) => replayOutcomeOf(result, i, from)),
     sides: sides.map(({ timeline }, i) => {
       const { marks, leaderSpans } = tracks[i]!.frameOf(timeline.current);
       return { marks, leaderSpans, endsAt: timeline.stopped() === null ? until : timeline.live.at };
@@ -151,9 +151,9 @@ function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly 
 }
 
 /** Returns the time of an action in the alternative run, or the reason why it did not occur, or null if the replay did not reach it. */
-function replayOutcomeOf({ script, leftOut, replayed }: WhatIfResult, i: number, from: number): Micros | string | null {
-  if (script[i]!.event < from) return script[i]!.at;
-  if (leftOut.includes(i)) return 'Skipped, because it would undo the changed setting.';
+function replayOutcomeOf({ actions, omittedActionIndexes, replayed }: WhatIfResult, i: number, from: number): Micros | string | null {
+  if (actions[i]!.event < from) return actions[i]!.at;
+  if (omittedActionIndexes.includes(i)) return 'Skipped, because it would undo the changed setting.';
   return replayed.done.find((d) => d.step === i)?.at ?? [...replayed.skipped, replayed.ends].find((n) => n?.step === i)?.why ?? null;
 }
 

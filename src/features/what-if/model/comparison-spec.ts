@@ -10,7 +10,7 @@ export interface WhatIfComparisonSpec {
   readonly from: EventNumber;
   /** Number of events of the original run to include in the comparison, or null for all events. */
   readonly to: EventNumber | null;
-  /** Edited trigger conditions, keyed by zero-based script index. Such an action is performed as soon as its trigger holds. */
+  /** Edited trigger conditions, keyed by zero-based action index. Such an action is performed as soon as its trigger holds. */
   readonly triggers: ReadonlyMap<number, ScenarioCondition>;
 }
 

@@ -15,7 +15,7 @@ import type { World } from '../../../core/sim/world.ts';
 import type { WriteOutcome } from './run-outcome.ts';
 import { changedConfigFields, applyConfigChange, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import type { WhatIfFinding } from './findings.ts';
-import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfScriptSync } from './testing.ts';
+import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfActionsSync } from './testing.ts';
 import { runWhatIf, type WhatIfResult } from './what-if.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 
@@ -35,7 +35,7 @@ const CHANGES: readonly ConfigChange[] = [
 ];
 
 function runComparison(run: FlattenedRun, change: ConfigChange): WhatIfResult {
-  const answer = drainGenerator(runWhatIf({ run, script: deriveWhatIfScriptSync(run), change, from: 0, triggers: new Map() }));
+  const answer = drainGenerator(runWhatIf({ run, actions: deriveWhatIfActionsSync(run), change, from: 0, triggers: new Map() }));
   if (!answer.ok) throw new Error(answer.error);
   return answer.value;
 }

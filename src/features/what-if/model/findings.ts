@@ -1,4 +1,4 @@
-// Compares the results of the same script in two runs. Produces verifiable findings, most significant first. A pure function of the data
+// Compares the results of the same actions in two runs. Produces verifiable findings, most significant first. A pure function of the data
 // collected from the runs' events.
 import {
   formatDuration,
@@ -18,7 +18,7 @@ import type { WorldConfig, Violation } from '../../../core/sim/types.ts';
 import { termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatOperation, formatEntry, NOOP } from '../../../consensus/index.ts';
 import { formatOneDecimal, type SeedRepetitions } from './seed-repetitions.ts';
-import type { ScriptReplayResult } from './replay-script.ts';
+import type { ActionReplayResult } from './replay-actions.ts';
 import {
   runMetricsOf,
   type ChosenSlotRecord,
@@ -27,7 +27,7 @@ import {
   type RunOutcomeTracker,
   type WriteOutcome,
 } from './run-outcome.ts';
-import { describeStepAction, type WhatIfScript } from './what-if-script.ts';
+import { describeWhatIfAction, type WhatIfActions } from './what-if-actions.ts';
 import { invariantNameOf } from '../../../core/view/labels.ts';
 
 export interface CompletedRunResult {
@@ -42,7 +42,7 @@ export interface CompletedRunResult {
 
 /** One finding of a what-if comparison. In each pair, the first value belongs to the original run. */
 export type WhatIfFinding = { readonly text: string } &
-  /** The action at this script index cannot be performed in the alternative run. */
+  /** The action at this index cannot be performed in the alternative run. */
   (
     | { readonly kind: 'ends'; readonly step: number }
     /** The number of actions skipped because their target does not exist in the other protocol's run. */
@@ -65,14 +65,14 @@ const NOTABLE_RATIO = 1.15;
 /** The texts call the original run "this run". They mention the alternative run first, because the user asked about it. */
 export function compareRunResults(
   [a, b]: RunPair<CompletedRunResult>,
-  script: WhatIfScript,
-  { ends, skipped }: ScriptReplayResult,
+  actions: WhatIfActions,
+  { ends, skipped }: ActionReplayResult,
   repetitions: SeedRepetitions | null,
 ): readonly WhatIfFinding[] {
   const findings: WhatIfFinding[] = [];
   const changesProtocol = a.config.protocol !== b.config.protocol;
   if (ends !== null) {
-    const text = `The other run cannot perform the action “${describeStepAction(script[ends.step]!)}”. ${ends.why}`;
+    const text = `The other run cannot perform the action “${describeWhatIfAction(actions[ends.step]!)}”. ${ends.why}`;
     findings.push({ kind: 'ends', step: ends.step, text });
   }
   if (changesProtocol && skipped.length > 0) {

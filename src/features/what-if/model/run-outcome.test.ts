@@ -3,12 +3,14 @@ import { eachByTier } from '../../../base/tier-testing.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
 import { describeSeedRepetitions } from './seed-repetitions.ts';
-import { deriveWhatIfScriptSync, runFromScenario } from './testing.ts';
+import { deriveWhatIfActionsSync, runFromScenario } from './testing.ts';
 import { runWhatIf, type WhatIfOptions, type WhatIfResult } from './what-if.ts';
 
 function compare(scenario: string, change: ConfigChange, options: Partial<WhatIfOptions> = {}): WhatIfResult {
   const run = runFromScenario(scenario);
-  const result = drainGenerator(runWhatIf({ run, script: deriveWhatIfScriptSync(run), change, from: 0, triggers: new Map(), ...options }));
+  const result = drainGenerator(
+    runWhatIf({ run, actions: deriveWhatIfActionsSync(run), change, from: 0, triggers: new Map(), ...options }),
+  );
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
@@ -49,7 +51,7 @@ describe('repeating a comparison with other seeds', () => {
   const CRASH = 'cluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 600ms';
 
   it('finds no difference when only the seed changes', { tags: ['slow'] }, () => {
-    const result = compare(CRASH, { seed: 7 }, { repeat: true });
+    const result = compare(CRASH, { seed: 7 }, { repeatsWithOtherSeeds: true });
     expect(result.verdict.map((f) => f.kind).filter((kind) => kind !== 'fate')).toEqual([]);
     expect(describeSeedRepetitions(result.repetitions!)).toMatch(/^Over 10 seeds, there is no measurable difference in replies, median/);
   });
@@ -59,20 +61,24 @@ describe('repeating a comparison with other seeds', () => {
     { quick: 1, slow: 'all' },
     [0, 100],
   )('finds the effect of a slow disk from event %i, and no effect on elections', (from) => {
-    const { repetitions } = compare(CRASH, { syncMicros: 30_000 }, { repeat: true, from });
+    const { repetitions } = compare(CRASH, { syncMicros: 30_000 }, { repeatsWithOtherSeeds: true, from });
     expect(describeSeedRepetitions(repetitions!)).toMatch(/raises median latency from 4\d.* no measurable difference in .*leaders elected/);
   });
 
   it('measures every seed although one protocol cannot perform an action', { tags: ['slow'] }, () => {
     const scenario =
       'cluster 3 clients=0 jitter=0\ntimeout n1\nrun 200ms\nrun until in flight 1 HeartbeatAck\nrun 5ms\ndrop HeartbeatAck\nrun 200ms';
-    const { verdict, repetitions } = compare(scenario, { protocol: 'raft' }, { repeat: true });
+    const { verdict, repetitions } = compare(scenario, { protocol: 'raft' }, { repeatsWithOtherSeeds: true });
     expect(verdict).toContainEqual(expect.objectContaining({ kind: 'skipped', count: 1 }));
     expect(repetitions).toMatchObject({ kind: 'measured', seeds: 10 });
   });
 
   it('finds no difference in latency between the protocols, and lists a setting that only one of them uses', { tags: ['slow'] }, () => {
-    const { repetitions, caveats } = compare(CRASH.replace('clients=2', 'clients=2 catch-up=30ms'), { protocol: 'raft' }, { repeat: true });
+    const { repetitions, caveats } = compare(
+      CRASH.replace('clients=2', 'clients=2 catch-up=30ms'),
+      { protocol: 'raft' },
+      { repeatsWithOtherSeeds: true },
+    );
     expect(describeSeedRepetitions(repetitions!)).toMatch(/no measurable difference in .*median latency/);
     expect(caveats[0]).toMatch(/^Only Multi-Paxos uses “.+”, so the runs differ/);
   });

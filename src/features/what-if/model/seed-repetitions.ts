@@ -1,4 +1,4 @@
-// Repeats a what-if comparison with other seeds, to tell the effect of the change from chance. For each seed, the script is replayed with
+// Repeats a what-if comparison with other seeds, to tell the effect of the change from chance. For each seed, the actions are replayed with
 // and without the change, and both runs are measured up to the same virtual time.
 import { formatDuration, formatWordList, type EventNumber, type Micros } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
@@ -13,18 +13,18 @@ import {
 } from '../../../core/metrics/seed-statistics.ts';
 import { applyConfigChange, configChangeToInputs, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import type { RunHeader } from '../../../core/sim/types.ts';
-import { adaptStepToOtherProtocol, type WhatIfScript, type WhatIfStep } from './what-if-script.ts';
-import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './replay-script.ts';
+import { adaptActionToOtherProtocol, type WhatIfActions, type WhatIfAction } from './what-if-actions.ts';
+import { replayWhatIfActions, type ReplayForkPoint, type ActionReplayResult } from './replay-actions.ts';
 import { RUN_METRIC_NAMES, runMetricsOf, RunOutcomeTracker, type RunMetricName, type RunMetrics } from './run-outcome.ts';
 
-type ForkEvent = Pick<WhatIfStep, 'event' | 'at'>;
+type ForkEvent = Pick<WhatIfAction, 'event' | 'at'>;
 
 export interface RepetitionPlan {
   readonly header: RunHeader;
-  readonly script: WhatIfScript;
+  readonly actions: WhatIfActions;
   readonly change: ConfigChange;
-  /** Script indexes of the actions that the changed run omits. */
-  readonly leftOut: readonly number[];
+  /** Indexes of the actions that the changed run omits. */
+  readonly omittedActionIndexes: readonly number[];
   /** The point of the original run from which the change applies, or null for the start. */
   readonly fork: ForkEvent | null;
   /** Both runs are measured up to `until`, and for at least `settleMicros` after their last action. */
@@ -74,30 +74,33 @@ function compareMetric(pairs: readonly MetricsPair[], name: RunMetricName): read
   return complete.length < MIN_SEEDS ? [] : [{ name, samples: [original, changed], order: compareSamples(changed, original) }];
 }
 
-/** Returns null if the script cannot be completed with this seed, or if an invariant fails. */
+/** Returns null if the actions cannot be completed with this seed, or if an invariant fails. */
 function* measurePair(plan: RepetitionPlan, seed: number): Generator<EventNumber, MetricsPair | null> {
-  const { script, change, leftOut, fork } = plan;
+  const { actions, change, omittedActionIndexes, fork } = plan;
   const header = { ...plan.header, config: { ...plan.header.config, seed } };
-  const start = fork === null ? undefined : yield* replayUpToFork(header, script, fork);
+  const start = fork === null ? undefined : yield* replayUpToFork(header, actions, fork);
   if (start === null) return null;
-  const steps = script.map((step) => (step.event < (fork?.event ?? 0) ? null : step));
-  const original = yield* replayWhatIfScript(header, steps, start);
+  const steps = actions.map((step) => (step.event < (fork?.event ?? 0) ? null : step));
+  const original = yield* replayWhatIfActions(header, steps, start);
   if (original.ends !== null) return null;
   const changedHeader = start === undefined ? { ...header, config: { ...applyConfigChange(header.config, change), seed } } : header;
   const changesProtocol = changedHeader.config.protocol !== header.config.protocol;
-  const changedSteps = steps.map((step, i): WhatIfStep | null => {
-    if (step === null || leftOut.includes(i)) return null;
-    if (!changesProtocol || step.own === true) return step;
+  const changedSteps = steps.map((step, i): WhatIfAction | null => {
+    if (step === null || omittedActionIndexes.includes(i)) return null;
+    if (!changesProtocol || step.hasEditedTrigger === true) return step;
     const at = original.done.find((action) => action.step === i)?.at;
-    return at === undefined ? null : adaptStepToOtherProtocol({ ...step, at });
+    return at === undefined ? null : adaptActionToOtherProtocol({ ...step, at });
   });
   const changedStart = start && { ...start, inputs: configChangeToInputs(start.moment.world.config, change) };
-  const changed = yield* replayWhatIfScript(changedHeader, changedSteps, changedStart);
+  const changed = yield* replayWhatIfActions(changedHeader, changedSteps, changedStart);
   if (changed.ends !== null) return null;
   if (changesProtocol && changed.skipped.length > 0) {
     // Both protocols must face the same faults, so neither run performs an action that one of them has to skip.
-    const kept = script.filter((_, i) => !changed.skipped.some(({ step }) => step === i));
-    return yield* measurePair({ ...plan, script: kept, leftOut: leftOut.map((i) => kept.indexOf(script[i]!)) }, seed);
+    const kept = actions.filter((_, i) => !changed.skipped.some(({ step }) => step === i));
+    return yield* measurePair(
+      { ...plan, actions: kept, omittedActionIndexes: omittedActionIndexes.map((i) => kept.indexOf(actions[i]!)) },
+      seed,
+    );
   }
   const until = Math.max(plan.until, ...[original, changed].map(({ done }) => (done.at(-1)?.at ?? 0) + plan.settleMicros));
   const a = yield* measureRun(original, start?.at ?? 0, until);
@@ -105,9 +108,9 @@ function* measurePair(plan: RepetitionPlan, seed: number): Generator<EventNumber
   return a && b && [a, b];
 }
 
-function* replayUpToFork(header: RunHeader, script: WhatIfScript, fork: ForkEvent): Generator<EventNumber, ReplayForkPoint | null> {
-  const earlierSteps = script.filter((step) => step.event < fork.event);
-  const { journal, ends } = yield* replayWhatIfScript(header, earlierSteps);
+function* replayUpToFork(header: RunHeader, actions: WhatIfActions, fork: ForkEvent): Generator<EventNumber, ReplayForkPoint | null> {
+  const earlierSteps = actions.filter((step) => step.event < fork.event);
+  const { journal, ends } = yield* replayWhatIfActions(header, earlierSteps);
   if (ends !== null) return null;
   const at = Math.max(fork.at, journal.at(-1)?.at ?? 0);
   const moment = Moment.first(header);
@@ -118,7 +121,7 @@ function* replayUpToFork(header: RunHeader, script: WhatIfScript, fork: ForkEven
   return { moment, journal, at, inputs: [] };
 }
 
-function* measureRun({ header, journal }: ScriptReplayResult, changedAt: Micros, until: Micros): Generator<EventNumber, RunMetrics | null> {
+function* measureRun({ header, journal }: ActionReplayResult, changedAt: Micros, until: Micros): Generator<EventNumber, RunMetrics | null> {
   const moment = Moment.first(header);
   const tracker = new RunOutcomeTracker();
   tracker.meter.extendWarmUp(changedAt);

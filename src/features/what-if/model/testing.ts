@@ -5,8 +5,8 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
-import type { WhatIfScript } from './what-if-script.ts';
-import { deriveWhatIfScript } from './derive-script.ts';
+import type { WhatIfActions } from './what-if-actions.ts';
+import { deriveWhatIfActions } from './derive-actions.ts';
 
 /** Generates a short run with up to six random actions. Checkpoints are disabled so that the disks keep every vote. */
 export function makeRandomWhatIfRun(seed: number): FlattenedRun {
@@ -53,7 +53,7 @@ function randomInput(stream: RandomStream, { shown: { world } }: Timeline): Simu
   ]);
 }
 
-export const deriveWhatIfScriptSync = (run: FlattenedRun): WhatIfScript => drainGenerator(deriveWhatIfScript(run));
+export const deriveWhatIfActionsSync = (run: FlattenedRun): WhatIfActions => drainGenerator(deriveWhatIfActions(run));
 
 /** Returns the run that a user gets by opening the scenario. */
 export function runFromScenario(text: string): FlattenedRun {

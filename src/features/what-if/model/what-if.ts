@@ -1,4 +1,4 @@
-// Runs a what-if comparison incrementally: replays a run's script under other settings, executes both runs to the same virtual time and
+// Runs a what-if comparison incrementally: replays a run's actions under other settings, executes both runs to the same virtual time and
 // compares the results.
 import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../../base/index.ts';
 import { Timeline, type TimelineObserver } from '../../../core/history/timeline.ts';
@@ -20,8 +20,8 @@ import {
   type RunPair,
   type CompletedRunResult,
 } from './findings.ts';
-import { adaptStepToOtherProtocol, type WhatIfScript, type WhatIfStep } from './what-if-script.ts';
-import { replayWhatIfScript, type ScriptReplayResult } from './replay-script.ts';
+import { adaptActionToOtherProtocol, type WhatIfActions, type WhatIfAction } from './what-if-actions.ts';
+import { replayWhatIfActions, type ActionReplayResult } from './replay-actions.ts';
 import { repeatWithOtherSeeds, type SeedRepetitions } from './seed-repetitions.ts';
 import { describeImplementationDifferences } from '../../../protocols/differences.ts';
 import { findRunHeaderError } from '../../../core/sim/validate-input.ts';
@@ -65,19 +65,19 @@ class ComparedRun {
 
 export interface WhatIfOptions extends Omit<WhatIfComparisonSpec, 'to'> {
   readonly run: FlattenedRun;
-  /** The actions of the original run (see derive-script.ts). */
-  readonly script: WhatIfScript;
+  /** The actions of the original run (see derive-actions.ts). */
+  readonly actions: WhatIfActions;
   /** Whether to repeat the comparison with other seeds. */
-  readonly repeat?: boolean;
+  readonly repeatsWithOtherSeeds?: boolean;
   /** Additional observers of each run's events. */
   readonly observers?: RunPair<Pick<TimelineObserver, 'onEvent'>>;
 }
 
 export interface WhatIfResult {
-  readonly script: WhatIfScript;
-  /** Script indexes of the actions that are omitted because they would undo the changed settings. */
-  readonly leftOut: readonly number[];
-  readonly replayed: ScriptReplayResult;
+  readonly actions: WhatIfActions;
+  /** Indexes of the actions that are omitted because they would undo the changed settings. */
+  readonly omittedActionIndexes: readonly number[];
+  readonly replayed: ActionReplayResult;
   /** The original run and the alternative run. */
   readonly sides: RunPair<ComparedRun>;
   /** Virtual time up to which both the original and the alternative run are executed. */
@@ -98,8 +98,8 @@ export interface WhatIfProgress {
 
 export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Result<WhatIfResult>> {
   const { run, change, from, triggers, observers } = options;
-  const script = options.script.map((step, i): WhatIfStep =>
-    triggers.has(i) ? { ...step, when: triggers.get(i)!, after: 0, then: 0, own: true } : step,
+  const actions = options.actions.map((step, i): WhatIfAction =>
+    triggers.has(i) ? { ...step, trigger: triggers.get(i)!, delayMicros: 0, simultaneousEventsBefore: 0, hasEditedTrigger: true } : step,
   );
   const original = new ComparedRun(run.header, run.journal, observers?.[0]);
   const runOriginalTo = (event: EventNumber) => withProgress(RUNNING_LABEL, original.upTo(event));
@@ -109,10 +109,10 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Re
   original.outcomes.meter.extendWarmUp(original.timeline.live.at);
   yield* runOriginalTo(run.events);
   const start = original.timeline.momentAt(forkEvent);
-  const leftOut = script.flatMap(({ act, event }, i) =>
-    event >= from && act.kind === 'input' && undoesConfigChange(act.input, change) ? [i] : [],
+  const omittedActionIndexes = actions.flatMap(({ directive, event }, i) =>
+    event >= from && directive.kind === 'input' && undoesConfigChange(directive.input, change) ? [i] : [],
   );
-  if (changedConfigFields(start.world.config, change).length === 0 && leftOut.length === 0)
+  if (changedConfigFields(start.world.config, change).length === 0 && omittedActionIndexes.length === 0)
     return errorResult('Both runs would be identical. Change at least one setting.');
   if (from > 0 && !canApplyWithoutRestart(start.world.config, change))
     return errorResult('This setting cannot change in a running cluster. Apply the change from the beginning.');
@@ -126,23 +126,28 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Re
     return errorResult('This run begins with records on its disks, and the other protocol cannot read them.');
   const unsupported = findRunHeaderError(otherHeader);
   if (unsupported !== null) return errorResult(unsupported);
-  const steps = script.map((step, i) =>
-    leftOut.includes(i) || step.event < from ? null : changesProtocol && step.own !== true ? adaptStepToOtherProtocol(step) : step,
+  const steps = actions.map((step, i) =>
+    omittedActionIndexes.includes(i) || step.event < from
+      ? null
+      : changesProtocol && step.hasEditedTrigger !== true
+        ? adaptActionToOtherProtocol(step)
+        : step,
   );
-  const replayed = yield* withProgress('Replaying the actions with the change', replayWhatIfScript(otherHeader, steps, forkPoint));
+  const replayed = yield* withProgress('Replaying the actions with the change', replayWhatIfActions(otherHeader, steps, forkPoint));
   const alternative = new ComparedRun(replayed.header, replayed.journal, observers?.[1]);
   alternative.outcomes.meter.extendWarmUp(start.at);
   const settleMicros = Math.max(settleTimeOf(original.timeline.live.world.config), settleTimeOf(replayed.header.config));
-  const until = Math.max(original.timeline.live.at, Math.max(script.at(-1)?.at ?? 0, replayed.done.at(-1)?.at ?? 0) + settleMicros);
+  const until = Math.max(original.timeline.live.at, Math.max(actions.at(-1)?.at ?? 0, replayed.done.at(-1)?.at ?? 0) + settleMicros);
   for (const side of [original, alternative]) yield* withProgress(RUNNING_LABEL, side.until(until, side === alternative));
   const fork = from === 0 ? null : { event: from, at: start.at };
   const events = original.timeline.tipEvent + alternative.timeline.tipEvent;
-  const plan = { header, script, change, leftOut, fork, until, settleMicros, events };
-  const repetitions = options.repeat === true ? yield* withProgress('Repeating with other seeds', repeatWithOtherSeeds(plan)) : null;
+  const plan = { header, actions, change, omittedActionIndexes, fork, until, settleMicros, events };
+  const repetitions =
+    options.repeatsWithOtherSeeds === true ? yield* withProgress('Repeating with other seeds', repeatWithOtherSeeds(plan)) : null;
   const difference = firstRunDifference(original.outcomes, alternative.outcomes);
-  const verdict = compareRunResults([resultOf(original), resultOf(alternative)], script, replayed, repetitions);
+  const verdict = compareRunResults([resultOf(original), resultOf(alternative)], actions, replayed, repetitions);
   const caveats = describeImplementationDifferences([original, alternative].map(effectiveConfigOf));
-  return ok({ script, leftOut, replayed, sides: [original, alternative], until, difference, verdict, repetitions, caveats });
+  return ok({ actions, omittedActionIndexes, replayed, sides: [original, alternative], until, difference, verdict, repetitions, caveats });
 }
 
 function* withProgress<T>(label: string, work: Generator<EventNumber, T>): Generator<WhatIfProgress, T> {

@@ -11,7 +11,7 @@ import { openTraceFile } from '../../../ui/state/open-file.ts';
 import { setUrlParam, useUrlParams } from '../../../ui/state/url-params.ts';
 import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { WhatIfProgress } from '../model/what-if.ts';
-import type { ScriptActionDescription, WhatIfViewModel } from '../job/what-if.ts';
+import type { WhatIfActionDescription, WhatIfViewModel } from '../job/what-if.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
@@ -26,9 +26,9 @@ interface WhatIfState {
   readonly from: EventNumber | null;
   /** Last event of the run when the comparison was requested. */
   readonly to: EventNumber | null;
-  /** Trigger conditions edited by the user, as typed, keyed by the action's index in the script. */
+  /** Trigger conditions edited by the user, as typed, keyed by the action's index. */
   readonly conditionOverrides: Readonly<Record<number, string>>;
-  readonly script: readonly ScriptActionDescription[] | null;
+  readonly actions: readonly WhatIfActionDescription[] | null;
   /** While `loading`, the worker is extracting the actions to replay, such as crashes, from the current run. */
   readonly stage: 'loading' | 'choosing' | 'comparing' | 'ready';
   readonly progress: WhatIfProgress | null;
@@ -42,7 +42,7 @@ const INITIAL_STATE: WhatIfState = {
   from: null,
   to: null,
   conditionOverrides: {},
-  script: null,
+  actions: null,
   stage: 'loading',
   progress: null,
   result: null,
@@ -55,7 +55,7 @@ const slot = new LatestJobController();
 /** This worker holds the loaded run and the latest comparison while the what-if dialog is open. */
 let worker: JobWorker | null = null;
 
-/** Pauses the run and extracts its script of actions. Also starts the comparison if the URL specifies one. */
+/** Pauses the run and extracts its actions. Also starts the comparison if the URL specifies one. */
 export function openWhatIf(): Promise<void> {
   worker = null;
   const requestText = specInUrl();
@@ -68,8 +68,8 @@ export function openWhatIf(): Promise<void> {
     if (branch === undefined) return fail('No run is open yet.');
     useWhatIf.setState(({ to }) => ({ to: to ?? useRunState.getState().run!.tipEvent }));
     worker = new JobWorker(signal);
-    const script = await worker.run('loadWhatIf', { trace, branch }, { onProgress });
-    useWhatIf.setState({ script, stage: 'choosing', progress: null });
+    const actions = await worker.run('loadWhatIf', { trace, branch }, { onProgress });
+    useWhatIf.setState({ actions, stage: 'choosing', progress: null });
     if (specInUrl() !== '' && useWhatIf.getState().error === '') startWhatIfComparison();
   }, fail);
 }
@@ -125,14 +125,14 @@ export function startWhatIfComparison(): void {
 }
 
 /** Serializes the comparison for the URL. Empty or unchanged conditions are omitted and use the derived default. */
-function serializeRequest({ change, from, to, conditionOverrides, script }: WhatIfState): string {
+function serializeRequest({ change, from, to, conditionOverrides, actions }: WhatIfState): string {
   const edited = Object.entries(conditionOverrides)
     .map(([index, text]) => [Number(index), withDefaultNotation(text)] as const)
-    .filter(([index, text]) => text.trim() !== '' && text.trim() !== script?.[index]?.when);
+    .filter(([index, text]) => text.trim() !== '' && text.trim() !== actions?.[index]?.when);
   return printComparisonSpec(change, from, to, edited);
 }
 
-/** Copies the script as a scenario, or saves it if the clipboard is blocked, or opens the alternative run as a separate run. */
+/** Copies the actions as a scenario, or saves it if the clipboard is blocked, or opens the alternative run as a separate run. */
 export async function exportWhatIf(format: 'trace' | 'scenario'): Promise<void> {
   const file = await withWorker(
     (w) => w.run('writeWhatIf', format),
@@ -156,7 +156,7 @@ function showComparison(result: WhatIfViewModel): void {
 }
 
 function fail(error: string): void {
-  useWhatIf.setState(({ script }) => ({ stage: script === null ? 'loading' : 'choosing', progress: null, error }));
+  useWhatIf.setState(({ actions }) => ({ stage: actions === null ? 'loading' : 'choosing', progress: null, error }));
 }
 
 function parseRequestOptions(requestText: string): Partial<WhatIfState> {

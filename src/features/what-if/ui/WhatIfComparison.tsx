@@ -81,15 +81,15 @@ function SeedResults({ table: { title, rows, method } }: { readonly table: NonNu
 }
 
 function ActionTimesTable({ result }: { readonly result: WhatIfViewModel }) {
-  const script = useWhatIf((s) => s.script) ?? [];
-  if (script.length === 0) return null;
+  const actions = useWhatIf((s) => s.actions) ?? [];
+  if (actions.length === 0) return null;
   return (
     <details className="what-if-done">
       <summary>Actions and their times in each run</summary>
       <table>
         <TableHead columns={['Action', 'This run', 'The other run']} />
         <tbody>
-          {script.map((action, i) => (
+          {actions.map((action, i) => (
             <tr key={i}>
               <th scope="row">{action.description}</th>
               <TimeCell outcome={action.at} />

@@ -67,7 +67,7 @@ function WhatIfDialogContent() {
 }
 
 function SetupActions() {
-  const { stage, progress, change, script } = useWhatIf();
+  const { stage, progress, change, actions } = useWhatIf();
   const busy = stage === 'comparing' || stage === 'loading';
   const unchanged = Object.keys(change).length === 0;
   return (
@@ -78,13 +78,13 @@ function SetupActions() {
       </Status>
       <Button
         icon={ClipboardCopy}
-        disabled={busy || script === null || script.length === 0}
+        disabled={busy || actions === null || actions.length === 0}
         tooltip="Copies the actions of this run as a scenario for the page or the command line"
         onClick={() => void exportWhatIf('scenario')}
       >
         Copy as a scenario
       </Button>
-      <Button variant="primary" icon={GitCompareArrows} disabled={busy || script === null || unchanged} onClick={startWhatIfComparison}>
+      <Button variant="primary" icon={GitCompareArrows} disabled={busy || actions === null || unchanged} onClick={startWhatIfComparison}>
         {stage === 'comparing' ? 'Comparing…' : 'Compare'}
       </Button>
     </>

@@ -25,7 +25,7 @@ import {
 import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { parseCondition } from '../../../core/scenario/condition.ts';
-import type { ScriptActionDescription } from '../job/what-if.ts';
+import type { WhatIfActionDescription } from '../job/what-if.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
@@ -157,11 +157,11 @@ const SMALL_BUTTON = { variant: 'quiet', size: 'sm' } as const;
 
 // Lists the run's actions with the condition that triggers each in the replay. The conditions are editable.
 function ActionList() {
-  const { script, change, stage, conditionOverrides } = useWhatIf();
+  const { actions, change, stage, conditionOverrides } = useWhatIf();
   const changesProtocol = change.protocol !== undefined;
   const busy = stage === 'comparing';
-  if (script === null) return <p className="kit-sentence">Replaying the run to find the trigger of each action.</p>;
-  if (script.length === 0)
+  if (actions === null) return <p className="kit-sentence">Replaying the run to find the trigger of each action.</p>;
+  if (actions.length === 0)
     return (
       <p className="kit-sentence">This run has no actions, so both clusters run undisturbed. To compare a failure, crash a node first.</p>
     );
@@ -172,7 +172,7 @@ function ActionList() {
         action on the leader applies to the leader of that run.
       </p>
       <ol className="what-if-acts">
-        {script.map((action, i) => (
+        {actions.map((action, i) => (
           <li key={i}>
             <span className="what-if-act">
               <b>{action.description}</b>
@@ -199,7 +199,7 @@ function ActionList() {
   );
 }
 
-function CustomCondition({ action, index }: { readonly action: ScriptActionDescription; readonly index: number }) {
+function CustomCondition({ action, index }: { readonly action: WhatIfActionDescription; readonly index: number }) {
   const busy = useWhatIf((s) => s.stage === 'comparing');
   const text = useWhatIf((s) => s.conditionOverrides[index]) ?? '';
   const [first] = useState(text);

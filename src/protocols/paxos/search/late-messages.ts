@@ -1,7 +1,7 @@
 // Multi-step faults that random faults do not produce: a message arrives only after another node is elected.
 import type { Flight as FlightOf, SimulationInput, AnyProtocol, SimNode as NodeOf, AnyWorld } from '../../../core/sim/types.ts';
 import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
-import type { FaultScript } from '../../../core/search/fault-injector.ts';
+import type { FaultSequence } from '../../../core/search/fault-injector.ts';
 
 type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
@@ -21,7 +21,7 @@ const partitionOff = ({ nodes }: AnyWorld, { id }: SimNode): SimulationInput => 
 });
 
 // A candidate's promises are held while the old leader returns and gets an entry chosen. They arrive during its next candidacy.
-export function* latePromiseFaultScript(world: AnyWorld): FaultScript {
+export function* latePromiseFaultSequence(world: AnyWorld): FaultSequence {
   const leader = world.nodes.find(leads);
   const candidate = world.nodes.find((n) => n !== leader && n.status === 'up');
   if (leader === undefined || candidate === undefined) return;
@@ -46,7 +46,7 @@ export function* latePromiseFaultScript(world: AnyWorld): FaultScript {
 
 // A node misses an election but hears from the new leader, so it has an old promise and a new lease. It then gets a delayed heartbeat from
 // the old leader, which campaigns again.
-export function* lateHeartbeatFaultScript(world: AnyWorld): FaultScript {
+export function* lateHeartbeatFaultSequence(world: AnyWorld): FaultSequence {
   const first = world.nodes.find(leads);
   const others = world.nodes.filter((n) => n !== first && n.status === 'up');
   if (first === undefined || others.length < 2) return;

@@ -2,7 +2,7 @@
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../../../base/index.ts';
 import type { SlotEntry, Disks, StoredState, TableDiskCodec } from '../../../core/sim/table-disks.ts';
 import type { DiskRow } from '../../../core/sim/types.ts';
-import { entryOperation, logEntryToValue } from '../../../core/table/table-value.ts';
+import { tableEntryToOperation, logEntryToValue } from '../../../core/table/table-value.ts';
 import { compareBallots, NO_BALLOT, makeSessionId, NOOP, type Entry } from '../../../consensus/index.ts';
 import { checkpointBytes, StateMachine } from '../../../consensus/state-machine.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
@@ -13,7 +13,7 @@ function toDisks(states: readonly StoredState[]): Disks {
   // Equal values are the same command. Each command has its own session, numbered in order of first appearance.
   const commands = new Map<string | null, Entry>();
   for (const vote of states.flatMap((s) => s.entries)) {
-    const operation = commands.has(vote.value) ? null : entryOperation(vote);
+    const operation = commands.has(vote.value) ? null : tableEntryToOperation(vote);
     if (operation === null) continue;
     const session = makeSessionId(USER_CLIENT_ID, commands.size);
     commands.set(vote.value, { type: 'commands', commands: [{ session, sequence: 1, operation }] });

@@ -1,7 +1,7 @@
 // Prepares a table for the solver. Only the order of ballots matters, so each ballot is replaced by its rank in an ascending list. The list
 // also has ballots that the table does not show, because their votes may have been overwritten.
 import { memoizeByObject, type NodeId, type Slot } from '../../../base/index.ts';
-import { entryOperation, operationToValue } from '../../../core/table/table-value.ts';
+import { tableEntryToOperation, operationToValue } from '../../../core/table/table-value.ts';
 import type { LogTable, TableEntry } from '../../../core/table/log-table.ts';
 import { compareBallots, NO_BALLOT, isWitness, quorumSize, type Ballot } from '../../../consensus/index.ts';
 import { countNodes, listSetsOfAtLeast, nodesWhere, type NodeSet } from './node-sets.ts';
@@ -146,7 +146,7 @@ function addUnlistedBallots(listed: readonly Ballot[], owners: number, perGap: n
 }
 
 function readSlots({ rows }: LogTable, rankOf: (ballot: Ballot) => Rank): SlotVotes[] {
-  const valueOf = (entry: TableEntry): string => entry.value ?? operationToValue(entryOperation(entry));
+  const valueOf = (entry: TableEntry): string => entry.value ?? operationToValue(tableEntryToOperation(entry));
   return Array.from({ length: Math.max(0, ...rows.map((row) => row.entries.length)) }, (_, i) => {
     const entries = rows.map((row) => row.entries[i] ?? null);
     return {

@@ -1,7 +1,7 @@
 // Writes the terms, votes and logs of a table to Raft disks, and reads them back.
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../../../base/index.ts';
 import type { SlotEntry, Disks, StoredState, TableDiskCodec } from '../../../core/sim/table-disks.ts';
-import { entryOperation, logEntryToValue } from '../../../core/table/table-value.ts';
+import { tableEntryToOperation, logEntryToValue } from '../../../core/table/table-value.ts';
 import { raftTermToBallot, makeSessionId, NOOP, type Entry } from '../../../consensus/index.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
 
@@ -39,7 +39,7 @@ function makeLogEntries(entries: readonly SlotEntry[]): ReadonlyMap<string, Entr
   for (const entry of entries) if (entry.value !== null || !distinct.has(identityOf(entry))) distinct.set(identityOf(entry), entry);
   return new Map(
     [...distinct].map(([identity, entry], i): [string, Entry] => {
-      const operation = entryOperation(entry);
+      const operation = tableEntryToOperation(entry);
       const session = makeSessionId(USER_CLIENT_ID, i);
       return [identity, operation === null ? NOOP : { type: 'commands', commands: [{ session, sequence: 1, operation }] }];
     }),

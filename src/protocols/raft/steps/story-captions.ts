@@ -1,37 +1,37 @@
 // The story's captions for Raft.
 import { nameEntry } from '../../../core/claims/entry-names.ts';
 import { IDEAS } from '../../../core/claims/ideas.ts';
-import { caption, OWN_SENTENCES, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
+import { defineCaption, DEFAULT_STEP_CAPTION, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {
-  ANSWER,
+  CLIENT_REPLY_CAPTION,
   CHECKPOINT_CAPTIONS,
-  ACKNOWLEDGMENT,
-  FOLLOWER_LEARNS,
+  ACKNOWLEDGMENT_CAPTION,
+  FOLLOWER_LEARNS_CAPTION,
   RETRY_CAPTIONS,
-  DOOMED_PROPOSAL,
-  ELECTION_END,
-  FAILOVER_END,
-  FSYNC,
+  DOOMED_PROPOSAL_CAPTION,
+  ELECTION_END_CAPTION,
+  FAILOVER_END_CAPTION,
+  FSYNC_CAPTION,
   INTRO_RETRY_CAPTIONS,
-  LEADER_CRASH,
-  REQUEST,
-  START,
-  TIMEOUT,
-  WRITE_END,
+  LEADER_CRASH_CAPTION,
+  REQUEST_CAPTION,
+  START_CAPTION,
+  TIMEOUT_CAPTION,
+  WRITE_END_CAPTION,
 } from '../../../core/steps/story/shared-captions.ts';
 import { articleAOr } from '../../../base/index.ts';
 
 const ELECTION: readonly Caption[] = [
-  START,
-  caption('campaign', ({ node, ballot }) => ({
+  START_CAPTION,
+  defineCaption('campaign', ({ node, ballot }) => ({
     headline: `n${node} starts an election in term ${ballot.round}.`,
     text: `${articleAOr('Each')} node does that when its timer, the ring, runs out. ${articleAOr('Each')} term is a numbered period with at most one leader.`,
   })),
-  caption('election-request', ({ node }) => ({
+  defineCaption('election-request', ({ node }) => ({
     headline: `n${node} sends RequestVote.`,
     text: `RequestVote asks each node to vote for n${node} as the leader of this term.`,
   })),
-  caption('handled', ({ message: { from, to }, outcome }) =>
+  defineCaption('handled', ({ message: { from, to }, outcome }) =>
     outcome === 'promised'
       ? {
           headline: `n${to} votes for n${from}.`,
@@ -39,48 +39,48 @@ const ELECTION: readonly Caption[] = [
         }
       : null,
   ),
-  caption('elected', () => `${IDEAS['leader-orders']()} It begins its term with a no-op, a log entry that does nothing.`),
+  defineCaption('elected', () => `${IDEAS['leader-orders']()} It begins its term with a no-op, a log entry that does nothing.`),
 ];
 
 const WRITE: readonly Caption[] = [
-  REQUEST,
-  caption('propose', ({ isRecovery }) =>
+  REQUEST_CAPTION,
+  defineCaption('propose', ({ isRecovery }) =>
     isRecovery ? null : 'An index is one position in the log. AppendEntries asks each node to store the command there.',
   ),
-  FSYNC,
-  ACKNOWLEDGMENT,
-  caption('learned', ({ entries }) =>
+  FSYNC_CAPTION,
+  ACKNOWLEDGMENT_CAPTION,
+  defineCaption('learned', ({ entries }) =>
     entries.some(({ entry }) => entry.type === 'commands')
       ? 'An entry of the leader’s term is committed, which means final, once a majority has stored it.'
       : null,
   ),
-  ANSWER,
-  FOLLOWER_LEARNS,
+  CLIENT_REPLY_CAPTION,
+  FOLLOWER_LEARNS_CAPTION,
 ];
 
 const FAILOVER: readonly Caption[] = [
-  LEADER_CRASH,
-  TIMEOUT,
-  caption('election-request', IDEAS['log-check']),
-  caption('elected', IDEAS['complete-log']),
+  LEADER_CRASH_CAPTION,
+  TIMEOUT_CAPTION,
+  defineCaption('election-request', IDEAS['log-check']),
+  defineCaption('elected', IDEAS['complete-log']),
 ];
 
 const OVERWRITE: readonly Caption[] = [
-  DOOMED_PROPOSAL,
-  caption('dropped', (_claim, { slot }) => ({
+  DOOMED_PROPOSAL_CAPTION,
+  defineCaption('dropped', (_claim, { slot }) => ({
     text: `The entry at index ${slot} cannot be committed while only the leader has it.`,
     asserts: 'only-leader-has-entry',
   })),
-  caption('crash', (claim, { node, slot }) =>
+  defineCaption('crash', (claim, { node, slot }) =>
     claim.node === node && claim.lostRecords === 0
       ? { text: `It would have sent index ${slot} again. The other nodes have never seen that entry.`, asserts: 'only-leader-has-entry' }
       : null,
   ),
-  caption('elected', ({ leader }) => ({
+  defineCaption('elected', ({ leader }) => ({
     headline: `n${leader} wins an election, and appends its no-op.`,
     text: `${articleAOr('The')} new leader does not ask for the entries of other nodes. Its own log is the one that counts.`,
   })),
-  caption('restart', ({ node, lastSlot }, context) =>
+  defineCaption('restart', ({ node, lastSlot }, context) =>
     node === context.node && lastSlot >= context.slot
       ? {
           headline: `n${node} restarts with its old entry at index ${context.slot}.`,
@@ -89,30 +89,30 @@ const OVERWRITE: readonly Caption[] = [
         }
       : null,
   ),
-  caption('replaced', ({ old }, context) =>
+  defineCaption('replaced', ({ old }, context) =>
     hasClaim(context, 'not-chosen')
       ? `The leader’s log wins. That is safe, because ${nameEntry(old.entry)} was never committed there.`
-      : OWN_SENTENCES,
+      : DEFAULT_STEP_CAPTION,
   ),
   ...RETRY_CAPTIONS,
-  caption('summary', () => ({
+  defineCaption('summary', () => ({
     headline: 'Only an uncommitted entry can be overwritten.',
     text: 'That is why a leader replies only after the commit.',
   })),
 ];
 
 export const RAFT_CAPTIONS: StoryCaptions = {
-  election: [...ELECTION, ELECTION_END],
-  send: [...WRITE, WRITE_END],
-  'crash-leader': [...FAILOVER, FAILOVER_END],
+  election: [...ELECTION, ELECTION_END_CAPTION],
+  send: [...WRITE, WRITE_END_CAPTION],
+  'crash-leader': [...FAILOVER, FAILOVER_END_CAPTION],
   gap: OVERWRITE,
   checkpoint: CHECKPOINT_CAPTIONS,
   intro: [
     ...ELECTION,
     ...WRITE,
-    caption('propose', ({ isRecovery }) => (isRecovery ? null : 'The second command starts in the same way.')),
+    defineCaption('propose', ({ isRecovery }) => (isRecovery ? null : 'The second command starts in the same way.')),
     ...FAILOVER,
-    caption('learned', ({ entries }) => (entries.length > 1 ? IDEAS['commit-prefix']() : null)),
+    defineCaption('learned', ({ entries }) => (entries.length > 1 ? IDEAS['commit-prefix']() : null)),
     ...INTRO_RETRY_CAPTIONS,
   ],
 };

@@ -14,7 +14,7 @@ import {
   termAt,
   type TermLog,
 } from './table-logs.ts';
-import { formatEntry, formatLogEnd, VOTING_RULE } from './phrases.ts';
+import { formatEntry, formatLogEnd, VOTING_RULE_MESSAGE } from './phrases.ts';
 
 // Rule RE4.
 export function decideElected(logs: readonly TermLog[], node: NodeId): TableDecision {
@@ -81,7 +81,7 @@ export function decideLost(logs: readonly TermLog[], entry: TermLog): TableDecis
   const cannot = lacking.length === 1 ? `n${lacking[0]!} cannot` : lacking.length === 2 ? 'neither can' : 'none of them can';
   return no(
     `Only ${formatNodesWithVerb(lacking, 'lacks', 'lack')} ${formatEntry(entry)}, and ${cannot} get a majority of the votes without it. ` +
-      `${VOTING_RULE} Every future leader therefore has this entry.`,
+      `${VOTING_RULE_MESSAGE} Every future leader therefore has this entry.`,
     holders,
   );
 }

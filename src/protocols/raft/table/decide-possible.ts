@@ -5,7 +5,7 @@ import { dependsOnVariant, no, undecided, yes, type TableDecision } from '../../
 import { findHistory, findHistoryWithVotes, MAX_ENTRY_TERMS } from './history-search.ts';
 import type { History } from './history.ts';
 import { entryTermsOf, idsOf, lastTerm, mayHaveReached, termAt, type TableServer } from './table-logs.ts';
-import { describeLogEnd, VOTING_RULE } from './phrases.ts';
+import { describeLogEnd, VOTING_RULE_MESSAGE } from './phrases.ts';
 import { type FailedElection, findFailedElection } from './refute-runs.ts';
 import { checkLeadersKeepOlderEntries, checkLeadersKeepOwnEntries, checkTermsHaveCandidates, checkVote } from './vote-rules.ts';
 
@@ -90,7 +90,7 @@ function explainFailedElection(servers: readonly TableServer[], failed: FailedEl
   ].filter((text) => text !== false);
   return no(
     `The entries of term ${term} need a leader that was elected with ${describeLogEnd(electedWith)}. But ${formatWordList(obstacles)}. ` +
-      `${refusing.length > 0 ? `${VOTING_RULE} ` : ''}That leaves at most ${voters.length} of the ${majorityOf(servers.length)} votes needed.`,
+      `${refusing.length > 0 ? `${VOTING_RULE_MESSAGE} ` : ''}That leaves at most ${voters.length} of the ${majorityOf(servers.length)} votes needed.`,
     [...behind, ...refusing, ...votedOtherwise].toSorted((a, b) => a - b),
   );
 }

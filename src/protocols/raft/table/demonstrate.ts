@@ -1,7 +1,7 @@
 // Writes the scenarios that show a "yes" verdict. Each scenario ends with `expect` lines that check the claim on the engine.
 import { formatAddress, formatNodeList, type NodeId, type Slot } from '../../../base/index.ts';
 import { tableToScenario, type LogTable } from '../../../core/table/log-table.ts';
-import { entryCommandText, entryOperation } from '../../../core/table/table-value.ts';
+import { entryCommandText, tableEntryToOperation } from '../../../core/table/table-value.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import { electableServers, electableServersWith, findLossPlan } from './decide-future.ts';
@@ -74,7 +74,7 @@ function showPossible(table: LogTable, servers: readonly TableServer[], { leader
 // A client cannot request a no-op, so an entry without a command gets the default command of its term.
 function commandOf(table: LogTable, index: Slot, term: number): string {
   const copies = table.rows.flatMap((row) => row.entries[index - 1] ?? []).filter((entry) => entry.ballot.round === term);
-  const given = copies.find((entry) => entry.value !== null && entryOperation(entry) !== null);
+  const given = copies.find((entry) => entry.value !== null && tableEntryToOperation(entry) !== null);
   return entryCommandText(given ?? { ballot: raftTermToBallot(term), value: null });
 }
 

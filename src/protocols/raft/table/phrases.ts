@@ -2,7 +2,7 @@
 import { lastTerm, type TermLog } from './table-logs.ts';
 
 /** Rule RE4 in words. */
-export const VOTING_RULE =
+export const VOTING_RULE_MESSAGE =
   'A server refuses to vote for a candidate whose log is less up to date than its own: the later last term wins, and then the longer log.';
 
 /** Formats the position of the last entry as `index 3 (term 2)`. */

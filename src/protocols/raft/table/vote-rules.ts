@@ -14,7 +14,7 @@ import {
   type TableServer,
   type TermLog,
 } from './table-logs.ts';
-import { describeLogEnd, formatEntry, VOTING_RULE } from './phrases.ts';
+import { describeLogEnd, formatEntry, VOTING_RULE_MESSAGE } from './phrases.ts';
 
 /** Returns the servers for which a majority may have voted in the term, whatever the logs were (rules RE1, RE5). */
 export function possibleLeaders(servers: readonly TableServer[], term: number): TableServer[] {
@@ -55,7 +55,7 @@ export function checkVote(servers: readonly TableServer[], voter: TableServer): 
   if (possibleLeaders(servers, term).some((leader) => leader !== candidate) || mayHaveFollowed(servers, candidate, term)) return null;
   const [voterLog, candidateLog] = [prefixBeforeTerm(voter.log, term), prefixBeforeTerm(candidate.log, term)];
   if (compareLogs(voterLog, candidateLog) <= 0) return null;
-  return reject(`n${id} had ${describeLogEnd(voterLog)}, and n${votedFor} had ${describeLogEnd(candidateLog)}. ${VOTING_RULE}`);
+  return reject(`n${id} had ${describeLogEnd(voterLog)}, and n${votedFor} had ${describeLogEnd(candidateLog)}. ${VOTING_RULE_MESSAGE}`);
 }
 
 /** Rule RL1: the leader of a term still has the log that it was elected with, unless a later leader has overwritten that log. */

@@ -80,7 +80,7 @@ function ClusterBody({ frame, hidden }: { readonly frame: Frame; readonly hidden
           {...{ frame, playing, speed, highlight, command, hidden }}
           source={frameSource}
           pointedFlight={pointed?.id ?? null}
-          targets={(shown, cluster) => <BoardTargets frame={shown} cluster={cluster} selects />}
+          targets={(shown, cluster) => <BoardTargets frame={shown} cluster={cluster} selectsOnClick />}
         />
       </div>
     </ContextMenu>

@@ -38,24 +38,24 @@ interface BoardTargetsProps {
   readonly cluster: BoardCluster;
   readonly canAsk?: boolean;
   /** A click selects the item for the inspector instead of opening its menu, but still delivers a waiting message. The container then provides the menus, also of links. */
-  readonly selects?: boolean;
+  readonly selectsOnClick?: boolean;
 }
 
 const positionOf = ({ x, y, w, h }: CenteredBox): CSSProperties => ({ left: x - w / 2, top: y - h / 2, width: w, height: h });
 
-export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk = false, selects = false }: BoardTargetsProps) {
+export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk = false, selectsOnClick = false }: BoardTargetsProps) {
   const selection = useUiState((c) => c.selection);
   const pointedNode = usePointedNode((s) => s.node);
   const isPlaying = useRunState((s) => s.playing);
   const hidesAnswers = useIsHiddenByQuestion('global-view');
   // Accessible names stay short and stable during playback.
-  const isBrief = isPlaying || !selects || hidesAnswers;
-  const mode = { canAsk, selects };
+  const isBrief = isPlaying || !selectsOnClick || hidesAnswers;
+  const mode = { canAsk, selectsOnClick };
   return (
     <>
       <AfterPaint>
         <PartitionSurface cluster={cluster}>
-          {selects && (
+          {selectsOnClick && (
             <g className="board-links">
               {listLinks(frame, cluster.layout).map(({ name, line, cutCount }) => (
                 <path key={name} data-link={name} data-cuts={cutCount} d={toPath(...line)} />
@@ -70,7 +70,7 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
           {...mode}
           item={{ kind: 'node', node: node.id }}
           box={cluster.cards.get(node.id)!}
-          isSelected={selects && selection?.kind === 'node' && selection.node === node.id}
+          isSelected={selectsOnClick && selection?.kind === 'node' && selection.node === node.id}
           data-card={node.id}
           data-status={node.status}
           data-role={node.role}
@@ -80,9 +80,9 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
         />
       ))}
       {[...cluster.cards]
-        .filter(([address]) => (selects || canAsk) && isClient(address))
+        .filter(([address]) => (selectsOnClick || canAsk) && isClient(address))
         .map(([client, box]) =>
-          selects ? (
+          selectsOnClick ? (
             <Target
               key={client}
               {...mode}
@@ -135,7 +135,7 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
             // Messages that come and go would flood a screen reader with events.
             aria-hidden={isPlaying && !isSelected}
             // A shortcut moves between the messages if they are many, or if they would vanish while they have the focus.
-            tabIndex={(selects || isPlaying) && !isSelected ? -1 : 0}
+            tabIndex={(selectsOnClick || isPlaying) && !isSelected ? -1 : 0}
           />
         );
       })}
@@ -156,7 +156,7 @@ function VoteTargets({ votes = [] }: { readonly votes: BoardCluster['votes'] }) 
   ));
 }
 
-interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTargetsProps, 'canAsk' | 'selects'>> {
+interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTargetsProps, 'canAsk' | 'selectsOnClick'>> {
   readonly item: Item;
   readonly box: CenteredBox;
   readonly isSelected: boolean;
@@ -165,9 +165,9 @@ interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTarge
   readonly companions?: readonly VisibleMessage[];
 }
 
-function Target({ item, box, isSelected, isMoving = false, companions, canAsk, selects, ...rest }: TargetProps) {
+function Target({ item, box, isSelected, isMoving = false, companions, canAsk, selectsOnClick, ...rest }: TargetProps) {
   const activate = (event: MouseEvent<HTMLElement>): void => {
-    if (selects) return selectItem(item);
+    if (selectsOnClick) return selectItem(item);
     event.preventDefault();
     openItemMenu(event.currentTarget, item, canAsk, companions);
   };
@@ -184,7 +184,7 @@ function Target({ item, box, isSelected, isMoving = false, companions, canAsk, s
         event.currentTarget.setPointerCapture(event.pointerId);
         activate(event);
       }}
-      {...(selects ? { 'aria-pressed': isSelected } : { 'aria-haspopup': 'menu', onContextMenu: activate })}
+      {...(selectsOnClick ? { 'aria-pressed': isSelected } : { 'aria-haspopup': 'menu', onContextMenu: activate })}
       {...rest}
     />
   );

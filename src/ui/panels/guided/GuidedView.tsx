@@ -7,7 +7,7 @@ import { pausePlayback } from '../../state/playback.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { findCurrentBookmark, findQuestionRoom, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
-import { toggleRule, useShownRule } from '../../state/step-playback.ts';
+import { togglePseudocode, useShownRule } from '../../state/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useWhyQuestion } from '../../state/why-question.ts';
 import { ActionBar } from './ActionBar.tsx';
@@ -49,7 +49,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
       if (isFrozen) return notifyEngineTooOld();
       // The next step would replace the rule before it has been read.
       if (!showsRule && useRunState.getState().playing) void pausePlayback();
-      toggleRule();
+      togglePseudocode();
     },
   };
   return (
@@ -63,7 +63,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
         <Board canAsk={!hidesBallots && !isReading} plain={hasPlainBoard || isStepMissing} {...(showsRule && { view: 'both' })} />
         {showsRule && (
           <div className="guided-rule">
-            <ToolButton icon={X} label="Close the rule" onClick={toggleRule} />
+            <ToolButton icon={X} label="Close the rule" onClick={togglePseudocode} />
             <Suspense>
               <Pseudocode />
             </Suspense>

@@ -96,11 +96,13 @@ function modelOf(frame: MetricsFrame): ModelPredictions {
 export function describeThroughputLimits(frame: MetricsFrame): string {
   const unknown = findUnmodeledFeature(frame.config);
   if (unknown !== null) return `The model does not cover ${unknown}, so it predicts no throughput or latency for this run.`;
-  const { onePerSecond, fullPerSecond, leaderMessages } = predictCapacity(toPredictionConfig(frame));
+  const { serialCommandsPerSecond, pipelinedCommandsPerSecond, leaderMessages } = predictCapacity(toPredictionConfig(frame));
   const upperLimit =
-    frame.config.election === 'basic' ? 'which is the limit in Basic mode' : `and ${formatRate(fullPerSecond)} with a full window`;
+    frame.config.election === 'basic'
+      ? 'which is the limit in Basic mode'
+      : `and ${formatRate(pipelinedCommandsPerSecond)} with a full window`;
   return (
-    `The model predicts ${formatRate(onePerSecond)} commands per second when they run one at a time, ${upperLimit}. ` +
+    `The model predicts ${formatRate(serialCommandsPerSecond)} commands per second when they run one at a time, ${upperLimit}. ` +
     `The leader sends or receives ${leaderMessages} messages per command.`
   );
 }

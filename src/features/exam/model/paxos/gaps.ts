@@ -16,7 +16,7 @@ import type { QuestionDifficulty } from '../question.ts';
 import { integersBetween, percentChance } from '../sampling.ts';
 import { requiredValue, VALUE_NAMES, type PaxosTableSize } from './random-table.ts';
 import { highestVote, NO_OP, votesIn } from './votes.ts';
-import { describeVote, describeVotes, formatSlots, GAP_ASSUMPTIONS, NO_LEADER } from './wording.ts';
+import { describeVote, describeVotes, formatSlots, GAP_ASSUMPTIONS_MESSAGE, NO_LEADER_MESSAGE } from './wording.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   easy: { nodes: 3, slots: 5, ballots: 2 },
@@ -84,7 +84,7 @@ export const gapsTemplate = perVocabulary(() =>
       );
       if (!isHard && (sparse & withCommand) === 0) return null;
       return {
-        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER} ${GAP_ASSUMPTIONS}`,
+        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER_MESSAGE} ${GAP_ASSUMPTIONS_MESSAGE}`,
         table: { protocol: 'multi-paxos', rows },
         prompt: `n${leader} completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}. It receives promises from only ${formatNodeList(quorum)}. In which slots does it propose a no-op?`,
         listOf: 'slots',

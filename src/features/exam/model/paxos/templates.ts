@@ -36,7 +36,7 @@ import {
   mostCommonValueWins,
   describeVotes,
   formatSlots,
-  NO_LEADER,
+  NO_LEADER_MESSAGE,
 } from './wording.ts';
 import { possibleTemplate } from './possible.ts';
 import { drawPaxosVotes, type PaxosTableSize } from './random-table.ts';
@@ -205,7 +205,7 @@ const proposedTemplate = perVocabulary(() =>
         };
       };
       return {
-        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER}`,
+        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER_MESSAGE}`,
         table,
         prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, ${byVocabulary('with', 'using')} promises from some majority. A slot is free if the leader may propose any value in it. Which outcomes are possible in slot ${slot}?`,
         listOf: 'outcomes',
@@ -267,7 +267,7 @@ const adoptedTemplate = perVocabulary(() =>
       const adoptedIf = (test: (votes: readonly TableEntry[], vote: TableEntry) => boolean): ItemSet =>
         itemSetWhere(own, (vote, index) => test(votesIn(rows, index + 1), vote));
       return {
-        setup: `${describeVotes(rows.length, request.edition)} ${NO_LEADER}`,
+        setup: `${describeVotes(rows.length, request.edition)} ${NO_LEADER_MESSAGE}`,
         table,
         prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, ${byVocabulary('with', 'using')} promises from some majority. In which slots is there a majority that makes it propose n${node}’s value?`,
         listOf: 'slots',
@@ -348,7 +348,7 @@ const lostTemplate = perVocabulary(() =>
         itemSetWhere(slots, (slot) => !isSafe(votesIn(table.rows, slot), drawn.own[slot - 1]!));
       const notChosen = lostUnless((votes, own) => majorityVote(votes, size.nodes)?.value === own.value);
       return {
-        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER}`,
+        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER_MESSAGE}`,
         table,
         prompt: `In which slots can a value other than n${node}’s ${phrase('vote')} end up chosen?`,
         listOf: 'slots',

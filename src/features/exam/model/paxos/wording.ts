@@ -36,9 +36,9 @@ export function describeCells(edition: QuestionEdition): string {
 export const describeVotes = (nodes: number, edition: QuestionEdition): string =>
   `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their latest ${phrase('votes')}. ${describeCells(edition)}`;
 
-export const NO_LEADER = 'There is no leader, and no messages are in flight.';
+export const NO_LEADER_MESSAGE = 'There is no leader, and no messages are in flight.';
 
-export const GAP_ASSUMPTIONS = 'No node knows that a slot is chosen, and a new leader fills gaps with no-ops.';
+export const GAP_ASSUMPTIONS_MESSAGE = 'No node knows that a slot is chosen, and a new leader fills gaps with no-ops.';
 
 export function formatSlots(slots: readonly number[]): string {
   if (slots.length === 0) return 'None of the slots';

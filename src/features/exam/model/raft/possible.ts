@@ -15,7 +15,7 @@ import {
   type RaftServer,
   type TermLog,
 } from './logs.ts';
-import { BEST_LOG_ONLY, CELL_LEGEND, describeShare } from './wording.ts';
+import { BEST_LOG_ONLY, CELL_LEGEND_MESSAGE, describeShare } from './wording.ts';
 import { drawRaftCluster, type RaftCluster, type RaftClusterSize } from './random-cluster.ts';
 
 type MisconceptionId = 'noConflicts' | 'noUniqueEntries' | 'hasCommitted' | 'bestLogOnly';
@@ -107,7 +107,7 @@ export function draftLogOptions(
     explain: () => reason,
   });
   return {
-    setup: `A Raft cluster has ${hidden} servers. The table shows the current terms and the logs of all except n${hidden}. ${CELL_LEGEND}`,
+    setup: `A Raft cluster has ${hidden} servers. The table shows the current terms and the logs of all except n${hidden}. ${CELL_LEGEND_MESSAGE}`,
     table: toRaftTable(servers),
     prompt: `n${hidden} is in term ${term}. Each option lists the terms of its entries, starting at index 1. Which log is impossible?`,
     ...draftExceptionOptions(impossible, distractors, toItem, (distractor) => distractor.misconception),

@@ -10,10 +10,10 @@ export const BEST_LOG_ONLY: Misconception = {
   correction: 'A candidate’s log must be at least as up to date as the logs of a majority, not of every server.',
 };
 
-export const CELL_LEGEND = 'A cell has the term of a log entry.';
+export const CELL_LEGEND_MESSAGE = 'A cell has the term of a log entry.';
 
 export const describeLogs = (nodes: number): string =>
-  `A Raft cluster has ${nodes} servers. The table shows their current terms and their logs. ${CELL_LEGEND}`;
+  `A Raft cluster has ${nodes} servers. The table shows their current terms and their logs. ${CELL_LEGEND_MESSAGE}`;
 
 export const presentWithoutLeader = ({ servers }: RaftCluster): Pick<QuestionDraft, 'setup' | 'table'> => ({
   setup: `${describeLogs(servers.length)} All servers have just restarted, and no messages are in flight. A server may time out any number of times.`,

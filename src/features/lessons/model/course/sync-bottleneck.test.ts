@@ -89,7 +89,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   'one-by-one': {
     'Throughput is 55.6 commands per second, or 1000 / 18, because each slot takes a round trip plus a follower’s fsync.': (at) =>
       perSecond(at) === 55.6 &&
-      roundTo3Digits(predictCapacity(at.world.config).onePerSecond) === 55.6 &&
+      roundTo3Digits(predictCapacity(at.world.config).serialCommandsPerSecond) === 55.6 &&
       predictCapacity(at.world.config).commitMicros === 18_000,
     'Median latency is 144 ms, or 8 × 18 ms, because each client waits behind seven others.': (at) =>
       medianMs(at) === 144 && medianMs(at) === 8 * 18,
@@ -103,7 +103,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Throughput has risen from 55.6 to 125 commands per second.': (at) =>
       perSecond(at) === 125 &&
       roundTo3Digits(metricsBeforeConfigChange(at).perSecond) === 55.6 &&
-      predictCapacity(at.world.config).fullPerSecond === 125,
+      predictCapacity(at.world.config).pipelinedCommandsPerSecond === 125,
     'A command takes 64 ms, but eight are in flight at once, and 8 / 0.064 = 125.': (at) =>
       medianMs(at) === 64 && at.world.config.clients === 8 && 8 / 0.064 === 125,
     'Now new clients send 200 commands per second regardless of replies.': 'reasoning',

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../../base/index.ts';
 import { sameBallot } from '../../../../consensus/index.ts';
 import type { Vocabulary } from '../../../../core/claims/parts.ts';
-import { episodeOf, NORMAL_OPERATION } from '../../../../core/steps/episodes.ts';
+import { episodeOf, NORMAL_OPERATION_EPISODE } from '../../../../core/steps/episodes.ts';
 import { renderStep, vocabularyOf } from '../../../../core/steps/render-step.ts';
 import type { Claims } from '../../../../core/steps/step-context.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
@@ -42,7 +42,7 @@ export class StepList {
     this.run = run;
     this.position = position;
     this.vocabulary = vocabularyOf(run.world.config);
-    this.episode = run.world.config.oneValue ? this.attemptEpisode : NORMAL_OPERATION;
+    this.episode = run.world.config.oneValue ? this.attemptEpisode : NORMAL_OPERATION_EPISODE;
   }
 
   add(next: Draft, isManual: boolean): void {

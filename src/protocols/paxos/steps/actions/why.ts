@@ -14,7 +14,7 @@ import type { MessageRef } from '../../../../core/claims/parts.ts';
 import type { NodeCall } from '../../../../core/claims/rule-code-claims.ts';
 import { commandsOf, isSameCommand } from '../../../../core/steps/step-context.ts';
 import type { WhyQuestion } from '../../../../core/steps/why/answer-why.ts';
-import { findStop, lastCauseIn, recentSteps, type Findings, type Inquiry } from '../../../../core/steps/why/inquiry.ts';
+import { findNodeStopCause, lastCauseIn, recentSteps, type Findings, type Inquiry } from '../../../../core/steps/why/inquiry.ts';
 import { asPaxosWorld } from '../../simulation/paxos-world.ts';
 import { actionsOf, isAnswer, type Action, type ActionType } from './action.ts';
 import { isNeutral } from './neutral-claims.ts';
@@ -108,7 +108,7 @@ export function explainNode(inquiry: Inquiry, id: NodeId): Findings {
       filters.push(...obstaclesOf(node.ballot));
     }
   }
-  return { claims, causes: [...findCauses(inquiry, filters), findStop(inquiry, id)] };
+  return { claims, causes: [...findCauses(inquiry, filters), findNodeStopCause(inquiry, id)] };
 }
 
 export function explainValue(inquiry: Inquiry, id: NodeId | null): Findings {
@@ -118,7 +118,7 @@ export function explainValue(inquiry: Inquiry, id: NodeId | null): Findings {
   const acceptor = readAcceptor(run.world.node(id));
   return {
     claims: [claimNow(run, 'acceptor-state', acceptor), acceptor.vote === null ? claimOutcome(run) : claimProgress(run, acceptor.vote)],
-    causes: [...findCauses(inquiry, acceptorHistoryOf(acceptor)), findStop(inquiry, id)],
+    causes: [...findCauses(inquiry, acceptorHistoryOf(acceptor)), findNodeStopCause(inquiry, id)],
   };
 }
 

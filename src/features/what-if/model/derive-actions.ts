@@ -1,4 +1,4 @@
-// Derives a what-if script by replaying a run's recorded inputs. For each action, finds a trigger: a condition that became true once since
+// Derives what-if actions by replaying a run's recorded inputs. For each action, finds a trigger: a condition that became true once since
 // the previous action and still holds. Each interval runs twice: to get the state at the action, then to find when the candidate conditions
 // became true.
 import { maxOf, type EventNumber, type Micros, type Slot } from '../../../base/index.ts';
@@ -18,7 +18,7 @@ import {
 } from '../../../core/sim/index.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { messageTypesWithRole, modeOf } from '../../../core/sim/protocol-catalog.ts';
-import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
+import type { WhatIfAction, WhatIfActions } from './what-if-actions.ts';
 
 /** Longer runs would take too long to process (over about ten seconds). */
 export const MAX_WHAT_IF_EVENTS = 600_000;
@@ -27,8 +27,8 @@ const RECENT_ROUND_TRIPS = 10;
 const EVENTS_PER_YIELD = 500;
 
 /** Yields the number of events executed, to report progress. Omits inputs that the simulator rejected (they had no effect). */
-export function* deriveWhatIfScript({ header, journal, events }: FlattenedRun): Generator<EventNumber, WhatIfScript> {
-  const script: WhatIfStep[] = [];
+export function* deriveWhatIfActions({ header, journal, events }: FlattenedRun): Generator<EventNumber, WhatIfActions> {
+  const actions: WhatIfAction[] = [];
   const moment = Moment.first(header);
   const entries = journal.filter((e) => e.event < events);
   let start = moment.clone();
@@ -45,7 +45,7 @@ export function* deriveWhatIfScript({ header, journal, events }: FlattenedRun): 
     if (entry.at > from) slot = reached;
     // A proposer of one value keeps its identity, so no other node takes its role in a replay.
     const leader = modeOf(world.config).hasLeader ? (findCurrentLeader(world)?.id ?? 0) : 0;
-    const context = { slot, leader, nodes: world.nodes.length, scripted: i < (header.scripted ?? 0) };
+    const context = { slot, leader, nodeCount: world.nodes.length, isFromScenario: i < (header.scripted ?? 0) };
     const merged = mergeMessageFaultInputs(entries, i, world);
     const action = merged?.act ?? inputToDirective(entry.input, world);
     const candidates = action === null ? [] : candidatesOf(action, world);
@@ -54,15 +54,18 @@ export function* deriveWhatIfScript({ header, journal, events }: FlattenedRun): 
     for (let more = 1; more < count; more++) moment.step(journal);
     i += count;
     if (action === null || rejected) continue;
-    const near = RECENT_ROUND_TRIPS * 2 * maxLinkDelay(world.config);
-    const trigger = yield* findTrigger({ start, from, entry, candidates, near, already: action.kind === 'message' }, journal);
+    const maxLeaderConditionAgeMicros = RECENT_ROUND_TRIPS * 2 * maxLinkDelay(world.config);
+    const trigger = yield* findTrigger(
+      { start, from, entry, candidates, maxLeaderConditionAgeMicros, acceptsAlreadyTrue: action.kind === 'message' },
+      journal,
+    );
     const { event, at } = entry;
-    script.push({ ...trigger, act: action, event, at, waited: at - from, protocol: header.config.protocol, ...context });
+    actions.push({ ...trigger, directive: action, event, at, waitedMicros: at - from, protocol: header.config.protocol, ...context });
     start = moment.clone();
     from = at;
     reached = highestLogSlot(moment.world);
   }
-  return script;
+  return actions;
 }
 
 /** Candidate triggers, best first: single conditions, protocol activity plus the client reply count, then that count alone. */
@@ -84,22 +87,22 @@ interface ActionInterval {
   readonly entry: InputJournalEntry;
   readonly candidates: readonly ScenarioCondition[];
   /** A "has a leader" or "has no leader" condition is preferred only if it became true at most this long before the action. */
-  readonly near: Micros;
+  readonly maxLeaderConditionAgeMicros: Micros;
   /** Whether to accept a trigger condition that already held right after the previous action. */
-  readonly already: boolean;
+  readonly acceptsAlreadyTrue: boolean;
 }
 
 /** Picks the action's trigger: the first condition that became true once and still holds at the action, or else a fixed delay. */
 function* findTrigger(
-  { start, from, entry, candidates, near, already }: ActionInterval,
+  { start, from, entry, candidates, maxLeaderConditionAgeMicros, acceptsAlreadyTrue }: ActionInterval,
   journal: readonly InputJournalEntry[],
-): Generator<EventNumber, Pick<WhatIfStep, 'when' | 'after' | 'then'>> {
+): Generator<EventNumber, Pick<WhatIfAction, 'trigger' | 'delayMicros' | 'simultaneousEventsBefore'>> {
   const moment = start.clone();
   /** Number of events executed so far at the same virtual time as the action. */
   let instant = 0;
   let remaining = candidates
     .map((when) => ({ when, is: conditionHolds(when, null, moment.world, moment.violation, moment.checks), since: from, instant: 0 }))
-    .filter((c) => already || !c.is);
+    .filter((c) => acceptsAlreadyTrue || !c.is);
   while (moment.event < entry.event) {
     const record = moment.step(journal);
     if (moment.at === entry.at) instant++;
@@ -112,9 +115,10 @@ function* findTrigger(
     if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
   }
   const holding = remaining.filter((c) => c.is);
-  const found = holding.find(({ when, since }) => !isLeadershipCondition(when) || entry.at - since <= near) ?? holding[0];
-  if (found === undefined) return { when: null, after: entry.at - from, then: instant };
-  return { when: found.when, after: entry.at - found.since, then: instant - found.instant };
+  const found =
+    holding.find(({ when, since }) => !isLeadershipCondition(when) || entry.at - since <= maxLeaderConditionAgeMicros) ?? holding[0];
+  if (found === undefined) return { trigger: null, delayMicros: entry.at - from, simultaneousEventsBefore: instant };
+  return { trigger: found.when, delayMicros: entry.at - found.since, simultaneousEventsBefore: instant - found.instant };
 }
 
 const isLeadershipCondition = ({ kind }: ScenarioCondition): boolean => kind === 'leader' || kind === 'no-leader';

@@ -1,8 +1,8 @@
-// Multi-step Raft faults that random faults rarely produce. Each script exposes the bug caused by disabling one Raft rule. Most also
+// Multi-step Raft faults that random faults rarely produce. Each sequence exposes the bug caused by disabling one Raft rule. Most also
 // run against correct Raft.
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream, type NodeId } from '../../../base/index.ts';
 import type { WorldConfig, SimulationInput, AnyWorld } from '../../../core/sim/types.ts';
-import type { FaultScriptFactory, FaultScript } from '../../../core/search/fault-injector.ts';
+import type { FaultSequenceFactory, FaultSequence } from '../../../core/search/fault-injector.ts';
 import { LOW_LATENCY_CONFIG } from '../../../core/search/random-config.ts';
 import { newestAppliedConfiguration } from '../../../core/search/configurations.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
@@ -54,7 +54,7 @@ function* untilCommitted(world: AnyWorld, id: NodeId): Steps {
 
 // Rules RM3, RM4: a leader in a minority partition shrinks the cluster to that minority, at once or one server at a time. The majority
 // elects another leader.
-function* shrinkToMinority(world: AnyWorld, s: RandomStream): FaultScript {
+function* shrinkToMinority(world: AnyWorld, s: RandomStream): FaultSequence {
   const all = leaderThenMembers(world, s);
   if (all.length < 3) return;
   const minority = (all.length - 1) >> 1;
@@ -64,7 +64,7 @@ function* shrinkToMinority(world: AnyWorld, s: RandomStream): FaultScript {
 }
 
 // Rule RM5: two consecutive leaders remove each other. With an even number of members, the resulting majorities can be disjoint.
-function* removeEachOther(world: AnyWorld, s: RandomStream): FaultScript {
+function* removeEachOther(world: AnyWorld, s: RandomStream): FaultSequence {
   const [a, b, ...rest] = leaderThenMembers(world, s);
   if (a === undefined || b === undefined) return;
   yield [partitionOff(world, [a]), changeTo([a, ...rest])];
@@ -75,7 +75,7 @@ function* removeEachOther(world: AnyWorld, s: RandomStream): FaultScript {
 }
 
 // Rule RT3: TimeoutNow arrives, possibly after the transfer timed out, and its sender never learns of the election.
-function* transferThenIsolate(world: AnyWorld, s: RandomStream): FaultScript {
+function* transferThenIsolate(world: AnyWorld, s: RandomStream): FaultSequence {
   const [a, b] = leaderThenMembers(world, s);
   if (a === undefined || b === undefined) return;
   yield [{ kind: 'transfer', to: b }];
@@ -94,7 +94,7 @@ function* transferThenIsolate(world: AnyWorld, s: RandomStream): FaultScript {
 }
 
 // Rule RP1: a server votes, restarts, and meets a second candidate that has not heard of the term.
-function* restartBetweenVotes(world: AnyWorld, s: RandomStream): FaultScript {
+function* restartBetweenVotes(world: AnyWorld, s: RandomStream): FaultSequence {
   const [voter, a, b, ...rest] = leaderThenMembers(world, s);
   if (voter === undefined || a === undefined || b === undefined) return;
   const supporters = rest.slice(rest.length >> 1);
@@ -105,7 +105,7 @@ function* restartBetweenVotes(world: AnyWorld, s: RandomStream): FaultScript {
 }
 
 // Rule RL3: a copy of an AppendEntries arrives after the leader has committed a later entry with that follower's acknowledgment.
-function* deliverStaleEntries(world: AnyWorld, s: RandomStream): FaultScript {
+function* deliverStaleEntries(world: AnyWorld, s: RandomStream): FaultSequence {
   const [leader, follower] = leaderThenMembers(world, s);
   if (leader === undefined || follower === undefined) return;
   const last = world.node(leader).node.log.last();
@@ -129,7 +129,7 @@ function* deliverStaleEntries(world: AnyWorld, s: RandomStream): FaultScript {
 }
 
 // Rule RE4: an isolated leader appends entries while another leader commits fewer. The first leader then starts an election.
-function* electLongestLog(world: AnyWorld, s: RandomStream): FaultScript {
+function* electLongestLog(world: AnyWorld, s: RandomStream): FaultSequence {
   const [a, b] = leaderThenMembers(world, s);
   if (a === undefined || b === undefined) return;
   yield [partitionOff(world, [a]), write(a), write(a)];
@@ -140,7 +140,7 @@ function* electLongestLog(world: AnyWorld, s: RandomStream): FaultScript {
 }
 
 // Rule RM6: adds a server, possibly replacing a member. The change may be canceled.
-function* join(world: AnyWorld, s: RandomStream): FaultScript {
+function* join(world: AnyWorld, s: RandomStream): FaultSequence {
   const all = leaderThenMembers(world, s);
   if (all.length === 0 || world.nodes.length >= 9) return;
   yield [{ kind: 'add-node' }, changeTo([...all.slice(randomBelow(s, 2)), world.nodes.length + 1])];
@@ -148,7 +148,7 @@ function* join(world: AnyWorld, s: RandomStream): FaultScript {
 }
 
 // Rule RT1: transfers leadership to a random node, so that the next fault overlaps the transfer.
-function* transfer(world: AnyWorld, s: RandomStream): FaultScript {
+function* transfer(world: AnyWorld, s: RandomStream): FaultSequence {
   yield [{ kind: 'transfer', to: pickRandom(s, world.nodes).id }];
 }
 
@@ -165,36 +165,36 @@ const EASY_ELECTION_CONFIG: Partial<WorldConfig> = {
   clientTimeoutMicros: 1_000_000,
 };
 
-/** The scripted fault sequences for one fuzzing seed, and the settings that they require. */
-export interface FaultScriptSet {
-  readonly scripts: readonly FaultScriptFactory[];
+/** The fault sequences for one fuzzing seed, and the settings that they require. */
+export interface FaultSequenceSet {
+  readonly sequences: readonly FaultSequenceFactory[];
   readonly config: Partial<WorldConfig>;
 }
 
-const SCRIPTS_BY_SWITCH: Partial<Record<AnyRuleSwitch, FaultScriptSet>> = {
-  'overlapping-changes': { scripts: [shrinkToMinority], config: EASY_ELECTION_CONFIG },
-  'change-before-commit': { scripts: [removeEachOther], config: { ...EASY_ELECTION_CONFIG, nodes: 4 } },
+const SEQUENCES_BY_SWITCH: Partial<Record<AnyRuleSwitch, FaultSequenceSet>> = {
+  'overlapping-changes': { sequences: [shrinkToMinority], config: EASY_ELECTION_CONFIG },
+  'change-before-commit': { sequences: [removeEachOther], config: { ...EASY_ELECTION_CONFIG, nodes: 4 } },
   'lease-after-transfer': {
-    scripts: [transferThenIsolate],
+    sequences: [transferThenIsolate],
     config: { ...EASY_ELECTION_CONFIG, leaseMicros: 400_000, electionTimeoutMicros: 20_000 },
   },
 };
 
-/** These scripts run only with their switch, so that they do not change the recorded seeds of correct Raft. */
-const SWITCH_ONLY_SCRIPTS: Partial<Record<AnyRuleSwitch, FaultScriptSet>> = {
-  'longest-log-wins': { scripts: [electLongestLog], config: EASY_ELECTION_CONFIG },
-  'forget-vote': { scripts: [restartBetweenVotes], config: EASY_ELECTION_CONFIG },
-  'always-truncate': { scripts: [deliverStaleEntries], config: { ...EASY_ELECTION_CONFIG, nodes: 3, batchSize: 1, window: 8, alpha: 8 } },
+/** These sequences run only with their switch, so that they do not change the recorded seeds of correct Raft. */
+const SWITCH_ONLY_SEQUENCES: Partial<Record<AnyRuleSwitch, FaultSequenceSet>> = {
+  'longest-log-wins': { sequences: [electLongestLog], config: EASY_ELECTION_CONFIG },
+  'forget-vote': { sequences: [restartBetweenVotes], config: EASY_ELECTION_CONFIG },
+  'always-truncate': { sequences: [deliverStaleEntries], config: { ...EASY_ELECTION_CONFIG, nodes: 3, batchSize: 1, window: 8, alpha: 8 } },
 };
 
-export function pickRaftFaultScripts(seed: number, switches: readonly AnyRuleSwitch[]): FaultScriptSet {
+export function pickRaftFaultSequences(seed: number, switches: readonly AnyRuleSwitch[]): FaultSequenceSet {
   const s = makeRandomStream(seed, 'search plots');
-  const all = Object.values(SCRIPTS_BY_SWITCH);
-  const favored = switches.flatMap((name) => SCRIPTS_BY_SWITCH[name] ?? SWITCH_ONLY_SCRIPTS[name] ?? []);
+  const all = Object.values(SEQUENCES_BY_SWITCH);
+  const favored = switches.flatMap((name) => SEQUENCES_BY_SWITCH[name] ?? SWITCH_ONLY_SEQUENCES[name] ?? []);
   if (favored.length > 0) return pickRandom(s, favored);
   if (switches.length === 0 && randomChance(s, 100_000)) return pickRandom(s, all);
   return {
-    scripts: randomChance(s, 400_000) ? [join, join, transfer, transfer, ...all.flatMap((p) => p.scripts)] : [],
+    sequences: randomChance(s, 400_000) ? [join, join, transfer, transfer, ...all.flatMap((p) => p.sequences)] : [],
     config: { preferredLeader: pickRandom(s, [0, 0, 0, 0, 1, 2]) },
   };
 }

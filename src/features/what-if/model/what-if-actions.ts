@@ -1,4 +1,4 @@
-// A what-if script lists the actions of a run, each with a trigger condition, so that they can be replayed in another run. An action is
+// What-if actions are the actions of a run, each with a trigger condition, so that they can be replayed in another run. An action is
 // triggered when its condition first holds after the previous action.
 import {
   capitalize,
@@ -27,58 +27,59 @@ import { tryParse, printMicros } from '../../../core/syntax/token-reader.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
-export interface WhatIfStep {
+export interface WhatIfAction {
   /** The condition that triggers the action, or null if the action only waits for time to pass. */
-  readonly when: ScenarioCondition | null;
+  readonly trigger: ScenarioCondition | null;
   /** Delay between the trigger condition becoming true and the action. Ends early if the condition stops holding. */
-  readonly after: Micros;
+  readonly delayMicros: Micros;
   /** Number of events that precede the action at the same virtual time. */
-  readonly then: number;
-  readonly act: ActionDirective;
+  readonly simultaneousEventsBefore: number;
+  readonly directive: ActionDirective;
   /** The action's event number and time in the original run, and the time since the previous action. */
   readonly event: EventNumber;
   readonly at: Micros;
-  readonly waited: Micros;
+  readonly waitedMicros: Micros;
   /** The highest log slot on any node after the previous action. A replay shifts this action's slot numbers relative to that slot. */
   readonly slot: Slot;
   /** Set if the user wrote the trigger condition. Its slot numbers are then used as written, without an offset. */
-  readonly own?: true;
+  readonly hasEditedTrigger?: true;
   /** If set, the action runs at time `at`, or as soon afterward as its condition holds. It is skipped if that is not possible. */
-  readonly sameTime?: true;
+  readonly keepsOriginalTime?: true;
   /** The protocol, the leader (0 if none) and the cluster size at the time of the action. */
   readonly protocol: ProtocolName | undefined;
   readonly leader: NodeId;
-  readonly nodes: number;
+  readonly nodeCount: number;
   /** True if the action came from the run's scenario and not from the user. */
-  readonly scripted: boolean;
+  readonly isFromScenario: boolean;
 }
 
-export type WhatIfScript = readonly WhatIfStep[];
+export type WhatIfActions = readonly WhatIfAction[];
 
 /** If one of these faults hit the leader in the original run, the replay applies it to whichever node leads there. */
 const LEADER_TARGETED_INPUTS: readonly SimulationInput['kind'][] = ['crash', 'pause', 'isolate'];
 
 /** Describes an action, such as "Crash n5, the leader" or "Drop the Accept for slot 8 from n5 to n1". */
-export function describeStepAction({ act, leader, protocol }: Pick<WhatIfStep, 'act' | 'leader' | 'protocol'>): string {
-  if (act.kind === 'input') {
-    const { input } = act;
+export function describeWhatIfAction({ directive, leader, protocol }: Pick<WhatIfAction, 'directive' | 'leader' | 'protocol'>): string {
+  if (directive.kind === 'input') {
+    const { input } = directive;
     const onLeader = LEADER_TARGETED_INPUTS.includes(input.kind) && 'node' in input && input.node === leader;
     return `${describeInput(input, termsOf({ protocol }))}${onLeader ? ', the leader' : ''}`;
   }
-  const which = act.which === 'all' ? 'every' : typeof act.which === 'number' ? `the ${formatOrdinal(act.which)}` : 'the';
-  const by = act.act === 'delay' ? ` by ${formatDuration(act.byMicros)}` : '';
-  return `${capitalize(act.act)} ${which} ${act.pattern.type}${describeSlotAndEndpoints(act.pattern)}${by}`;
+  const which = directive.which === 'all' ? 'every' : typeof directive.which === 'number' ? `the ${formatOrdinal(directive.which)}` : 'the';
+  const by = directive.act === 'delay' ? ` by ${formatDuration(directive.byMicros)}` : '';
+  return `${capitalize(directive.act)} ${which} ${directive.pattern.type}${describeSlotAndEndpoints(directive.pattern)}${by}`;
 }
 
 /** Prints an action's trigger condition in the scenario language, for the user to edit. Returns '' if there is no condition. */
-export const printTriggerCondition = ({ when }: Pick<WhatIfStep, 'when'>): string => (when === null ? '' : printCondition(when));
+export const printTriggerCondition = ({ trigger }: Pick<WhatIfAction, 'trigger'>): string =>
+  trigger === null ? '' : printCondition(trigger);
 
-// Describes in English when a script action happens. For the editable scenario syntax, see `printTriggerCondition`.
+// Describes in English when an action happens. For the editable scenario syntax, see `printTriggerCondition`.
 
-export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | 'after'>): string {
-  const later = after === 0 ? '' : `${formatDuration(after)} later`;
-  if (when === null) return later === '' ? 'At the same moment' : later;
-  return `When ${describeTriggerCondition(when)}${later === '' ? '' : `, ${later}`}`;
+export function describeActionTrigger({ trigger, delayMicros }: Pick<WhatIfAction, 'trigger' | 'delayMicros'>): string {
+  const later = delayMicros === 0 ? '' : `${formatDuration(delayMicros)} later`;
+  if (trigger === null) return later === '' ? 'At the same moment' : later;
+  return `When ${describeTriggerCondition(trigger)}${later === '' ? '' : `, ${later}`}`;
 }
 
 /** Returns a qualifier such as ` for slot 8 from n5 to n1`, or an empty string. */
@@ -116,7 +117,7 @@ function describeTriggerCondition(c: ScenarioCondition): string {
   }
 }
 
-// Adapts a what-if script to the other protocol. Conditions such as "an Accept for slot 8 is in flight" have no meaning there, so each
+// Adapts what-if actions to the other protocol. Conditions such as "an Accept for slot 8 is in flight" have no meaning there, so each
 // action runs at the same virtual time instead. An action on a message waits for the equivalent message type.
 
 const equivalentMessageTypes = once(() => MESSAGE_ROLES.map(messageTypesWithRole));
@@ -132,44 +133,46 @@ function counterpart({ type, slot, from, to, content }: MessagePattern): Message
   return { type: other, ballot: null, content, from, to, ...(slot === null ? { slot } : ANY_SLOT) };
 }
 
-export function adaptStepToOtherProtocol(step: WhatIfStep): WhatIfStep {
-  const { act, leader } = step;
-  const timed = { ...step, sameTime: true, after: 0, then: 0 } as const;
-  if (act.kind === 'message') {
-    const pattern = counterpart(act.pattern);
+export function adaptActionToOtherProtocol(step: WhatIfAction): WhatIfAction {
+  const { directive, leader } = step;
+  const timed = { ...step, keepsOriginalTime: true, delayMicros: 0, simultaneousEventsBefore: 0 } as const;
+  if (directive.kind === 'message') {
+    const pattern = counterpart(directive.pattern);
     return {
       ...timed,
-      act: { ...act, pattern, which: act.which === 'all' ? 'all' : 'oldest' },
-      when: { kind: 'in-flight', count: 1, pattern },
+      directive: { ...directive, pattern, which: directive.which === 'all' ? 'all' : 'oldest' },
+      trigger: { kind: 'in-flight', count: 1, pattern },
     };
   }
-  if (act.input.kind === 'go-on') return step;
-  if (act.input.kind === 'campaign')
-    return { ...timed, act: { kind: 'input', input: { kind: 'campaign', node: act.input.node } }, when: null };
-  const needsLeader = ('node' in act.input && act.input.node === leader) || ['transfer', 'reconfigure'].includes(act.input.kind);
-  return { ...timed, when: needsLeader ? { kind: 'leader', node: null, ballot: null } : null };
+  if (directive.input.kind === 'go-on') return step;
+  if (directive.input.kind === 'campaign')
+    return { ...timed, directive: { kind: 'input', input: { kind: 'campaign', node: directive.input.node } }, trigger: null };
+  const needsLeader =
+    ('node' in directive.input && directive.input.node === leader) || ['transfer', 'reconfigure'].includes(directive.input.kind);
+  return { ...timed, trigger: needsLeader ? { kind: 'leader', node: null, ballot: null } : null };
 }
 
-// Exports a what-if script as a scenario: the cluster, then each action with its trigger. The scenario is executed first, and gets a
+// Exports what-if actions as a scenario: the cluster, then each action with its trigger. The scenario is executed first, and gets a
 // comment if its timing differs from the original run.
 
 /** Fails if the scenario language cannot express the run. */
-export function whatIfScriptToScenario({ header, journal, events }: FlattenedRun, script: WhatIfScript, title: string): Result<string> {
+export function whatIfActionsToScenario({ header, journal, events }: FlattenedRun, actions: WhatIfActions, title: string): Result<string> {
   const heading = [`title ${title}`, `engine ${header.config.engine}`];
-  const written = tryParse('The run', () => [...heading, ...printRunHeader(header), '', ...script.flatMap(linesOf), '']);
+  const written = tryParse('The run', () => [...heading, ...printRunHeader(header), '', ...actions.flatMap(linesOf), '']);
   if (!written.ok) return written;
   const opened = loadAndSetUpScenario(written.value.join('\n'));
   if (!opened.ok) return errorResult(`The actions do not run as a scenario. ${opened.error}`);
-  const scriptedEntries = journal.filter((e) => e.event < events && script.some((s) => s.event === e.event));
-  const same = sameJson(opened.value.journal, scriptedEntries);
+  const actionEntries = journal.filter((e) => e.event < events && actions.some((s) => s.event === e.event));
+  const same = sameJson(opened.value.journal, actionEntries);
   const note = same ? [] : ['# Some actions happen at slightly different times than in the original run.'];
   return { ok: true, value: [...note, ...written.value].join('\n') };
 }
 
-function linesOf(step: WhatIfStep): readonly string[] {
+function linesOf(step: WhatIfAction): readonly string[] {
   const when = printTriggerCondition(step);
   const lines = when === '' ? [] : [`run until ${when}`];
-  if (step.after > 0) lines.push(`run ${printMicros(step.after)}`);
-  else if (step.then > 0) lines.push(step.then === 1 ? 'step' : `step ${step.then}`);
-  return [...lines, printDirective(step.act)];
+  if (step.delayMicros > 0) lines.push(`run ${printMicros(step.delayMicros)}`);
+  else if (step.simultaneousEventsBefore > 0)
+    lines.push(step.simultaneousEventsBefore === 1 ? 'step' : `step ${step.simultaneousEventsBefore}`);
+  return [...lines, printDirective(step.directive)];
 }

@@ -1,4 +1,4 @@
-// Replaying a what-if script with unchanged settings must reproduce the original run's recorded inputs exactly.
+// Replaying what-if actions with unchanged settings must reproduce the original run's recorded inputs exactly.
 import { describe, expect, it } from 'vitest';
 import { propertySeeds } from '../../../base/seed-testing.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
@@ -6,13 +6,13 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
-import { mappedNodeId, applyRoleMapping, swapNodeMapping, replayWhatIfScript } from './replay-script.ts';
-import { describeStepAction, describeStepTrigger, printTriggerCondition, whatIfScriptToScenario } from './what-if-script.ts';
-import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfScriptSync } from './testing.ts';
+import { mappedNodeId, applyRoleMapping, swapNodeMapping, replayWhatIfActions } from './replay-actions.ts';
+import { describeWhatIfAction, describeActionTrigger, printTriggerCondition, whatIfActionsToScenario } from './what-if-actions.ts';
+import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfActionsSync } from './testing.ts';
 
-const replay = ({ header, journal, events }: FlattenedRun, script = deriveWhatIfScriptSync({ header, journal, events })) =>
-  drainGenerator(replayWhatIfScript(header, script));
-describe('what-if script', () => {
+const replay = ({ header, journal, events }: FlattenedRun, actions = deriveWhatIfActionsSync({ header, journal, events })) =>
+  drainGenerator(replayWhatIfActions(header, actions));
+describe('what-if actions', () => {
   it('reproduces every built-in scenario when replayed with the same settings', { tags: ['slow'] }, () => {
     for (const world of BUILT_IN_SCENARIOS) {
       const run = runFromScenario(world.text);
@@ -33,26 +33,26 @@ describe('what-if script', () => {
 
   it("describes each action's trigger and prints it in the scenario language", () => {
     const run = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!.text);
-    for (const step of deriveWhatIfScriptSync(run)) {
-      expect(describeStepAction(step)).toMatch(/^[A-Z]/);
-      expect(describeStepTrigger(step)).toMatch(/^When [^“]*$|later$|^At the same moment$/);
+    for (const step of deriveWhatIfActionsSync(run)) {
+      expect(describeWhatIfAction(step)).toMatch(/^[A-Z]/);
+      expect(describeActionTrigger(step)).toMatch(/^When [^“]*$|later$|^At the same moment$/);
       if (printTriggerCondition(step) !== '')
-        expect(parseCondition(printTriggerCondition(step))).toMatchObject({ ok: true, value: step.when });
+        expect(parseCondition(printTriggerCondition(step))).toMatchObject({ ok: true, value: step.trigger });
     }
   });
 
   it('uses Raft terminology for a Raft run', () => {
     const text =
       'cluster 3 exact protocol=raft\ntimeout n1\nrun until in flight 1 AppendEntries 1 n1 -> n2\ndrop AppendEntries 1 n1 -> n2\nrun 1ms';
-    const [drop, set] = deriveWhatIfScriptSync(runFromScenario(`${text}\nset checkpoint=10\nrun 1ms`)).slice(-2);
-    for (const words of [describeStepAction(drop!), describeStepTrigger(drop!)]) expect(words).toContain('AppendEntries for index 1');
-    expect(describeStepAction(set!)).toBe('Set snapshot interval to 10');
+    const [drop, set] = deriveWhatIfActionsSync(runFromScenario(`${text}\nset checkpoint=10\nrun 1ms`)).slice(-2);
+    for (const words of [describeWhatIfAction(drop!), describeActionTrigger(drop!)]) expect(words).toContain('AppendEntries for index 1');
+    expect(describeWhatIfAction(set!)).toBe('Set snapshot interval to 10');
   });
 
   it('gives the same scenario whatever the key order of the journal', () => {
     const run = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'race')!.text);
     const reordered = { ...run, journal: run.journal.map(({ event, at, input }) => ({ input, at, event })) };
-    expect(whatIfScriptToScenario(reordered, deriveWhatIfScriptSync(run), 'Race')).toEqual({
+    expect(whatIfActionsToScenario(reordered, deriveWhatIfActionsSync(run), 'Race')).toEqual({
       ok: true,
       value: expect.not.stringContaining('different time'),
     });
@@ -61,7 +61,7 @@ describe('what-if script', () => {
   it('converts to a scenario that runs', { tags: ['slow'] }, () => {
     for (const seed of propertySeeds(20)) {
       const run = makeRandomWhatIfRun(seed);
-      const text = whatIfScriptToScenario(run, deriveWhatIfScriptSync(run), 'What I did');
+      const text = whatIfActionsToScenario(run, deriveWhatIfActionsSync(run), 'What I did');
       if (!text.ok) throw new Error(`seed ${seed}: ${text.error}`);
       expect(text.value).toMatch(/^engine \d+$/m);
       expect(loadAndSetUpScenario(text.value)).toMatchObject({ ok: true });

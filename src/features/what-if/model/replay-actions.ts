@@ -1,18 +1,18 @@
-// Replays a what-if script under other settings, performing each action when its trigger condition holds. The result is an ordinary run,
+// Replays what-if actions under other settings, performing each action when its trigger condition holds. The result is an ordinary run,
 // plus the actions that could not be performed and why.
 import { formatExactDuration, isClient, type EventNumber, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, formatCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { findCurrentLeader, highestLogSlot } from '../../../core/sim/reader.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader, AnyWorld } from '../../../core/sim/types.ts';
-import type { WhatIfStep } from './what-if-script.ts';
+import type { WhatIfAction } from './what-if-actions.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 import { matchesMessagePattern, formatMessagePattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import type { ActionDirective } from '../../../core/scenario/print-directive.ts';
 
 /** An action that was performed in the alternative run. */
 interface PerformedAction {
-  /** Index of the action in the what-if script. */
+  /** Index of the what-if action. */
   readonly step: number;
   readonly event: EventNumber;
   readonly at: Micros;
@@ -24,13 +24,13 @@ interface UnperformedAction {
   readonly why: string;
 }
 
-export interface ScriptReplayResult {
+export interface ActionReplayResult {
   readonly header: RunHeader;
   readonly journal: readonly InputJournalEntry[];
   readonly done: readonly PerformedAction[];
   /** Actions that were skipped because their target, such as a node or a message, does not exist in the alternative run. */
   readonly skipped: readonly UnperformedAction[];
-  /** The action at which the replay had to stop, or null if the script completed. */
+  /** The action at which the replay had to stop, or null if all actions were replayed. */
   readonly ends: UnperformedAction | null;
 }
 
@@ -49,19 +49,19 @@ const MAX_WAIT_EVENTS = 300_000;
 const TIMEOUT_FACTOR = 10;
 const MIN_WAIT_MICROS: Micros = 5_000_000;
 
-/** Replays the script's actions, skipping null entries. Yields the number of events executed, for progress reporting. */
-export function* replayWhatIfScript(
+/** Replays the actions, skipping null entries. Yields the number of events executed, for progress reporting. */
+export function* replayWhatIfActions(
   header: RunHeader,
-  script: readonly (WhatIfStep | null)[],
+  actions: readonly (WhatIfAction | null)[],
   forkPoint?: ReplayForkPoint,
-): Generator<EventNumber, ScriptReplayResult> {
-  const replayer = new ScriptReplayer(forkPoint ?? { moment: Moment.first(header), journal: [], at: 0, inputs: [] });
+): Generator<EventNumber, ActionReplayResult> {
+  const replayer = new ActionReplayer(forkPoint ?? { moment: Moment.first(header), journal: [], at: 0, inputs: [] });
   const done: PerformedAction[] = [];
   const skipped: UnperformedAction[] = [];
   let ends: UnperformedAction | null = null;
-  for (const [step, scriptStep] of script.entries()) {
-    if (scriptStep === null) continue;
-    const result = yield* replayer.runStep(scriptStep);
+  for (const [step, action] of actions.entries()) {
+    if (action === null) continue;
+    const result = yield* replayer.runStep(action);
     if ('at' in result) done.push({ step, ...result });
     else if (result.skippable) skipped.push({ step, why: result.why });
     else {
@@ -74,7 +74,7 @@ export function* replayWhatIfScript(
 
 type Outcome = Omit<PerformedAction, 'step'> | { readonly why: string; readonly skippable: boolean };
 
-class ScriptReplayer {
+class ActionReplayer {
   readonly journal: InputJournalEntry[];
   private moment: Moment;
   /** The replay's virtual time, which may be later than the last event of `moment`. */
@@ -94,27 +94,27 @@ class ScriptReplayer {
     this.reached = highestLogSlot(moment.world);
   }
 
-  /** Waits until the script step's trigger condition holds, then performs the step's action. */
-  *runStep(step: WhatIfStep): Generator<EventNumber, Outcome> {
-    if (step.act.kind === 'input' && step.act.input.kind === 'go-on') return yield* this.continuePastViolation(step);
-    if (step.sameTime === true) return yield* this.atSameTime(step);
-    if (step.waited > 0) this.shift = this.reached - step.slot;
-    const missing = findMissingNode(applyRoleMapping(step.act, this.roleMappingFor(step.leader)), this.moment.world);
-    if (missing !== 0 && !this.replace(missing, step.act))
-      return { why: `The other run has no n${missing}.`, skippable: isNetworkAction(step.act) };
-    const why = step.when === null ? null : yield* this.until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waited));
+  /** Waits until the action's trigger condition holds, then performs the action. */
+  *runStep(step: WhatIfAction): Generator<EventNumber, Outcome> {
+    if (step.directive.kind === 'input' && step.directive.input.kind === 'go-on') return yield* this.continuePastViolation(step);
+    if (step.keepsOriginalTime === true) return yield* this.atSameTime(step);
+    if (step.waitedMicros > 0) this.shift = this.reached - step.slot;
+    const missing = findMissingNode(applyRoleMapping(step.directive, this.roleMappingFor(step.leader)), this.moment.world);
+    if (missing !== 0 && !this.replace(missing, step.directive))
+      return { why: `The other run has no n${missing}.`, skippable: isNetworkAction(step.directive) };
+    const why = step.trigger === null ? null : yield* this.until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waitedMicros));
     if (why !== null) return { why, skippable: false };
     yield* this.waitForDelay(step);
     return this.perform(step);
   }
 
-  private *atSameTime(step: WhatIfStep): Generator<EventNumber, Outcome> {
+  private *atSameTime(step: WhatIfAction): Generator<EventNumber, Outcome> {
     this.shift = 0;
-    if (step.at > this.at) yield* this.waitForDelay({ ...step, when: null, after: step.at - this.at });
+    if (step.at > this.at) yield* this.waitForDelay({ ...step, trigger: null, delayMicros: step.at - this.at });
     const from = { moment: this.moment.clone(), at: this.at };
-    const isMessage = step.act.kind === 'message';
+    const isMessage = step.directive.kind === 'message';
     const timeoutMicros = (isMessage ? 1 : TIMEOUT_FACTOR) * this.moment.world.config.electionTimeoutMicros;
-    if (step.when !== null && (yield* this.until(step, timeoutMicros)) !== null) {
+    if (step.trigger !== null && (yield* this.until(step, timeoutMicros)) !== null) {
       this.rewindTo(from.moment.event, from);
       const why = isMessage ? 'The other protocol sends no such message at that time.' : 'The other run has no leader.';
       return { why, skippable: true };
@@ -123,9 +123,9 @@ class ScriptReplayer {
     return 'why' in outcome ? { ...outcome, skippable: true } : outcome;
   }
 
-  private perform(step: WhatIfStep): Outcome {
+  private perform(step: WhatIfAction): Outcome {
     this.roleMapping = this.roleMappingFor(step.leader);
-    const inputs = actionToInputs(applyRoleMapping(step.act, this.roleMapping, this.shift), this.moment.world, step.nodes);
+    const inputs = actionToInputs(applyRoleMapping(step.directive, this.roleMapping, this.shift), this.moment.world, step.nodeCount);
     if (typeof inputs === 'string') return { why: inputs, skippable: false };
     const { event } = this.moment;
     for (const input of inputs) {
@@ -137,12 +137,12 @@ class ScriptReplayer {
   }
 
   // Performs a `go-on` action (continue past a violation). Skips it if no invariant fails in this run.
-  private *continuePastViolation(step: WhatIfStep): Generator<EventNumber, Outcome> {
+  private *continuePastViolation(step: WhatIfAction): Generator<EventNumber, Outcome> {
     const { moment, at } = this;
     this.moment = moment.clone();
     // A violation that the previous action causes at once leaves the step without a trigger.
-    const triggered: WhatIfStep = { ...step, when: step.when ?? { kind: 'violation', invariant: null } };
-    if ((yield* this.until(triggered, TIMEOUT_FACTOR * step.waited)) === null) {
+    const triggered: WhatIfAction = { ...step, trigger: step.trigger ?? { kind: 'violation', invariant: null } };
+    if ((yield* this.until(triggered, TIMEOUT_FACTOR * step.waitedMicros)) === null) {
       const { event } = this.moment;
       this.act({ kind: 'go-on' });
       return { event, at: this.at };
@@ -174,7 +174,7 @@ class ScriptReplayer {
   }
 
   /** Executes events until the step's condition holds; none if it already holds. Returns an error message if it never does. */
-  private *until(step: WhatIfStep, timeoutMicros: Micros): Generator<EventNumber, string | null> {
+  private *until(step: WhatIfAction, timeoutMicros: Micros): Generator<EventNumber, string | null> {
     const from = this.at;
     const first = this.moment.event;
     let satisfied = this.holds(step, true);
@@ -190,22 +190,22 @@ class ScriptReplayer {
     return null;
   }
 
-  private describeMissedTrigger(step: WhatIfStep, predicate: string): string {
+  private describeMissedTrigger(step: WhatIfAction, predicate: string): string {
     const condition = this.mappedCondition(step);
     const warnings = findConditionWarnings(condition, { header: this.moment.world.header, journal: this.journal });
     return [`“${formatCondition(condition)}” ${predicate}.`, ...warnings].join(' ');
   }
 
   /** Advances time by `step.after`, then runs `step.then` more events at that time. Stops before the trigger turns false. */
-  private *waitForDelay(step: WhatIfStep): Generator<EventNumber, void> {
+  private *waitForDelay(step: WhatIfAction): Generator<EventNumber, void> {
     const from = { moment: this.moment.clone(), at: this.at };
-    const end = this.at + step.after;
-    let remainingEvents = step.then;
+    const end = this.at + step.delayMicros;
+    let remainingEvents = step.simultaneousEventsBefore;
     for (;;) {
       const next = this.moment.world.nextAt();
       if (next === null || next > end || (next === end && remainingEvents-- === 0)) break;
       this.step();
-      if (step.when !== null && !this.holds(step, false)) return this.rewindTo(this.moment.event - 1, from);
+      if (step.trigger !== null && !this.holds(step, false)) return this.rewindTo(this.moment.event - 1, from);
       if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;
     }
     this.at = Math.max(this.at, Math.min(end, this.moment.world.nextAt() ?? end));
@@ -225,18 +225,18 @@ class ScriptReplayer {
   }
 
   /** `before` is true if no event has occurred since the previous action. */
-  private holds(step: WhatIfStep, before: boolean): boolean {
+  private holds(step: WhatIfAction, before: boolean): boolean {
     const { record, world, violation, checks } = this.moment;
     return conditionHolds(this.mappedCondition(step), before ? null : record, world, violation, checks);
   }
 
   /** Translates the node IDs and slots in a trigger condition from the original run to the replay. */
-  private mappedCondition({ when, leader, own }: WhatIfStep): ScenarioCondition {
-    return applyRoleMapping(when!, this.roleMappingFor(leader), own === true ? 0 : this.shift);
+  private mappedCondition({ trigger, leader, hasEditedTrigger }: WhatIfAction): ScenarioCondition {
+    return applyRoleMapping(trigger!, this.roleMappingFor(leader), hasEditedTrigger === true ? 0 : this.shift);
   }
 }
 
-// Converts an action of a what-if script to the equivalent simulation inputs for the alternative run.
+// Converts a what-if action to the equivalent simulation inputs for the alternative run.
 
 /** Returns the ID of a node that the action refers to but that is not in the cluster, or 0 if there is none. */
 function findMissingNode(action: ActionDirective, { nodes }: AnyWorld): NodeId {
