@@ -48,23 +48,47 @@ export function findTableLayout({ format, rows: given }: SplitText): TableLayout
   // A table that runs over several pages repeats its headings. A row of numbers may be a log instead.
   const repeated = headingRows.map(({ cells }) => cells.join()).filter((text) => !/^\d[\d,]*$/.test(text));
   const body = all.slice(first).filter(({ cells }) => !repeated.includes(cells.join()));
-  const { nodes, hasNames, notes } = selectNodeRows(
-    body,
-    headings === undefined ? 'none' : kindOf(headings.cells[0]) === 'name' ? 'name' : 'other',
-  );
+  const corner = headings === undefined ? 'none' : kindOf(headings.cells[0]) === 'name' ? 'name' : 'other';
+  const unnamed = corner === 'name' && hasOnlyVotes(body) ? body.find(({ cells }) => isVote(cells[0]!)) : undefined;
+  if (unnamed !== undefined) refuse(unnamed.line, `the entry ${quote(unnamed.cells[0]!)}`, 'a name such as S1 at the start of each row');
+  const { nodes, hasNames, notes } = selectNodeRows(body, corner);
   const { columns, aligned } =
     headings === undefined
       ? numberColumns(nodes, hasNames, all[all.indexOf(nodes[0]!) - 1])
       : readColumns(nodes, hasNames, headings, lowerHeadings, columnLines);
-  const hasUnknownCorner = headings !== undefined && hasNames && parseHeading(headings.cells[0]!) === null;
+  const firstRowNotes = describeFirstRow(headings, nodes, hasNames);
   return {
     columns: resolveAmbiguousColumns(columns).map((column, i) => ({ ...column, line: columnLines[i] })),
     rows: aligned ?? nodes,
     headings: headingRows,
     ignored: [...remarks, ...all.filter((row) => !headingRows.includes(row) && !nodes.includes(row) && !row.cells.every(isBlankCell))],
     showsGaps: nodes[0]?.spans === undefined || aligned !== null,
-    notes: hasUnknownCorner ? [`Line ${headings.line} is read as the headings.`, ...notes] : notes,
+    notes: [...firstRowNotes, ...notes],
   };
+}
+
+/** Says how the first row was read, if it could be either the headings or a log. */
+function describeFirstRow(headings: TextRow | undefined, nodes: Rows, hasNames: boolean): string[] {
+  if (headings !== undefined) {
+    const isUncertain = hasNames ? parseHeading(headings.cells[0]!) === null : couldNumberSlots(headings, nodes);
+    return isUncertain ? [`Line ${headings.line} is read as the headings.`] : [];
+  }
+  const [first, ...others] = nodes;
+  if (first === undefined || hasNames || first.cells.length < 2 || !couldNumberSlots(first, others)) return [];
+  return [`Line ${first.line} is read as a log. If it numbers the columns instead, start each other row with a name, such as S1.`];
+}
+
+/** True for a row of consecutive numbers, such as `135 136 137`, that has a number for every entry of the rows below it. */
+function couldNumberSlots(row: TextRow, below: Rows): boolean {
+  const cells = filledCellsOf(row);
+  const isConsecutive = cells.length > 0 && cells.every((cell, i) => /^\d+(\.0+)?$/.test(cell) && Number(cell) === Number(cells[0]) + i);
+  return isConsecutive && below.length > 0 && below.every((other) => filledCellsOf(other).length <= cells.length);
+}
+
+/** True if the rows have no names and every entry has a value, as in `1:x`. A row of bare numbers is not a log of such a table. */
+function hasOnlyVotes(rows: Rows): boolean {
+  const entries = rows.flatMap(({ cells }) => cells).filter((cell) => !isBlankCell(cell));
+  return entries.length > 0 && entries.every((cell) => isVote(cell) && !isName(cell));
 }
 
 interface FoundColumns {
@@ -197,6 +221,7 @@ function isHeadingRow(row: TextRow, below: Rows, isMarkdownHead: boolean): boole
     return cells.slice(1).some(isKeyword) && !/^[*†‡]/.test(corner) && !below.some((other) => other.cells.some(isKeyword));
   if (cells.some(isKeyword) || (/\p{L}|#/u.test(corner) && kindOf(corner) === 'name') || isMarkdownHead) return true;
   const filled = below.filter((other) => hasEntries(other));
+  if (couldNumberSlots(row, filled) && hasOnlyVotes(filled)) return true;
   const names = filled.map((other) => other.cells[0]!);
   const coversEveryRow = filled.every((other) => filledCellsOf(other).length <= cells.length + (isName(corner) ? 0 : 1));
   // A word that is neither a role nor a name like the others may be `Node` in another language.

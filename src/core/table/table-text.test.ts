@@ -29,6 +29,32 @@ function expectGridOrSentence(text: string): void {
   else expect(cellError).toMatch(/^Line [1-9]\d*, n\d+, [a-z \d]+: found/);
 }
 
+describe('consecutive numbers above rows without names', () => {
+  it.each([',', ';', '\t', ' '])('are the slots if every entry has a value, with the separator %j', (separator) => {
+    for (const slots of ['135 136 137', '1 2 3', '0 1 2']) {
+      const text = `${slots}\n1:x 1:y -\n1:x - -\n- - 1:z`.replaceAll(' ', separator);
+      expect(tableFromText(text)).toEqual(tableFromText(`Node ${slots}\nn1 1:x 1:y -\nn2 1:x - -\nn3 - - 1:z`));
+      expect(readingOf(text).notes).toContain('Line 1 is read as the headings.');
+    }
+  });
+
+  it('do not become a fourth node if the logs also fit Raft', () => {
+    expect(tableFromText('5 6 7\n1:x 1:y\n1:x\n1:x').rows).toHaveLength(3);
+    expect(tableFromText('5\n1:x\n1:x\n1:x').rows).toHaveLength(3);
+  });
+
+  it('need names if the headings have a column for them', () => {
+    const error = 'Line 2: found the entry “1:x”; expected a name such as S1 at the start of each row.';
+    expect(readTableText('Slot 135 136\n1:x 1:y\n1:x -\n- 1:y', 'multi-paxos')).toEqual({ ok: false, error });
+  });
+
+  it('are a log among logs of terms, with a note that says how to make them headings', () => {
+    expect(cellsOf('5 6 7\n1 1 2\n1 1')).toEqual(['raft', '||5|6|7', '||1|1|2', '||1|1|']);
+    expect(readingOf('5 6 7\n1 1 2\n1 1').notes).toEqual([expect.stringContaining('Line 1 is read as a log.')]);
+    expect(tableFromText('5 6 7\nS1 1 1 2\nS2 1 1').rows).toHaveLength(2);
+  });
+});
+
 describe('Raft logs', () => {
   it.each([
     ['rows of terms', '1 1 2\n1\n1 3'],
