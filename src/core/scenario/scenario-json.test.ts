@@ -51,11 +51,6 @@ describe('JSON scenarios', () => {
     const opened = loadAndSetUpScenario(BUILT_IN_SCENARIOS[0]!.text, 99);
     expect(opened).toMatchObject({ ok: true, value: { header: { config: { seed: 99 } } } });
   });
-
-  it('runs the JSON example in docs/reference/scenarios.md', () => {
-    const [, example] = /```json\n([^`]*)```/.exec(readFileSync('docs/reference/scenarios.md', 'utf8'))!;
-    expect(loadAndSetUpScenario(example!)).toMatchObject({ ok: true, value: { title: 'A lost Accept' } });
-  });
 });
 
 const json = (steps: readonly unknown[], overrides: object = {}): string =>

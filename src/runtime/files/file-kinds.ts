@@ -43,7 +43,7 @@ const FILE_KINDS = {
   itf: { label: 'an ITF trace', advice: `Open it in a tool that reads Apalache’s Informal Trace Format. ${REPLAY_ADVICE}` },
   mermaid: {
     label: 'a Mermaid diagram',
-    advice: `If it shows Paxos for one value, paste it into the page, or use “synod table”. To draw it, paste it at mermaid.live. ${REPLAY_ADVICE}`,
+    advice: `If it shows Paxos or Multi-Paxos, paste it into the page, or use “synod table”. To draw it, paste it at mermaid.live. ${REPLAY_ADVICE}`,
   },
   sequence: { label: 'a sequence of Paxos messages', advice: 'Paste it into the page, or use “synod table”.' },
   chart: { label: 'a Mermaid chart other than a sequenceDiagram', advice: SUPPORTED_FORMS_ADVICE },

@@ -5,7 +5,22 @@ import { expect, it } from 'vitest';
 import { useTempFolder } from '../../../src/cli/testing.ts';
 import { parseExampleBlocks, runExamples } from './examples.ts';
 
-const FORMAT_PAGES = ['notation', 'rule-code'];
+const FORMAT_PAGES = [
+  'client-histories',
+  'course-folder',
+  'event-lines',
+  'exports',
+  'files',
+  'gradebooks',
+  'lessons',
+  'message-rows',
+  'multi-paxos-diagrams',
+  'notation',
+  'scenarios',
+  'sequences',
+  'tables',
+  'trace-format',
+];
 
 const DOCS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((path) => `docs/${path}`);
 const PAGES = ['README.md', ...DOCS.filter((path) => path.endsWith('.md'))];

@@ -4,7 +4,7 @@ import { notate, type Notation } from '../../../base/index.ts';
 import { withNotationLines } from './notation-line.ts';
 
 export const extractExampleLesson = (guide: string): string =>
-  /````markdown\n([^]*?)````/.exec(guide.replace(NON_LF_LINE_ENDINGS, '\n'))![1]!;
+  /````markdown.*\n([^]*?)````/.exec(guide.replace(NON_LF_LINE_ENDINGS, '\n'))![1]!;
 
 /** Writes the example with a notation's names and values, and declares that notation. */
 export function toExampleIn(notation: Notation, example: string): string {
