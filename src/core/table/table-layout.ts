@@ -220,8 +220,9 @@ function isHeadingRow(row: TextRow, below: Rows, isMarkdownHead: boolean): boole
   if (numbers.length === 0 || !numbers.every((cell, i) => cell.replace(/\.0+$/, '') === String(Number(numbers[0]) + i)))
     return cells.slice(1).some(isKeyword) && !/^[*†‡]/.test(corner) && !below.some((other) => other.cells.some(isKeyword));
   if (cells.some(isKeyword) || (/\p{L}|#/u.test(corner) && kindOf(corner) === 'name') || isMarkdownHead) return true;
+  const logs = below.filter((other) => hasEntries(other) || isEntry(other.cells[0]!));
+  if (couldNumberSlots(row, logs) && hasOnlyVotes(logs)) return true;
   const filled = below.filter((other) => hasEntries(other));
-  if (couldNumberSlots(row, filled) && hasOnlyVotes(filled)) return true;
   const names = filled.map((other) => other.cells[0]!);
   const coversEveryRow = filled.every((other) => filledCellsOf(other).length <= cells.length + (isName(corner) ? 0 : 1));
   // A word that is neither a role nor a name like the others may be `Node` in another language.

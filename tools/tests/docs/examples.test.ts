@@ -16,6 +16,8 @@ const FORMAT_PAGES = [
   'message-rows',
   'multi-paxos-diagrams',
   'notation',
+  'options',
+  'rule-code',
   'scenarios',
   'sequences',
   'tables',
