@@ -1,4 +1,4 @@
-// `synod test`: checks rule code on small inputs, and can write a run that shows the harm of a finding.
+// `synod test`: checks rule code, and can write a run that shows the harm of a finding.
 import { capitalize, formatWordList, pluralize } from '../base/index.ts';
 import { RULE_FUNCTION_NAMES, type RuleInput } from '../consensus/rule-code.ts';
 import { inspectRuleCall } from '../consensus/rule-sandbox.ts';
@@ -36,7 +36,7 @@ export async function testCommand({ files, json, run }: CommandOptions<'test'>):
   if (json) printJson(result.value);
   else printStdout(formatReport(report, source));
   if (run !== null) await writeDemonstration(source, report.findings, run);
-  else if (!json && report.findings.length > 0) printStderr('Add --run FILE to write a run that shows the harm.');
+  else if (!json && report.findings.length > 0) printStderr('Add --run FILE to search for a run that shows the harm.');
   return result.value.verdict === 'nothing-found' ? EXIT_CODES.success : EXIT_CODES.problemFound;
 }
 

@@ -5,11 +5,15 @@ import { loadRuleSandbox } from '../../runtime/sandbox/load-sandbox.ts';
 import { checkRules } from './check-rules.ts';
 import { formatFinding } from './format-call.ts';
 import type { RulePropertyId } from './properties.ts';
-import { REFERENCE_SOURCE } from './reference.ts';
+import { REFERENCE_FUNCTIONS, REFERENCE_SOURCE } from './reference.ts';
+import { listRunInputs } from './run-inputs.ts';
 import { RULE_CASES } from './testdata/cases.ts';
-import { MORE_MISTAKES, MORE_VARIANTS } from './testdata/edits.ts';
+import { MISTAKES_IN_RUNS, MORE_MISTAKES, MORE_VARIANTS, TEXTBOOK_VARIANTS } from './testdata/edits.ts';
 
-beforeAll(loadRuleSandbox);
+beforeAll(async () => {
+  await loadRuleSandbox();
+  listRunInputs('restore'); // The first call executes the seeded runs.
+});
 
 const EXPECTED: Readonly<Record<keyof typeof RULE_CASES, readonly RulePropertyId[]>> = {
   'm01-no-votes-reported': ['prepare-reports-votes'],
@@ -40,7 +44,7 @@ describe('checkRules', () => {
   it('finds nothing in the reference, within a fixed number of calls', { tags: ['slow'] }, () => {
     const { calls, ...report } = checkRules(REFERENCE_SOURCE);
     expect(report).toEqual({ functions: RULE_FUNCTION_NAMES, warnings: [], failures: [], findings: [] });
-    expect(calls).toBeLessThan(3_000);
+    expect(calls).toBeLessThan(3_300);
   });
 
   eachByTier(
@@ -56,7 +60,7 @@ describe('checkRules', () => {
   eachByTier(
     it,
     { quick: 1, slow: 'all' },
-    Object.entries(MORE_MISTAKES),
+    Object.entries({ ...MORE_MISTAKES, ...MISTAKES_IN_RUNS, ...TEXTBOOK_VARIANTS }),
   )('reports code that %s', (_, [source, ...properties]) => expect(findViolated(source)).toEqual(properties));
 
   eachByTier(
@@ -77,6 +81,11 @@ describe('checkRules', () => {
     const { failures, findings } = checkRules(`function isChosen() {\n  while (true);\n}\n${RULE_CASES['m11-old-promises-count']}`);
     expect(failures).toMatchObject([{ kind: 'limit', line: 2, input: { name: 'isChosen' } }]);
     expect(findings).toMatchObject([{ property: 'elected-ignores-old-ballots' }]);
+  });
+
+  it('does not blame onAccept for failing on a state that a wrong restore produces', { tags: ['slow'] }, () => {
+    const asserting = REFERENCE_FUNCTIONS.onAccept.replace('{', '{ if (node.vote?.ballot > node.promised) throw new Error("impossible");');
+    expect(findViolated(asserting + RULE_CASES['m21-restore-ignores-vote-ballot'])).toEqual(['restores-vote-promise']);
   });
 
   it('reports a syntax error with its line', () => {

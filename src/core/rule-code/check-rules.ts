@@ -1,4 +1,4 @@
-// Check: calls each function of rule code on small inputs, and reports the properties that it violates.
+// Check: calls each function of rule code on small inputs and on the inputs of seeded runs, and reports the properties that it violates.
 import {
   RULE_FUNCTION_NAMES,
   RuleCodeError,
@@ -13,13 +13,14 @@ import { judgeCall } from './judge-call.ts';
 import { findDisjointQuorum } from './judge-quorum.ts';
 import { probe } from './probe.ts';
 import { RULE_PROPERTIES, RULE_PROPERTY_IDS, type RulePropertyId } from './properties.ts';
+import { listRunInputs } from './run-inputs.ts';
 import { SMALL_INPUTS } from './small-inputs.ts';
 
 export interface RuleFinding {
   readonly property: RulePropertyId;
   /** The simplest call that violates the property. */
   readonly call: RuleCall;
-  /** For an unsafe quorum: a disjoint quorum of the other function. It has no `lines` if that function is built in. */
+  /** For a quorum that is too small: a disjoint quorum of the other function. It has no `lines` if that function is built in. */
   readonly otherCall?: RuleCall;
   /** A sample of the other calls that violate the property. */
   readonly moreCalls: readonly RuleCall[];
@@ -70,30 +71,52 @@ class RecordingProgram implements RuleProgram {
 /** The sandbox must be loaded. Errors of the code are reported, not thrown. */
 export function checkRules(source: string): RuleReport {
   try {
-    return checkProgram(new RecordingProgram(compileRules(source)));
+    return checkProgram(compileRules(source));
   } catch (error) {
     if (!(error instanceof RuleCodeError)) throw error;
     return { functions: [], warnings: [], failures: [error.failure], findings: [], calls: 0 };
   }
 }
 
-function checkProgram(program: RecordingProgram): RuleReport {
+function checkProgram(program: RuleProgram): RuleReport {
   const functions = RULE_FUNCTION_NAMES.filter((name) => program.functions[name] !== undefined);
-  const violations = new Map(RULE_PROPERTY_IDS.map((property) => [property, new Set<RuleCall>()]));
-  for (const name of functions)
-    for (const args of SMALL_INPUTS[name]()) {
-      const call = probe(program, name, args);
-      if (call === null) break;
-      for (const property of judgeCall(call, program)) violations.get(property)!.add(call);
-    }
-  const findings = [...violations].flatMap(([property, [call, ...others]]) => (call ? [toFinding(property, call, others, program)] : []));
+  // Judging `restore` calls `onAccept` with the restored state. If that state is wrong, a failure is not the fault of `onAccept`.
+  const recording = new RecordingProgram(program);
+  const restoreRecording = new RecordingProgram(program);
+  const recordingOf = (name: RuleFunctionName): RecordingProgram => (name === 'restore' ? restoreRecording : recording);
+  const findings = functions.flatMap((name) => checkFunction(name, recordingOf(name)));
+  const failures = functions.flatMap((name) => recordingOf(name).errors.get(name)?.failure ?? []);
   return {
     functions,
     warnings: program.warnings,
-    failures: functions.flatMap((name) => program.errors.get(name)?.failure ?? []),
+    failures,
     findings: ['safety', 'progress'].flatMap((kind) => findings.filter(({ property }) => RULE_PROPERTIES[property].kind === kind)),
-    calls: program.calls.size + program.errors.size,
+    calls: new Set([...recording.calls.keys(), ...restoreRecording.calls.keys()]).size + failures.length,
   };
+}
+
+/** Small inputs make the clearest examples, so a call from a run is reported only for a property that they do not violate. */
+function checkFunction(name: RuleFunctionName, program: RecordingProgram): readonly RuleFinding[] {
+  const small = findViolations(name, SMALL_INPUTS[name](), program);
+  const fromRuns = findViolations(name, program.errors.has(name) ? [] : listRunInputs(name), program);
+  return RULE_PROPERTY_IDS.flatMap((property) => {
+    const [call, ...others] = small.get(property) ?? fromRuns.get(property) ?? [];
+    return call === undefined ? [] : toFinding(property, call, others, program);
+  });
+}
+
+function findViolations(
+  name: RuleFunctionName,
+  inputs: Iterable<RuleCall['args']>,
+  program: RuleProgram,
+): ReadonlyMap<RulePropertyId, ReadonlySet<RuleCall>> {
+  const violations = new Map<RulePropertyId, Set<RuleCall>>();
+  for (const args of inputs) {
+    const call = probe(program, name, args);
+    if (call === null) break;
+    for (const property of judgeCall(call, program)) violations.set(property, (violations.get(property) ?? new Set<RuleCall>()).add(call));
+  }
+  return violations;
 }
 
 function toFinding(property: RulePropertyId, call: RuleCall, others: readonly RuleCall[], program: RuleProgram): RuleFinding {

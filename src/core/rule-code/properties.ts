@@ -76,6 +76,11 @@ export type RulePropertyId = keyof typeof RULE_PROPERTIES;
 
 export const RULE_PROPERTY_IDS = Object.keys(RULE_PROPERTIES) as readonly RulePropertyId[];
 
+export const SYNC_PROPERTIES: readonly RulePropertyId[] = ['prepare-waits-for-fsync', 'accept-waits-for-fsync'];
+
+/** Paxos for one value never calls these functions. */
+export const LOG_FUNCTIONS: readonly RuleFunctionName[] = ['isMyVoteChosen', 'applyThrough', 'isDuplicate'];
+
 const ONE_VALUE_DESCRIPTIONS: Partial<Record<RulePropertyId, string>> = {
   'prepare-reports-votes': 'A promise must report every vote in node.votes, unchanged.',
   'elected-by-quorum': 'The acceptors that complete Phase 1 must overlap every set of acceptors that can choose a value.',

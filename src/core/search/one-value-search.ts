@@ -11,14 +11,7 @@ import {
   type WorldConfig,
 } from '../sim/index.ts';
 import { CheckedRun } from './checked-run.ts';
-import {
-  baseConfigOf,
-  ruleCodeSettingsOf,
-  runToOutcome,
-  type RandomRunOptions,
-  type FuzzOptions,
-  type FuzzSeedOutcome,
-} from './run-seed.ts';
+import { baseConfigOf, ruleCodeSettingsOf, runToOutcome, type RandomRunOptions, type FuzzSeedOutcome } from './run-seed.ts';
 import { addSeedOutcome, emptyFuzzTotals, type FuzzTotals } from './search-totals.ts';
 
 const RUNS_PER_SEED = 20;
@@ -26,7 +19,7 @@ const MAX_FAULT_EVENTS = 250;
 const MAX_RECOVERY_EVENTS = 20_000;
 const VALUES = ['tea', 'milk', 'juice', 'water'];
 
-export function searchOneValueSeed(seed: number, options: FuzzOptions): FuzzTotals {
+export function searchOneValueSeed(seed: number, options: RandomRunOptions): FuzzTotals {
   const totals = emptyFuzzTotals();
   for (let nth = 0; nth < RUNS_PER_SEED && totals.worst === null; nth++) addSeedOutcome(totals, runOneValueSeed(seed, options, nth));
   return { ...totals, seeds: 1, coverage: {}, optionPairs: {} };

@@ -23,7 +23,7 @@ import { StallError } from './liveness/leader-progress.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf, type IllegalAction } from './protocol-search.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type AnyRuleSwitch } from '../sim/protocol-registry.ts';
-import type { RuleCode } from '../../consensus/rule-code.ts';
+import { RuleCodeError, type RuleCode, type RuleFailure } from '../../consensus/rule-code.ts';
 import { worksWithRuleCode } from '../sim/validate-input.ts';
 
 export interface FuzzOptions {
@@ -45,7 +45,7 @@ export interface FuzzOptions {
 export interface FuzzSeedOutcome {
   readonly seed: number;
   /**
-   * `held`: all checks passed. `violation`: an invariant failed. `stuck`: the cluster stalled. `failed`: an engine assertion failed.
+   * `held`: all checks passed. `violation`: an invariant failed. `stuck`: the cluster stalled. `failed`: an engine assertion or rule code failed.
    * `illegal`: only the specification rejected the run, although every rule is on.
    */
   readonly kind: 'held' | 'violation' | 'stuck' | 'failed' | 'illegal';
@@ -53,6 +53,8 @@ export interface FuzzSeedOutcome {
   readonly illegalAction: IllegalAction | null;
   /** Description of the failure, or empty if there is none. */
   readonly why: string;
+  /** Set if the run failed in a call of rule code. */
+  readonly codeFailure?: RuleFailure;
   readonly header: RunHeader;
   readonly journal: readonly InputJournalEntry[];
   readonly events: number;
@@ -103,15 +105,17 @@ export const finishRun = (run: CheckedRun, options: FuzzOptions, runFaults?: () 
     return stall;
   });
 
-/** Calls `execute`, which may return the reason for a stall, and describes the resulting run. Catches failed engine assertions. */
+/** Calls `execute`, which may return the reason for a stall, and describes the resulting run. Catches failed assertions and errors of rule code. */
 export function runToOutcome(run: CheckedRun, execute: () => string | null | void): FuzzSeedOutcome {
-  let failure: Pick<FuzzSeedOutcome, 'kind' | 'why'> = { kind: 'held', why: '' };
+  let failure: Pick<FuzzSeedOutcome, 'kind' | 'why' | 'codeFailure'> = { kind: 'held', why: '' };
   try {
     const stall = execute();
     if (typeof stall === 'string') failure = { kind: 'stuck', why: stall };
   } catch (error) {
-    if (!(error instanceof AssertionFailure || error instanceof StallError)) throw error;
-    failure = { kind: error instanceof StallError ? 'stuck' : 'failed', why: error.message };
+    if (error instanceof RuleCodeError) failure = { kind: 'failed', why: error.message, codeFailure: error.failure };
+    else if (error instanceof AssertionFailure) failure = { kind: 'failed', why: error.message };
+    else if (error instanceof StallError) failure = { kind: 'stuck', why: error.message };
+    else throw error;
   }
   const { world, checks, violation, journal, coverage } = run;
   const illegalAction = run.validation.firstIllegalAction;

@@ -17,6 +17,7 @@ import {
   type SimulationInput,
   type AnyWorld,
 } from '../sim/index.ts';
+import { RuleCodeError } from '../../consensus/rule-code.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { findHistoryViolation } from './checked-run.ts';
 import { protocolUsesSetting } from '../sim/protocol-catalog.ts';
@@ -64,18 +65,22 @@ export interface ShrinkProgress {
 }
 
 /** Returns a smaller run that violates the same invariant, or the original run. Deterministic. Yields after each attempt. */
-export function* shrinkIncrementally(found: FailingRun, maxAttempts = MAX_ATTEMPTS): Generator<ShrinkProgress, FailingRun> {
+export function* shrinkIncrementally(
+  found: FailingRun,
+  maxAttempts = MAX_ATTEMPTS,
+  alignments = ALIGNMENTS,
+): Generator<ShrinkProgress, FailingRun> {
   const canRemoveNodes = found.header.config.oneValue && found.start === undefined;
   const journalOf = (run: FailingRun): readonly RoutedEntry[] => (canRemoveNodes ? addRoutes(run) : run.journal);
   let best = found;
   let journal = journalOf(best);
   let attempts = 0;
-  for (const alignment of ALIGNMENTS) yield* removeChunks(alignment);
+  for (const alignment of alignments) yield* removeChunks(alignment);
   for (let round = 0; round < MAX_ROUNDS && attempts < maxAttempts; round++) {
     const before = best;
     if (found.start === undefined) for (const change of SIMPLIFICATIONS) yield* simplifyConfig(change(best.header.config));
     if (canRemoveNodes) yield* shrinkCluster();
-    for (const alignment of ALIGNMENTS) yield* removeChunks(alignment);
+    for (const alignment of alignments) yield* removeChunks(alignment);
     if (best === before) break;
   }
   return best;
@@ -106,7 +111,7 @@ export function* shrinkIncrementally(found: FailingRun, maxAttempts = MAX_ATTEMP
       const otherSeeds = config.jitterMicros > 0 || config.duplicatePpm > 0 ? RETRY_SEEDS : [];
       for (const seed of new Set([config.seed, ...otherSeeds])) {
         const header = { ...smaller.header, config: { ...config, seed } };
-        for (const alignment of ALIGNMENTS)
+        for (const alignment of alignments)
           if (yield* attempt(new Replay({ ...best, header }, smaller.journal, alignment), found.violation.event))
             return yield* shrinkCluster();
       }
@@ -120,7 +125,7 @@ export function* shrinkIncrementally(found: FailingRun, maxAttempts = MAX_ATTEMP
     const isSame = Object.entries(patch).every(([name, value]) => sameJson(before[name as keyof WorldConfig], value));
     if (before.oneValue && Object.keys(patch).some((name) => !protocolUsesSetting(before, name as ConfigFieldName))) return;
     if (isSame || header.config.nodes < 1 || wouldReenable(before, patch)) return;
-    for (const alignment of ALIGNMENTS)
+    for (const alignment of alignments)
       if (yield* attempt(new Replay({ ...best, header }, journal, alignment), found.violation.event)) return;
   }
 }
@@ -184,7 +189,7 @@ function replayToViolation(replay: Replay, best: FailingRun, latest: EventNumber
       if (violation !== null) return violation.invariant === best.violation.invariant ? replay.found(violation) : null;
     }
   } catch (error) {
-    if (!(error instanceof AssertionFailure)) throw error;
+    if (!(error instanceof AssertionFailure || error instanceof RuleCodeError)) throw error;
     return null;
   }
   const hasHistory = best.violation.invariant === 'I10' && best.start === undefined;

@@ -1,9 +1,9 @@
 // npm run rule-mutants: runs Check on mechanical mutants of the reference rule code, and tries to demonstrate each finding.
 import '../../../src/protocols/register/all.ts';
 import { parseArguments, parseChoiceOption } from '../../../src/cli/arguments.ts';
-import { RULE_FUNCTION_NAMES, type RuleFunctionName } from '../../../src/consensus/rule-code.ts';
+import { RULE_FUNCTION_NAMES } from '../../../src/consensus/rule-code.ts';
 import { checkRules } from '../../../src/core/rule-code/check-rules.ts';
-import { RULE_PROPERTIES } from '../../../src/core/rule-code/properties.ts';
+import { LOG_FUNCTIONS, RULE_PROPERTIES } from '../../../src/core/rule-code/properties.ts';
 import { REFERENCE_SOURCE } from '../../../src/core/rule-code/reference.ts';
 import { MAX_DEMONSTRATION_STEPS } from '../../../src/features/rule-editor/model/demonstration/demonstrate.ts';
 import { loadRuleSandbox } from '../../../src/runtime/sandbox/load-sandbox.ts';
@@ -19,8 +19,6 @@ const USAGE = `npm run rule-mutants -- [--function NAME] [--one-value]
 
 Exits with 1 if less than ${TARGET_PERCENT}% of the mutants with a safety finding open a violating run for their first finding.
 A run counts if it has at most ${MAX_DEMONSTRATION_STEPS} steps, no failed assertion and no rejected claim.`;
-
-const LOG_FUNCTIONS: readonly RuleFunctionName[] = ['isMyVoteChosen', 'applyThrough', 'isDuplicate'];
 
 interface Options {
   readonly functions: readonly string[];

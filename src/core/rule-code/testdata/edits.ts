@@ -75,3 +75,20 @@ export const MORE_VARIANTS: Readonly<Record<string, string>> = {
   'applies one slot in each call': edit('applyThrough', 'while', 'if'),
   'restores the ballot of the last record': edit('restore', 'Math.max(node.promised, record.ballot)', 'record.ballot'),
 };
+
+/** These mistakes are right on all small inputs. */
+export const MISTAKES_IN_RUNS: typeof MORE_MISTAKES = {
+  'counts a separate proposer as an acceptor': [edit('isElected', '.size', '.add(ballot % 100).size'), 'elected-by-quorum'],
+  'skips Phase 1 in round 1': [edit('isElected', MAJORITY, `${MAJORITY} || ballot < 200`), 'elected-by-quorum'],
+  'reports at most ten votes': [edit('onPrepare', 'node.votes', 'node.votes.slice(0, 10)'), 'prepare-reports-votes'],
+  'skips gaps after slot 8': [edit('applyThrough', 'while', 'if (applied > 8) return Math.max(applied, ...chosen); while'), 'apply-stops-at-gap'],
+  'knows only some sequence numbers': [edit('isDuplicate', 'return', 'return [1, 2, 3, 9, 10].includes(sequence) &&'), 'skips-last-command', 'skips-earlier-command'],
+};
+
+/** These acceptors are safe, but Synod's leader needs more. */
+export const TEXTBOOK_VARIANTS: typeof MORE_MISTAKES = {
+  'votes only in the promised ballot': [edit('onAccept', '<', '!=='), 'accept-needs-no-prepare'],
+  'answers an Accept only once': [edit('onAccept', REFUSE, `${REFUSE} if (node.vote?.ballot === m.ballot) return;`), 'accept-is-answered-again'],
+};
+
+export const VOTE_KEEPS_FIRST_BALLOT: string = edit('onAccept', 'ballot: m.ballot', 'ballot: node.vote?.ballot ?? m.ballot');

@@ -1,7 +1,8 @@
 // Summarizes a failing seed for the UI and converts it to a form that the simulator can open: a scenario of the minimized run or, as a
 // fallback, a trace of the original run.
-import { capitalize, type Micros } from '../../../base/index.ts';
+import { capitalize, verbatim, type Micros } from '../../../base/index.ts';
 import type { Run } from '../../../core/history/run.ts';
+import { formatFailure } from '../../../core/rule-code/format-call.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { minimizedRunTitle, violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
 import { replayRun, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
@@ -25,7 +26,8 @@ export interface CounterexampleSize {
 
 export interface FailingSeedSummary {
   readonly seed: number;
-  readonly kind: FuzzSeedOutcome['kind'];
+  /** `code-error`: a call of rule code threw, exceeded a limit or had an invalid result. */
+  readonly kind: FuzzSeedOutcome['kind'] | 'code-error';
   /** ID of the violated invariant, such as `I4`, or '' if there is none. */
   readonly invariant: string;
   readonly message: string;
@@ -52,15 +54,16 @@ export interface ReplayableRun {
 
 /** Summarizes a seed whose run violated an invariant, hit an engine error or stopped making progress. */
 export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
-  const { seed, kind, violation, header, journal } = o;
+  const { seed, kind, violation, header, journal, codeFailure } = o;
   const { illegalAction } = violation === null ? o : replayRun(header, journal, violation.event + 1);
   return {
     seed,
-    kind,
+    kind: codeFailure === undefined ? kind : 'code-error',
     invariant: violation?.invariant ?? '',
-    message: violation?.says ?? `${capitalize(o.why)}.`,
+    message: violation?.says ?? (codeFailure === undefined ? `${capitalize(o.why)}.` : verbatim(formatFailure(codeFailure))),
     facts: violation?.facts ?? [],
-    illegalAction: describeIllegalAction(illegalAction),
+    // Safe rule code may take actions that the specification lacks (rule U6).
+    illegalAction: header.config.rules === undefined ? describeIllegalAction(illegalAction) : '',
     notation: printRoleNotation(header.config),
     size: counterexampleSizeOf(o, violation === null ? o.events : violation.event + 1),
   };

@@ -3,6 +3,8 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { PAXOS_COVERAGE } from '../../../protocols/paxos/search/paxos-coverage.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { searchForViolation, type RandomSearchResult, type RandomSearchUpdate } from './search.ts';
+import { REFERENCE_SOURCE } from '../../../core/rule-code/reference.ts';
+import { MISTAKES_IN_RUNS } from '../../../core/rule-code/testdata/edits.ts';
 import { SHARED_COVERAGE } from '../../../core/search/shared-coverage.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
@@ -62,5 +64,35 @@ describe('a search with all rules enabled', () => {
     const { stopped, progress } = (await runSearch(null, 1, 10_000, 'progress')).result;
     expect(stopped).toBe(true);
     expect(progress.seeds).toBeLessThan(30);
+  });
+});
+
+describe('a search with rule code', { tags: ['slow'] }, () => {
+  const search = (source: string, oneValue: boolean, last = 100): Promise<RandomSearchResult> =>
+    searchForViolation(
+      { protocol: 'multi-paxos', oneValue, switchName: null, rules: { api: 1, source }, first: 1, last },
+      makeTestJobContext<RandomSearchUpdate>().context,
+    );
+
+  it.each([
+    ['skips Phase 1 in round 1', false],
+    ['counts a separate proposer as an acceptor', true],
+  ])('returns a shrunk scenario with code that %s', async (name, oneValue) => {
+    const [source] = MISTAKES_IN_RUNS[name]!;
+    const { found, small, play } = await search(source, oneValue);
+    expect(small!.size.inputs).toBeLessThan(found!.size.inputs);
+    expect(loadAndSetUpScenario(play!.scenario!)).toMatchObject({
+      value: { header: { config: { oneValue, rules: { source } } }, violation: { invariant: small!.invariant } },
+    });
+  });
+
+  it.each([false, true])('finds nothing in the reference (one value: %s)', async (oneValue) => {
+    expect(await search(REFERENCE_SOURCE, oneValue, 2)).toMatchObject({ found: null, stopped: false, progress: { seeds: 2 } });
+  });
+
+  it('reports an error of the code with its line and its call', async () => {
+    const { found, play } = await search('function restore(node) {\n  node.vote.ballot;\n}', false);
+    expect(found).toMatchObject({ kind: 'code-error', message: expect.stringMatching(/Line 2: .*The call was restore/s) });
+    expect(play!.trace).toContain('node.vote.ballot');
   });
 });

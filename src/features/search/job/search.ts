@@ -1,3 +1,6 @@
+import type { RuleCode } from '../../../consensus/rule-code.ts';
+import { searchRuleCodeSeed } from '../../../core/search/rule-code-search.ts';
+import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
 import { DEFAULT_FUZZ_OPTIONS } from '../../../core/search/run-seed.ts';
 import {
   addTotals,
@@ -25,6 +28,8 @@ export interface ViolationSearchRequest {
   readonly oneValue?: boolean;
   /** Rule to disable, or null to keep all rules enabled. */
   readonly switchName: AnyRuleSwitch | null;
+  /** Replaces the built-in rules of Paxos. It excludes `switchName`. */
+  readonly rules?: RuleCode | undefined;
   readonly first: number;
   readonly last: number;
 }
@@ -67,9 +72,10 @@ export type RandomSearchUpdate =
   | { readonly type: 'found'; readonly progress: RandomSearchProgress; readonly found: FailingSeedSummary }
   | { readonly type: 'smaller'; readonly attempts: number; readonly maxAttempts: number; readonly size: CounterexampleSize };
 
-function progressOf(totals: FuzzTotals, { protocol, oneValue }: ViolationSearchRequest, millis: number): RandomSearchProgress {
+function progressOf(totals: FuzzTotals, { protocol, oneValue, rules }: ViolationSearchRequest, millis: number): RandomSearchProgress {
   const { seeds, events, inputs, chosen } = totals;
-  if (oneValue === true) return { seeds, events, inputs, chosen, millis, marks: [], unexercisedPairs: [] };
+  // Many corner cases need a log or a membership change.
+  if (oneValue === true || rules !== undefined) return { seeds, events, inputs, chosen, millis, marks: [], unexercisedPairs: [] };
   const coverage = { marks: coverageRarestFirst(totals, protocol), unexercisedPairs: unexercisedOptionPairs(totals, protocol) };
   return { seeds, events, inputs, chosen, millis, ...coverage };
 }
@@ -79,11 +85,12 @@ export async function searchForViolation(
   request: ViolationSearchRequest,
   context: JobContext<RandomSearchUpdate>,
 ): Promise<RandomSearchResult> {
-  const { protocol, oneValue = false, switchName, first, last } = request;
+  const { protocol, oneValue = false, switchName, rules, first, last } = request;
+  if (rules !== undefined) await loadRuleSandbox();
   const options = { ...DEFAULT_FUZZ_OPTIONS, protocol, oneValue, switches: switchName === null ? [] : [switchName] };
   const totals = emptyFuzzTotals();
   for (let seed = first; seed <= last && !context.isStopRequested() && totals.worst === null; seed++) {
-    addTotals(totals, searchSeedWithExplorer(seed, options));
+    addTotals(totals, rules === undefined ? searchSeedWithExplorer(seed, options) : searchRuleCodeSeed(seed, rules, oneValue));
     context.report(() => ({ type: 'progress', progress: progressOf(totals, request, context.elapsedMs()) }));
     await context.yieldIfDue();
   }

@@ -1,5 +1,6 @@
 // State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
+import type { RuleCode } from '../../../consensus/rule-code.ts';
 import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { copyWithNotice } from '../../../ui/state/clipboard.ts';
 import { downloadText } from '../../../ui/state/download.ts';
@@ -77,10 +78,12 @@ export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest
   useRandomSearch.setState({ request });
 }
 
-// The search defaults to the protocol and the mode of the open run.
+// The search defaults to the protocol, the mode and the code of the open run.
 function followRun(config: WorldConfig | undefined, before?: WorldConfig): void {
   if (config === undefined || isRandomSearchRunning(useRandomSearch.getState())) return;
   if (before === undefined || modeOf(config) !== modeOf(before)) updateRandomSearchRequest(modeOf(config).config);
+  if (config.rules !== undefined && config.rules.source !== before?.rules?.source)
+    updateRandomSearchRequest({ ...modeOf(config).config, switchName: null });
 }
 followRun(useRunState.getState().frame?.config);
 useRunState.subscribe((now, before) => followRun(now.frame?.config, before.frame?.config));
@@ -92,9 +95,16 @@ const runScope = scopeToRun(() => {
   useRandomSearch.setState(IDLE);
 });
 
+/** Returns the open run's code, unless the request is for Raft or turns a built-in rule off. A level's focus does not apply. */
+export const codeUnderTest = ({ protocol, switchName }: ViolationSearchRequest, config: WorldConfig | undefined): RuleCode | undefined =>
+  config?.rules !== undefined && protocol === config.protocol && switchName === null
+    ? { api: config.rules.api, source: config.rules.source }
+    : undefined;
+
 /** Starts a search with the current request and cancels any search in progress. */
 export function startRandomSearch(): void {
-  const { request } = useRandomSearch.getState();
+  const form = useRandomSearch.getState().request;
+  const request = { ...form, rules: codeUnderTest(form, useRunState.getState().frame?.config) };
   useRandomSearch.setState({ ...IDLE, activeRequest: request, stage: 'seeds' });
   void slot.run(
     async (signals) => {

@@ -14,6 +14,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import type { RandomSearchProgress, ViolationSearchRequest } from '../job/search.ts';
 import {
+  codeUnderTest,
   MAX_RANDOM_SEARCH_SEED,
   MAX_SEEDS_PER_SEARCH,
   useRandomSearch,
@@ -141,8 +142,10 @@ interface RuleOption {
   readonly sentence: string;
 }
 
-const ruleOptionsOf = ({ switchName, ...mode }: RandomSearchState['request']): readonly RuleOption[] => [
-  { value: NONE, label: 'None: every rule is on', sentence: 'No violation is expected.' },
+const ruleOptionsOf = ({ switchName, ...mode }: RandomSearchState['request'], canTestCode: boolean): readonly RuleOption[] => [
+  canTestCode
+    ? { value: NONE, label: 'None: test your code', sentence: 'The nodes run the code of the open run.' }
+    : { value: NONE, label: 'None: every rule is on', sentence: 'No violation is expected.' },
   ...ruleSwitchesOf(mode, newestEngineWith(switchName === null ? [] : [switchName])).map((name) => ({
     value: name,
     label: formatRuleName(name),
@@ -162,6 +165,8 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
     setLast(String(request.last));
   }
   const hasRuleCode = useRunState((s) => s.frame?.config.rules !== undefined);
+  const canTestCode = useRunState((s) => codeUnderTest({ ...request, switchName: null }, s.frame?.config) !== undefined);
+  const testsCode = canTestCode && request.switchName === null;
   const errors = validateSeedRange(first, last);
   const busy = isRandomSearchRunning(search);
   const begin = (event: SyntheticEvent): void => {
@@ -175,9 +180,11 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
   return (
     <form className="kit-form" onSubmit={begin}>
       <p className="kit-sentence">
-        Each seed runs random clusters with random faults{modeOf(request).hasLog && ', and continues from rare states'}. The first run that
-        violates an invariant is minimized so that you can play it. The same seeds always give the same result.
-        {hasRuleCode && <b> These clusters use the built-in rules. To test your code, use Check in the editor.</b>}
+        Each seed runs random clusters with random faults{modeOf(request).hasLog && !testsCode && ', and continues from rare states'}. The
+        first run that violates an invariant is minimized so that you can play it. The same seeds always give the same result.
+        {hasRuleCode && !testsCode && (
+          <b> These clusters use the built-in rules. To test your code, select Paxos with no rule turned off.</b>
+        )}
       </p>
       <Segmented
         label="Protocol"
@@ -189,11 +196,15 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
       <Select
         label="Rule turned off"
         value={request.switchName ?? NONE}
-        options={ruleOptionsOf(request)}
+        options={ruleOptionsOf(request, canTestCode)}
         disabled={busy}
         onChange={(value) => updateRandomSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
       />
-      <RuleSwitchDescription request={request} />
+      {testsCode ? (
+        <p className="kit-sentence">The nodes run the code of the open run. To test later edits, first run them in a cluster.</p>
+      ) : (
+        <RuleSwitchDescription request={request} />
+      )}
       <div className="kit-stack-loose search-seeds">
         <TextField {...seedField} label="First seed" value={first} error={errors.first} onChange={(e) => setFirst(e.target.value)} />
         <TextField {...seedField} label="Last seed" value={last} error={errors.last} onChange={(e) => setLast(e.target.value)} />

@@ -103,6 +103,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
 function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: FailingSeedSummary): string {
   if (kind === 'stuck') return 'No invariant is violated, but the cluster stalls although a quorum is healthy.';
   if (kind === 'illegal') return 'No invariant is violated, so the simulator does not stop at the illegal action.';
+  if (kind === 'code-error') return 'The run halts just before this call.';
   if (kind === 'failed') return 'The simulator halts with an error at the end of this run.';
   if (scenario === null) return `The run cannot be written as a scenario${whyNot === '' ? '.' : `: ${whyNot}`} You can still open it.`;
   return stops
@@ -132,9 +133,11 @@ export function NoViolationCard({ result, query }: { readonly result: RandomSear
           Continue with seeds {formatInteger(from)} to {formatInteger(to)}
         </Button>
       )}
-      <p className="kit-sentence">
-        To run this test from the command line: <code>{commandWords.flatMap((word, i) => [' ', <span key={i}>{word}</span>])}</code>
-      </p>
+      {query.rules === undefined && (
+        <p className="kit-sentence">
+          To run this test from the command line: <code>{commandWords.flatMap((word, i) => [' ', <span key={i}>{word}</span>])}</code>
+        </p>
+      )}
     </section>
   );
 }

@@ -18,6 +18,7 @@ export function describeRandomSearchStatus({ stage, found, result, error, stoppi
 
 export function describeFailingSeed({ kind, invariant, seed }: FailingSeedSummary): string {
   if (kind === 'violation') return `${invariantNameOf(invariant)} is violated in seed ${formatInteger(seed)}.`;
+  if (kind === 'code-error') return `Your code has an error in seed ${formatInteger(seed)}.`;
   if (kind === 'illegal') return `Seed ${formatInteger(seed)} has an illegal action.`;
   return kind === 'stuck' ? `Seed ${formatInteger(seed)} gets stuck.` : `The simulator fails in seed ${formatInteger(seed)}.`;
 }
@@ -29,12 +30,14 @@ export function describeNoViolationFound({ seeds, events, inputs }: RandomSearch
 }
 
 /** Explains what an empty search result does and does not prove. */
-export const describeNoViolationCaveat = ({ switchName }: ViolationSearchRequest, stopped: boolean): string =>
-  stopped
-    ? 'The remaining seeds were not tested.'
-    : switchName === null
-      ? 'This is the expected result, but it proves nothing about other seeds.'
-      : 'Turning off this rule rarely causes a failure. Try more seeds.';
+export function describeNoViolationCaveat({ switchName, rules }: ViolationSearchRequest, stopped: boolean): string {
+  if (stopped) return 'The remaining seeds were not tested.';
+  if (rules !== undefined)
+    return 'This does not prove that your code is correct. Check in the editor also finds mistakes that rarely do harm.';
+  return switchName === null
+    ? 'This is the expected result, but it proves nothing about other seeds.'
+    : 'Turning off this rule rarely causes a failure. Try more seeds.';
+}
 
 /** Formats events per second of wall-clock time. Returns '' until enough time has passed to measure it. */
 export function formatEventsPerSecond({ events, millis }: RandomSearchProgress): string {

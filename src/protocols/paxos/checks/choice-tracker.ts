@@ -30,7 +30,12 @@ export interface ChosenEntry extends Vote {
   readonly voters: number;
 }
 
-interface Proposal extends Vote {
+export interface ObservedVote extends Vote {
+  /** Set if rule code has stored this vote in response to an Accept with another ballot or entry. It is then no evidence of a proposal. */
+  readonly isAltered?: true;
+}
+
+interface Proposal extends ObservedVote {
   readonly by: NodeId;
   readonly event: EventNumber;
 }
@@ -98,7 +103,12 @@ export class ChosenEntryTracker {
   }
 
   /** Invariants I2, I5: checks an entry that node `by` proposed or wrote a vote for. */
-  onProposal(by: NodeId, vote: Vote & { readonly slot: Slot }, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
+  onProposal(
+    by: NodeId,
+    vote: ObservedVote & { readonly slot: Slot },
+    event: EventNumber,
+    tried: InvariantCheckCounts,
+  ): InvariantFinding | null {
     const { ballot, slot, entry } = vote;
     tried.I2!++;
     if (slot <= this.floor || this.members.isObsolete(slot, vote)) return null;
@@ -108,9 +118,9 @@ export class ChosenEntryTracker {
       if (c.entry === entry) return null;
       const order = compareBallots(ballot, c.ballot);
       if (order >= 0 && sameEntry(c.entry, entry)) return null;
-      if (order === 0) return twoEntriesFinding(slotWords(slot, this.isOneValue), { ...c, by: c.ballot.node }, by, entry, event);
+      if (order === 0) return twoEntriesFinding(slotWords(slot, this.isOneValue), { ...c, by: c.ballot.node }, { ...vote, by, event });
       const conflict = this.recordProposal(by, slot, vote, event); // The agreement check (invariant I1) may still need to count this proposal's votes.
-      return order > 0 ? conflictingProposalFinding(slotWords(slot, this.isOneValue), c, { by, ballot, entry, event }) : conflict;
+      return order > 0 ? conflictingProposalFinding(slotWords(slot, this.isOneValue), c, { ...vote, by, event }) : conflict;
     }
     return this.recordProposal(by, slot, vote, event);
   }
@@ -181,13 +191,15 @@ export class ChosenEntryTracker {
     return undefined;
   }
 
-  private recordProposal(by: NodeId, slot: Slot, { ballot, entry, configuration = 0 }: Vote, event: EventNumber): InvariantFinding | null {
+  private recordProposal(by: NodeId, slot: Slot, vote: ObservedVote, event: EventNumber): InvariantFinding | null {
+    const { ballot, entry, configuration = 0, isAltered } = vote;
     const known = this.tally(slot, ballot);
     if (known !== undefined)
       return known.entry === entry || sameEntry(known.entry, entry)
         ? null
-        : twoEntriesFinding(slotWords(slot, this.isOneValue), known, by, entry, event);
-    appendAt(this.open, slot, { ballot, entry, configuration, by, event, voters: 0 });
+        : twoEntriesFinding(slotWords(slot, this.isOneValue), known, { ...vote, by, event });
+    const tally = { ballot, entry, configuration, by, event, voters: 0 };
+    appendAt(this.open, slot, isAltered ? { ...tally, isAltered } : tally);
     return null;
   }
 
@@ -223,21 +235,49 @@ function twoChosenFinding(words: SlotWords, c: ChosenEntry, t: Tally, event: Eve
   );
 }
 
-function twoEntriesFinding(words: SlotWords, known: Proposal, by: NodeId, entry: Entry, event: EventNumber): InvariantFinding {
+const describeAlteredVote = (words: SlotWords, { by }: Proposal): string =>
+  `n${by} has stored ${phrase('a vote')}${words.inSlot} that differs from the Accept that it received.`;
+
+const proposalFact = (words: SlotWords, { event, by, entry, ballot, isAltered }: Proposal): string =>
+  `${formatEventPrefix(event)} n${by} ${isAltered ? 'stored' : 'proposed or accepted'} ${formatEntryInFinding(entry)}${words.forSlot} ${phrase('in ballot')} ${formatBallot(ballot)}.`;
+
+function twoEntriesFinding(words: SlotWords, known: Proposal, second: Proposal): InvariantFinding {
+  const { by, entry, event } = second;
+  const altered = [second, known].find(({ isAltered }) => isAltered);
+  if (altered !== undefined)
+    return makeInvariantFinding(
+      'I2',
+      [known.by, by],
+      words.slot,
+      describeAlteredVote(words, altered),
+      proposalFact(words, known),
+      proposalFact(words, second),
+    );
   return makeInvariantFinding(
     'I2',
     [known.by, by],
     words.slot,
     `${phrase('Ballot:attempt')} ${formatBallot(known.ballot)} ${byVocabulary('proposes', 'has')} two different ${words.entries}${words.inSlot}.`,
-    `${formatEventPrefix(known.event)} n${known.by} proposed or accepted ${formatEntryInFinding(known.entry)}${words.forSlot} ${phrase('in ballot')} ${formatBallot(known.ballot)}.`,
+    proposalFact(words, known),
     `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntryInFinding(entry)}${words.forSameSlot} ${phrase('in:ballot')} the same ${phrase('ballot')}.`,
   );
 }
 
-function conflictingProposalFinding(words: SlotWords, c: ChosenEntry, { by, ballot, entry, event }: Proposal): InvariantFinding {
+function conflictingProposalFinding(words: SlotWords, c: ChosenEntry, proposal: Proposal): InvariantFinding {
+  const { by, ballot, entry, event, isAltered } = proposal;
+  const nodes = [by, ...nodesInBitmask(c.voters)];
+  if (isAltered)
+    return makeInvariantFinding(
+      'I5',
+      nodes,
+      words.slot,
+      describeAlteredVote(words, proposal),
+      chosenFact(words, c),
+      proposalFact(words, proposal),
+    );
   return makeInvariantFinding(
     'I5',
-    [by, ...nodesInBitmask(c.voters)],
+    nodes,
     words.slot,
     `A higher ${byVocabulary('ballot proposes', 'proposal has')} ${words.otherThanChosen}.`,
     chosenFact(words, c),

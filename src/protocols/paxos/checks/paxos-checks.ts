@@ -9,7 +9,7 @@ import { initialMembers } from '../../../core/sim/config.ts';
 import { ReplyChecker } from './reply-checker.ts';
 import { ApplyChecker } from './apply-checker.ts';
 import { CheckpointChecker, checkpointIndexOnDisk } from './checkpoint-checker.ts';
-import { ChosenEntryTracker, MembershipTracker, type ChosenEntry } from './choice-tracker.ts';
+import { ChosenEntryTracker, MembershipTracker, type ChosenEntry, type ObservedVote } from './choice-tracker.ts';
 import { initCheckersFromDisks } from './seed-from-disks.ts';
 import { AcceptorPromiseChecker } from './promise-checker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
@@ -21,10 +21,18 @@ import {
   type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { nodeBitmask, type Ballot, type Vote, sameEntry, formatEntry } from '../../../consensus/index.ts';
+import { nodeBitmask, type Ballot, sameEntry, formatEntry } from '../../../consensus/index.ts';
 import { PaxosRecoverabilityChecker } from './paxos-recoverability.ts';
 
 const IGNORED_COUNTS = emptyInvariantCounts();
+
+/** Whether rule code leaves a vote in the slot that is not the one that the Accept asks for. This affects only the text of a violation. */
+function altersVote(note: PaxosDecision, slot: Slot): boolean {
+  if (note.kind !== 'rule-call' || note.slot !== slot || note.call.name !== 'onAccept') return false;
+  const [, accept] = note.call.args;
+  const { vote } = note.call.result;
+  return vote?.ballot !== accept.ballot || vote.value !== accept.value;
+}
 
 /** All Multi-Paxos invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
 export class PaxosChecks implements InvariantChecks {
@@ -60,7 +68,7 @@ export class PaxosChecks implements InvariantChecks {
     );
     this.checkpoints = new CheckpointChecker(nodes.length);
     this.recoverability = new PaxosRecoverabilityChecker(world);
-    this.promises = new AcceptorPromiseChecker(nodes.length, world.config.oneValue);
+    this.promises = new AcceptorPromiseChecker(nodes.length, world.config.oneValue, world.config.rules !== undefined);
     this.applied = new ApplyChecker(nodes.length, fresh);
     const initialViolation = fresh
       ? null
@@ -133,7 +141,9 @@ export class PaxosChecks implements InvariantChecks {
     else if (happening.kind === 'sync') this.onSynced(world.node(actor), happening.rows, number);
     for (let i = 0; i < written.length; i++) {
       const r = written[i]!.record;
-      if (r.type === 'vote') this.report(this.onProposal(actor, r, number));
+      if (r.type !== 'vote') continue;
+      const isAltered = world.config.rules !== undefined && notes.some((note) => altersVote(note, r.slot));
+      this.report(this.onProposal(actor, isAltered ? { ...r, isAltered } : r, number));
     }
     for (let i = 0; i < notes.length; i++) this.onNote(noteActors?.[i] ?? actor, notes[i]!, number, world);
     for (let i = 0; i < record.worldNotes.length; i++) this.reads.onWorldNote(record.worldNotes[i]!, number);
@@ -282,7 +292,7 @@ export class PaxosChecks implements InvariantChecks {
     }
   }
 
-  private onProposal(node: NodeId, proposal: Vote & { readonly slot: Slot }, event: EventNumber): InvariantFinding | null {
+  private onProposal(node: NodeId, proposal: ObservedVote & { readonly slot: Slot }, event: EventNumber): InvariantFinding | null {
     const found = this.choices.onProposal(node, proposal, event, this.counts);
     if (found?.invariant === 'I2' && !this.asReleased) this.syncedChoices ??= this.choices.clone(this.choices.memberships());
     return found;

@@ -54,14 +54,16 @@ const emptyCommitments = (): NodeCommitments => ({
 export class AcceptorPromiseChecker {
   private words: NodeCommitments[];
   private readonly isOneValue: boolean;
+  private readonly hasRuleCode: boolean;
 
-  constructor(nodes: number, isOneValue = false) {
+  constructor(nodes: number, isOneValue = false, hasRuleCode = false) {
+    this.hasRuleCode = hasRuleCode;
     this.isOneValue = isOneValue;
     this.words = Array.from({ length: nodes + 1 }, emptyCommitments);
   }
 
   clone(): AcceptorPromiseChecker {
-    const copy = new AcceptorPromiseChecker(0, this.isOneValue);
+    const copy = new AcceptorPromiseChecker(0, this.isOneValue, this.hasRuleCode);
     copy.words = this.words.map((w) => ({ ...w, votes: w.votes.clone() }));
     return copy;
   }
@@ -166,11 +168,13 @@ export class AcceptorPromiseChecker {
     if (w.harmedAt !== null) return null;
     tried.I4!++;
     const { promised, votes, covered } = summarizeDisk(disk);
-    if (promised < encodeBallot(w.ballot)) return lostPromiseFinding(node, w, promised, event);
+    // Rule code can reply without ever writing the record, so the crash need not have lost it.
+    const loss = this.hasRuleCode ? 'crashed, and its disk lacks' : 'crashed and lost';
+    if (promised < encodeBallot(w.ballot)) return lostPromiseFinding(node, loss, w, promised, event);
     for (let slot = covered + 1; slot < w.votes.length; slot++) {
       const sent = w.votes.get(slot) ?? 0;
       const stored = votes.get(slot) ?? 0;
-      if (stored < sent) return lostVoteFinding(node, slotWords(slot, this.isOneValue), sent, stored, event);
+      if (stored < sent) return lostVoteFinding(node, loss, slotWords(slot, this.isOneValue), sent, stored, event);
     }
     return null;
   }
@@ -270,24 +274,24 @@ function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: 
   );
 }
 
-function lostPromiseFinding(node: NodeId, w: NodeCommitments, promised: number, event: EventNumber): InvariantFinding {
+function lostPromiseFinding(node: NodeId, loss: string, w: NodeCommitments, promised: number, event: EventNumber): InvariantFinding {
   return makeInvariantFinding(
     'I4',
     [node],
     null,
-    `n${node} crashed and lost a promise that it had already sent.`,
+    `n${node} ${loss} a promise that it had already sent.`,
     sentFact(node, w),
     `${formatEventPrefix(event)} ${promised === 0 ? 'its disk has no promise' : `the highest ${phrase('ballot')} on its disk is ${formatEncodedBallot(promised)}`}.`,
   );
 }
 
-function lostVoteFinding(node: NodeId, words: SlotWords, sent: number, stored: number, event: EventNumber): InvariantFinding {
+function lostVoteFinding(node: NodeId, loss: string, words: SlotWords, sent: number, stored: number, event: EventNumber): InvariantFinding {
   const isOwn = ownerOfEncodedBallot(sent) === node;
   return makeInvariantFinding(
     'I4',
     [node],
     words.slot,
-    `n${node} crashed and lost ${phrase('a vote:counted')}${words.inSlot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
+    `n${node} ${loss} ${phrase('a vote:counted')}${words.inSlot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
     `n${node} ${isOwn ? `counted its own ${phrase('vote:counted')}` : 'sent Accepted'}${words.forSlot} ${phrase('in ballot')} ${formatEncodedBallot(sent)}.`,
     `${formatEventPrefix(event)} its disk has ${stored === 0 ? `no ${phrase('vote')}${words.inThatSlot}` : `only ${byVocabulary('a vote', 'a value accepted')} ${phrase('in ballot')} ${formatEncodedBallot(stored)}${words.there}`}.`,
   );

@@ -4,11 +4,17 @@ import { checkRules } from '../../../../core/rule-code/check-rules.ts';
 import { RULE_PROPERTIES, type RulePropertyId } from '../../../../core/rule-code/properties.ts';
 import { REFERENCE_SOURCE } from '../../../../core/rule-code/reference.ts';
 import { RULE_CASES } from '../../../../core/rule-code/testdata/cases.ts';
-import { MORE_MISTAKES } from '../../../../core/rule-code/testdata/edits.ts';
+import { MISTAKES_IN_RUNS, MORE_MISTAKES, VOTE_KEEPS_FIRST_BALLOT } from '../../../../core/rule-code/testdata/edits.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../../../../core/scenario/open-scenario.ts';
 import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
 import { loadRuleSandbox } from '../../../../runtime/sandbox/load-sandbox.ts';
-import { demonstrateFinding, listDemonstrationSteps, MAX_DEMONSTRATION_STEPS, type Demonstration } from './demonstrate.ts';
+import {
+  demonstrateFinding,
+  listDemonstrationSteps,
+  MAX_DEMONSTRATION_STEPS,
+  MAX_TEMPLATE_STEPS,
+  type Demonstration,
+} from './demonstrate.ts';
 
 beforeAll(loadRuleSandbox);
 
@@ -37,7 +43,7 @@ function expectRun(source: string, property: RulePropertyId, oneValue = false): 
   expect(header.config.rules?.source.trim()).toBe(source.trim());
   expect(outcome).toBe(RULE_PROPERTIES[property].kind === 'safety' ? 'violation' : 'stall');
   expect(violation !== null).toBe(outcome === 'violation');
-  expect(steps.length).toBeLessThanOrEqual(MAX_DEMONSTRATION_STEPS);
+  expect(steps.length).toBeLessThanOrEqual(demonstration.showsHarm ? MAX_TEMPLATE_STEPS : MAX_DEMONSTRATION_STEPS);
   expect(steps.find((step) => step.kind === 'rule-broken')?.event).toBe(callEvent);
   expect(steps.map((step) => step.kind)).toContain(outcome === 'stall' ? 'stalled' : 'violation');
   expect(steps.at(-1)!.event).toBe(endEvent);
@@ -95,7 +101,7 @@ describe('planted mistakes', { tags: ['slow'] }, () => {
     for (const { property } of checkRules(source).findings)
       for (const oneValue of [false, true]) {
         const { scenario, outcome, showsHarm } = expectRun(source, property, oneValue);
-        if (!oneValue) expect(showsHarm).toBe(outcome === 'violation');
+        expect(showsHarm).toBe(outcome === 'violation');
         expect(open(scenario).header.config.oneValue).toBe(oneValue && !NEEDS_LOG.includes(name));
       }
   });
@@ -104,6 +110,18 @@ describe('planted mistakes', { tags: ['slow'] }, () => {
 
   it('returns a longer run if there is no short one', () => {
     expect(demonstrate(needsTenSlots![0], 'apply-advances')).toMatchObject({ outcome: 'stall' });
+  });
+
+  it.each(['counts a separate proposer as an acceptor', 'skips Phase 1 in round 1', 'knows only some sequence numbers'])(
+    'shrinks a random run for code that %s',
+    (name) => {
+      const [source, property] = MISTAKES_IN_RUNS[name]!;
+      expect(expectRun(source, property!, true)).toMatchObject({ showsHarm: true, scenario: expect.stringContaining(' seed=') });
+    },
+  );
+
+  it('prefers harm in the other mode to a run that ends at an invariant', () => {
+    expect(expectRun(VOTE_KEEPS_FIRST_BALLOT, 'accept-records-vote').showsHarm).toBe(true);
   });
 
   it('shows no stall for a mistake that the next election overcomes', () => {

@@ -1,10 +1,10 @@
-// Turns a finding of Check into a short run with the student's code in the nodes. Templates only suggest scripts. A script is shown only if
-// its run has a call that violates the property and then goes wrong, while the reference runs the same script without harm.
+// Turns a finding of Check into a short run with the student's code in the nodes. Templates and random runs only suggest scripts. A script
+// is shown only if its run has a call that violates the property and then goes wrong, while the reference runs it without harm.
 import { assert, type EventNumber } from '../../../../base/index.ts';
 import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import type { RuleFinding } from '../../../../core/rule-code/check-rules.ts';
-import { RULE_PROPERTIES, describeProperty } from '../../../../core/rule-code/properties.ts';
+import { LOG_FUNCTIONS, RULE_PROPERTIES, describeProperty } from '../../../../core/rule-code/properties.ts';
 import { REFERENCE_SOURCE } from '../../../../core/rule-code/reference.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
@@ -12,6 +12,7 @@ import { BLOCK_EVENTS } from '../../../../core/steps/step-detector.ts';
 import { sequentialStepSource, StepIndex } from '../../../../core/steps/step-index.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 import { listScripts } from './list-scripts.ts';
+import { findRandomScripts, type RandomSearchGoal } from './random-scripts.ts';
 import { printScript, type Script } from './script-builder.ts';
 import { cutScript, Trial } from './trial.ts';
 
@@ -41,6 +42,8 @@ interface Candidate {
 }
 
 export const MAX_DEMONSTRATION_STEPS = 30;
+/** A random run is rarely shorter than a template's run of this length. */
+export const MAX_TEMPLATE_STEPS = 35;
 /** A stall is confirmed by running far beyond its script, so fewer scripts are tried. */
 const MAX_SCRIPTS = { safety: 60, progress: 10 };
 /** Once this many runs are found, a better one is unlikely. */
@@ -55,10 +58,26 @@ export function demonstrateFinding(
   finding: RuleFinding,
   { oneValue }: { readonly oneValue: boolean },
 ): Demonstration | null {
-  return pickBest(findDemonstrations(source, finding, oneValue)) ?? pickBest(findDemonstrations(source, finding, !oneValue));
+  const needsLog = LOG_FUNCTIONS.includes(finding.call.name);
+  let withoutHarm: Demonstration | null = null;
+  for (const mode of needsLog ? [false] : [oneValue, !oneValue]) {
+    // The functions of a log decide what is applied, so their first violation is already the harm.
+    const best = pickBest(tryTemplatesThenRandomRuns(source, finding, { oneValue: mode, ending: needsLog ? 'violation' : 'harm' }));
+    if (best !== null && (best.showsHarm || best.outcome === 'stall')) return best;
+    withoutHarm ??= best;
+  }
+  return withoutHarm;
 }
 
-/** Returns the first stall or the first short run that shows harm, or else the shortest run. */
+function* tryTemplatesThenRandomRuns(source: string, finding: RuleFinding, goal: RandomSearchGoal): Generator<Demonstration> {
+  const { kind } = RULE_PROPERTIES[finding.property];
+  const best = pickBest(findDemonstrations(source, finding, listScripts(finding, goal.oneValue).slice(0, MAX_SCRIPTS[kind])));
+  if (best !== null) yield best;
+  const isGoodEnough = best !== null && best.showsHarm && best.stepCount <= MAX_TEMPLATE_STEPS;
+  if (kind === 'safety' && !isGoodEnough) yield* findDemonstrations(source, finding, findRandomScripts(source, finding, goal));
+}
+
+/** Returns the first stall or the first short run that shows harm, or else the shortest run, preferably one with harm. */
 function pickBest(demonstrations: Iterable<Demonstration>): Demonstration | null {
   const found: Demonstration[] = [];
   for (const demonstration of demonstrations) {
@@ -67,7 +86,7 @@ function pickBest(demonstrations: Iterable<Demonstration>): Demonstration | null
     found.push(demonstration);
     if (found.length === MAX_COMPARED_RUNS) break;
   }
-  return found.sort((a, b) => a.stepCount - b.stepCount)[0] ?? null;
+  return found.sort((a, b) => Number(b.showsHarm) - Number(a.showsHarm) || a.stepCount - b.stepCount)[0] ?? null;
 }
 
 export function listDemonstrationSteps({ scenario, endEvent }: Pick<Demonstration, 'scenario' | 'endEvent'>): readonly Step[] {
@@ -77,10 +96,10 @@ export function listDemonstrationSteps({ scenario, endEvent }: Pick<Demonstratio
   return [...new StepIndex(sequentialStepSource(Moment.first(header), journal)).between(0, endEvent)];
 }
 
-function* findDemonstrations(source: string, finding: RuleFinding, oneValue: boolean): Generator<Demonstration> {
+function* findDemonstrations(source: string, finding: RuleFinding, scripts: Iterable<Script>): Generator<Demonstration> {
   const { kind } = RULE_PROPERTIES[finding.property];
   const demonstrate = kind === 'safety' ? demonstrateViolations : demonstrateStall;
-  for (const script of listScripts(finding, oneValue).slice(0, MAX_SCRIPTS[kind])) {
+  for (const script of scripts) {
     const trial = Trial.run(script, source);
     if (!trial?.wrongCalls.has(finding.property)) continue;
     const hasOtherMistakes = [...trial.wrongCalls.keys()].some((property) => RULE_PROPERTIES[property].functionName !== finding.call.name);

@@ -37,6 +37,7 @@ const withTally =
   (call, oneValue) => {
     if (call.name !== 'isElected' && call.name !== 'isChosen') return [];
     const tally = toTally(call);
+    if (tally.owner > tally.size) return []; // The scripts have no separate proposers.
     const script = write(new ScriptBuilder(tally.size, oneValue), tally);
     return script === null ? [] : [script];
   };

@@ -28,7 +28,7 @@ export const ballotAfter = ({ round }: Ballot, node: NodeId): Ballot => ({ round
 export const toCommand = (value: CodeValue, votes: readonly CodeVote[]): string =>
   value === CODE_NOOP ? 'no-op' : `x=${votes.findIndex((vote) => vote.value === value) + 2}`;
 
-function listBallots({ name, args }: RuleCall): readonly CodeBallot[] {
+export function listBallots({ name, args }: RuleCall): readonly CodeBallot[] {
   switch (name) {
     case 'onPrepare':
       return [args[0].promised, args[1].ballot, ...args[0].votes.map((vote) => vote.ballot)];
@@ -37,6 +37,9 @@ function listBallots({ name, args }: RuleCall): readonly CodeBallot[] {
       return [args[0].promised, args[1].ballot, args[0].vote?.ballot ?? 0];
     case 'valueToPropose':
       return args[0].map((vote) => vote.ballot);
+    case 'isElected':
+    case 'isChosen':
+      return [args[0]];
     default:
       return [];
   }
