@@ -91,8 +91,8 @@ export interface RuleCodeClaims {
    * Between the two, the replying node has executed the `repeated` write to that key again.
    */
   'read-contradicts-log': { read: LoggedCommand; write: LoggedCommand; repeated: LoggedCommand | null };
-  /** The command has no reply, and no running node treats its slot as chosen. */
-  'choice-unnoticed': LoggedCommand;
+  /** The command has no reply. Of the running nodes, exactly the `voters` have a vote for it in the slot, and none treats that as chosen. */
+  'votes-at-timeout': { command: ClientCommand; slot: Slot; voters: readonly NodeId[] };
   /** The run has no later input, and this is its first violation so far. `repeated` is as in the claim `violation`. */
   'run-ended': { violation: Violation | null; repeated?: ClientCommand };
 }

@@ -53,7 +53,7 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'missed-write',
   'stale-read',
   'read-contradicts-log',
-  'choice-unnoticed',
+  'votes-at-timeout',
   'chosen-late',
   'rule-skipped',
   'follows',

@@ -210,9 +210,17 @@ export const RULE_CODE_CHECKS: Checks<keyof RuleCodeClaims> = {
       'that command is not executed again',
     );
   },
-  'choice-unnoticed'(claim, scene) {
+  'votes-at-timeout'(claim, scene) {
     scene.ensureSupport(claim);
-    ensureLogged(claim, scene);
+    const voters = scene.nodes.filter((node) => {
+      const entry = voteOf(node, claim.slot)?.entry;
+      return node.status === 'up' && entry?.type === 'commands' && entry.commands.some((each) => isSameCommand(each, claim.command));
+    });
+    ensureEqual(
+      claim.voters,
+      voters.map(({ id }) => id),
+      'voters',
+    );
     ensure(!scene.isAnswered(scene.command(claim.command)), 'the command has a reply');
     ensure(!scene.nodes.some((node) => node.status === 'up' && knowsChosen(node, claim.slot)), 'a node treats the slot as chosen');
   },

@@ -70,7 +70,7 @@ it('rejects every planted error in a call and in the actions around it', { tags:
 });
 
 it.each([
-  ['node-down', 'choice-unnoticed'],
+  ['node-down', 'votes-at-timeout'],
   ['retry', 'read-contradicts-log'],
 ])('rejects every planted error in the harm of the level %s', { tags: ['slow'] }, (id, kind) => {
   const { scenario, endEvent } = runLevel(startingSource([id]), findLevel(id)!);

@@ -13,7 +13,7 @@ const checkLevel = (levelId: string, source = startingSource([levelId])): Promis
 
 const MISSED_WRITE = 'Your x=1 was acknowledged, but your read of x later missed it.';
 const OTHER_HARMS: Readonly<Record<string, string>> = {
-  'node-down': 'Your x=1 timed out although it was chosen in slot 1: no running node treated it as chosen.',
+  'node-down': 'Your x=1 timed out: n1 and n2 had voted for it in slot 1, but no running node treated it as chosen.',
   'conflicting-votes': 'Your x=2 was acknowledged, but your read of x later missed it.',
   gap: 'The result is wrong: your read of x in slot 3 misses your x=1 from slot 1.',
   'outdated-vote': 'Invariant violated: n1 applies an entry that differs from the chosen entry.',

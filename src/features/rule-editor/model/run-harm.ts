@@ -59,6 +59,6 @@ function describeViolation({ kind, headline, claims }: Step, t: Vocabulary): str
 
 function describeStall(step: Step, t: Vocabulary): string | null {
   if (step.kind === 'stalled') return textOf(step);
-  const timeout = step.claims.find(({ kind }) => kind === 'choice-unnoticed');
+  const timeout = step.claims.find(({ kind }) => kind === 'votes-at-timeout');
   return timeout === undefined ? null : describeClaims([timeout], t);
 }

@@ -14,7 +14,12 @@ export function LadderEnding() {
     <>
       <div className="rule-editor-content" role="group" aria-label="Why Multi-Paxos is safe" tabIndex={0}>
         <div className="rule-editor-task ladder-ending">
-          <FocusedHeading text="You have built Multi-Paxos" />
+          <div className="rule-editor-task-title">
+            <FocusedHeading text="You have built Multi-Paxos" />
+            <Button size="sm" variant="quiet" onClick={() => focusCode(1)}>
+              Show your code
+            </Button>
+          </div>
           <p>{ARGUMENT_PREMISE}</p>
           <ol>
             {SAFETY_ARGUMENT.map(({ conclusion, citations, inference }) => (
@@ -31,9 +36,6 @@ export function LadderEnding() {
           Try to break it
         </Button>
         <Button onClick={() => void runInCluster()}>Run in a cluster</Button>
-        <Button variant="quiet" onClick={() => focusCode(1)}>
-          Show your code
-        </Button>
       </div>
     </>
   );

@@ -22,15 +22,15 @@ export const SAFETY_ARGUMENT: readonly ArgumentStep[] = [
     citations: [{ levelIds: ['node-down', 'duplicate'], predicate: 'waits for enough different nodes, such as a majority.' }],
   },
   {
-    conclusion: 'Every leader above B has a promise from one of these voters.',
+    conclusion: 'Any leader with a higher ballot has a promise from one of these voters.',
     citations: [{ levelIds: ['old-promise'], predicate: 'needs promises for the new ballot from an overlapping quorum.' }],
   },
   {
-    conclusion: 'That node forgets nothing that it has sent.',
+    conclusion: 'A crash does not make that node forget.',
     citations: [
       { levelIds: ['power-failure'], predicate: 'syncs its vote,' },
       { levelIds: ['lost-promise'], predicate: 'syncs its promise, and' },
-      { levelIds: ['restart'], predicate: 'reads both after a crash.' },
+      { levelIds: ['restart'], predicate: 'reads both back.' },
     ],
   },
   {
@@ -39,7 +39,7 @@ export const SAFETY_ARGUMENT: readonly ArgumentStep[] = [
       { levelIds: ['late-prepare'], predicate: 'never lowers a promise, and' },
       { levelIds: ['late-accept'], predicate: 'refuses lower ballots,' },
     ],
-    inference: 'so the vote came first.',
+    inference: 'so the node voted for V before it made that promise.',
   },
   {
     conclusion: 'So that leader proposes V too.',

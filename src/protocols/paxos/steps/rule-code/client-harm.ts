@@ -1,10 +1,10 @@
-// Compares what the user gets with the chosen log. This shows harm that the order of requests and replies alone does not reveal.
+// Compares what the user gets with the log. This shows harm that the order of requests and replies alone does not reveal.
 import type { SessionId, Slot } from '../../../../base/index.ts';
-import { sameEntry, type Command } from '../../../../consensus/index.ts';
+import { NOOP, sameEntry, type Command } from '../../../../consensus/index.ts';
 import type { Claim } from '../../../../core/claims/claim.ts';
 import type { ClientCommand } from '../../../../core/claims/parts.ts';
 import type { LoggedCommand } from '../../../../core/claims/rule-code-claims.ts';
-import { factsOf, type EntryRecord } from '../../../../core/steps/commands/facts.ts';
+import { factsOf } from '../../../../core/steps/commands/facts.ts';
 import { claim, commandsOf, isSameCommand, type Claims } from '../../../../core/steps/step-context.ts';
 import { highestChosenSlot } from '../../algorithm/log.ts';
 import type { Draft } from '../actions/draft.ts';
@@ -23,27 +23,24 @@ export function addClientHarm(c: EventContext, draft: Draft): Draft {
   const [headline, ...explanation] = draft.claims;
   if (explanation.length > 0) return draft;
   if (headline?.kind === 'answered') return { ...draft, claims: [headline, ...claimWrongRead(c, headline)] };
-  if (headline?.kind === 'retry') return { ...draft, claims: [headline, ...claimUnnoticedChoice(c, headline.commands[0]!)] };
+  if (headline?.kind === 'retry') return { ...draft, claims: [headline, ...claimVotesAtTimeout(c, headline.commands[0]!)] };
   return draft;
 }
 
-function isChosen({ checks }: EventContext, { slot, entry }: EntryRecord): boolean {
-  const chosen = checks.chosen(slot);
-  return chosen !== undefined && sameEntry(chosen.entry, entry);
-}
-
-function claimUnnoticedChoice(c: EventContext, retried: ClientCommand): Claims {
+function claimVotesAtTimeout(c: EventContext, retried: ClientCommand): Claims {
   const { command, entries } = c.history.command(retried)!;
-  const slot = entries.find((entry) => isChosen(c, entry))?.slot;
-  if (slot === undefined) return [];
-  const isUnnoticed = c.world.nodes.every(({ node }) => Math.max(highestChosenSlot(node), node.appliedIndex) < slot);
-  return isUnnoticed ? [claim(c, 'choice-unnoticed', { command, slot })] : [];
+  if (entries.length !== 1) return [];
+  const { slot, entry } = entries[0]!;
+  const running = c.world.nodes.filter(({ status }) => status === 'up').map(({ node }) => node);
+  if (running.some((node) => Math.max(highestChosenSlot(node), node.appliedIndex) >= slot)) return [];
+  const voters = running.filter(({ log }) => sameEntry(log.vote(slot)?.entry ?? NOOP, entry)).map(({ id }) => id);
+  return voters.length === 0 ? [] : [claim(c, 'votes-at-timeout', { command, slot, voters })];
 }
 
 function claimWrongRead(c: EventContext, answer: Claim<'answered'>): Claims {
   const { operation, result, message } = answer;
   const { command, entries } = c.history.command(answer)!;
-  if (c.violation === null || operation.op !== 'get' || entries.length !== 1 || !isChosen(c, entries[0]!)) return [];
+  if (c.violation === null || operation.op !== 'get' || entries.length !== 1) return [];
   const read = { command, slot: entries[0]!.slot };
   const writes = listCommandsBefore(c, read).filter(({ operation: { op, key } }) => op !== 'get' && key === operation.key);
   const latest = writes.findLast(({ isDuplicate }) => !isDuplicate);
@@ -60,7 +57,7 @@ function claimWrongRead(c: EventContext, answer: Claim<'answered'>): Claims {
   return write === null ? [] : [claim(c, 'read-contradicts-log', { read, write, repeated: isRepeated ? toLoggedCommand(c, last) : null })];
 }
 
-/** Returns no commands unless every slot before the read is known to be chosen. */
+/** Returns no commands unless the read and every slot before it are known to be chosen. */
 function listCommandsBefore({ checks }: EventContext, read: LoggedCommand): ChosenCommand[] {
   const commands: ChosenCommand[] = [];
   const lastSequences = new Map<SessionId, number>();
@@ -68,7 +65,7 @@ function listCommandsBefore({ checks }: EventContext, read: LoggedCommand): Chos
     const chosen = checks.chosen(slot);
     if (chosen === undefined) break;
     for (const command of commandsOf([chosen])) {
-      if (isSameCommand(command, read.command)) return commands;
+      if (isSameCommand(command, read.command)) return slot === read.slot ? commands : [];
       const isDuplicate = command.sequence <= (lastSequences.get(command.session) ?? 0);
       if (!isDuplicate) lastSequences.set(command.session, command.sequence);
       commands.push({ ...command, slot, isDuplicate });

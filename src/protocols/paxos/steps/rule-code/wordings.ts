@@ -186,8 +186,10 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
     ],
     slots: [write.slot],
   }),
-  'choice-unnoticed': ({ command, slot }) => ({
-    text: sentenceCase(`${nameCommand(command)} timed out although it was chosen in slot ${slot}: no running node treated it as chosen.`),
+  'votes-at-timeout': ({ command, slot, voters }) => ({
+    text: sentenceCase(
+      `${nameCommand(command)} timed out: ${formatNodeNames(voters)} had ${phrase('voted for')} it in slot ${slot}, but no running node treated it as chosen.`,
+    ),
     slots: [slot],
   }),
   stalled: () => ({ label: 'Stalled', text: 'The run has stalled.' }),
