@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 // @module-tag slow
 import 'fake-indexeddb/auto';
+import { readFileSync } from 'node:fs';
 import { EditorView } from '@codemirror/view';
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
@@ -186,10 +187,31 @@ it.each([
   expect(resultText()).toContain(rule);
 });
 
+it('links no definition that gives away the rule of a level', async () => {
+  await act(() => openLadder('late-accept'));
+  await click('Wrong call');
+  await waitFor(() => expect(document.body.textContent).toContain('while n2 has a promise'));
+  expect(document.querySelector('[data-term=ballot]')).not.toBeNull();
+  expect(document.querySelector('[data-term=promise]')).toBeNull();
+});
+
 it('gives an assignment its own draft, and returns to its run', async () => {
   await act(() => openAssignmentEditor({ draftKey: 'homework', title: 'Homework', levelIds: ['gap'] }));
   await check(REFERENCE_SOURCE);
   await click('Go to your submission');
   await waitFor(() => expect(useRunState.getState().run!.title).toBe('The original'));
   expect([readDraft('homework'), readDraft(LADDER_ID)]).toEqual([REFERENCE_SOURCE, null]);
+});
+
+it('gives each example of the guide the result that the guide quotes', async () => {
+  const examples = readFileSync('docs/guide/build-paxos.md', 'utf8')
+    .split('```js\n')
+    .slice(1)
+    .map((section) => section.split('```'));
+  await act(() => openLadder('late-accept'));
+  expect(await shownCode()).toContain(examples[0]![0]);
+  for (const [source, text] of examples) {
+    await check(source!);
+    for (const quote of text!.match(/(?<=^> ).+/gm)!) expect(resultText()).toContain(quote.replace(/[*`]/g, ''));
+  }
 });

@@ -1,6 +1,6 @@
 // Prose in which a technical term opens its definition. The definitions load on first use.
 import { useEffect, type KeyboardEvent, type MouseEvent } from 'react';
-import { capitalize, notate } from '../../../base/index.ts';
+import { capitalize, notate, phrase } from '../../../base/index.ts';
 import { protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import { hideTooltip, showTooltip, useTooltipStore } from '../../kit/Tooltip.tsx';
 import { queueAnnouncement } from '../../state/announcements.ts';
@@ -13,6 +13,10 @@ import { ColoredSlice } from './ColoredText.tsx';
 const SHARED =
   'applied:appl(?:y|ies|ied),candidate,commit index,election timeout,fsync,heartbeat,invariant,learner,lease,no-op,partition,pre-vote,quorum:quorums?|majority|majorities,session';
 export const listLinkedTerms = (protocol: ProtocolName): string[] => `${SHARED},${protocolHelpOf({ protocol }).linkedTerms}`.split(',');
+
+/** The definitions of other terms, such as "promise", state a rule that an exercise asks the student to find. */
+const isLinkedInExercise = (term: string): boolean =>
+  [phrase('ballot'), 'slot', 'acceptor', 'chosen', 'commit index', 'invariant'].includes(term);
 
 /** Returns the first use of each term in `text`, in order. */
 function findTerms(text: string, protocol: ProtocolName): { readonly term: string; readonly start: number; readonly end: number }[] {
@@ -33,8 +37,9 @@ export function GlossaryText(props: {
   // The colored ranges refer to the converted text.
   const [text, linkedElsewhere] = [notate(props.text), notate(props.linkedElsewhere ?? '')];
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
+  const isExercise = useRunState((s) => s.frame?.config.rules?.isExercise);
   const skipped = findTerms(linkedElsewhere, protocol).map(({ term }) => term);
-  const uses = findTerms(text, protocol).filter(({ term }) => !skipped.includes(term));
+  const uses = findTerms(text, protocol).filter(({ term }) => !skipped.includes(term) && (!isExercise || isLinkedInExercise(term)));
   const ranges = findColoredRanges(props.text, props.colors ?? new Map());
   useEffect(() => hideDefinition, [text]);
   // A translator may replace a term's element by a copy, so the parent handles the events.
