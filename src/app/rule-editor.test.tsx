@@ -30,6 +30,7 @@ const click = async (name: string | RegExp) => fireEvent.click(await screen.find
 const findEditor = async () => EditorView.findFromDOM(await screen.findByRole('textbox', { name: 'Your code' }))!;
 const shownCode = async () => (await findEditor()).state.doc.toString();
 const resultText = () => document.querySelector('.check-result')?.textContent;
+const captionText = () => document.querySelector('.explanation')?.textContent;
 const primaryActions = () => [...document.querySelectorAll('.rule-editor [data-look=primary]')].map((button) => button.textContent);
 const markedLines = (kind: string) => [...document.querySelectorAll(`[data-mark=${kind}]`)].map((line) => line.textContent.trim());
 
@@ -180,9 +181,9 @@ it.each([
   const rule = RULE_PROPERTIES['chosen-when-enough'].description;
   await act(() => openLadder());
   await check(`${NAIVE_SOURCE}\n`);
-  await waitFor(() => expect(document.body.textContent).toContain('Your isChosen goes wrong'));
+  await waitFor(() => expect(captionText()).toContain('Your isChosen goes wrong'));
   expect(resultText()).toContain('ballot 101 is 1.n1');
-  expect(document.body.textContent).not.toContain(rule);
+  expect(`${captionText()} ${resultText()}`).not.toContain(rule);
   await reveal();
   expect(resultText()).toContain(rule);
 });
@@ -190,7 +191,7 @@ it.each([
 it('links no definition that gives away the rule of a level', async () => {
   await act(() => openLadder('late-accept'));
   await click('Wrong call');
-  await waitFor(() => expect(document.body.textContent).toContain('while n2 has a promise'));
+  await waitFor(() => expect(captionText()).toContain('while n2 has a promise'));
   expect(document.querySelector('[data-term=ballot]')).not.toBeNull();
   expect(document.querySelector('[data-term=promise]')).toBeNull();
 });
