@@ -118,7 +118,7 @@ function formatReport(title: string, search: PreparedExploration, result: Result
   const { firstSlot, condition } = search;
   const t = termsOf(search);
   const lines = [
-    `${title}: ${pluralize(search.nodes, 'node')}`,
+    `${title || 'Untitled run'}: ${pluralize(search.nodes, 'node')}`,
     `Messages arrive in any order, late or never${describeFaultBounds(result)}.`,
     '',
     `${describeSearchEnd(result)} ${pluralize(result.states, 'state')}, ${pluralize(result.tried, 'step')} tried.`,

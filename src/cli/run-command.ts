@@ -49,7 +49,7 @@ export async function runCommand({ files, seed, until, out, progress }: CommandO
     return traced;
   });
   printed.forEach(printStderr);
-  printStderr(`${title}: ${last?.event ?? 0} events, digest ${last === undefined ? 'none' : formatDigest(last.digest)}`);
+  printStderr(`${title || 'Untitled run'}: ${last?.event ?? 0} events, digest ${last === undefined ? 'none' : formatDigest(last.digest)}`);
   faults.notices.forEach(printStderr);
   if (missed !== null)
     printStderr(`${notate(formatViolationLine(missed))}\n${formatViolationCause(describeMissedViolation(choice.engine))}`);

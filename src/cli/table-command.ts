@@ -40,7 +40,7 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
   const { subject, reader, reading, notation: typed } = await readSubject(options);
   const [table, messages] = 'ballots' in subject ? [null, subject] : [subject, null];
   const protocol = table?.protocol ?? DEFAULT_PROTOCOL;
-  const { title } = termsOf({ protocol, oneValue: 'actors' in subject && !isLogSequence(subject) });
+  const { title } = termsOf({ protocol, oneValue: 'actors' in subject ? !isLogSequence(subject) : table === null });
   if (options.protocol !== null && options.protocol !== protocol)
     throw new UserFacingError(`${options.files[0]!} is for ${title}; expected --protocol ${protocol}, or no --protocol.`);
   setCurrentNotation(options.json ? {} : { ...typed, ...options.notation });

@@ -141,6 +141,10 @@ it('names the first line of a sequence diagram that breaks a rule, and the switc
   expect((await table(lines.join('\n').replace('pear', 'plum'))).code).toBe(0);
 });
 
+it('does not call rows of messages Multi-Paxos', async () => {
+  expect((await table('S1: p1 a1A\nS2: p1\nS3: -')).out).toMatch(/^Paxos/);
+});
+
 it('judges a Multi-Paxos diagram', { tags: ['slow'] }, async () => {
   const text = 'S1 -> S2, S3: Accept(5, pos=1, red)\nS1 -> S2, S3: Accept(5, pos=2, blue)';
   const { code, out } = await table(text);
