@@ -68,11 +68,11 @@ export const LOAD_CHECKS: Checks<'load' | 'follower-lag' | 'load-unchanged'> = {
     ensureEqual(setup.window, scene.isRaft ? config.window : Math.min(config.window, Math.max(alpha, window)), 'window');
   },
   'follower-lag'(claim, now) {
-    const { world } = now.eventOf(claim).previous;
-    const committed = Math.max(...world.nodes.map(({ node }) => node.commitIndex));
+    const scene = now.eventOf(claim).previous;
+    const committed = Math.max(...scene.world.nodes.map(({ node }) => node.commitIndex));
     ensureList(claim.nodes, 'nodes');
     for (const id of claim.nodes) {
-      const { status, node, disk } = world.node(id);
+      const { status, node, disk } = scene.node(id).sim;
       ensure(status === 'up', `n${id} is not up`);
       ensure(Math.max(disk.rows.length - disk.durable, committed - node.log.last()) > 16, `n${id} has no backlog`);
     }
