@@ -22,7 +22,7 @@ const SHARED_TERMS: Readonly<Record<string, string>> = {
   failover:
     'The replacement of a failed leader. A follower times out, wins an election, and completes the old leader’s unfinished entries.',
   'fault tolerance':
-    'How many nodes can fail while the cluster keeps working. With majority quorums, 2f + 1 nodes tolerate f crashes: one of three, or two of five. Clusters usually have an odd number of nodes, because an even number tolerates no more crashes than one node fewer.',
+    'How many nodes can fail while the cluster keeps working. With majority quorums, 2f + 1 nodes tolerate f crashes: one of three, or two of five. Clusters usually have an odd number of nodes, because an even number adds no tolerance: four nodes tolerate one crash, as three do.',
   follower: 'A node that stores the entries that the leader sends.',
   fsync:
     'The system call that flushes written data to disk. A crash can lose data that is not yet synced, so a node waits for the fsync before it acknowledges a write.',
@@ -73,7 +73,7 @@ const protocolTerms = perVocabulary((): Readonly<Record<ProtocolName, Readonly<R
     'Phase 1': `The exchange of Prepare and Promise. It stops lower ${phrase('ballots')}, and tells the proposer which values may already be chosen.`,
     'Phase 2': `The exchange of Accept and Accepted. The proposer must propose the value with the highest ${phrase('ballot')} that Phase 1 reported, and may use its own value only if there was none.`,
     Prepare: `The Phase 1 request, in which a candidate asks the nodes to promise its ${phrase('ballot')} and to report their ${phrase('votes')}.`,
-    promise: `A node’s commitment not to ${phrase('vote:verb')} ${phrase('in:ballot')} any lower ${phrase('ballot')}, in any slot. The Promise message also reports the node’s earlier ${phrase('votes')}.`,
+    promise: `An acceptor’s commitment not to ${phrase('vote:verb')} ${phrase('in:ballot')} any lower ${phrase('ballot')}, in any slot. The Promise message also reports its earlier ${phrase('votes')}.`,
     proposer:
       'The role that runs both phases to get a value chosen by the acceptors. In Multi-Paxos, candidates and the leader are the proposers.',
     slot: 'A position in the replicated log.',
@@ -82,14 +82,24 @@ const protocolTerms = perVocabulary((): Readonly<Record<ProtocolName, Readonly<R
     witness: `A node that stores ${phrase('votes')} but has no state machine. A witness counts toward a quorum but cannot lead.`,
   },
   raft: {
+    AppendEntries:
+      'The request by which the leader replicates entries. A follower rejects it if its term is outdated, or if the follower lacks the preceding entry (prevLogIndex and prevLogTerm). After such a mismatch, the leader retries from an earlier index, and the follower overwrites its conflicting entries.',
     committed:
       'An entry is committed when a majority has stored it on disk during the entry’s own term. All earlier entries are then committed too. A committed entry never changes.',
     index: 'A position in the replicated log. A Raft log has no gaps.',
     'joint consensus': 'A transitional configuration in which decisions need a majority of both the old and the new members.',
+    'leader completeness':
+      'The property that a leader has every entry that was committed in an earlier term. The election restriction ensures it: a node votes only for a candidate whose log is at least as up to date as its own.',
+    'log matching': 'The property that two logs with an entry of the same index and term are identical up to that entry.',
+    matchIndex: 'The highest index up to which the leader knows that a follower’s log matches its own.',
+    nextIndex: 'The index of the next entry that the leader will send to a follower. The leader lowers it after a log mismatch.',
     'no-op':
       'An entry that does nothing. A new leader appends a no-op, so that the entries of earlier terms are committed with it. Events and data exports abbreviate it as ∅.',
+    RequestVote: 'The request by which a candidate asks for votes. It has the candidate’s term, and the index and term of its last entry.',
     snapshot:
       'A copy of the state machine at an index. It replaces the log up to that index, and a follower that is far behind installs the leader’s snapshot.',
+    'split vote':
+      'An election in which several candidates share the votes, so that none has a majority. Randomized timeouts make another tie unlikely in the next term.',
     term: 'A numbered period that begins with an election. t3 is term 3. A term has at most one leader.',
     vote: 'A node’s support for one candidate in one term. The candidate’s log must be at least as up to date as the voter’s.',
   },

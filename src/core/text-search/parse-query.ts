@@ -14,7 +14,11 @@ const LONGER_WORD_WEIGHT = 0.3;
 const MIN_COMPLETED_LENGTH = 3;
 const MIN_ABBREVIATION_LENGTH = 4;
 
-export interface WeightedPhrase {
+/** The texts spell out a count, as in "five nodes". Their digits are labels, as in "slot 5". */
+const COUNT_WORDS = new Map(Object.entries({ 2: 'two', 3: 'three', 4: 'four', 5: 'five' }));
+const NUMBERED_NOUNS: ReadonlySet<string> = new Set(['phase', 'slot', 'index', 'term', 'ballot', 'figure', 'level', 'chapter', 'step']);
+
+interface WeightedPhrase {
   readonly stems: readonly string[];
   readonly weight: number;
 }
@@ -44,7 +48,10 @@ export function parseQuery(query: string, vocabulary: Vocabulary): ParsedQuery {
   // A short word is the start of many unrelated ones, so it is completed only at the end, where the user may still be typing.
   const canComplete = (word: string): boolean => word === typed.at(-1) || (word.length >= MIN_ABBREVIATION_LENGTH && !vocabulary.has(word));
   const isKnown = (word: string): boolean => vocabulary.has(word) || (canComplete(word) && vocabulary.complete(word).length > 0);
-  const words = typed.map((word) => (isKnown(word) ? word : (vocabulary.correct(word) ?? word))).filter((word) => !STOP_WORDS.has(word));
+  const words = typed
+    .map(spellOutCount)
+    .map((word) => (isKnown(word) ? word : (vocabulary.correct(word) ?? word)))
+    .filter((word) => !STOP_WORDS.has(word));
   const stems = words.map(stemWord);
   const clauses = words.map((word, i) => [
     { stems: [stems[i]!], weight: 1 },
@@ -52,6 +59,11 @@ export function parseQuery(query: string, vocabulary: Vocabulary): ParsedQuery {
     ...(canComplete(word) ? listCompletions(word, vocabulary) : []),
   ]);
   return { stems, clauses, unknownWords: words.filter((word) => !isKnown(word)) };
+}
+
+function spellOutCount(word: string, position: number, words: readonly string[]): string {
+  const isBallot = /^n\d$/.test(words[position + 1] ?? '');
+  return isBallot || NUMBERED_NOUNS.has(words[position - 1] ?? '') ? word : (COUNT_WORDS.get(word) ?? word);
 }
 
 /** Lists the synonyms of each known phrase that includes the stem at `position`. */

@@ -24,6 +24,13 @@ describe('SearchIndex', () => {
     expect(search(query, 'A lease', 'A checkpoint')).toEqual(['A checkpoint']);
   });
 
+  it('tells a count from a numbered item', () => {
+    expect(['5 nodes', 'slot 5'].map((query) => search(query, 'Nodes in slot 5', 'Five nodes')[0])).toEqual([
+      'Five nodes',
+      'Nodes in slot 5',
+    ]);
+  });
+
   it('lists an item once, with its best passage', () => {
     const index = new SearchIndex([{ title: 'Reads', passages: [{ title: 'A lease' }, { title: 'A lease expires' }] }]);
     expect(index.search('expired leases').hits).toMatchObject([{ itemIndex: 0, passageIndex: 1 }]);

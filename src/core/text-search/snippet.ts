@@ -9,18 +9,22 @@ interface TextSegment {
   readonly isMatch: boolean;
 }
 
+/** A description is written to stand alone, which an excerpt is not. */
+const DESCRIPTION_BOOST = 1.5;
 const MAX_WHOLE_PARAGRAPH_LENGTH = 260;
 /** A shorter sentence is shown together with the next one. */
 const MIN_EXCERPT_LENGTH = 110;
 
-/** Returns the description, unless an excerpt of the details matches the query better. */
+/** Returns the description, unless an excerpt of the details matches the query much better. */
 export function selectSnippet({ description = '', details = '' }: SearchDocument, stemScores: StemScores): string {
   const candidates = [description, ...details.split('\n').flatMap(listExcerpts)].filter((text) => text !== '');
   const scoreOf = (text: string): number => {
     const stems = toStems(text);
     return [...stemScores].reduce((sum, [stem, score]) => sum + (stems.includes(stem) ? score : 0), 0);
   };
-  return sortByScore(candidates.map((text) => ({ text, score: scoreOf(text) })))[0]?.text ?? '';
+  return (
+    sortByScore(candidates.map((text) => ({ text, score: scoreOf(text) * (text === description ? DESCRIPTION_BOOST : 1) })))[0]?.text ?? ''
+  );
 }
 
 function listExcerpts(paragraph: string): readonly string[] {
