@@ -15,7 +15,7 @@ export const makeWorld = (scenario = ''): World => new LiveWorld(scenario);
 export const loadRuleSandbox = (): Promise<void> => loadSandbox();
 
 /**
- * Tries the functions of rule code on small inputs, in the sandbox, as `synod test` does.
+ * Tries the functions of rule code on small inputs and on inputs from seeded runs, in the sandbox, as `synod test` does.
  * @returns A promise that is rejected if the source does not compile or defines no rule.
  */
 export const testRules = (source: string): Promise<RuleReport> => loadAndCheckRules(source);

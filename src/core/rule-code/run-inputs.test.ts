@@ -33,8 +33,8 @@ const SITUATIONS = [
   ...(['isElected', 'isChosen'] as const).flatMap((name) => [
     situation(name, 'a separate proposer in round 1', (ballot, _, size) => roundOf(ballot) === 1 && ownerOf(ballot) > size),
     situation(name, 'another acceptor than n1 in round 1', (ballot, _, size) => ballot > 101 && ballot <= 100 + size),
-    situation(name, 'the lowest ballot', (ballot) => ballot === 101),
-    situation(name, 'a later ballot of n1', (ballot) => isHigh(ballot) && ownerOf(ballot) === 1),
+    situation(name, 'the lowest ballot', (...[ballot]) => ballot === 101),
+    situation(name, 'a later ballot of n1', (...[ballot]) => isHigh(ballot) && ownerOf(ballot) === 1),
     situation(
       name,
       'duplicates that look like a majority',

@@ -4,6 +4,7 @@ import { deserializeSimState, serializeSimState } from '../../core/history/snaps
 import { advanceTimeline, makeTestTimeline } from '../../core/history/testing.ts';
 import { REFERENCE_SOURCE } from '../../core/rule-code/reference.ts';
 import { RULE_CASES } from '../../core/rule-code/testdata/cases.ts';
+import { VOTE_KEEPS_FIRST_BALLOT } from '../../core/rule-code/testdata/edits.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { withRuleCode } from '../../core/scenario/rule-code.ts';
 import { configuredQuorumSize, DEFAULT_CONFIG, makeAnyWorld, parseWorldConfig, type SimulationInput } from '../../core/sim/index.ts';
@@ -80,4 +81,26 @@ it.each([
   );
   const findViolation = (source: string) => unwrapOrReject(loadAndSetUpScenario(withRuleCode(scenario, source))).violation?.invariant;
   expect([RULE_CASES[name], REFERENCE_SOURCE].map(findViolation)).toEqual(['I3', undefined]);
+});
+
+it.each([
+  ['I2', VOTE_KEEPS_FIRST_BALLOT, /^n1 has stored a vote that differs from the Accept/],
+  ['I4', 'function onAccept() { fsync(); accepted(); }', /^n1 crashed, and its disk lacks a /],
+])('%s does not presume that an acceptor stores what it is asked to', (invariant, source, says) => {
+  const scenario = `cluster 3 exact one-value=yes
+go on
+propose n1 tea to n1 n2
+run 25ms
+send Accept n1 to n1
+run 25ms
+crash n1
+restart n1
+propose n3 coffee ballot 2 to n2 n3
+run 25ms
+send Accept n3 to n1
+run 25ms`;
+  expect(unwrapOrReject(loadAndSetUpScenario(withRuleCode(scenario, source))).violation).toMatchObject({
+    invariant,
+    says: expect.stringMatching(says),
+  });
 });

@@ -23,6 +23,7 @@ export const MORE_MISTAKES: Readonly<Record<string, readonly [source: string, ..
   'compares only rounds in Prepare': [edit('onPrepare', 'm.ballot < node.promised', 'm.ballot + 50 < node.promised'), 'prepare-keeps-promise'],
   'forgets the promise': [edit('onPrepare', RAISE, ''), 'prepare-records-promise'],
   'reports only the last vote': [edit('onPrepare', 'node.votes', 'node.votes.slice(-1)'), 'prepare-reports-votes'],
+  'reports only recent votes': [edit('onPrepare', 'node.votes', 'node.votes.filter((v) => m.ballot - v.ballot < 1000)'), 'prepare-reports-votes'],
   'reports no no-ops': [edit('onPrepare', 'node.votes', 'node.votes.filter((v) => v.value !== NOOP)'), 'prepare-reports-votes'],
   'reports each value once': [edit('onPrepare', 'node.votes', '[...new Map(node.votes.map((v) => [v.value, v])).values()]'), 'prepare-reports-votes'],
   'reports votes with the new ballot': [edit('onPrepare', 'node.votes', 'node.votes.map((v) => ({ ...v, ballot: m.ballot }))'), 'prepare-reports-votes'],

@@ -31,6 +31,7 @@ it.each(LEVELS)('$id shows the call of its run and the harm, but not the rule', 
   const check = await checkLevel(id);
   expect(check.reported).toMatchObject({ property, inRun: {} });
   expect(notate(check.harm!.text)).toBe(OTHER_HARMS[id] ?? MISSED_WRITE);
+  expect(check.consequence).toBe(id === 'node-down' ? 'stall' : 'wrong-data');
   expect(listTexts(check)).not.toContain(RULE_PROPERTIES[property!].description);
 });
 

@@ -10,7 +10,7 @@ import { vocabularyOf } from '../../../core/steps/render-step.ts';
 import type { Step, StepPosition } from '../../../core/view/board/step.ts';
 import { listDemonstrationSteps } from './demonstration/demonstrate.ts';
 import type { LevelProblem } from './ladder/level.ts';
-import { findHarm, type JudgedRun, type RunHarm } from './run-harm.ts';
+import { findConsequence, findHarm, type JudgedRun, type RunConsequence, type RunHarm } from './run-harm.ts';
 
 /** The call that the result of Check shows. */
 export interface ReportedCall {
@@ -29,6 +29,8 @@ export interface RunEvidence {
   readonly reported: ReportedCall | null;
   /** Null unless a step of the run shows harm. */
   readonly harm: RunHarm | null;
+  /** Null unless the run fails. */
+  readonly consequence: RunConsequence | null;
 }
 
 interface CheckedSource {
@@ -38,16 +40,17 @@ interface CheckedSource {
 
 /** The sandbox must be loaded. */
 export function findRunEvidence({ problems, run }: CheckedSource): RunEvidence {
-  if (run === null || problems.length === 0) return { ...chooseCall(problems, []), harm: null };
+  if (run === null || problems.length === 0) return { ...chooseCall(problems, []), harm: null, consequence: null };
   const parsed = parseScenario(run.scenario);
   assert(parsed.ok, 'the scenario of a check is valid', { parsed });
   const { config } = parsed.value;
   const steps = listDemonstrationSteps(run);
   const wrongCalls = steps.flatMap((step) => toReportedCall(step, config.rules!.source) ?? []);
-  return { ...chooseCall(problems, wrongCalls), harm: findHarm(run, steps, vocabularyOf(config)) };
+  const t = vocabularyOf(config);
+  return { ...chooseCall(problems, wrongCalls), harm: findHarm(run, steps, t), consequence: findConsequence(run, steps, t) };
 }
 
-function chooseCall(problems: readonly LevelProblem[], wrongCalls: readonly ReportedCall[]): Omit<RunEvidence, 'harm'> {
+function chooseCall(problems: readonly LevelProblem[], wrongCalls: readonly ReportedCall[]): Omit<RunEvidence, 'harm' | 'consequence'> {
   const [first] = problems;
   if (first === undefined || first.kind === 'failure' || first.kind === 'missing-function') return { problems, reported: null };
   for (const problem of problems) {

@@ -5,7 +5,7 @@ import type { Vocabulary } from '../../../core/claims/parts.ts';
 import { renderStep } from '../../../core/steps/render-step.ts';
 import { BLOCK_EVENTS } from '../../../core/steps/step-detector.ts';
 import type { Step, StepContent, StepPosition } from '../../../core/view/board/step.ts';
-import { listDemonstrationSteps } from './demonstration/demonstrate.ts';
+import { HARMFUL_INVARIANTS, listDemonstrationSteps } from './demonstration/demonstrate.ts';
 import type { LevelOutcome } from './ladder/level.ts';
 
 export interface RunHarm {
@@ -28,6 +28,19 @@ export function findHarm({ scenario, outcome }: JudgedRun, steps: readonly Step[
   const findStall = (among: readonly Step[]): RunHarm | null => findLast(among, (step) => describeStall(step, t));
   // A level's scenario can end before any timer shows that the run is stuck.
   return findStall(steps) ?? findStall(listDemonstrationSteps({ scenario, endEvent: BLOCK_EVENTS }).slice(-1));
+}
+
+/** `invariant`: the run violates an invariant, but no node or client has wrong data yet. */
+export type RunConsequence = 'wrong-data' | 'invariant' | 'stall';
+
+export function findConsequence({ outcome }: JudgedRun, steps: readonly Step[], t: Vocabulary): RunConsequence | null {
+  if (outcome !== 'violation') return outcome === 'stall' ? 'stall' : null;
+  const isConflict = (claim: Claim): boolean =>
+    claim.kind === 'conflicting-choice' ||
+    (claim.kind === 'decisions-known' && claim.decisions.length > 1) ||
+    (claim.kind === 'not-first-chosen' && claim.first !== null) ||
+    (claim.kind === 'violation' && HARMFUL_INVARIANTS.has(claim.violation.invariant));
+  return steps.some((step) => describeWrongResult(step, t) !== null || step.claims.some(isConflict)) ? 'wrong-data' : 'invariant';
 }
 
 function findLast(steps: readonly Step[], describe: (step: Step) => string | null): RunHarm | null {

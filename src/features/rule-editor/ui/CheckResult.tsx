@@ -2,12 +2,12 @@
 import { useEffect, useRef, type PropsWithChildren } from 'react';
 import { formatInteger, formatWordList, verbatim } from '../../../base/index.ts';
 import type { RuleFailure } from '../../../consensus/rule-code.ts';
-import type { RuleFinding } from '../../../core/rule-code/check-rules.ts';
 import { formatCall } from '../../../core/rule-code/format-call.ts';
-import { RULE_PROPERTIES, describeProperty } from '../../../core/rule-code/properties.ts';
+import { describeProperty } from '../../../core/rule-code/properties.ts';
 import { reveal } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import type { DraftCheck } from '../job/check-draft.ts';
+import { titleOfFinding } from '../model/finding-title.ts';
 import type { Level } from '../model/ladder/level.ts';
 import { findLevel } from '../model/ladder/levels.ts';
 import type { ReportedCall } from '../model/run-evidence.ts';
@@ -84,13 +84,9 @@ function Verdict({ check, level }: VerdictProps) {
     case 'regression':
       return <Mistake title={`Your code fails the earlier level “${findLevel(problem.levelId)!.title}”.`} check={check} />;
     case 'finding':
-      return <Mistake title={titleOfFinding(problem.finding, check)} check={check} />;
+      if (check.levelOutcome?.kind === 'success') return <Mistake title="The scenario succeeds, but another case fails." check={check} />;
+      return <Mistake title={titleOfFinding(problem.finding.property, check)} check={check} />;
   }
-}
-
-function titleOfFinding({ property }: RuleFinding, check: DraftCheck): string {
-  if (check.levelOutcome?.kind === 'success') return 'The scenario succeeds, but another case fails.';
-  return RULE_PROPERTIES[property].kind === 'safety' ? 'Unsafe.' : 'Can stall.';
 }
 
 function NothingFound({ check: { coverage }, level }: VerdictProps) {
@@ -99,7 +95,12 @@ function NothingFound({ check: { coverage }, level }: VerdictProps) {
   if (functions.length === 0)
     return <Summary title="Nothing to check." text="The code replaces no rule. Press Ctrl+Space on an empty line to add a function." />;
   const names = functions.length > 3 ? `${functions.length} functions` : formatWordList(functions.map((name) => `\`${name}\``));
-  return <Summary title="Nothing found." text={`Check tried ${names} on ${formatInteger(calls)} small inputs. This is not a proof.`} />;
+  return (
+    <Summary
+      title="Nothing found."
+      text={`Check tried ${names} on ${formatInteger(calls)} inputs, some from runs with faults. This is not a proof.`}
+    />
+  );
 }
 
 function Failure({ failure: { line, message, input } }: { readonly failure: RuleFailure }) {

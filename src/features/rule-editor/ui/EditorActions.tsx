@@ -28,7 +28,7 @@ export function EditorActions({ document, source }: { readonly document: EditorD
     <div className="rule-editor-actions">
       <Button
         variant={next === null ? 'primary' : 'plain'}
-        tooltip="Try your code on small inputs (Ctrl+Enter)."
+        tooltip="Try your code on many inputs (Ctrl+Enter)."
         aria-keyshortcuts="Control+Enter Meta+Enter"
         aria-busy={isChecking}
         onClick={() => void runCheck({ opensLevel: isChecking && isIntroducing })}

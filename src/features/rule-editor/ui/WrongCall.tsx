@@ -1,15 +1,13 @@
 // The call that the result of Check reports, as the code saw it and as the board shows it.
 import { verbatim } from '../../../base/index.ts';
 import { formatCall, formatResult } from '../../../core/rule-code/format-call.ts';
-import type { RulePropertyId } from '../../../core/rule-code/properties.ts';
+import { SYNC_PROPERTIES } from '../../../core/rule-code/properties.ts';
 import { describeCallLegend } from '../model/call-legend.ts';
 import type { ReportedCall } from '../model/run-evidence.ts';
 import { CodeText } from './CodeText.tsx';
 
-/** In any other finding, a missing fsync() would look like the cause. */
-const SYNC_PROPERTIES: readonly RulePropertyId[] = ['prepare-waits-for-fsync', 'accept-waits-for-fsync'];
-
 export function WrongCall({ reported: { call, property, inRun } }: { readonly reported: ReportedCall }) {
+  // In any other finding, a missing fsync() would look like the cause.
   const result = formatResult(call, { mentionsSync: SYNC_PROPERTIES.includes(property) });
   const legend = inRun && describeCallLegend(call, inRun.entriesByValue);
   return (

@@ -50,7 +50,7 @@ const MAX_SCRIPTS = { safety: 60, progress: 10 };
 const MAX_COMPARED_RUNS = 8;
 
 /** Two entries are chosen, a node applies a wrong entry, replicas differ, a command runs twice or never, or a reply is wrong. */
-const HARMFUL_INVARIANTS: ReadonlySet<string> = new Set(['I1', 'I6', 'I7', 'I8', 'I9', 'I10']);
+export const HARMFUL_INVARIANTS: ReadonlySet<string> = new Set(['I1', 'I6', 'I7', 'I8', 'I9', 'I10']);
 
 /** Some mistakes matter only with a log, or only for one value, so the other mode is the fallback. The sandbox must be loaded. */
 export function demonstrateFinding(
@@ -157,7 +157,8 @@ function runReference(script: Script): Trial | null {
 }
 
 function printScenario(script: Script, source: string, { property }: RuleFinding): string {
-  const { functionName } = RULE_PROPERTIES[property];
+  const { functionName, isSynodSpecific } = RULE_PROPERTIES[property];
+  const title = `A ${isSynodSpecific ? 'textbook rule' : 'mistake'} in ${functionName}`;
   const description = describeProperty(property, script.oneValue);
-  return withRuleCode(`title A mistake in ${functionName}\nabout ${description}\n${printScript(script)}`, source, [property]);
+  return withRuleCode(`title ${title}\nabout ${description}\n${printScript(script)}`, source, [property]);
 }

@@ -24,7 +24,7 @@ import {
 import { nameEntry, nameOperation } from '../../../../core/claims/entry-names.ts';
 import type { RequestAnswer, RuleCodeClaims } from '../../../../core/claims/rule-code-claims.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
-import { describeProperty } from '../../../../core/rule-code/properties.ts';
+import { describeProperty, RULE_PROPERTIES, type RulePropertyId } from '../../../../core/rule-code/properties.ts';
 import { describeCall, inSlot, namePromise, nameProposal, nameVotes } from '../../presentation/describe-call.ts';
 import {
   describeBallotEnd,
@@ -70,6 +70,9 @@ function describeAnswers({ ballot, proposal, answers }: RuleCodeClaims['request-
   }
 }
 
+const verdictOn = (property: RulePropertyId): string =>
+  RULE_PROPERTIES[property].isSynodSpecific ? 'follows a textbook rule' : 'goes wrong';
+
 const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
   'uses-code'({ functions }) {
     if (functions.length === 0) return { text: 'Your code defines no rule, so the built-in rules apply.' };
@@ -87,15 +90,15 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
     const rule = omitsRule ? [] : [describeProperty(property, oneValue)];
     const { input, action } = describeCall({ ...claim, oneValue });
     return {
-      label: 'Mistake',
-      text: [`Your ${call.name} goes wrong at n${node}: it ${action}.`, `It was given ${input}.`, ...rule],
+      label: RULE_PROPERTIES[property].isSynodSpecific ? 'Textbook rule' : 'Mistake',
+      text: [`Your ${call.name} ${verdictOn(property)} at n${node}: it ${action}.`, `It was given ${input}.`, ...rule],
       nodes: [node],
       slots: slot === null ? [] : [slot],
-      captions: { [node]: 'goes wrong' },
+      captions: { [node]: RULE_PROPERTIES[property].isSynodSpecific ? 'does not accept' : 'goes wrong' },
     };
   },
   'rule-broken-again': (claim, { oneValue = false }) => ({
-    text: `Your ${claim.call.name} goes wrong again at n${claim.node}: it ${describeCall({ ...claim, oneValue }).action}.`,
+    text: `Your ${claim.call.name} ${verdictOn(claim.property)} again at n${claim.node}: it ${describeCall({ ...claim, oneValue }).action}.`,
   }),
   'code-failed': ({ failure: { message, line, input } }) => ({
     label: 'Error',
