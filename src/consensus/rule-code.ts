@@ -128,6 +128,8 @@ export class RuleCodeError extends Error {
 
 /** A likely mistake that does not prevent the code from running, such as a misspelled function name. */
 export interface RuleWarning {
+  /** Marks the warning that says where console output appears. */
+  readonly isAboutConsole?: true;
   readonly message: string;
   readonly line: number;
 }

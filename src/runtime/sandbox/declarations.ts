@@ -49,6 +49,7 @@ export function findDeclarations(source: ParsedSource): Declarations {
     warnings.push({
       line: source.lineAt(log.start),
       message: 'Console output appears only below a call that fails. To see it for any other call, throw an error after you print.',
+      isAboutConsole: true,
     });
   for (const node of source.nodes) {
     const name = definedFunctionName(node);

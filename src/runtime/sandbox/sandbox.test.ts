@@ -100,7 +100,7 @@ describe('a source', () => {
     ['function restore() {}\nfunction restore() {}', 'defined again in line 2'],
     ['console.log(1)', 'below a call that fails'],
   ])('gets a warning: %j', (source, text) => {
-    expect(compileRules(source).warnings).toEqual([{ line: 1, message: expect.stringContaining(text) }]);
+    expect(compileRules(source).warnings).toMatchObject([{ line: 1, message: expect.stringContaining(text) }]);
   });
 });
 

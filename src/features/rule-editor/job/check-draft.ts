@@ -45,7 +45,10 @@ export async function checkDraft({ source, levelId, oneValue }: DraftCheckReques
   await loadRuleSandbox();
   const verdict = levelId === null ? checkAllProperties(source, oneValue) : withholdRule(checkLevel(source, levelId));
   const evidence = findRunEvidence(verdict);
-  return { ...verdict, ...evidence, inspection: inspectShownCall(source, evidence) };
+  const inspection = inspectShownCall(source, evidence);
+  const showsOutput = inspection !== null && inspection.printed.length > 0;
+  const warnings = verdict.warnings.filter(({ isAboutConsole }) => !(isAboutConsole && showsOutput));
+  return { ...verdict, ...evidence, inspection, warnings };
 }
 
 function inspectShownCall(draft: string, { problems: [problem], reported }: RunEvidence): CallInspection | null {

@@ -19,7 +19,9 @@ export function ConsoleOutput({ inspection }: InspectionProps) {
   return (
     <figure className="check-call check-console">
       <figcaption>Console output of this call</figcaption>
-      <pre translate="no">{verbatim(listConsoleLines(inspection).join('\n'))}</pre>
+      <pre translate="no" tabIndex={0} role="group" aria-label="Console output">
+        {verbatim(listConsoleLines(inspection).join('\n'))}
+      </pre>
     </figure>
   );
 }
