@@ -43,7 +43,7 @@ describe('SearchIndex', () => {
       const segments = highlightMatches(query, index.search(query).hits[0]?.stemScores ?? new Map());
       expect(segments.map(({ text }) => text).join('')).toBe(query);
     });
-    fc.assert(property, { seed: 1 });
+    fc.assert(property);
   });
 
   it('ignores accents, hyphens, plurals and filler words', () => {
