@@ -117,7 +117,9 @@ describe.each(EARLIER)('released texts of engine %i', { tags: ['slow'] }, (engin
     for (const source of filesOf(engine, '.txt')) {
       const text = BUILT_IN_ENGINES.includes(engine) ? insertEngineDirective(source.text, engine) : source.text;
       const { course } = (await loadTraceOperations({ ...source, engine })).walk({ ...source, text });
-      expect(unwrapOrReject(await chooseEngine([insertEngineDirective(source.text, engine)])).runs[0]!.course, source.name).toEqual(course);
+      expect(unwrapOrReject(await chooseEngine([insertEngineDirective(source.text, engine)])).runs[0]!.flattenedRun, source.name).toEqual(
+        course,
+      );
     }
   });
 

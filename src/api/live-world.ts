@@ -183,7 +183,7 @@ function executeBlocks(interpreter: ScenarioInterpreter, blocks: readonly Scenar
   let failure: string | null = null;
   for (const block of blocks) failure ??= runScenarioBlock(interpreter, block);
   interpreter.setEventRecording(false);
-  return { printed: interpreter.take().join('\n'), failure };
+  return { printed: interpreter.takeOutput().join('\n'), failure };
 }
 
 function unwrap<T>(read: Result<T>): T {

@@ -49,7 +49,7 @@ it.each([
   ['stays paused if it is dismissed', false],
 ])('pauses for a menu, and %s', async (_, isChosenInMenu) => {
   await act(startPlayback);
-  act(() => openMenu({ items: [], align: 'start', at: { left: 0, top: 0, width: 0, height: 0 }, from: null }));
+  act(() => openMenu({ items: [], align: 'start', anchorRect: { left: 0, top: 0, width: 0, height: 0 }, opener: null }));
   await expectPlaying(false);
   act(closeMenu);
   if (!isChosenInMenu) fireEvent.pointerDown(document.body);

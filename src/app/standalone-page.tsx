@@ -89,7 +89,8 @@ function showNotesIfPresent(): void {
 /** Makes the browser confirm before closing a page with unsaved changes. */
 function warnOnUnsavedChanges(): void {
   window.addEventListener('beforeunload', (unloadEvent) => {
-    if (describeUnsavedChanges(useRunState.getState().run, useReplaceRunPrompt.getState().saved) !== '') unloadEvent.preventDefault();
+    if (describeUnsavedChanges(useRunState.getState().run, useReplaceRunPrompt.getState().savedFingerprint) !== '')
+      unloadEvent.preventDefault();
   });
 }
 

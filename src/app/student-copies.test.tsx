@@ -46,7 +46,7 @@ const LECTURE = makeMarkedLecture();
 
 const click = async (name: string | RegExp, role = 'button'): Promise<boolean> => fireEvent.click(await screen.findByRole(role, { name }));
 const markersOf = async (file: File): Promise<string[]> => findMarkers(new Uint8Array(await file.arrayBuffer()));
-const isSaved = (): boolean => describeUnsavedChanges(useRunState.getState().run, useReplaceRunPrompt.getState().saved) === '';
+const isSaved = (): boolean => describeUnsavedChanges(useRunState.getState().run, useReplaceRunPrompt.getState().savedFingerprint) === '';
 const lastNotice = (): string | undefined => useRunState.getState().notices.at(-1)?.text;
 
 async function takeOutput(): Promise<File> {
@@ -75,7 +75,7 @@ beforeAll(async () => {
   vi.spyOn(navigator.clipboard, 'writeText').mockImplementation((text) => Promise.resolve(void outputs.push(new File([text], 'link'))));
   serveJobsInProcess(WORKER_JOB_LOADERS);
   // PDF and PNG are drawn from the same shapes as SVG and TikZ.
-  updateExportOptions({ slidesAs: 'svg', figureAs: 'tikz', videoAs: 'gif', fps: { gif: 2, mp4: 2, webm: 2 } });
+  updateExportOptions({ slidesFormat: 'svg', figureFormat: 'tikz', videoFormat: 'gif', fps: { gif: 2, mp4: 2, webm: 2 } });
   await renderPage('cluster 3');
   vi.stubGlobal('fetch', () => Promise.resolve(new Response(readFileSync('tools/build/standalone/template.html', 'utf8'))));
   await act(() => engine.request('open-trace', { name: 'lecture', text: LECTURE }));
@@ -86,7 +86,7 @@ beforeEach(() =>
     closeDialog();
     useLinkDialog.setState({ link: null });
     useRunState.setState({ notices: [] });
-    useReplaceRunPrompt.setState({ saved: '' });
+    useReplaceRunPrompt.setState({ savedFingerprint: '' });
   }),
 );
 afterAll(closePage);

@@ -59,7 +59,7 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
   await modules.initContentStore();
   const listener: EngineListener = {
     onMessage: (message) => void (message.type === 'run' && useRunState.setState({ run: message.run })),
-    state: () => undefined,
+    onStateChange: () => undefined,
   };
   await engine.begin(makeWorker, listener, () => ({ fallback: WORLD, powerFailure: false, home: '/', ...start }));
   await engine.request('digest');

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { MAX_SCENARIO_CHARACTERS } from '../base/index.ts';
 import { looksLikeScenario } from '../core/syntax/detect-format.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
-import { describeWrongKind, HISTORY_INVOCATION } from '../runtime/files/file-kinds.ts';
+import { describeWrongKind, HISTORY_INVOCATION_PATTERN } from '../runtime/files/file-kinds.ts';
 import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
 import type { HistoryValue } from './check/history/edn-values.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
@@ -104,7 +104,12 @@ function rejectLongHistory(path: string): void {
   if (path === '-' || statSync(path).size < MIN_COUNTED_BYTES) return;
   let operations = 0;
   for (const line of readInputLines(path))
-    if (HISTORY_INVOCATION.test(line) && !line.includes('nemesis') && !isIgnorableLine(line) && ++operations > MAX_HISTORY_FILE_OPERATIONS)
+    if (
+      HISTORY_INVOCATION_PATTERN.test(line) &&
+      !line.includes('nemesis') &&
+      !isIgnorableLine(line) &&
+      ++operations > MAX_HISTORY_FILE_OPERATIONS
+    )
       throw new UserFacingError(`${path}: ${HISTORY_LIMIT_ERROR}.`);
 }
 

@@ -11,14 +11,14 @@ import { LEGACY_ENCODING_NAMES } from '../features/homework/gradebook/legacy-enc
 import { termsOf } from '../core/sim/protocol-catalog.ts';
 import { parseRangeOption, throwInvalidValue, UsageError, type ParsedOption } from './arguments.ts';
 import {
-  choice,
-  count,
+  choiceOption,
+  countOption,
   durationOption,
-  flag,
-  integer,
+  flagOption,
+  integerOption,
   option,
   repeatable,
-  text,
+  textOption,
   withDefault,
   type Option,
   type OptionTable,
@@ -67,22 +67,22 @@ export const CLI_EXPORT_FORMATS = [
 export const CLI_EXPORT_FORMAT_IDS = CLI_EXPORT_FORMATS.map(({ id }) => id);
 
 // Options that several commands take.
-const branch = text('B', 'name', 'the branch, by name or number (default: the current branch)');
-const paper = withDefault('a4', choice('P', ['a4', 'letter'], 'the paper size of pdf and latex: a4 or letter'));
-const out = text('FILE', 'file', 'write the output to FILE (default, or -: standard output)');
+const branch = textOption('B', 'name', 'the branch, by name or number (default: the current branch)');
+const paper = withDefault('a4', choiceOption('P', ['a4', 'letter'], 'the paper size of pdf and latex: a4 or letter'));
+const out = textOption('FILE', 'file', 'write the output to FILE (default, or -: standard output)');
 const notation = option('LINE', parseNotationOption, 'the course’s notation, such as "names=S1 ballots=2.5" (docs/reference/notation.md)');
-const progress = flag('report progress on standard error even if it is not a terminal');
+const progress = flagOption('report progress on standard error even if it is not a terminal');
 
 export const FIGURE_OPTIONS = {
-  figure: withDefault('log', choice('VIEW', BOARD_VIEWS, `the content of a figure: ${BOARD_VIEWS.join(', ')}`)),
-  question: flag('leave the answers out of a figure: the global view and the marks on chosen entries'),
-  title: flag('print the run’s title above a figure'),
-  caption: flag('print an explanation below a figure'),
+  figure: withDefault('log', choiceOption('VIEW', BOARD_VIEWS, `the content of a figure: ${BOARD_VIEWS.join(', ')}`)),
+  question: flagOption('leave the answers out of a figure: the global view and the marks on chosen entries'),
+  title: flagOption('print the run’s title above a figure'),
+  caption: flagOption('print an explanation below a figure'),
   logSlots: option('R', parseSlotRange, 'the slots of a figure’s log, such as 5..12'),
 };
 
 const faultBound = (fault: ModelCheckerFault): Option<number | null> => ({
-  ...integer(''),
+  ...integerOption(''),
   get description(): string {
     return `up to N times: ${MODEL_CHECKER_FAULT_LABELS[fault].describe(termsOf())}`;
   },
@@ -99,10 +99,10 @@ export const BOUND_OPTIONS = {
   copies: faultBound('copies'),
   timers: faultBound('timers'),
   waits: faultBound('waits'),
-  slots: integer(
+  slots: integerOption(
     'end an execution when it uses a slot above N (default: the last slot in use, plus the slots that elections and membership changes need, raised if it may hide an answer)',
   ),
-  states: integer(`stop after N states (default: ${DEFAULT_STATE_LIMIT})`),
+  states: integerOption(`stop after N states (default: ${DEFAULT_STATE_LIMIT})`),
 };
 
 const grade = (description: string): Option<number | null> =>
@@ -110,19 +110,23 @@ const grade = (description: string): Option<number | null> =>
 
 /** The options that apply only when `synod grade` fills in a gradebook. */
 export const FILL_OPTIONS = {
-  column: text('H', 'header', 'the header of the gradebook column to fill in, or new (default: the column named like the assignment)'),
-  feedbackColumn: text('H', 'header', 'the header of the gradebook column for the comments, or none'),
+  column: textOption(
+    'H',
+    'header',
+    'the header of the gradebook column to fill in, or new (default: the column named like the assignment)',
+  ),
+  feedbackColumn: textOption('H', 'header', 'the header of the gradebook column for the comments, or none'),
   maxGrade: grade(
     'the grade for full points, if the gradebook does not state it (default: unscaled points, or 100 in a new Moodle column)',
   ),
   scaleTo: grade('a grade for full points that is below the maximum in the gradebook'),
-  decimal: choice(
+  decimal: choiceOption(
     'D',
     ['point', 'comma'],
     'write grades with a decimal point or comma (default: as in the gradebook; a new Moodle column always gets a point)',
   ),
-  locked: text('W', 'text', 'the word in a Moodle worksheet that says that a grade cannot be changed, or none'),
-  replace: flag('replace grades and feedback that the gradebook already has'),
+  locked: textOption('W', 'text', 'the word in a Moodle worksheet that says that a grade cannot be changed, or none'),
+  replace: flagOption('replace grades and feedback that the gradebook already has'),
 };
 
 export const COMMANDS = {
@@ -132,9 +136,9 @@ export const COMMANDS = {
     examples: ['--port 8080 --no-open'],
     fileCount: [0, 0],
     options: {
-      port: integer(`the port to listen on (default: ${DEFAULT_PORT}, or any free port if ${DEFAULT_PORT} is in use)`, 65_535),
-      noOpen: flag('do not open a browser'),
-      site: text('FOLDER', 'folder', 'serve a folder that the command site has written'),
+      port: integerOption(`the port to listen on (default: ${DEFAULT_PORT}, or any free port if ${DEFAULT_PORT} is in use)`, 65_535),
+      noOpen: flagOption('do not open a browser'),
+      site: textOption('FOLDER', 'folder', 'serve a folder that the command site has written'),
     },
   },
   run: {
@@ -142,7 +146,7 @@ export const COMMANDS = {
     description: 'run a scenario and write its trace (a run file)',
     examples: ['world:leader-dies --until 2s --out run.synod'],
     options: {
-      seed: integer('override the scenario’s seed'),
+      seed: integerOption('override the scenario’s seed'),
       until: durationOption('run until this virtual time, such as 500ms or 2.5s'),
       notation,
       out,
@@ -155,9 +159,9 @@ export const COMMANDS = {
     description: 'print a summary of a run, its steps, or every event',
     examples: ['world:leader-dies --steps', 'run.synod --events'],
     options: {
-      events: flag('print every event, not only the notable events'),
-      steps: flag('print the run’s steps, as the guided view explains them'),
-      json: flag('with --steps: print the steps and their claims as JSON'),
+      events: flagOption('print every event, not only the notable events'),
+      steps: flagOption('print the run’s steps, as the guided view explains them'),
+      json: flagOption('with --steps: print the steps and their claims as JSON'),
       branch,
       notation,
       out,
@@ -170,20 +174,20 @@ export const COMMANDS = {
     description: 'convert a run to a figure, a web page or data for other tools',
     examples: ['run.synod --format pdf --out log.pdf', 'world:leader-dies --format mermaid'],
     options: {
-      format: choice('FORMAT', CLI_EXPORT_FORMAT_IDS, 'one of the formats above'),
+      format: choiceOption('FORMAT', CLI_EXPORT_FORMAT_IDS, 'one of the formats above'),
       branch,
       every: withDefault('100ms', durationOption('the interval covered by each csv row', 1)),
-      event: integer('the event that an image shows (default: the last event), or at which html opens'),
+      event: integerOption('the event that an image shows (default: the last event), or at which html opens'),
       ...FIGURE_OPTIONS,
       notation,
-      studentCopy: flag('html, lesson: omit private notes'),
-      regex: text(
+      studentCopy: flagOption('html, lesson: omit private notes'),
+      regex: textOption(
         'R',
         'regular expression',
         'svg of a ShiViz log: the regular expression for one event, with the groups host, clock and event',
       ),
-      delimiter: text('R', 'regular expression', 'svg of a ShiViz log: the regular expression that separates executions'),
-      execution: text('E', 'name', 'svg of a ShiViz log: the execution to draw, by name or number (default: the first)'),
+      delimiter: textOption('R', 'regular expression', 'svg of a ShiViz log: the regular expression that separates executions'),
+      execution: textOption('E', 'name', 'svg of a ShiViz log: the execution to draw, by name or number (default: the first)'),
       out,
       progress,
     },
@@ -192,23 +196,23 @@ export const COMMANDS = {
     usage: 'SCENARIO',
     description: 'convert a scenario to text or JSON',
     examples: ['world:leader-dies --out failover.txt'],
-    options: { json: flag('write JSON instead of text'), out },
+    options: { json: flagOption('write JSON instead of text'), out },
   },
   table: {
     usage: 'TABLE',
     description: 'decide whether a table of logs or a sequence diagram is possible',
     examples: ['logs.csv --protocol raft', 'run.synod --event 60'],
     options: {
-      readAs: choice(
+      readAs: choiceOption(
         'R',
         TEXT_READERS,
         'read the text as a table (of logs), rows (of messages) or a sequence, instead of choosing from its content',
       ),
-      protocol: choice('P', PROTOCOL_NAMES, `${PROTOCOL_NAMES.join(' or ')}, if the table fits both`),
-      event: integer('use a trace’s logs after event N (default: the last event)'),
+      protocol: choiceOption('P', PROTOCOL_NAMES, `${PROTOCOL_NAMES.join(' or ')}, if the table fits both`),
+      event: integerOption('use a trace’s logs after event N (default: the last event)'),
       branch,
       notation,
-      json: flag('print the table and the answers as JSON'),
+      json: flagOption('print the table and the answers as JSON'),
     },
     problem: 'the table or diagram is impossible',
   },
@@ -217,8 +221,8 @@ export const COMMANDS = {
     description: 'check a JavaScript file of Paxos rules for mistakes',
     examples: ['rules.js --run harm.synod'],
     options: {
-      json: flag('print the report as JSON'),
-      run: text('FILE', 'file', 'write the trace of a run that shows the harm of a finding to FILE'),
+      json: flagOption('print the report as JSON'),
+      run: textOption('FILE', 'file', 'write the trace of a run that shows the harm of a finding to FILE'),
     },
     problem: 'a function violates a property, or a call fails',
   },
@@ -227,13 +231,13 @@ export const COMMANDS = {
     description: 'model-check every order of events after a scenario, within bounds',
     examples: ['scenario.txt --timeouts 1 --crashes 0'],
     options: {
-      event: integer('start after event N (default: the end of the scenario)'),
+      event: integerOption('start after event N (default: the end of the scenario)'),
       ...BOUND_OPTIONS,
-      can: text('C', 'condition', 'check whether condition C is reachable (docs/reference/scenarios.md, Conditions)'),
-      events: flag('print the steps of each result’s shortest execution'),
-      json: flag('print the results as JSON'),
-      out: text('FILE', 'file', 'write the executions to FILE as the branches of a trace'),
-      scenario: text('FILE', 'file', 'write the execution that violates an invariant to FILE as a scenario'),
+      can: textOption('C', 'condition', 'check whether condition C is reachable (docs/reference/scenarios.md, Conditions)'),
+      events: flagOption('print the steps of each result’s shortest execution'),
+      json: flagOption('print the results as JSON'),
+      out: textOption('FILE', 'file', 'write the executions to FILE as the branches of a trace'),
+      scenario: textOption('FILE', 'file', 'write the execution that violates an invariant to FILE as a scenario'),
       progress,
     },
     problem: 'an invariant can be violated',
@@ -243,8 +247,8 @@ export const COMMANDS = {
     description: 'check event lines for safety, or a history for linearizability',
     examples: ['history.edn'],
     options: {
-      initial: text('V', 'value', 'the value of every key at the start of a client history, in EDN (default: absent)'),
-      ignoreNilReads: flag('accept a read of nil in any state, as Knossos does'),
+      initial: textOption('V', 'value', 'the value of every key at the start of a client history, in EDN (default: absent)'),
+      ignoreNilReads: flagOption('accept a read of nil in any state, as Knossos does'),
       progress,
     },
     problem: 'a safety rule is violated, or the history is not linearizable',
@@ -277,9 +281,9 @@ export const COMMANDS = {
     examples: ['worksheet leader-dies --out handout.html'],
     fileCount: [0, Infinity], // The command reports a missing KIND itself, and lists the kinds.
     options: {
-      format: choice('F', ['html', 'pdf', 'latex'], 'the format of a worksheet: html (default), pdf or latex'),
+      format: choiceOption('F', ['html', 'pdf', 'latex'], 'the format of a worksheet: html (default), pdf or latex'),
       paper,
-      onePerPage: flag('start a new page after each question of a worksheet'),
+      onePerPage: flagOption('start a new page after each question of a worksheet'),
       out,
       progress,
     },
@@ -290,16 +294,20 @@ export const COMMANDS = {
     examples: ['raft:elected --edition 3 --seed 1 --out quiz.pdf'],
     fileCount: [0, Infinity],
     options: {
-      variants: withDefault(`${DEFAULT_EXAM.variants}`, count('the number of variants of an exam', MAX_EXAM_VARIANTS)),
-      edition: withDefault('1', count('the edition of the questions; use the latest for a new exam', QUESTION_EDITIONS.length)),
-      heading: withDefault(DEFAULT_EXAM.title, text('T', 'text', 'the title of an exam')),
-      key: text('FILE', 'file', 'the file for the answer key (default: the name of --out with -key before its extension)'),
-      duplex: flag('add blank pages so that every variant starts on a new sheet'),
-      seed: integer('generate the same exam again (default: a random seed, which is printed)'),
-      format: choice('F', EXAM_FORMATS, 'pdf, latex or moodle (default: latex if --out ends in .tex, moodle for .xml, and otherwise pdf)'),
+      variants: withDefault(`${DEFAULT_EXAM.variants}`, countOption('the number of variants of an exam', MAX_EXAM_VARIANTS)),
+      edition: withDefault('1', countOption('the edition of the questions; use the latest for a new exam', QUESTION_EDITIONS.length)),
+      heading: withDefault(DEFAULT_EXAM.title, textOption('T', 'text', 'the title of an exam')),
+      key: textOption('FILE', 'file', 'the file for the answer key (default: the name of --out with -key before its extension)'),
+      duplex: flagOption('add blank pages so that every variant starts on a new sheet'),
+      seed: integerOption('generate the same exam again (default: a random seed, which is printed)'),
+      format: choiceOption(
+        'F',
+        EXAM_FORMATS,
+        'pdf, latex or moodle (default: latex if --out ends in .tex, moodle for .xml, and otherwise pdf)',
+      ),
       notation,
       paper,
-      out: text('FILE', 'file', 'write the exam to FILE; required for pdf (default: standard output)'),
+      out: textOption('FILE', 'file', 'write the exam to FILE; required for pdf (default: standard output)'),
       progress,
     },
   },
@@ -309,16 +317,16 @@ export const COMMANDS = {
     examples: ['assignment.txt submissions'],
     fileCount: [2, Infinity],
     options: {
-      json: flag('print only the JSON, without the table'),
-      out: text('FILE', 'file', 'write the gradebook to FILE as CSV, with the grades filled in'),
-      marks: text('CSV', 'file', 'marks and comments for the written answers, in the CSV that Grade submissions saves'),
-      gradebook: text('CSV', 'file', 'a Moodle or Canvas export (or .xlsx) to fill in, which also verifies student IDs'),
+      json: flagOption('print only the JSON, without the table'),
+      out: textOption('FILE', 'file', 'write the gradebook to FILE as CSV, with the grades filled in'),
+      marks: textOption('CSV', 'file', 'marks and comments for the written answers, in the CSV that Grade submissions saves'),
+      gradebook: textOption('CSV', 'file', 'a Moodle or Canvas export (or .xlsx) to fill in, which also verifies student IDs'),
       ...FILL_OPTIONS,
       match: repeatable(
         option('SUBMISSION=STUDENT', parseMatch, 'assign a submission to a name, ID or email address in the gradebook, or to none'),
       ),
-      nameColumn: repeatable(text('H', 'header', 'a column of a Moodle gradebook that holds the name, or a part of it')),
-      encoding: choice('E', LEGACY_ENCODING_NAMES, 'the encoding of CSV files that are not UTF-8, such as windows-1251'),
+      nameColumn: repeatable(textOption('H', 'header', 'a column of a Moodle gradebook that holds the name, or a part of it')),
+      encoding: choiceOption('E', LEGACY_ENCODING_NAMES, 'the encoding of CSV files that are not UTF-8, such as windows-1251'),
       progress,
     },
     problem: 'a submission misses a goal or cannot be graded (the others are still graded)',
@@ -328,7 +336,10 @@ export const COMMANDS = {
     description: 'write the laboratory and a course as a static web site',
     examples: ['course --out site'],
     fileCount: [0, 1],
-    options: { out: text('FOLDER', 'folder', 'a new or empty folder, or an earlier site (default: only validate the course)'), progress },
+    options: {
+      out: textOption('FOLDER', 'folder', 'a new or empty folder, or an earlier site (default: only validate the course)'),
+      progress,
+    },
     problem: 'a file of the course has errors (nothing is written)',
   },
 } as const satisfies Readonly<Record<string, Command>>;

@@ -42,7 +42,12 @@ export function parseOptions<Table extends OptionTable>(command: string, table: 
   return { ...values, givenKeys: [...givenKeys], files: positionals } as OptionValues<Table>;
 }
 
-export const flag = (description: string): Option<boolean> => ({ placeholder: null, description, defaultValue: false, parse: () => true });
+export const flagOption = (description: string): Option<boolean> => ({
+  placeholder: null,
+  description,
+  defaultValue: false,
+  parse: () => true,
+});
 
 /** An option with a value, which is null by default. If the option is repeated, the last value applies. */
 export function option<T>(placeholder: string, parse: (given: ParsedOption) => T, description: string): Option<T | null> {
@@ -66,16 +71,16 @@ export const withDefault = <T>(value: string, base: Option<T | null>): Option<T>
 });
 
 /** `noun` names the value in the error for a missing value. */
-export const text = (placeholder: string, noun: string, description: string): Option<string | null> =>
+export const textOption = (placeholder: string, noun: string, description: string): Option<string | null> =>
   option(placeholder, (given) => parseTextOption(given, noun), description);
 
-export const choice = <const T extends string>(placeholder: string, choices: readonly T[], description: string): Option<T | null> =>
+export const choiceOption = <const T extends string>(placeholder: string, choices: readonly T[], description: string): Option<T | null> =>
   option(placeholder, (given) => parseChoiceOption(given, choices), description);
 
-export const count = (description: string, max: number): Option<number | null> =>
+export const countOption = (description: string, max: number): Option<number | null> =>
   option('N', (given) => parseCountOption(given, 1, max), `${description}, up to ${max}`);
 
-export function integer(description: string, max = 999_999_999): Option<number | null> {
+export function integerOption(description: string, max = 999_999_999): Option<number | null> {
   const parse = (given: ParsedOption): number =>
     /^\d+$/.test(given.value ?? '') && Number(given.value) <= max
       ? Number(given.value)

@@ -35,7 +35,7 @@ function loadFonts(): PdfFonts {
   };
 }
 
-/** Each search starts a process. */
+/** Each search for a system font starts a process, so the PDF writer stops searching after this many failures. */
 const MAX_FAILED_SEARCHES = 20;
 
 /** A checkout has the fonts in node_modules. An installed package has them in the built app, with a hash in the name. */

@@ -78,8 +78,8 @@ export async function recordScenarioTrace(
   until: number | null,
   reporter: ProgressReporter,
 ): Promise<ScenarioTrace> {
-  const { title, text, course } = runs[0]!;
-  const { header, journal } = course;
+  const { title, text, flattenedRun } = runs[0]!;
+  const { header, journal } = flattenedRun;
   const steps: Iterable<Step> = isFrozenEngine(engine)
     ? wrapAssertionFailures(stepsOf((await loadEngine(engine)).traces.walk({ name: title, text })))
     : executeBranchOrThrow({ header, journal, events: Infinity });
@@ -96,11 +96,11 @@ export async function recordScenarioTrace(
     tip = world.events;
     if (tip % DIGEST_INTERVAL === 0) digests.push({ event: tip, digest: world.digest() });
     if (violation !== null && !continuesPastViolation(journal)) break;
-    if (tip >= MAX_EVENTS || (tip >= course.events && (world.nextAt() ?? Infinity) > (until ?? 0))) break;
+    if (tip >= MAX_EVENTS || (tip >= flattenedRun.events && (world.nextAt() ?? Infinity) > (until ?? 0))) break;
     if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
   // Check again for violations, because `--until` can run past the events that were checked when selecting the engine.
-  if (notice !== null && isUnexpectedViolation(course, violation))
+  if (notice !== null && isUnexpectedViolation(flattenedRun, violation))
     throw new UserFacingError(
       `Engine ${engine} cannot be the fallback: it violates an invariant with all rules on. ${formatViolationLine(violation!)}`,
     );
@@ -108,7 +108,7 @@ export async function recordScenarioTrace(
   const appliedInputs = journal.filter((e) => e.event < tip);
   const about = makeRunAnnotations(title, isFrozenEngine(engine) ? '' : printRunNotation(text));
   const run = makeLinearRun(about, { ...header, scripted: appliedInputs.length }, appliedInputs, tip);
-  const faults = describeEngineFaults(engine, course, violation, world?.knownFaults);
+  const faults = describeEngineFaults(engine, flattenedRun, violation, world?.knownFaults);
   return { title, trace: writeTrace(run, new Map([[0, digests]]), engine), last: digests.at(-1), violation, missed, faults };
 }
 
@@ -140,5 +140,5 @@ async function readWithEngine({ name, text }: TraceOperationInput): Promise<Resu
   const { engine, notice, runs } = choice.value;
   if (notice !== null) printStderr(`${name}: ${notice}`);
   // Serialization omits default values, so the output contains no setting that the selected engine version lacks.
-  return ok({ ...read.value, engine, config: { ...scenarioDefaultsOf(engine), ...runs[0]!.course.header.config } });
+  return ok({ ...read.value, engine, config: { ...scenarioDefaultsOf(engine), ...runs[0]!.flattenedRun.header.config } });
 }

@@ -52,10 +52,10 @@ export function stalledRunToScenario({ seed, kind, header, journal, events, why 
   return tryParse('The run', () => {
     const run = new ScenarioTranscriber(header);
     for (const entry of journal) {
-      run.to(entry.event);
-      run.input(entry);
+      run.advanceTo(entry.event);
+      run.transcribeInput(entry);
     }
-    run.to(events);
+    run.advanceTo(events);
     const lines = [
       `title Seed ${seed} ${kind === 'illegal' ? 'has an illegal action' : 'stalls'}`,
       `about ${kind === 'illegal' ? 'No invariant fails, but' : 'The cluster stalls:'} ${why}.`,
@@ -63,7 +63,7 @@ export function stalledRunToScenario({ seed, kind, header, journal, events, why 
       ...printRunHeader(header),
       'trace none',
       '',
-      ...run.take(),
+      ...run.takeLines(),
     ];
     return insertEngineDirective([...lines, 'show nodes', 'show clients', ''].join('\n'), header.config.engine);
   });

@@ -11,7 +11,7 @@ import { featureRegistry, type DrawerName } from '../../ui/state/feature-registr
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';
 import { describeRequirement } from '../../ui/state/commands.ts';
-import { supports } from '../../core/sim/mode.ts';
+import { modeSupports } from '../../core/sim/mode.ts';
 import { useMode } from '../../ui/state/run-mode.ts';
 
 // Every first visit downloads this file, so the large choice controls are loaded only when a drawer shows tabs.
@@ -24,20 +24,20 @@ export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {
   useEffect(() => {
     isInitialRender.current = false;
   }, []);
-  return name !== null && <DrawerFrame name={name} sheet={sheet} isInitialRender={isInitialRender} />;
+  return name !== null && <DrawerFrame name={name} isSheet={sheet} isInitialRender={isInitialRender} />;
 }
 
 interface DrawerFrameProps {
   readonly name: DrawerName;
-  readonly sheet: boolean;
+  readonly isSheet: boolean;
   readonly isInitialRender: RefObject<boolean>;
 }
 
-function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
+function DrawerFrame({ name, isSheet, isInitialRender }: DrawerFrameProps) {
   const frame = useDrawerFocus(name, isInitialRender);
   const { title, Content, requires } = featureRegistry.drawers.get(name)!;
   const mode = useMode();
-  const isAvailable = (drawer: DrawerName): boolean => supports(mode, featureRegistry.drawers.get(drawer)!.requires);
+  const isAvailable = (drawer: DrawerName): boolean => modeSupports(mode, featureRegistry.drawers.get(drawer)!.requires);
   const tabs = listDrawerTabs(name)
     .filter(isAvailable)
     .map((value) => {
@@ -50,7 +50,7 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
       id="drawer"
       className="drawer"
       data-drawer={name}
-      data-sheet={sheet || undefined}
+      data-sheet={isSheet || undefined}
       aria-label={title}
       data-part="drawer"
     >

@@ -1,7 +1,7 @@
 // Explains the marks of the board, the notation of log entries, and the timeline's markers.
 import type { ReactNode } from 'react';
 import { capitalize } from '../../base/index.ts';
-import { buildLegend, SAMPLE_AREA } from '../../core/view/board/legend.ts';
+import { buildLegend, LEGEND_SAMPLE_AREA } from '../../core/view/board/legend.ts';
 import { ENTRY_NOTATIONS, explainEntryText } from '../../core/view/describe-log.ts';
 import { CSS_THEME_COLORS } from '../../core/view/drawing/colors.ts';
 import { TIMELINE_MARKER_ICONS, TIMELINE_MARKER_KINDS } from '../../core/view/symbols.ts';
@@ -22,7 +22,7 @@ export function LegendDialog() {
       width="wide"
       text={
         hasLog
-          ? `The log’s row “${capitalize(t.choose.participle)}” shows ${help.inFact}, even if no node knows them yet.`
+          ? `The log’s row “${capitalize(t.choose.participle)}” shows ${help.chosenRowHelp}, even if no node knows them yet.`
           : '“Chosen” shows the value that a quorum has accepted in one attempt, even if no node knows it yet.'
       }
     >
@@ -30,7 +30,11 @@ export function LegendDialog() {
         <LegendSection key={title} title={title}>
           {marks.map(([sample, meaning]) => (
             <LegendItem key={meaning} meaning={meaning}>
-              <svg className="legend-sample notranslate" viewBox={`0 0 ${SAMPLE_AREA.width} ${SAMPLE_AREA.height}`} aria-hidden>
+              <svg
+                className="legend-sample notranslate"
+                viewBox={`0 0 ${LEGEND_SAMPLE_AREA.width} ${LEGEND_SAMPLE_AREA.height}`}
+                aria-hidden
+              >
                 <SvgShapes shapes={sample} />
               </svg>
             </LegendItem>
@@ -49,8 +53,8 @@ export function LegendDialog() {
             ))}
           </LegendSection>
           <LegendSection title="Timeline markers">
-            {TIMELINE_MARKER_KINDS.filter((kind) => help.marks[kind] !== null).map((kind) => (
-              <LegendItem key={kind} meaning={capitalize(help.marks[kind] ?? TIMELINE_MARKER_ICONS[kind].description)}>
+            {TIMELINE_MARKER_KINDS.filter((kind) => help.markerDescriptions[kind] !== null).map((kind) => (
+              <LegendItem key={kind} meaning={capitalize(help.markerDescriptions[kind] ?? TIMELINE_MARKER_ICONS[kind].description)}>
                 <TimelineMarkerIcon kind={kind} node={1} />
               </LegendItem>
             ))}

@@ -11,7 +11,7 @@ import './ways-out.css';
 export function OpenRecoveryPanel() {
   const engine = useRunState((s) => s.engine);
   const opening = useRunState((s) => s.opening);
-  const reason = useRunState((s) => s.why);
+  const reason = useRunState((s) => s.engineError);
   const title = engine === 'stopped' ? 'The run could not be opened' : 'Opening the run';
   return (
     <section className="ways-out" aria-labelledby="ways-out" data-part="opening">

@@ -118,7 +118,7 @@ function HaltedBanner() {
 
 function ReadOnlyBanner() {
   const run = useRunState((s) => (s.run?.readOnly === true ? s.run.id : null));
-  const last = useOtherTabs((o) => o.last);
+  const last = useOtherTabs((o) => o.lastOwnershipChange);
   if (run === null) return null;
   const { title, text } = READ_ONLY_MESSAGES[last?.run === run ? last.how : 'there'];
   return (

@@ -2,7 +2,7 @@
 // slower than playback, so it catches up by reading only headlines. Playback without steps announces only chosen slots, inputs, faults and
 // leader changes.
 import { findCurrentBookmark, getCurrentBookmark, isHiddenByQuestion } from '../../ui/state/open-question.ts';
-import { isFreePlay, useSequenceGuide } from '../../ui/state/sequence-guide.ts';
+import { isUnguided, useSequenceGuide } from '../../ui/state/sequence-guide.ts';
 import { useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
 import type { RunState } from '../../ui/state/run-state.ts';
 import { postponeSpeech, queueAnnouncement } from '../../ui/state/announcements.ts';
@@ -106,7 +106,7 @@ function currentCaption(): FrameExplanation {
   const options = {
     caption: useSequenceGuide.getState().guide?.caption,
     hidesBallots: useUiState.getState().hidesBallots,
-    suggestsExperiment: isFreePlay(),
+    suggestsExperiment: isUnguided(),
   };
   return explainFrame(latest.state!.frame!, latest.state!.playing, options);
 }

@@ -23,7 +23,7 @@ export async function findSolvedAssignment(
   if (assignments.length === 0) return null;
   // A student can repeat a scenario's lines in the assignment, so a scenario also runs on the engines of the assignments.
   const engines = new Set([material, ...assignments].map(({ engine }) => engine));
-  for (const run of material.runs) {
+  for (const run of material.runTexts) {
     const traces = isTraceText(run) ? [run] : await recordOnEngines(run, engines, reporter);
     for (const assignment of assignments) {
       for (const trace of traces) if (await passesAnyChallenge(trace, assignment.challenges, reporter)) return assignment;

@@ -40,7 +40,7 @@ export interface Material {
   readonly item: Omit<CourseItem, 'id'>;
   readonly engine: number;
   /** The traces or scenarios that a run or a lesson shows. */
-  readonly runs: readonly string[];
+  readonly runTexts: readonly string[];
   /** An assignment as published, and as written if it is a challenge. Only a challenge's scenario can start on another engine. */
   readonly challenges: readonly GradableAssignment[];
 }
@@ -63,7 +63,7 @@ export async function prepareMaterial(path: string, text: string, reporter: Prog
   }
   if (kind === 'trace' || kind === 'scenario' || (kind === null && !/\.txt$/i.test(path))) {
     const material = await prepareTrace(path, (await toTrace(path, text, reporter)).trace, reporter);
-    return typeof material === 'string' || isTraceText(text) ? material : { ...material, runs: [text] };
+    return typeof material === 'string' || isTraceText(text) ? material : { ...material, runTexts: [text] };
   }
   return kind === null ? 'it is not a run, a lesson or an assignment.' : `it ${describeFileKind(kind)}.`;
 }
@@ -87,7 +87,7 @@ async function prepareLesson(path: string, text: string): Promise<Material> {
   return {
     item: { kind: 'Lesson', title: read.lesson.title, description: read.lesson.about, text: withEngineVersionField(published, engine) },
     engine,
-    runs: lastLessonStopPerRun(read.lesson).map((stop) => read.scenarios[stop]!),
+    runTexts: lastLessonStopPerRun(read.lesson).map((stop) => read.scenarios[stop]!),
     challenges: [],
   };
 }
@@ -97,7 +97,7 @@ async function toTrace(name: string, text: string, reporter: ProgressReporter): 
   if (isTraceText(text)) return { trace: text, end: null };
   const choice = await engineForScenario({ name, text });
   const { trace } = await recordScenarioTrace(choice, null, reporter);
-  return { trace, end: choice.runs[0]!.course.events };
+  return { trace, end: choice.runs[0]!.flattenedRun.events };
 }
 
 const loadChallenge = (path: string, text: string): Promise<GradableAssignment> =>
@@ -137,7 +137,7 @@ async function prepareTrace(name: string, complete: string, reporter: ProgressRe
   return {
     item: { kind: assignment === null ? 'Run' : 'Assignment', title: assignment?.title ?? title, description, text },
     engine: detectTraceEngine(text),
-    runs: assignment === null ? [text] : [],
+    runTexts: assignment === null ? [text] : [],
     challenges: assignment === null ? [] : [assignment],
   };
 }

@@ -12,7 +12,7 @@ import { recordInput } from '../input-protection.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
 import { MEDIA_FORMATS } from './media-formats.ts';
 import { prepareMaterial, type Material } from './prepare-material.ts';
-import { findTitleDoubt } from './private-names.ts';
+import { findTitleWarning } from './private-names.ts';
 
 export interface PreparedMedia {
   readonly kind: CourseMedia['kind'];
@@ -20,9 +20,9 @@ export interface PreparedMedia {
   readonly checksum: string;
   /** The run or assignment in a standalone page. */
   readonly embedded: Material | null;
-  /** Why the file may give away answers. A doubt completes “it is listed, but …”. */
-  readonly answersDoubt: string | null;
-  readonly notesDoubt: string | null;
+  /** Why the file may give away answers. A warning completes “it is listed, but …”. */
+  readonly answersWarning: string | null;
+  readonly notesWarning: string | null;
 }
 
 const MAX_MEDIA_BYTES = 100_000_000;
@@ -40,26 +40,33 @@ export async function prepareMedia(path: string, reporter: ProgressReporter): Pr
   if (!signature.test(content.toString('latin1', 0, HEAD_BYTES)))
     throw new UserFacingError(`${path} does not have the format that its extension ${extension} names. Export it again, or rename it.`);
   const checksum = createHash('sha256').update(content).digest('hex').slice(0, 12);
-  const media = { kind, content, checksum, embedded: null, answersDoubt: kind === 'PDF' ? findPdfDoubt(content) : null, notesDoubt: null };
+  const media = {
+    kind,
+    content,
+    checksum,
+    embedded: null,
+    answersWarning: kind === 'PDF' ? findPdfWarning(content) : null,
+    notesWarning: null,
+  };
   return kind === 'Web page' ? inspectWebPage(path, media, reporter) : media;
 }
 
-function findPdfDoubt(content: Buffer): string | null {
+function findPdfWarning(content: Buffer): string | null {
   const info = readPdfInfo(content.toString('latin1'));
   if (info?.keywords === ANSWERS_KEYWORD) return 'it shows the answers to its questions. To leave them out, export a student copy.';
-  return findTitleDoubt(info?.title ?? '');
+  return findTitleWarning(info?.title ?? '');
 }
 
 async function inspectWebPage(path: string, media: PreparedMedia, reporter: ProgressReporter): Promise<PreparedMedia | string> {
   const html = media.content.toString();
   const trace = findEmbeddedTrace(html);
-  const answersDoubt = findTitleDoubt(/<title>([^<]{0,500})<\/title>/i.exec(html)?.[1] ?? '');
-  if (trace === '') return { ...media, answersDoubt };
+  const answersWarning = findTitleWarning(/<title>([^<]{0,500})<\/title>/i.exec(html)?.[1] ?? '');
+  if (trace === '') return { ...media, answersWarning };
   const embedded = await prepareMaterial(path, trace, reporter);
   if (typeof embedded === 'string') return embedded;
-  const notesDoubt =
+  const notesWarning =
     listPrivateContent(trace).length === 0
       ? null
       : 'it contains private notes or actions outside its lecture. List the saved run instead, or export a student copy.';
-  return { ...media, embedded, answersDoubt, notesDoubt };
+  return { ...media, embedded, answersWarning, notesWarning };
 }

@@ -32,7 +32,7 @@ export function isPrivateName(name: string): boolean {
 export const isPrivateTitle = (title: string): boolean =>
   TITLE_LABEL.test(title) || COMMON_PATTERNS.some((pattern) => pattern.test(toWords(title)));
 
-export const findTitleDoubt = (title: string): string | null =>
+export const findTitleWarning = (title: string): string | null =>
   isPrivateTitle(title) ? `its title, “${title}”, suggests that it is not for students.` : null;
 
 /** True for “DRAFT, do not publish”, but not for “Draft a plan”. */

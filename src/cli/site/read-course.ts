@@ -1,5 +1,5 @@
 // Decides which files of a course folder are published. Without a list, a doubtful file is left out. A listed file is never left out: a
-// doubt about it is a warning, and a file that must not be published is an error.
+// warning about it is a warning, and a file that must not be published is an error.
 import { statSync } from 'node:fs';
 import { notate, withNotation, notationOf, printNotation } from '../../base/index.ts';
 import { isCourseMedia, MEDIA_FOLDER, type Course, type CourseEntry, type CourseItem } from '../../features/learn/model/course.ts';
@@ -16,7 +16,7 @@ import { itemNameOf, nameItems, type ItemName } from './item-names.ts';
 import { isMediaFile, MEDIA_EXTENSIONS } from './media-formats.ts';
 import { prepareMedia, type PreparedMedia } from './prepare-media.ts';
 import { hasLessonSyntax, isDraftLesson } from './lesson-text.ts';
-import { findTitleDoubt, isDraftNotice, isPrivateName } from './private-names.ts';
+import { findTitleWarning, isDraftNotice, isPrivateName } from './private-names.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { parseLesson } from '../../features/lessons/model/parse-lesson.ts';
 
@@ -120,18 +120,18 @@ async function prepareFile({ path, entry }: CourseFile, reporter: ProgressReport
   if (isMediaFile(path)) {
     if (entry === null) return `a file of this kind is published only if ${SETTINGS_FILE} lists it.`;
     const media = await prepareMedia(path, reporter);
-    if (typeof media !== 'string') printDoubts(path, [nameDoubt, checksNames ? media.answersDoubt : null, media.notesDoubt]);
+    if (typeof media !== 'string') printDoubts(path, [nameDoubt, checksNames ? media.answersWarning : null, media.notesWarning]);
     return media;
   }
 
   const text = readInputText(path);
-  const contentDoubt = isMarkdownFile(path, text) ? findMarkdownDoubt(text) : null;
+  const contentDoubt = isMarkdownFile(path, text) ? findMarkdownWarning(text) : null;
   if (entry === null && contentDoubt !== null) return contentDoubt;
 
   const material = await prepareMaterial(path, text, reporter);
   if (typeof material === 'string') return material;
   const { title, description } = material.item;
-  const titleDoubt = checksNames ? findTitleDoubt(title) : null;
+  const titleDoubt = checksNames ? findTitleWarning(title) : null;
   if (entry === null && titleDoubt !== null) return titleDoubt;
 
   const summaryDoubt = isDraftNotice(description) ? 'its first paragraph marks it as a draft.' : null;
@@ -142,10 +142,10 @@ async function prepareFile({ path, entry }: CourseFile, reporter: ProgressReport
 }
 
 function printDoubts(path: string, doubts: readonly (string | null)[]): void {
-  for (const doubt of doubts) if (doubt !== null) printStderr(`${path}: warning: it is listed, but ${doubt}`);
+  for (const warning of doubts) if (warning !== null) printStderr(`${path}: warning: it is listed, but ${warning}`);
 }
 
-function findMarkdownDoubt(text: string): string | null {
+function findMarkdownWarning(text: string): string | null {
   if (isDraftLesson(text)) return 'its front matter marks it as a draft.';
   return hasLessonSyntax(text) ? null : 'it is Markdown without a scenario or other lesson syntax.';
 }

@@ -88,8 +88,11 @@ const STALE_READ = 'A read returns stale data. A client had already seen a newer
 /** Mutable; copy with `clone()`. */
 export class ReadChecker {
   private versions = new Map<string, KeyVersion[]>();
+  /** Each session's unanswered request. */
   private asked = new Map<SessionId, OutstandingRequest>();
+  /** By key, the newest version that any client has seen. */
   private seen = new Map<string, SeenVersion>();
+  /** Each session's read that was confirmed under an expired lease. It becomes a violation when the node answers it. */
   private outlived = new Map<SessionId, ExpiredLeaseRead>();
   /** The elections that each node has won, newest last. */
   private led = new Map<NodeId, readonly LeadershipRecord[]>();

@@ -56,14 +56,14 @@ export type Claim<K extends ClaimKind = ClaimKind> = {
 }[K];
 
 /** The wordings of a mode's own claims, and those that it replaces. */
-export type ModeWordings = Partial<Wordings<ClaimFields>>;
+export type ClaimWordingOverrides = Partial<Wordings<ClaimFields>>;
 
 export interface RunVocabulary extends Vocabulary {
-  readonly wordings?: ModeWordings;
+  readonly wordings?: ClaimWordingOverrides;
 }
 
 /** The other wordings load on demand, with their mode or with the answers to "Why?". */
-const WORDINGS: ModeWordings = {
+const WORDINGS: ClaimWordingOverrides = {
   ...FAULT_WORDINGS,
   ...DISK_WORDINGS,
   ...DELAY_WORDINGS,

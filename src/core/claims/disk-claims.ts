@@ -136,7 +136,7 @@ function nameRecords(records: RecordSummary, t: Vocabulary): string {
 }
 
 /** Returns a clause such as `, but keeps z=3 from ballot 2.n2 on disk`, or '' if the disk has nothing of what the records had. */
-export function describeKept({ keptEntries = [], keepsPromise }: RecordSummary, verb: string, t: Vocabulary): string {
+export function describeKeptRecords({ keptEntries = [], keepsPromise }: RecordSummary, verb: string, t: Vocabulary): string {
   const byOrigin = groupBy(keptEntries, ({ ballot }) => (ballot === null ? '' : ` from ${nameBallot(ballot, t)}`));
   const parts = [...(keepsPromise ? ['the original'] : []), ...[...byOrigin].map(([origin, entries]) => nameEntries(entries) + origin)];
   return parts.length === 0 ? '' : `, but ${verb} ${parts.join(', and ')} on disk`;
@@ -160,7 +160,7 @@ function describeLossesByNode(losses: readonly NodeLoss[], t: Vocabulary): strin
     const { lost } = group[0]!;
     const nodes = group.map(({ node }) => node);
     const copies = `${lost.includesSynced ? '' : 'unsynced '}${nodes.length === 1 && isSingleRecord(lost) ? 'copy' : 'copies'}`;
-    return `${nodesAndVerb(nodes, 'loses its', 'lose their')} ${copies} of ${lost.includesSynced ? describeLostRecords(lost, t) : nameRecords(lost, t)}${describeKept(lost, agree(nodes, 'keeps', 'keep'), t)}`;
+    return `${nodesAndVerb(nodes, 'loses its', 'lose their')} ${copies} of ${lost.includesSynced ? describeLostRecords(lost, t) : nameRecords(lost, t)}${describeKeptRecords(lost, agree(nodes, 'keeps', 'keep'), t)}`;
   });
   const others = groups.slice(MAX_NAMED_LOSSES).flatMap((group) => group.map(({ node }) => node));
   if (others.length > 0) clauses.push(`${nodesAndVerb(others, 'loses', 'lose')} records too`);
@@ -192,7 +192,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     label: cause === 'crash' && wasLeader ? 'Leader crashes' : STOPS[cause].label,
     text: [
       `${wasLeader ? 'The leader ' : ''}n${node} ${STOPS[cause].predicate}.`,
-      ...(lostRecords === 0 ? [] : [`It loses ${describeLostRecords(lost, t)}${describeKept(lost, 'keeps', t)}.`]),
+      ...(lostRecords === 0 ? [] : [`It loses ${describeLostRecords(lost, t)}${describeKeptRecords(lost, 'keeps', t)}.`]),
     ],
     nodes: [node],
     slots: slotsOf(lost.entries),
@@ -210,7 +210,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     text:
       byNode !== undefined
         ? describeLossesByNode(byNode, t)
-        : `${nodesAndVerb(nodes, 'loses', 'lose')} ${describeLostRecords(lost, t)}${describeKept(lost, agree(nodes, 'keeps', 'keep'), t)}.`,
+        : `${nodesAndVerb(nodes, 'loses', 'lose')} ${describeLostRecords(lost, t)}${describeKeptRecords(lost, agree(nodes, 'keeps', 'keep'), t)}.`,
     nodes,
     slots: slotsOf(lost.entries),
   }),

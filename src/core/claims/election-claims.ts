@@ -4,7 +4,7 @@ import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
   agree,
-  captionAll,
+  captionEachNode,
   captionQuorum,
   describeShortfall,
   draw,
@@ -22,7 +22,7 @@ import {
 export type ElectionTrigger = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected' | 'pre-vote' | 'forced' | 'basic';
 
 /** What the event is: the node's timer, an input that fires the timer (`forced`) or asks for an election, a client's request, or none of these. */
-export type Occasion = 'timeout' | 'forced' | 'asked' | 'request' | null;
+export type ElectionEventCause = 'timeout' | 'forced' | 'asked' | 'request' | null;
 
 /** The end of a Raft log. An empty log has index 0 and term 0. */
 export interface LogEnd {
@@ -44,7 +44,7 @@ interface LeaseKnowledge {
 
 export interface ElectionClaims {
   /** The node starts a pre-vote. */
-  'pre-vote': { node: NodeId; occasion: Occasion; messages: readonly MessageRef[] };
+  'pre-vote': { node: NodeId; occasion: ElectionEventCause; messages: readonly MessageRef[] };
   /** The node sent requests for pre-votes in the claim's event, and has started no election since, before this one. */
   'pre-vote-before': { node: NodeId };
   /** The event handles this granted pre-vote, and its receiver starts an election. */
@@ -56,7 +56,11 @@ export interface ElectionClaims {
   /** The node starts an election. The trigger is `forced` if an input fires its timer, and `basic` for a request in Basic Paxos mode. */
   campaign: { node: NodeId; ballot: Ballot; trigger: ElectionTrigger };
   /** The node has an occasion to start an election, and starts none. The reason is null unless it is one of these. */
-  'no-campaign': { node: NodeId; occasion: Occasion; reason: 'leader' | 'not-member' | 'witness' | 'lease' | null } & LeaseKnowledge;
+  'no-campaign': {
+    node: NodeId;
+    occasion: ElectionEventCause;
+    reason: 'leader' | 'not-member' | 'witness' | 'lease' | null;
+  } & LeaseKnowledge;
   /** These nodes are up, and are candidates with these ballots. For each, a quorum has supported it or has not refused it yet. */
   rival: { rivals: readonly { readonly node: NodeId; readonly ballot: Ballot }[] };
   /** The candidate sends these requests. A Prepare covers `firstSlot` and all later slots. A RequestVote reports `logEnd`. */
@@ -266,7 +270,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     label: 'Election fails',
     text: `The election of n${node} times out with ${describeShortfall(tally, t.promise.plural)}.`,
     nodes: [node],
-    captions: { ...captionAll(tally.nodes, `${t.promise.singular} counted`), [node]: 'election failed' },
+    captions: { ...captionEachNode(tally.nodes, `${t.promise.singular} counted`), [node]: 'election failed' },
   }),
   'split-vote': ({ ballot, down, candidates }, t) => ({
     label: 'Split vote',
@@ -322,7 +326,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   }),
   fenced: ({ old, tally, isSafe }, t) => ({
     text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.describePromiseMade(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of n${old}, which still acts as a leader`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.choose.participle}` : ''}.`,
-    captions: captionAll(tally.nodes, isSafe ? `rejects n${old}` : `higher ${t.ballot.singular}`),
+    captions: captionEachNode(tally.nodes, isSafe ? `rejects n${old}` : `higher ${t.ballot.singular}`),
   }),
   'second-vote': ({ node, candidate, earlier, ballot }, t) => ({
     label: 'Second vote',

@@ -34,7 +34,7 @@ import {
   type Wordings,
 } from './parts.ts';
 
-export type Goal = 'election' | 'write' | 'read';
+export type QuorumPurpose = 'election' | 'write' | 'read';
 
 export interface FaultClaims {
   /** The run begins with this many nodes, none of which leads. Of the `members`, an election and a write each need this many. */
@@ -53,7 +53,7 @@ export interface FaultClaims {
    * a read counts no standing loss. `isLogRead` if the step is about a read through the log, which needs the same as a write.
    * `repliesEarly` if the switch `reply-early` lets a leader answer without a quorum.
    */
-  reach: { node: NodeId; isLeader: boolean; goal: Goal; tally: Tally; isLogRead?: true; repliesEarly?: true };
+  reach: { node: NodeId; isLeader: boolean; goal: QuorumPurpose; tally: Tally; isLogRead?: true; repliesEarly?: true };
   /** The nodes of `tally` are a quorum, and each reaches all the others, for an election and for a write. */
   connected: { tally: Tally };
   /**

@@ -6,11 +6,11 @@ import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
 import {
   isQuorum,
   agree,
-  captionAll,
+  captionEachNode,
   captionQuorum,
   describeQuorum,
   describeShortfall,
-  describeSyncDoubts,
+  describeDurabilityRisks,
   draw,
   inSlots,
   nameBallot,
@@ -28,7 +28,7 @@ import {
   type Round,
   type SlotEntry,
   type SlotVote,
-  type SyncDoubts,
+  type DurabilityRisks,
   type Tally,
   type Wordings,
 } from './parts.ts';
@@ -59,7 +59,7 @@ export interface LogClaims {
     isSyncDoubtful?: true;
   };
   /** The nodes of `tally` have synced this vote, and are a quorum for its slot. */
-  'on-disk': SlotVote & SyncDoubts & { tally: Tally };
+  'on-disk': SlotVote & DurabilityRisks & { tally: Tally };
   /** The entry becomes chosen in the slot in this event. A leader has treated it as chosen before. */
   'chosen-late': SlotEntry;
   /** The entry is chosen in the slot. */
@@ -179,7 +179,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     const { entry, ballot, tally, unwritten = [], unprotected = [] } = claim;
     const quorum = `${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}`;
     const vote = `${nameEntry(entry)} from ${nameBallot(ballot, t)}`;
-    const doubts = describeSyncDoubts(claim);
+    const doubts = describeDurabilityRisks(claim);
     const safe = tally.nodes.filter((id) => !unwritten.includes(id) && !unprotected.includes(id));
     return {
       text:
@@ -190,9 +190,9 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
               `${safe.length === 0 ? 'But' : `${nodesAndVerb(safe, 'has', 'have')} it on disk, but`} ${doubts}.`,
             ],
       captions: {
-        ...captionAll(safe, `${t.shortVote} on disk`),
-        ...captionAll(unwritten, 'not on disk'),
-        ...captionAll(unprotected, 'battery failed'),
+        ...captionEachNode(safe, `${t.shortVote} on disk`),
+        ...captionEachNode(unwritten, 'not on disk'),
+        ...captionEachNode(unprotected, 'battery failed'),
       },
     };
   },
@@ -229,11 +229,11 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
         ? `It needs both majorities: ${describeQuorum(tally)}.`
         : `${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}, ${agree(tally.nodes, 'has', 'have')} acknowledged ${nameSlots([slot!], t)}.`,
     messages: draw(replies, 'arrived'),
-    captions: { ...captionAll(tally.nodes, t.voted), [node]: captionQuorum(tally) },
+    captions: { ...captionEachNode(tally.nodes, t.voted), [node]: captionQuorum(tally) },
   }),
   'not-on-disk': ({ nodes, slot }, t) => ({
     text: `${formatNodeNames(nodes)} acknowledged ${nameSlots([slot!], t)} without having it on disk.`,
-    captions: captionAll(nodes, 'not on disk'),
+    captions: captionEachNode(nodes, 'not on disk'),
   }),
   short: (claim, t) => ({
     text: `n${claim.node} has ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments')} for ${nameRound(claim, t)}.`,
@@ -261,7 +261,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     ],
     nodes: [leader],
     slots: [slot],
-    captions: captionAll(holders, 'holds a lease'),
+    captions: captionEachNode(holders, 'holds a lease'),
   }),
   'lease-expired': ({ leader }) => ({ text: `The lease for which n${leader} was waiting has expired.` }),
   applied: ({ node, slots, waited, isCumulative = false, replies }, t) => ({

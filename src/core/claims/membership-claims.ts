@@ -1,7 +1,7 @@
 // Claims about changes of the members and transfers of the leadership.
 import type { NodeId, Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
-import { agree, captionAll, draw, inSlots, nodesAndVerb, type MessageRef, type Wordings } from './parts.ts';
+import { agree, captionEachNode, draw, inSlots, nodesAndVerb, type MessageRef, type Wordings } from './parts.ts';
 
 type ChangeStage =
   | 'asked'
@@ -31,7 +31,7 @@ const OBSTACLES = {
   'too-slow': 'the transfer has not finished in time',
 } as const;
 
-export type Obstacle = keyof typeof OBSTACLES;
+export type MembershipChangeObstacle = keyof typeof OBSTACLES;
 
 const SOURCES: Readonly<Partial<Record<MessageRef['type'], string>>> = {
   Promise: 'the Promise of',
@@ -41,11 +41,11 @@ const SOURCES: Readonly<Partial<Record<MessageRef['type'], string>>> = {
   CatchUpReply: 'the entries sent by',
 };
 
-const because = (why: Obstacle | null): string => (why === null ? '' : `, because ${OBSTACLES[why]}`);
+const because = (why: MembershipChangeObstacle | null): string => (why === null ? '' : `, because ${OBSTACLES[why]}`);
 
 export interface MembershipClaims {
   /** The node reports this stage of a change to `members`. In the stage `done`, it has committed the configuration. */
-  change: { node: NodeId; stage: ChangeStage; members: readonly NodeId[]; why: Obstacle | null };
+  change: { node: NodeId; stage: ChangeStage; members: readonly NodeId[]; why: MembershipChangeObstacle | null };
   /** The change adds these nodes. Of the entries up to the leader's commit index, each has the first `copied`, and not the next. */
   'learner-progress': { leader: NodeId; nodes: readonly NodeId[]; copied: Slot; commitIndex: Slot };
   /** The Multi-Paxos leader sends these Prepare messages. The promises that it has counted are no quorum of its newest `members`. */
@@ -69,7 +69,7 @@ export interface MembershipClaims {
     node: NodeId;
     to: NodeId;
     stage: 'asked' | 'sent' | 'refused' | 'given-up';
-    why: Obstacle | null;
+    why: MembershipChangeObstacle | null;
     messages: readonly MessageRef[];
   };
 }
@@ -131,7 +131,7 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
           : []),
       ],
       slots: [slot],
-      captions: { ...captionAll(removed, `member until ${from - 1}`), ...captionAll(added, `member from ${from}`) },
+      captions: { ...captionEachNode(removed, `member until ${from - 1}`), ...captionEachNode(added, `member from ${from}`) },
     };
   },
   window: ({ leader, slots, from, messages }, t) => ({

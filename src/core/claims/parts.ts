@@ -82,7 +82,7 @@ export interface SlotEntry {
 export type SlotVote = SlotEntry & Vote;
 
 /** Of some nodes that have synced a vote, those that can still lose it in a crash. An empty list is left out. */
-export interface SyncDoubts {
+export interface DurabilityRisks {
   /** A failed fsync has discarded the record. */
   readonly unwritten?: readonly NodeId[];
   /** The other nodes whose cache battery has failed. */
@@ -176,7 +176,7 @@ export const nodesAndVerb = (nodes: readonly Address[], singular: string, plural
   `${formatNodeNames(nodes)} ${agree(nodes, singular, plural)}`;
 
 /** Returns a clause such as `it never reached the disk of n2`, or '' if there is no doubt. */
-export function describeSyncDoubts({ unwritten, unprotected }: SyncDoubts): string {
+export function describeDurabilityRisks({ unwritten, unprotected }: DurabilityRisks): string {
   const clauses = [
     unwritten && `it never reached the ${agree(unwritten, 'disk', 'disks')} of ${formatNodeNames(unwritten)}`,
     unprotected && `${formatNodeNames(unprotected)} may have it only in a cache whose battery has failed`,
@@ -231,7 +231,7 @@ export const nameMessage = (message: MessageRef): string => `${nameReceivedMessa
 export const draw = (messages: readonly MessageRef[], fate: DrawnMessage['fate']): DrawnMessage[] =>
   messages.map((message) => ({ message, fate }));
 
-export const captionAll = (nodes: readonly NodeId[], caption: string): NonNullable<Wording['captions']> =>
+export const captionEachNode = (nodes: readonly NodeId[], caption: string): NonNullable<Wording['captions']> =>
   Object.fromEntries(nodes.map((n) => [n, caption]));
 
 /** Returns `lead` followed by the keys and values, such as `x=1 and y=2`, or '' if there are no values to show. */

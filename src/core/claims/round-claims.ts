@@ -2,7 +2,7 @@
 import { formatAddress, phrase, type NodeId, type Slot } from '../../base/index.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import {
-  captionAll,
+  captionEachNode,
   draw,
   inSlots,
   nameBallot,
@@ -102,7 +102,7 @@ export const ROUND_WORDINGS: Wordings<RoundClaims> = {
   }),
   'round-rejected': ({ node, slot, tally }) => ({
     text: `${nodesAndVerb(tally.nodes, 'has', 'have')} now rejected this ${slot === null ? 'Prepare' : 'Accept'}, so too few members are left for ${nameQuorumBriefly(tally.electorates)}.`,
-    captions: captionAll(tally.nodes, `rejects n${node}`),
+    captions: captionEachNode(tally.nodes, `rejects n${node}`),
   }),
   'reply-unneeded': (claim, t) => ({ text: describeUnneeded(claim, t) }),
 };

@@ -4,7 +4,7 @@ import type { Ballot, Entry } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { nameCommand, type SentCommand } from './client-claims.ts';
 import {
-  describeSyncDoubts,
+  describeDurabilityRisks,
   inSlots,
   nameBallot,
   nameReceivedMessage,
@@ -15,7 +15,7 @@ import {
   type MessageRef,
   type SlotEntry,
   type SlotVote,
-  type SyncDoubts,
+  type DurabilityRisks,
   type Wordings,
 } from './parts.ts';
 import { nameEntry, nameOperation } from './entry-names.ts';
@@ -26,7 +26,7 @@ export interface StateClaims {
   /** The node has no vote in the slot and knows no chosen entry there. If `isTruncated`, its checkpoint covers the slot. */
   'no-entry': { node: NodeId; slot: Slot; isTruncated: boolean };
   /** This is the latest vote of each of these nodes in the slot, and none that runs has a chosen entry there. All have synced it, or none has. */
-  stored: SlotVote & SyncDoubts & { nodes: readonly NodeId[]; isSynced: boolean };
+  stored: SlotVote & DurabilityRisks & { nodes: readonly NodeId[]; isSynced: boolean };
   /**
    * The node treats the entry as chosen, and has applied it or not (a witness never does). `isChosen` tells whether the node is right,
    * unless `isUncertain`.
@@ -68,7 +68,7 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
   }),
   stored(claim, t) {
     const { nodes, slot, entry, ballot, isSynced } = claim;
-    const doubts = describeSyncDoubts(claim);
+    const doubts = describeDurabilityRisks(claim);
     const synced = doubts === '' ? 'on disk' : `and fsync has reported it as durable, but ${doubts}`;
     return {
       text: `${nodesAndVerb(nodes, 'has', 'have')} ${nameEntry(entry)} from ${nameBallot(ballot, t)} ${inSlots([slot], t)}, ${isSynced ? synced : 'but not yet on disk'}.`,

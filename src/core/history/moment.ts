@@ -56,18 +56,18 @@ export class Moment {
   }
 
   /** Whether the next event applies a recorded input from `journal`. */
-  actsNext(journal: readonly InputJournalEntry[]): boolean {
+  isInputNext(journal: readonly InputJournalEntry[]): boolean {
     return journal[this.taken]?.event === this.world.events;
   }
 
   /** True if an invariant violation blocks the run: the user has not dismissed it, and the next input is not `go-on` (continue). */
   stops(journal: readonly InputJournalEntry[]): boolean {
-    return this.violation !== null && !this.wentOn && !(this.actsNext(journal) && journal[this.taken]!.input.kind === 'go-on');
+    return this.violation !== null && !this.wentOn && !(this.isInputNext(journal) && journal[this.taken]!.input.kind === 'go-on');
   }
 
   /** Returns the virtual time of the next recorded input or scheduled event, or null if there is neither. */
   nextAt(journal: readonly InputJournalEntry[]): Micros | null {
-    return this.actsNext(journal) ? journal[this.taken]!.at : this.world.nextAt();
+    return this.isInputNext(journal) ? journal[this.taken]!.at : this.world.nextAt();
   }
 
   /**

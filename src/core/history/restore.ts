@@ -99,7 +99,7 @@ function* execute(t: Timeline, tip: number, from: RestoreProgress, shouldStop: (
 
 // Validates the next input's time, so that an invalid time in an imported file is not reported as an engine bug.
 function findInputTimeError({ live, current }: Timeline): string | null {
-  if (!live.actsNext(current.journal)) return null;
+  if (!live.isInputNext(current.journal)) return null;
   const at = live.nextAt(current.journal)!;
   const latest = live.world.nextAt() ?? at;
   if (at >= live.at && at <= latest) return null;

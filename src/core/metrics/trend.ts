@@ -42,7 +42,7 @@ type Bin = BinCounts & { latencies: Micros[] };
 
 /** Accumulates the time series for one run. */
 export class TrendCollector {
-  private width = INITIAL_BIN_MICROS;
+  private binMicros = INITIAL_BIN_MICROS;
   private bins: Bin[] = [];
   private queued = 0;
   private unanswered = 0;
@@ -50,7 +50,7 @@ export class TrendCollector {
 
   /** `world` is the state after the event. */
   observe(record: AnyEventRecord, world: AnyWorld): void {
-    const bin = this.at(record.at);
+    const bin = this.binAt(record.at);
     this.queued = leaderQueueLength(world);
     bin.queued = Math.max(bin.queued, this.queued);
     const { phase1, phase2 } = this.totals;
@@ -70,21 +70,21 @@ export class TrendCollector {
 
   /** Returns the time series for display. Merges time bins while there are too many, or while they average too few replies. */
   series(): TrendSeries {
-    let { bins, width } = this;
+    let { bins, binMicros } = this;
     const answered = bins.reduce((sum, b) => sum + b.answered, 0);
     while (bins.length > MAX_SHOWN_BINS || (bins.length > 2 * MIN_BINS && answered < MIN_REPLIES_PER_BIN * bins.length)) {
       bins = mergeAdjacentBins(bins);
-      width *= 2;
+      binMicros *= 2;
     }
-    return { binMicros: width, bins: bins.map(summarizeBin) };
+    return { binMicros, bins: bins.map(summarizeBin) };
   }
 
-  private at(time: Micros): Bin {
-    while (Math.floor(time / this.width) >= MAX_STORED_BINS) {
+  private binAt(time: Micros): Bin {
+    while (Math.floor(time / this.binMicros) >= MAX_STORED_BINS) {
       this.bins = mergeAdjacentBins(this.bins);
-      this.width *= 2;
+      this.binMicros *= 2;
     }
-    const index = Math.floor(time / this.width);
+    const index = Math.floor(time / this.binMicros);
     // The queues carry over into time bins without events.
     const { queued, unanswered } = this;
     while (this.bins.length <= index) this.bins.push({ offered: 0, answered: 0, unanswered, latencies: [], queued, phase1: 0, phase2: 0 });
@@ -95,7 +95,7 @@ export class TrendCollector {
 function leaderQueueLength(world: AnyWorld): number {
   let max = 0;
   for (const n of world.nodes)
-    if (n.status !== 'crashed' && n.node.role === 'leader') max = Math.max(max, nodeStateReaderOf(world).queued(n.node));
+    if (n.status !== 'crashed' && n.node.role === 'leader') max = Math.max(max, nodeStateReaderOf(world).queuedRequestCount(n.node));
   return max;
 }
 

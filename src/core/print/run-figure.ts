@@ -111,7 +111,14 @@ const FIGURE_NAMES: Readonly<Record<BoardView, string>> = {
 };
 
 function makeScene(frame: Frame, { answers, hidesBallots = false }: RunFigureOptions): BoardScene {
-  const complete: BoardScene = { frame, step: frame.board?.step ?? null, t: frame.at, progress: 1, colors: PRINT_COLORS, hidesBallots };
+  const complete: BoardScene = {
+    frame,
+    step: frame.board?.step ?? null,
+    timeMicros: frame.at,
+    progress: 1,
+    colors: PRINT_COLORS,
+    hidesBallots,
+  };
   if (answers === 'all') return complete;
   // With one value, a node's state is the value that it knows to be chosen.
   const showsState = answers === 'known' && modeOf(frame.config).board === 'roles';
@@ -148,7 +155,7 @@ const clusterHeightFor = (nodeCount: number): number => (nodeCount <= 3 ? 175 : 
 function drawLoadFigure(given: BoardScene, load: LoadFrame): FigurePart[] {
   const scene = { ...given, isPrinted: true, highlight: { nodes: [], slots: [], clients: [] } };
   const { length } = scene.frame.nodes;
-  const sizes = { width: FIGURE_WIDTH - 2, text: MIN_FIGURE_TEXT_SIZE + 0.5, minText: MIN_FIGURE_TEXT_SIZE };
+  const sizes = { width: FIGURE_WIDTH - 2, fontSize: MIN_FIGURE_TEXT_SIZE + 0.5, minFontSize: MIN_FIGURE_TEXT_SIZE };
   const cluster = { ...sizes, height: clusterHeightFor(Math.min(5, length)) };
   const panel = { ...sizes, height: 165 + 15 * (length + countLeaderRows(load)) };
   const shapes = [makeGroupShape(1, 1, drawLoadCluster(scene, load, cluster).cluster.shapes)];
@@ -162,7 +169,7 @@ function drawClusterFigure(scene: BoardScene, drawCluster = drawBoardCluster): F
   const height = clusterHeightFor(scene.frame.nodes.length);
   const { shapes, tokens, layout } = drawCluster(
     { ...scene, isPrinted: true, highlight: { nodes: [], slots: [], clients: [] } },
-    { width: FIGURE_WIDTH, height, text: PREFERRED_TEXT_SIZE, minText: MIN_FIGURE_TEXT_SIZE },
+    { width: FIGURE_WIDTH, height, fontSize: PREFERRED_TEXT_SIZE, minFontSize: MIN_FIGURE_TEXT_SIZE },
     true,
   );
   const unlabeled = tokens

@@ -10,7 +10,7 @@ import { MAX_DIAGRAM_EVENTS, MAX_DIAGRAM_ROWS } from '../view/row-diagram/model.
 import { describeDiagramRows, findOvertakingRow } from '../view/row-diagram/rows.ts';
 import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, type FigurePart } from './figure-style.ts';
 
-const AREA = { width: FIGURE_WIDTH, text: MIN_FIGURE_TEXT_SIZE, minText: MIN_FIGURE_TEXT_SIZE } as const;
+const AREA = { width: FIGURE_WIDTH, fontSize: MIN_FIGURE_TEXT_SIZE, minFontSize: MIN_FIGURE_TEXT_SIZE } as const;
 /** The room between the last row and the key. */
 const KEY_GAP = 8;
 

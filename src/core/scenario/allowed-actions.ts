@@ -3,7 +3,7 @@
 import { formatWordList } from '../../base/index.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../sim/fields.ts';
 import type { SimulationInput } from '../sim/types.ts';
-import { type Mode, type Capability, supports } from '../sim/mode.ts';
+import { type Mode, type Capability, modeSupports } from '../sim/mode.ts';
 
 export const ACTION_GROUPS = {
   commands: 'send commands',
@@ -25,7 +25,7 @@ const GROUP_REQUIREMENTS: Readonly<Partial<Record<string, Capability>>> = {
 } satisfies Partial<Record<ActionGroup, Capability>>;
 
 export const listActionGroups = (mode: Mode): readonly string[] =>
-  Object.keys(ACTION_GROUPS).filter((word) => supports(mode, GROUP_REQUIREMENTS[word]));
+  Object.keys(ACTION_GROUPS).filter((word) => modeSupports(mode, GROUP_REQUIREMENTS[word]));
 
 /** The settings that can change during a run, by their word. */
 export const LIVE_SETTINGS: ReadonlyMap<string, ConfigFieldName> = new Map(

@@ -50,10 +50,10 @@ const FREE_TEXT_KEYWORDS: Readonly<
 };
 
 /** A challenge may end in a trace or a JSON scenario, whose strings are free text. */
-export const EMBEDDED_JSON = /\{(?<=^[^\S\r\n]*from[^\S\r\n]+below\s+\{)/im;
+export const EMBEDDED_JSON_PATTERN = /\{(?<=^[^\S\r\n]*from[^\S\r\n]+below\s+\{)/im;
 
 function normalizeLines(text: string): string {
-  const jsonStart = text.search(EMBEDDED_JSON);
+  const jsonStart = text.search(EMBEDDED_JSON_PATTERN);
   if (jsonStart >= 0) return normalizeLines(text.slice(0, jsonStart)) + normalizeJson(text.slice(jsonStart));
   return text.replace(NON_LF_LINE_ENDINGS, '\n').split('\n').map(normalizeLine).join('\n');
 }

@@ -16,7 +16,7 @@ import { nearestWord } from '../../base/nearest-word.ts';
 import { protectEntryText, formatBallot, spellOperation, BARE_VALUE_KEY } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { EVENT_CONDITIONS, type EventCondition, type EventConditionName } from './occurrences.ts';
-import { protectPattern, printMessagePattern, parseMessagePattern } from './message-pattern.ts';
+import { withVerbatimContent, printMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import {
   tryParse,
   NO_OP_KEYWORD,
@@ -328,7 +328,7 @@ function protectCondition(c: ScenarioCondition): ScenarioCondition {
   if ('of' in c) return { ...c, of: c.of.map(protectCondition) };
   if ('content' in c) return { ...c, content: c.content && protectEntryText(c.content) };
   if ('operation' in c) return { ...c, operation: verbatimCommand(c.operation) };
-  if ('pattern' in c) return { ...c, pattern: protectPattern(c.pattern) };
-  if ('moment' in c) return { ...c, moment: { ...c.moment, pattern: c.moment.pattern && protectPattern(c.moment.pattern) } };
+  if ('pattern' in c) return { ...c, pattern: withVerbatimContent(c.pattern) };
+  if ('moment' in c) return { ...c, moment: { ...c.moment, pattern: c.moment.pattern && withVerbatimContent(c.moment.pattern) } };
   return c;
 }

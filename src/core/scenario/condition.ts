@@ -130,7 +130,7 @@ export function conditionHolds(
     case 'gap':
       return holdsInScope(world, c.where, (n) => hasGap(reader, n, c.slot));
     case 'open':
-      return liveNodes(world).some((n) => reader.open(n.node) >= c.slots);
+      return liveNodes(world).some((n) => reader.openSlotCount(n.node) >= c.slots);
     case 'in-flight':
       return world.flights().filter((f) => matchesMessagePattern(c.pattern, f)).length >= c.count;
     case 'unsynced':

@@ -47,7 +47,7 @@ export function executeScenario(
   let stuck = findRunHeaderError({ config: header.config });
   for (const block of scenario.blocks) {
     stuck ??= runScenarioBlock(interpreter, block);
-    for (const line of interpreter.take()) print?.(line);
+    for (const line of interpreter.takeOutput()) print?.(line);
   }
   const { journal, events, clock, violation } = interpreter.runner;
   const { title, description, suggestions, notation } = scenario;

@@ -70,7 +70,7 @@ export class ScenarioInterpreter {
   }
 
   /** Returns and clears the pending output lines. */
-  take(): string[] {
+  takeOutput(): string[] {
     return this.lines.splice(0);
   }
 
@@ -90,7 +90,7 @@ export class ScenarioInterpreter {
         this.level = d.level;
         return;
       case 'input':
-        for (let n = 0; n < (d.times ?? 1); n++) this.input(d.input);
+        for (let n = 0; n < (d.times ?? 1); n++) this.applyInput(d.input);
         return this.warnIfRefused(where);
       case 'message':
         return this.onMessage(d);
@@ -99,7 +99,7 @@ export class ScenarioInterpreter {
           this.runner.runUntilRecord((r) => r.actor === d.node && r.written.length > 0),
           `n${d.node} did not write`,
         );
-        return this.input({ kind: 'crash', node: d.node });
+        return this.applyInput({ kind: 'crash', node: d.node });
       case 'open-here':
         this.markedOpening = { event: this.runner.events, at: this.runner.clock };
         return;
@@ -117,7 +117,7 @@ export class ScenarioInterpreter {
       case 'expect':
         if (this.runner.holds(d.condition)) return this.printVerbose(`so it is: ${protectConditionText(d.text)}`);
         throw new ScenarioStuckError(
-          `“${protectConditionText(d.text)}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hint(d.condition)}`,
+          `“${protectConditionText(d.text)}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hintForCondition(d.condition)}`,
         );
       case 'show':
         return this.show(d.show, d.nodes);
@@ -137,7 +137,7 @@ export class ScenarioInterpreter {
   }
 
   // Suggests the condition `chosen in fact` if the user wrote `chosen` for an entry that a quorum chose before any node learned of it.
-  private hint(c: ScenarioCondition): string {
+  private hintForCondition(c: ScenarioCondition): string {
     const { world, checks } = this.runner;
     if (c.kind === 'chosen-in-fact' && c.content === null && findChosenByQuorum(world, c.slot, checks) !== null)
       return ` This is a known fault of engine ${world.config.engine}: its condition misses some ${termsOf(world.config).choose.participle} entries.`;
@@ -149,7 +149,7 @@ export class ScenarioInterpreter {
       : '';
   }
 
-  private input(input: SimulationInput): void {
+  private applyInput(input: SimulationInput): void {
     const rejection = this.runner.input(input);
     if (rejection !== null && this.verbosity !== 'everything') throw new ScenarioStuckError(rejection);
   }
@@ -160,7 +160,8 @@ export class ScenarioInterpreter {
   }
 
   private onMessage(d: MessageDirective): void {
-    const flights = d.which === 'next' ? [this.next(d)] : this.runner.world.flights().filter((f) => matchesMessagePattern(d.pattern, f));
+    const flights =
+      d.which === 'next' ? [this.waitForNextMessage(d)] : this.runner.world.flights().filter((f) => matchesMessagePattern(d.pattern, f));
     const nth = typeof d.which === 'number' ? d.which : 1;
     if (flights.length < nth) {
       const found = flights.length === 0 ? 'No message' : `Only ${flights.length} of ${nth} messages`;
@@ -169,10 +170,10 @@ export class ScenarioInterpreter {
       );
     }
     for (const { id: flight } of d.which === 'all' ? flights : flights.slice(nth - 1, nth))
-      this.input(d.act === 'delay' ? { kind: 'delay', flight, byMicros: d.byMicros } : { kind: d.act, flight });
+      this.applyInput(d.act === 'delay' ? { kind: 'delay', flight, byMicros: d.byMicros } : { kind: d.act, flight });
   }
 
-  private next(d: MessageDirective): { readonly id: number } {
+  private waitForNextMessage(d: MessageDirective): { readonly id: number } {
     const findSent = ({ sent }: AnyEventRecord) => sent.find((f) => f.from !== f.to && matchesMessagePattern(d.pattern, f));
     const stop = this.runner.runUntilRecord((record) => findSent(record) !== undefined);
     if (stop === null) return findSent(this.runner.last!)!;

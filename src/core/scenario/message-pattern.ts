@@ -142,7 +142,7 @@ export function printMessagePattern(p: MessagePattern): string {
 }
 
 /** Marks keys and values as `verbatim`, so that a key `n2` is not displayed as the node `S2`. Use the result only for display. */
-export const protectPattern = (p: MessagePattern): MessagePattern => ({ ...p, content: p.content && protectEntryText(p.content) });
+export const withVerbatimContent = (p: MessagePattern): MessagePattern => ({ ...p, content: p.content && protectEntryText(p.content) });
 
 /** Formats a pattern for display. No notation converts its keys or values. */
-export const formatMessagePattern = (p: MessagePattern): string => printMessagePattern(protectPattern(p));
+export const formatMessagePattern = (p: MessagePattern): string => printMessagePattern(withVerbatimContent(p));

@@ -66,7 +66,7 @@ export function parseScenario(text: string): Result<Scenario> {
 
 /** Checks only the syntax of `holds` lines, and builds no initial disks from them. */
 export function parseScenarioWithoutDisks(text: string): Result<Scenario> {
-  const state: ParserState = { nodes: DEFAULT_CONFIG.nodes, notation: {}, steps: [], started: false, hasActions: false };
+  const state: ParserState = { nodes: DEFAULT_CONFIG.nodes, notation: {}, steps: [], isPastHeader: false, hasActions: false };
   const blocks = readBlocks(text, state);
   if (!blocks.ok) return blocks;
   const scenario = assemble(blocks.value, state);
@@ -76,14 +76,14 @@ export function parseScenarioWithoutDisks(text: string): Result<Scenario> {
 
 /** Parses directives for a cluster of `nodes` nodes that is already running. */
 export const parseScenarioLines = (text: string, nodes: number, notation: Notation = {}): Result<readonly ScenarioBlock[]> =>
-  readBlocks(text, { nodes, notation, steps: [], started: true, hasActions: true });
+  readBlocks(text, { nodes, notation, steps: [], isPastHeader: true, hasActions: true });
 
 interface ParserState {
   nodes: number;
   notation: Notation;
   readonly steps: ScenarioStep[];
   /** True once a directive other than metadata or `trace` has been parsed. `cluster` is rejected from then on. */
-  started: boolean;
+  isPastHeader: boolean;
   /** True once a directive that runs or inspects the simulation is parsed. Initial state (`holds`) can no longer be set. */
   hasActions: boolean;
   /** The location of the `rules` line, once it is parsed. */
@@ -157,18 +157,18 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   if (d.kind === 'head' && d.name === 'notation') state.notation = { ...state.notation, ...notationOf(d.text) };
   if (d.kind === 'input' && d.input.kind === 'add-node') state.nodes += d.times ?? 1;
   if (isHeadLine(d, 'rules')) state.rulesLocation = where;
-  state.started ||= d.kind !== 'head' && d.kind !== 'trace';
+  state.isPastHeader ||= d.kind !== 'head' && d.kind !== 'trace';
   state.hasActions ||= !['head', 'trace', 'cluster', 'holds'].includes(d.kind);
   return ok({ where, directive: d });
 }
 
 /** Returns null if the directive may follow the earlier steps. */
-function describeMisplacement(d: ScenarioDirective, { steps, started, hasActions, rulesLocation }: ParserState): string | null {
+function describeMisplacement(d: ScenarioDirective, { steps, isPastHeader, hasActions, rulesLocation }: ParserState): string | null {
   for (const name of ['engine', 'story'] as const)
     if (isHeadLine(d, name) && steps.some((s) => isHeadLine(s.directive, name))) return `a second ${name} line; expected at most one`;
   if (d.kind === 'open-here' && steps.some((s) => s.directive.kind === 'open-here')) return 'a second “open here”; expected at most one';
-  if (d.kind === 'cluster' && started) return 'a repeated or late cluster line; expected only one, before the first action';
-  if (d.kind === 'head' && d.name === 'notation' && started)
+  if (d.kind === 'cluster' && isPastHeader) return 'a repeated or late cluster line; expected only one, before the first action';
+  if (d.kind === 'head' && d.name === 'notation' && isPastHeader)
     return 'a late notation line; expected it before the cluster line and the first action';
   if (isHeadLine(d, 'rules') && (hasActions || rulesLocation !== undefined))
     return 'a repeated or late rules line; expected only one, before the first action';

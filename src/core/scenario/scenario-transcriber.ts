@@ -70,9 +70,9 @@ function candidateOccurrences(r: NormalizedEventRecord): EventCondition[] {
 export class ScenarioTranscriber {
   readonly world: AnyWorld;
   private readonly onEvent: (record: AnyEventRecord, world: AnyWorld) => void;
-  private readonly written: string[] = [];
+  private readonly lines: string[] = [];
   /** The events since the time `waitStart`, which no line has run yet. */
-  private waited: NormalizedEventRecord[] = [];
+  private eventsSinceWaitStart: NormalizedEventRecord[] = [];
   private waitStart: Micros = 0;
 
   constructor(header: RunHeader, onEvent: (record: AnyEventRecord, world: AnyWorld) => void = () => undefined) {
@@ -84,18 +84,18 @@ export class ScenarioTranscriber {
   step(): boolean {
     const record = this.world.step();
     if (record === null) return false;
-    this.waited.push(nodeStateReaderOf(this.world).common(record));
+    this.eventsSinceWaitStart.push(nodeStateReaderOf(this.world).common(record));
     this.onEvent(record, this.world);
     return true;
   }
 
   /** Executes events until the event count reaches `events`. */
-  to(events: EventNumber): void {
+  advanceTo(events: EventNumber): void {
     while (this.world.events < events && this.step());
   }
 
   // A rejected input changes nothing, so it is omitted.
-  input({ input, at }: InputJournalEntry): void {
+  transcribeInput({ input, at }: InputJournalEntry): void {
     const { world } = this;
     // A story fires an election timer just when it is due. A wait until that time fires it too, so a line would start a second election.
     if (input.kind === 'election-timer' && world.nextAt() === at) {
@@ -109,23 +109,23 @@ export class ScenarioTranscriber {
     this.onEvent(record, world);
     if (record.worldNotes.some((n) => n.kind === 'refused') || isSelfLinkInput(input)) return;
     this.endWait(at);
-    this.written.push(line ?? throwUnexpectedToken(`the input “${input.kind}”`, 'an input that the scenario language supports'));
+    this.lines.push(line ?? throwUnexpectedToken(`the input “${input.kind}”`, 'an input that the scenario language supports'));
   }
 
   private endWait(at: Micros): void {
-    this.written.push(...printWait(this.waitStart, this.waited, at, this.world));
-    [this.waitStart, this.waited] = [at, []];
+    this.lines.push(...printWait(this.waitStart, this.eventsSinceWaitStart, at, this.world));
+    [this.waitStart, this.eventsSinceWaitStart] = [at, []];
   }
 
   /** Returns the scenario lines transcribed since the previous call, up to the current state, and clears the buffer. */
-  take(): readonly string[] {
+  takeLines(): readonly string[] {
     this.endWait(this.world.now);
     return this.takeInputs();
   }
 
   /** Returns the buffered scenario lines up to the last input, and clears the buffer. */
   takeInputs(): readonly string[] {
-    return this.written.splice(0);
+    return this.lines.splice(0);
   }
 }
 

@@ -35,7 +35,7 @@ function run(scenario: Scenario): ScenarioRun {
     appendAll(output, block.source);
     if (stuck !== null || block.steps.length === 0) continue;
     stuck = runScenarioBlock(interpreter, block);
-    const lines = [...interpreter.take(), ...(stuck === null ? [] : [`stuck: ${stuck}`])];
+    const lines = [...interpreter.takeOutput(), ...(stuck === null ? [] : [`stuck: ${stuck}`])];
     if (lines.length > 0 || block.expected !== null) appendAll(output, ['----', ...lines]);
   }
   const { header, journal, events, violation } = interpreter.runner;

@@ -68,10 +68,10 @@ function transcribe({ header, journal, violation }: ViolatingRun): readonly stri
   for (const entry of journal) {
     while (world.events < entry.event && found.first === null) run.step();
     if (found.first !== null) break;
-    run.input(entry);
+    run.transcribeInput(entry);
   }
   while (found.first === null && world.events <= violation.event && world.nextAt() !== null) run.step();
-  if (found.first === null && isOnlyWarning(violation)) return [...run.take(), 'show checks'];
-  if (found.first === null) return [...run.take(), '# No invariant stops this run, but its client history is not linearizable.'];
+  if (found.first === null && isOnlyWarning(violation)) return [...run.takeLines(), 'show checks'];
+  if (found.first === null) return [...run.takeLines(), '# No invariant stops this run, but its client history is not linearizable.'];
   return [...run.takeInputs(), 'run until violation', `expect violation ${violation.invariant}`];
 }

@@ -1,7 +1,7 @@
 // The questions that scripts ask about a cluster.
 import { USER_CLIENT_ID, type NodeId } from '../../base/index.ts';
 import { configuredQuorumSize, isConfiguredWitness, nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
-import { reaches } from '../steps/connectivity.ts';
+import { canExchangeMessages } from '../steps/connectivity.ts';
 
 /** Returns the members according to the node that knows the most of the log. */
 export function currentMembers(world: AnyWorld): readonly NodeId[] {
@@ -22,7 +22,8 @@ export const toleratesCrash = (world: AnyWorld): boolean => currentMembers(world
 export function findElectableNodes(world: AnyWorld, spareNodes = 0): NodeId[] {
   const members = currentMembers(world);
   const needed = workingQuorumSize(world) + spareNodes;
-  const countReached = (id: NodeId): number => members.filter((m) => reaches(world, id, m) && reaches(world, id, m, 'election')).length;
+  const countReached = (id: NodeId): number =>
+    members.filter((m) => canExchangeMessages(world, id, m) && canExchangeMessages(world, id, m, 'election')).length;
   return members
     .filter((id) => world.node(id).status === 'up' && !isConfiguredWitness(world.config, id) && countReached(id) >= needed)
     .sort((a, b) => world.node(b).node.log.last() - world.node(a).node.log.last());
@@ -41,7 +42,7 @@ export function explainMissingLeader(world: AnyWorld): string {
   const start = `There is no leader, and an election needs ${needed} of the ${members.length} nodes.`;
   if (running < needed) return `${start} ${running === 0 ? 'None' : `Only ${running}`} ${running > 1 ? 'are' : 'is'} running.`;
   const canWin = (id: NodeId): boolean =>
-    world.node(id).status === 'up' && members.filter((m) => reaches(world, id, m, 'election')).length >= needed;
+    world.node(id).status === 'up' && members.filter((m) => canExchangeMessages(world, id, m, 'election')).length >= needed;
   return members.some(canWin)
     ? 'There is no leader. In a trial with these disks, links and timeouts, no election succeeded.'
     : `${start} No running node can reach that many.`;

@@ -44,7 +44,9 @@ const waitForProposal: Stage = (rehearsal) =>
 function findProposalMessages({ world, node, slot }: Rehearsal): AnyInFlightMessage[] {
   const round = { node, slot, ballot: ballotOf(world, node) };
   const protocol = protocolStepsOf(world.config);
-  return world.flights().filter(({ from, to, message }) => from === node && to !== node && protocol.roleIn(round, message) === 'request');
+  return world
+    .flights()
+    .filter(({ from, to, message }) => from === node && to !== node && protocol.messageRoleIn(round, message) === 'request');
 }
 
 /** Drops each copy of the proposal halfway to its receiver, until none is in flight and the leader is done or down. */

@@ -20,7 +20,7 @@ interface PlanningTask extends Pick<ScriptMark, 'name' | 'isChapter' | 'start'> 
   readonly script: Script;
   readonly origin: ScriptOrigin;
   /** The user's inputs, which precede the script's. */
-  readonly touches: readonly SimulationInput[];
+  readonly userInputs: readonly SimulationInput[];
 }
 
 type Progress = Pick<ScriptMark, 'stageEnds' | 'node' | 'slot'>;
@@ -54,7 +54,7 @@ function rehearse(
   rehearsal.node = progress.node;
   rehearsal.slot = progress.slot;
   rehearsal.role = 'touch';
-  for (const input of task.touches) rehearsal.apply(input);
+  for (const input of task.userInputs) rehearsal.apply(input);
   if (isChapter && isUnsafeConfig(rehearsal.world.config)) return errorResult('The story needs a cluster that follows all rules.');
   const stageEnds: EventNumber[] = [...progress.stageEnds];
   for (const stage of [script.setUp, ...script.stages, settle].slice(stageEnds.length)) {
@@ -91,7 +91,7 @@ function planFromBeginning(task: PlanningTask): Result<ScriptPlan> {
 
 function makeTask(name: ScriptName, origin: ScriptOrigin, isChapter: boolean): Result<PlanningTask> {
   const script = selectScript(name, origin.world, isChapter);
-  return script.ok ? ok({ script: script.value, name, isChapter, start: origin.world.events, origin, touches: [] }) : script;
+  return script.ok ? ok({ script: script.value, name, isChapter, start: origin.world.events, origin, userInputs: [] }) : script;
 }
 
 /** The plan can undo faults of the user's. The caller must get consent for what `listRepairs` finds in it. */
@@ -159,21 +159,21 @@ function wasApproved(repair: SimulationInput, mark: ScriptMark, origin: ScriptOr
  * Plans the user's valid inputs, followed by the rest of the script that they interrupt. Returns null if no script is running, if the
  * inputs defeat it, or if it would have to undo them. The script then ends, and the run shows the user's experiment.
  */
-export function planContinuation(origin: ScriptOrigin, touches: readonly SimulationInput[]): ScriptPlan | null {
+export function planContinuation(origin: ScriptOrigin, userInputs: readonly SimulationInput[]): ScriptPlan | null {
   const { world, journal } = origin;
   const mark = findRunningScript(journal, world.events);
-  if (mark === undefined || touches.some(endsScript)) return null;
+  if (mark === undefined || userInputs.some(endsScript)) return null;
   const script = selectScript(mark.name, world, mark.isChapter);
   if (!script.ok) return null;
   const stageEnds = mark.stageEnds.filter((end) => end <= world.events);
   // A change of members or a release can select another form of the script, whose stages differ.
   const hasSameStages = mark.node <= world.nodes.length && mark.stageEnds.length === script.value.stages.length + 2;
   if (stageEnds.length > 0 && !hasSameStages) return null;
-  const task = { ...mark, script: script.value, origin, touches };
+  const task = { ...mark, script: script.value, origin, userInputs };
   const resumed = rehearse(task, 'needed', 0, stageEnds.length > 0 ? { ...mark, stageEnds } : NO_PROGRESS);
   if (!resumed.ok) return null;
   const { plan } = resumed.value;
-  const hasAllTouches = plan.filter((entry) => entry.script!.role === 'touch').length === touches.length;
+  const hasAllTouches = plan.filter((entry) => entry.script!.role === 'touch').length === userInputs.length;
   return hasAllTouches && listRepairs(plan, appliedInputsOf(origin)).every((repair) => wasApproved(repair, mark, origin, plan))
     ? plan
     : null;

@@ -1,7 +1,7 @@
 // Brings a cluster into the state that a demonstration needs. Every repair is an ordinary input, and so becomes a visible step.
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, DEFAULT_CONFIG, isConfiguredWitness, isHeartbeat } from '../sim/index.ts';
 import type { AnySimNode, AnyWorld, SimulationInput } from '../sim/types.ts';
-import { reaches } from '../steps/connectivity.ts';
+import { canExchangeMessages } from '../steps/connectivity.ts';
 import { findWorkingLeader } from '../sim/working-leader.ts';
 import { currentMembers, findElectableNodes, isSimulatedClientWaiting, isUserWaiting } from './cluster-state.ts';
 import type { Rehearsal } from './rehearsal.ts';
@@ -78,7 +78,7 @@ export function waitForQuiet(rehearsal: Rehearsal): void {
   const leader = findWorkingLeader(world);
   if (leader === undefined) return;
   const lastSlot = world.node(leader).node.log.last();
-  const replicas = currentMembers(world).filter((id) => reaches(world, leader, id) && !isConfiguredWitness(world.config, id));
+  const replicas = currentMembers(world).filter((id) => canExchangeMessages(world, leader, id) && !isConfiguredWitness(world.config, id));
   const isCurrent = ({ node }: AnySimNode): boolean => node.appliedIndex >= lastSlot && node.leader !== 0;
   rehearsal.waitFor(() => replicas.every((id) => isCurrent(world.node(id))), TIMEOUTS_PER_ELECTION * world.config.electionTimeoutMicros);
   const isIdle = (): boolean =>

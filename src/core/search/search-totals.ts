@@ -58,6 +58,7 @@ export interface FuzzTotals {
   events: number;
   /** Number of faults and other inputs applied. */
   inputs: number;
+  /** Number of chosen slots, summed over all runs. */
   chosen: number;
   tried: Record<string, number>;
   /** How often each coverage point (a named protocol situation) was reached, over all seeds. */

@@ -32,7 +32,7 @@ export function runTriggeredFaults(seed: number, options: FuzzOptions): FuzzTota
   });
   const totals = emptyFuzzTotals();
   const empty = start.clone();
-  // The runs share a first log, written while disks are slow, so that the nodes have different checkpoints.
+  // All runs continue from one warm-up. It stalls random disks during its writes, so that the nodes end up with different checkpoints.
   const warmUp = (): void => {
     start.apply({ kind: 'campaign', node: 1 });
     for (let left = pickRandom(s, [1, 8, 8, 8, 12]); left > 0; left--) {

@@ -229,7 +229,7 @@ function applyFlightInput(world: AnyWorld, input: InFlightMessageAction): Addres
       break;
     case 'duplicate':
       world.launch(flight);
-      world.launch(world.network.copy(world.config, flight, world.now));
+      world.launch(world.network.duplicate(world.config, flight, world.now));
       break;
     case 'hold':
       world.launch({ ...flight, fate: 'arrive', waits: true });

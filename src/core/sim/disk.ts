@@ -25,6 +25,7 @@ export interface DiskSync {
   /** The sync makes the first `covers` disk records durable. `upTo` is the log sequence number of the last of them. */
   readonly covers: number;
   readonly upTo: Lsn;
+  /** The virtual times at which the sync started and will complete. */
   readonly began: Micros;
   readonly dueAt: Micros;
   /** Number of the simulation event that started the disk sync. */

@@ -92,6 +92,7 @@ export interface EventRecord<P extends AnyProtocol> {
   readonly cause: EventNumber | null;
   /** The acting node or client, or 0 for the simulator. */
   readonly actor: Address;
+  /** What triggered the event, such as a delivery, a timer, a completed fsync or an input. */
   readonly happening: EventTrigger<P>;
   /** State changes reported by the acting node, in order. In a power failure, all nodes report changes; see `noteActors`. */
   readonly notes: readonly P['note'][];

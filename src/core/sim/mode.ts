@@ -67,4 +67,4 @@ export const LOG_MODE: Omit<Mode, 'config' | 'unusedSettings' | 'storyScenarioId
 };
 
 /** Whether the mode offers an item, such as a command, that may require a capability. */
-export const supports = (mode: Mode, required: Capability | undefined): boolean => required === undefined || mode[required];
+export const modeSupports = (mode: Mode, required: Capability | undefined): boolean => required === undefined || mode[required];

@@ -34,21 +34,24 @@ const halfway = (start: Micros, end: Micros): Micros => start + Math.max(1, (end
 
 const linkKey = (from: Address, to: Address): number => from * 1000 + to;
 
-/** Network state of one world. Mutable; use `clone()` to copy. */
+/** Network state of one world. Mutable; use `clone()` to copy. Stored keyframes contain the names of its fields. */
 export class Network<P extends AnyProtocol> {
   standingLosses: readonly StandingLoss[] = [];
   private readonly rules: Protocol<P>;
+  /** The random streams that decide each message's delay, loss and duplication. */
   private delays: RandomStream;
   private losses: RandomStream;
   private copies: RandomStream;
   private nextId = 1;
+  /** The blocked directed links, by `linkKey`. */
   private cut = new Set<number>();
   /** Nodes cut off from all peers, including clients that join later. */
   private isolated = new Set<Address>();
   /** Latest arrival time per link, used to enforce FIFO order. */
   private latest = new Map<number, Micros>();
-  /** Time at which each bandwidth-limited link or network card becomes idle, in fractional microseconds. */
+  /** Time at which each bandwidth-limited link becomes idle, in fractional microseconds. */
   private linkFree = new Map<number, number>();
+  /** Time at which each node's network card can next send, in fractional microseconds. */
   private cardFree = new Map<Address, number>();
 
   constructor(rules: Protocol<P>, seed: number) {
@@ -91,12 +94,12 @@ export class Network<P extends AnyProtocol> {
   /** Cuts the links between `node` and `others` in both directions. */
   isolate(node: Address, others: readonly Address[]): void {
     this.isolated.add(node);
-    for (const other of others) this.setBoth(node, other);
+    for (const other of others) this.cutBothDirections(node, other);
   }
 
   /** Adds a node or client to the network and disconnects it from the nodes that are currently isolated. */
   join(address: Address): void {
-    for (const node of this.isolated) this.setBoth(node, address);
+    for (const node of this.isolated) this.cutBothDirections(node, address);
   }
 
   /** Whether `heal` would change anything. An isolated node stays cut off from clients when a partition reconnects it to the nodes. */
@@ -112,10 +115,10 @@ export class Network<P extends AnyProtocol> {
 
   /** Sends a message and returns it in flight, twice if the network duplicates it. `now` is when the sender's CPU is done. */
   send(config: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): readonly Flight<P>[] {
-    const departsAt = this.throughCard(config, from, message, now);
-    const flight = this.launch(config, from, to, message, departsAt, sentBy);
+    const departsAt = this.reserveCardBandwidth(config, from, message, now);
+    const flight = this.makeFlight(config, from, to, message, departsAt, sentBy);
     if (!randomChance(this.copies, config.duplicatePpm)) return [flight];
-    return [flight, { ...this.launch(config, from, to, message, departsAt, sentBy), copyOf: flight.id }];
+    return [flight, { ...this.makeFlight(config, from, to, message, departsAt, sentBy), copyOf: flight.id }];
   }
 
   /** Returns the time at which the node's network card becomes idle. */
@@ -143,20 +146,20 @@ export class Network<P extends AnyProtocol> {
       const { from, to, transmittedAt = now, arrivesAt } = flight;
       // A message that was delivered manually arrives before its transmission would have ended.
       if (now < transmittedAt && transmittedAt <= arrivesAt) requeued.push(this.requeueFlight(config, flight, transmittedAt, now));
-      else if (config.fifo) this.inOrder(from, to, arrivesAt);
+      else if (config.fifo) this.enforceFifoArrival(from, to, arrivesAt);
     }
     return requeued;
   }
 
   /** Sends a message from a node to itself, bypassing the network. */
-  local(node: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
+  sendToSelf(node: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
     return { id: this.nextId++, from: node, to: node, message, sentAt: now, endsAt: now, arrivesAt: now, fate: 'arrive', sentBy };
   }
 
   /** Duplicates a message at the user's request. The copy starts traveling at `now`. */
-  copy(config: WorldConfig, original: Flight<P>, now: Micros): Flight<P> {
+  duplicate(config: WorldConfig, original: Flight<P>, now: Micros): Flight<P> {
     const { from, to, message, sentBy } = original;
-    const flight = this.launch({ ...config, lossPpm: 0 }, from, to, message, now, sentBy);
+    const flight = this.makeFlight({ ...config, lossPpm: 0 }, from, to, message, now, sentBy);
     return { ...flight, copyOf: original.id };
   }
 
@@ -175,19 +178,19 @@ export class Network<P extends AnyProtocol> {
     return copy;
   }
 
-  private setBoth(a: Address, b: Address): void {
+  private cutBothDirections(a: Address, b: Address): void {
     this.setCut(a, b, true);
     this.setCut(b, a, true);
   }
 
-  private launch(config: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
+  private makeFlight(config: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
     const delay = linkDelay(config, from, to);
     const jitter = Math.min(config.jitterMicros, delay - 1);
-    const transmittedAt = this.throughLink(config, from, to, message, now);
+    const transmittedAt = this.reserveLinkBandwidth(config, from, to, message, now);
     let arrivesAt = transmittedAt + randomBetween(this.delays, delay - jitter, delay + jitter);
     if (config.delayShape === 'heavy') arrivesAt += Math.floor((delay * pickRandom(this.delays, HEAVY_PERCENT)) / 100);
     const lost = randomChance(this.losses, config.lossPpm);
-    if (config.fifo) arrivesAt = this.inOrder(from, to, arrivesAt);
+    if (config.fifo) arrivesAt = this.enforceFifoArrival(from, to, arrivesAt);
     const fate = this.findBlockage(from, to, message) ?? (lost ? 'lost' : 'arrive');
     const endsAt = fate === 'arrive' ? arrivesAt : halfway(now, arrivesAt);
     const waits = config.byHand && fate === 'arrive' && !isClient(from) && !isClient(to);
@@ -209,28 +212,34 @@ export class Network<P extends AnyProtocol> {
   // The message keeps its fate and its time on the link.
   private requeueFlight(config: WorldConfig, flight: Flight<P>, oldTransmittedAt: Micros, now: Micros): Flight<P> {
     const { from, to, message } = flight;
-    const sentAt = flight.sentAt > now ? Math.min(flight.sentAt, this.throughCard(config, from, message, now)) : flight.sentAt;
+    const sentAt = flight.sentAt > now ? Math.min(flight.sentAt, this.reserveCardBandwidth(config, from, message, now)) : flight.sentAt;
     const start = Math.max(now, sentAt);
-    const transmittedAt = Math.min(oldTransmittedAt, this.throughLink(config, from, to, message, start));
+    const transmittedAt = Math.min(oldTransmittedAt, this.reserveLinkBandwidth(config, from, to, message, start));
     const earliestArrival = flight.arrivesAt - (oldTransmittedAt - transmittedAt);
-    const arrivesAt = config.fifo ? this.inOrder(from, to, earliestArrival) : earliestArrival;
+    const arrivesAt = config.fifo ? this.enforceFifoArrival(from, to, earliestArrival) : earliestArrival;
     return { ...flight, sentAt, transmittedAt, arrivesAt, endsAt: flight.fate === 'arrive' ? arrivesAt : halfway(start, arrivesAt) };
   }
 
   // A node's network card sends messages one at a time, regardless of destination.
-  private throughCard({ cardKibPerSecond }: WorldConfig, from: Address, message: P['message'], now: Micros): Micros {
+  private reserveCardBandwidth({ cardKibPerSecond }: WorldConfig, from: Address, message: P['message'], now: Micros): Micros {
     return cardKibPerSecond === 0 || isClient(from)
       ? now
       : reserveBandwidth(this.cardFree, from, now, this.rules.messageBytes(message), cardKibPerSecond);
   }
 
-  private throughLink({ bandwidthKibPerSecond }: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros): Micros {
+  private reserveLinkBandwidth(
+    { bandwidthKibPerSecond }: WorldConfig,
+    from: Address,
+    to: Address,
+    message: P['message'],
+    now: Micros,
+  ): Micros {
     return bandwidthKibPerSecond === 0
       ? now
       : reserveBandwidth(this.linkFree, linkKey(from, to), now, this.rules.messageBytes(message), bandwidthKibPerSecond);
   }
 
-  private inOrder(from: Address, to: Address, arrivesAt: Micros): Micros {
+  private enforceFifoArrival(from: Address, to: Address, arrivesAt: Micros): Micros {
     const key = linkKey(from, to);
     const at = Math.max(arrivesAt, (this.latest.get(key) ?? 0) + 1);
     this.latest.set(key, at);

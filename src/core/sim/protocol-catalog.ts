@@ -38,7 +38,7 @@ export const termsOf = (source?: HasProtocolName): Terms => modeOf(source).terms
 export const messageTypesWithRole = (role: MessageRole): readonly AnyMessageType[] =>
   PROTOCOL_DEFINITIONS.values().flatMap(({ info }) => info.messageRoles[role] ?? []);
 
-/** A source without `oneValue` stands for both modes of its protocol. */
+/** Whether the setting applies to the protocol and mode. If `source.oneValue` is undefined, only the protocol is considered. */
 export function protocolUsesSetting(source: HasProtocolName, name: ConfigFieldName): boolean {
   const info = protocolInfoOf(source);
   if (source.oneValue !== undefined && modeOf(source).unusedSettings.includes(name)) return false;

@@ -43,9 +43,9 @@ export interface ProtocolHelp {
   /** Legend of the colors. */
   readonly colors: string;
   /** Help text for the log grid row that shows which entries are actually chosen. Completes a sentence that ends in "shows". */
-  readonly inFact: string;
+  readonly chosenRowHelp: string;
   /** Overrides for the descriptions of timeline markers. Null hides a marker kind that does not occur in this protocol. */
-  readonly marks: Partial<Record<TimelineMarkerKind, string | null>>;
+  readonly markerDescriptions: Partial<Record<TimelineMarkerKind, string | null>>;
   readonly settings: Partial<Record<ConfigFieldName, string>>;
   /** Rules that find the settings, messages and conditions without effect in a configuration. */
   readonly limitations?: ProtocolLimitations;

@@ -66,11 +66,11 @@ export interface NodeStateReader<P extends AnyProtocol> {
   /** The open slots that the leader has passed without a proposal, in order. Only a rule switch causes them. */
   skippedSlots?(node: P['node']): readonly Slot[];
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */
-  open(node: P['node']): number;
+  openSlotCount(node: P['node']): number;
   /** On a leader, the last slot that it must get chosen to complete the log of earlier leaders. */
   lastRecoveredSlot?(node: P['node']): Slot | undefined;
   /** Number of requests waiting for a slot. */
-  queued(node: P['node']): number;
+  queuedRequestCount(node: P['node']): number;
   /** The voting members for the next slot, according to this node. */
   members(node: P['node']): readonly NodeId[];
   membership(node: P['node']): MembershipStatus;

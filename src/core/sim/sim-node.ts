@@ -99,6 +99,6 @@ export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false
 }
 
 /** Whether the node's memory no longer counts: it has crashed, or has stopped on a write that its full disk refused. */
-export const hasOnlyDisk = ({ status, disk }: AnySimNode): boolean => status === 'crashed' || (status === 'damaged' && disk.full);
+export const hasLostVolatileState = ({ status, disk }: AnySimNode): boolean => status === 'crashed' || (status === 'damaged' && disk.full);
 
 export type AnySimNode = SimNode<AnyProtocol>;

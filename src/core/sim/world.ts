@@ -196,7 +196,7 @@ export class World<P extends AnyProtocol> {
   /** Sends a message. Messages to the sender itself bypass the network. `departsAt` defaults to the current time. */
   send(from: Address, to: Address, message: P['message'], departsAt: Micros = this.now): void {
     if (from === to) {
-      const flight = this.network.local(from, message, this.now, this.events);
+      const flight = this.network.sendToSelf(from, message, this.now, this.events);
       this.agenda.schedule(this.now, EVENT_TIE_BREAK_ORDER.local, this.events, { kind: 'deliver', flight });
       this.recorder.addFlight(flight);
       return;

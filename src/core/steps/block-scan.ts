@@ -4,7 +4,7 @@ import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
 import type { Step } from '../view/board/step.ts';
 import { insertStep, type Detector } from './detector.ts';
-import { makeReminder } from './load-steps.ts';
+import { makeLoadReminderStep } from './load-steps.ts';
 import { ONE_VALUE_STEPS } from './one-value-steps.ts';
 import { foldRoutineWrites, withoutUnfinishedWrite } from './routine-writes.ts';
 import { findSkippedRule } from './skipped-rule.ts';
@@ -21,7 +21,7 @@ export const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
 const EVENTS_PER_CHECK = 16;
 
 /** Block `n` has the steps after more than `n × BLOCK_EVENTS` events. Block 0 also has the start. */
-export const blockOf = (event: EventNumber): number => Math.max(0, Math.ceil(event / BLOCK_EVENTS) - 1);
+export const blockIndexOfEvent = (event: EventNumber): number => Math.max(0, Math.ceil(event / BLOCK_EVENTS) - 1);
 
 export interface StepBlock {
   readonly steps: readonly Step[];
@@ -37,7 +37,7 @@ export interface StepBlock {
 
 export class BlockScan {
   private source: StepSource;
-  private readonly n: number;
+  private readonly blockIndex: number;
   private readonly moment: Moment;
   /** Null if the run ends before the warm-up. */
   private readonly detector: Detector | null;
@@ -50,7 +50,7 @@ export class BlockScan {
   constructor(source: StepSource, n: number) {
     const start = Math.max(0, n * BLOCK_EVENTS - WARM_UP_EVENTS);
     this.source = source;
-    this.n = n;
+    this.blockIndex = n;
     this.moment = source.momentAt(start);
     while (this.moment.event < start && !this.hasRunEnded) this.hasRunEnded = !tryToAdvance(this.moment, source.journal);
     this.detector = this.hasRunEnded ? null : makeDetector(this.moment, source.journal);
@@ -68,8 +68,8 @@ export class BlockScan {
   }
 
   /**
-   * Continues with a source whose journal has the same inputs so far, and a later one. Returns false if a scan of that source could have
-   * found other steps.
+   * Reuses this scan after an input was added beyond the scanned events: `source` must have the same journal up to here. Returns false
+   * if the new input could change the steps already found, in which case the block must be scanned again.
    */
   tryToSwitchSource(source: StepSource): boolean {
     if (this.hasRunEnded || this.detector?.tryToSwitchJournal?.(source.journal) !== true) return false;
@@ -82,10 +82,10 @@ export class BlockScan {
    * Returns null if that takes the whole block.
    */
   scanPast(event: EventNumber, story?: Story): readonly Step[] | null {
-    const { detector, moment, n } = this;
+    const { detector, moment, blockIndex } = this;
     // A violation can add an earlier step, for the rule that was skipped.
     if (detector?.finalSteps === undefined || moment.world.config.switches.length > 0) return null;
-    const end = (n + 1) * BLOCK_EVENTS;
+    const end = (blockIndex + 1) * BLOCK_EVENTS;
     while (this.event < end) {
       const detected = detector.finalSteps();
       if ((detected.at(-1)?.event ?? 0) > event && this.prefix.scanned !== this.event)
@@ -98,20 +98,21 @@ export class BlockScan {
 
   /** Scans the rest of the block. The scan is unusable afterwards. */
   finish(story: Story | undefined): StepBlock {
-    const { source, n, moment, detector } = this;
+    const { source, blockIndex, moment, detector } = this;
     if (detector === null) return { steps: [], isLast: true, isSettled: false, isFinal: false };
-    this.advanceTo((n + 1) * BLOCK_EVENTS);
+    this.advanceTo((blockIndex + 1) * BLOCK_EVENTS);
     const isLast = this.hasRunEnded;
     if (isLast) detector.finish();
     const isOpenEnded = !isLast && detector.summary === null;
-    const reminder = isOpenEnded && n > 0 ? makeReminder(moment, { event: n * BLOCK_EVENTS, at: this.startAt }) : null;
+    const reminder =
+      isOpenEnded && blockIndex > 0 ? makeLoadReminderStep(moment, { event: blockIndex * BLOCK_EVENTS, at: this.startAt }) : null;
     // A summary stands only if no step follows it for a while.
     const { summary } = detector;
     if (summary !== null) this.advanceWhile(() => detector.summary === summary && moment.event < summary.event + WARM_UP_EVENTS);
     const isSettled = summary !== null && detector.summary === summary;
     const hasBrokenRule = moment.world.config.switches.length > 0;
     const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && story === undefined;
-    if (hasBrokenRule) addSkippedRule(source, detector, moment, n);
+    if (hasBrokenRule) addSkippedRule(source, detector, moment, blockIndex);
     const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
     const steps = this.toBlockSteps(this.narrate(detected, story), detector);
     return { steps: steps.length === 0 && reminder !== null ? [reminder] : steps, isLast, isSettled, isFinal };
@@ -124,7 +125,7 @@ export class BlockScan {
   }
 
   private toBlockSteps(steps: readonly Step[], { vocabulary }: Detector): Step[] {
-    const isInBlock = ({ event }: Step): boolean => blockOf(event) === this.n;
+    const isInBlock = ({ event }: Step): boolean => blockIndexOfEvent(event) === this.blockIndex;
     return foldRoutineWrites(steps, this.source.journal, vocabulary, isInBlock).filter(isInBlock);
   }
 
@@ -134,7 +135,7 @@ export class BlockScan {
       if (detector.summary !== null && staysIdle(moment, detector.summary.at)) return;
       if (!waitsForUser(moment, source.journal) && tryToAdvance(moment, source.journal, detector)) detector.observe(moment.record!);
       else this.hasRunEnded = true;
-      if (moment.event === this.n * BLOCK_EVENTS) this.startAt = moment.at;
+      if (moment.event === this.blockIndex * BLOCK_EVENTS) this.startAt = moment.at;
     }
   }
 }

@@ -11,14 +11,14 @@ import type { Step } from '../view/board/step.ts';
 import { findPendingCommand } from './client-steps.ts';
 import { ballotOf, isKnownAsChosen, protocolStepsOf } from './step-context.ts';
 import type { StepSource } from './step-index.ts';
-import { queuedAt } from './waits.ts';
+import { listMessagesQueuedAt } from './waits.ts';
 
 /** Parts of a state, as JSON data. They are only compared with the same parts of another state. */
 type Facts = unknown;
 type FactReader<K extends ClaimKind> = (claim: Claim<K>, moment: Moment) => Facts;
 
 const isInFlight = ({ world }: Moment, id: number): boolean => world.flights().some((flight) => flight.id === id);
-const isQueued = ({ world }: Moment, { id, to }: MessageRef): boolean => queuedAt(world, to).some((flight) => flight.id === id);
+const isQueued = ({ world }: Moment, { id, to }: MessageRef): boolean => listMessagesQueuedAt(world, to).some((flight) => flight.id === id);
 const isPending = ({ world }: Moment, command: CommandId): boolean => findPendingCommand(world, command) !== null;
 const isChosen = ({ checks }: Moment, slot: Slot): boolean => checks.chosen(slot) !== undefined;
 const readSynced = ({ world }: Moment, id: NodeId): Facts => world.node(id).disk.durable;
@@ -26,7 +26,7 @@ const readHeldReplies = ({ world }: Moment, id: NodeId): Facts => world.node(id)
 const readApplied = ({ world }: Moment, id: NodeId): Facts => world.node(id).node.appliedIndex;
 const readLogEnd = ({ world }: Moment, id: NodeId): Facts => world.node(id).node.log.last();
 const readPromise = ({ world }: Moment, id: NodeId): Facts => nodeStateReaderOf(world).promised(world.node(id).node);
-const readCounted = ({ world }: Moment, round: Round): Facts => protocolStepsOf(world.config).counted(world, round);
+const readCounted = ({ world }: Moment, round: Round): Facts => protocolStepsOf(world.config).listCountedRepliers(world, round);
 const readAll = (moment: Moment, read: (moment: Moment, id: NodeId) => Facts): Facts =>
   moment.world.nodes.map(({ id }) => read(moment, id));
 
@@ -127,7 +127,7 @@ function readStepFacts({ claims, nodes, messages = [] }: Step, moment: Moment): 
 const factsAtStep = new WeakMap<Step, string>();
 
 /** Whether the step's caption describes `moment`, a state of the source's run at or after the step. */
-export function captionHolds(step: Step, moment: Moment, source: StepSource): boolean {
+export function isCaptionStillTrue(step: Step, moment: Moment, source: StepSource): boolean {
   const isAtStep = moment.event === step.event;
   if (!factsAtStep.has(step)) factsAtStep.set(step, readStepFacts(step, isAtStep ? moment : source.momentAt(step.event)));
   return isAtStep || readStepFacts(step, moment) === factsAtStep.get(step);

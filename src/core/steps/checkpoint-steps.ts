@@ -5,7 +5,7 @@ import type { Claim, ClaimFields } from '../claims/claim.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
 import { nodeStateReaderOf, type AnyInFlightMessage, type AnyWorld, type DiskRow } from '../sim/index.ts';
 import { claim, commandsOf, deliveredMessages, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
-import { queuedAt } from './waits.ts';
+import { listMessagesQueuedAt } from './waits.ts';
 
 /** How many of a checkpoint's last slots are compared with the chosen entries. */
 const MAX_COMPARED_SLOTS = 16;
@@ -96,7 +96,9 @@ export function explainWithheldCheckpoint(c: StepContext): Claims {
   const { from: to, to: node } = message;
   const receiver = world.node(to);
   if (receiver.status !== 'up' || receiver.node.appliedIndex >= world.node(node).node.log.floor) return [];
-  const isInFlight = [...world.flights(), ...queuedAt(world, to)].some((flight) => flight.to === to && isCheckpointPart(flight));
+  const isInFlight = [...world.flights(), ...listMessagesQueuedAt(world, to)].some(
+    (flight) => flight.to === to && isCheckpointPart(flight),
+  );
   if (isInFlight || !memory.takeTopic({ kind: 'checkpoint-withheld', node: to })) return [];
   return [claim(c, 'checkpoint-withheld', { node, to, messages: [message] })];
 }

@@ -14,10 +14,17 @@ import {
   type AnyWorld,
   type Violation,
 } from '../sim/index.ts';
-import { claimOutranked, claimReach, explainConnectivity, findNodeWithQuorum, reachOf, runningLeaders } from './connectivity.ts';
+import {
+  claimOutranked,
+  claimReach,
+  explainConnectivity,
+  findNodeWithQuorum,
+  tallyReachableMembers,
+  runningLeaders,
+} from './connectivity.ts';
 import {
   claim,
-  idea,
+  claimIdeaOnce,
   isApplyNote,
   sentMessages,
   toMessageRef,
@@ -83,7 +90,7 @@ export function explainUnanswered(c: StepContext, command: ClientCommand, node: 
   const round = { node, ballot: ballotOf(c.world, node), slot };
   const tally = tallyOpenRound(c, round);
   if (tally !== null && !isQuorum(tally)) return explainWait(c, round, tally);
-  return isQuorum(reachOf(c, node)) ? [] : claimReachFor(c, command, node);
+  return isQuorum(tallyReachableMembers(c, node)) ? [] : claimReachFor(c, command, node);
 }
 
 /** A node that knows no leader can queue a request instead of redirecting it. */
@@ -111,11 +118,14 @@ export function explainRequest(c: StepContext): Claims {
     return [request, claim(c, 'unanswered', { ...command, missing: obstacle }), ...claimRetry(c, command)];
   const { role } = c.world.node(flight.to).node;
   if (mode === 'stale' || mode === 'follower-lease') return [request];
-  if (c.protocol.modes(c.world.config).isBasic) return [request, ...idea(c, 'basic')];
+  if (c.protocol.modes(c.world.config).isBasic) return [request, ...claimIdeaOnce(c, 'basic')];
   if (role !== 'leader') return [request, claim(c, 'not-leader', { node: flight.to, role })];
   const outranked = claimOutranked(c, flight.to);
   if (mode !== 'log' || outranked.length > 0) return [request, ...outranked];
-  return [request, ...(isQuorum(reachOf(c, flight.to)) ? idea(c, 'leader-orders') : claimReachFor(c, command, flight.to))];
+  return [
+    request,
+    ...(isQuorum(tallyReachableMembers(c, flight.to)) ? claimIdeaOnce(c, 'leader-orders') : claimReachFor(c, command, flight.to)),
+  ];
 }
 
 const COMMAND_STEPS: ReadonlySet<ClaimKind> = new Set(['request', 'propose', 'queued', 'redirect', 'retry']);
@@ -196,7 +206,7 @@ export function findClientSteps(c: StepContext, violation: Violation | null): Cl
       steps.push([
         claim(c, 'retry', { commands: [{ ...command, message }] }),
         ...reason,
-        ...idea(c, 'retry', reason.length < 2 && isDeduplicated),
+        ...claimIdeaOnce(c, 'retry', reason.length < 2 && isDeduplicated),
       ]);
     } else if (isAnnounced) continue;
     else if (goesToNewLeader) steps.push([claim(c, 'retry-at-leader', { ...command, message })]);
@@ -243,7 +253,8 @@ function explainAnswer(c: StepContext, id: CommandId, violation: Violation | nul
   const timeouts = world.session(command.session)!.attempt - 1;
   const answered = claim(c, 'answered', { ...command, result, micros: at - sentAt, timeouts, message: toMessageRef(happening.flight) });
   const { appliedIndex, mode } = happening.flight.message;
-  if (write !== undefined) return [answered, claimMissedWrite(c, command, write, appliedIndex), ...idea(c, 'stale-mode', mode === 'stale')];
+  if (write !== undefined)
+    return [answered, claimMissedWrite(c, command, write, appliedIndex), ...claimIdeaOnce(c, 'stale-mode', mode === 'stale')];
   // The violation may have lost a write that is older than the history.
   const isUncertain = violation !== null && history.start > 0 && command.operation.op === 'get';
   return [answered, ...(isUncertain ? [claimPastViolation(c, violation)] : claimLogged(c, record))];
@@ -272,7 +283,7 @@ function explainRepeatedRequest(c: StepContext, isApplied: boolean): Claims {
   if (command === null) return [];
   const { id } = command.message;
   const isDuplicated = memory.messages.some(({ flight }) => flight.copyOf === id || (flight.id === id && flight.copyOf !== undefined));
-  const isOrdinaryRetry = !isDuplicated && !memory.watched.has(id);
+  const isOrdinaryRetry = !isDuplicated && !memory.changedDeliveries.has(id);
   const [reply] = sentMessages(c, (f) => f.message.type === 'Reply' && isFor(f.message, command));
   if (reply !== undefined) {
     const matters = !isOrdinaryRetry || findPendingCommand(world, command) !== null;
@@ -312,8 +323,12 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
       memory.expect({ kind: 'held-read', command });
       return [check];
     }
-    const renewal = idea(c, 'lease-renewal', hasLeases && mode === 'leader-lease');
-    return [check, ...renewal, ...(isQuorum(reachOf(c, node, 'read')) ? idea(c, 'read-check', !hasLeases) : claimReach(c, node, 'read'))];
+    const renewal = claimIdeaOnce(c, 'lease-renewal', hasLeases && mode === 'leader-lease');
+    return [
+      check,
+      ...renewal,
+      ...(isQuorum(tallyReachableMembers(c, node, 'read')) ? claimIdeaOnce(c, 'read-check', !hasLeases) : claimReach(c, node, 'read')),
+    ];
   }
   if (note.stage !== 'answered' || reply?.message.type !== 'Reply') return [];
   const [by = null, event = record.number] =
@@ -332,7 +347,7 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
     claim(c, 'local-read', fields, [event ?? record.number, record.number]),
     ...(write === null && isCurrent ? [claim(c, 'state-current', { node })] : []),
     ...(write === null ? [] : [claim(c, 'unapplied-write', { node, slot: write.slot, operation: write.command.operation }, [write.event])]),
-    ...idea(c, leads ? 'leader-lease' : 'follower-lease', by === 'lease' && !isUnsafeConfig(world.config)),
-    ...idea(c, 'quorum-read', by === 'quorum' && appliesOnlyChosen),
+    ...claimIdeaOnce(c, leads ? 'leader-lease' : 'follower-lease', by === 'lease' && !isUnsafeConfig(world.config)),
+    ...claimIdeaOnce(c, 'quorum-read', by === 'quorum' && appliesOnlyChosen),
   ];
 }

@@ -7,9 +7,9 @@ import { DEFAULT_CONFIG, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.
 import { explainRequestNote } from './client-steps.ts';
 import { explainLag } from './connectivity.ts';
 import { explainApplied } from './proposal-steps.ts';
-import { claim, deliveredMessages, idea, isWitnessNode, sentMessages, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, claimIdeaOnce, isWitnessNode, sentMessages, type Claims, type StepContext } from './step-context.ts';
 import { explainCheckpointStart } from './setting-steps.ts';
-import { claimMissed } from './waits.ts';
+import { claimMessageIfLost } from './waits.ts';
 import { isCatchUpOf } from './memory-keys.ts';
 import { claimCheckpoint, hasSyncedCheckpoint, isCheckpointPart } from './checkpoint-steps.ts';
 
@@ -75,7 +75,7 @@ function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   return [
     claimCheckpoint(c, slot, items === undefined ? null : shownValues(items)),
     ...forcedTransfer,
-    ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions')),
+    ...claimIdeaOnce(c, 'checkpoint', !world.config.switches.includes('forget-sessions')),
   ];
 }
 
@@ -86,7 +86,7 @@ function explainOffer(c: StepContext, to: NodeId, slot: Slot): Claims {
   const messages = sentMessages(c, (f) => f.to === to && isCheckpointPart(f));
   const isAsked = deliveredMessages(c)[0]?.type === 'CatchUpRequest';
   const earlier = c.memory.messages.findLast(({ flight: f }) => f.from === record.actor && f.to === to && isCheckpointPart(f));
-  return [claim(c, 'checkpoint-sent', { node: record.actor, to, slot, isAsked, messages }), ...claimMissed(c, earlier)];
+  return [claim(c, 'checkpoint-sent', { node: record.actor, to, slot, isAsked, messages }), ...claimMessageIfLost(c, earlier)];
 }
 
 export function explainChangeStage(c: StepContext, fields: Omit<ClaimFields['change'], 'node'>): Claims {
@@ -105,7 +105,7 @@ export function explainChangeStage(c: StepContext, fields: Omit<ClaimFields['cha
 export const explainTransferStage = (c: StepContext, fields: Omit<ClaimFields['transfer'], 'node'>): Claims => [
   claim(c, 'transfer', { node: c.record.actor, ...fields }),
   ...(fields.stage === 'asked' ? explainLag(c, fields.to) : []),
-  ...idea(c, 'lease-transfer', fields.stage === 'sent' && c.world.config.leaseMicros > 0 && !isUnsafeConfig(c.world.config)),
+  ...claimIdeaOnce(c, 'lease-transfer', fields.stage === 'sent' && c.world.config.leaseMicros > 0 && !isUnsafeConfig(c.world.config)),
 ];
 
 export function explainInstall(c: StepContext, from: NodeId, slot: Slot): Claims {
@@ -117,6 +117,6 @@ export function explainInstall(c: StepContext, from: NodeId, slot: Slot): Claims
   const isWitness = isWitnessNode(c, node);
   return [
     claim(c, 'checkpoint-installed', { node, from, slot, isWitness, messages: deliveredMessages(c) }),
-    ...idea(c, 'install', !isWitness),
+    ...claimIdeaOnce(c, 'install', !isWitness),
   ];
 }

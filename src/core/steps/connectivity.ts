@@ -1,11 +1,11 @@
 // Which nodes can currently form a quorum. This is the observer's knowledge; no node has it.
 import type { NodeId } from '../../base/index.ts';
 import { compareBallots, type QuorumPhase } from '../../consensus/index.ts';
-import type { Goal } from '../claims/fault-claims.ts';
+import type { QuorumPurpose } from '../claims/fault-claims.ts';
 import { isQuorum, makeTally, membersOf, type Tally } from '../claims/parts.ts';
 import { nodeStateReaderOf, type AnyWorld, type AnySimNode } from '../sim/index.ts';
 import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
-import { dropsEvery, messageTypesOf } from './waits.ts';
+import { dropsAllMessagesOfType, messageTypesOf } from './waits.ts';
 
 /** Returns the leaders that are up, highest ballot first. */
 export const runningLeaders = (world: AnyWorld): NodeId[] =>
@@ -15,27 +15,34 @@ export const runningLeaders = (world: AnyWorld): NodeId[] =>
     .sort((a, b) => compareBallots(ballotOf(world, b), ballotOf(world, a)));
 
 /** Whether `node` can exchange the messages of that goal with `other`. */
-export function reaches(world: AnyWorld, node: NodeId, other: NodeId, goal: Goal = 'write'): boolean {
+export function canExchangeMessages(world: AnyWorld, node: NodeId, other: NodeId, goal: QuorumPurpose = 'write'): boolean {
   const { request, reply } = messageTypesOf(world, goal === 'election' ? 'election' : 'replication');
-  const isDropped = goal !== 'read' && (dropsEvery(world, node, other, request) || dropsEvery(world, other, node, reply));
+  const isDropped =
+    goal !== 'read' && (dropsAllMessagesOfType(world, node, other, request) || dropsAllMessagesOfType(world, other, node, reply));
   return world.node(other).status === 'up' && !world.isCut(node, other) && !world.isCut(other, node) && !isDropped;
 }
 
 const isLeader = (c: StepContext, node: NodeId): boolean => c.world.node(node).node.role === 'leader';
 
 /** Returns the members that a running node reaches, in the configuration that it has. */
-export const reachOf = (c: StepContext, node: NodeId, goal: Goal = isLeader(c, node) ? 'write' : 'election'): Tally =>
-  makeTally(c.protocol.electorates(c, node, goal === 'election' ? 'phase1' : 'phase2'), (member) => reaches(c.world, node, member, goal));
+export const tallyReachableMembers = (
+  c: StepContext,
+  node: NodeId,
+  goal: QuorumPurpose = isLeader(c, node) ? 'write' : 'election',
+): Tally =>
+  makeTally(c.protocol.electorates(c, node, goal === 'election' ? 'phase1' : 'phase2'), (member) =>
+    canExchangeMessages(c.world, node, member, goal),
+  );
 
 const markEarlyReplies = ({ config }: AnyWorld): { repliesEarly?: true } =>
   config.switches.includes('reply-early') ? { repliesEarly: true } : {};
 
-export const claimReach = (c: StepContext, node: NodeId, goal: Goal = isLeader(c, node) ? 'write' : 'election'): Claims => [
+export const claimReach = (c: StepContext, node: NodeId, goal: QuorumPurpose = isLeader(c, node) ? 'write' : 'election'): Claims => [
   claim(c, 'reach', {
     node,
     isLeader: isLeader(c, node),
     goal,
-    tally: reachOf(c, node, goal),
+    tally: tallyReachableMembers(c, node, goal),
     ...(goal === 'write' && markEarlyReplies(c.world)),
   }),
 ];
@@ -63,8 +70,8 @@ export function findNodeWithQuorum(c: StepContext): NodeId | null {
   const leaders = runningLeaders(c.world);
   const others = c.world.nodes.filter((n) => n.status === 'up' && !leaders.includes(n.id)).map((n) => n.id);
   const hasQuorum = (node: NodeId): boolean => {
-    const tally = reachOf(c, node);
-    const canBeElected = (): boolean => membersOf(tally.electorates).includes(node) && isQuorum(reachOf(c, node, 'write'));
+    const tally = tallyReachableMembers(c, node);
+    const canBeElected = (): boolean => membersOf(tally.electorates).includes(node) && isQuorum(tallyReachableMembers(c, node, 'write'));
     return isQuorum(tally) && (leaders.includes(node) || canBeElected());
   };
   // A node that still hears a leader does not time out, so the others come first.
@@ -74,8 +81,9 @@ export function findNodeWithQuorum(c: StepContext): NodeId | null {
 
 // A node that does not lead is not special, so the step names its whole group if it can.
 function claimQuorumAround(c: StepContext, node: NodeId): Claims {
-  const tally = reachOf(c, node);
-  const isLinked = (a: NodeId, b: NodeId): boolean => reaches(c.world, a, b, 'election') && reaches(c.world, a, b, 'write');
+  const tally = tallyReachableMembers(c, node);
+  const isLinked = (a: NodeId, b: NodeId): boolean =>
+    canExchangeMessages(c.world, a, b, 'election') && canExchangeMessages(c.world, a, b, 'write');
   const isGroup = tally.nodes.length > 1 && tally.nodes.every((a) => tally.nodes.every((b) => isLinked(a, b)));
   const fenced = isLeader(c, node) ? claimFenced(c, node, false) : [];
   if (fenced.length > 0) return fenced;
@@ -118,6 +126,6 @@ export function explainLag(c: StepContext, only?: NodeId): Claims {
   // A follower that has the entries, and has merely not heard the latest commit index, is not worth naming.
   // An installed checkpoint advances the state before it replaces the log.
   const lacksEntries = ({ node }: AnySimNode): boolean => Math.max(node.log.last(), node.appliedIndex) < upTo;
-  const nodes = reachOf(c, leader).nodes.filter((id) => (only ?? id) === id && lacksEntries(world.node(id)));
+  const nodes = tallyReachableMembers(c, leader).nodes.filter((id) => (only ?? id) === id && lacksEntries(world.node(id)));
   return nodes.length === 0 ? [] : [claim(c, 'behind', { nodes, leader, upTo })];
 }

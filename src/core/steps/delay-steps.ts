@@ -73,7 +73,7 @@ export function claimUnsentElection(c: StepContext, node: NodeId): Claims {
   const ballot = c.memory.electionOf(node).unsentBallot;
   if (ballot === null || c.world.node(node).status !== 'up') return [];
   const isHeld = listAwaitingSync(c.world, node).some(
-    ({ to, message }) => to !== node && c.protocol.roleIn({ node, ballot, slot: null }, message) === 'request',
+    ({ to, message }) => to !== node && c.protocol.messageRoleIn({ node, ballot, slot: null }, message) === 'request',
   );
   return isHeld ? [claim(c, 'election-unsent', { node, ballot })] : [];
 }

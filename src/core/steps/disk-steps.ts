@@ -6,9 +6,9 @@ import { isQuorum } from '../claims/parts.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
 import { isUnsafeConfig, nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
 import { factsOf } from './commands/facts.ts';
-import { claimUnawareOfRemoval, explainConnectivity, explainLag, reachOf } from './connectivity.ts';
-import { findFollowed } from './proposal-steps.ts';
-import { claim, deliveredMessages, idea, isKnownAsChosen, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
+import { claimUnawareOfRemoval, explainConnectivity, explainLag, tallyReachableMembers } from './connectivity.ts';
+import { findFollowedProposal } from './proposal-steps.ts';
+import { claim, deliveredMessages, claimIdeaOnce, isKnownAsChosen, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 import { canLoseSyncedRows } from '../narration/durability.ts';
 import { claimInterruptedCheckpoints, claimTruncatedRecords } from './checkpoint-steps.ts';
 import { claimBatteryOutcomes, claimLostRecords, claimStillChosen, summarizeLoss, summarizeMissingRows } from './lost-records.ts';
@@ -32,8 +32,8 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
   const connectivity = explainConnectivity(c);
   const hasQuorum = connectivity[0]?.kind !== 'no-quorum';
   if (!wasLeader) memory.expect({ kind: 'next-command' });
-  const reason = idea(c, 'failed-fsync', cause === 'sync-failed');
-  const silence = idea(
+  const reason = claimIdeaOnce(c, 'failed-fsync', cause === 'sync-failed');
+  const silence = claimIdeaOnce(
     c,
     'silent-leader',
     wasLeader && reason.length === 0 && hasQuorum && world.nodes.length > 1 && !c.protocol.modes(world.config).isBasic,
@@ -57,8 +57,8 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
     ...(votes.length > 0 ? [claim(c, 'chosen-unknown', { votes, isEarlier: true }, choiceEvents)] : []),
     ...reason,
     ...(reason.length > 0 && hasQuorum ? [] : silence.length > 0 ? silence : connectivity),
-    ...idea(c, 'full-disk', cause === 'disk-full' && !isUnsafeConfig(world.config)),
-    ...idea(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0 && !canLoseSyncedRows(world, id)),
+    ...claimIdeaOnce(c, 'full-disk', cause === 'disk-full' && !isUnsafeConfig(world.config)),
+    ...claimIdeaOnce(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0 && !canLoseSyncedRows(world, id)),
   ];
 }
 
@@ -81,7 +81,7 @@ export function explainRestart(c: StepContext, id: NodeId): Claims {
   return [
     restart,
     ...(news.length > 0 ? news : explainConnectivity(c).filter(needsNode)),
-    ...idea(c, 'lost-commit-index', node.commitIndex < node.log.last()),
+    ...claimIdeaOnce(c, 'lost-commit-index', node.commitIndex < node.log.last()),
   ];
 }
 
@@ -96,7 +96,7 @@ export function explainPowerFailure(c: StepContext): Claims {
     ...claimTruncatedRecords(c),
     ...claimInterruptedCheckpoints(c),
     ...(nodes.length === 0 ? [] : [claim(c, 'checkpoints-loaded', { nodes, slots })]),
-    ...idea(c, 'lost-commit-index', hasOpenSlots),
+    ...claimIdeaOnce(c, 'lost-commit-index', hasOpenSlots),
   ];
 }
 
@@ -114,14 +114,14 @@ export function explainFailedSync(c: StepContext): Claims {
 /** Explains that a proposal is delayed because every quorum includes a node whose disk is still syncing a checkpoint. */
 export function explainCheckpointDelay(c: StepContext): Claims {
   const { world, record, history, memory } = c;
-  if (memory.followed.length === 0 || record.noteActors !== null) return [];
+  if (memory.followedProposals.length === 0 || record.noteActors !== null) return [];
   const node = record.actor;
   const [vote] = record.written.flatMap((row) => nodeStateReaderOf(world).voteIn(row.record) ?? []);
-  const proposal = vote && findFollowed(c, vote.ballot, vote.slot);
+  const proposal = vote && findFollowedProposal(c, vote.ballot, vote.slot);
   if (vote?.entry.type !== 'commands' || proposal === undefined || c.checks.chosen(vote.slot) !== undefined) return [];
   const delayed = factsOf(history.addEntry(vote), 'written').filter((fact) => fact.waitsForCheckpoint);
   if (delayed.at(-1)?.event !== record.number) return [];
-  const reached = reachOf(c, proposal.leader, 'write');
+  const reached = tallyReachableMembers(c, proposal.leader, 'write');
   const others = reached.nodes.filter((id) => delayed.every((fact) => fact.node !== id));
   if (isQuorum({ ...reached, nodes: others }) || !memory.takeTopic({ kind: 'checkpoint-delay' })) return [];
   const micros = world.node(node).disk.sync!.dueAt - world.now;

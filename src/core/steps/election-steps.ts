@@ -2,27 +2,27 @@
 import type { NodeId } from '../../base/index.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
-import type { ElectionTrigger, Occasion, VoteRefusal } from '../claims/election-claims.ts';
+import type { ElectionTrigger, ElectionEventCause, VoteRefusal } from '../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';
 import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf, localTime } from '../sim/index.ts';
-import { claimFenced, claimReach, claimUnawareOfRemoval, reachOf, runningLeaders } from './connectivity.ts';
+import { claimFenced, claimReach, claimUnawareOfRemoval, tallyReachableMembers, runningLeaders } from './connectivity.ts';
 import {
   claim,
   deliveredMessages,
-  idea,
-  onePerLink,
+  claimIdeaOnce,
+  oneFlightPerLink,
   sentMessages,
   toMessageRef,
   ballotOf,
   type Claims,
   type StepContext,
 } from './step-context.ts';
-import { claimMissing, electoratesOf, findMissingReplies, findReplies, messageTypesOf } from './waits.ts';
+import { claimMissingReplies, electoratesOf, findMissingReplies, findReplies, messageTypesOf } from './waits.ts';
 import { isCatchUpOf, isCommandTopic, isElectionTopic } from './memory-keys.ts';
 import { explainDisruption, findRivals, forgetIsolatedCampaigns, rememberIsolatedCampaign } from './rivalry.ts';
 import { claimUnheardLeader, claimUnsentElection } from './delay-steps.ts';
 
-function occasionOf({ record: { happening } }: StepContext): Occasion {
+function occasionOf({ record: { happening } }: StepContext): ElectionEventCause {
   if (happening.kind === 'timer') return 'timeout';
   if (happening.kind === 'deliver') return happening.flight.message.type === 'Request' ? 'request' : null;
   if (happening.kind !== 'input') return null;
@@ -54,7 +54,7 @@ function explainSituation(c: StepContext, node: NodeId): Claims {
   const blocked = election.blockedByLease;
   election.blockedByLease = null;
   if (removal.length > 0) return removal;
-  if (!isQuorum(reachOf(c, node))) return claimReach(c, node);
+  if (!isQuorum(tallyReachableMembers(c, node))) return claimReach(c, node);
   return blocked === null || occasionOf(c) === null ? [] : [claim(c, 'lease-over', { node }, [blocked, c.record.number])];
 }
 
@@ -63,7 +63,8 @@ export function explainPreVote(c: StepContext): Claims {
   const messages = sentMessages(c, (f) => toMessageRef(f).type === 'PreVote');
   const election = c.memory.electionOf(node);
   election.unshownPreVote = c.record.number;
-  if (messages.length === 0 || !c.memory.takeTopic({ kind: 'pre-vote', node: isQuorum(reachOf(c, node)) ? node : null })) return [];
+  if (messages.length === 0 || !c.memory.takeTopic({ kind: 'pre-vote', node: isQuorum(tallyReachableMembers(c, node)) ? node : null }))
+    return [];
   election.unshownPreVote = null;
   election.wasPreVoteRefused = false;
   election.showsRefusal = true;
@@ -71,7 +72,7 @@ export function explainPreVote(c: StepContext): Claims {
   const unheard = claimUnheardLeader(c, node);
   return [
     claim(c, 'pre-vote', { node, occasion: occasionOf(c), messages }),
-    ...(situation.length > 0 ? situation : [...unheard, ...idea(c, 'pre-vote', unheard.length === 0)]),
+    ...(situation.length > 0 ? situation : [...unheard, ...claimIdeaOnce(c, 'pre-vote', unheard.length === 0)]),
   ];
 }
 
@@ -79,11 +80,11 @@ export function explainPreVote(c: StepContext): Claims {
 export function explainCampaign(c: StepContext, ballot: Ballot, trigger: ElectionTrigger, basics: 'ballot' | 'term'): Claims {
   const { record, world, memory } = c;
   const node = record.actor;
-  const canWin = isQuorum(reachOf(c, node));
+  const canWin = isQuorum(tallyReachableMembers(c, node));
   closeCampaign(c, node);
   if (!canWin) rememberIsolatedCampaign(c, ballot);
   // A node can repeat its election forever if it has no quorum, or if the others follow a leader that it does not hear.
-  const isFutile = !canWin || runningLeaders(world).some((leader) => isQuorum(reachOf(c, leader)));
+  const isFutile = !canWin || runningLeaders(world).some((leader) => isQuorum(tallyReachableMembers(c, leader)));
   if (isFutile && !memory.takeTopic({ kind: 'futile-election', node: canWin ? node : null }) && record.happening.kind !== 'input')
     return [];
   const election = memory.electionOf(node);
@@ -107,8 +108,13 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   const isFirstAttempt = !isFutile && memory.roleBefore(node) === undefined;
   const isTimeout = trigger === 'timeout' && occasionOf(c) === 'timeout' && (isBasicRun || isFirstAttempt);
   if (rivals.length === 0)
-    return [campaign, ...claimUnheardLeader(c, node), ...idea(c, isBasicRun ? 'basic-timeout' : 'timeout', isTimeout), ...idea(c, basics)];
-  return [campaign, claim(c, 'rival', { rivals }), ...idea(c, 'rivals', !isUnsafeConfig(world.config))];
+    return [
+      campaign,
+      ...claimUnheardLeader(c, node),
+      ...claimIdeaOnce(c, isBasicRun ? 'basic-timeout' : 'timeout', isTimeout),
+      ...claimIdeaOnce(c, basics),
+    ];
+  return [campaign, claim(c, 'rival', { rivals }), ...claimIdeaOnce(c, 'rivals', !isUnsafeConfig(world.config))];
 }
 
 /** Whether the acting node has restarted so recently that it must assume a lease which it does not remember. */
@@ -117,7 +123,7 @@ function assumesLease({ world, record }: StepContext): boolean {
   return 'barredUntil' in node && localTime(clock, world.now) < node.barredUntil;
 }
 
-const explainLease = (c: StepContext): Claims => idea(c, assumesLease(c) ? 'lease-restart' : 'lease-grant');
+const explainLease = (c: StepContext): Claims => claimIdeaOnce(c, assumesLease(c) ? 'lease-restart' : 'lease-grant');
 
 export function explainNoCampaign(c: StepContext, isBoundByLease = false): Claims {
   const { id, node } = c.world.node(c.record.actor);
@@ -139,8 +145,8 @@ export function explainElectionRequest(
   const election = c.memory.electionOf(node);
   if (!sameBallot(election.unsentBallot ?? NO_BALLOT, ballot)) return [];
   election.unsentBallot = null;
-  if (c.protocol.counted(c.world, round) === null) return [];
-  const messages = sentMessages(c, (f) => c.protocol.roleIn(round, f.message) === 'request');
+  if (c.protocol.listCountedRepliers(c.world, round) === null) return [];
+  const messages = sentMessages(c, (f) => c.protocol.messageRoleIn(round, f.message) === 'request');
   return [claim(c, 'election-request', { node, ballot, messages, ...details })];
 }
 
@@ -159,7 +165,7 @@ export function explainFirstPromise(c: StepContext): Claims {
 const isAboutToBeOvertaken = ({ world, protocol }: StepContext, node: NodeId): boolean =>
   world.flights().some((flight) => {
     const round = flight.to === node && flight.fate === 'arrive' && flight.waits !== true ? protocol.roundOf(flight) : null;
-    return round?.slot === null && round.node !== node && !protocol.refuses(world.node(node).node, round);
+    return round?.slot === null && round.node !== node && !protocol.wouldRefuse(world.node(node).node, round);
   });
 
 /** Only the first refusal that will reach a waiting candidate gets a step. */
@@ -200,8 +206,8 @@ export function explainElected(c: StepContext, ballot: Ballot, quorum: readonly 
   forgetIsolatedCampaigns(c, ballot);
   const { replies, events } = findReplies(c, round);
   const isLate = (from: NodeId): boolean => !quorum.includes(from) && !c.world.isCut(from, leader);
-  const late = onePerLink(
-    c.world.flights().filter((f) => f.to === leader && isLate(f.from) && c.protocol.roleIn(round, f.message) === 'reply'),
+  const late = oneFlightPerLink(
+    c.world.flights().filter((f) => f.to === leader && isLate(f.from) && c.protocol.messageRoleIn(round, f.message) === 'reply'),
   );
   const counted = makeTally(electoratesOf(c, round), (node) => quorum.includes(node));
   const tally = isQuorum(counted) ? counted : { ...counted, nodes: [] };
@@ -214,7 +220,9 @@ export function explainElected(c: StepContext, ballot: Ballot, quorum: readonly 
 
 /** Says so if a supporter has handled only a request that was sent after an earlier one to it had been lost. */
 function claimAskedAgain(c: StepContext, round: Round, quorum: readonly NodeId[]): Claims {
-  const requests = c.memory.messages.filter(({ flight: f }) => f.from === round.node && c.protocol.roleIn(round, f.message) === 'request');
+  const requests = c.memory.messages.filter(
+    ({ flight: f }) => f.from === round.node && c.protocol.messageRoleIn(round, f.message) === 'request',
+  );
   const firstHandled = (node: NodeId) => requests.find((m) => m.flight.to === node && m.fate !== 'lost')?.flight;
   const missed = requests.find(({ flight: f, fate }) => {
     const handled = firstHandled(f.to);
@@ -233,7 +241,7 @@ export function explainTwoLeaders(c: StepContext, ballot: Ballot): Claims {
   return [
     claim(c, 'two-leaders', { leader: record.actor, ballot, old: old.id, oldBallot }),
     ...claimFenced(c, old.id, isSafe),
-    ...idea(c, 'old-lease', isSafe && world.config.leaseMicros > 0),
+    ...claimIdeaOnce(c, 'old-lease', isSafe && world.config.leaseMicros > 0),
   ];
 }
 
@@ -248,7 +256,7 @@ export function explainFailedElection(c: StepContext): Claims {
   return [
     claim(c, 'election-failed', { node, ballot: before.ballot, tally }, [...events, c.record.number]),
     ...claimUnsentElection(c, node),
-    ...claimMissing(c, 'missing', round, findMissingReplies(c, round, tally)),
+    ...claimMissingReplies(c, 'missing', round, findMissingReplies(c, round, tally)),
   ];
 }
 
@@ -269,15 +277,18 @@ export function explainStepDown(c: StepContext, fields: Omit<ClaimFields['step-d
   const node = c.record.actor;
   if (fields.was === 'candidate' && !takeOutcome(c)) return [];
   c.memory.forgetTopics(isCommandTopic);
-  c.memory.followed = c.memory.followed.filter((p) => p.leader !== node || !sameBallot(p.ballot, fields.ballot));
+  c.memory.followedProposals = c.memory.followedProposals.filter((p) => p.leader !== node || !sameBallot(p.ballot, fields.ballot));
   if (fields.why === 'no-quorum') c.memory.electionOf(node).awaitsSuccessor = true;
   const resumed = fields.why === 'no-quorum' ? c.memory.takeExpected({ kind: 'resumed', node, at: c.record.at }) : null;
   const isReconnected =
-    fields.why === 'no-quorum' && resumed === null && isQuorum(reachOf(c, node, 'write')) && runningLeaders(c.world).length === 0;
+    fields.why === 'no-quorum' &&
+    resumed === null &&
+    isQuorum(tallyReachableMembers(c, node, 'write')) &&
+    runningLeaders(c.world).length === 0;
   return [
     claim(c, 'step-down', { node, ...fields, messages: fields.seen === null ? [] : deliveredMessages(c) }),
     ...(fields.was === 'leader' && fields.seen !== null ? explainDisruption(c, fields.ballot, fields.seen) : []),
     ...(resumed === null ? [] : [claim(c, 'just-resumed', { node }, [resumed, c.record.number])]),
-    ...(isReconnected ? [claim(c, 'reconnected', { node, tally: reachOf(c, node, 'write') })] : []),
+    ...(isReconnected ? [claim(c, 'reconnected', { node, tally: tallyReachableMembers(c, node, 'write') })] : []),
   ];
 }

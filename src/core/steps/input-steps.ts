@@ -18,7 +18,7 @@ import { explainLoadInput } from './load-input-steps.ts';
 import { changesDiskSpeed } from '../sim/disk-speeds.ts';
 import { explainDiskSpeed } from './disk-speed-steps.ts';
 import { explainNoCampaign } from './election-steps.ts';
-import { claim, deliveredMessages, idea, toMessageRef, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, claimIdeaOnce, toMessageRef, type Claims, type StepContext } from './step-context.ts';
 import { isHandled, type FinishedMessage } from './step-memory.ts';
 import { messageTypesOf, tallyOpenRound, withExpectedReplies } from './waits.ts';
 import { isOfKind } from './memory-keys.ts';
@@ -55,7 +55,7 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     case 'hold':
     case 'duplicate': {
       const flight = record.sent.at(-1)!;
-      if (input.kind !== 'deliver' || !memory.watched.has(flight.id)) memory.watched.set(flight.id, input.kind);
+      if (input.kind !== 'deliver' || !memory.changedDeliveries.has(flight.id)) memory.changedDeliveries.set(flight.id, input.kind);
       if (input.kind === 'deliver') return [];
       const micros = input.kind === 'delay' ? input.byMicros : 0;
       return [claim(c, 'delivery-changed', { action: input.kind, message: toMessageRef(flight), micros }), ...claimResentCopy(c, flight)];
@@ -80,7 +80,7 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
       const isCounted = (['election', 'replication'] as const).some((phase) =>
         Object.values(messageTypesOf(world, phase)).includes(input.type),
       );
-      return [action, ...(isCounted ? explainConnectivity(c) : idea(c, 'no-heartbeats', input.type === 'Heartbeat'))];
+      return [action, ...(isCounted ? explainConnectivity(c) : claimIdeaOnce(c, 'no-heartbeats', input.type === 'Heartbeat'))];
     }
     case 'partition':
     case 'isolate':
@@ -149,7 +149,7 @@ function claimResentCopy(c: StepContext, flight: AnyInFlightMessage): Claims {
     f.copyOf === undefined &&
     f.from === flight.from &&
     f.to === flight.to &&
-    c.protocol.roleIn(round!, f.message) === 'request';
+    c.protocol.messageRoleIn(round!, f.message) === 'request';
   const isResent = round?.slot === null && round.node === flight.from && flight.copyOf === undefined && c.memory.messages.some(isEarlier);
   return isResent ? [claim(c, 'resent-copy', { message: toMessageRef(flight) })] : [];
 }
@@ -174,7 +174,7 @@ export function explainDropped(
     claim(c, 'dropped', { messages: flights.map(toMessageRef) }, events),
     ...(flights.length === 1 ? claimResentCopy(c, flights[0]!) : []),
     ...claimCopiesUnderWay(c, flights.at(-1)!),
-    ...(known.length > 0 ? known : idea(c, areHeartbeats ? 'lost-heartbeat' : 'lost-message')),
+    ...(known.length > 0 ? known : claimIdeaOnce(c, areHeartbeats ? 'lost-heartbeat' : 'lost-message')),
   ];
 }
 
@@ -221,7 +221,7 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   const { happening } = record;
   if (happening.kind === 'lose') {
     const isWatched =
-      memory.watched.delete(happening.flight.id) ||
+      memory.changedDeliveries.delete(happening.flight.id) ||
       memory.takeExpected({ kind: 'message-loss', messageId: happening.flight.id }) !== null ||
       isFirstQueuedLoss(c, happening.flight) ||
       (happening.why === 'standing-loss' && memory.takeExpected({ kind: 'standing-loss' }) !== null);
@@ -231,8 +231,8 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
     return isWatched ? [claim(c, 'message-lost', { message: toMessageRef(happening.flight), why: happening.why })] : [];
   }
   if (happening.kind !== 'deliver' || !isHandled(record)) return [];
-  const action = memory.watched.get(happening.flight.id);
-  memory.watched.delete(happening.flight.id);
+  const action = memory.changedDeliveries.get(happening.flight.id);
+  memory.changedDeliveries.delete(happening.flight.id);
   if (action === undefined || (isExplained && action === 'deliver')) return [];
   const { notes } = nodeStateReaderOf(world).common(record);
   const message = toMessageRef(happening.flight);
@@ -240,7 +240,7 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   const isReply = round?.node === message.to;
   // Only a sender's first reply in a round counts toward the quorum, so a repeated reply must not be described as counted.
   const others = memory.messages.filter(({ flight, fate }) => flight.from === message.from && flight.id !== message.id && fate !== 'lost');
-  const isCopy = isReply && others.some(({ flight }) => c.protocol.roleIn(round, flight.message) === 'reply');
+  const isCopy = isReply && others.some(({ flight }) => c.protocol.messageRoleIn(round, flight.message) === 'reply');
   const isRequestOf = (phase: 'election' | 'replication'): boolean => message.type === messageTypesOf(world, phase).request;
   // The receiver can also support its own election, or add an entry of its own.
   const isExcluded: Partial<Record<string, boolean>> = {

@@ -30,7 +30,7 @@ const isDisturbed = ({ load, event }: Moment, journal: readonly InputJournalEntr
 const awaitsUser = ({ load, event }: Moment): boolean => event - load.userWaitedAt < DETAIL_EVENTS;
 
 /** Whether heavy load hides all steps of the protocol at this moment. */
-export const isQuiet = (moment: Moment, journal: readonly InputJournalEntry[]): boolean =>
+export const areStepsHiddenByLoad = (moment: Moment, journal: readonly InputJournalEntry[]): boolean =>
   moment.load.isHeavy && !isDisturbed(moment, journal) && !awaitsUser(moment);
 
 function isAboutUser(claim: Claim): boolean {
@@ -41,7 +41,7 @@ function isAboutUser(claim: Claim): boolean {
 }
 
 /** Whether a step that the moment's event has produced is shown. */
-export function survivesLoad([headline]: Claims, moment: Moment, journal: readonly InputJournalEntry[]): boolean {
+export function isStepShownUnderLoad([headline]: Claims, moment: Moment, journal: readonly InputJournalEntry[]): boolean {
   const { load, record, event } = moment;
   if (!load.isHeavy || record!.happening.kind === 'input' || HARM_KINDS.has(headline!.kind)) return true;
   if (!ROUTINE_KINDS.has(headline!.kind)) return isDisturbed(moment, journal) || (awaitsUser(moment) && isAboutUser(headline!));
@@ -98,7 +98,7 @@ export const listLoadChanges = (moment: Moment, event: EventNumber, index: numbe
  * Returns the step for a block in which clients are busy and nothing else happens. It bounds the search for the adjacent step: Next
  * passes over reminders, and stops at one if no other step is near. `since` is the start of the block.
  */
-export function makeReminder(moment: Moment, since: Pick<Step, 'event' | 'at'>): Step | null {
+export function makeLoadReminderStep(moment: Moment, since: Pick<Step, 'event' | 'at'>): Step | null {
   const { event, at, load, world } = moment;
   if (!load.isHeavy && (world.config.clients === 0 || world.config.oneValue)) return null;
   const change = load.current;

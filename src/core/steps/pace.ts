@@ -4,7 +4,7 @@ import type { Moment } from '../history/moment.ts';
 import { isHeartbeat } from '../sim/messages/table.ts';
 import { busySeconds, type ScreenTime, type Span } from '../view/board/motion.ts';
 import { stepSeconds, type Step } from '../view/board/step.ts';
-import { captionHolds } from './caption-lifetime.ts';
+import { isCaptionStillTrue } from './caption-lifetime.ts';
 import type { StepSource } from './step-index.ts';
 
 /** The screen time of one heartbeat interval in an idle cluster. */
@@ -45,14 +45,14 @@ export const idleSeconds = (moment: Moment, source: StepSource): number => unhur
  * Returns the screen time of each state from `step` up to `next`, starting with the step's own. Two steps of one event have one state. The
  * clock stands still only if no virtual time passes while the caption holds.
  */
-export function planPassage(source: StepSource, step: Step, next: Step): number[] {
+export function planScreenSecondsPerState(source: StepSource, step: Step, next: Step): number[] {
   const reading = READING_SHARE * stepSeconds(step);
   if (next.at === step.at) return [reading];
   const moment = source.momentAt(step.event);
   const needs = [measureState(moment, source)];
-  let holdingStates = Number(captionHolds(step, moment, source));
+  let holdingStates = Number(isCaptionStillTrue(step, moment, source));
   while (moment.event < next.event - 1 && moment.step(source.journal) !== null) {
-    if (holdingStates === needs.length && captionHolds(step, moment, source)) holdingStates++;
+    if (holdingStates === needs.length && isCaptionStillTrue(step, moment, source)) holdingStates++;
     needs.push(measureState(moment, source));
   }
   const early = sharesNearStart(needs);

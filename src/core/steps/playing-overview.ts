@@ -5,7 +5,7 @@ import type { Moment } from '../history/moment.ts';
 import { countAppliedInputs } from '../history/running-script.ts';
 import type { BoardFrame } from '../view/board/board-frame.ts';
 import { LAST_STEP_INDEX, type Step } from '../view/board/step.ts';
-import { captionHolds } from './caption-lifetime.ts';
+import { isCaptionStillTrue } from './caption-lifetime.ts';
 import { listLoadChanges, makeLoadStep } from './load-steps.ts';
 import { findOverviewStep } from './overview.ts';
 import { toMarker } from './project-board.ts';
@@ -37,7 +37,7 @@ export class PlayingOverview {
     const isListed = caption === null || caption.foldedInto !== undefined || changes.at(-1)?.event === caption.event;
     return {
       recentStep: caption,
-      ...(caption !== null && !captionHolds(caption, moment, this.source) && { isCaptionPast: true }),
+      ...(caption !== null && !isCaptionStillTrue(caption, moment, this.source) && { isCaptionPast: true }),
       earlier: (isListed ? changes : [...changes, caption]).map(toMarker),
       omitsLaterSteps: true,
     };

@@ -26,7 +26,7 @@ import type { StepIndex, StepSource } from './step-index.ts';
 import { wordHeadlineInOtherVocabulary } from './render-step.ts';
 import { collectHistory } from './diagram/collect-history.ts';
 import { buildLoadFrame } from './project-load.ts';
-import { captionHolds } from './caption-lifetime.ts';
+import { isCaptionStillTrue } from './caption-lifetime.ts';
 import { listLoadChanges } from './load-steps.ts';
 import { canZoomOut, findOverviewStep } from './overview.ts';
 import { isSettingInput } from './story/chapters.ts';
@@ -98,7 +98,7 @@ export function buildBoardFrame(
     ...(steps !== null && step === null && { missingStepIndex: stepIndex === LAST_STEP_INDEX ? 0 : stepIndex }),
     ...(step && { headlineInOtherVocabulary: wordHeadlineInOtherVocabulary(step.claims, world.config) }),
     recentStep,
-    ...(recentStep !== null && !captionHolds(recentStep, moment, source) && { isCaptionPast: true }),
+    ...(recentStep !== null && !isCaptionStillTrue(recentStep, moment, source) && { isCaptionPast: true }),
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
     ...(partial && { isPartial: true }),

@@ -157,8 +157,8 @@ function measureLeaderQueues(world: AnyWorld, bin: LoadBin | undefined): LeaderQ
   return {
     node: leader?.id ?? null,
     window: windowOf(world),
-    openSlots: leader === null ? 0 : Math.max(reader.open(leader.node), leader.node.log.last() - leader.node.commitIndex),
-    queued: leader === null ? 0 : reader.queued(leader.node),
+    openSlots: leader === null ? 0 : Math.max(reader.openSlotCount(leader.node), leader.node.log.last() - leader.node.commitIndex),
+    queued: leader === null ? 0 : reader.queuedRequestCount(leader.node),
     resources: [
       ...queueIf(config.receiveMicros + config.sendMicros > 0, 'cpu', leader?.inbox.length ?? 0),
       ...queueIf(config.cardKibPerSecond > 0, 'card', flights.filter(({ sentAt }) => sentAt > preparedAt).length),

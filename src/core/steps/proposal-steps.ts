@@ -5,13 +5,13 @@ import { sameBallot, clientOfSession, sameEntry, type Ballot, type Entry } from 
 import type { Claim } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../sim/index.ts';
-import { claimOutranked, reaches } from './connectivity.ts';
+import { claimOutranked, canExchangeMessages } from './connectivity.ts';
 import {
   claim,
   deliveredMessages,
-  idea,
+  claimIdeaOnce,
   isApplyNote,
-  onePerLink,
+  oneFlightPerLink,
   sentMessages,
   toMessageRef,
   isSameCommand,
@@ -22,7 +22,15 @@ import {
   type StepContext,
 } from './step-context.ts';
 import type { FollowedProposal } from './step-memory.ts';
-import { claimMissing, electoratesOf, explainWait, findMissingReplies, findReplies, queuedAt, tallyOpenRound } from './waits.ts';
+import {
+  claimMissingReplies,
+  electoratesOf,
+  explainWait,
+  findMissingReplies,
+  findReplies,
+  listMessagesQueuedAt,
+  tallyOpenRound,
+} from './waits.ts';
 import { explainReplaced } from './erasure-steps.ts';
 import { findSyncDoubts } from './sync-doubts.ts';
 import type { FollowUp } from './memory-keys.ts';
@@ -31,36 +39,36 @@ import { claimPassedOver } from './divergence.ts';
 /** Limits the steps of a burst of commands, which would otherwise interleave. */
 const MAX_FOLLOWED = 6;
 
-export const findFollowed = ({ memory }: StepContext, ballot: Ballot, slot: Slot): FollowedProposal | undefined =>
-  memory.followed.find((p) => sameBallot(p.ballot, ballot) && p.entries.some((e) => e.slot === slot));
+export const findFollowedProposal = ({ memory }: StepContext, ballot: Ballot, slot: Slot): FollowedProposal | undefined =>
+  memory.followedProposals.find((p) => sameBallot(p.ballot, ballot) && p.entries.some((e) => e.slot === slot));
 
 /** Returns the messages that carry the entries of these rounds. */
 export const sentRequests = (c: StepContext, ballot: Ballot, slots: readonly Slot[]): MessageRef[] =>
-  sentMessages(c, (f) => slots.some((slot) => c.protocol.roleIn({ node: f.from, ballot, slot }, f.message) === 'request'));
+  sentMessages(c, (f) => slots.some((slot) => c.protocol.messageRoleIn({ node: f.from, ballot, slot }, f.message) === 'request'));
 
 /** Starts to follow the entries, if they deserve it. `isRecovery` marks those with which a new leader completes the log. */
 export function explainProposal(c: StepContext, ballot: Ballot, entries: readonly SlotEntry[], isRecovery: boolean): Claims {
   const { memory, world } = c;
   const leader = c.record.actor;
-  memory.followed = memory.followed.filter((p) => isLeading(c, p));
+  memory.followedProposals = memory.followedProposals.filter((p) => isLeading(c, p));
   const commands = commandsOf(entries);
   const isFromUser = commands.some(({ session }) => clientOfSession(session) === USER_CLIENT_ID);
   const isNotable = isRecovery
     ? memory.takeTopic({ kind: 'recovery', node: leader, ballot })
-    : memory.followed.length < MAX_FOLLOWED &&
+    : memory.followedProposals.length < MAX_FOLLOWED &&
       (memory.takeExpected({ kind: 'next-command' }) !== null || isFromUser || entries.some(({ entry }) => entry.type === 'configuration'));
   if (entries.length === 0 || !isNotable) return [];
   const showsVote =
     !isRecovery && [memory.takeExpected({ kind: 'next-fsync' }) !== null, memory.takeMilestone({ kind: 'first-vote' })].includes(true);
-  memory.followed.push({ leader, ballot, entries, showsVote, isLearned: false, choices: [] });
+  memory.followedProposals.push({ leader, ballot, entries, showsVote, isLearned: false, choices: [] });
   for (const command of commands) memory.expect({ kind: 'reply', command });
   const messages = sentRequests(c, ballot, slotsOf(entries));
   const members = membersOf(electoratesOf(c, { node: leader, ballot, slot: entries[0]!.slot }));
   const isPartial = c.protocol.modes(world.config).isThrifty && members.some((id) => id !== leader && messages.every((m) => m.to !== id));
   return [
     claim(c, 'propose', { leader, ballot, entries, isRecovery, ...(isPartial && { isPartial }), messages }),
-    ...idea(c, 'thrifty', isPartial),
-    ...idea(c, 'log-read', !isRecovery && entries.length === 1 && commands.length === 1 && commands[0]!.operation.op === 'get'),
+    ...claimIdeaOnce(c, 'thrifty', isPartial),
+    ...claimIdeaOnce(c, 'log-read', !isRecovery && entries.length === 1 && commands.length === 1 && commands[0]!.operation.op === 'get'),
     ...claimOutranked(c, leader),
     ...(isRecovery ? [] : claimProposedAgain(c, entries[0]!)),
     ...claimConflict(c, entries),
@@ -98,14 +106,17 @@ export function explainVote(c: StepContext, vote: SlotVote): Claims {
   const node = record.actor;
   const replaced = c.history.replacements.find(({ old }) => old.slot === vote.slot);
   if (replaced !== undefined) return explainReplaced(c, replaced.old, replaced.entry);
-  const proposal = findFollowed(c, vote.ballot, vote.slot);
+  const proposal = findFollowedProposal(c, vote.ballot, vote.slot);
   if (proposal?.showsVote !== true || record.written.length === 0) return [];
   proposal.showsVote = false;
   const { sync } = world.node(node).disk;
   const waits = record.held > 0;
   const coversVote = sync !== null && sync.upTo >= record.written[0]!.lsn;
   const micros = waits && coversVote ? sync.dueAt - world.now : null;
-  return [claim(c, 'vote', { ...vote, node, waits, micros, messages: deliveredMessages(c) }), ...idea(c, waits ? 'fsync' : 'no-fsync')];
+  return [
+    claim(c, 'vote', { ...vote, node, waits, micros, messages: deliveredMessages(c) }),
+    ...claimIdeaOnce(c, waits ? 'fsync' : 'no-fsync'),
+  ];
 }
 
 /** Returns the votes whose sync in this event makes their entries chosen, one for each slot. */
@@ -132,9 +143,9 @@ export function findUnknownChoices(c: StepContext): SlotVote[] {
   let isNotable = false;
   for (const { slot, ballot, entry } of syncedChoices(c)) {
     const leader = world.nodes.find((n) => isLeading(c, { leader: n.id, ballot }));
-    const isLost = leader === undefined || leader.status !== 'up' || !reaches(world, leader.id, record.actor);
+    const isLost = leader === undefined || leader.status !== 'up' || !canExchangeMessages(world, leader.id, record.actor);
     const isFirst =
-      entry.type === 'commands' && findFollowed(c, ballot, slot) !== undefined && memory.takeMilestone({ kind: 'first-choice' });
+      entry.type === 'commands' && findFollowedProposal(c, ballot, slot) !== undefined && memory.takeMilestone({ kind: 'first-choice' });
     if (isKnownAsChosen(world, slot)) continue;
     choices.push({ slot, ballot, entry });
     // Where the last entry decides for all, only its leader matters.
@@ -173,7 +184,7 @@ export function explainUnknownChoices(c: StepContext, votes: readonly SlotVote[]
   return [
     claim(c, 'chosen-unknown', { votes, ...(isSyncDoubtful && { isSyncDoubtful }) }, events),
     ...(isQuorum(tally) ? [claim(c, 'on-disk', { ...vote, tally, ...doubts })] : []),
-    ...idea(c, 'commit-prefix', isPrefix),
+    ...claimIdeaOnce(c, 'commit-prefix', isPrefix),
   ];
 }
 
@@ -181,20 +192,20 @@ export function explainUnknownChoices(c: StepContext, votes: readonly SlotVote[]
 function sentReplies({ record }: StepContext): MessageRef[] {
   const commands = commandsOf(record.notes.filter(isApplyNote));
   const replies = record.sent.filter(({ message: m }) => m.type === 'Reply' && commands.some((x) => isSameCommand(x, m)));
-  return onePerLink(replies).map(toMessageRef);
+  return oneFlightPerLink(replies).map(toMessageRef);
 }
 
 /** Stops following the proposals whose last entry the acting leader applies in the event. Returns whether a step has shown one as chosen. */
 function finishApplied({ record, memory }: StepContext): boolean {
   const applied = slotsOf(record.notes.filter(isApplyNote));
-  const finished = memory.followed.filter((p) => p.leader === record.actor && applied.includes(p.entries.at(-1)!.slot));
-  memory.followed = memory.followed.filter((p) => !finished.includes(p));
+  const finished = memory.followedProposals.filter((p) => p.leader === record.actor && applied.includes(p.entries.at(-1)!.slot));
+  memory.followedProposals = memory.followedProposals.filter((p) => !finished.includes(p));
   return finished.some((p) => p.isLearned);
 }
 
 /** Whether the steps follow a command that the acting leader has proposed, and does not know to be chosen. */
 const awaitsCommand = ({ memory, record }: StepContext): boolean =>
-  memory.followed.some((p) => p.leader === record.actor && !p.isLearned && commandsOf(p.entries).length > 0);
+  memory.followedProposals.some((p) => p.leader === record.actor && !p.isLearned && commandsOf(p.entries).length > 0);
 
 /** Call when the acting leader learns of these choices from a quorum. They get a step if they complete or unblock a followed proposal. */
 export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly SlotEntry[]): Claim[][] {
@@ -203,7 +214,9 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   const slots = slotsOf(choices);
   const isKnown = ({ slot, entry }: SlotEntry): boolean =>
     slot <= node.log.floor || sameEntry(nodeStateReaderOf(world).chosen(node, slot) ?? ABSENT, entry);
-  const advanced = memory.followed.filter((p) => p.leader === leader && !p.isLearned && p.entries.some((e) => slots.includes(e.slot)));
+  const advanced = memory.followedProposals.filter(
+    (p) => p.leader === leader && !p.isLearned && p.entries.some((e) => slots.includes(e.slot)),
+  );
   for (const proposal of advanced) proposal.choices.push(...slots.map((slot) => ({ slot, event: record.number })));
   for (const proposal of advanced) proposal.isLearned = proposal.entries.every(isKnown);
   // The user's reply can arrive before the rest of the proposal is chosen, and its cause must come first.
@@ -235,12 +248,12 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
     ...claimPassedOver(c, leader, entries),
     ...claimConflict(c, entries),
     ...(isChosen ? explainQuorum(c, round, isBrief) : explainFalseQuorum(c, round)),
-    ...idea(
+    ...claimIdeaOnce(
       c,
       nodeStateReaderOf(world).checkpoint(node) === null ? 'rebuild' : 'rebuild-from-checkpoint',
       isApplied && entries.some(({ slot }) => (chosenAt(slot) ?? Infinity) < restartedAt),
     ),
-    ...idea(c, 'commit-prefix', isPrefix && !isUnsafeConfig(world.config)),
+    ...claimIdeaOnce(c, 'commit-prefix', isPrefix && !isUnsafeConfig(world.config)),
   ];
   if (!isApplied) return [learned];
   if (isMerged) return [[...learned, ...explainSkipped(c)]];
@@ -248,7 +261,10 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   const application = claimApplied(c, waited, earlier.length > 0);
   if (!isFirst) return [[...learned, ...application]];
   const isAhead = world.nodes.some((n) => n.status === 'up' && n.node.appliedIndex < applied.at(-1)!);
-  return [learned, [...application, ...idea(c, 'apply-order', !isUnsafeConfig(world.config)), ...idea(c, 'commit-index', isAhead)]];
+  return [
+    learned,
+    [...application, ...claimIdeaOnce(c, 'apply-order', !isUnsafeConfig(world.config)), ...claimIdeaOnce(c, 'commit-index', isAhead)],
+  ];
 }
 
 /** Call for an entry that the acting leader proposed in `ballot`. After a violation, a second entry can be chosen in a slot. */
@@ -275,7 +291,8 @@ function claimApplied(c: StepContext, waited: readonly Slot[], isCumulative = fa
 }
 
 /** Call when the acting node applies a slot. That needs a step if it completes a followed proposal without a new quorum. */
-export const explainApplied = (c: StepContext): Claims => (c.memory.followed.length > 0 && finishApplied(c) ? claimApplied(c, []) : []);
+export const explainApplied = (c: StepContext): Claims =>
+  c.memory.followedProposals.length > 0 && finishApplied(c) ? claimApplied(c, []) : [];
 
 /** An entry that equals no entry of a log. */
 const ABSENT: Entry = { type: 'commands', commands: [] };
@@ -313,10 +330,10 @@ function explainQuorum(c: StepContext, round: Round, isBrief: boolean): Claims {
   const isNew =
     memory.takeMilestone({ kind: 'quorum', electorates: tally.electorates }) ||
     memory.takeExpected({ kind: 'catch-up', node: round.node }) !== null;
-  const overlap = idea(c, 'overlap', isNew && isStable && world.nodes.length > 1 && !isChangeChosen(c, round));
+  const overlap = claimIdeaOnce(c, 'overlap', isNew && isStable && world.nodes.length > 1 && !isChangeChosen(c, round));
   return [
     isNew || absent.some(({ missing }) => missing.node === round.node) ? acknowledged : { ...acknowledged, isImplied: true },
-    ...(overlap.length > 0 ? overlap : claimMissing(c, 'not-awaited', round, absent)),
+    ...(overlap.length > 0 ? overlap : claimMissingReplies(c, 'not-awaited', round, absent)),
   ];
 }
 
@@ -332,15 +349,22 @@ function explainSkipped(c: StepContext): Claims {
 /** Whether the round's node has sent its request to `to` before this event, as far as the memory reaches. */
 export function wasRequested({ memory, world, record, protocol }: StepContext, round: Round, to: NodeId): boolean {
   const isRequest = (f: AnyInFlightMessage): boolean =>
-    f.from === round.node && f.to === to && f.sentBy < record.number && protocol.roleIn(round, f.message) === 'request';
-  return [...world.flights(), ...queuedAt(world, to)].some(isRequest) || memory.messages.some((m) => isRequest(m.flight));
+    f.from === round.node && f.to === to && f.sentBy < record.number && protocol.messageRoleIn(round, f.message) === 'request';
+  return [...world.flights(), ...listMessagesQueuedAt(world, to)].some(isRequest) || memory.messages.some((m) => isRequest(m.flight));
 }
 
 /** Follows a proposal that a step has shown to be stuck. */
 export function followOpenRound(c: StepContext, { node: leader, ballot, slot }: Round & { readonly slot: Slot }): void {
   const vote = nodeStateReaderOf(c.world).vote(c.world.node(leader).node, slot);
-  if (vote !== undefined && sameBallot(vote.ballot, ballot) && findFollowed(c, ballot, slot) === undefined)
-    c.memory.followed.push({ leader, ballot, entries: [{ slot, entry: vote.entry }], showsVote: false, isLearned: false, choices: [] });
+  if (vote !== undefined && sameBallot(vote.ballot, ballot) && findFollowedProposal(c, ballot, slot) === undefined)
+    c.memory.followedProposals.push({
+      leader,
+      ballot,
+      entries: [{ slot, entry: vote.entry }],
+      showsVote: false,
+      isLearned: false,
+      choices: [],
+    });
 }
 
 /** Explains a resend of the open `slots`, with the reason for each missing reply in the first of them. */
@@ -356,7 +380,7 @@ export function explainResend(c: StepContext, ballot: Ballot, slots: readonly Sl
   const before: StepContext = { ...c, ignoresSent: true };
   if (tally === null || isQuorum(tally)) {
     const others = makeTally(electoratesOf(c, round), (id) => messages.every((m) => m.to !== id));
-    return [resend, ...claimMissing(before, 'missing', round, findMissingReplies(before, round, others))];
+    return [resend, ...claimMissingReplies(before, 'missing', round, findMissingReplies(before, round, others))];
   }
   followOpenRound(c, round);
   // The step of a gap has just given the same reasons.

@@ -4,7 +4,7 @@ import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/types.ts';
 import type { Step } from '../view/board/step.ts';
 import { tryToAdvance, type StepBlock } from './block-scan.ts';
-import { findLoadStep, findQuietStart, isQuiet, makeReminder } from './load-steps.ts';
+import { findLoadStep, findQuietStart, areStepsHiddenByLoad, makeLoadReminderStep } from './load-steps.ts';
 import { BLOCK_EVENTS } from './step-detector.ts';
 
 /** Advances `moment` through the block that follows it, which must have no input. Returns null as soon as the block turns out to need a `BlockScan`. */
@@ -13,7 +13,7 @@ export function scanQuietBlock(moment: Moment, journal: readonly InputJournalEnt
   const end = start.event + BLOCK_EVENTS;
   const { load, checks, world } = moment;
   const [{ violation }, { missed }] = [moment, checks];
-  if (!isQuiet(moment, journal) || world.config.switches.length > 0 || world.config.rules) return null;
+  if (!areStepsHiddenByLoad(moment, journal) || world.config.switches.length > 0 || world.config.rules) return null;
   const quietStart = findQuietStart(moment, journal);
   const steps: Step[] = [];
   while (moment.event < end) {
@@ -22,5 +22,11 @@ export function scanQuietBlock(moment: Moment, journal: readonly InputJournalEnt
     const step = findLoadStep(moment, 0);
     if (step !== null) steps.push(step);
   }
-  return { steps: steps.length > 0 ? steps : [makeReminder(moment, start)!], isLast: false, isSettled: false, isFinal: true, quietStart };
+  return {
+    steps: steps.length > 0 ? steps : [makeLoadReminderStep(moment, start)!],
+    isLast: false,
+    isSettled: false,
+    isFinal: true,
+    quietStart,
+  };
 }

@@ -3,8 +3,8 @@ import type { NodeId } from '../../base/index.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
 import { isQuorum, makeTally, isReplyStillExpected, type Round } from '../claims/parts.ts';
-import { reaches, reachOf } from './connectivity.ts';
-import { ballotOf, claim, idea, type Claims, type StepContext } from './step-context.ts';
+import { canExchangeMessages, tallyReachableMembers } from './connectivity.ts';
+import { ballotOf, claim, claimIdeaOnce, type Claims, type StepContext } from './step-context.ts';
 import { findHandledRequests, findMissingReplies, tallyOpenRound } from './waits.ts';
 
 /** Whether the members that have supported the election, or still could, are a quorum. */
@@ -16,8 +16,8 @@ function canStillWin(c: StepContext, round: Round): boolean {
   );
   const isUndecided = (member: NodeId): boolean =>
     findHandledRequests(c, round, member).length === 0 &&
-    !c.protocol.refuses(c.world.node(member).node, round) &&
-    reaches(c.world, round.node, member, 'election');
+    !c.protocol.wouldRefuse(c.world.node(member).node, round) &&
+    canExchangeMessages(c.world, round.node, member, 'election');
   return isQuorum(makeTally(counted.electorates, (id) => counted.nodes.includes(id) || replying.includes(id) || isUndecided(id)));
 }
 
@@ -49,7 +49,7 @@ export function explainDisruption(c: StepContext, ballot: Ballot, seen: Ballot):
   const { world, memory, record } = c;
   const leader = record.actor;
   const isOutranked = world.nodes.some((n) => n.node.role === 'leader' && compareBallots(ballotOf(world, n.id), ballot) > 0);
-  if (isOutranked || !isQuorum(reachOf(c, leader, 'write'))) return [];
+  if (isOutranked || !isQuorum(tallyReachableMembers(c, leader, 'write'))) return [];
   for (const { id: node } of world.nodes) {
     const campaign = memory.electionOf(node).isolatedCampaign;
     if (campaign === null || !campaign.cutFrom.includes(leader) || world.isCut(node, leader)) continue;
@@ -58,7 +58,7 @@ export function explainDisruption(c: StepContext, ballot: Ballot, seen: Ballot):
     if (!isOwner || !sameBallot(ballotOf(world, node), seen) || compareBallots(campaign.ballot, ballot) <= 0) continue;
     const { preVote, election } = world.config;
     const isAvoidable = campaign.isTimeout && !preVote && election !== 'basic' && election !== 'ble';
-    return [claim(c, 'disrupted', { node, leader }, [campaign.event, record.number]), ...idea(c, 'no-pre-vote', isAvoidable)];
+    return [claim(c, 'disrupted', { node, leader }, [campaign.event, record.number]), ...claimIdeaOnce(c, 'no-pre-vote', isAvoidable)];
   }
   return [];
 }

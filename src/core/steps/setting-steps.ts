@@ -8,7 +8,7 @@ import { isBlockedBySync } from '../sim/disk.ts';
 import { isUnsafeConfig, type AnyInFlightMessage, type AnyWorld } from '../sim/index.ts';
 import { protocolUsesSetting } from '../sim/protocol-catalog.ts';
 import { hasRegions, linkDelay, regionLabel, regionOfAddress } from '../sim/regions.ts';
-import { claim, deliveredMessages, idea, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, claimIdeaOnce, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 
 /** A background checkpoint that is serialized faster than this has no step until it is saved. */
 const MIN_SHOWN_CHECKPOINT_MICROS: Micros = 10_000;
@@ -74,7 +74,7 @@ function claimTimeoutBelow(c: StepContext, limit: ClaimFields['timeout-too-short
 /** Call when an election timer fires although a connected leader runs. `late` is the leader's message that is still in flight. */
 export function claimTimeoutBetweenHeartbeats(c: StepContext, late: AnyInFlightMessage | undefined): Claims {
   const { heartbeatMicros, electionTimeoutMicros } = c.world.config;
-  const isDelayedByNetwork = late?.fate === 'arrive' && late.waits !== true && !c.memory.watched.has(late.id);
+  const isDelayedByNetwork = late?.fate === 'arrive' && late.waits !== true && !c.memory.changedDeliveries.has(late.id);
   return isDelayedByNetwork && heartbeatMicros <= electionTimeoutMicros
     ? claimTimeoutBelow(c, 'delay', heartbeatMicros + late.arrivesAt - late.sentAt)
     : claimTimeoutBelow(c, 'heartbeat', heartbeatMicros);
@@ -102,7 +102,7 @@ export function explainCheckpointStart(c: StepContext, slot: Slot, bytes: number
 }
 
 /** Adds the settings that explain the step's headline. They follow the headline, and any general statement about it. */
-export const withSettings = (c: StepContext, claims: Claims): Claims =>
+export const withSettingClaims = (c: StepContext, claims: Claims): Claims =>
   claims.toSpliced(claims[1]?.kind === 'idea' ? 2 : 1, 0, ...claimSettings(c, claims));
 
 const isLazy = ({ world: { config } }: StepContext): boolean => config.election === 'lazy' && protocolUsesSetting(config, 'election');
@@ -138,9 +138,9 @@ function claimSettings(c: StepContext, claims: Claims): Claims {
     case 'learned':
       return [...claimRemoteQuorum(c, headline.leader, claims), ...claimQuorumSizes(c, headline.leader, claims)];
     case 'pre-vote':
-      return idea(c, 'lazy', headline.occasion === 'request' && isLazy(c));
+      return claimIdeaOnce(c, 'lazy', headline.occasion === 'request' && isLazy(c));
     case 'campaign':
-      return idea(c, 'lazy', headline.trigger === 'request' && isLazy(c));
+      return claimIdeaOnce(c, 'lazy', headline.trigger === 'request' && isLazy(c));
     case 'elected':
       return claimWitness(c, headline.tally.nodes);
     case 'catch-up':

@@ -4,7 +4,7 @@ import type { Claim } from '../claims/claim.ts';
 import type { MessageRef, SlotEntry } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry, type NodeEvent } from '../sim/index.ts';
-import { deliveredMessages, onePerLink, toMessageRef, isApplyNote, protocolStepsOf } from './step-context.ts';
+import { deliveredMessages, oneFlightPerLink, toMessageRef, isApplyNote, protocolStepsOf } from './step-context.ts';
 import type { StepSource } from './step-index.ts';
 import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
 import type { UnsafeAction } from '../claims/run-claims.ts';
@@ -63,7 +63,7 @@ function findUnsafeAction(before: AnyWorld, world: AnyWorld, record: AnyEventRec
   if (record.worldNotes.some(({ kind }) => kind === 'sync-failed')) return { type: 'retry-fsync' };
   if (has('supported') && ballot !== null && received!.type === messageTypesOf(world, 'election').request) {
     const round = { node: received!.from, ballot, slot: null };
-    return { type: 'support', isSecondVote: protocolStepsOf(world.config).refuses(before.node(record.actor).node, round) };
+    return { type: 'support', isSecondVote: protocolStepsOf(world.config).wouldRefuse(before.node(record.actor).node, round) };
   }
   const votes = record.written.flatMap((row) => reader.voteIn(row.record) ?? []);
   if (votes.length > 0 && ballot !== null && received!.type === messageTypesOf(world, 'replication').request) {
@@ -80,7 +80,7 @@ function findUnsafeAction(before: AnyWorld, world: AnyWorld, record: AnyEventRec
   if (has('propose')) return { type: 'propose', entries: toEntries(notes.filter((note) => note.kind === 'propose')) };
   const election = notes.findLast((note) => note.kind === 'campaigned' || note.kind === 'elected');
   if (election !== undefined) return { type: election.kind === 'elected' ? 'lead' : 'campaign', ballot: election.ballot };
-  const [message] = [...unsent, ...onePerLink(record.sent).map(toMessageRef)];
+  const [message] = [...unsent, ...oneFlightPerLink(record.sent).map(toMessageRef)];
   return message === undefined ? null : { type: 'send', message };
 }
 
@@ -95,7 +95,7 @@ function claimSkippedRule(
   const refuses = (r: AnyEventRecord): boolean => reader.common(r).notes.some((n) => n.kind === 'rejected');
   const [received = null] = deliveredMessages({ record });
   const isUnsent = ({ type }: MessageRef): boolean => !withRule.sent.some((f) => toMessageRef(f).type === type);
-  const unsent = onePerLink(record.sent.map(toMessageRef).filter(isUnsent));
+  const unsent = oneFlightPerLink(record.sent.map(toMessageRef).filter(isUnsent));
   const node = world.nodes[record.actor - 1]?.id ?? null;
   const action = findUnsafeAction(before, world, record, unsent);
   return {

@@ -68,16 +68,16 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   /** Returns the round to which a request or reply belongs, or null. */
   roundOf(flight: Flight<P>): Round | null;
   /** Whether the message is a request or a positive reply of the round. */
-  roleIn(round: Round, message: P['message']): 'request' | 'reply' | null;
+  messageRoleIn(round: Round, message: P['message']): 'request' | 'reply' | null;
   /** Which of these settings are on, and have an effect in the protocol. */
   modes(config: WorldConfig): { readonly isBasic: boolean; readonly isThrifty: boolean; readonly hasWitnesses: boolean };
   /** The engine reports `batch` and `window` for some waits that have other causes. Returns the real cause, or null if it is unknown. */
   queueReason(node: P['node'], reported: QueueReason): QueueReason | null;
   isPreVoting(node: P['node']): boolean;
   /** Whether the node is bound to another ballot or candidate, and so would refuse a request of the round. */
-  refuses(node: P['node'], round: Round): boolean;
+  wouldRefuse(node: P['node'], round: Round): boolean;
   /** Returns whose replies the round has counted, or null if its node no longer runs it. */
-  counted(world: World<P>, round: Round): readonly NodeId[] | null;
+  listCountedRepliers(world: World<P>, round: Round): readonly NodeId[] | null;
 }
 
 export type NoteOfKind<P extends AnyProtocol, K extends P['note']['kind']> = Extract<P['note'], { readonly kind: K }>;
@@ -96,7 +96,7 @@ export function claim<K extends ClaimKind>(
 }
 
 /** Returns the general statement if its condition holds and it has not been explained yet. */
-export const idea = (c: StepContext, name: IdeaName, holds = true): Claims =>
+export const claimIdeaOnce = (c: StepContext, name: IdeaName, holds = true): Claims =>
   holds && c.memory.takeIdea(name) ? [claim(c, 'idea', { name })] : [];
 
 export function toMessageRef({ id, from, to, message, fate, arrivesAt }: AnyInFlightMessage): MessageRef {
@@ -120,19 +120,23 @@ export const isApplyNote = (note: { readonly kind: string }): note is Extract<Co
   note.kind === 'apply';
 
 /** Keeps the first message of each link between two different addresses. */
-export const onePerLink = <F extends Pick<MessageRef, 'from' | 'to'>>(flights: readonly F[]): F[] =>
+export const oneFlightPerLink = <F extends Pick<MessageRef, 'from' | 'to'>>(flights: readonly F[]): F[] =>
   flights.filter((f, i) => f.from !== f.to && flights.findIndex((g) => g.from === f.from && g.to === f.to) === i);
 
 /** Returns the matching messages that the event sends, one for each link. */
 export const sentMessages = <P extends AnyProtocol>({ record }: StepContext<P>, matches: (flight: Flight<P>) => boolean): MessageRef[] =>
-  onePerLink(record.sent.filter(matches)).map(toMessageRef);
+  oneFlightPerLink(record.sent.filter(matches)).map(toMessageRef);
 
 /** Returns the message from another address that the event delivers, if there is one. */
 export const deliveredMessages = ({ record: { happening } }: Pick<StepContext, 'record'>): MessageRef[] =>
-  happening.kind === 'deliver' ? onePerLink([happening.flight]).map(toMessageRef) : [];
+  happening.kind === 'deliver' ? oneFlightPerLink([happening.flight]).map(toMessageRef) : [];
 
 /** Returns all the event's notes that match, if `note` is the first of them, and otherwise none. */
-export function groupAtFirst<Note, Match extends Note>(notes: readonly Note[], note: Note, matches: (n: Note) => n is Match): Match[] {
+export function listMatchingNotesIfFirst<Note, Match extends Note>(
+  notes: readonly Note[],
+  note: Note,
+  matches: (n: Note) => n is Match,
+): Match[] {
   return notes.find(matches) === note ? notes.filter(matches) : [];
 }
 

@@ -21,7 +21,7 @@ import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watch
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
 import { renderStep, vocabularyOf } from './render-step.ts';
 import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
-import { findSettingSteps, withSettings } from './setting-steps.ts';
+import { findSettingSteps, withSettingClaims } from './setting-steps.ts';
 import { StepMemory } from './step-memory.ts';
 import { episodeOf, NORMAL_OPERATION_EPISODE } from './episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
@@ -34,7 +34,7 @@ import { hasChapters } from '../history/running-script.ts';
 import { explainCatchUpAfterPause } from './delay-steps.ts';
 import { listJoinedLoadInputs } from './load-input-steps.ts';
 import { explainDivergence } from './divergence.ts';
-import { findLoadStep, survivesLoad } from './load-steps.ts';
+import { findLoadStep, isStepShownUnderLoad } from './load-steps.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -101,18 +101,18 @@ export class StepDetector implements Detector {
   private joinedLoadInputs: readonly EventNumber[];
   /** The run cannot settle before its last input or the end of its last chapter. */
   private lastPlannedEvent: EventNumber;
-  private readonly base: Omit<StepContext, 'record'>;
+  private readonly baseContext: Omit<StepContext, 'record'>;
   private config: WorldConfig;
   private episode = NORMAL_OPERATION_EPISODE;
-  private last: Position;
+  private lastStepPosition: Position;
   /** The last step, or the last reply to a client if that came later. */
   private lastActivity: Position;
   /** The choices that no step has summarized yet. */
-  private routine: RoutineChoice[] = [];
-  /** Whether `routine` has all choices since the last step. */
+  private routineChoices: RoutineChoice[] = [];
+  /** Whether `routineChoices` has all choices since the last step. */
   private isRoutineComplete: boolean;
   /** What the last step is about, if more of the same can join it. */
-  private dropped: { readonly flight: AnyInFlightMessage; readonly event: EventNumber }[] = [];
+  private droppedMessages: { readonly flight: AnyInFlightMessage; readonly event: EventNumber }[] = [];
   private unknownChoices: readonly SlotVote[] = [];
 
   constructor(moment: Moment, journal: readonly InputJournalEntry[]) {
@@ -124,7 +124,7 @@ export class StepDetector implements Detector {
     this.chapterWrites = journal.filter(isChapterWrite).map(({ event }) => event);
     this.joinedLoadInputs = listJoinedLoadInputs(journal);
     this.lastPlannedEvent = Math.max(journal.at(-1)?.event ?? -1, ...this.chapterEnds);
-    this.base = {
+    this.baseContext = {
       world,
       checks,
       protocol,
@@ -133,16 +133,16 @@ export class StepDetector implements Detector {
     };
     this.vocabulary = vocabularyOf(world.config);
     this.config = world.config;
-    this.last = this.lastActivity = this.position();
+    this.lastStepPosition = this.lastActivity = this.position();
     this.isRoutineComplete = world.config.clients === 0;
     if (world.events > 0) return;
-    this.base.memory.expect({ kind: 'next-command' });
-    if (journal[0]?.script?.name === 'election') this.base.memory.expect({ kind: 'first-promise' });
-    this.add([explainStart(world, protocol)], this.last);
+    this.baseContext.memory.expect({ kind: 'next-command' });
+    if (journal[0]?.script?.name === 'election') this.baseContext.memory.expect({ kind: 'first-promise' });
+    this.add([explainStart(world, protocol)], this.lastStepPosition);
   }
 
   observe(record: AnyEventRecord): void {
-    const { world, checks, protocol, memory, history } = this.base;
+    const { world, checks, protocol, memory, history } = this.baseContext;
     const c = { world, checks, protocol, memory, history, record };
     // In a power failure all nodes report events, and the input's step covers them.
     const events = record.noteActors === null ? nodeStateReaderOf(world).common(record).notes : [];
@@ -154,7 +154,7 @@ export class StepDetector implements Detector {
     recordLostCheckpoints(c);
     const found = [...this.findSteps(c), ...this.findChapterSteps(c, events)]
       .filter((claims) => claims.length > 0)
-      .map((claims) => withSettings(c, withMissingQuorum(c, claims)));
+      .map((claims) => withSettingClaims(c, withMissingQuorum(c, claims)));
     const harm = explainHarm(c, violation);
     if (harm.length > 0) found.push(harm);
     if (violation?.event !== record.number)
@@ -162,7 +162,7 @@ export class StepDetector implements Detector {
     if (violation?.event !== record.number && this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
     memory.finishEvent(record);
     this.config = world.config;
-    const shown = found.filter((claims) => survivesLoad(claims, this.moment, this.journal));
+    const shown = found.filter((claims) => isStepShownUnderLoad(claims, this.moment, this.journal));
     if (shown.length > 0) this.addNotable(c, shown);
     const load = violation?.event === record.number ? null : findLoadStep(this.moment, shown.length);
     if (load !== null) this.addLoadStep(load);
@@ -186,29 +186,29 @@ export class StepDetector implements Detector {
 
   finish(): void {
     const { record, violation, wentOn } = this.moment;
-    if (record !== null && this.summary === null && (violation === null || wentOn)) this.settle({ ...this.base, record });
+    if (record !== null && this.summary === null && (violation === null || wentOn)) this.settle({ ...this.baseContext, record });
   }
 
   private addNotable(c: StepContext, found: readonly Claims[]): void {
     // A later summary would put these choices after the fault, or credit them to the next leader.
     const isTurningPoint = found.some(([h]) => h!.kind === 'elected' || h!.kind === 'crash' || h!.kind === 'input');
     const last = this.isRoutineComplete ? this.lastRoutineChoice() : null;
-    if (last !== null && last.event < c.world.events && countCommands(this.routine) >= (isTurningPoint ? 1 : MIN_ROUTINE_COMMANDS))
+    if (last !== null && last.event < c.world.events && countCommands(this.routineChoices) >= (isTurningPoint ? 1 : MIN_ROUTINE_COMMANDS))
       this.addRoutine(c, last);
-    if (isTurningPoint || !this.isRoutineComplete) this.routine = [];
+    if (isTurningPoint || !this.isRoutineComplete) this.routineChoices = [];
     this.add([this.joinRequests(c, found[0]!), ...found.slice(1)], this.position());
   }
 
   private addLoadStep(step: Step): void {
     this.steps.push(step);
-    this.last = this.position();
+    this.lastStepPosition = this.position();
     this.skipRoutine();
     this.noteActivity();
   }
 
   /** The steps about load stand for the commands of simulated clients, so no summary counts them until the next notable step. */
   private skipRoutine(): void {
-    this.routine = [];
+    this.routineChoices = [];
     this.isRoutineComplete = false;
   }
 
@@ -250,9 +250,9 @@ export class StepDetector implements Detector {
     const { worldNotes, number: event, at } = c.record;
     const dropped = worldNotes.flatMap((n) => (n.kind === 'dropped' ? [{ flight: n.flight, event }] : []));
     if (dropped.length === 0) return [];
-    const continues = this.last.event === event && this.last.at === at && this.removeLastStep('dropped');
-    this.dropped = continues ? [...this.dropped, ...dropped] : dropped;
-    return explainDropped(c, this.dropped);
+    const continues = this.lastStepPosition.event === event && this.lastStepPosition.at === at && this.removeLastStep('dropped');
+    this.droppedMessages = continues ? [...this.droppedMessages, ...dropped] : dropped;
+    return explainDropped(c, this.droppedMessages);
   }
 
   // Commands that the user sends to one node at one instant share one step.
@@ -260,7 +260,7 @@ export class StepDetector implements Detector {
     const [next, ...reasons] = claims;
     const [first, ...earlier] = this.steps.at(-1)?.claims ?? [];
     if ((next?.kind !== 'request' && next?.kind !== 'retry') || first?.kind !== next.kind) return claims;
-    const isSameBurst = this.last.event === record.number && this.last.at === record.at;
+    const isSameBurst = this.lastStepPosition.event === record.number && this.lastStepPosition.at === record.at;
     if (!isSameBurst || first.commands[0]!.message.to !== next.commands[0]!.message.to) return claims;
     this.removeLastStep(next.kind);
     const joined = { ...next, commands: [...first.commands, ...next.commands], events: [...first.events, ...next.events] };
@@ -289,16 +289,16 @@ export class StepDetector implements Detector {
     if (record.worldNotes.some((n) => n.kind === 'answered')) this.noteActivity();
     for (const e of events) {
       if (e.kind !== 'chosen' || e.how !== 'quorum' || e.entry.type !== 'commands') continue;
-      if (memory.followed.some((p) => p.leader === record.actor && p.entries.some(({ slot }) => slot === e.slot))) continue;
+      if (memory.followedProposals.some((p) => p.leader === record.actor && p.entries.some(({ slot }) => slot === e.slot))) continue;
       const isChosen = !isUnsafeConfig(world.config) || isReallyChosen(c, { ...e, ballot: ballotOf(world, record.actor) });
-      this.routine.push({ ...this.position(), slot: e.slot, commands: e.entry.commands.length, isChosen });
+      this.routineChoices.push({ ...this.position(), slot: e.slot, commands: e.entry.commands.length, isChosen });
       this.noteActivity();
     }
   }
 
   private observeRoutine(c: StepContext): void {
     const { events, now, config } = c.world;
-    const sinceStep = events - this.last.event;
+    const sinceStep = events - this.lastStepPosition.event;
     if (this.lastRoutineChoice() !== null) {
       if (events % ROUTINE_INTERVAL_EVENTS !== 0 || sinceStep < ROUTINE_INTERVAL_EVENTS / 2) return;
       return config.clients > 0 ? this.skipRoutine() : this.addRoutine(c, this.position());
@@ -308,15 +308,18 @@ export class StepDetector implements Detector {
     const isQuiet = events - event >= MAX_EVENTS_BEFORE_SUMMARY || now - at >= config.electionTimeoutMicros;
     if (isQuiet && this.lastPlannedEvent < events && !awaitsFirstRetry(c)) this.settle(c);
     else if (events % BLOCK_EVENTS === 0 && sinceStep >= BLOCK_EVENTS / 2) {
-      const passes = claim(c, 'time-passes', { micros: now - this.last.at }, [Math.max(0, this.last.event - 1), c.record.number]);
+      const passes = claim(c, 'time-passes', { micros: now - this.lastStepPosition.at }, [
+        Math.max(0, this.lastStepPosition.event - 1),
+        c.record.number,
+      ]);
       this.add([[passes, ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : [])]], this.position());
     }
   }
 
   /** Returns the last routine choice, if it came after the last step. */
   private lastRoutineChoice(): Position | null {
-    const last = this.routine.at(-1);
-    return last !== undefined && last.event > this.last.event ? last : null;
+    const last = this.routineChoices.at(-1);
+    return last !== undefined && last.event > this.lastStepPosition.event ? last : null;
   }
 
   /** Leaves the slots that these claims report out of the next summary. */
@@ -324,11 +327,11 @@ export class StepDetector implements Detector {
     const slots = claims.flatMap((c) =>
       c.kind === 'learned' ? slotsOf(c.entries) : c.kind === 'applied' ? c.slots : c.kind === 'gap' ? [c.chosen] : [],
     );
-    this.routine = this.routine.filter((choice) => !slots.includes(choice.slot));
+    this.routineChoices = this.routineChoices.filter((choice) => !slots.includes(choice.slot));
   }
 
   private addRoutine(c: StepContext, position: Position): void {
-    const choices = [...new Map(this.routine.splice(0).map((choice) => [choice.slot, choice])).values()];
+    const choices = [...new Map(this.routineChoices.splice(0).map((choice) => [choice.slot, choice])).values()];
     const fields = {
       slots: choices.map((x) => x.slot).sort((a, b) => a - b),
       commands: countCommands(choices),
@@ -349,11 +352,11 @@ export class StepDetector implements Detector {
     for (const [index, claims] of found.entries()) {
       const step = this.makeStep(claims, position, index);
       this.episode = step.kind === 'summary' ? NORMAL_OPERATION_EPISODE : step.episode;
-      watchSentMessage(this.base, step);
+      watchSentMessage(this.baseContext, step);
       this.forgetRoutine(claims);
       this.steps.push(step);
     }
-    this.last = position;
+    this.lastStepPosition = position;
     this.isRoutineComplete = true;
     this.noteActivity();
   }
@@ -367,7 +370,7 @@ export class StepDetector implements Detector {
     const content = renderStep(claims, this.vocabulary);
     const idea = content.sentences.length > MAX_SENTENCES_WITH_IDEA ? claims.findLast((c) => c.kind === 'idea') : undefined;
     if (idea !== undefined) {
-      this.base.memory.returnIdea(idea.name);
+      this.baseContext.memory.returnIdea(idea.name);
       return this.renderBriefly(claims.filter((c) => c !== idea));
     }
     const detail =

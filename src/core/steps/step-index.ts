@@ -8,7 +8,7 @@ import { BLOCK_EVENTS } from './step-detector.ts';
 import type { Story } from './story/stories.ts';
 import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
 import { actionStartOf } from '../history/branch.ts';
-import { blockOf, BlockScan, tryToAdvance, WARM_UP_EVENTS, type StepBlock } from './block-scan.ts';
+import { blockIndexOfEvent, BlockScan, tryToAdvance, WARM_UP_EVENTS, type StepBlock } from './block-scan.ts';
 import { scanQuietBlock } from './quiet-block.ts';
 
 /** `prepare` yields after this many events. */
@@ -73,10 +73,10 @@ export class StepIndex {
    * can stop at any yield, and must stop when the journal changes.
    */
   *prepare(event: EventNumber): Generator<void, void> {
-    const n = blockOf(event);
+    const n = blockIndexOfEvent(event);
     const block = this.blocks.get(n);
     if (block?.isFinal !== true) return;
-    const affected = blockOf(event + WARM_UP_EVENTS) > n ? [n, n + 1] : [n];
+    const affected = blockIndexOfEvent(event + WARM_UP_EVENTS) > n ? [n, n + 1] : [n];
     this.forkScans = new Map([...this.forkScans].filter(([m, scan]) => affected.includes(m) && scan.event <= event));
     for (const m of this.scans.keys()) if (m !== n + 1) this.scans.delete(m);
     for (const m of affected) yield* this.advanceScan(this.forkScans, m, event);
@@ -94,12 +94,12 @@ export class StepIndex {
     const known = count === 1 ? this.partlyAfter(position, detail) : null;
     if (known !== null) return known.slice(0, count);
     const steps: Step[] = [];
-    for (let n = blockOf(position.event); steps.length < count; n = this.nextBlock(n)) {
+    for (let n = blockIndexOfEvent(position.event); steps.length < count; n = this.nextBlock(n)) {
       const block = this.block(n);
       steps.push(...block.steps.filter((step) => compareStepPositions(step, position) > 0 && isListed(step, detail)));
-      const end = findSearchEnd(block, n - blockOf((steps.at(-1) ?? position).event));
+      const end = findSearchEnd(block, n - blockIndexOfEvent((steps.at(-1) ?? position).event));
       if (end !== undefined) steps.push(end);
-      if (block.isLast || block.isSettled || (steps.length > 0 && n >= blockOf(position.event + maxEvents))) break;
+      if (block.isLast || block.isSettled || (steps.length > 0 && n >= blockIndexOfEvent(position.event + maxEvents))) break;
     }
     return steps.slice(0, count);
   }
@@ -110,7 +110,7 @@ export class StepIndex {
    */
   partlyAfter(position: StepPosition, detail: StepDetail = 'main'): Step[] | null {
     const isLater = (step: Step): boolean => compareStepPositions(step, position) > 0 && isListed(step, detail);
-    const n = blockOf(position.event);
+    const n = blockIndexOfEvent(position.event);
     const prefix = this.scanPast(n, position.event);
     if (prefix !== null) return prefix.filter(isLater);
     const { steps, isFinal } = this.block(n);
@@ -120,26 +120,30 @@ export class StepIndex {
   /** Returns the last `count` steps at or before the position, in order. `maxEvents` limits the search as in `after`. */
   upTo(position: StepPosition, count: number, maxEvents = Infinity, detail: StepDetail = 'main'): Step[] {
     const steps: Step[] = [];
-    for (let n = blockOf(position.event), distance = 0; n >= 0 && steps.length < count; n = this.previousBlock(n, detail), distance++) {
+    for (
+      let n = blockIndexOfEvent(position.event), distance = 0;
+      n >= 0 && steps.length < count;
+      n = this.previousBlock(n, detail), distance++
+    ) {
       const inBlock = this.scanPast(n, position.event) ?? this.block(n).steps;
       steps.unshift(...inBlock.filter((step) => compareStepPositions(step, position) <= 0 && isListed(step, detail)));
       const hasEarlier = steps.some(({ event }) => event < position.event);
       const end = hasEarlier || distance === 0 ? undefined : findSearchEnd(this.block(n), distance);
       if (end !== undefined) return [end, ...steps].slice(-count);
-      if (hasEarlier && n <= blockOf(position.event - maxEvents)) break;
+      if (hasEarlier && n <= blockIndexOfEvent(position.event - maxEvents)) break;
     }
     return steps.slice(-count);
   }
 
   /** Returns all steps of one event. */
   at(event: EventNumber): readonly Step[] {
-    const n = blockOf(event);
+    const n = blockIndexOfEvent(event);
     return (this.scanPast(n, event) ?? this.block(n).steps).filter((step) => step.event === event);
   }
 
   /** Yields the steps from event `from` through event `to`. */
   *between(from: EventNumber, to: EventNumber, detail: StepDetail = 'main'): Generator<Step> {
-    for (let n = blockOf(from); n <= blockOf(to); n++) {
+    for (let n = blockIndexOfEvent(from); n <= blockIndexOfEvent(to); n++) {
       const block = this.block(n);
       yield* block.steps.filter((step) => step.event >= from && step.event <= to && isListed(step, detail, to));
       if (block.isLast) return;
@@ -156,22 +160,22 @@ export class StepIndex {
     if (!this.isBetweenChapters(n)) return n + 1;
     const { journal } = this.source;
     const next = journal[countAppliedInputs(journal, (n + 1) * BLOCK_EVENTS)];
-    return next === undefined ? n + 1 : Math.max(n + 1, blockOf(actionStartOf(next)));
+    return next === undefined ? n + 1 : Math.max(n + 1, blockIndexOfEvent(actionStartOf(next)));
   }
 
   // A settled run can idle for any number of blocks, none of which has a step.
   private previousBlock(n: number, detail: StepDetail): number {
     const quietStart = detail === 'main' ? this.blocks.get(n)?.quietStart : undefined;
-    if (quietStart !== undefined) return Math.min(blockOf(quietStart), n - 1);
+    if (quietStart !== undefined) return Math.min(blockIndexOfEvent(quietStart), n - 1);
     if (this.isBetweenChapters(n)) {
       const { journal } = this.source;
-      let last = blockOf(journal[countAppliedInputs(journal, n * BLOCK_EVENTS) - 1]?.event ?? 0);
+      let last = blockIndexOfEvent(journal[countAppliedInputs(journal, n * BLOCK_EVENTS) - 1]?.event ?? 0);
       while (last < n - 1 && !this.isBetweenChapters(last + 1)) last++;
       return Math.min(last, n - 1);
     }
     const { isSettled, steps } = this.block(n);
     if (!isSettled || steps.length > 0) return n - 1;
-    let settled = blockOf(this.source.journal.at(-1)?.event ?? 0);
+    let settled = blockIndexOfEvent(this.source.journal.at(-1)?.event ?? 0);
     while (settled < n - 1 && !this.block(settled).isSettled) settled++;
     return Math.min(settled, n - 1);
   }

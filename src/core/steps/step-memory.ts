@@ -97,9 +97,9 @@ export class StepMemory<P extends AnyProtocol> {
   readonly messages: FinishedMessage<P>[] = [];
   /** Sorted by their first slot. */
   readonly configurations: Configuration[];
-  followed: FollowedProposal[] = [];
+  followedProposals: FollowedProposal[] = [];
   /** The messages in flight whose delivery the user has changed, by ID. */
-  readonly watched = new Map<number, InFlightMessageAction['kind']>();
+  readonly changedDeliveries = new Map<number, InFlightMessageAction['kind']>();
   /** Whether a step has reported that the last membership change is complete. */
   isChangeReported = false;
   /** Whether this event or an earlier one has violated an invariant. */
@@ -121,7 +121,7 @@ export class StepMemory<P extends AnyProtocol> {
   private readonly topics = new RecordMap<Topic, EventNumber>();
   private readonly milestones = new RecordMap<Milestone, true>();
   private readonly ideas = new Set<IdeaName>();
-  private readonly expected = new RecordMap<FollowUp, EventNumber>();
+  private readonly expectedFollowUps = new RecordMap<FollowUp, EventNumber>();
   private readonly world: World<P>;
 
   /** `world` must be the object on which the later events are executed. */
@@ -211,12 +211,12 @@ export class StepMemory<P extends AnyProtocol> {
 
   /** Announces a follow-up to the current step, such as the reply to a request. */
   expect(followUp: FollowUp): void {
-    this.expected.swap(followUp, this.world.events - 1);
+    this.expectedFollowUps.swap(followUp, this.world.events - 1);
   }
 
   /** Removes an announced follow-up. Returns the event that announced it, or null if there is none. */
   takeExpected(followUp: FollowUp): EventNumber | null {
-    return this.expected.take(followUp) ?? null;
+    return this.expectedFollowUps.take(followUp) ?? null;
   }
 
   private isStopped(address: Address): boolean {

@@ -1,7 +1,7 @@
 // Finds the records that fsync has reported as durable, although they are not safe on the disk.
 import type { NodeId } from '../../base/index.ts';
 import { sameBallot, sameEntry } from '../../consensus/index.ts';
-import type { SlotVote, SyncDoubts } from '../claims/parts.ts';
+import type { SlotVote, DurabilityRisks } from '../claims/parts.ts';
 import { diskRowsBetween } from '../sim/disk.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
 
@@ -16,7 +16,7 @@ function isUnwritten(world: AnyWorld, node: NodeId, { slot, ballot, entry }: Slo
 }
 
 /** Call for nodes that have synced the vote. */
-export function findSyncDoubts(world: AnyWorld, nodes: readonly NodeId[], vote: SlotVote): SyncDoubts {
+export function findSyncDoubts(world: AnyWorld, nodes: readonly NodeId[], vote: SlotVote): DurabilityRisks {
   const unwritten = nodes.filter((id) => isUnwritten(world, id, vote));
   const unprotected = nodes.filter((id) => world.config.battery && world.node(id).disk.batteryFailed && !unwritten.includes(id));
   return { ...(unwritten.length > 0 && { unwritten }), ...(unprotected.length > 0 && { unprotected }) };

@@ -15,7 +15,7 @@ function findReason({ record, world, memory, protocol }: StepContext, reply: Any
   const isIgnored = reader.common(record).notes.some(({ kind }) => kind === 'ignore');
   const before = memory.roleBefore(to);
   if (before === undefined || !sameBallot(before.ballot, round.ballot)) return isIgnored ? 'left-ballot' : null;
-  if (earlier.some((f) => f.from === from && protocol.roleIn(round, f.message) === 'reply')) return 'duplicate';
+  if (earlier.some((f) => f.from === from && protocol.messageRoleIn(round, f.message) === 'reply')) return 'duplicate';
   if (!isIgnored) return null;
   if (round.slot === null) return before.role === 'leader' ? 'elected' : null;
   const { node } = world.node(to);

@@ -20,7 +20,7 @@ import {
   type AnyProtocol,
   type AnyWorld,
 } from '../sim/index.ts';
-import { claim, onePerLink, toMessageRef, type Claims, type StepContext } from './step-context.ts';
+import { claim, oneFlightPerLink, toMessageRef, type Claims, type StepContext } from './step-context.ts';
 import type { FinishedMessage } from './step-memory.ts';
 import { sameBallot } from '../../consensus/index.ts';
 import { findErasure, type FactOfKind } from './commands/facts.ts';
@@ -47,11 +47,11 @@ export function messageTypesOf({ config }: AnyWorld, phase: 'election' | 'replic
     : { request: roles.replicate!, reply: roles.replicateReply! };
 }
 
-export const dropsEvery = (world: AnyWorld, from: Address, to: Address, type: AnyMessageType): boolean =>
+export const dropsAllMessagesOfType = (world: AnyWorld, from: Address, to: Address, type: AnyMessageType): boolean =>
   from !== to && world.network.standingLosses.some((loss) => loss.type === type && lossAffectsLink(loss, from, to));
 
 /** Returns the messages that have arrived at a busy or paused node and wait there. */
-export const queuedAt = (world: AnyWorld, address: Address): AnyInFlightMessage[] =>
+export const listMessagesQueuedAt = (world: AnyWorld, address: Address): AnyInFlightMessage[] =>
   isClient(address)
     ? []
     : [...world.node(address).inbox, ...world.node(address).deferred].flatMap(({ what }) => (what.kind === 'deliver' ? [what.flight] : []));
@@ -66,7 +66,7 @@ export function findMissingReply(c: StepContext, { asker, types, roleOf }: Excha
   const isRequest = (f: AnyInFlightMessage): boolean => f.from === asker && f.to === node && roleOf(f.message) === 'request';
   const blockage = (from: Address, to: Address, type: AnyMessageType): MissingReply | null => {
     if (world.isCut(from, to)) return { node, reason: world.isCut(asker, node) ? 'cut' : 'cut-back' };
-    return dropsEvery(world, from, to, type) ? { node, reason: 'standing-loss', type } : null;
+    return dropsAllMessagesOfType(world, from, to, type) ? { node, reason: 'standing-loss', type } : null;
   };
   const traveling = (flights: readonly AnyInFlightMessage[]): MissingReply | null => {
     const flight = flights.find((f) => f.waits !== true) ?? flights[0];
@@ -79,7 +79,8 @@ export function findMissingReply(c: StepContext, { asker, types, roleOf }: Excha
   const [wayThere, wayBack] = [blockage(asker, node, types.request), blockage(node, asker, types.reply)];
   const flights = [...world.flights(), ...world.agenda.localMessages()].filter((f) => ignoresSent !== true || f.sentBy !== record.number);
   const reply =
-    traveling(queuedAt(world, asker).filter(isReply)) ?? (flights.some(isReply) ? (wayBack ?? traveling(flights.filter(isReply))) : null);
+    traveling(listMessagesQueuedAt(world, asker).filter(isReply)) ??
+    (flights.some(isReply) ? (wayBack ?? traveling(flights.filter(isReply))) : null);
   if (reply !== null) return { missing: reply };
   if (disk.held.some(({ sends }) => sends.some((s) => s.to === asker && roleOf(s.message) === 'reply')))
     return { missing: stop ?? { node, reason: 'fsync' } };
@@ -87,7 +88,7 @@ export function findMissingReply(c: StepContext, { asker, types, roleOf }: Excha
   // A candidate repeats a request that was refused, so the fate of a later copy is not the reason.
   const answer = types.request === messageTypesOf(world, 'election').request ? history.findLast((m) => m.fate !== 'lost') : undefined;
   if (answer?.fate === 'refused' && isRequest(answer.flight)) return { missing: { node, reason: 'refused' }, event: answer.event };
-  const queued = traveling(queuedAt(world, node).filter(isRequest));
+  const queued = traveling(listMessagesQueuedAt(world, node).filter(isRequest));
   if (queued !== null) return { missing: stop ?? queued };
   const request = traveling(flights.filter(isRequest));
   const last = history.at(-1);
@@ -114,7 +115,7 @@ export function findMissingReply(c: StepContext, { asker, types, roleOf }: Excha
 const exchangeOf = ({ world, protocol }: StepContext, round: Round): Exchange => ({
   asker: round.node,
   types: messageTypesOf(world, round.slot === null ? 'election' : 'replication'),
-  roleOf: (message) => protocol.roleIn(round, message),
+  roleOf: (message) => protocol.messageRoleIn(round, message),
 });
 
 export const electoratesOf = (c: StepContext, { node, slot }: Round): readonly Electorate[] =>
@@ -133,12 +134,12 @@ export function findReplies(c: StepContext, round: Round): RoundReplies {
   const restart = c.memory.restarts.get(round.node) ?? -1;
   const replies = c.memory.messages.filter(
     ({ flight: f, fate, event }) =>
-      event > restart && fate !== 'lost' && f.to === round.node && c.protocol.roleIn(round, f.message) === 'reply',
+      event > restart && fate !== 'lost' && f.to === round.node && c.protocol.messageRoleIn(round, f.message) === 'reply',
   );
   const handled = membersOf(electorates).flatMap((node) => replies.find((m) => m.flight.from === node) ?? []);
   return {
     tally: makeTally(electorates, (node) => handled.some((m) => m.flight.from === node)),
-    replies: onePerLink(handled.map((m) => toMessageRef(m.flight))),
+    replies: oneFlightPerLink(handled.map((m) => toMessageRef(m.flight))),
     events: handled.map((m) => m.event),
   };
 }
@@ -146,7 +147,8 @@ export function findReplies(c: StepContext, round: Round): RoundReplies {
 /** Returns the round's requests that `node` has handled, as far as the memory reaches. */
 export const findHandledRequests = ({ memory, protocol }: StepContext, round: Round, node: NodeId): FinishedMessage<AnyProtocol>[] =>
   memory.messages.filter(
-    ({ flight: f, fate }) => fate !== 'lost' && f.from === round.node && f.to === node && protocol.roleIn(round, f.message) === 'request',
+    ({ flight: f, fate }) =>
+      fate !== 'lost' && f.from === round.node && f.to === node && protocol.messageRoleIn(round, f.message) === 'request',
   );
 
 /** Returns the established reasons for the members that are not in the tally. */
@@ -164,21 +166,21 @@ function findMissingVote(c: StepContext, round: Round, node: NodeId): Finding | 
   return erasure === undefined ? finding : { missing: { node, reason: 'erased' }, event: erasure.event };
 }
 
-export function claimMissing(c: StepContext, kind: 'missing' | 'not-awaited', round: Round, findings: readonly Finding[]): Claims {
+export function claimMissingReplies(c: StepContext, kind: 'missing' | 'not-awaited', round: Round, findings: readonly Finding[]): Claims {
   const events = findings.map((f) => f.event ?? c.record.number);
   return findings.length === 0 ? [] : [claim(c, kind, { ...round, missing: findings.map((f) => f.missing) }, events)];
 }
 
 /** Returns the replies that an open round has counted, or null if the round is over. */
 export function tallyOpenRound(c: StepContext, round: Round): Tally | null {
-  const counted = c.protocol.counted(c.world, round);
+  const counted = c.protocol.listCountedRepliers(c.world, round);
   return counted === null ? null : makeTally(electoratesOf(c, round), (node) => counted.includes(node));
 }
 
 /** Adds to an open round's tally the members whose request or reply is on its way. */
 export function withExpectedReplies(c: StepContext, round: Round, tally: Tally): Tally {
   const willRefuse = (m: MissingReply): boolean =>
-    'message' in m && m.message.from === round.node && c.protocol.refuses(c.world.node(m.node).node, round);
+    'message' in m && m.message.from === round.node && c.protocol.wouldRefuse(c.world.node(m.node).node, round);
   const expected = findMissingReplies(c, round, tally).flatMap(({ missing }) =>
     isReplyStillExpected(missing) && !willRefuse(missing) ? [missing.node] : [],
   );
@@ -188,11 +190,11 @@ export function withExpectedReplies(c: StepContext, round: Round, tally: Tally):
 /** Says what an open round has, and why it lacks the other replies. */
 export const explainWait = (c: StepContext, round: Round, tally: Tally): Claim[] => [
   claim(c, 'short', { ...round, tally }),
-  ...claimMissing(c, 'missing', round, findMissingReplies(c, round, tally)),
+  ...claimMissingReplies(c, 'missing', round, findMissingReplies(c, round, tally)),
 ];
 
 /** Says that the message was lost, if it was. */
-export const claimMissed = (c: StepContext, finished: FinishedMessage<AnyProtocol> | undefined): Claims =>
+export const claimMessageIfLost = (c: StepContext, finished: FinishedMessage<AnyProtocol> | undefined): Claims =>
   finished?.lossReason === undefined
     ? []
     : [claim(c, 'entry-missed', { message: toMessageRef(finished.flight), why: finished.lossReason }, [finished.event])];

@@ -34,7 +34,7 @@ type SlotQuestion = 'chosen' | 'proposed' | 'lost';
 
 /** Returns the five answers, or only the first if the table is impossible. */
 export function answerTable(given: LogTable, solver: TableSolver): readonly TableAnswer[] {
-  const table = protectValues(given);
+  const table = withVerbatimValues(given);
   const claim = { kind: 'possible' } as const;
   const decision = solver.decide(table, claim);
   const outcome = describeVerdict(decision, 'Possible', 'Impossible');
@@ -53,7 +53,7 @@ export function answerTable(given: LogTable, solver: TableSolver): readonly Tabl
 }
 
 /** The solvers compare values and copy them into their reasons, so this keeps a notation from converting a value in any answer. */
-export function protectValues(table: LogTable): LogTable {
+export function withVerbatimValues(table: LogTable): LogTable {
   const protect = (entry: TableEntry | null): TableEntry | null => (entry?.value ? { ...entry, value: verbatim(entry.value) } : entry);
   return { ...table, rows: table.rows.map((row) => ({ ...row, entries: row.entries.map(protect) })) };
 }

@@ -1,7 +1,7 @@
 // Builds the contents of a disk for display, by comparing its synced rows with all of its rows.
 import type { Slot } from '../../base/index.ts';
 import { NO_BALLOT, sameBallot, sameEntry, formatStateItem } from '../../consensus/index.ts';
-import { hasOnlyDisk, nodeStateReaderOf, type AnySimNode, type AnyWorld, type DiskRow } from '../sim/index.ts';
+import { hasLostVolatileState, nodeStateReaderOf, type AnySimNode, type AnyWorld, type DiskRow } from '../sim/index.ts';
 import type { DiskCell, DiskContents, StoredPromise } from './disk-contents.ts';
 import { DiskScan } from './disk-scan.ts';
 import type { CheckpointContents, LogCellViewModel } from './frame.ts';
@@ -18,7 +18,7 @@ export function toCheckpointContents({ index, state }: NonNullable<RecordContent
 
 /** Returns the rows that the last crash erased, until the node has replayed its disk. */
 export const recentlyLostRows = (world: AnyWorld, n: AnySimNode): readonly DiskRow[] =>
-  hasOnlyDisk(n) || n.readyAt >= world.now ? n.disk.lost : [];
+  hasLostVolatileState(n) || n.readyAt >= world.now ? n.disk.lost : [];
 
 const listLostEntries = (world: AnyWorld, n: AnySimNode): StoredEntry[] =>
   recentlyLostRows(world, n).flatMap(({ record }) => frameBuilderOf(world).recordContents?.(record).stored ?? []);
@@ -120,7 +120,7 @@ function projectEntry(
     ...(!isSynced && { isUnsynced: true }),
     ...(scan.damagedEntries.has(stored) && { isDamaged: true }),
   };
-  if (!hasOnlyDisk(n)) {
+  if (!hasLostVolatileState(n)) {
     const isChosen = isKnownChosen(known) && known.text === cell.text && known.command === cell.command;
     return isChosen ? { ...cell, state: known.state } : cell;
   }

@@ -48,7 +48,7 @@ export function buildNodeFrame(
     values: projectValues(down ? [] : n.node.machine.contents(), userKeys),
     disk: projectDisk(world, n),
     checkpointRefusal: nodeStateReaderOf(world).explainNoCheckpoint?.(n.node) ?? undefined,
-    queued: down ? 0 : nodeStateReaderOf(world).queued(n.node),
+    queued: down ? 0 : nodeStateReaderOf(world).queuedRequestCount(n.node),
     processor: { busyUntil: down ? 0 : n.busyUntil, waiting: isBlocked ? 0 : n.inbox.length },
     ...(isBlocked && { blockedBySync: { waiting: n.inbox.length } }),
     ...(world.config.cardKibPerSecond > 0 ? { cardBusyUntil: world.network.cardBusyUntil(n.id) } : {}),

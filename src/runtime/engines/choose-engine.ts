@@ -29,7 +29,7 @@ export interface PreparedScenarioRun {
   readonly title: string;
   /** The scenario source to pass to the chosen engine. */
   readonly text: string;
-  readonly course: FlattenedRun;
+  readonly flattenedRun: FlattenedRun;
 }
 
 export interface ChooseEngineOptions {
@@ -113,7 +113,7 @@ function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { see
     runs: executed.map(({ opened: { title, header, journal, startEvent } }, i) => ({
       title,
       text: scenarioTextForEngine(engine, parsed[i]!),
-      course: { header, journal, events: startEvent },
+      flattenedRun: { header, journal, events: startEvent },
     })),
     printed,
     refusals: executed.flatMap(({ refusals }) => refusals),
@@ -148,12 +148,12 @@ async function fallBack(
       const attempt = runOnBuiltInEngine(engine, parsed, options);
       const { runs, error: stuck } = attempt;
       if (stuck !== null) continue;
-      const unsafe = runs.find(({ course }) => hasUnexpectedViolation(course, replayFlattenedRun(course)));
+      const unsafe = runs.find(({ flattenedRun }) => hasUnexpectedViolation(flattenedRun, replayFlattenedRun(flattenedRun)));
       if (unsafe === undefined) {
         reportOutput(attempt, options);
         return ok({ engine, notice, runs });
       }
-      const cause = findViolationCause(unsafe.course) ?? describeViolationCause(engine);
+      const cause = findViolationCause(unsafe.flattenedRun) ?? describeViolationCause(engine);
       reasons.push(`The scenario finishes on engine ${engine}, but violates an invariant there. ${cause}`);
     }
   }
@@ -176,7 +176,7 @@ async function runOnFrozenEngine(
     try {
       const walker = traces.walk({ name: '', text });
       if (notice !== null && !isSafeOnFallbackEngine(walker)) return errorResult(`The run on engine ${engine} violates an invariant.`);
-      runs.push({ title: walker.title, text, course: walker.course });
+      runs.push({ title: walker.title, text, flattenedRun: walker.course });
     } catch (error) {
       // Engine errors start with `<source name>: `. The name is empty here, so strip the leftover colon.
       return errorResult(`${errorMessageOf(error).replace(/^: /, '')} The text names engine ${engine}.`);

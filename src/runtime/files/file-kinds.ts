@@ -81,7 +81,7 @@ const LEADING_COMMENTS = /^(?:\s*(?:# |;|\/\/).*\n)*\s*/;
 /** Fields of a trace or JSON scenario that has lost its format tag. Its own parser names the damage. */
 const SYNOD_FIELDS = /"synod-|"(steps|digest)"\s*:/;
 /** An invocation in EDN, in JSON or in Jepsen's text log. */
-export const HISTORY_INVOCATION = /:type\s+:invoke\b|"type"\s*:\s*"invoke"|\d\s+:invoke\s+:/;
+export const HISTORY_INVOCATION_PATTERN = /:type\s+:invoke\b|"type"\s*:\s*"invoke"|\d\s+:invoke\s+:/;
 const NODE_NAME = String.raw`"?\$?(?:[nsa]|node|server|acceptor)[ _]?\d\b`;
 /** Two adjacent lines that start with a node, or a first line with nodes as headings. */
 const TABLE_LAYOUT = new RegExp(String.raw`(^|\n)[| ]*${NODE_NAME}.*\n[| ]*${NODE_NAME}|^.{0,40}([,;\t|] *${NODE_NAME}"? *){2}`, 'i');
@@ -153,7 +153,7 @@ export function classifyText(text: string): FileKind | null {
   if (isChallengeFileText(head) || (isScenario && /^[^\S\n]*(from|goal|question) /m.test(head))) return 'challenge';
   // A sentence can be a directive too, such as "try this", so only a heading is evidence.
   if (isScenario) return looksLikeScenario(head) ? 'scenario' : null;
-  if (HISTORY_INVOCATION.test(head)) return 'history';
+  if (HISTORY_INVOCATION_PATTERN.test(head)) return 'history';
   const unsupported = classifyUnsupportedNotation(start);
   if (unsupported !== null) return unsupported;
   if (/\\begin\{tabular/.test(head) || TABLE_LAYOUT.test(head)) return 'table';
@@ -179,7 +179,7 @@ function classifyTextWithMessages(text: string, cleaned: string, isScenario: boo
 export const opensInTableEditor = (kind: FileKind | null): boolean => kind === 'table' || kind === 'sequence' || kind === 'mermaid';
 
 function classifyUntaggedData(head: string): FileKind | null {
-  if (HISTORY_INVOCATION.test(head)) return 'history';
+  if (HISTORY_INVOCATION_PATTERN.test(head)) return 'history';
   return /^[[{\s]+"/.test(head) && !SYNOD_FIELDS.test(head) ? 'json' : null;
 }
 

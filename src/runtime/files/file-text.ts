@@ -11,7 +11,7 @@ import {
 } from '../../base/index.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import {
-  EMBEDDED_JSON,
+  EMBEDDED_JSON_PATTERN,
   normalizeImportedText,
   NON_LF_LINE_ENDINGS,
   stripAnsiColors,
@@ -91,7 +91,7 @@ export function cleanImportedText(text: string, name: string, { checksLength = f
 function findCleaningLimit(text: string, start: string): { readonly characters: number; readonly label: string } | null {
   const kind = classifyText(text);
   if (kind === 'challenge') {
-    const startLimit = EMBEDDED_JSON.test(start) ? MAX_TRACE_CHARACTERS : MAX_SCENARIO_CHARACTERS;
+    const startLimit = EMBEDDED_JSON_PATTERN.test(start) ? MAX_TRACE_CHARACTERS : MAX_SCENARIO_CHARACTERS;
     return { characters: MAX_SCENARIO_CHARACTERS + startLimit, label: 'an assignment with its starting point' };
   }
   if (kind !== null && kind !== 'trace' && kind !== 'scenario' && kind !== 'answers') return null;

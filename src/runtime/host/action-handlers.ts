@@ -106,7 +106,7 @@ export const actionHandlers = {
       assertRunWritable(run);
       const before = run.timeline.current;
       const pruned = unwrapOrReject(run.timeline.deleteBranchTree(branch));
-      run.pruned = pruned;
+      run.lastDeletedBranches = pruned;
       if (run.timeline.current !== before) {
         const { at } = run.timeline.shown;
         await context.playbackLoop.pause();
@@ -120,12 +120,12 @@ export const actionHandlers = {
   'restore-branches': (context) =>
     queueMutation(context, async (run) => {
       assertRunWritable(run);
-      const { pruned } = run;
-      if (pruned === null) throw new UserFacingError('There is no deleted branch to restore.');
+      const { lastDeletedBranches } = run;
+      if (lastDeletedBranches === null) throw new UserFacingError('There is no deleted branch to restore.');
       await context.playbackLoop.pause();
-      unwrapOrReject(await context.queue.drive(restoreDeletedBranches(run.timeline, pruned)));
-      run.pruned = null;
-      run.recorder.recordRestoredBranches(pruned);
+      unwrapOrReject(await context.queue.drive(restoreDeletedBranches(run.timeline, lastDeletedBranches)));
+      run.lastDeletedBranches = null;
+      run.recorder.recordRestoredBranches(lastDeletedBranches);
     }),
 
   /** Compares copies of the branches outside the task queue, so the run can continue during the comparison. */

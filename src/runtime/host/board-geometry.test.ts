@@ -45,7 +45,7 @@ async function pressNext(page: HostTestPage): Promise<BoardScene[]> {
   const origin = page.frame.frame;
   if (!(await page.request('show-step', { to: 'next' })).moved) return [];
   const { frame, motion } = page.frame;
-  const scene = { frame, step: frame.board!.recentStep, t: frame.at, progress: 1, colors: THEME_COLORS.light };
+  const scene = { frame, step: frame.board!.recentStep, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
   if (motion === undefined) return [scene];
   const schedule = scheduleMotion(motion, frame);
   return [...[0.2, 0.5, 0.8].map((share) => sceneDuringMotion(schedule, origin, scene, share * schedule.seconds)), scene];
@@ -90,6 +90,6 @@ eachByTier(
     scenes.push(...(await pressNext(page)), ...(await pressNext(page)));
   }
   expect(page.frame.frame.config.nodes).toBe(nodes);
-  expect(scenes.filter(({ t, frame }) => t > frame.at && frame.flightCount > 1).length).toBeGreaterThan(5);
+  expect(scenes.filter(({ timeMicros, frame }) => timeMicros > frame.at && frame.flightCount > 1).length).toBeGreaterThan(5);
   expect(['1366×650', '1920×1080', '390×664'].flatMap((screen) => scenes.flatMap((scene) => findProblems(scene, screen)))).toEqual([]);
 });

@@ -156,7 +156,7 @@ const sameEvent = (a: DescribedEvent, b: DescribedEvent): boolean => a.at === b.
 function nextSimulatedEvent(s: BranchCursor): DescribedEvent | null {
   for (;;) {
     if (s.moment.event >= s.tip) return null;
-    const isInputNext = s.moment.actsNext(s.journal);
+    const isInputNext = s.moment.isInputNext(s.journal);
     const event = step(s);
     if (event === null || !isInputNext) return event;
     if (s.events.length < MAX_EVENTS_SHOWN) recordEvent(s, event);

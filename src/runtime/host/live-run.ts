@@ -25,7 +25,7 @@ const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in
 /** Collects timeline markers, and forwards simulation events to `RunPersister` once one is attached. */
 export class RunObserver extends TimelineMarkerCollector {
   recorder: RunPersister | null = null;
-  past: KeyframeStore | null = null;
+  keyframeStore: KeyframeStore | null = null;
   /** Optional listener for newly executed events at the end of a branch. */
   extraListener: TimelineObserver['onEvent'] | null = null;
 
@@ -38,16 +38,16 @@ export class RunObserver extends TimelineMarkerCollector {
 
 export interface TimelineWithObserver {
   readonly timeline: Timeline;
-  readonly watch: RunObserver;
+  readonly observer: RunObserver;
 }
 
 export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions => ({
   observer: runObserver,
   describeAction: describeInput,
   persist: (t, occasion) => {
-    runObserver.past?.add(t, t.current, runObserver.of(t.current));
+    runObserver.keyframeStore?.add(t, t.current, runObserver.of(t.current));
     // When a branch is left, `workAfterPaint` flushes instead, so that the write does not delay the user's action.
-    if (occasion === 'interval') void runObserver.past?.flush();
+    if (occasion === 'interval') void runObserver.keyframeStore?.flush();
   },
 });
 
@@ -72,21 +72,21 @@ function hasNotableFuture({ shown, live, current: { journal } }: Timeline): bool
 
 export class LiveRun {
   readonly timeline: Timeline;
-  readonly watch: RunObserver;
+  readonly observer: RunObserver;
   readonly recorder: RunPersister;
   readonly steps: StepCursor;
   /** The most recently removed branches, kept so that they can be restored. */
-  pruned: DeletedBranches | null = null;
+  lastDeletedBranches: DeletedBranches | null = null;
   hasWarnedOfBranchLimit = false;
 
   constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunPersister) {
     this.timeline = timeline;
-    this.watch = runObserver;
+    this.observer = runObserver;
     this.recorder = recorder;
     this.steps = new StepCursor(timeline);
     runObserver.recorder = recorder;
-    runObserver.past = recorder.store.past;
-    runObserver.past.stored = () => recorder.commit(timeline);
+    runObserver.keyframeStore = recorder.store.past;
+    runObserver.keyframeStore.stored = () => recorder.commit(timeline);
     runObserver.extraListener = null;
   }
 

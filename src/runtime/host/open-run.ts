@@ -85,12 +85,12 @@ export async function timelineFromHeader(
   at: number,
 ): Promise<TimelineToOpen> {
   await loadCodeForRun(header);
-  const watch = new RunObserver();
-  const timeline = new Timeline(header, script, { ...makeTimelineOptions(watch), annotations });
+  const observer = new RunObserver();
+  const timeline = new Timeline(header, script, { ...makeTimelineOptions(observer), annotations });
   const slice = context.queue.slice();
   while (!isAtStart(timeline) && timeline.forward() !== null) if (timeline.tipEvent % 256 === 0 && slice.over()) await slice.pause();
   // If the replay stopped before the requested time `at`, keep the playback position at the next unexecuted event.
-  return { timeline, watch, at: Math.min(at, timeline.nextAt() ?? at) };
+  return { timeline, observer, at: Math.min(at, timeline.nextAt() ?? at) };
 }
 
 /**
@@ -99,7 +99,7 @@ export async function timelineFromHeader(
  */
 export async function storeAndActivateRun(
   context: HandlerContext,
-  { timeline, watch, at }: TimelineToOpen,
+  { timeline, observer, at }: TimelineToOpen,
   opened?: OpenedStore & { readonly id: string },
 ): Promise<void> {
   const library = context.library!;
@@ -108,10 +108,10 @@ export async function storeAndActivateRun(
   if (before !== null) await updateRunListEntry(context);
   const recorder = new RunPersister(store, (notice) => context.sender.sendNotice(notice), id);
   await recorder.begin(timeline);
-  const run = new LiveRun(timeline, watch, recorder);
+  const run = new LiveRun(timeline, observer, recorder);
   resumeScript(run);
   setActiveRun(context, run, at);
-  void store.past.keepWhole(timeline, (branch) => watch.of(branch));
+  void store.past.keepWhole(timeline, (branch) => observer.of(branch));
   await before?.recorder.store.close();
   await updateRunListEntry(context);
   await library.tidy(id);
@@ -210,28 +210,28 @@ async function restoreFromKeyframes(context: HandlerContext, run: Run, past: Key
 }
 
 async function restoreRun(context: HandlerContext, run: Run, past: KeyframeStore): Promise<Result<TimelineWithObserver>> {
-  const watch = new RunObserver();
-  watch.past = past;
-  const work = restoreTimeline(run, makeTimelineOptions(watch), undefined, past.known(run));
+  const observer = new RunObserver();
+  observer.keyframeStore = past;
+  const work = restoreTimeline(run, makeTimelineOptions(observer), undefined, past.known(run));
   const restored = await context.queue.drive(work, (progress) => context.sender.reportOpeningProgress(progress));
   context.sender.reportOpened();
-  return restored.ok ? ok({ timeline: restored.value, watch }) : restored;
+  return restored.ok ? ok({ timeline: restored.value, observer }) : restored;
 }
 
 /** Continues a stored run. `shown` is the position that the page displayed when it was closed. */
 export function resumeStoredRun(
   context: HandlerContext,
-  { timeline, watch }: TimelineWithObserver,
+  { timeline, observer }: TimelineWithObserver,
   opened: OpenedStore & { readonly id: string },
   powerFailure: boolean,
   shown: LastViewedPosition | null,
 ): void {
   const recorder = new RunPersister(opened.store, (notice) => context.sender.sendNotice(notice), opened.id);
-  const run = new LiveRun(timeline, watch, recorder);
+  const run = new LiveRun(timeline, observer, recorder);
   recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
   // Apply any input that was persisted but not yet executed. A script's inputs wait for playback.
   const isPlanned = timeline.current.journal.at(-1)?.script !== undefined;
-  while (!recorder.readOnly && !isPlanned && timeline.live.actsNext(timeline.current.journal)) if (run.forward() === null) break;
+  while (!recorder.readOnly && !isPlanned && timeline.live.isInputNext(timeline.current.journal)) if (run.forward() === null) break;
   if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) advanceToTime(run, shown.at);
   const failure = [{ kind: 'power-failure' } as const];
   const mayFail = !recorder.readOnly && timeline.stopped() === null && run.forbiddenReason(failure) === null;

@@ -47,7 +47,7 @@ export async function chooseEngineForOpenRequest(request: OpenScenarioOrTraceReq
 /** @throws Refused if no engine can run all the scenarios */
 export async function chooseEngineForPage(scenarios: readonly string[]): Promise<EngineReplies['choose-engine']> {
   const { engine, notice, runs } = unwrapOrReject(await chooseEngine(scenarios));
-  return { engine, notice: pageNotice(notice), events: runs.map((run) => run.course.events) };
+  return { engine, notice: pageNotice(notice), events: runs.map((run) => run.flattenedRun.events) };
 }
 
 const pageNotice = (text: string | null): Notice | null =>
@@ -88,7 +88,7 @@ async function planScenario(
   };
   return assignment === undefined
     ? plan
-    : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.course.events, title || run.title, printAssignment(assignment)) };
+    : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.flattenedRun.events, title || run.title, printAssignment(assignment)) };
 }
 
 async function planChallenge(request: Extract<OpenScenarioOrTraceRequest, { type: 'open-trace' }>): Promise<OpenRunPlan> {

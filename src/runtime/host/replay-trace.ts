@@ -23,24 +23,25 @@ export async function replayTraceFile(context: HandlerContext, file: TraceFile):
   const isCanceled = (): boolean => context.openGeneration !== generation;
 
   async function replay(run: Run, verifier: DigestVerifier): Promise<Result<TimelineWithObserver>> {
-    const watch = new RunObserver();
-    watch.extraListener = (branch, _record, moment) => verifier.verify(branch, moment);
-    const work = restoreTimeline(run, makeTimelineOptions(watch), () => verifier.hasMismatch || isCanceled());
+    const observer = new RunObserver();
+    observer.extraListener = (branch, _record, moment) => verifier.verify(branch, moment);
+    const work = restoreTimeline(run, makeTimelineOptions(observer), () => verifier.hasMismatch || isCanceled());
     const restored = await context.queue.drive(work, (progress) => context.sender.reportOpeningProgress(progress));
     if (isCanceled()) return errorResult('opening was canceled.');
-    return restored.ok ? ok({ timeline: restored.value, watch }) : restored;
+    return restored.ok ? ok({ timeline: restored.value, observer }) : restored;
   }
 
   const verifier = new DigestVerifier(file);
   const full = await replay(file.run, verifier);
   if (!full.ok) return full;
-  const { reached } = verifier;
-  if (reached.size === 0) return ok({ ...full.value, note: describeEarlyEnd(file, full.value.timeline) ?? describeMissingDigests(file) });
+  const { lastVerifiedEvents } = verifier;
+  if (lastVerifiedEvents.size === 0)
+    return ok({ ...full.value, note: describeEarlyEnd(file, full.value.timeline) ?? describeMissingDigests(file) });
   const root = file.run.branches[0]!;
-  if (reached.get(root.id) === 0) return errorResult(describeNoMatch(file, root));
-  const run = truncateRun(file.run, reached);
+  if (lastVerifiedEvents.get(root.id) === 0) return errorResult(describeNoMatch(file, root));
+  const run = truncateRun(file.run, lastVerifiedEvents);
   const part = await replay(run, new DigestVerifier(file));
-  return part.ok ? ok({ ...part.value, note: describeTruncation(file, run, part.value.timeline, reached) }) : part;
+  return part.ok ? ok({ ...part.value, note: describeTruncation(file, run, part.value.timeline, lastVerifiedEvents) }) : part;
 }
 
 /** Compares replayed states with the digests in the file. */
@@ -48,10 +49,10 @@ class DigestVerifier {
   /** True if the latest event has a mismatch, so the replay of its branch must stop. */
   hasMismatch = false;
   /** The last verified event of each branch that has a mismatch, by branch ID. */
-  readonly reached = new Map<number, number>();
+  readonly lastVerifiedEvents = new Map<number, number>();
   private readonly expected: ReadonlyMap<number, ReadonlyMap<number, number>>;
   /** Last event with a matching digest, by branch ID. */
-  private readonly equal = new Map<number, number>();
+  private readonly lastMatchingEvents = new Map<number, number>();
 
   constructor(file: TraceFile) {
     this.expected = new Map([...file.digests].map(([id, list]) => [id, new Map(list.map((d) => [d.event, d.digest]))]));
@@ -60,8 +61,8 @@ class DigestVerifier {
   verify({ id, forkEvent }: Branch, moment: Moment): void {
     const digest = this.expected.get(id)?.get(moment.event);
     this.hasMismatch = digest !== undefined && digest !== moment.world.digest();
-    if (this.hasMismatch) this.reached.set(id, this.equal.get(id) ?? forkEvent);
-    else if (digest !== undefined) this.equal.set(id, moment.event);
+    if (this.hasMismatch) this.lastVerifiedEvents.set(id, this.lastMatchingEvents.get(id) ?? forkEvent);
+    else if (digest !== undefined) this.lastMatchingEvents.set(id, moment.event);
   }
 }
 

@@ -186,15 +186,15 @@ class EngineRouter {
     const next = await this.connect(version, true);
     await next.request({ type: 'start', fallback: BLANK, powerFailure: false, fresh: true, home: this.home });
     for (const viewRequest of this.viewRequests.values()) await next.request(viewRequest);
-    next.shelf.onTakeover = async () => {
+    next.runLibrary.onTakeover = async () => {
       await before.request({ type: 'runs' }); // Makes the previous engine host update its run's entry in the list of stored runs.
       before.isActive = false;
       next.isActive = true;
       this.current = next;
-      await before.shelf.close();
+      await before.runLibrary.close();
     };
     await (plan.request === message ? next.request(message, replyToPage) : this.executePlan(plan, message, next, replyToPage));
-    if (this.current !== next) await next.shelf.close();
+    if (this.current !== next) await next.runLibrary.close();
   }
 
   /** Sends the planned request to a host, and replies in the form that the page's original request expects. */
@@ -260,21 +260,21 @@ async function loadFrozenHostFactory(version: number): Promise<HostFactory> {
 class HostConnection {
   readonly version: number;
   readonly host: EngineHost;
-  readonly shelf: EngineHostRunLibrary;
+  readonly runLibrary: EngineHostRunLibrary;
   isActive = false;
   /** Engine version of the open run. */
   runEngine: number;
-  private readonly hosting: HostFactory;
+  private readonly hostFactory: HostFactory;
   private readonly post: (message: EngineWorkerMessage) => void;
   /** Callbacks for the router's own requests, keyed by negative IDs that the page never uses. */
   private readonly pendingRequests = new Map<number, (reply: Reply) => void>();
   private lastId = 0;
 
   constructor(version: number, hosting: HostFactory, deps: EngineHostDeps, shelf: EngineHostRunLibrary) {
-    this.shelf = shelf;
+    this.runLibrary = shelf;
     this.version = version;
     this.runEngine = version;
-    this.hosting = hosting;
+    this.hostFactory = hosting;
     this.post = deps.post;
     // A legacy engine's host uses an older message protocol, which is a subset of the current one.
     this.host = hosting.makeHost({
@@ -285,7 +285,7 @@ class HostConnection {
   }
 
   supports({ type }: Message): boolean {
-    return this.hosting.requests.includes(type);
+    return this.hostFactory.requests.includes(type);
   }
 
   /** Sends a request to the host. `onReply` is called synchronously, before the host's next message. */

@@ -15,7 +15,7 @@ import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../..
 import { canZoomOut, overviewRate } from '../../core/steps/overview.ts';
 import { PlayingOverview } from '../../core/steps/playing-overview.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
-import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
+import { idleSeconds, planScreenSecondsPerState } from '../../core/steps/pace.ts';
 import type { InputJournalEntry } from '../../core/sim/types.ts';
 import { rewordViolations } from './reword-violations.ts';
 import { findBranchStory, findTimelineStory, type Story } from '../../core/steps/story/stories.ts';
@@ -46,7 +46,7 @@ export class StepCursor {
   /** The steps of the lecture's branch, while the user is on a detour. */
   private otherBranchCache: BranchSteps | null = null;
   private selected: StepPosition | null = null;
-  private passage: { readonly step: Step; readonly seconds: readonly number[] } | null = null;
+  private screenTimePlan: { readonly step: Step; readonly seconds: readonly number[] } | null = null;
   private move: Pick<Motion, 'from' | 'to'> | null = null;
   /** Set while the user follows single messages under load. */
   private isZoomedIn = false;
@@ -159,8 +159,8 @@ export class StepCursor {
     const { source, index } = this.steps();
     const [[step], next] = [index.upTo(this.position, 1, Infinity, 'all'), this.next('all')];
     if (step === undefined || next === undefined) return idleSeconds(this.timeline.shown, source);
-    if (this.passage?.step !== step) this.passage = { step, seconds: planPassage(source, step, next) };
-    return this.passage.seconds[this.position.event - step.event] ?? 0;
+    if (this.screenTimePlan?.step !== step) this.screenTimePlan = { step, seconds: planScreenSecondsPerState(source, step, next) };
+    return this.screenTimePlan.seconds[this.position.event - step.event] ?? 0;
   }
 
   board(request: BoardOptions, pace: BoardPace): BoardFrame {

@@ -261,7 +261,7 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
 const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
 
 function runFrame(run: LiveRun): RunViewModel {
-  const { timeline: t, watch, recorder, isStory } = run;
+  const { timeline: t, observer, recorder, isStory } = run;
   const suggestions = wordIntroduction(run)?.suggestions ?? [];
   return {
     id: recorder.id,
@@ -281,7 +281,7 @@ function runFrame(run: LiveRun): RunViewModel {
     tipEvent: t.tipEvent,
     tipAt: t.live.at,
     branches: [...t.branches.all()].map((b) => summarizeBranchForUi(t, b)),
-    ...watch.frameOf(t.current, rewordViolations(t, t.live).violation),
+    ...observer.frameOf(t.current, rewordViolations(t, t.live).violation),
     storage: recorder.state(),
     readOnly: recorder.readOnly,
     canUndo: t.lastAction().length > 0,

@@ -53,7 +53,7 @@ export function openBrowserRunLibrary(home: string): RunLibrary {
 }
 
 /** Returns the site whose library created a run ID, or null for any other ID. */
-export function homeOfRunId(id: string): string | null {
+export function siteOfRunId(id: string): string | null {
   const [, encoded] = /^synod ((?:[^ %]|%[0-7][\dA-F])+) /.exec(id) ?? [];
   return encoded === undefined ? null : decodeURIComponent(encoded);
 }

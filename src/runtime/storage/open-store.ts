@@ -91,7 +91,7 @@ export interface StoragePlatform {
 interface OpenedBackends {
   database: RunDatabase;
   why: string | null;
-  readonly first: DatabaseState;
+  readonly primaryState: DatabaseState;
   readonly backup: BackupJournal | null;
   readonly backupState: BackupJournalState;
   readonly marked: RunPresenceData | null;
@@ -103,7 +103,7 @@ interface OpenedBackends {
 export async function openRunStore(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedStore> {
   const backends = await openBackends(platform, options);
   if (backends.token === null) return openReadOnly(platform, backends, options);
-  const planned = planRecovery({ first: backends.first, second: backends.backupState, marker: backends.marked });
+  const planned = planRecovery({ primary: backends.primaryState, backup: backends.backupState, marker: backends.marked });
   const outcome = await executeRecovery(planned, options.replay, backends);
   const store = new RunStore({
     ...makeStoreDeps(platform, backends, options),
@@ -163,7 +163,7 @@ async function openBackends(platform: StoragePlatform, options: OpenStoreOptions
   const { pastOf = () => new KeyframeStore(null) } = options;
   const table = opened.database.kind === 'memory' ? null : await tryOrWarn('Keyframes are not stored', platform.moments, null);
   const past = pastOf(table, isOwner);
-  const session = opened.first.kind === 'run' ? opened.first.loaded.run.session : backup?.found?.copy.head.session;
+  const session = opened.primaryState.kind === 'run' ? opened.primaryState.loaded.run.session : backup?.found?.copy.head.session;
   if (session !== undefined) await past.open(session);
   return { ...opened, backup, backupState, marked, past };
 }
@@ -171,15 +171,15 @@ async function openBackends(platform: StoragePlatform, options: OpenStoreOptions
 async function openPrimary(
   platform: StoragePlatform,
   options: OpenStoreOptions,
-): Promise<Pick<OpenedBackends, 'database' | 'why' | 'first' | 'token'>> {
+): Promise<Pick<OpenedBackends, 'database' | 'why' | 'primaryState' | 'token'>> {
   const token = makeRandomToken();
   try {
     const database = await platform.durable();
     const isOwner = await claim(database, platform.tabs, token, options);
-    return { database, why: null, first: await loadPrimary(database), token: isOwner ? token : null };
+    return { database, why: null, primaryState: await loadPrimary(database), token: isOwner ? token : null };
   } catch (thrown) {
     const why = toStorageFailure(thrown).message;
-    return { database: makeMemoryDatabase(), why, first: { kind: 'unavailable', why }, token };
+    return { database: makeMemoryDatabase(), why, primaryState: { kind: 'unavailable', why }, token };
   }
 }
 
@@ -230,8 +230,8 @@ async function openBackup(platform: StoragePlatform): Promise<OpenedBackup> {
   }
 }
 
-const sessionsOf = ({ first, backupState, marked }: OpenedBackends): readonly (string | undefined)[] => [
-  first.kind === 'run' ? first.loaded.run.session : undefined,
+const sessionsOf = ({ primaryState, backupState, marked }: OpenedBackends): readonly (string | undefined)[] => [
+  primaryState.kind === 'run' ? primaryState.loaded.run.session : undefined,
   backupState.kind === 'run' ? backupState.found.copy.head.session : undefined,
   marked?.session,
 ];
@@ -241,7 +241,7 @@ function makeStoreDeps(
   backends: OpenedBackends,
   { notice = () => undefined, lost = () => undefined, frozenEngine }: OpenStoreOptions,
 ): RunStoreDeps {
-  const { database, token, why, backup, first } = backends;
+  const { database, token, why, backup, primaryState } = backends;
   const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
   return {
     database,
@@ -256,7 +256,7 @@ function makeStoreDeps(
     notice,
     tabs: platform.tabs,
     session: newest === '' ? '00000000-0000000000000000' : newest,
-    progress: first.kind === 'run' ? first.loaded.progress : NO_COMMITS,
+    progress: primaryState.kind === 'run' ? primaryState.loaded.progress : NO_COMMITS,
   };
 }
 
@@ -279,10 +279,10 @@ async function writeRecoveredRun(store: RunStore, run: StoredRun, notices: Notic
 
 async function openReadOnly(platform: StoragePlatform, backends: OpenedBackends, options: OpenStoreOptions): Promise<OpenedStore> {
   const store = new RunStore(makeStoreDeps(platform, backends, options));
-  const { first } = backends;
+  const { primaryState } = backends;
   const nothing: StoreRecoveryResult = { kind: 'nothing', notices: [STORAGE_NOTICES.readOnly()] };
-  if (first.kind !== 'run') return { store, found: nothing };
-  const { run } = first.loaded;
+  if (primaryState.kind !== 'run') return { store, found: nothing };
+  const { run } = primaryState.loaded;
   const { cut } = run;
   const replayed = await options.replay({ ...run, current: cut.branch }, cut.branch, cut.event, backends.past);
   if (!replayed.ok) return { store, found: nothing };

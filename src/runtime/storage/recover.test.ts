@@ -178,14 +178,14 @@ const TABLE: readonly PlanCase[] = [
 describe('recovery planning', () => {
   for (const row of TABLE)
     it(row.name, () => {
-      const planned = planRecovery({ first: row.first, second: row.second, marker: row.marker ?? null });
+      const planned = planRecovery({ primary: row.first, backup: row.second, marker: row.marker ?? null });
       expect(planned.act).toBe(row.act);
       expect(planned.notices.map((n) => n.id)).toEqual(row.notices);
       if (row.session !== undefined && 'session' in planned) expect(planned.session).toBe(row.session);
     });
 
   it('rebuilds to the last acknowledged commit and continues counting above both copies', () => {
-    const planned = planRecovery({ first: first(), second: second(14, { cut: { branch: 0, event: 33, at: 330 } }), marker: null });
+    const planned = planRecovery({ primary: first(), backup: second(14, { cut: { branch: 0, event: 33, at: 330 } }), marker: null });
     expect(planned).toMatchObject({
       act: 'rebuild',
       cut: { event: 33 },
@@ -202,13 +202,13 @@ describe('recovery planning', () => {
         drop: [],
         progress: { commits: 11, changes: 2 },
       });
-    const planned = planRecovery({ first: NOTHING, second: found, marker: null });
+    const planned = planRecovery({ primary: NOTHING, backup: found, marker: null });
     expect(planned.act === 'rebuild' && planned.run.journal.get(0)).toEqual([crashJournalEntry(7), crashJournalEntry(20)]);
   });
 });
 
 const compare = (damaged: readonly number[]): Extract<RecoveryPlan, { act: 'compare' }> => {
-  const planned = planRecovery({ first: first({ damagedNodes: damaged }), second: second(10), marker: null });
+  const planned = planRecovery({ primary: first({ damagedNodes: damaged }), backup: second(10), marker: null });
   if (planned.act !== 'compare') throw new Error(planned.act);
   return planned;
 };
@@ -244,7 +244,7 @@ describe('replay evaluation', () => {
   });
 
   it('falls back to IndexedDB, then to no run, when the backup journal cannot be replayed', () => {
-    const rebuild = (found: DatabaseState): RecoveryPlan => planRecovery({ first: found, second: second(20), marker: null });
+    const rebuild = (found: DatabaseState): RecoveryPlan => planRecovery({ primary: found, backup: second(20), marker: null });
     const failed = { ok: false, why: 'Event 7 failed.' } as const;
     const behind = rebuild(first());
     expect(behind.act === 'rebuild' && evaluateRecoveryReplay(behind, failed)).toMatchObject({

@@ -27,8 +27,8 @@ export type BackupJournalState =
   | { readonly kind: 'run'; readonly found: LoadedBackupJournal };
 
 export interface RecoveryInputs {
-  readonly first: DatabaseState;
-  readonly second: BackupJournalState;
+  readonly primary: DatabaseState;
+  readonly backup: BackupJournalState;
   readonly marker: RunPresenceData | null;
 }
 
@@ -65,16 +65,18 @@ export function planRecovery(inputs: RecoveryInputs): RecoveryPlan {
   return { ...chosen, notices: [...chosen.notices, STORAGE_NOTICES.laterGone(marker.title)] };
 }
 
-function choose({ first, second, marker }: RecoveryInputs): RecoveryPlan {
-  const found = second.kind === 'run' ? second.found : null;
-  if (first.kind === 'run' && (found === null || !isDatabaseBehindBackup(first.loaded, found)))
-    return planFromPrimary(first.loaded, second);
-  if (found !== null) return planFromBackup(found, first);
-  if (first.kind === 'unreadable') return { act: 'nothing', notices: [STORAGE_NOTICES.unreadable(first.why)] };
+function choose({ primary, backup, marker }: RecoveryInputs): RecoveryPlan {
+  const found = backup.kind === 'run' ? backup.found : null;
+  if (primary.kind === 'run' && (found === null || !isDatabaseBehindBackup(primary.loaded, found)))
+    return planFromPrimary(primary.loaded, backup);
+  if (found !== null) return planFromBackup(found, primary);
+  if (primary.kind === 'unreadable') return { act: 'nothing', notices: [STORAGE_NOTICES.unreadable(primary.why)] };
   if (marker === null) return { act: 'nothing', notices: [] };
   return {
     act: 'nothing',
-    notices: [first.kind === 'unavailable' ? STORAGE_NOTICES.outOfReach(marker.title, first.why) : STORAGE_NOTICES.bothGone(marker.title)],
+    notices: [
+      primary.kind === 'unavailable' ? STORAGE_NOTICES.outOfReach(marker.title, primary.why) : STORAGE_NOTICES.bothGone(marker.title),
+    ],
   };
 }
 

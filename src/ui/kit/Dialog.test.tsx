@@ -8,7 +8,7 @@ import { showTooltip, useTooltipStore } from './Tooltip.tsx';
 afterEach(cleanup);
 
 it('hides the tooltip of a control behind it, which would consume the first Escape', () => {
-  showTooltip({ text: 'Example', keys: undefined, side: 'top', from: document.body });
+  showTooltip({ text: 'Example', keys: undefined, side: 'top', anchor: document.body });
   render(<Dialog title="Example" onClose={() => undefined} />);
   expect(useTooltipStore.getState().tip).toBeNull();
 });

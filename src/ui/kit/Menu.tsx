@@ -44,9 +44,9 @@ interface MenuState {
   /** Where the menu opens, relative to its anchor. On the right, a long menu can use the window's whole height. */
   readonly side?: 'bottom' | 'right';
   /** Anchor rectangle in viewport pixels. Has zero size for a context menu. */
-  readonly at: { readonly left: number; readonly top: number; readonly width: number; readonly height: number };
+  readonly anchorRect: { readonly left: number; readonly top: number; readonly width: number; readonly height: number };
   /** Element that regains focus on close. Its label also names the menu for screen readers. */
-  readonly from: FocusableElement | null;
+  readonly opener: FocusableElement | null;
 }
 
 /** Includes SVG elements, because nodes in the cluster diagram are focusable. */
@@ -67,13 +67,13 @@ interface MenuProps {
 
 export function Menu({ items, children, align = 'start' }: MenuProps) {
   const ref = useRef<HTMLButtonElement>(null);
-  const open = useMenu((m) => m.open && m.menu?.from === ref.current);
+  const open = useMenu((m) => m.open && m.menu?.opener === ref.current);
   // Pressing the trigger of an open menu closes the menu, so the click that follows must not reopen it.
   const wasOpen = useRef(false);
   const show = (): void => {
-    const from = ref.current!;
-    const { left, top, width, height } = from.getBoundingClientRect();
-    openMenu({ items, align, from, at: { left, top, width, height } });
+    const opener = ref.current!;
+    const { left, top, width, height } = opener.getBoundingClientRect();
+    openMenu({ items, align, opener, anchorRect: { left, top, width, height } });
   };
   return (
     <Slot.Root
@@ -111,10 +111,10 @@ export function ContextMenu({ itemsOf, children }: ContextMenuProps) {
   const timer = useRef(0);
   const cancelLongPress = (): void => window.clearTimeout(timer.current);
   const show = (target: EventTarget, left: number, top: number): void => {
-    const from = document.activeElement === document.body ? null : (document.activeElement as FocusableElement | null);
+    const opener = document.activeElement === document.body ? null : (document.activeElement as FocusableElement | null);
     const items = itemsOf(target);
     if (items.length === 0) return;
-    openMenu({ items, align: 'start', from, at: { left, top, width: 0, height: 0 } });
+    openMenu({ items, align: 'start', opener, anchorRect: { left, top, width: 0, height: 0 } });
   };
   return (
     <Slot.Root

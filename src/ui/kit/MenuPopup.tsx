@@ -16,20 +16,20 @@ export function MenuPopup() {
   const returnFocus = useRef<FocusChain>([]);
   useEffect(() => {
     if (!open) return undefined;
-    returnFocus.current = focusChainOf(useMenu.getState().menu?.from ?? null);
+    returnFocus.current = focusChainOf(useMenu.getState().menu?.opener ?? null);
     // Close on resize, because the popup is anchored to the trigger's old position.
     window.addEventListener('resize', closeMenu);
     return () => window.removeEventListener('resize', closeMenu);
   }, [open]);
-  const { items = [], align = 'start', side = 'bottom', at, from = null } = menu ?? {};
+  const { items = [], align = 'start', side = 'bottom', anchorRect, opener = null } = menu ?? {};
   return (
     <DropdownMenu.Root modal={false} open={open} onOpenChange={(isOpen) => !isOpen && closeMenu()}>
       <DropdownMenu.Trigger asChild>
-        <span className="kit-menu-anchor" style={at} aria-hidden tabIndex={-1} />
+        <span className="kit-menu-anchor" style={anchorRect} aria-hidden tabIndex={-1} />
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content
-          key={at === undefined ? '' : `${at.left} ${at.top}`}
+          key={anchorRect === undefined ? '' : `${anchorRect.left} ${anchorRect.top}`}
           className="kit-popup"
           align={align}
           side={side}
@@ -37,7 +37,7 @@ export function MenuPopup() {
           collisionPadding={8}
           loop
           aria-labelledby={undefined}
-          aria-label={menuLabel(items, from)}
+          aria-label={menuLabel(items, opener)}
           onInteractOutside={() => {
             closedFromOutside.current = true;
           }}

@@ -9,7 +9,7 @@ export interface TooltipState {
   readonly text: string;
   readonly keys: CommandId | undefined;
   readonly side: 'top' | 'right' | 'bottom' | 'left';
-  readonly from: Element;
+  readonly anchor: Element;
 }
 
 export const useTooltipStore = create<{ readonly tip: TooltipState | null }>()(() => ({ tip: null }));
@@ -37,7 +37,7 @@ export function hideTooltip(): void {
 function scheduleTooltipOpen(tip: TooltipState): void {
   window.clearTimeout(timing.timer);
   const skipDelay = useTooltipStore.getState().tip !== null || performance.now() - timing.hiddenAt < SKIP_DELAY_WINDOW_MS;
-  timing.timer = window.setTimeout(() => tip.from.isConnected && showTooltip(tip), skipDelay ? 0 : OPEN_DELAY_MS);
+  timing.timer = window.setTimeout(() => tip.anchor.isConnected && showTooltip(tip), skipDelay ? 0 : OPEN_DELAY_MS);
 }
 
 export function scheduleTooltipClose(): void {
@@ -56,7 +56,7 @@ export interface TooltipProps {
 }
 
 export function Tooltip({ text, keys, side = 'top', children }: TooltipProps) {
-  const tooltipFor = (from: Element): TooltipState => ({ text, keys, side, from });
+  const tooltipFor = (anchor: Element): TooltipState => ({ text, keys, side, anchor });
   return (
     <Slot.Root
       onPointerEnter={(e: PointerEvent) => e.pointerType !== 'touch' && scheduleTooltipOpen(tooltipFor(e.currentTarget))}

@@ -11,21 +11,21 @@ export function TooltipPopup() {
   return tip !== null && <ActiveTooltip tip={tip} />;
 }
 
-function ActiveTooltip({ tip: { text, keys, side, from } }: { readonly tip: TooltipState }) {
+function ActiveTooltip({ tip: { text, keys, side, anchor } }: { readonly tip: TooltipState }) {
   useEffect(() => {
-    if (from.hasAttribute('aria-describedby') || from.getAttribute('aria-label') === text) return undefined;
-    from.setAttribute('aria-describedby', TEXT_ID);
-    return () => from.removeAttribute('aria-describedby');
-  }, [from, text]);
+    if (anchor.hasAttribute('aria-describedby') || anchor.getAttribute('aria-label') === text) return undefined;
+    anchor.setAttribute('aria-describedby', TEXT_ID);
+    return () => anchor.removeAttribute('aria-describedby');
+  }, [anchor, text]);
   // A removed trigger gets no blur or pointerleave event.
   useEffect(() => {
-    const hideIfRemoved = (): void => void (from.isConnected || hideTooltip());
+    const hideIfRemoved = (): void => void (anchor.isConnected || hideTooltip());
     const observer = new MutationObserver(hideIfRemoved);
     observer.observe(document.body, { childList: true, subtree: true });
     hideIfRemoved();
     return () => observer.disconnect();
-  }, [from]);
-  const { left, top, width, height } = from.getBoundingClientRect();
+  }, [anchor]);
+  const { left, top, width, height } = anchor.getBoundingClientRect();
   return (
     <Radix.Provider>
       <Radix.Root open onOpenChange={(isOpen) => !isOpen && hideTooltip()}>

@@ -29,7 +29,7 @@ let last: FocusChain = [];
 export function captureFocusChain(opened: Element): FocusChain {
   const focused = document.activeElement;
   // If focus is in a menu, which is closing, use the menu's trigger instead.
-  const from = focused?.closest('[role=menu]') === null ? focused : (useMenu.getState().menu?.from ?? null);
+  const from = focused?.closest('[role=menu]') === null ? focused : (useMenu.getState().menu?.opener ?? null);
   // When one dialog replaces another, the focused element has already been removed.
   const chain = from === document.body && last[0]?.isConnected === false ? last : focusChainOf(from);
   openedFrom.set(opened, chain);

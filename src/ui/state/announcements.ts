@@ -34,14 +34,14 @@ const queue = new Map<string, QueuedAnnouncement>();
 interface SpeechState {
   timer?: ReturnType<typeof setTimeout>;
   /** When the timer fires, or Infinity without a timer. */
-  dueAt: number;
-  spokenAt: number;
+  dueAtMs: number;
+  spokenAtMs: number;
   /** The estimated end of the latest announcement. */
-  freeAt: number;
+  speechEndsAtMs: number;
   lastId: number;
 }
 
-const speech: SpeechState = { dueAt: Infinity, spokenAt: -Infinity, freeAt: -Infinity, lastId: 0 };
+const speech: SpeechState = { dueAtMs: Infinity, spokenAtMs: -Infinity, speechEndsAtMs: -Infinity, lastId: 0 };
 
 /**
  * Queues an announcement. `content` is a text or a function called at speaking time; '' is skipped. It replaces a queued announcement with
@@ -53,7 +53,7 @@ export function queueAnnouncement(
   { key = topic as string, minGapMs = 0 } = {},
 ): void {
   queue.set(key, { topic, getText: typeof content === 'string' ? () => content : content });
-  scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, speech.freeAt, speech.spokenAt + minGapMs));
+  scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, speech.speechEndsAtMs, speech.spokenAtMs + minGapMs));
 }
 
 export function cancelAnnouncement(key: string): void {
@@ -67,25 +67,25 @@ export function markSpeechInterrupted(): void {
 
 /** Call when most of the page changes. Orca discards an announcement that arrives among many other changes. */
 export function postponeSpeech(): void {
-  setSpeechFreeAt(Math.max(speech.freeAt, performance.now() + SETTLE_MS));
+  setSpeechFreeAt(Math.max(speech.speechEndsAtMs, performance.now() + SETTLE_MS));
 }
 
 function setSpeechFreeAt(freeAt: number): void {
-  speech.freeAt = freeAt;
-  if (speech.dueAt === Infinity) return;
-  speech.dueAt = Infinity;
+  speech.speechEndsAtMs = freeAt;
+  if (speech.dueAtMs === Infinity) return;
+  speech.dueAtMs = Infinity;
   scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, freeAt));
 }
 
 function scheduleSpeech(due: number): void {
-  if (due >= speech.dueAt) return;
+  if (due >= speech.dueAtMs) return;
   clearTimeout(speech.timer);
-  speech.dueAt = due;
+  speech.dueAtMs = due;
   speech.timer = setTimeout(speak, due - performance.now());
 }
 
 function speak(): void {
-  speech.dueAt = Infinity;
+  speech.dueAtMs = Infinity;
   const inOrder = [...queue.values()].sort((a, b) => TOPIC_PRIORITY.indexOf(a.topic) - TOPIC_PRIORITY.indexOf(b.topic));
   queue.clear();
   const text = inOrder
@@ -93,8 +93,8 @@ function speak(): void {
     .filter((content) => content !== '')
     .join(' ');
   if (text === '') return;
-  speech.spokenAt = performance.now();
-  setSpeechFreeAt(speech.spokenAt + PAUSE_MS + MS_PER_CHARACTER * text.length);
+  speech.spokenAtMs = performance.now();
+  setSpeechFreeAt(speech.spokenAtMs + PAUSE_MS + MS_PER_CHARACTER * text.length);
   const announcement = { id: ++speech.lastId, text };
   useAnnouncements.setState(({ said }) => ({ said: [...said, announcement].slice(-MAX_HISTORY) }));
 }

@@ -5,7 +5,7 @@ import type { Permissions, RunState } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';
 import { openDrawer } from './ui-state.ts';
 import { showNotice } from './notices.ts';
-import { type Capability, LOG_MODE, supports } from '../../core/sim/mode.ts';
+import { type Capability, LOG_MODE, modeSupports } from '../../core/sim/mode.ts';
 import { currentMode } from './run-mode.ts';
 import type { Terms } from '../../base/index.ts';
 
@@ -60,7 +60,7 @@ export function getCommand(id: CommandId): AppCommand {
 export const findShortcut = (id: CommandId): Shortcut | undefined => featureRegistry.commands.get(id)?.shortcut;
 
 export function isCommandOffered(id: CommandId, state?: RunState): boolean {
-  return supports(currentMode(state), getCommand(id).requires);
+  return modeSupports(currentMode(state), getCommand(id).requires);
 }
 
 /** Tells the user which mode has a capability that the open run lacks. */

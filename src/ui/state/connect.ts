@@ -96,10 +96,10 @@ const listener: Parameters<typeof engine.begin>[1] = {
     else if (message.type === 'notice') showNotice(message.notice);
     for (const onEngineMessage of listFeatureHooks('onEngineMessage')) onEngineMessage(message);
   },
-  state(state, why) {
+  onStateChange(state, engineError) {
     if (state === 'ready' || state === 'restarted') useRunState.setState({ engine: 'ready' });
-    else useRunState.setState({ engine: state, why, playing: false, opening: null });
-    if (state === 'restarted') notifyRestarted(why);
+    else useRunState.setState({ engine: state, engineError, playing: false, opening: null });
+    if (state === 'restarted') notifyRestarted(engineError);
     if (state === 'ready') dismissNotice('engine');
   },
 };

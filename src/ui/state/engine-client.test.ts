@@ -36,7 +36,7 @@ function setUp() {
       workers.push(new FakeWorker());
       return workers.at(-1)!;
     },
-    { onMessage: ({ type }) => delivered.push(type), state: (s) => states.push(s) },
+    { onMessage: ({ type }) => delivered.push(type), onStateChange: (s) => states.push(s) },
     () => START,
   );
   return { engine, wires: workers, states, begun, delivered };

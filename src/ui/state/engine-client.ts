@@ -18,7 +18,7 @@ export interface WorkerLike {
 export interface EngineListener {
   onMessage(message: Exclude<EngineWorkerMessage, { type: 'reply' | 'loaded' }>): void;
   /** `stopped`: the worker failed to start or crashed too often, and is not restarted automatically. `why` is the cause, if known. */
-  state(state: 'starting' | 'ready' | 'restarted' | 'lost' | 'stopped', why: string): void;
+  onStateChange(state: 'starting' | 'ready' | 'restarted' | 'lost' | 'stopped', why: string): void;
 }
 
 /** The worker rejected a request. The message gives its reason. */
@@ -119,7 +119,7 @@ export class EngineClient {
   }
 
   async #spawn(start: StartBody, state: 'starting' | 'lost', why: string): Promise<void> {
-    this.#listener?.state(state, why);
+    this.#listener?.onStateChange(state, why);
     const worker = this.#makeWorker?.() ?? null;
     if (worker === null) return;
     this.#worker = worker;
@@ -139,7 +139,7 @@ export class EngineClient {
       if (error instanceof RequestRejectedError && this.#worker === worker) this.#stop(error.message);
       throw error;
     });
-    if (this.#worker === worker) this.#listener?.state(state === 'lost' ? 'restarted' : 'ready', why);
+    if (this.#worker === worker) this.#listener?.onStateChange(state === 'lost' ? 'restarted' : 'ready', why);
   }
 
   #onMessage(message: EngineWorkerMessage): void {
@@ -174,13 +174,13 @@ export class EngineClient {
 
   #stop(why: string): void {
     this.#discardWorker(`The engine was stopped: ${why}.`);
-    this.#listener?.state('stopped', why);
+    this.#listener?.onStateChange('stopped', why);
   }
 
   #onCrash(why: string): void {
     this.#discardWorker(`The engine stopped before it answered: ${why}.`);
     this.#ticksSinceCrash = 0;
-    if (++this.#crashCount > MAX_CRASHES || this.#start === null) return this.#listener?.state('stopped', why);
+    if (++this.#crashCount > MAX_CRASHES || this.#start === null) return this.#listener?.onStateChange('stopped', why);
     // `#spawn` already reports a failed worker start to the listener, so the rejection can be ignored.
     this.#spawn(this.#start(), 'lost', why).catch(() => undefined);
   }

@@ -44,16 +44,16 @@ export class FrameSource {
   #failedPainters = new WeakSet<PaintCallback>();
   #frameListeners = new Set<(message: ViewUpdateMessage) => void>();
   #message: ViewUpdateMessage | null = null;
-  /** The playhead's virtual time at real time `#since` (ms). */
-  #anchor: Micros = 0;
-  #since = 0;
+  /** The playhead's virtual time at real time `#anchoredAtMs`. */
+  #anchorMicros: Micros = 0;
+  #anchoredAtMs = 0;
   #dirty = false;
-  #acknowledge = false;
+  #needsPaintAck = false;
   #published: ViewUpdateMessage | null = null;
-  #publishedAt = Number.NEGATIVE_INFINITY;
+  #publishedAtMs = Number.NEGATIVE_INFINITY;
   #scheduled = false;
-  #holds = 0;
-  #held: ViewUpdateMessage | null = null;
+  #holdCount = 0;
+  #heldMessage: ViewUpdateMessage | null = null;
 
   connect(host: RenderLoopDeps): void {
     this.#host = host;
@@ -64,15 +64,15 @@ export class FrameSource {
   accept(message: ViewUpdateMessage): void {
     const host = this.#host;
     if (host === null) return;
-    this.#held = this.#holds > 0 ? message : null;
-    if (this.#held !== null) return;
+    this.#heldMessage = this.#holdCount > 0 ? message : null;
+    if (this.#heldMessage !== null) return;
     const before = this.virtualNow();
     const last = this.#message;
     this.#message = message;
-    this.#anchor =
+    this.#anchorMicros =
       last !== null && this.#continues(last, message, before) ? Math.min(before, message.frame.nextAt ?? before) : message.shownAt;
-    this.#since = host.now();
-    this.#acknowledge = true;
+    this.#anchoredAtMs = host.now();
+    this.#needsPaintAck = true;
     // Paint synchronously so that an action's result is visible even if the page gets no animation frames.
     if (message.playing && last?.playing === true && !changesOverviewCaption(last.frame, message.frame)) this.#dirty = true;
     else this.#paint(message, host);
@@ -82,11 +82,11 @@ export class FrameSource {
 
   /** Keeps the current picture until `work` is done, so that the states on its way are never shown. */
   async holdDuring<T>(work: () => Promise<T>): Promise<T> {
-    this.#holds++;
+    this.#holdCount++;
     try {
       return await work();
     } finally {
-      if (--this.#holds === 0 && this.#held !== null) this.accept(this.#held);
+      if (--this.#holdCount === 0 && this.#heldMessage !== null) this.accept(this.#heldMessage);
     }
   }
 
@@ -124,7 +124,7 @@ export class FrameSource {
     const m = this.#message;
     if (m === null || this.#host === null) return 0;
     if (!m.playing) return m.shownAt;
-    const t = this.#anchor + (this.#host.now() - this.#since) * MICROS_PER_MILLI * playbackRateOf(m);
+    const t = this.#anchorMicros + (this.#host.now() - this.#anchoredAtMs) * MICROS_PER_MILLI * playbackRateOf(m);
     return m.frame.nextAt === null ? t : Math.min(t, m.frame.nextAt);
   }
 
@@ -147,8 +147,8 @@ export class FrameSource {
     const host = this.#host;
     if (message === null || host === null) return;
     const t = this.#dirty || message.playing ? this.#paint(message, host) : message.shownAt;
-    if (this.#acknowledge) {
-      this.#acknowledge = false;
+    if (this.#needsPaintAck) {
+      this.#needsPaintAck = false;
       host.painted();
     }
     if (this.#dirty || this.#isAnimating(message, t) || this.#published !== message) this.#wake();
@@ -181,10 +181,10 @@ export class FrameSource {
       last.automatic?.tempo !== message.automatic?.tempo ||
       last.live !== message.live ||
       (message.automatic !== undefined && hasOtherCaption(last.frame, message.frame));
-    const due = !message.playing || changed || host.now() - this.#publishedAt >= publishIntervalMs(message.speed);
+    const due = !message.playing || changed || host.now() - this.#publishedAtMs >= publishIntervalMs(message.speed);
     if (!due) return;
     this.#published = message;
-    this.#publishedAt = host.now();
+    this.#publishedAtMs = host.now();
     host.publish(message);
   }
 

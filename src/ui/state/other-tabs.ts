@@ -6,12 +6,12 @@ import { onOtherTabClosed, currentSite } from './tab-state.ts';
 
 interface OtherTabsState {
   /** IDs of the runs that other tabs have open for writing. */
-  readonly open: readonly string[];
+  readonly openRunIds: readonly string[];
   /** Latest ownership change: another tab took over the run with this ID, or left it. */
-  readonly last: { readonly run: string; readonly how: 'taken' | 'left' } | null;
+  readonly lastOwnershipChange: { readonly run: string; readonly how: 'taken' | 'left' } | null;
 }
 
-export const useOtherTabs = create<OtherTabsState>()(() => ({ open: [], last: null }));
+export const useOtherTabs = create<OtherTabsState>()(() => ({ openRunIds: [], lastOwnershipChange: null }));
 
 /** Broadcast between tabs: `who` asks which runs are open, and `has` replies with a run ID. */
 type TabMessage = { readonly who: true } | { readonly has: string };
@@ -31,7 +31,7 @@ export function watchOtherTabs(): void {
   window.addEventListener('pageshow', ({ persisted }) => {
     if (persisted) listen();
   });
-  onOtherTabClosed((run) => useOtherTabs.setState({ last: { run, how: 'left' } }));
+  onOtherTabClosed((run) => useOtherTabs.setState({ lastOwnershipChange: { run, how: 'left' } }));
 }
 
 function listen(): void {
@@ -42,20 +42,21 @@ function listen(): void {
   }
   tabs.channel.onmessage = ({ data }: MessageEvent<TabMessage>) => {
     const { run } = useRunState.getState();
-    if ('has' in data) useOtherTabs.setState(({ open }) => ({ open: [...open.filter((id) => id !== data.has), data.has] }));
+    if ('has' in data)
+      useOtherTabs.setState(({ openRunIds }) => ({ openRunIds: [...openRunIds.filter((id) => id !== data.has), data.has] }));
     else if (run !== null && !run.readOnly) tabs.channel?.postMessage({ has: run.id } satisfies TabMessage);
   };
 }
 
 export function queryOtherTabs(): void {
-  useOtherTabs.setState({ open: [] });
+  useOtherTabs.setState({ openRunIds: [] });
   tabs.channel?.postMessage({ who: true } satisfies TabMessage);
 }
 
 /** Switches to read-only after another tab has taken over this tab's run. */
 export function handleRunTakenOver(): void {
   const { run } = useRunState.getState();
-  if (run !== null) useOtherTabs.setState({ last: { run: run.id, how: 'taken' } });
+  if (run !== null) useOtherTabs.setState({ lastOwnershipChange: { run: run.id, how: 'taken' } });
   void engine.restart({ look: true }).catch(() => undefined);
 }
 

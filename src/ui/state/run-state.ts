@@ -53,7 +53,7 @@ export interface RunState {
   /** 'lost': the worker crashed and is restarting. 'stopped': the worker crashed too often or could not start. */
   readonly engine: 'starting' | 'ready' | 'lost' | 'stopped';
   /** Reason that the engine is lost or stopped. */
-  readonly why: string;
+  readonly engineError: string;
   /** What the assignment at the playhead does not allow, with the reasons. */
   readonly locks?: Readonly<Partial<Record<Permission, string>>>;
   /** The way back to the run from which “Break this line” derived the run with the ID `of`. */
@@ -76,7 +76,7 @@ export const useRunState = create<RunState>()(() => ({
   opening: null,
   pendingOpens: 0,
   engine: 'starting',
-  why: '',
+  engineError: '',
 }));
 
 /** Returns the run's engine version if that engine is frozen and so lacks the newer features, otherwise null. */

@@ -63,7 +63,7 @@ export async function shareTraceFile(file: SavedTrace, { isOpenRun = false, exte
     isOpenRun,
     share(copy) {
       if (copy.privateContent.length === 0) return saveComplete();
-      copies.downloadCopy(file.name, copies.traceFor(copy, file.text, extent), copy);
+      copies.downloadCopy(file.name, copies.traceForAudience(copy, file.text, extent), copy);
       if (copy.audience === 'teacher') onSaved?.();
     },
     onError: saveComplete,

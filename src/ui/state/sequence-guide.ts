@@ -45,5 +45,5 @@ export function setSequenceGuide(guide: SequenceGuide): () => void {
 }
 
 /** Whether neither a lesson nor an assignment tells the user what to do. */
-export const isFreePlay = (): boolean =>
+export const isUnguided = (): boolean =>
   useSequenceGuide.getState().guide === null && assignedBookmark(useRunState.getState().run) === undefined;

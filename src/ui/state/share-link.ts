@@ -9,7 +9,7 @@ import type { OpenRunResult } from './open-run.ts';
 import { useRunState } from './run-state.ts';
 import type { LinkContent } from './share.ts';
 import { describeExtent, describeOtherBranches, requestSharedRun, type SharedRun } from './shared-run.ts';
-import { listPrivateTraceContent, traceFor, type CopyChoice } from './shared-copy.ts';
+import { listPrivateTraceContent, traceForAudience, type CopyChoice } from './shared-copy.ts';
 import { useUrlParams } from './url-params.ts';
 import { findLectureStart, assignedBookmark } from './bookmark-queries.ts';
 import { revealsCode } from '../../core/syntax/has-rule-code.ts';
@@ -43,7 +43,7 @@ export async function listPrivateLinkContent(): Promise<readonly PrivateContent[
 
 export async function buildRunLink(choice: CopyChoice): Promise<LinkContent> {
   const { text, event, extent } = await requestLinkedRun();
-  const shared = traceFor(choice, text, opensDialog() ? 'branch' : 'lecture');
+  const shared = traceForAudience(choice, text, opensDialog() ? 'branch' : 'lecture');
   const { run, frame } = useRunState.getState();
   const lectureStart = opensDialog() ? undefined : findLectureStart(run);
   const stepIndex = lectureStart === undefined && frame?.event === event ? displayedStepIndex(frame) : 0;

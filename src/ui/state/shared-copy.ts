@@ -38,7 +38,7 @@ export const isOutsideLecture = (content: PrivateContent): boolean => content ==
 export const listPrivateTraceContent = (trace: string, extent: CopyExtent = 'lecture'): readonly PrivateContent[] =>
   listPrivateContent(trace, extent);
 
-export const traceFor = ({ audience, includesRest }: CopyChoice, trace: string, extent: CopyExtent = 'lecture'): string =>
+export const traceForAudience = ({ audience, includesRest }: CopyChoice, trace: string, extent: CopyExtent = 'lecture'): string =>
   audience === 'teacher' ? trace : toStudentTrace(trace, includesRest ? 'run' : extent);
 
 const listOmissions = ({ audience, privateContent, includesRest }: SharedCopy): readonly PrivateContent[] =>

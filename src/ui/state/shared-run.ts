@@ -16,7 +16,7 @@ export interface SharedRun extends Omit<EngineReplies['shared-trace'], 'extent'>
 export const defaultShareScope = (): ShareScope =>
   useUiState.getState().lesson === '' && assignedBookmark(useRunState.getState().run) === undefined ? 'lecture' : 'played';
 
-/** The trace has every branch. `traceFor` makes the student copy from it. */
+/** The trace has every branch. `traceForAudience` makes the student copy from it. */
 export async function requestSharedRun({ scope = defaultShareScope(), isForLink = false } = {}): Promise<SharedRun> {
   if (!isOnFrozenEngine()) return engine.request('shared-trace', { scope, isForLink });
   const file = await engine.request(isForLink ? 'link' : 'save');

@@ -49,7 +49,7 @@ describe('unsaved changes', () => {
   const saved = (of: RunViewModel): string => {
     useRunState.setState({ run: of });
     markRunSaved();
-    return useReplaceRunPrompt.getState().saved;
+    return useReplaceRunPrompt.getState().savedFingerprint;
   };
   it('are empty for a run that was only played, and for a saved run that played further', () => {
     expect(describeUnsavedChanges(run, '')).toBe('');
@@ -72,7 +72,7 @@ describe('unsaved changes', () => {
     const opened = { ...run, session: 't', acts: 4 };
     useRunState.setState({ run: opened });
     markRunSaved();
-    expect(describeUnsavedChanges(opened, useReplaceRunPrompt.getState().saved)).toBe('');
-    expect(describeUnsavedChanges({ ...opened, acts: 5 }, useReplaceRunPrompt.getState().saved)).not.toBe('');
+    expect(describeUnsavedChanges(opened, useReplaceRunPrompt.getState().savedFingerprint)).toBe('');
+    expect(describeUnsavedChanges({ ...opened, acts: 5 }, useReplaceRunPrompt.getState().savedFingerprint)).not.toBe('');
   });
 });

@@ -8,7 +8,7 @@ export interface PlayingMotion extends MotionSchedule {
   /** The frame that was shown before the move. */
   readonly origin: Frame;
   /** Real time in ms. */
-  readonly startedAt: number;
+  readonly startedAtMs: number;
 }
 
 interface StepMotionState {
@@ -33,7 +33,7 @@ export function updateMotion(origin: Frame | null, frame: Frame, motion: Motion 
     return;
   }
   const schedule = scheduleMotion(motion, frame);
-  useStepMotion.setState({ motion: { ...schedule, origin, startedAt: performance.now() }, isCaptionEarly: schedule.seconds > 0 });
+  useStepMotion.setState({ motion: { ...schedule, origin, startedAtMs: performance.now() }, isCaptionEarly: schedule.seconds > 0 });
   clearTimeout(arrivalTimer);
   arrivalTimer = setTimeout(() => useStepMotion.setState({ isCaptionEarly: false }), 1000 * schedule.seconds);
 }

@@ -10,10 +10,10 @@ interface ReplacePromptState {
   /** Pending confirmation, or null. `what` names the replacement, and `loses` describes the unsaved changes. */
   readonly question: { readonly what: string; readonly loses: string; readonly answer: (a: ReplaceRunChoice) => void } | null;
   /** Fingerprint of the run when it was last saved to a file. */
-  readonly saved: string;
+  readonly savedFingerprint: string;
 }
 
-export const useReplaceRunPrompt = create<ReplacePromptState>()(() => ({ question: null, saved: '' }));
+export const useReplaceRunPrompt = create<ReplacePromptState>()(() => ({ question: null, savedFingerprint: '' }));
 
 /** Fingerprint of a run's user content. Excludes playback progress, which is reproducible. */
 const contentFingerprint = ({
@@ -43,7 +43,7 @@ const contentFingerprint = ({
 
 export function markRunSaved(): void {
   const { run } = useRunState.getState();
-  if (run !== null) useReplaceRunPrompt.setState({ saved: contentFingerprint(run) });
+  if (run !== null) useReplaceRunPrompt.setState({ savedFingerprint: contentFingerprint(run) });
 }
 
 /** Describes the user's unsaved changes, or returns '' if there are none. A run that was only played is reproducible and has none. */
@@ -61,7 +61,7 @@ export function describeUnsavedChanges(run: RunViewModel | null, saved: string):
 /** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */
 export function confirmReplaceRun(what: string): Promise<ReplaceRunChoice> {
   const { run } = useRunState.getState();
-  const loses = run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplaceRunPrompt.getState().saved);
+  const loses = run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplaceRunPrompt.getState().savedFingerprint);
   if (loses === '') return Promise.resolve('replace');
   return new Promise((resolve) => {
     const answer = (a: ReplaceRunChoice): void => {

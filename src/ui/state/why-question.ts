@@ -16,7 +16,7 @@ export interface OpenQuestion {
   readonly answer: WhyAnswer;
   readonly position: StepPosition;
   /** True while the user looks at a cause, from which a button leads back. */
-  readonly isAway: boolean;
+  readonly isVisitingCause: boolean;
   /** The clock starts again when the user closes the answer. */
   readonly hasPausedClock: boolean;
   /** The element that gets the focus back. */
@@ -33,17 +33,17 @@ export async function askWhy(question: WhyQuestion, opener: HTMLElement | null):
   const frame = latestSimFrame();
   if (answer === null || frame?.event !== answer.state.event) return;
   const position = { event: frame.event, index: displayedStepIndex(frame) ?? 0 };
-  useWhyQuestion.setState({ open: { question, answer, position, isAway: false, opener, hasPausedClock } });
+  useWhyQuestion.setState({ open: { question, answer, position, isVisitingCause: false, opener, hasPausedClock } });
 }
 
 export function closeWhy(): void {
   const { open } = useWhyQuestion.getState();
   open?.opener?.focus();
   useWhyQuestion.setState({ open: null });
-  if (open?.hasPausedClock === true && !open.isAway) void togglePlay();
+  if (open?.hasPausedClock === true && !open.isVisitingCause) void togglePlay();
 }
 
-const setAway = (isAway: boolean): void => useWhyQuestion.setState(({ open }) => ({ open: open && { ...open, isAway } }));
+const setAway = (isVisitingCause: boolean): void => useWhyQuestion.setState(({ open }) => ({ open: open && { ...open, isVisitingCause } }));
 
 export async function visitCause({ event, index }: StepPosition): Promise<void> {
   setAway(true);
@@ -66,6 +66,6 @@ useRunState.subscribe((now, before) => {
   const { open } = useWhyQuestion.getState();
   if (open === null) return;
   const { event, index } = open.position;
-  const hasLeft = !open.isAway && positionKeyOf(now) !== positionKeyOf(before) && positionKeyOf(now) !== `${event} ${index}`;
+  const hasLeft = !open.isVisitingCause && positionKeyOf(now) !== positionKeyOf(before) && positionKeyOf(now) !== `${event} ${index}`;
   if (hasLeft || now.playing || currentBranchKey(now.run) !== currentBranchKey(before.run)) useWhyQuestion.setState({ open: null });
 });

@@ -1,7 +1,7 @@
 // Checks of the claims about crashes, restarts, and the copies of an entry on the disks.
 import type { EventNumber, NodeId } from '../../../src/base/units.ts';
 import type { DiskClaims, ErasureCause, RecordSummary } from '../../../src/core/claims/disk-claims.ts';
-import type { SlotEntry, SlotVote, SyncDoubts } from '../../../src/core/claims/parts.ts';
+import type { SlotEntry, SlotVote, DurabilityRisks } from '../../../src/core/claims/parts.ts';
 import type { DiskRow } from '../../../src/core/sim/inputs.ts';
 import { voteInRecord } from './choices.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, reject } from './ensure.ts';
@@ -123,7 +123,7 @@ const checkpointOnDisk = (node: NodeView): number =>
   Math.max(0, ...diskRowsOf(node, node.sim.disk.durable).map(({ record }) => checkpointIn(record)?.index ?? 0));
 
 /** The claim must name each of the nodes whose synced vote is not safe on its disk. */
-export function ensureSyncDoubts(claim: SlotVote & SyncDoubts, nodes: readonly NodeId[], scene: Scene): void {
+export function ensureSyncDoubts(claim: SlotVote & DurabilityRisks, nodes: readonly NodeId[], scene: Scene): void {
   const { slot, ballot, entry } = claim;
   const isVote = (record: DiskRow['record']): boolean => isEqual(voteInRecord(record), { slot, ballot, entry });
   const unwritten = nodes.filter((id) => syncedRecordsOf(scene.node(id)).some(isVote) && !writtenRecordsOf(scene.node(id)).some(isVote));

@@ -1,7 +1,7 @@
 // Checks of the claims about elections.
 import type { NodeId } from '../../../src/base/units.ts';
 import type { Claim } from '../../../src/core/claims/claim.ts';
-import type { ElectionClaims, ElectionTrigger, LogEnd, Occasion } from '../../../src/core/claims/election-claims.ts';
+import type { ElectionClaims, ElectionTrigger, LogEnd, ElectionEventCause } from '../../../src/core/claims/election-claims.ts';
 import type { AnyMessage } from '../../../src/core/sim/events.ts';
 import type { Ballot } from '../../../src/consensus/ballot.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, range } from './ensure.ts';
@@ -72,7 +72,7 @@ function isTriggeredBy(trigger: ElectionTrigger, node: NodeView, scene: Scene): 
   }
 }
 
-function ensureOccasion(occasion: Occasion, scene: Scene): void {
+function ensureOccasion(occasion: ElectionEventCause, scene: Scene): void {
   const { input, timer } = scene.event;
   const type = handledTypeOf(scene);
   const holds = {

@@ -1,6 +1,6 @@
 // Checks of the claims about the user's actions and their consequences.
 import { USER_CLIENT_ID, type NodeId } from '../../../src/base/units.ts';
-import type { FaultClaims, Goal } from '../../../src/core/claims/fault-claims.ts';
+import type { FaultClaims, QuorumPurpose } from '../../../src/core/claims/fault-claims.ts';
 import type { ClientCommand, Electorate, MessageRef } from '../../../src/core/claims/parts.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensure.ts';
 import {
@@ -19,23 +19,23 @@ import { ballotOf, ensureElectorates, ensureTally, votesWrittenIn, type Checks, 
 
 type Pair = readonly [request: MessageRef['type'], reply: MessageRef['type']];
 
-function pairsOf(goal: Goal, { isRaft }: Scene): Pair[] {
+function pairsOf(goal: QuorumPurpose, { isRaft }: Scene): Pair[] {
   if (goal === 'read') return [];
   if (goal === 'write') return [isRaft ? ['AppendEntries', 'AppendReply'] : ['Accept', 'Accepted']];
   return [isRaft ? ['RequestVote', 'Vote'] : ['Prepare', 'Promise']];
 }
 
-export function reaches(node: NodeId, member: NodeId, goals: readonly Goal[], scene: Scene): boolean {
+export function reaches(node: NodeId, member: NodeId, goals: readonly QuorumPurpose[], scene: Scene): boolean {
   const pairs = goals.flatMap((goal) => pairsOf(goal, scene));
   const isDropped = pairs.some(([request, reply]) => scene.drops(request, node, member) || scene.drops(reply, member, node));
   return scene.world.nodes[member - 1]?.status === 'up' && !scene.isCutEitherWay(node, member) && !isDropped;
 }
 
-export const reachesQuorum = (node: NodeId, electorates: readonly Electorate[], goal: Goal, scene: Scene): boolean =>
+export const reachesQuorum = (node: NodeId, electorates: readonly Electorate[], goal: QuorumPurpose, scene: Scene): boolean =>
   isQuorum({ electorates, nodes: membersOf(electorates).filter((m) => reaches(node, m, [goal], scene)) });
 
 /** A new write goes to the slot after the node's log, and is applied only after all earlier slots. */
-const electoratesFor = (node: NodeView, goal: Goal): Electorate[][] =>
+const electoratesFor = (node: NodeView, goal: QuorumPurpose): Electorate[][] =>
   goal === 'election'
     ? [electoratesOf(node, 'election')]
     : [null, node.commitIndex + 1, node.state.log.last() + 1].map((slot) => electoratesOf(node, 'proposal', slot));
@@ -177,7 +177,7 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
     );
     ensureEqual(claim.repliesEarly === true, claim.hasLeader && hasSwitch(scene.config, 'reply-early'), 'early replies');
     for (const node of scene.nodes.filter((n) => n.status === 'up' && !isWitness(n))) {
-      const goals: Goal[] = hasRole(node, 'leader') ? ['write'] : ['election', 'write'];
+      const goals: QuorumPurpose[] = hasRole(node, 'leader') ? ['write'] : ['election', 'write'];
       const isMember = membersOf(electoratesOf(node, 'election')).includes(node.id);
       const succeeds = goals.every((goal) => reachesQuorum(node.id, electoratesFor(node, goal)[0]!, goal, scene));
       // A node with an outdated configuration cannot use the quorum that it reaches.

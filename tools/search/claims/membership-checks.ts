@@ -1,7 +1,7 @@
 // Checks of the claims about changes of the members and transfers of the leadership.
 import type { NodeId } from '../../../src/base/units.ts';
 import type { Claim } from '../../../src/core/claims/claim.ts';
-import type { MembershipClaims, Obstacle } from '../../../src/core/claims/membership-claims.ts';
+import type { MembershipClaims, MembershipChangeObstacle } from '../../../src/core/claims/membership-claims.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range, sortedSet } from './ensure.ts';
 import { electoratesOf, hasRole, isQuorum, isWitness, knownEntryOf, knowsChosen, memberListsOf, voteOf, type NodeView } from './nodes.ts';
 import { countedReplies } from './rounds.ts';
@@ -50,7 +50,7 @@ function isAtStage({ stage, members, node }: Claim<'change'>, scene: Scene): boo
 }
 
 /** `targets` are the requested members, or the successor. */
-function isObstacle(why: Obstacle, id: NodeId, targets: readonly NodeId[], scene: Scene): boolean {
+function isObstacle(why: MembershipChangeObstacle, id: NodeId, targets: readonly NodeId[], scene: Scene): boolean {
   const node = scene.previous.node(id);
   const lists = memberListsOf(node);
   const isReported = scene.event.notes.some((note) => ('refusal' in note && note.refusal === why) || ('why' in note && note.why === why));

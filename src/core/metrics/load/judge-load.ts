@@ -53,7 +53,7 @@ export interface LoadEvidence {
   readonly world: AnyWorld;
 }
 
-export interface LoadNews {
+export interface LoadReportUpdate {
   readonly report: LoadReport;
   readonly isUpdate: boolean;
 }
@@ -150,21 +150,21 @@ function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence
   if (shrinkingBins > 0) return { state: 'draining', binCount: shrinkingBins };
   // Without clients, the rest of a queue is neither an overload nor a steady load.
   if (world.config.clients === 0) return bins.at(-1)!.waiting < waitingBefore(bins, 1) ? { state: 'draining', binCount: 1 } : null;
-  const steady = trimToSteadyRate(undisturbed);
+  const steadyBins = trimToSteadyRate(undisturbed);
   const state = findSteadyState({
-    steady,
+    steadyBins,
     config: world.config,
     previous,
     isSettled: endBin - judgment.steadyBin > MAX_EVIDENCE_BINS,
     isSameLoad: !judgment.isOutdated,
-    isPatient: undisturbed.length < PATIENCE_BINS,
+    canWaitForMoreBins: undisturbed.length < PATIENCE_BINS,
   });
   if (state === null) return null;
-  if (state === 'draining') return { state, binCount: Math.min(steady.length, TREND_BINS) - 1 };
+  if (state === 'draining') return { state, binCount: Math.min(steadyBins.length, TREND_BINS) - 1 };
   // The bins in which a queue was still full or draining say nothing about the load that is being kept up with.
   const hasQueue = (bin: LoadBin): boolean =>
     bin.unsent > 0 || (bin.done - bin.offered >= MIN_QUEUE / 2 && isSaturated([bin], world.config));
-  const binCount = steady.length - (state === 'keeping-up' ? 1 + steady.findLastIndex(hasQueue) : 0);
+  const binCount = steadyBins.length - (state === 'keeping-up' ? 1 + steadyBins.findLastIndex(hasQueue) : 0);
   if (binCount < MIN_TREND_BINS) return null;
   return { state, binCount: state === previous && !judgment.isOutdated ? binCount : Math.min(binCount, PATIENCE_BINS) };
 }
@@ -214,7 +214,7 @@ function makeReport({ state, binCount }: Finding, { bins: all, endBin, world }: 
 const differs = (a: number, b: number, factor: number): boolean => Math.max(a, b) > factor * Math.min(a, b) + 2;
 
 /** Returns null if the earlier report still describes the load. */
-function compareReports(earlier: LoadReport, report: LoadReport, hasRetried: boolean): LoadNews | null {
+function compareReports(earlier: LoadReport, report: LoadReport, hasRetried: boolean): LoadReportUpdate | null {
   const hasNewLaggard = report.lagging.some((node) => !earlier.lagging.includes(node));
   // A limit completes a recent step that had only the figures. Later, it is an update.
   const isRecent = report.to - earlier.to <= MAX_EVIDENCE_BINS * LOAD_BIN_MICROS;
@@ -235,7 +235,7 @@ function compareReports(earlier: LoadReport, report: LoadReport, hasRetried: boo
   return hasOtherLimit || hasOtherDetails || (hasDrifted && !losesLimit) ? { report, isUpdate: true } : null;
 }
 
-export function judgeLoad(judgment: LoadJudgment, evidence: LoadEvidence): { judgment: LoadJudgment; news: LoadNews | null } {
+export function judgeLoad(judgment: LoadJudgment, evidence: LoadEvidence): { judgment: LoadJudgment; news: LoadReportUpdate | null } {
   const finding = findState(judgment, evidence);
   if (finding === null) return { judgment, news: null };
   const { report: earlier, isOutdated } = judgment;

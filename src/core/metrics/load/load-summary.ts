@@ -58,7 +58,7 @@ export class LoadSummary {
 
   /** The commands without a reply. */
   get waiting(): number {
-    return (this.bins.at(-1)?.waiting ?? 0) + this.open.growth;
+    return (this.bins.at(-1)?.waiting ?? 0) + this.open.backlogGrowth;
   }
 
   /** The latest change or update, unless an input has outdated it. */

@@ -69,7 +69,7 @@ export class OpenBin {
   private messages: number[] = NO_MESSAGES.slice();
 
   /** By how many the commands without a reply have grown since the bin began. */
-  get growth(): number {
+  get backlogGrowth(): number {
     return this.counts.offered - this.counts.unsent - this.counts.done;
   }
 
@@ -178,11 +178,11 @@ export class OpenBin {
       leader.linksBusy += busyShareOf(quorumWaitMicros);
       leader.linksWaitMicros += quorumWaitMicros;
     }
-    const used = Math.min(1, Math.max(reader.open(node), node.log.last() - node.commitIndex) / windowOf(world));
+    const used = Math.min(1, Math.max(reader.openSlotCount(node), node.log.last() - node.commitIndex) / windowOf(world));
     leader.windowUsed += used;
     if (used < 1) return;
-    leader.meanQueued += reader.queued(node);
-    if (reader.queued(node) >= config.batchSize) leader.windowFull++;
+    leader.meanQueued += reader.queuedRequestCount(node);
+    if (reader.queuedRequestCount(node) >= config.batchSize) leader.windowFull++;
   }
 
   private countReply(micros: Micros): void {

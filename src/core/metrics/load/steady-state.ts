@@ -3,7 +3,7 @@
 import type { WorldConfig } from '../../sim/types.ts';
 import { sumOver, type LoadBin } from './load-bin.ts';
 import type { LoadState } from './load-report.ts';
-import { comparePace, estimateCapacityRatio, FULLY_SATURATED, isSaturated, NEARLY_SATURATED } from './utilization.ts';
+import { compareReplyRateToOffered, estimateCapacityRatio, FULLY_SATURATED, isSaturated, NEARLY_SATURATED } from './utilization.ts';
 
 /** A trend needs this many bins, and is judged by no more than the latest `TREND_BINS`. */
 export const MIN_TREND_BINS = 3;
@@ -18,7 +18,7 @@ const LONG_BINS = 12;
 
 /** The bins since the last disturbance, and what was reported before them. */
 interface SteadyEvidence {
-  readonly steady: readonly LoadBin[];
+  readonly steadyBins: readonly LoadBin[];
   readonly config: WorldConfig;
   readonly previous: LoadState | undefined;
   /** Whether `previous` was reported after the last input. The load has then not changed, and another state needs more evidence. */
@@ -26,7 +26,7 @@ interface SteadyEvidence {
   /** Whether the last input, outage or change of state is long past. */
   readonly isSettled: boolean;
   /** Whether the report can wait for more bins. */
-  readonly isPatient: boolean;
+  readonly canWaitForMoreBins: boolean;
 }
 
 type QueueState = Extract<LoadState, 'keeping-up' | 'overloaded' | 'draining'>;
@@ -36,31 +36,31 @@ export const isOverload = (state: LoadState | undefined): boolean => state === '
 const isNearCapacity = (steady: readonly LoadBin[], config: WorldConfig): boolean =>
   [steady.slice(-TREND_BINS), steady].some((bins) => isSaturated(bins, config, NEARLY_SATURATED));
 
-function judgeClosedLoop({ steady, config, previous, isSameLoad, isPatient }: SteadyEvidence): QueueState | null {
-  const trend = steady.slice(-TREND_BINS);
-  if (isSameLoad && isOverload(previous)) return isNearCapacity(steady, config) ? 'overloaded' : 'keeping-up';
+function judgeClosedLoop({ steadyBins, config, previous, isSameLoad, canWaitForMoreBins }: SteadyEvidence): QueueState | null {
+  const trend = steadyBins.slice(-TREND_BINS);
+  if (isSameLoad && isOverload(previous)) return isNearCapacity(steadyBins, config) ? 'overloaded' : 'keeping-up';
   if (isSameLoad && previous === 'keeping-up')
-    return !isPatient && isSaturated(steady, config, FULLY_SATURATED) ? 'overloaded' : 'keeping-up';
+    return !canWaitForMoreBins && isSaturated(steadyBins, config, FULLY_SATURATED) ? 'overloaded' : 'keeping-up';
   if (isSaturated(trend, config)) return 'overloaded';
-  return isPatient && isSaturated(trend.slice(-2), config) ? null : 'keeping-up';
+  return canWaitForMoreBins && isSaturated(trend.slice(-2), config) ? null : 'keeping-up';
 }
 
 /** Near its capacity, a cluster has a queue that comes and goes. Only the rate of its replies shows whether it keeps up. */
-function judgeOpenLoop({ steady, config, previous, isSameLoad, isSettled, isPatient }: SteadyEvidence): QueueState | null {
-  const trend = steady.slice(-TREND_BINS);
+function judgeOpenLoop({ steadyBins, config, previous, isSameLoad, isSettled, canWaitForMoreBins }: SteadyEvidence): QueueState | null {
+  const trend = steadyBins.slice(-TREND_BINS);
   const total = (figure: 'offered' | 'unsent' | 'done'): number => sumOver(trend, (bin) => bin[figure]);
-  if (total('unsent') > 0) return isPatient && comparePace(trend, config) === 'faster' ? null : 'overloaded';
+  if (total('unsent') > 0) return canWaitForMoreBins && compareReplyRateToOffered(trend, config) === 'faster' ? null : 'overloaded';
   const { waiting } = trend.at(-1)!;
   const isFull = isSaturated(trend, config);
   const hasPace = (pace: 'slower' | 'faster'): boolean =>
-    [trend, steady].some((bins) => isSaturated(bins, config) && comparePace(bins, config) === pace);
+    [trend, steadyBins].some((bins) => isSaturated(bins, config) && compareReplyRateToOffered(bins, config) === pace);
   const hasQueue = isFull && waiting >= MIN_QUEUE;
   const hasKeptUp = isSameLoad && previous === 'keeping-up';
   if (hasQueue && hasPace('slower') && (estimateCapacityRatio(trend, config) < 1 || waiting >= LONG_QUEUE)) return 'overloaded';
   // A small deficit is established only by a long interval.
-  if (isSaturated(steady, config) && estimateCapacityRatio(steady, config) < 1) {
-    const hasLastingQueue = waiting >= 3 * MIN_QUEUE && steady.every((bin) => bin.waiting >= MIN_QUEUE);
-    const isLong = steady.length >= LONG_BINS;
+  if (isSaturated(steadyBins, config) && estimateCapacityRatio(steadyBins, config) < 1) {
+    const hasLastingQueue = waiting >= 3 * MIN_QUEUE && steadyBins.every((bin) => bin.waiting >= MIN_QUEUE);
+    const isLong = steadyBins.length >= LONG_BINS;
     if (isLong && hasQueue && (!hasKeptUp || hasLastingQueue)) return 'overloaded';
     if (!isLong && !isOverload(previous)) return null;
   }
@@ -70,20 +70,21 @@ function judgeOpenLoop({ steady, config, previous, isSameLoad, isSettled, isPati
     if (waiting < trend[0]!.waiting) return 'draining';
     if (previous === 'draining') return null;
   }
-  const hadQueue = isSaturated(steady, config) || (isNearCapacity(steady, config) && steady.some((bin) => bin.waiting >= MIN_QUEUE));
+  const hadQueue =
+    isSaturated(steadyBins, config) || (isNearCapacity(steadyBins, config) && steadyBins.some((bin) => bin.waiting >= MIN_QUEUE));
   if ((isOverload(previous) && hasQueue) || (isSameOverload && hadQueue)) return 'overloaded';
-  return isPatient && (isFull || total('done') < 0.85 * total('offered')) ? null : 'keeping-up';
+  return canWaitForMoreBins && (isFull || total('done') < 0.85 * total('offered')) ? null : 'keeping-up';
 }
 
 /** Returns the state of the load, or null if more bins are needed to decide it. */
 export function findSteadyState(evidence: SteadyEvidence): LoadState | null {
-  const { steady, config, previous, isSameLoad, isPatient } = evidence;
-  if (steady.length < MIN_TREND_BINS || (isPatient && sumOver(steady, (bin) => bin.done) < MIN_REPLIES)) return null;
+  const { steadyBins, config, previous, isSameLoad, canWaitForMoreBins } = evidence;
+  if (steadyBins.length < MIN_TREND_BINS || (canWaitForMoreBins && sumOver(steadyBins, (bin) => bin.done) < MIN_REPLIES)) return null;
   const state = config.load === 'open' ? judgeOpenLoop(evidence) : judgeClosedLoop(evidence);
   if (state !== 'overloaded') return state;
   const hasRetries = (bins: readonly LoadBin[], share: number): boolean =>
     sumOver(bins, (bin) => bin.timeouts) > share * sumOver(bins, (bin) => bin.done);
-  const trend = steady.slice(-TREND_BINS);
+  const trend = steadyBins.slice(-TREND_BINS);
   if (previous !== 'retrying') return hasRetries(trend, 0.25) ? 'retrying' : 'overloaded';
-  return hasRetries(trend, 0.02) || (isSameLoad && hasRetries(steady, 0.02)) ? 'retrying' : 'overloaded';
+  return hasRetries(trend, 0.02) || (isSameLoad && hasRetries(steadyBins, 0.02)) ? 'retrying' : 'overloaded';
 }

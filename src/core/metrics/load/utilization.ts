@@ -58,7 +58,7 @@ const countExpectedCommands = (bins: readonly LoadBin[], { clients, openPerSecon
   (clients * openPerSecond * bins.length * LOAD_BIN_MICROS) / 1_000_000;
 
 /** Compares the replies with the rate of open-loop clients. */
-export function comparePace(bins: readonly LoadBin[], config: WorldConfig): 'slower' | 'same' | 'faster' {
+export function compareReplyRateToOffered(bins: readonly LoadBin[], config: WorldConfig): 'slower' | 'same' | 'faster' {
   const expected = countExpectedCommands(bins, config);
   const surplus = sumOver(bins, (bin) => bin.done) - expected;
   if (Math.abs(surplus) <= SIGNIFICANT_DEVIATIONS * Math.sqrt(expected)) return 'same';

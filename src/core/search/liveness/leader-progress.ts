@@ -67,7 +67,7 @@ function isDisturbance({ happening }: AnyEventRecord): boolean {
 
 export function hasWaitingCommands(world: AnyWorld, { node }: AnySimNode): boolean {
   const reader = nodeStateReaderOf(world);
-  return node.role === 'leader' && reader.queued(node) + reader.open(node) > 0;
+  return node.role === 'leader' && reader.queuedRequestCount(node) + reader.openSlotCount(node) > 0;
 }
 
 /**

@@ -5,7 +5,7 @@ import type { StateMachineDump } from '../../../consensus/state-machine.ts';
 import { diskRowsBetween } from '../../sim/disk.ts';
 import { nodeStateReaderOf, type AnyMessage, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
 import { commandsOf, isSameCommand } from '../step-context.ts';
-import { queuedAt } from '../waits.ts';
+import { listMessagesQueuedAt } from '../waits.ts';
 import type { CommandRecord } from './facts.ts';
 import { contentsOf } from './log-tracker.ts';
 import { entriesInMessage } from './message-entries.ts';
@@ -85,7 +85,7 @@ export class SurvivingCopies {
       if ('snapshot' in message) return this.mayInclude(message.snapshot.state, write);
       return entriesInMessage(message).some(({ entry }) => hasCommand(entry, write.command));
     };
-    const queued = this.running.flatMap(({ id }) => queuedAt(this.world, id));
+    const queued = this.running.flatMap(({ id }) => listMessagesQueuedAt(this.world, id));
     return [...this.world.flights(), ...queued].some(({ message }) => carriesWrite(message));
   }
 

@@ -45,7 +45,7 @@ export class RowCollector {
     const { moment, rows } = this;
     const { world } = moment;
     const wasCrashed = world.nodes.map(({ status }) => status === 'crashed');
-    const flightsBeforeInput = moment.actsNext(journal) ? world.flights() : [];
+    const flightsBeforeInput = moment.isInputNext(journal) ? world.flights() : [];
     const record = moment.step(journal)!;
     const { number: event, happening, worldNotes } = record;
     if (happening.kind === 'input' && FAULT_INPUTS.has(happening.input.kind) && !worldNotes.some(({ kind }) => kind === 'refused')) {

@@ -11,10 +11,10 @@ export function expectWriteDetails({ memory }: StepContext): void {
 
 export function explainAcknowledgment(c: StepContext): Claims {
   const { record, memory, protocol } = c;
-  const proposal = memory.followed.at(-1);
+  const proposal = memory.followedProposals.at(-1);
   if (record.happening.kind !== 'sync' || proposal?.isLearned !== false || commandsOf(proposal.entries).length === 0) return [];
   const round = { node: proposal.leader, ballot: proposal.ballot, slot: proposal.entries[0]!.slot };
-  const [message] = sentMessages(c, (f) => f.to === round.node && protocol.roleIn(round, f.message) === 'reply');
+  const [message] = sentMessages(c, (f) => f.to === round.node && protocol.messageRoleIn(round, f.message) === 'reply');
   if (message === undefined || memory.takeExpected({ kind: 'next-acknowledgment' }) === null) return [];
   memory.expect({ kind: 'follower-learns', slot: round.slot });
   return [claim(c, 'acknowledgment-sent', { message })];

@@ -4,7 +4,15 @@ import { compareBallots, sameBallot, type Ballot } from '../../../consensus/inde
 import type { Claim } from '../../claims/claim.ts';
 import { isQuorum } from '../../claims/parts.ts';
 import { findWait } from '../../view/project-node.ts';
-import { claimOutranked, claimReach, explainConnectivity, findNodeWithQuorum, reaches, reachOf, runningLeaders } from '../connectivity.ts';
+import {
+  claimOutranked,
+  claimReach,
+  explainConnectivity,
+  findNodeWithQuorum,
+  canExchangeMessages,
+  tallyReachableMembers,
+  runningLeaders,
+} from '../connectivity.ts';
 import { claim, deliveredMessages, ballotOf, type Claims, type StepContext } from '../step-context.ts';
 import { explainWait, tallyOpenRound } from '../waits.ts';
 import { findNodeStopCause, lastCauseIn, recentSteps, replay, type Findings, type Inquiry } from './inquiry.ts';
@@ -21,7 +29,7 @@ export function claimWait(c: StepContext, node: NodeId): Claims {
 }
 
 export const claimUnreached = (c: StepContext, node: NodeId, leader: NodeId | undefined): Claims =>
-  leader !== undefined && c.world.node(leader).node.role === 'leader' && !reaches(c.world, leader, node)
+  leader !== undefined && c.world.node(leader).node.role === 'leader' && !canExchangeMessages(c.world, leader, node)
     ? [claim(c, 'waiting', { node, wait: { reason: 'unreached', nodes: [leader] } })]
     : [];
 
@@ -31,7 +39,7 @@ export function explainLeadership(c: StepContext): Claims {
   if (leader === undefined) return [claim(c, 'leaderless', {}), ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : [])];
   const wait = findWait(c.world, c.world.node(leader));
   const holdsBack = wait !== null && /^(change|transfer|batch|queue|entries)/.test(wait.reason);
-  return isQuorum(reachOf(c, leader)) ? (holdsBack ? claimWait(c, leader) : []) : claimReach(c, leader);
+  return isQuorum(tallyReachableMembers(c, leader)) ? (holdsBack ? claimWait(c, leader) : []) : claimReach(c, leader);
 }
 
 export function explainNode(inquiry: Inquiry, node: NodeId): Findings {
@@ -54,7 +62,7 @@ export function explainNode(inquiry: Inquiry, node: NodeId): Findings {
   // A follower's problem is that its leader is gone or does not reach it. That of any other node is that it reaches no quorum.
   const isFollowing = role === 'follower' && leader !== 0 && leader !== node;
   const isLeaderUp = isFollowing && c.world.node(leader).status === 'up';
-  const isCutOff = !isFollowing && !wait.some((w) => w.kind === 'missing') && !isQuorum(reachOf(c, node));
+  const isCutOff = !isFollowing && !wait.some((w) => w.kind === 'missing') && !isQuorum(tallyReachableMembers(c, node));
   const obstacle =
     isFollowing && !isLeaderUp
       ? claimWait(c, leader)

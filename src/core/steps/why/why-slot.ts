@@ -3,7 +3,14 @@ import type { NodeId, Slot } from '../../../base/index.ts';
 import { formatBallot, sameBallot, sameEntry } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { isQuorum, type Round } from '../../claims/parts.ts';
-import { hasOnlyDisk, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage, type NodeEvent } from '../../sim/index.ts';
+import {
+  hasLostVolatileState,
+  isUnsafeConfig,
+  nodeStateReaderOf,
+  syncedVotes,
+  type AnyInFlightMessage,
+  type NodeEvent,
+} from '../../sim/index.ts';
 import { frameBuilderOf } from '../../view/protocol-view.ts';
 import { runningLeaders } from '../connectivity.ts';
 import { explainUnknownChoices, sentRequests } from '../proposal-steps.ts';
@@ -84,7 +91,7 @@ function claimCell(c: StepContext, node: NodeId, slot: Slot): Claim {
   if (state === 'empty' || state === 'gap' || state === 'folded')
     return claim(c, 'no-entry', { node, slot, isTruncated: state === 'folded' });
   // Rule code may not have restored a vote that the disk has.
-  const votes = hasOnlyDisk(n) || (c.world.config.rules && state === 'voted') ? syncedVotes(n.disk, slot, reader) : [];
+  const votes = hasLostVolatileState(n) || (c.world.config.rules && state === 'voted') ? syncedVotes(n.disk, slot, reader) : [];
   const vote = votes.findLast((v) => formatBallot(v.ballot) === ballot?.text) ?? reader.vote(n.node, slot);
   if (state === 'written' || state === 'voted') {
     const stored = { slot, ballot: vote!.ballot, entry: vote!.entry };
@@ -109,7 +116,7 @@ function claimOutcome(c: StepContext, cells: Claims, slot: Slot): Claim {
   const entry = c.checks.chosen(slot)?.entry ?? null;
   const knows = (cell: Claim, commitIndex: Slot): boolean =>
     cell.kind === 'known' ? cell.isChosen : commitIndex >= slot || (cell.kind === 'no-entry' && cell.isTruncated);
-  const knownBy = c.world.nodes.filter((n, i) => !hasOnlyDisk(n) && knows(cells[i]!, n.node.commitIndex)).map((n) => n.id);
+  const knownBy = c.world.nodes.filter((n, i) => !hasLostVolatileState(n) && knows(cells[i]!, n.node.commitIndex)).map((n) => n.id);
   return claim(c, 'outcome', { slot, entry, knownBy });
 }
 
@@ -186,7 +193,7 @@ function addStepClaims({ steps }: Inquiry, cause: Cause, slot: Slot): Cause {
 /** Whether the message asks another node, `node`, to store an entry in the slot. */
 function carriesSlot({ protocol }: StepContext, flight: AnyInFlightMessage, slot: Slot, node: NodeId | null): boolean {
   const round = flight.to === node && flight.from !== node ? protocol.roundOf(flight) : null;
-  return round !== null && protocol.roleIn({ ...round, slot }, flight.message) === 'request';
+  return round !== null && protocol.messageRoleIn({ ...round, slot }, flight.message) === 'request';
 }
 
 function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, node: NodeId | null): Claims[] {

@@ -36,7 +36,7 @@ export interface BoardScene {
   /** Set if the user can ask "Why?". The board then says so. */
   readonly canAsk?: boolean;
   /** The first column of the log if the user has scrolled it, or `end` to follow the log's end. By default, the step decides. */
-  readonly logFirst?: Slot | 'end' | undefined;
+  readonly firstLogSlot?: Slot | 'end' | undefined;
   /** Omits ballots from nodes, messages and cells, for beginners. */
   readonly hidesBallots?: boolean;
   /** Set by `withoutAnswers`. A question is open, so the description is as brief as the drawing. */
@@ -46,12 +46,12 @@ export interface BoardScene {
   /** A printed figure has only the messages that matter, each in the middle of its way. */
   readonly isPrinted?: boolean;
   /** Set if dots could not move smoothly, or the user prefers reduced motion. The zoomed-out board then shows rates instead of streams. */
-  readonly isStill?: boolean;
+  readonly showsRatesOnly?: boolean;
   /** During a motion, the message that the user has delivered, and the share of its remaining way that it has covered. */
   readonly delivery?: { readonly flight: number; readonly share: number };
   /** Virtual time, which positions the messages in flight. */
-  readonly t: Micros;
-  /** Positions the dots of the zoomed-out board instead of `t`. During playback, it can be slightly ahead. */
+  readonly timeMicros: Micros;
+  /** Positions the dots of the zoomed-out board instead of `timeMicros`. During playback, it can be slightly ahead. */
   readonly streamTime?: Micros | undefined;
   /** How far the step's new messages and proposals have come into view, from 0 to 1. */
   readonly progress: number;
@@ -62,9 +62,9 @@ export interface BoardArea {
   readonly width: number;
   readonly height: number;
   /** The preferred size of small text. A crowded board uses less. */
-  readonly text: number;
+  readonly fontSize: number;
   /** The smallest size of text, for print and the projector. */
-  readonly minText?: number;
+  readonly minFontSize?: number;
 }
 
 /** A message of engine 3 has only a finished label. */

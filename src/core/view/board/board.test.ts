@@ -16,8 +16,8 @@ import { buildBoardFrame } from '../../steps/project-board.ts';
 import { withoutAnswers } from './without-answers.ts';
 import { describeBoardView, drawBoardView } from './draw-view.ts';
 
-const LAPTOP = { width: 1318, height: 360, text: 14 };
-const PHONE = { width: 364, height: 340, text: 14 };
+const LAPTOP = { width: 1318, height: 360, fontSize: 14 };
+const PHONE = { width: 364, height: 340, fontSize: 14 };
 
 function sceneAt({ source, index }: SteppedRun, step: Step, view: BoardView = 'both'): BoardScene {
   const moment = source.momentAt(step.event);
@@ -26,7 +26,7 @@ function sceneAt({ source, index }: SteppedRun, step: Step, view: BoardView = 'b
     ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { violation: moment.violation }),
     board,
   };
-  return { frame, step: board.step, t: frame.at, progress: 1, colors: THEME_COLORS.light };
+  return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
 }
 
 const textsOf = (shapes: readonly ImageShape[]): string[] =>
@@ -96,7 +96,7 @@ describe('the board', () => {
     );
   });
 
-  it.each([LAPTOP, { width: 1242, height: 560, text: 18.4 }])(
+  it.each([LAPTOP, { width: 1242, height: 560, fontSize: 18.4 }])(
     'keeps six columns still through a failover at a width of $width',
     { tags: ['slow'] },
     (area) => {
@@ -152,7 +152,8 @@ describe('the details of the cluster', () => {
       run,
       steps.findLast((step) => step.kind === kind)!,
     );
-  const drawnTexts = (scene: BoardScene): string[] => textsOf(drawBoard(scene, 'cluster', { width: 575, height: 340, text: 14 }).shapes);
+  const drawnTexts = (scene: BoardScene): string[] =>
+    textsOf(drawBoard(scene, 'cluster', { width: 575, height: 340, fontSize: 14 }).shapes);
 
   it.each([
     ['vote', ['Accepted waits for fsync', 'promised 1.n1'], 'Not synced: x=1.'],
@@ -180,7 +181,7 @@ describe('the details of the cluster', () => {
   });
 
   it('keeps the ballot’s number if there is no room for its name', () => {
-    const size = { width: 300, height: 340, text: 16 };
+    const size = { width: 300, height: 340, fontSize: 16 };
     const draw = () => textsOf(drawBoard(withoutAnswers(sceneOf('elected')), 'cluster', size).shapes);
     const texts = withNotation(COURSE_NOTATION, draw);
     expect(texts.filter((text) => /^pro.*…$/.test(text))).toEqual([]);

@@ -18,11 +18,11 @@ export interface ClusterLayout {
   readonly width: number;
   readonly height: number;
   /** The unit of all sizes. */
-  readonly text: number;
+  readonly fontSize: number;
   /** The size of labels and notes. */
-  readonly smallText: number;
+  readonly smallFontSize: number;
   /** Text that does not fit shrinks to this size, and is then truncated. */
-  readonly minText: number;
+  readonly minFontSize: number;
   /** Whether the area is small, as on a phone. Labels then have fewer words. */
   readonly isCompact: boolean;
   /** The center of the ring. */
@@ -34,11 +34,11 @@ export interface ClusterLayout {
   /** All clients share one box in the top left corner. */
   readonly clients: CenteredBox;
   /** Set if the nodes form two columns instead of a ring. Every token stays in this box between them. */
-  readonly channel?: CenteredBox;
+  readonly messageArea?: CenteredBox;
 }
 
 /** The clients' box in a cluster without clients. It lies outside every area. */
-export const NO_CLIENTS: CenteredBox = { x: -1000, y: -1000, w: 0, h: 0 };
+export const OFFSCREEN_CLIENTS_BOX: CenteredBox = { x: -1000, y: -1000, w: 0, h: 0 };
 
 /** Sizes in multiples of the text size. */
 export const NOTE_HEIGHT = 1.5;
@@ -66,7 +66,7 @@ const MAX_RECENT_LAYOUTS = 8;
  * `extraClientRows`, as far as the nodes leave room.
  */
 export function layOutCluster(area: BoardArea, nodeCount: number, extraClientRows = 0): ClusterLayout {
-  const key = [area.width, area.height, area.text, area.minText, nodeCount, extraClientRows].join();
+  const key = [area.width, area.height, area.fontSize, area.minFontSize, nodeCount, extraClientRows].join();
   if (!recentLayouts.has(key)) {
     if (recentLayouts.size >= MAX_RECENT_LAYOUTS) recentLayouts.clear();
     recentLayouts.set(key, growClients(computeLayout(area, nodeCount), extraClientRows));
@@ -75,46 +75,58 @@ export function layOutCluster(area: BoardArea, nodeCount: number, extraClientRow
 }
 
 function growClients(layout: ClusterLayout, rows: number): ClusterLayout {
-  const { text, radius, nodes, height } = layout;
-  const h = layout.clients.h + text * CLIENT_ROW_HEIGHT;
+  const { fontSize, radius, nodes, height } = layout;
+  const h = layout.clients.h + fontSize * CLIENT_ROW_HEIGHT;
   const clients = { ...layout.clients, y: h / 2, h };
-  const fits = h <= height / 2 && [...nodes.values()].every((node) => distanceToBox(node, clients) >= radius + text);
+  const fits = h <= height / 2 && [...nodes.values()].every((node) => distanceToBox(node, clients) >= radius + fontSize);
   return rows > 0 && fits ? growClients({ ...layout, clients }, rows - 1) : layout;
 }
 
 function computeLayout(area: BoardArea, count: number): ClusterLayout {
   const { width, height } = area;
   const textFor = (size: Pick<BoardArea, 'width' | 'height'>): number => Math.min(width / size.width, height / size.height);
-  const preferred = Math.max(area.text, Math.min(area.text * MAX_TEXT_GROWTH, textFor(ROOMY_AREA)));
-  const text = Math.max(area.minText ?? 0, Math.min(preferred, textFor(MIN_AREA)));
-  const minText = area.minText ?? text * 0.82;
-  const isCompact = textFor(MIN_FULL_AREA) < text;
-  const lines = height / text;
+  const preferred = Math.max(area.fontSize, Math.min(area.fontSize * MAX_TEXT_GROWTH, textFor(ROOMY_AREA)));
+  const fontSize = Math.max(area.minFontSize ?? 0, Math.min(preferred, textFor(MIN_AREA)));
+  const minFontSize = area.minFontSize ?? fontSize * 0.82;
+  const isCompact = textFor(MIN_FULL_AREA) < fontSize;
+  const lines = height / fontSize;
   const hasFreeCorner = count <= 5 && lines >= MIN_TALL_HEIGHT;
   const size = CLIENTS_SIZE[!isCompact ? 'full' : hasFreeCorner ? 'narrow' : 'compact'];
-  const h = Math.max(size.h * text, isCompact ? 0 : Math.min(MAX_CLIENTS_HEIGHT * text, CLIENT_BUTTONS_PIXELS));
-  const clients = { x: (size.w * text) / 2, y: h / 2, w: size.w * text, h };
-  const radius = Math.min(text * 3, Math.min(width * 0.75, height * (isCompact ? 1.2 : 1)) / (7 + Math.max(3, count)));
+  const h = Math.max(size.h * fontSize, isCompact ? 0 : Math.min(MAX_CLIENTS_HEIGHT * fontSize, CLIENT_BUTTONS_PIXELS));
+  const clients = { x: (size.w * fontSize) / 2, y: h / 2, w: size.w * fontSize, h };
+  const radius = Math.min(fontSize * 3, Math.min(width * 0.75, height * (isCompact ? 1.2 : 1)) / (7 + Math.max(3, count)));
 
   // The margins hold the notes. In a low area, the notes move beside their nodes.
-  const top = radius + text * (lines >= MIN_FULL_AREA.height ? NOTE_HEIGHT + 0.3 : 0.4);
-  const bottom = radius + text * (0.4 + NOTE_HEIGHT * (lines >= MIN_TALL_HEIGHT ? 2 : lines >= MIN_FULL_AREA.height || count <= 4 ? 1 : 0));
+  const top = radius + fontSize * (lines >= MIN_FULL_AREA.height ? NOTE_HEIGHT + 0.3 : 0.4);
+  const bottom =
+    radius + fontSize * (0.4 + NOTE_HEIGHT * (lines >= MIN_TALL_HEIGHT ? 2 : lines >= MIN_FULL_AREA.height || count <= 4 ? 1 : 0));
   const ringHeight = Math.max(1, Math.min(height - top - bottom, width * 0.8));
-  const side = Math.max(radius + text * (isCompact ? 0.8 : count > 5 ? 2.8 : 1.6), (width - ringHeight * MAX_RING_ASPECT) / 2);
+  const side = Math.max(radius + fontSize * (isCompact ? 0.8 : count > 5 ? 2.8 : 1.6), (width - ringHeight * MAX_RING_ASPECT) / 2);
   const ringTop = top + (height - top - bottom - ringHeight) / 2;
-  const shares = listRingShares(count);
+  const shares = listNormalizedRingPositions(count);
   const placeFrom = (left: number): CenteredBox[] =>
     shares.map(({ x, y }) => ({ x: left + x * (width - side - left), y: ringTop + y * ringHeight, w: 2 * radius, h: 2 * radius }));
   let left = side;
-  while (left < width / 2 && placeFrom(left).some((node) => overlapArea(padBox(node, text * 0.3), clients) > 0)) left += width / 100;
+  while (left < width / 2 && placeFrom(left).some((node) => overlapArea(padBox(node, fontSize * 0.3), clients) > 0)) left += width / 100;
   const boxes = placeFrom(left);
   const center = meanPoint(boxes);
   const nodes = new Map(boxes.map((box, i) => [i + 1, box]));
-  return { width, height, text, smallText: Math.max(minText, text * 0.94), minText, isCompact, center, radius, nodes, clients };
+  return {
+    width,
+    height,
+    fontSize,
+    smallFontSize: Math.max(minFontSize, fontSize * 0.94),
+    minFontSize,
+    isCompact,
+    center,
+    radius,
+    nodes,
+    clients,
+  };
 }
 
 /** Returns the corners of a regular polygon, clockwise from the top, and scaled to run from 0 to 1. Two nodes are side by side. */
-export function listRingShares(count: number): Point[] {
+export function listNormalizedRingPositions(count: number): Point[] {
   if (count <= 2) return (count === 1 ? [0.6] : [0, 1]).map((x) => ({ x, y: 0.7 }));
   const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count);
   const normalize = (values: readonly number[]): number[] =>
@@ -134,8 +146,8 @@ export const distanceBetween = (a: Point, b: Point): number => vectorLength(b.x 
 const containsBox = (outer: CenteredBox, inner: CenteredBox): boolean =>
   2 * Math.abs(outer.x - inner.x) <= outer.w - inner.w && 2 * Math.abs(outer.y - inner.y) <= outer.h - inner.h;
 
-export function coversNodeOrClients({ nodes, radius, clients, channel }: ClusterLayout, box: CenteredBox, gap = 0): boolean {
-  if (channel !== undefined) return !containsBox(channel, box);
+export function coversNodeOrClients({ nodes, radius, clients, messageArea }: ClusterLayout, box: CenteredBox, gap = 0): boolean {
+  if (messageArea !== undefined) return !containsBox(messageArea, box);
   for (const node of nodes.values()) {
     if (distanceToBox(node, box) < radius + gap) return true;
     if (node.w > node.h && overlapArea({ ...node, h: radius }, box) > 0) return true;
@@ -156,7 +168,7 @@ export function findFreeBox(
   isAllowed: (box: CenteredBox) => boolean = () => true,
 ): CenteredBox | null {
   const { w, h } = wanted;
-  const [pitch, gap] = [layout.text * 0.6, layout.text * 0.3];
+  const [pitch, gap] = [layout.fontSize * 0.6, layout.fontSize * 0.3];
   let best: CenteredBox | null = null;
   let bestDistance = Infinity;
   for (let y = h / 2; y <= layout.height - h / 2; y += pitch)
@@ -180,7 +192,7 @@ export const boxShape = ({ x, y, w, h }: CenteredBox, radius: number, style: Sha
 
 /** Draws text whose middle is at the height of `box`. It shrinks, and is then truncated, until it fits the box's width. */
 export function fittedText(
-  { minText }: Pick<ClusterLayout, 'minText'>,
+  { minFontSize }: Pick<ClusterLayout, 'minFontSize'>,
   { x, y, w }: Omit<CenteredBox, 'h'>,
   content: string,
   preferred: number,
@@ -188,7 +200,7 @@ export function fittedText(
   { weight = 500, anchor = 'middle' }: Pick<TextShape, 'weight' | 'anchor'> = {},
 ): TextShape {
   const room = weight >= 600 ? w / BOLD_WIDTH_FACTOR : w;
-  const size = Math.max(minText, Math.min(preferred, room / (estimateTextWidth(content, 1) + 0.01)));
+  const size = Math.max(minFontSize, Math.min(preferred, room / (estimateTextWidth(content, 1) + 0.01)));
   const anchorX = x + (ANCHOR_SHARES[anchor] - 0.5) * w;
   return textShape(anchorX, y + size * 0.35, truncateToWidth(content, size, room), size, fill, { weight, anchor });
 }

@@ -15,25 +15,25 @@ import type { MessageToken } from './message-tokens.ts';
 import { DOT_SIZE, HEARTBEAT_SIZE, trackThrough } from './message-track.ts';
 import type { NodeNote } from './node-notes.ts';
 
-export type Mark = readonly [sample: readonly ImageShape[], meaning: string];
+export type LegendEntry = readonly [sample: readonly ImageShape[], meaning: string];
 
 /** Only its color is drawn. */
 const SAMPLE_BALLOT = { round: 1, node: 1, text: '' };
 
 /** Returns a layout with two invisible nodes, at the left and the right edge. */
-export function layOutLegendSample({ width, height, text }: BoardArea): ClusterLayout {
+export function layOutLegendSample({ width, height, fontSize }: BoardArea): ClusterLayout {
   const nodes = new Map([0, width].map((x, i) => [i + 1, { x, y: height / 2, w: 0, h: 0 }]));
-  const sizes = { width, height, text, smallText: text * 0.9, minText: text * 0.7, isCompact: true, radius: 0 };
+  const sizes = { width, height, fontSize, smallFontSize: fontSize * 0.9, minFontSize: fontSize * 0.7, isCompact: true, radius: 0 };
   return { ...sizes, center: { x: width / 2, y: height / 2 }, nodes, clients: { x: 0, y: 0, w: 0, h: 0 } };
 }
 
 /** The scene's frame has two running followers. */
-export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
+export function listNodeLegendEntries(scene: BoardScene, area: BoardArea): LegendEntry[] {
   const { frame, colors: c } = scene;
   const terms = termsOf(frame.config);
   const layout = layOutLegendSample(area);
-  const box = { ...layout.center, w: area.width * 0.8, h: area.text * 1.5 };
-  const single = { ...layout, text: area.text * 0.8, radius: area.height / 2, nodes: new Map([[1, box]]) };
+  const box = { ...layout.center, w: area.width * 0.8, h: area.fontSize * 1.5 };
+  const single = { ...layout, fontSize: area.fontSize * 0.8, radius: area.height / 2, nodes: new Map([[1, box]]) };
   const node = (changes: Partial<NodeViewModel>): ImageShape[] => [
     drawNode(scene, single, { ...frame.nodes[0]!, membership: 'member', ballot: SAMPLE_BALLOT, timeout: null, ...changes }),
   ];
@@ -78,22 +78,22 @@ export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
   ];
 }
 
-export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
+export function listMessageLegendEntries(scene: BoardScene, area: BoardArea): LegendEntry[] {
   const layout = layOutLegendSample(area);
   const route = { id: 1, from: 1, to: 2, sentAt: 0, arrivesAt: 1, duplicate: false };
   const content = { type: '', label: '', command: '', slot: 0, fields: [], ballot: SAMPLE_BALLOT };
   const request: MessageViewModel = { ...route, ...content, shape: 'phase2', answer: false };
   const track = trackThrough(layout.nodes.get(1)!, layout.center, layout.nodes.get(2)!);
   const token = (flight: MessageViewModel, changes: Partial<MessageToken> = {}): ImageShape[] => {
-    const size = area.text * (flight.shape === 'heartbeat' ? HEARTBEAT_SIZE : DOT_SIZE);
+    const size = area.fontSize * (flight.shape === 'heartbeat' ? HEARTBEAT_SIZE : DOT_SIZE);
     const place = { track, box: { ...layout.center, w: size, h: size }, progress: 0, opacity: 1 };
     const sample = { ...place, message: toStepMessage(flight), flight, isSubject: false, label: null, members: [], ...changes };
     const { lines, tokens } = drawMessages(scene, layout, [sample]);
     return [...lines, ...tokens];
   };
   const withFrame = (changes: Partial<Frame>): BoardScene => ({ ...scene, frame: { ...scene.frame, ...changes } });
-  const heartbeat: Mark = [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'];
-  const shared = { lines: ['×2'], memberLines: [0, 0], style: 'name', w: area.text * 2.2, h: area.text * 1.5 } as const;
+  const heartbeat: LegendEntry = [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'];
+  const shared = { lines: ['×2'], memberLines: [0, 0], style: 'name', w: area.fontSize * 2.2, h: area.fontSize * 1.5 } as const;
   const counts = drawCounts(withFrame({ flights: [request, request, request] }), layout);
   return [
     [token(request), 'A request, with a dashed line ahead of it. In a crowd, it has only its name or is a dot.'],
@@ -114,7 +114,7 @@ export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
       'A link that is cut in one direction. Without the arrowhead, both directions are cut, as in a partition.',
     ],
     [
-      [makeGroupShape(0, -area.text / 2, [...counts.lines, ...counts.tokens])],
+      [makeGroupShape(0, -area.fontSize / 2, [...counts.lines, ...counts.tokens])],
       'The number of messages on a link, if they are too fast or too many to follow',
     ],
   ];

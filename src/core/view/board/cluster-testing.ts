@@ -16,7 +16,7 @@ export function sceneAtPosition(
   const moment = source.momentAt(position.event);
   const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex: position.index });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
-  return { frame, step: board.step, t: frame.at, progress: 1, colors: THEME_COLORS.light };
+  return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
 }
 
 /** Returns the scene of each step of a scenario's script. */
@@ -47,12 +47,12 @@ run 500ms`);
 
 /** The board's area on each screen. */
 export const SCREENS: Readonly<Record<string, BoardArea>> = {
-  '1366×650': { width: 1330, height: 380, text: 14 },
-  '1366×650, beside a lesson': { width: 940, height: 380, text: 14 },
-  '1920×1080': { width: 1872, height: 720, text: 18 },
-  '390×664': { width: 374, height: 380, text: 14 },
-  'a slide': { width: 1242, height: 515, text: 18.4, minText: 16 },
-  'a 1280×720 projector': { width: 1232, height: 470, text: 21, minText: 18 },
+  '1366×650': { width: 1330, height: 380, fontSize: 14 },
+  '1366×650, beside a lesson': { width: 940, height: 380, fontSize: 14 },
+  '1920×1080': { width: 1872, height: 720, fontSize: 18 },
+  '390×664': { width: 374, height: 380, fontSize: 14 },
+  'a slide': { width: 1242, height: 515, fontSize: 18.4, minFontSize: 16 },
+  'a 1280×720 projector': { width: 1232, height: 470, fontSize: 21, minFontSize: 18 },
 };
 
 export type DrawnText = CenteredBox & { readonly text: string; readonly size: number };

@@ -24,14 +24,19 @@ const CLUSTER_SHARE = { beside: 0.44, above: 0.5, aboveManyRows: 0.46 } as const
 
 /** Returns the areas of the cluster and of the log, with the log's top left corner. */
 export function splitBoard(area: BoardArea, nodeCount: number): Readonly<Record<'cluster' | 'log', BoardArea>> & Point {
-  const { width, height, text } = area;
+  const { width, height, fontSize } = area;
   if (width < height * 1.55) {
     const split = height * (nodeCount > 5 ? CLUSTER_SHARE.aboveManyRows : CLUSTER_SHARE.above);
-    const y = split + text * 0.2;
-    return { cluster: { ...area, height: split - text * 0.3 }, log: { ...area, height: height - split - text * 0.2 }, x: 0, y };
+    const y = split + fontSize * 0.2;
+    return { cluster: { ...area, height: split - fontSize * 0.3 }, log: { ...area, height: height - split - fontSize * 0.2 }, x: 0, y };
   }
   const split = width * CLUSTER_SHARE.beside;
-  return { cluster: { ...area, width: split - text * 0.7 }, log: { ...area, width: width - split - text }, x: split + text, y: 0 };
+  return {
+    cluster: { ...area, width: split - fontSize * 0.7 },
+    log: { ...area, width: width - split - fontSize },
+    x: split + fontSize,
+    y: 0,
+  };
 }
 
 /** Draws both parts, unless `view` names one of them. `drawBoardView` also draws the diagram and the zoomed-out board. */

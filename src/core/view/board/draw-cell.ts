@@ -11,8 +11,8 @@ export interface CellBox {
   readonly w: number;
   readonly h: number;
   /** The size of a value, and the smallest size to which any text shrinks. */
-  readonly text: number;
-  readonly minText: number;
+  readonly fontSize: number;
+  readonly minFontSize: number;
   readonly colors: ThemeColors;
 }
 
@@ -29,41 +29,43 @@ const WORD_SPACE = 0.25;
 /** The ballot needs a contrast of 4.5:1 on this tint of its own color. */
 const SYNCED_TINT = 0.13;
 
-export const hasTwoLines = ({ h, minText }: Pick<CellBox, 'h' | 'minText'>): boolean => h >= minText * 2.4;
-export const detailSize = ({ text, minText }: Pick<CellBox, 'text' | 'minText'>): number => Math.max(minText, text * 0.8);
-export const cornerRadius = ({ text, h }: CellBox): number => Math.min(text * 0.45, h * 0.28);
+export const hasTwoLines = ({ h, minFontSize }: Pick<CellBox, 'h' | 'minFontSize'>): boolean => h >= minFontSize * 2.4;
+export const detailSize = ({ fontSize, minFontSize }: Pick<CellBox, 'fontSize' | 'minFontSize'>): number =>
+  Math.max(minFontSize, fontSize * 0.8);
+export const cornerRadius = ({ fontSize, h }: CellBox): number => Math.min(fontSize * 0.45, h * 0.28);
 
-export const fitsBox = ({ w, minText }: CellBox, content: string): boolean => estimateTextWidth(content, minText) <= w - minText * PADDING;
+export const fitsBox = ({ w, minFontSize }: CellBox, content: string): boolean =>
+  estimateTextWidth(content, minFontSize) <= w - minFontSize * PADDING;
 
 const boldWidth = (content: string, size: number): number => estimateTextWidth(content, size) * BOLD_WIDTH_FACTOR;
 const drawBox = (box: CellBox, style: ShapeStyle): ImageShape => rectShape(0, 0, box.w, box.h, cornerRadius(box), style);
 
-const outlineStyle = ({ text, colors }: CellBox, stroke: string, isDashed: boolean): ShapeStyle => ({
+const outlineStyle = ({ fontSize, colors }: CellBox, stroke: string, isDashed: boolean): ShapeStyle => ({
   fill: colors.surface,
   stroke,
-  width: text * 0.115,
-  ...(isDashed && { dash: [text * 0.32, text * 0.22] }),
+  width: fontSize * 0.115,
+  ...(isDashed && { dash: [fontSize * 0.32, fontSize * 0.22] }),
 });
 
 /** Draws a line of text whose middle is at height `y`. It shrinks to fit the box, and is truncated only as a last resort. */
 export function drawLabel(box: CellBox, y: number, size: number, label: Label, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
   const { wordings, color, isBold = false } = label;
-  const room = (box.w - box.minText * PADDING) / (isBold ? BOLD_WIDTH_FACTOR : 1);
+  const room = (box.w - box.minFontSize * PADDING) / (isBold ? BOLD_WIDTH_FACTOR : 1);
   const content =
-    wordings.find((wording) => estimateTextWidth(wording, box.minText) <= room + 0.01) ??
-    truncateToWidth(wordings.at(-1) ?? '', box.minText, room);
+    wordings.find((wording) => estimateTextWidth(wording, box.minFontSize) <= room + 0.01) ??
+    truncateToWidth(wordings.at(-1) ?? '', box.minFontSize, room);
   if (content === '') return [];
-  const fitted = Math.max(box.minText, Math.min(size, room / estimateTextWidth(content, 1)));
+  const fitted = Math.max(box.minFontSize, Math.min(size, room / estimateTextWidth(content, 1)));
   return [textShape(anchor === 'start' ? 0 : box.w / 2, y + fitted * 0.36, content, fitted, color, { weight: isBold ? 700 : 500, anchor })];
 }
 
 /** Draws `main` above `detail`, or only `main` if the box has room for one line. */
 export function drawLabels(box: CellBox, main: Label, detail: Label | null, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
-  const { h, text } = box;
-  if (detail === null || !hasTwoLines(box)) return drawLabel(box, h / 2, text, main, anchor);
-  const offset = Math.min(h * 0.21, text * 0.6);
+  const { h, fontSize } = box;
+  if (detail === null || !hasTwoLines(box)) return drawLabel(box, h / 2, fontSize, main, anchor);
+  const offset = Math.min(h * 0.21, fontSize * 0.6);
   return [
-    ...drawLabel(box, h / 2 - offset * 0.95, Math.min(text, h * 0.44), main, anchor),
+    ...drawLabel(box, h / 2 - offset * 0.95, Math.min(fontSize, h * 0.44), main, anchor),
     ...drawLabel(box, h / 2 + offset * 1.05, Math.min(detailSize(box), h * 0.36), detail, anchor),
   ];
 }
@@ -72,10 +74,10 @@ const inlineWidth = (value: string, ballot: string, size: number): number =>
   boldWidth(value, size) + estimateTextWidth(ballot, size) + size * (PADDING + WORD_SPACE);
 
 /** Returns the width that a cell needs to show a value and its ballot uncut. */
-export function minCellWidth(box: Pick<CellBox, 'h' | 'minText'>, value: string, ballot: string): number {
-  const { minText } = box;
-  if (!hasTwoLines(box)) return inlineWidth(value, ballot, minText);
-  return Math.max(boldWidth(value, minText), estimateTextWidth(ballot, minText)) + minText * PADDING;
+export function minCellWidth(box: Pick<CellBox, 'h' | 'minFontSize'>, value: string, ballot: string): number {
+  const { minFontSize } = box;
+  if (!hasTwoLines(box)) return inlineWidth(value, ballot, minFontSize);
+  return Math.max(boldWidth(value, minFontSize), estimateTextWidth(ballot, minFontSize)) + minFontSize * PADDING;
 }
 
 const isMembershipEntry = (cell: LogCellViewModel): boolean => cell.text.startsWith('{');
@@ -83,17 +85,17 @@ const isMembershipEntry = (cell: LogCellViewModel): boolean => cell.text.startsW
 export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntry(cell) ? 'members' : nameCellContent(cell));
 
 function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string, ink: string, ballotInk: string): ImageShape[] {
-  const { w, h, minText } = box;
+  const { w, h, minFontSize } = box;
   // Short values in narrow cells all get the same size.
-  const text = Math.min(box.text, w / 3.9);
+  const fontSize = Math.min(box.fontSize, w / 3.9);
   const counts = cell.batchSize === undefined ? [] : [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
   const main = { wordings: [cellValueOf(cell), ...(isMembershipEntry(cell) ? ['nodes'] : counts)], color: ink, isBold: true };
   if (ballot === '' || hasTwoLines(box))
-    return drawLabels({ ...box, text }, main, ballot === '' ? null : { wordings: [ballot], color: ballotInk });
-  const ballotWidth = estimateTextWidth(ballot, minText) + minText * WORD_SPACE;
+    return drawLabels({ ...box, fontSize }, main, ballot === '' ? null : { wordings: [ballot], color: ballotInk });
+  const ballotWidth = estimateTextWidth(ballot, minFontSize) + minFontSize * WORD_SPACE;
   return [
-    ...drawLabel({ ...box, w: w - ballotWidth }, h / 2, Math.min(text, h * 0.72), main),
-    textShape(w - minText * 0.35, h / 2 + minText * 0.38, ballot, minText, ballotInk, { weight: 500, anchor: 'end' }),
+    ...drawLabel({ ...box, w: w - ballotWidth }, h / 2, Math.min(fontSize, h * 0.72), main),
+    textShape(w - minFontSize * 0.35, h / 2 + minFontSize * 0.38, ballot, minFontSize, ballotInk, { weight: 500, anchor: 'end' }),
   ];
 }
 
@@ -116,10 +118,10 @@ export function drawCell(box: CellBox, cell: DiskCell, options: CellOptions = {}
 
 /** Marks a slot in which an entry is missing. */
 export function drawPlaceholder(box: CellBox, wordings: readonly string[]): ImageShape[] {
-  const { text, colors: c } = box;
+  const { fontSize, colors: c } = box;
   return [
-    drawBox(box, { fill: c.surface, stroke: c.warn, width: text * 0.09, dash: [text * 0.1, text * 0.22] }),
-    ...drawLabel(box, box.h / 2, text * 0.88, { wordings, color: c.warn }),
+    drawBox(box, { fill: c.surface, stroke: c.warn, width: fontSize * 0.09, dash: [fontSize * 0.1, fontSize * 0.22] }),
+    ...drawLabel(box, box.h / 2, fontSize * 0.88, { wordings, color: c.warn }),
   ];
 }
 
@@ -143,15 +145,15 @@ export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean): 
 
 /** The box depends only on the disk. What the node knows is a separate mark on its corner. */
 function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot, hidesKnowledge, isFaded }: CellOptions): ImageShape[] {
-  const { w, h, text, colors: c } = box;
+  const { w, h, fontSize, colors: c } = box;
   const isUnsynced = cell.isUnsynced === true || cell.state === 'written';
   // A value that the node has learned from another node is not a vote, so it has no ballot.
   const origin = cell.ballot?.text ?? (hasTwoLines(box) && fitsBox(box, 'learned') ? 'learned' : '');
   const color = isFaded ? c.ink3 : ballotColor(c, cell.ballot);
-  const radius = Math.min(text * 0.5, Math.max(h * 0.2, box.minText * 0.4));
+  const radius = Math.min(fontSize * 0.5, Math.max(h * 0.2, box.minFontSize * 0.4));
   return [
     isFaded
-      ? drawBox(box, { ...outlineStyle(box, c.lineStrong, isUnsynced), fill: c.cell, width: text * 0.05 })
+      ? drawBox(box, { ...outlineStyle(box, c.lineStrong, isUnsynced), fill: c.cell, width: fontSize * 0.05 })
       : drawEntryBox(box, color, isUnsynced),
     ...drawValueAndBallot(box, cell, hidesBallot ? '' : origin, isFaded ? color : c.ink, color),
     ...(isKnownChosen(cell) && !hidesKnowledge ? [drawCheckMark(c, w - radius * 0.25, radius * 0.15, radius)] : []),
@@ -174,24 +176,24 @@ const MIN_STACKED_HEIGHT = 3;
 
 /** Draws an unsynced record above the synced entry that it replaces. In a small cell, one covers all but the edge of the other. */
 function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewModel, options: CellOptions): ImageShape[] {
-  const { w, h, text, minText, colors: c } = box;
+  const { w, h, fontSize, minFontSize, colors: c } = box;
   // A checkpoint loses nothing, so only an entry that is deleted outright is struck through.
   if (cell.state === 'folded') return drawEntry(box, replaced, options);
   if (cell.text === '') {
     const strike = lineShape(w * 0.08, h * 0.85, w * 0.92, h * 0.15, {
       stroke: c.bad,
-      width: text * 0.1,
-      dash: [text * 0.32, text * 0.22],
+      width: fontSize * 0.1,
+      dash: [fontSize * 0.32, fontSize * 0.22],
     });
     return [...drawEntry(box, replaced, options), strike];
   }
-  const fitsInline = [cell, replaced].every((entry) => inlineWidth(cellValueOf(entry), entry.ballot?.text ?? '', minText) <= w);
-  if (h < minText * MIN_STACKED_HEIGHT || !fitsInline) {
+  const fitsInline = [cell, replaced].every((entry) => inlineWidth(cellValueOf(entry), entry.ballot?.text ?? '', minFontSize) <= w);
+  if (h < minFontSize * MIN_STACKED_HEIGHT || !fitsInline) {
     const edge = drawBox(box, outlineStyle(box, ballotColor(c, replaced.ballot), false));
-    return [makeGroupShape(text * 0.18, text * 0.18, [edge]), ...drawEntry(box, cell, options)];
+    return [makeGroupShape(fontSize * 0.18, fontSize * 0.18, [edge]), ...drawEntry(box, cell, options)];
   }
-  const space = text * 0.15;
-  const lowerHeight = Math.min((h - space) / 2, minText * 1.7);
+  const space = fontSize * 0.15;
+  const lowerHeight = Math.min((h - space) / 2, minFontSize * 1.7);
   return [
     ...drawEntry({ ...box, h: h - lowerHeight - space }, cell, options),
     makeGroupShape(0, h - lowerHeight, drawEntry({ ...box, h: lowerHeight }, replaced, options)),
@@ -211,14 +213,14 @@ export const formatPromise = ({ ballot, votedFor = 0 }: StoredPromise): string =
 /** An unsynced promise is dashed. The synced one stays below it if there is room. */
 export function drawPromise(box: CellBox, synced: StoredPromise | null, unsynced: StoredPromise | null): ImageShape[] {
   const promises = [unsynced, synced].filter((promise) => promise !== null).slice(0, hasTwoLines(box) ? 2 : 1);
-  const space = box.text * 0.15;
-  const pitch = Math.min(box.text * 1.75, (box.h + space) / promises.length);
+  const space = box.fontSize * 0.15;
+  const pitch = Math.min(box.fontSize * 1.75, (box.h + space) / promises.length);
   const h = pitch - space;
   return promises.map((promise, i) => {
     const color = ballotColor(box.colors, promise.ballot);
     return makeGroupShape(0, (box.h + space - pitch * promises.length) / 2 + i * pitch, [
       rectShape(0, 0, box.w, h, h / 2, outlineStyle(box, color, promise === unsynced)),
-      ...drawLabel(box, h / 2, Math.min(box.text * 0.88, h * 0.75), { wordings: [formatPromise(promise)], color, isBold: true }),
+      ...drawLabel(box, h / 2, Math.min(box.fontSize * 0.88, h * 0.75), { wordings: [formatPromise(promise)], color, isBold: true }),
     ]);
   });
 }
@@ -246,7 +248,7 @@ export function drawCheckpointBlock(box: CellBox, titles: readonly string[], che
   return [
     drawBox(box, { ...outlineStyle(box, c.ink2, isUnsynced), ...(!isUnsynced && { fill: c.ink2 }) }),
     ...drawLabels(
-      { ...box, text: box.text * 0.9 },
+      { ...box, fontSize: box.fontSize * 0.9 },
       { wordings, color, isBold: true },
       details.some((detail) => fitsBox(box, detail)) ? { wordings: details, color } : null,
     ),

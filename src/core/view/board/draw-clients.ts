@@ -47,7 +47,7 @@ const isAwaited = (scene: BoardScene, { id, state }: ClientViewModel): boolean =
 
 /** Returns the pending commands and then the answered ones, each from the latest. */
 function listCommands(scene: BoardScene): CommandRow[] {
-  const { frame, step, t } = scene;
+  const { frame, step, timeMicros } = scene;
   const { clients, answers } = frame;
   // Frames of engine 3 have no answers, only each session's last command.
   const sessions = clients.filter((c) => c.state !== 'idle' || (answers === undefined && c.last !== ''));
@@ -57,7 +57,7 @@ function listCommands(scene: BoardScene): CommandRow[] {
       client: c.id,
       operation: c.operation,
       since: c.since,
-      status: [c.state === 'waiting' ? `waits for n${c.to}` : formatClientStatus(c, t), short],
+      status: [c.state === 'waiting' ? `waits for n${c.to}` : formatClientStatus(c, timeMicros), short],
       isAwaited: isAwaited(scene, c),
       tone,
     };
@@ -105,7 +105,7 @@ export const drawPerson = (x: number, y: number, size: number, fill: string): Im
 /** If the row is too narrow, the status shrinks to a sign before the command is truncated. */
 function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox, name: string, row: CommandRow): ImageShape[] {
   const { colors: c } = scene;
-  const size = Math.max(layout.minText, layout.text * 0.88);
+  const size = Math.max(layout.minFontSize, layout.fontSize * 0.88);
   const gap = size * 0.3;
   const nameWidth = Math.min(box.w - size - gap, estimateTextWidth(name, size) * BOLD_WIDTH_FACTOR + 1);
   const room = box.w - nameWidth - gap;
@@ -121,12 +121,12 @@ function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox,
 
 function measureRows(
   { frame, traffic }: BoardScene,
-  { text, clients, isCompact }: ClusterLayout,
+  { fontSize, clients, isCompact }: ClusterLayout,
 ): Record<'titleHeight' | 'pitch' | 'capacity', number> {
   const hasOthers = frame.clients.some(({ id }) => id !== USER_CLIENT_ID);
-  const titleHeight = text * (isCompact || hasOthers ? TITLE_HEIGHT.compact : TITLE_HEIGHT.full);
+  const titleHeight = fontSize * (isCompact || hasOthers ? TITLE_HEIGHT.compact : TITLE_HEIGHT.full);
   // In All panels, each client's row is a button.
-  const pitch = Math.max(text * CLIENT_ROW_HEIGHT, traffic !== undefined && hasOthers ? MIN_TARGET_PIXELS : 0);
+  const pitch = Math.max(fontSize * CLIENT_ROW_HEIGHT, traffic !== undefined && hasOthers ? MIN_TARGET_PIXELS : 0);
   return { titleHeight, pitch, capacity: Math.max(1, Math.floor((clients.h - titleHeight) / pitch)) };
 }
 
@@ -140,8 +140,8 @@ export function countExtraClientRows(scene: BoardScene, layout: ClusterLayout): 
 }
 
 /** Lists several commands in each line. The last line counts those that still have no room. */
-function packCommands({ minText }: ClusterLayout, commands: readonly CommandRow[], width: number, lineCount: number): string[] {
-  const fits = (words: readonly string[]): boolean => estimateTextWidth(words.join(', '), minText) <= width;
+function packCommands({ minFontSize }: ClusterLayout, commands: readonly CommandRow[], width: number, lineCount: number): string[] {
+  const fits = (words: readonly string[]): boolean => estimateTextWidth(words.join(', '), minFontSize) <= width;
   const rest = commands.map(({ operation }) => operation);
   const lines: string[] = [];
   while (rest.length > 0 && lines.length < lineCount) {
@@ -159,7 +159,7 @@ function packCommands({ minText }: ClusterLayout, commands: readonly CommandRow[
 
 export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDrawing {
   const { colors: c, frame, highlight, isPrinted } = scene;
-  const { text, clients: box } = layout;
+  const { fontSize, clients: box } = layout;
   const commands = listCommands(scene);
   if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [] };
   const others = new Set(frame.clients.map(({ id }) => id).filter((id) => id !== USER_CLIENT_ID));
@@ -173,18 +173,21 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   const ownTitles = sent > shown.length ? [`You: ${sent} sent`, `${sent} sent`, 'You'] : ['You'];
   const sharedTitles = unlisted === 0 ? ['Clients'] : [`${others.size} clients`, 'Clients'];
   const titles = isPacked ? [`You: ${awaited.length} waiting`, `${awaited.length} waiting`] : isUserOnly ? ownTitles : sharedTitles;
-  const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - text * 0.7, h: pitch });
+  const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - fontSize * 0.7, h: pitch });
   const packed = isPacked ? packCommands(layout, awaited, rowBox(0).w, capacity) : [];
   const rows = isUserOnly || isPacked ? [[USER_CLIENT_ID, box] as const] : shown.map(({ client }, i) => [client, rowBox(i)] as const);
-  const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - text * 0.2 };
-  const title = titles.find((wording) => estimateTextWidth(wording, layout.minText) * BOLD_WIDTH_FACTOR <= titleBox.w) ?? titles.at(-1)!;
+  const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - fontSize * 0.2 };
+  const title =
+    titles.find((wording) => estimateTextWidth(wording, layout.minFontSize) * BOLD_WIDTH_FACTOR <= titleBox.w) ?? titles.at(-1)!;
   const shapes = [
     // The background hides the ends of lines.
-    boxShape(box, text * 0.5, { fill: c.sunken }),
-    ...rows.filter(([client]) => highlight?.clients.includes(client)).map(([, row]) => boxShape(row, text * 0.4, { fill: c.highlight })),
+    boxShape(box, fontSize * 0.5, { fill: c.sunken }),
+    ...rows
+      .filter(([client]) => highlight?.clients.includes(client))
+      .map(([, row]) => boxShape(row, fontSize * 0.4, { fill: c.highlight })),
     drawPerson(0, 0, titleHeight, c.ink2),
-    fittedText(layout, titleBox, title, text * 1.08, c.ink, { weight: 700, anchor: 'start' }),
-    ...packed.map((line, i) => fittedText(layout, rowBox(i), line, layout.minText, c.ink, { anchor: 'start' })),
+    fittedText(layout, titleBox, title, fontSize * 1.08, c.ink, { weight: 700, anchor: 'start' }),
+    ...packed.map((line, i) => fittedText(layout, rowBox(i), line, layout.minFontSize, c.ink, { anchor: 'start' })),
     ...shown.flatMap((row, i) =>
       drawCommand(scene, layout, rowBox(i), isUserOnly ? row.operation : `${formatAddress(row.client)} ${row.operation}`, row),
     ),

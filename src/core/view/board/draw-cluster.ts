@@ -8,7 +8,7 @@ import { drawClientLinks, drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './
 import { drawGroupCaption, drawPartition, drawQuorums, listGroupNotes, placeGroupCaptions } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawHalos, drawNode } from './draw-node.ts';
-import { drawNote, placeNotes, uncoverNotes } from './draw-notes.ts';
+import { drawNote, placeNotes, moveNotesClearOfTokens } from './draw-notes.ts';
 import { fadeHeartbeatsNear, placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
 import { listNodeNotes } from './node-notes.ts';
 import { isRoutineHeartbeat } from './visible-messages.ts';
@@ -31,11 +31,11 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
   const tokens = placeTokens(scene, layout, showsCounts);
   const notes = frame.nodes.flatMap((node) => listNodeNotes(scene, node, isAlone).map((note) => [node.id, note] as const));
-  // Texts are placed around the tokens that stay still, and move only while another token would cover them.
+  // Notes and captions are placed around stationary message tokens, so that they keep their position unless a moving token covers them.
   const still = boxesOf(tokens.filter(({ flight }) => flight === undefined || scene.isPrinted === true));
   const placed = placeNotes(layout, [...notes, ...listGroupNotes(scene)], still);
   const passing = boxesOf(tokens.filter((token) => !isRoutineHeartbeat(token)));
-  const visibleNotes = uncoverNotes(layout, placed, passing);
+  const visibleNotes = moveNotesClearOfTokens(layout, placed, passing);
   const captions = placeGroupCaptions(scene, layout, [...still, ...boxesOf([...placed, ...visibleNotes])], passing);
   const visibleTokens = fadeHeartbeatsNear(layout, tokens, boxesOf([...visibleNotes, ...captions]));
   const messages = drawMessages(scene, layout, visibleTokens);

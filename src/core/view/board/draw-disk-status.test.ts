@@ -7,6 +7,6 @@ it.each(['100ms', '888ms', '2500us', '500us'])('does not cut the duration of a r
   expect(scene.frame.nodes[0]!.disk.sync).not.toBeNull();
   for (let width = 300; width <= 900; width += 50)
     expect(
-      JSON.stringify(drawBoardView(scene, 'log', { width, height: 400, text: 17, minText: 15 }).shapes).match(/"\d[^"]*…"/g),
+      JSON.stringify(drawBoardView(scene, 'log', { width, height: 400, fontSize: 17, minFontSize: 15 }).shapes).match(/"\d[^"]*…"/g),
     ).toBeNull();
 });

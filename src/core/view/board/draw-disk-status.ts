@@ -18,12 +18,12 @@ const MIN_BACKLOG = 3;
 
 /** Draws a bar that is filled to `share`, below its label. */
 export function drawProgress(box: CellBox, label: Label, share: number, fill: string): ImageShape[] {
-  const { w, h, text, colors: c } = box;
+  const { w, h, fontSize, colors: c } = box;
   const size = detailSize(box);
-  const thickness = Math.min(text * 0.55, h * 0.24);
+  const thickness = Math.min(fontSize * 0.55, h * 0.24);
   const height = Math.min(h, size * 1.4 + thickness);
   const barTop = (h + height) / 2 - thickness;
-  const [left, length] = [text * 0.15, w - text * 0.3];
+  const [left, length] = [fontSize * 0.15, w - fontSize * 0.3];
   return [
     ...drawLabel(box, (h - thickness) / 2 - size * 0.08, size, label),
     rectShape(left, barTop, length, thickness, thickness / 2, { fill: c.surface, stroke: c.lineStrong }),
@@ -62,25 +62,25 @@ export function findDiskCondition(
 }
 
 export function drawFsync(box: CellBox, scene: BoardScene, node: NodeViewModel, contents: DiskContents): ImageShape[] {
-  const { frame, colors: c, t } = scene;
+  const { frame, colors: c, timeMicros } = scene;
   const { sync, replay, syncMicros, battery, records } = node.disk;
   if (replay !== undefined) {
     const label = { wordings: ['replaying', 'replay'], color: c.ok, isBold: true };
-    return drawProgress(box, label, elapsedFraction(replay.began, replay.dueAt, t), c.ok);
+    return drawProgress(box, label, elapsedFraction(replay.began, replay.dueAt, timeMicros), c.ok);
   }
   const latencies = frame.nodes.map(({ disk }) => disk.syncMicros);
   const slowMicros = SLOW_FACTOR * Math.min(...latencies);
   if (sync !== null) {
-    const [share, duration] = [elapsedFraction(sync.began, sync.dueAt, t), sync.dueAt - sync.began];
+    const [share, duration] = [elapsedFraction(sync.began, sync.dueAt, timeMicros), sync.dueAt - sync.began];
     const label = { wordings: wordSyncProgress(share, duration), color: duration >= slowMicros ? c.warn : c.ink, isBold: true };
     const fill = ballotColor(c, records?.unsynced[0]?.ballot ?? null);
     const backlog = node.disk.written - node.disk.synced;
-    const upper = { ...box, h: box.h - box.minText * 1.3 };
+    const upper = { ...box, h: box.h - box.minFontSize * 1.3 };
     if (backlog < MIN_BACKLOG || !hasTwoLines(upper)) return drawProgress(box, label, share, fill);
     const count = { wordings: [`${backlog} unsynced`, `${backlog} left`, String(backlog)], color: c.warn };
-    return [...drawProgress(upper, label, share, fill), ...drawLabel(box, (upper.h + box.h) / 2, box.minText, count)];
+    return [...drawProgress(upper, label, share, fill), ...drawLabel(box, (upper.h + box.h) / 2, box.minFontSize, count)];
   }
-  const small = { ...box, text: detailSize(box) };
+  const small = { ...box, fontSize: detailSize(box) };
   const latency = formatDuration(battery === undefined ? syncMicros : BATTERY_CACHE_SYNC_MICROS);
   const plain = { wordings: [latency], color: c.ink2 };
   const condition = findDiskCondition(scene, node, contents);
@@ -96,7 +96,7 @@ export function drawStateMachineValues(box: CellBox, scene: BoardScene, node: No
   const { slot, checkpoint } = termsOf(scene.frame.config);
   const { values, appliedIndex } = node;
   const draw = (color: string, wordings: readonly string[], detail: Label | null = null): ImageShape[] =>
-    drawLabels({ ...box, text: box.text * 0.9 }, { wordings, color }, detail, 'start');
+    drawLabels({ ...box, fontSize: box.fontSize * 0.9 }, { wordings, color }, detail, 'start');
   if (isNodeDown(node)) return draw(c.bad, [node.status === 'crashed' ? 'lost' : 'stopped']);
   if (hides(scene, 'state')) return draw(c.ink3, ['?']);
   if (node.witness === true) return draw(c.ink3, ['no state', 'none']);
@@ -117,7 +117,7 @@ export function drawStateMachineValues(box: CellBox, scene: BoardScene, node: No
       wordings: [...listValueWordings(values.first.slice(fittingCount), others), `+${others} more`, `+${others}`],
       color: c.ink,
     };
-    return drawLabels({ ...box, text: box.minText }, first, second, 'start');
+    return drawLabels({ ...box, fontSize: box.minFontSize }, first, second, 'start');
   }
   const detail = taking ?? (appliedIndex === 0 ? null : { wordings: applied, color: c.ink3 });
   return values.count === 0 ? draw(c.ink3, ['empty'], detail) : draw(c.ink, listValueWordings(values.first, values.count), detail);

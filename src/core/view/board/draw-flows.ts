@@ -12,7 +12,7 @@ import {
   crossPath,
   directionOf,
   fittedText,
-  NO_CLIENTS,
+  OFFSCREEN_CLIENTS_BOX,
   overlapsAny,
   pointBetween,
   toPath,
@@ -50,8 +50,8 @@ interface LinkLine {
 }
 
 /** A line between two nodes of one column would run through the nodes in between. */
-export const hasLinkLine = ({ nodes, channel }: ClusterLayout, a: Address, b: Address): boolean =>
-  channel === undefined || nodes.get(a)?.x !== nodes.get(b)?.x;
+export const hasLinkLine = ({ nodes, messageArea }: ClusterLayout, a: Address, b: Address): boolean =>
+  messageArea === undefined || nodes.get(a)?.x !== nodes.get(b)?.x;
 
 /** Returns each pair of nodes, with the line between them and the number of directions that are cut. */
 export const listLinks = ({ nodes, cuts }: Frame, layout: ClusterLayout): LinkLine[] =>
@@ -68,7 +68,8 @@ export const listLinks = ({ nodes, cuts }: Frame, layout: ClusterLayout): LinkLi
 
 /** Draws the links that are not cut. All panels always has them, because they are its buttons. */
 export function drawLinks({ frame, colors, traffic, isPrinted }: BoardScene, layout: ClusterLayout): ImageShape[] {
-  if (isPrinted === true || (traffic === undefined && layout.channel === undefined && frame.nodes.length > MAX_NODES_WITH_LINKS)) return [];
+  if (isPrinted === true || (traffic === undefined && layout.messageArea === undefined && frame.nodes.length > MAX_NODES_WITH_LINKS))
+    return [];
   const paths = listLinks(frame, layout).flatMap(({ line, cutCount }) => (cutCount === 0 ? toPath(...line) : []));
   return paths.length === 0 ? [] : [pathShape(paths.join(''), { stroke: colors.line, opacity: 0.75 })];
 }
@@ -84,8 +85,9 @@ export function drawClientLinks({ frame, colors, isPrinted }: BoardScene, layout
 }
 
 export function drawCuts({ frame, colors, isPrinted }: BoardScene, layout: ClusterLayout): ImageShape[] {
-  const { text, nodes, clients } = layout;
-  const isDrawn = (end: Address): boolean => nodes.has(end) || (end === USER_CLIENT_ID && clients !== NO_CLIENTS && isPrinted !== true);
+  const { fontSize, nodes, clients } = layout;
+  const isDrawn = (end: Address): boolean =>
+    nodes.has(end) || (end === USER_CLIENT_ID && clients !== OFFSCREEN_CLIENTS_BOX && isPrinted !== true);
   const sideOf = (node: Address): number | undefined => frame.sides?.findIndex((side) => side.nodes.includes(node));
   return frame.cuts.flatMap(([from, to]) => {
     if (!isDrawn(from) || !isDrawn(to)) return [];
@@ -94,17 +96,17 @@ export function drawCuts({ frame, colors, isPrinted }: BoardScene, layout: Clust
     const isBothWays = frame.cuts.some(([a, b]) => a === to && b === from);
     if (isBothWays && from > to) return [];
     const [start, end] = lineBetween(layout, from, to);
-    const style = { stroke: colors.bad, width: text * 0.15, round: true };
+    const style = { stroke: colors.bad, width: fontSize * 0.15, round: true };
     const at = pointBetween(start, end, isBothWays ? 0.5 : 0.75);
     // On a one-way cut, an arrowhead runs into the cross.
     const d = directionOf(start, end);
     const behind = (back: number, side: number): Point => ({
-      x: at.x - (d.x * back + d.y * side) * text,
-      y: at.y - (d.y * back - d.x * side) * text,
+      x: at.x - (d.x * back + d.y * side) * fontSize,
+      y: at.y - (d.y * back - d.x * side) * fontSize,
     });
-    const marks = crossPath(at, text * 0.42) + (isBothWays ? '' : toPath(behind(1.2, 0.4), behind(0.65, 0), behind(1.2, -0.4)));
+    const marks = crossPath(at, fontSize * 0.42) + (isBothWays ? '' : toPath(behind(1.2, 0.4), behind(0.65, 0), behind(1.2, -0.4)));
     return [
-      pathShape(toPath(start, end), { ...style, width: text * 0.11, dash: [text * 0.2, text * 0.45], opacity: 0.5 }),
+      pathShape(toPath(start, end), { ...style, width: fontSize * 0.11, dash: [fontSize * 0.2, fontSize * 0.45], opacity: 0.5 }),
       pathShape(marks, style),
     ];
   });
@@ -112,7 +114,7 @@ export function drawCuts({ frame, colors, isPrinted }: BoardScene, layout: Clust
 
 /** A count is omitted if it would cover a node or a larger count. The line's width still indicates it. */
 export function drawCounts({ frame, colors }: BoardScene, layout: ClusterLayout): MessageDrawing {
-  const { text, smallText } = layout;
+  const { fontSize, smallFontSize } = layout;
   const between = frame.flights.filter(({ from, to }) => from !== to);
   // All clients share their lines.
   const byLink = groupBy(between, ({ from, to }) => toPath(boxOfAddress(layout, from), boxOfAddress(layout, to)));
@@ -122,16 +124,16 @@ export function drawCounts({ frame, colors }: BoardScene, layout: ClusterLayout)
   for (const messages of [...byLink.values()].sort((a, b) => b.length - a.length)) {
     const { from, to, ballot } = messages.find((f) => f.ballot !== null) ?? messages[0]!;
     const [color, count] = [ballotColor(colors, ballot), String(messages.length)];
-    const line = lineBetween(layout, from, to, text * 0.5);
-    const width = text * Math.min(0.5, 0.08 + messages.length * 0.06);
+    const line = lineBetween(layout, from, to, fontSize * 0.5);
+    const width = fontSize * Math.min(0.5, 0.08 + messages.length * 0.06);
     lines.push(pathShape(toPath(...line), { stroke: color, width, opacity: 0.45, round: true }));
     // The count is nearer to the receiver, which shows the direction.
-    const box = { ...pointBetween(...line, 0.7), w: text * (0.9 + count.length * 0.55), h: text * 1.4 };
+    const box = { ...pointBetween(...line, 0.7), w: fontSize * (0.9 + count.length * 0.55), h: fontSize * 1.4 };
     if (overlapsAny(box, taken) || coversNodeOrClients(layout, box)) continue;
     taken.push(box);
     tokens.push(
       boxShape(box, box.h / 2, { fill: colors.surface, stroke: color, width: 1.4 }),
-      fittedText(layout, box, count, smallText, color, { weight: 700 }),
+      fittedText(layout, box, count, smallFontSize, color, { weight: 700 }),
     );
   }
   return { lines, tokens };

@@ -38,7 +38,7 @@ const listNodes = (nodes: readonly NodeId[]): string => nodes.map((id) => `n${id
 interface QuorumOverlap {
   readonly quorums: readonly { readonly nodes: readonly NodeId[]; readonly ballot: BallotViewModel | null; readonly text: string }[];
   /** The nodes that are in both quorums. */
-  readonly both: readonly NodeId[];
+  readonly sharedNodes: readonly NodeId[];
 }
 
 /** At the step in which a leader is elected, returns its voters and the nodes that stored the last visible value chosen before. */
@@ -55,14 +55,17 @@ function findQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>)
     { ...earlier, text: `${listNodes(earlier.nodes)} stored ${termsOf(frame.config).slot.singular} ${earlier.slot}` },
     { nodes: voters, ballot: leader.ballot, text: `${listNodes(voters)} elected n${leader.id}` },
   ];
-  return { quorums, both: voters.filter((node) => earlier.nodes.includes(node)) };
+  return { quorums, sharedNodes: voters.filter((node) => earlier.nodes.includes(node)) };
 }
 
 export function describeQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step'>): string[] {
   const overlap = findQuorumOverlap(scene);
   if (overlap === null) return [];
-  const { quorums, both } = overlap;
-  return [...quorums.map(({ text }) => `${text}.`), `In both quorums: ${both.length > 0 ? formatNodeList(both) : 'no node'}.`];
+  const { quorums, sharedNodes } = overlap;
+  return [
+    ...quorums.map(({ text }) => `${text}.`),
+    `In both quorums: ${sharedNodes.length > 0 ? formatNodeList(sharedNodes) : 'no node'}.`,
+  ];
 }
 
 /** Draws a band around each node of a quorum. A node in both quorums has two bands. */
@@ -123,7 +126,7 @@ const lacksQuorum = ({ quorums }: SideViewModel): boolean =>
 const sideColor = (c: ThemeColors, side: SideViewModel): string => (side.quorums === null ? c.ink2 : lacksQuorum(side) ? c.bad : c.ok);
 
 /** Draws an island under each run of neighbors on one side. A wall across the board would put the clients on a side too. */
-export function drawPartition({ frame, colors: c }: BoardScene, { nodes, radius, clients, text }: ClusterLayout): ImageShape[] {
+export function drawPartition({ frame, colors: c }: BoardScene, { nodes, radius, clients, fontSize }: ClusterLayout): ImageShape[] {
   if (frame.sides === undefined) return [];
   const borders = listBorderNodes(frame);
   const nodeAfter = (id: NodeId, steps: number): Point => nodes.get(((id + steps - 1) % nodes.size) + 1)!;
@@ -136,13 +139,13 @@ export function drawPartition({ frame, colors: c }: BoardScene, { nodes, radius,
     const style = { fill, stroke: fill, round: true };
     return points.length === 1 ? circleShape(points[0]!, width / 2, style) : pathShape(`${toPath(...points)}Z`, { ...style, width });
   });
-  const margin = rectShape(0, 0, clients.w + text * 0.6, clients.h + text * 0.6, text, { fill: c.surface });
+  const margin = rectShape(0, 0, clients.w + fontSize * 0.6, clients.h + fontSize * 0.6, fontSize, { fill: c.surface });
   return clients.w === 0 ? islands : [...islands, margin];
 }
 
 export function listGroupNotes(scene: BoardScene): (readonly [NodeId, NodeNote])[] {
   const { frame, colors } = scene;
-  const both = findQuorumOverlap(scene)?.both ?? [];
+  const both = findQuorumOverlap(scene)?.sharedNodes ?? [];
   const noteAll = (nodes: readonly NodeId[], wordings: readonly string[]): (readonly [NodeId, NodeNote])[] =>
     nodes.map((id) => [id, { kind: 'property', color: colors.ink, wordings }]);
   return [
@@ -168,10 +171,11 @@ interface PlacedCaption extends GroupCaption {
 
 function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCaption[] {
   const { frame, colors: c } = scene;
-  const { width, smallText, nodes } = layout;
+  const { width, smallFontSize, nodes } = layout;
   const { sides = [] } = frame;
-  const wrap = (content: string): string[] => wrapToWidth(content, smallText, width * (layout.isCompact ? 0.28 : 0.3), 5);
-  const wrapInSector = (content: string): string[] => (layout.isCompact ? wrapToWidth(content, smallText, smallText * 7, 3) : [content]);
+  const wrap = (content: string): string[] => wrapToWidth(content, smallFontSize, width * (layout.isCompact ? 0.28 : 0.3), 5);
+  const wrapInSector = (content: string): string[] =>
+    layout.isCompact ? wrapToWidth(content, smallFontSize, smallFontSize * 7, 3) : [content];
   const corner = { x: width, y: 0 };
   const ofSides = sides.flatMap((side, i): GroupCaption[] => {
     if (sides.length > MAX_NAMED_SIDES && (side.quorums === null || lacksQuorum(side))) return [];
@@ -196,7 +200,7 @@ export function placeGroupCaptions(
   occupied: readonly CenteredBox[],
   tokens: readonly CenteredBox[],
 ): PlacedCaption[] {
-  const size = layout.smallText;
+  const size = layout.smallFontSize;
   const interior = { ...layout.center, w: layout.width * 0.4, h: layout.height * 0.4 };
   const taken = [...occupied];
   return listGroupCaptions(scene, layout).flatMap((caption) => {
@@ -216,7 +220,11 @@ export function placeGroupCaptions(
   });
 }
 
-export const drawGroupCaption = (c: ThemeColors, { smallText: size }: ClusterLayout, { lines, color, box }: PlacedCaption): ImageShape[] =>
+export const drawGroupCaption = (
+  c: ThemeColors,
+  { smallFontSize: size }: ClusterLayout,
+  { lines, color, box }: PlacedCaption,
+): ImageShape[] =>
   lines.map((line, i) =>
     textShape(box.x, box.y - box.h / 2 + size * (1 + i * CAPTION_LINE_HEIGHT), line, size, color, {
       weight: 600,

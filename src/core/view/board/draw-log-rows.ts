@@ -26,11 +26,11 @@ import { chosenCellAt, shownCellAt } from './log-content.ts';
 import { slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { isRoutineStep, type Takeover } from './step.ts';
 
-export const cellBoxOf = ({ colors }: BoardScene, { text, minText, cellHeight }: LogLayout, w: number): CellBox => ({
+export const cellBoxOf = ({ colors }: BoardScene, { fontSize, minFontSize, cellHeight }: LogLayout, w: number): CellBox => ({
   w,
   h: cellHeight,
-  text,
-  minText,
+  fontSize,
+  minFontSize,
   colors,
 });
 
@@ -75,9 +75,10 @@ export function drawRowBackground(scene: BoardScene, layout: LogLayout, node: No
 /** As in the cluster, a leader is filled. The name of a node that is down is struck through. */
 function drawNodeName(scene: BoardScene, layout: LogLayout, node: NodeViewModel): ImageShape[] {
   const { colors: c } = scene;
-  const box = cellBoxOf(scene, layout, Math.min(layout.columns.name.width, layout.minText * 3.2) - layout.cellGap);
+  const box = cellBoxOf(scene, layout, Math.min(layout.columns.name.width, layout.minFontSize * 3.2) - layout.cellGap);
   const [middle, height] = [layout.rowHeight / 2, Math.min(box.h, box.w)];
-  const name = (color: string): ImageShape[] => drawLabel(box, middle, box.text * 0.92, { wordings: [`n${node.id}`], color, isBold: true });
+  const name = (color: string): ImageShape[] =>
+    drawLabel(box, middle, box.fontSize * 0.92, { wordings: [`n${node.id}`], color, isBold: true });
   if (isNodeDown(node)) return [...name(c.bad), lineShape(box.w * 0.1, middle + 1, box.w * 0.9, middle + 1, { stroke: c.bad })];
   if (node.role !== 'leader') return name(c.ink);
   return [rectShape(0, middle - height / 2, box.w, height, height / 2, { fill: ballotColor(c, node.ballot) }), ...name(c.onNode)];

@@ -17,9 +17,9 @@ import { findSlotMarks, foldedLogOf, shownCellAt } from './log-content.ts';
 import { countHiddenSlots } from './log-layout.ts';
 import { withoutAnswers } from './without-answers.ts';
 
-const LAPTOP = { width: 740, height: 400, text: 14 };
-const PHONE = { width: 374, height: 205, text: 14 };
-const PROJECTOR = { width: 690, height: 500, text: 18.4, minText: 16 };
+const LAPTOP = { width: 740, height: 400, fontSize: 14 };
+const PHONE = { width: 374, height: 205, fontSize: 14 };
+const PROJECTOR = { width: 690, height: 500, fontSize: 18.4, minFontSize: 16 };
 
 const scenesOf = (scenario: string): BoardScene[] => scenesOfSteps(openSteppedScenario(scenario));
 
@@ -78,7 +78,7 @@ eachByTier(
 
   it('scrolls no further than the ends of the log', () => {
     const scene = scenes.at(-1)!;
-    const [atStart, atEnd] = [1, 99].map((logFirst) => drawBoardLog({ ...scene, logFirst }, PHONE).log);
+    const [atStart, atEnd] = [1, 99].map((firstLogSlot) => drawBoardLog({ ...scene, firstLogSlot }, PHONE).log);
     expect([countHiddenSlots(atStart!).earlier, countHiddenSlots(atEnd!).later]).toEqual([0, 0]);
   });
 });
@@ -99,7 +99,7 @@ describe('a row', () => {
   it('fills its fsync as time passes within one frame', () => {
     const scene = sceneOf('vote');
     expect(textsOf(scene)).not.toContain('15 of 20 ms');
-    expect(textsOf({ ...scene, t: scene.t + 15_000 })).toContain('15 of 20 ms');
+    expect(textsOf({ ...scene, timeMicros: scene.timeMicros + 15_000 })).toContain('15 of 20 ms');
   });
 
   it('loses its memory in a crash', () => {
@@ -180,12 +180,12 @@ it.each(['light', 'dark'] as const)('gives the text of every cell a contrast of 
       const channel = parseInt(hex.slice(1 + 2 * i, 3 + 2 * i), 16) / 255;
       return sum + weight * (channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4);
     }, 0);
-  const box = { w: 70, h: 50, text: 14, minText: 11, colors: THEME_COLORS[theme] };
+  const box = { w: 70, h: 50, fontSize: 14, minFontSize: 11, colors: THEME_COLORS[theme] };
   for (let node = 1; node <= 9; node++)
     for (const isFaded of [false, true]) {
       const shapes = drawCell(box, { ...EMPTY_CELL, state: 'voted', text: 'x=1', ballot: { round: 1, node, text: '1' } }, { isFaded });
       const [background, ...texts] = shapes.flatMap((s) => (s.kind === 'group' ? [] : luminanceOf(s.fill!) + 0.05));
-      expect(texts.map((text) => Math.max(text / background!, background! / text) >= 4.5)).toEqual([true, true]);
+      expect(texts.map((fontSize) => Math.max(fontSize / background!, background! / fontSize) >= 4.5)).toEqual([true, true]);
     }
 });
 

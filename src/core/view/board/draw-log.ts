@@ -27,7 +27,7 @@ export type PlacedLog = LogLayout & Point;
 
 const boardFocusOf = ({ highlight, step }: BoardScene): readonly Slot[] => (highlight?.slots.length ? highlight.slots : focusOfStep(step));
 
-interface StillLog {
+interface CachedLogDrawing {
   /** Everything besides the frame on which the drawing depends. */
   readonly inputs: readonly unknown[];
   readonly layout: PlacedLog;
@@ -35,7 +35,7 @@ interface StillLog {
 }
 
 /** While the clock runs, one frame is drawn many times, and only its fsyncs move. */
-const stillLogs = new WeakMap<BoardScene['frame'], StillLog>();
+const stillLogs = new WeakMap<BoardScene['frame'], CachedLogDrawing>();
 
 /** The table of promises stays while the new leader's first messages travel. After that, it would hide what the nodes write. */
 function withoutOutdatedTakeover(scene: BoardScene): BoardScene {
@@ -47,7 +47,7 @@ function withoutOutdatedTakeover(scene: BoardScene): BoardScene {
 
 /** Draws the log in an area whose top left corner is at `x` and `y`. */
 export function drawBoardLog(given: BoardScene, area: BoardArea, x = 0, y = 0): { readonly shapes: GroupShape[]; readonly log: PlacedLog } {
-  const { frame, step, colors, t: _time, traffic: _traffic, ...options } = given;
+  const { frame, step, colors, timeMicros: _time, traffic: _traffic, ...options } = given;
   const scene = withoutOutdatedTakeover(given);
   const inputs = [step, colors, currentNotation(), JSON.stringify([options, area, x, y])];
   let still = stillLogs.get(frame);
@@ -88,13 +88,13 @@ function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {
 }
 
 /** Draws the background of a column that starts at the origin. */
-export function drawColumnMark({ w, h, text, colors: c }: CellBox, kind: SlotMark['kind'] | 'focus'): ImageShape[] {
+export function drawColumnMark({ w, h, fontSize, colors: c }: CellBox, kind: SlotMark['kind'] | 'focus'): ImageShape[] {
   if (kind === 'members')
     return [
-      lineShape(0, 0, 0, h, { stroke: c.ink, width: text * 0.14, dash: [text * 0.14, text * 0.2] }),
-      pathShape(`M0 0l${Math.round(text * 0.6)} ${Math.round(text * 0.3)}L0 ${Math.round(text * 0.6)}Z`, { fill: c.ink }),
+      lineShape(0, 0, 0, h, { stroke: c.ink, width: fontSize * 0.14, dash: [fontSize * 0.14, fontSize * 0.2] }),
+      pathShape(`M0 0l${Math.round(fontSize * 0.6)} ${Math.round(fontSize * 0.3)}L0 ${Math.round(fontSize * 0.6)}Z`, { fill: c.ink }),
     ];
-  return [rectShape(0, 0, w, h, text * 0.5, kind === 'focus' ? { fill: c.highlight } : { fill: c.badSoft, stroke: c.bad, width: 2 })];
+  return [rectShape(0, 0, w, h, fontSize * 0.5, kind === 'focus' ? { fill: c.highlight } : { fill: c.badSoft, stroke: c.bad, width: 2 })];
 }
 
 function wordTitle({ frame, step }: BoardScene): string[] {
@@ -119,13 +119,13 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
   const heading = (column: Column, wordings: readonly string[], anchor?: 'start'): ImageShape[] =>
     draw(column, middle, detailSize(layout), { wordings, color: c.ink2 }, anchor);
   const title = (column: Column, wordings: readonly string[]): ImageShape[] =>
-    titleHeight === 0 ? [] : draw(column, titleHeight / 2, layout.text * 0.95, { wordings, color: c.ink, isBold: true }, 'start');
+    titleHeight === 0 ? [] : draw(column, titleHeight / 2, layout.fontSize * 0.95, { wordings, color: c.ink, isBold: true }, 'start');
 
   const focus = boardFocusOf(scene);
   const hidden = countHiddenSlots(layout);
   // In narrow columns, at most the first has the word.
   const hasWord =
-    estimateTextWidth(`‹ ${terms.slot.singular} ${slots.at(-1)}`, layout.minText) * BOLD_WIDTH_FACTOR + cellGap <= layout.slotWidth;
+    estimateTextWidth(`‹ ${terms.slot.singular} ${slots.at(-1)}`, layout.minFontSize) * BOLD_WIDTH_FACTOR + cellGap <= layout.slotWidth;
   const slotHeadings = slots.flatMap((slot, i) => {
     const [column, isFocused] = [slotColumn(layout, slot), focus.includes(slot)];
     const before = i === 0 && hidden.earlier > 0 ? '‹ ' : '';
@@ -149,7 +149,7 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
   const promised = termsOf(frame.config).promised.label;
   const promiseWordings = frame.nodes[0]!.votedFor === undefined ? [promised] : [`${promised}, ${terms.promise.singular}`, promised];
   // The heading of a narrow column of promises extends over the names.
-  const promiseWidth = Math.max(columns.promise.width, layout.minText * 5.6);
+  const promiseWidth = Math.max(columns.promise.width, layout.minFontSize * 5.6);
   const sharesCheckpoint = layout.disks.every(({ checkpoint }) => checkpoint === null || checkpoint.index === startSlot - 1);
   const checkpointRange = sharesCheckpoint ? [nameRange(terms.slot, 1, startSlot - 1)] : [];
   return [
@@ -171,7 +171,7 @@ function drawNote(scene: BoardScene, layout: LogLayout, mark: SlotMark | undefin
     const wordings = wordLogNote(scene, layout);
     if (wordings === null) return drawLogKey(scene, layout, middle);
     const label = { wordings, color: c.ink2 };
-    return drawLabel(cellBoxOf(scene, layout, layout.width), middle, layout.text * 0.85, label, 'start');
+    return drawLabel(cellBoxOf(scene, layout, layout.width), middle, layout.fontSize * 0.85, label, 'start');
   }
   const size = Math.min(detailSize(layout), layout.width / estimateTextWidth(mark.text, BOLD_WIDTH_FACTOR));
   return [textShape(0, middle + size * 0.36, mark.text, size, mark.kind === 'conflict' ? c.bad : c.ink, { weight: 600 })];

@@ -78,22 +78,25 @@ function drawStem(scene: BoardScene, layout: ClusterLayout, token: MessageToken)
   const anchor = boxOnTrack(layout, token.track, { w: 0, h: 0 }, token.progress);
   if (distanceToBox(anchor, token.box) === 0 || (token.label === null && scene.isPrinted === true)) return [];
   const color = colorOf(scene, token);
-  return [pathShape(toPath(anchor, token.box), { stroke: color, width: layout.text * 0.11, round: true })];
+  return [pathShape(toPath(anchor, token.box), { stroke: color, width: layout.fontSize * 0.11, round: true })];
 }
 
 function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken): ImageShape[] {
-  const { text, radius, clients } = layout;
+  const { fontSize, radius, clients } = layout;
   const { track, box, flight, message, label } = token;
   const color = colorOf(scene, token);
   const next = Math.floor(trackPointIndexAt(track, token.progress)) + 1;
   const [behind, ahead] = [track.points.slice(0, next), track.points.slice(next - 1)];
   // Every fourth point is enough for a smooth curve.
   const pathOf = (points: readonly Point[]): string => toPath(...points.filter((_, i) => i % 4 === 0 || i === points.length - 1));
-  const solid = { stroke: color, width: text * (isEmphasized(scene, token) ? 0.2 : 0.11), opacity: 0.45, round: true };
-  const length = text * ARROWHEAD_LENGTH;
+  const solid = { stroke: color, width: fontSize * (isEmphasized(scene, token) ? 0.2 : 0.11), opacity: 0.45, round: true };
+  const length = fontSize * ARROWHEAD_LENGTH;
   if (message.fate === 'lost') {
     const end = ahead.find((point) => distanceToBox(point, box) >= length * 0.8) ?? box;
-    return [pathShape(pathOf(behind), solid), pathShape(crossPath(end, text * 0.35), { stroke: color, width: text * 0.18, round: true })];
+    return [
+      pathShape(pathOf(behind), solid),
+      pathShape(crossPath(end, fontSize * 0.35), { stroke: color, width: fontSize * 0.18, round: true }),
+    ];
   }
   const receiver = boxOfAddress(layout, message.to);
   const pastReceiver = (point: Point): number =>
@@ -109,31 +112,31 @@ function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken)
   // The dashes start at the receiver, so that they stay still while the token moves.
   const dashed = pathShape(pathOf(ahead.toReversed()), {
     stroke: color,
-    width: text * 0.08,
+    width: fontSize * 0.08,
     opacity: 0.7,
-    dash: [text * 0.25, text * 0.3],
+    dash: [fontSize * 0.25, fontSize * 0.3],
   });
   return [pathShape(pathOf(behind), solid), dashed, ...arrowhead];
 }
 
 /** Draws a token around the origin. */
-function drawToken(scene: BoardScene, { text, smallText: size }: ClusterLayout, token: MessageToken): ImageShape[] {
+function drawToken(scene: BoardScene, { fontSize, smallFontSize: size }: ClusterLayout, token: MessageToken): ImageShape[] {
   const { colors: c } = scene;
   const { message, label, flight } = token;
   const box = { ...token.box, x: 0, y: 0 };
   const color = colorOf(scene, token);
   const isLost = message.fate === 'lost';
   const isFilled = !message.isReply && !isLost;
-  const corner = label === null ? box.h / 2 : text * 0.55;
-  const dash = [text * 0.3, text * 0.2];
+  const corner = label === null ? box.h / 2 : fontSize * 0.55;
+  const dash = [fontSize * 0.3, fontSize * 0.2];
   const shapes: ImageShape[] = [
-    boxShape(box, corner, { fill: isFilled ? color : c.surface, stroke: color, width: text * 0.11, ...(isLost && { dash }) }),
+    boxShape(box, corner, { fill: isFilled ? color : c.surface, stroke: color, width: fontSize * 0.11, ...(isLost && { dash }) }),
   ];
   if (flight?.waits !== undefined)
-    shapes.push(boxShape(padBox(box, text * 0.25), corner + text * 0.25, { stroke: c.warn, width: text * 0.11, dash }));
+    shapes.push(boxShape(padBox(box, fontSize * 0.25), corner + fontSize * 0.25, { stroke: c.warn, width: fontSize * 0.11, dash }));
   const lines = label?.lines ?? [];
   for (const [row, line] of lines.entries()) {
-    const y = (row - (lines.length - 1) / 2) * text * LABEL_LINE_HEIGHT + size * 0.35;
+    const y = (row - (lines.length - 1) / 2) * fontSize * LABEL_LINE_HEIGHT + size * 0.35;
     const fill = isFilled ? c.onNode : row === 0 ? color : c.ink;
     shapes.push(textShape(0, y, line, size, fill, { weight: row === 0 ? 700 : 500, anchor: 'middle' }));
   }

@@ -34,7 +34,7 @@ export function drawHalos({ colors, frame, step, highlight, traffic }: BoardScen
 
 export function drawNode(scene: BoardScene, layout: ClusterLayout, node: NodeViewModel): ImageShape {
   const { colors: c } = scene;
-  const { radius, text, minText } = layout;
+  const { radius, fontSize, minFontSize } = layout;
   const { x, y } = layout.nodes.get(node.id)!;
   const isDown = isNodeDown(node);
   const isLeader = node.role === 'leader' && !isDown;
@@ -43,8 +43,8 @@ export function drawNode(scene: BoardScene, layout: ClusterLayout, node: NodeVie
   // A long name reaches beyond the disc, and is never truncated.
   const nameBox = { x: 0, y: symbol.length === 0 ? 0 : radius * 0.15, w: radius * 1.6 };
   const name = `n${node.id}`;
-  const { size } = fittedText({ minText }, nameBox, name, Math.max(text, radius * 0.54), ink, { weight: 700 });
-  const style = discStyle(scene, node, text);
+  const { size } = fittedText({ minFontSize }, nameBox, name, Math.max(fontSize, radius * 0.54), ink, { weight: 700 });
+  const style = discStyle(scene, node, fontSize);
   const overflows = estimateTextWidth(name, size) > nameBox.w;
   return makeGroupShape(x, y, [
     ...(isDown || isLeader ? [] : drawTimer(scene, node, radius)),
@@ -54,12 +54,12 @@ export function drawNode(scene: BoardScene, layout: ClusterLayout, node: NodeVie
   ]);
 }
 
-function discStyle({ colors: c }: BoardScene, node: NodeViewModel, text: number): ShapeStyle & { readonly fill: string } {
+function discStyle({ colors: c }: BoardScene, node: NodeViewModel, fontSize: number): ShapeStyle & { readonly fill: string } {
   const color = ballotColor(c, node.ballot);
-  if (isNodeDown(node)) return { fill: c.badSoft, stroke: c.bad, width: text * 0.13, dash: [text * 0.35, text * 0.25] };
+  if (isNodeDown(node)) return { fill: c.badSoft, stroke: c.bad, width: fontSize * 0.13, dash: [fontSize * 0.35, fontSize * 0.25] };
   if (node.role === 'leader') return { fill: color };
   if (node.unaware === true || (node.membership ?? 'member') !== 'member')
-    return { fill: c.surface, stroke: c.lineStrong, width: text * 0.1, dash: [text * 0.12, text * 0.24] };
+    return { fill: c.surface, stroke: c.lineStrong, width: fontSize * 0.1, dash: [fontSize * 0.12, fontSize * 0.24] };
   return { fill: mixColors(color, node.role === 'candidate' ? 0.3 : 0.13, c.surface) };
 }
 
@@ -74,20 +74,20 @@ function drawSymbol(node: NodeViewModel, radius: number, color: string): ImageSh
 
 /** All timers share one scale, so the emptiest ring expires first. */
 function drawTimer(scene: BoardScene, node: NodeViewModel, radius: number): ImageShape[] {
-  const { colors: c, frame, t } = scene;
+  const { colors: c, frame, timeMicros } = scene;
   const width = radius * RING_WIDTH;
   const r = roundCoordinate(radius - width / 2);
   // In forced colors, only the width tells the empty part from the rest.
   const emptyRing = circleShape(ORIGIN, r, { fill: c.surface, stroke: c.line, width: width * 0.35 });
   if (node.timeout === null || hasTimedOut(scene, node)) return [emptyRing];
   const { setAt, dueAt } = node.timeout;
-  const longest = Math.max(2 * frame.config.electionTimeoutMicros, ...frame.nodes.map((n) => (n.timeout?.dueAt ?? 0) - t));
+  const longest = Math.max(2 * frame.config.electionTimeoutMicros, ...frame.nodes.map((n) => (n.timeout?.dueAt ?? 0) - timeMicros));
   const length = 2 * Math.PI * r;
-  const pulse = 1 - elapsedFraction(setAt, setAt + frame.config.heartbeatMicros * PULSE_SHARE, t);
+  const pulse = 1 - elapsedFraction(setAt, setAt + frame.config.heartbeatMicros * PULSE_SHARE, timeMicros);
   const timeLeft = pathShape(`M0 ${-r}A${r} ${r} 0 1 1 0 ${r}A${r} ${r} 0 1 1 0 ${-r}`, {
     stroke: ballotColor(c, node.ballot),
     width: width * (1 + 0.5 * pulse),
-    dash: [roundCoordinate((length * Math.max(0, dueAt - t)) / longest), roundCoordinate(length)],
+    dash: [roundCoordinate((length * Math.max(0, dueAt - timeMicros)) / longest), roundCoordinate(length)],
   });
   return [emptyRing, timeLeft];
 }

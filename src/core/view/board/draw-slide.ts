@@ -39,7 +39,7 @@ export interface LectureSlideContent {
 export interface LectureSlideOptions {
   readonly theme: ImageTheme;
   /** Virtual time to draw, between the current event and the next. Defaults to the time of the current event. */
-  readonly t?: Micros;
+  readonly timeMicros?: Micros;
   readonly view: BoardView;
   /** Returns the scene to draw instead of the step's, during the motion that leads to it. */
   readonly animate?: (destination: BoardScene) => BoardScene;
@@ -116,20 +116,20 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff]/;
 export function drawLectureSlide(
   frame: Frame,
   shown: LectureSlideContent,
-  { theme, view, t = frame.at, animate, captionFrame = frame, footer, isBoardOnly = false }: LectureSlideOptions,
+  { theme, view, timeMicros = frame.at, animate, captionFrame = frame, footer, isBoardOnly = false }: LectureSlideOptions,
 ): VectorImage {
   const c = imageColorsOf(theme, frame.config);
   const { question, revealed } = shown;
   const { headline: sentence, reason } = slideTexts(shown, frame);
-  const still = { frame, step: frame.board?.step ?? null, t, progress: 1, colors: c };
+  const still = { frame, step: frame.board?.step ?? null, timeMicros, progress: 1, colors: c };
   const complete = animate?.(still) ?? still;
   const scene = isQuestionSlide(shown) ? withoutAnswers(complete, hiddenByQuestion(question!)) : complete;
-  const boardText = describeBoardView({ ...scene, frame: { ...scene.frame, at: t } }, view);
+  const boardText = describeBoardView({ ...scene, frame: { ...scene.frame, at: timeMicros } }, view);
   const background = (h: number): ImageShape => rectShape(0, 0, width, h, 0, { fill: c.surface });
   // The log shows fewer slots instead of tiny text, unless the teacher has chosen the slots.
-  const textLimit = frame.board?.columns?.fixed ? {} : { minText: SMALL_TEXT };
+  const textLimit = frame.board?.columns?.fixed ? {} : { minFontSize: SMALL_TEXT };
   if (isBoardOnly) {
-    const area = { width: width - 2 * SMALL_TEXT, height: BOARD_ONLY_HEIGHT - 2 * SMALL_TEXT, text: SMALL_TEXT * 1.25, ...textLimit };
+    const area = { width: width - 2 * SMALL_TEXT, height: BOARD_ONLY_HEIGHT - 2 * SMALL_TEXT, fontSize: SMALL_TEXT * 1.25, ...textLimit };
     const shapes = [background(BOARD_ONLY_HEIGHT), makeGroupShape(SMALL_TEXT, SMALL_TEXT, drawBoardView(scene, view, area).shapes)];
     return { width, height: BOARD_ONLY_HEIGHT, title: sentence, description: boardText.join(' '), shapes };
   }
@@ -144,7 +144,7 @@ export function drawLectureSlide(
   const board = drawBoardView(scene, view, {
     width: width - side - 2 * MARGIN,
     height: bodyHeight - 2 * MARGIN,
-    text: SMALL_TEXT * 1.15,
+    fontSize: SMALL_TEXT * 1.15,
     ...(panel === null && textLimit),
   });
   const shapes: ImageShape[] = [

@@ -70,7 +70,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   for (const drawn of words) {
     const { text, size, x, y, w } = drawn;
     if (text.includes('…') || x < w / 2 - 1 || x + w / 2 > layout.width + 1 || y < 0 || y > layout.height) problems.push(`${text} is cut`);
-    if (size < (area.minText ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
+    if (size < (area.minFontSize ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
     if (words.some((other) => other !== drawn && overlapArea(other, drawn) > 0)) problems.push(`${text} overlaps other text`);
     for (const [id, node] of layout.nodes)
       if (text !== notate(`n${id}`) && distanceToBox(node, drawn) < layout.radius) problems.push(`${text} covers n${id}`);
@@ -122,7 +122,7 @@ eachByTier(
   [3, 5, 7, 9],
 )('shows the promise of each of %i nodes if there is no log', (nodes) => {
   const scene = scenesOfSteps(openFailover('multi-paxos', nodes)).find(({ step }) => step!.kind === 'answered')!;
-  for (const area of [...Object.values(SCREENS), { width: 360, height: 220, text: 7.3, minText: 8 }]) {
+  for (const area of [...Object.values(SCREENS), { width: 360, height: 220, fontSize: 7.3, minFontSize: 8 }]) {
     const texts = listTexts(drawBoard(scene, 'cluster', area).shapes);
     expect(
       texts.filter(({ text }) => /^(promised |leader.* )?1\.n1$/.test(text)),

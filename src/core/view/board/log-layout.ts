@@ -17,8 +17,8 @@ export interface Column {
 }
 
 interface RowLayout {
-  readonly text: number;
-  readonly minText: number;
+  readonly fontSize: number;
+  readonly minFontSize: number;
   /** The heights of the line that says “On disk”, which may be 0, and of both lines above the rows. */
   readonly titleHeight: number;
   readonly headerHeight: number;
@@ -59,26 +59,26 @@ const COLUMN_LAYOUTS = [
 const COMFORTABLE_SLOT_WIDTH = 6.2;
 const PREFERRED_SLOTS = 6;
 
-function layOutRows(nodeCount: number, { width, height, text: preferred, minText: limit = 0 }: BoardArea): RowLayout {
+function layOutRows(nodeCount: number, { width, height, fontSize: preferred, minFontSize: limit = 0 }: BoardArea): RowLayout {
   const rowCount = nodeCount + 1;
   // The header and the note need about as much height as two crowded rows.
   const largestFitting = Math.min(height / (rowCount + 2) / 1.5, width / 24);
-  const minText = Math.min(largestFitting, Math.max(limit, Math.min(preferred * 0.78, Math.max(10, width / 66))));
-  const hasTitle = height >= minText * (rowCount * 2.1 + 6);
-  const lineHeight = minText * (height >= minText * (rowCount * 3.4 + 8) ? 2.2 : hasTitle ? 1.7 : 1.35);
+  const minFontSize = Math.min(largestFitting, Math.max(limit, Math.min(preferred * 0.78, Math.max(10, width / 66))));
+  const hasTitle = height >= minFontSize * (rowCount * 2.1 + 6);
+  const lineHeight = minFontSize * (height >= minFontSize * (rowCount * 3.4 + 8) ? 2.2 : hasTitle ? 1.7 : 1.35);
   const titleHeight = hasTitle ? lineHeight : 0;
   const headerHeight = titleHeight + lineHeight;
   const ruleSpace = lineHeight * 0.3;
-  const rowHeight = Math.min(minText * 6.4, (height - headerHeight - ruleSpace - lineHeight) / rowCount);
+  const rowHeight = Math.min(minFontSize * 6.4, (height - headerHeight - ruleSpace - lineHeight) / rowCount);
   const lastRowTop = headerHeight + nodeCount * rowHeight + ruleSpace;
   return {
-    text: Math.max(minText, Math.min(preferred * 1.2, minText * 1.55, rowHeight * 0.46)),
-    minText,
+    fontSize: Math.max(minFontSize, Math.min(preferred * 1.2, minFontSize * 1.55, rowHeight * 0.46)),
+    minFontSize,
     titleHeight,
     headerHeight,
     rowHeight,
     cellHeight: rowHeight * 0.83,
-    cellGap: minText * 0.5,
+    cellGap: minFontSize * 0.5,
     lastRowTop,
     noteHeight: lineHeight,
     height: lastRowTop + rowHeight + lineHeight,
@@ -87,15 +87,15 @@ function layOutRows(nodeCount: number, { width, height, text: preferred, minText
 
 /** The board's own part of the log surrounds the step. The frame's part follows the user's scrolling. */
 function chooseLog(scene: BoardScene): BoardLog {
-  const { logFirst, frame } = scene;
-  if (logFirst === undefined) return foldedLogOf(scene);
+  const { firstLogSlot, frame } = scene;
+  if (firstLogSlot === undefined) return foldedLogOf(scene);
   const log = boardLogOf(scene);
-  if (logFirst === 'end') return frame.log;
-  return logFirst >= log.first && Math.min(log.last + 1, logFirst + MAX_BOARD_COLUMNS) <= log.first + log.count ? log : frame.log;
+  if (firstLogSlot === 'end') return frame.log;
+  return firstLogSlot >= log.first && Math.min(log.last + 1, firstLogSlot + MAX_BOARD_COLUMNS) <= log.first + log.count ? log : frame.log;
 }
 
-function chooseColumns({ frame, step, highlight, logFirst }: BoardScene, { last, commitIndex }: LogViewModel): ColumnChoice {
-  if (logFirst === 'end' || (logFirst !== undefined && frame.board === undefined)) return { last, commitIndex: last, slots: [] };
+function chooseColumns({ frame, step, highlight, firstLogSlot }: BoardScene, { last, commitIndex }: LogViewModel): ColumnChoice {
+  if (firstLogSlot === 'end' || (firstLogSlot !== undefined && frame.board === undefined)) return { last, commitIndex: last, slots: [] };
   return frame.board?.columns ?? { last, commitIndex, slots: highlight?.slots.length ? highlight.slots : slotsToShow(step) };
 }
 
@@ -108,7 +108,7 @@ function measureContents(
 ): Record<'promise' | 'slot', number> {
   const { config, nodes } = scene.frame;
   const widthOf = (value: string, ballot = ''): number =>
-    rows.cellGap + minCellWidth({ h: rows.cellHeight, minText: rows.minText }, value, scene.hidesBallots === true ? '' : ballot);
+    rows.cellGap + minCellWidth({ h: rows.cellHeight, minFontSize: rows.minFontSize }, value, scene.hidesBallots === true ? '' : ballot);
   const ballots = nodes.map(({ promised }) => promised ?? { round: 1, node: 1, text: termsOf(config).exampleBallot });
   const longest = ballots.reduce((a, b) => (b.text.length > a.text.length ? b : a));
   const cells = wanted.flatMap((slot) => log.rows.flatMap((row) => (row.disk ?? row).cells[slot - log.first] ?? []));
@@ -140,23 +140,23 @@ export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {
   const options = COLUMN_LAYOUTS.map((option) => {
     const sides = {
       // The title of the last row also takes the room of the promises.
-      name: rows.minText * (scene.hidesBallots === true ? 6.4 : option.name),
-      promise: scene.hidesBallots === true ? 0 : Math.max(needed.promise, rows.minText * option.promise),
-      checkpoint: checkpointed === 0 ? 0 : Math.max(option.checkpoint, String(checkpointed).length * 0.65 + 1.8) * rows.minText,
-      fsync: rows.minText * option.fsync,
-      memory: rows.minText * option.memory,
+      name: rows.minFontSize * (scene.hidesBallots === true ? 6.4 : option.name),
+      promise: scene.hidesBallots === true ? 0 : Math.max(needed.promise, rows.minFontSize * option.promise),
+      checkpoint: checkpointed === 0 ? 0 : Math.max(option.checkpoint, String(checkpointed).length * 0.65 + 1.8) * rows.minFontSize,
+      fsync: rows.minFontSize * option.fsync,
+      memory: rows.minFontSize * option.memory,
     };
     const slots = area.width - Object.values(sides).reduce((sum, width) => sum + width);
     return { widths: { ...sides, slots }, capacity: Math.floor(slots / needed.slot), minSlots: option.minSlots };
   });
   const { widths, capacity } = options.find((option) => option.capacity >= Math.max(option.minSlots, required)) ?? options.at(-1)!;
-  const comfortable = Math.floor(widths.slots / (rows.minText * COMFORTABLE_SLOT_WIDTH));
+  const comfortable = Math.floor(widths.slots / (rows.minFontSize * COMFORTABLE_SLOT_WIDTH));
   const count = fixed ? log.count : Math.max(1, Math.min(MAX_BOARD_COLUMNS, capacity, Math.max(comfortable, PREFERRED_SLOTS, required)));
 
   const startSlot = Math.min(checkpointed + 1, ...disks.map(({ firstSlot }) => firstSlot ?? Infinity), ...wanted);
   const preferred =
-    typeof scene.logFirst === 'number'
-      ? Math.min(scene.logFirst, log.last - count + 1)
+    typeof scene.firstLogSlot === 'number'
+      ? Math.min(scene.firstLogSlot, log.last - count + 1)
       : firstBoardSlot(toColumnNumbers(log, choice), count);
   // A column that the frame lacks would look empty, which is right only after the end of the log.
   const lastPossible = log.first + log.count > log.last ? Infinity : columnOf(log.first + log.count) - count;

@@ -12,12 +12,12 @@ import { drawColumnMark } from './draw-log.ts';
 
 type LogMark = readonly [sample: readonly ImageShape[], meaning: string];
 
-export function listLogMarks({ frame, colors }: BoardScene, { width, height, text }: BoardArea): LogMark[] {
+export function listLogLegendEntries({ frame, colors }: BoardScene, { width, height, fontSize }: BoardArea): LogMark[] {
   const terms = termsOf(frame.config);
   const chosen = terms.choose.participle;
   const hasTerms = frame.nodes[0]!.votedFor !== undefined;
   const [ballot, laterBallot] = [1, 2].map((round) => toBallotViewModel({ round, node: hasTerms ? 0 : round })!);
-  const box = { w: width, h: height, text, minText: text * 0.72, colors };
+  const box = { w: width, h: height, fontSize, minFontSize: fontSize * 0.72, colors };
   const vote: DiskCell = { ...EMPTY_CELL, state: 'voted', ballot: ballot!, text: 'x=4' };
   const checkpoint = { index: 2, values: ['x=4', 'y=2'], keyCount: 2, isUnsynced: false };
   const promise = hasTerms

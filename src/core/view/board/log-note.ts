@@ -44,7 +44,7 @@ function wordCheckpoint({ frame, step }: BoardScene, { disks }: LogLayout): stri
 export function drawLogKey({ frame, colors, canAsk }: BoardScene, layout: LogLayout, y: number): ImageShape[] {
   const size = detailSize(layout);
   const chosen = termsOf(frame.config).choose.participle;
-  const box = { w: size * 1.1, h: size, text: size * 0.8, minText: size, colors };
+  const box = { w: size * 1.1, h: size, fontSize: size * 0.8, minFontSize: size, colors };
   // Rule code can make a node learn a value that is not chosen.
   const knowledge = frame.config.rules === undefined ? `knows it is ${chosen}` : `treats it as ${chosen}`;
   const items: (readonly [sample: ImageShape[], meaning: string])[] = [

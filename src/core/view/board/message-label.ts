@@ -30,17 +30,17 @@ const MAX_OVERFLOW = 1.3;
 
 const MAX_SHARED_LINES = { full: 4, compact: 3 } as const;
 
-const widthOf = ({ smallText }: ClusterLayout, lines: Wording): number =>
-  Math.max(0, ...lines.map((line) => estimateTextWidth(line, smallText)));
+const widthOf = ({ smallFontSize }: ClusterLayout, lines: Wording): number =>
+  Math.max(0, ...lines.map((line) => estimateTextWidth(line, smallFontSize)));
 const withCount = (text: string, count: number): string => (count > 1 ? `${text} ×${count}` : text);
 
 function fitWording(layout: ClusterLayout, wordings: readonly Wording[]): Wording {
-  const { text, smallText, isCompact, channel } = layout;
+  const { fontSize, smallFontSize, isCompact, messageArea } = layout;
   const room = isCompact ? ROOM.compact : ROOM.full;
-  const allowed = channel !== undefined && isCompact ? wordings.slice(-1) : wordings;
+  const allowed = messageArea !== undefined && isCompact ? wordings.slice(-1) : wordings;
   return (
-    allowed.find((lines) => lines.length <= room.lines && widthOf(layout, lines) <= room.width * text) ??
-    allowed.at(-1)!.map((line) => truncateToWidth(line, smallText, room.width * text * MAX_OVERFLOW))
+    allowed.find((lines) => lines.length <= room.lines && widthOf(layout, lines) <= room.width * fontSize) ??
+    allowed.at(-1)!.map((line) => truncateToWidth(line, smallFontSize, room.width * fontSize * MAX_OVERFLOW))
   );
 }
 
@@ -80,7 +80,7 @@ function wordLabel(scene: BoardScene, layout: ClusterLayout, members: readonly V
   const [counted, details] = [withCount(title, members.length), fitWording(layout, wordings[0]!)];
   const inline = [[counted, ...details].join(': ')];
   // Between two columns, low labels fit above each other.
-  const isInline = detail?.kind === 'value' && detail.ballot === undefined && widthOf(layout, inline) < (layout.channel?.w ?? 0) / 2;
+  const isInline = detail?.kind === 'value' && detail.ballot === undefined && widthOf(layout, inline) < (layout.messageArea?.w ?? 0) / 2;
   return { lines: isInline ? inline : [counted, ...details], memberLines: members.map(() => 0) };
 }
 
@@ -91,7 +91,7 @@ export function buildMessageLabel(
   members: readonly VisibleMessage[],
   style: LabelStyle,
 ): MessageLabel {
-  const { text } = layout;
+  const { fontSize } = layout;
   const { isDeferred, message } = members[0]!;
   const { lines: content, memberLines } = wordLabel(scene, layout, members, style);
   const lines = isDeferred === true && style === 'full' ? [...content, `waits for n${message.to}`] : content;
@@ -100,7 +100,7 @@ export function buildMessageLabel(
     lines,
     memberLines,
     style,
-    w: Math.ceil(Math.max(widthOf(layout, [lines[0]!]) * BOLD_WIDTH_FACTOR, widthOf(layout, lines.slice(1))) + 2 * padding.x * text),
-    h: Math.ceil(text * (LABEL_LINE_HEIGHT * lines.length + 2 * padding.y)),
+    w: Math.ceil(Math.max(widthOf(layout, [lines[0]!]) * BOLD_WIDTH_FACTOR, widthOf(layout, lines.slice(1))) + 2 * padding.x * fontSize),
+    h: Math.ceil(fontSize * (LABEL_LINE_HEIGHT * lines.length + 2 * padding.y)),
   };
 }

@@ -11,7 +11,7 @@ import { drawCounts, explainMessageCounts } from './draw-flows.ts';
 import { drawHalos } from './draw-node.ts';
 import { listMessageTargets, placeTooltip, type MessageToken } from './message-tokens.ts';
 
-const AREA = { width: 575, height: 390, text: 14 };
+const AREA = { width: 575, height: 390, fontSize: 14 };
 const tokensOf = (scene: BoardScene): readonly MessageToken[] => drawBoardCluster(scene, AREA).tokens;
 const labelsOf = (scene: BoardScene): string[] =>
   tokensOf(scene).flatMap(({ label }) => (label?.style === 'full' ? label.lines.join(' / ') : []));
@@ -27,8 +27,9 @@ describe('the token of a message', () => {
     const between: BoardScene[] = [];
     for (let event = sent.frame.event; event < arrived.frame.event; event++) {
       const scene = sceneAtPosition(run, { event, index: 0 });
-      const end = sceneAtPosition(run, { event: event + 1, index: 0 }).t;
-      for (const share of [0, 0.5, 1]) between.push({ ...scene, step: sent.step, t: scene.t + share * (end - scene.t) });
+      const end = sceneAtPosition(run, { event: event + 1, index: 0 }).timeMicros;
+      for (const share of [0, 0.5, 1])
+        between.push({ ...scene, step: sent.step, timeMicros: scene.timeMicros + share * (end - scene.timeMicros) });
     }
     const tokens = [sent, ...between, arrived].map((scene) => tokensOf(scene).find(({ message }) => message.id === id)!);
     expect(new Set(tokens.map(({ label }) => label?.lines.join(' / ')))).toEqual(new Set(['Accept 1.n1 / slot 1: x=1']));
@@ -95,11 +96,11 @@ describe('the traffic of nine nodes', () => {
     ...{ sentAt: 0, arrivesAt: 100, duplicate: false, fields: [], command: '' },
     ...change,
   });
-  const sceneWith = (flights: readonly MessageViewModel[], t: number, traffic: Partial<BoardTraffic> = {}): BoardScene => ({
+  const sceneWith = (flights: readonly MessageViewModel[], timeMicros: number, traffic: Partial<BoardTraffic> = {}): BoardScene => ({
     ...idle,
     frame: { ...idle.frame, flights },
     step: null,
-    t,
+    timeMicros,
     traffic: { showsCounts: false, ...traffic },
   });
 
@@ -152,7 +153,7 @@ describe('the traffic of nine nodes', () => {
     for (let t = 0; t <= 100; t += 5) {
       const [down, up] = tokensOf(sceneWith([accept(1), accept(2, { from: 6, to: 1 })], t));
       expect([down!.label?.style, up!.label?.style]).toEqual(['full', 'full']);
-      expect(distanceBetween(down!.track.points[0]!, up!.track.points.at(-1)!)).toBeGreaterThanOrEqual(AREA.text);
+      expect(distanceBetween(down!.track.points[0]!, up!.track.points.at(-1)!)).toBeGreaterThanOrEqual(AREA.fontSize);
     }
   });
 

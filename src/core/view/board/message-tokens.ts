@@ -20,7 +20,7 @@ import { boxOnTrack, DOT_SIZE, HEARTBEAT_SIZE, trackPointIndexAt, LANE_OFFSET, t
 import {
   groupMessages,
   hasFaded,
-  isResting,
+  isStationaryMessage,
   isRoutineHeartbeat,
   listVisibleMessages,
   toGroup,
@@ -72,7 +72,7 @@ function sortByPriority({ frame, step, traffic, highlight }: BoardScene, tokens:
     const { flight, message, isSubject, track } = token;
     const isFutile = flight?.lostAt !== undefined || frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
     // The reply that has just arrived keeps its place.
-    if (isResting(token)) return [1, -message.arrivesAt, 0, 0, 0, 0];
+    if (isStationaryMessage(token)) return [1, -message.arrivesAt, 0, 0, 0, 0];
     // Without steps, no token rests. The last to arrive then keeps the label for the whole flight.
     const arrival = message.arrivesAt * (traffic === undefined ? 1 : -1);
     const isInFocus = flight !== undefined && step?.slots?.includes(flight.slot) === true;
@@ -97,7 +97,7 @@ function findPlaceOnLine(layout: ClusterLayout, token: MessageToken, taken: read
   for (const index of indexes) {
     const track = { ...token.track, first: index, last: index };
     const box = boxOnTrack(layout, track, token.box, 0);
-    if (!overlapsAny(padBox(box, layout.text * TOKEN_GAP), taken) && !coversNodeOrClients(layout, box)) return { ...token, track, box };
+    if (!overlapsAny(padBox(box, layout.fontSize * TOKEN_GAP), taken) && !coversNodeOrClients(layout, box)) return { ...token, track, box };
   }
   return token;
 }
@@ -107,16 +107,16 @@ function keepRight(layout: ClusterLayout, { message, box }: MessageToken, others
   const gaps = others
     .filter((other) => other.message.from === message.to && other.message.to === message.from && message.from !== message.to)
     .map((other) => distanceToBox(box, { ...other.box, w: other.box.w + box.w, h: other.box.h + box.h }));
-  const share = 1 - Math.min(...gaps) / (layout.text * PASSING_DISTANCE);
+  const share = 1 - Math.min(...gaps) / (layout.fontSize * PASSING_DISTANCE);
   if (share <= 0) return box;
   const { x, y } = directionOf(boxOfAddress(layout, message.from), boxOfAddress(layout, message.to));
-  const shift = share * ((Math.abs(y) * box.w + Math.abs(x) * box.h) / 2 + layout.text * (TOKEN_GAP - LANE_OFFSET));
+  const shift = share * ((Math.abs(y) * box.w + Math.abs(x) * box.h) / 2 + layout.fontSize * (TOKEN_GAP - LANE_OFFSET));
   return keepInArea({ ...box, x: box.x - y * shift, y: box.y + x * shift }, layout);
 }
 
 /** Returns the nearest free place within `reach`, or null. The place touches an obstacle, so a token slides around it without jitter. */
 function findPlaceNear(layout: ClusterLayout, wanted: CenteredBox, taken: readonly CenteredBox[], reach: number): CenteredBox | null {
-  const gap = layout.text * TOKEN_GAP;
+  const gap = layout.fontSize * TOKEN_GAP;
   const isFree = (box: CenteredBox): boolean => !overlapsAny(padBox(box, gap * 0.9), taken) && !coversNodeOrClients(layout, box);
   if (isFree(wanted)) return wanted;
   const obstacles = [...taken, ...layout.nodes.values(), layout.clients]
@@ -129,7 +129,7 @@ function findPlaceNear(layout: ClusterLayout, wanted: CenteredBox, taken: readon
   ];
   const ys = listStops('y', 'h');
   let best: CenteredBox | null = null;
-  let bestDistance = reach * layout.text;
+  let bestDistance = reach * layout.fontSize;
   for (const x of listStops('x', 'w'))
     for (const y of ys) {
       const box = keepInArea({ x, y, w: wanted.w, h: wanted.h }, layout);
@@ -156,7 +156,7 @@ function listLabelRequests(scene: BoardScene, layout: ClusterLayout, groups: rea
     const isRepeated = texts.has(text);
     // A label that has faded does not pass to another message of its broadcast.
     texts.add(text);
-    const kind = layout.channel !== undefined ? 'columns' : token.message.detail?.kind === 'votes' ? 'promises' : 'others';
+    const kind = layout.messageArea !== undefined ? 'columns' : token.message.detail?.kind === 'votes' ? 'promises' : 'others';
     const isShortened = isRepeated && layout.nodes.size > MAX_NODES_WITH_REPEATED_LABELS[kind];
     return { token: isShortened ? toLabeledToken(scene, layout, token, 'name') : token, isRepeated };
   });
@@ -171,14 +171,14 @@ function placeLabels(
   occupied: readonly CenteredBox[],
 ): MessageToken[] {
   const requests = listLabelRequests(scene, layout, groups);
-  const moving = requests.map(({ token }) => token).filter((token) => !isResting(token));
+  const moving = requests.map(({ token }) => token).filter((token) => !isStationaryMessage(token));
   const placed: MessageToken[] = [];
   const taken = [...occupied];
   const place = (token: LabeledToken, reach: number, isEssential: boolean): MessageToken | null => {
-    const isStill = isResting(token) || scene.isPrinted === true;
+    const isStill = isStationaryMessage(token) || scene.isPrinted === true;
     // A resting label chooses its place on the line among the resting ones, so that passing traffic only nudges it.
     const wanted = isStill
-      ? findPlaceOnLine(layout, token, scene.isPrinted === true ? taken : boxesOf(placed.filter(isResting)))
+      ? findPlaceOnLine(layout, token, scene.isPrinted === true ? taken : boxesOf(placed.filter(isStationaryMessage)))
       : { ...token, box: keepRight(layout, token, moving) };
     const near = findPlaceNear(layout, wanted.box, taken, reach);
     const box = near ?? (isEssential ? findFreeBox(layout, wanted.box, taken) : null);
@@ -201,7 +201,7 @@ function placeLabels(
 
 /** The dot goes around `taken`, so that it can be selected. */
 function placeDot(layout: ClusterLayout, item: MessageGroup, taken: readonly CenteredBox[]): MessageToken {
-  const diameter = layout.text * (isRoutineHeartbeat(item) ? HEARTBEAT_SIZE : DOT_SIZE);
+  const diameter = layout.fontSize * (isRoutineHeartbeat(item) ? HEARTBEAT_SIZE : DOT_SIZE);
   const size = { w: diameter, h: diameter };
   const track = trackBetween(layout, item.message.from, item.message.to, size);
   const box = boxOnTrack(layout, track, size, item.progress);
@@ -210,14 +210,14 @@ function placeDot(layout: ClusterLayout, item: MessageGroup, taken: readonly Cen
 
 /** A heartbeat fades while it passes a text. If the text made way instead, it would flicker with every beat. */
 export function fadeHeartbeatsNear(
-  { text }: ClusterLayout,
+  { fontSize }: ClusterLayout,
   tokens: readonly MessageToken[],
   texts: readonly CenteredBox[],
 ): MessageToken[] {
   return tokens.map((token) => {
     if (!isRoutineHeartbeat(token)) return token;
     const gap = Math.min(...texts.map((box) => distanceToBox(token.box, box))) - token.box.w / 2;
-    return { ...token, opacity: token.opacity * Math.max(0, Math.min(1, gap / (text * TOKEN_GAP))) };
+    return { ...token, opacity: token.opacity * Math.max(0, Math.min(1, gap / (fontSize * TOKEN_GAP))) };
   });
 }
 
@@ -231,7 +231,7 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
     // Among messages that wait for a click, one that has ended fades, so that it does not look undelivered.
     .map((item) => (waiting.length > 0 && item.flight === undefined ? { ...item, opacity: item.opacity * UNCOUNTED_OPACITY } : item));
   const groups = groupMessages(others.filter((item) => !isRoutineHeartbeat(item)));
-  const occupied = waiting.map(({ box }) => padBox(box, layout.text * TOKEN_GAP));
+  const occupied = waiting.map(({ box }) => padBox(box, layout.fontSize * TOKEN_GAP));
   const tokens = placeLabels(scene, layout, groups, occupied);
   const labeled = new Set(tokens.map(({ members }) => members));
   for (const group of groups)
@@ -269,7 +269,7 @@ export function placeTooltip(scene: BoardScene, layout: ClusterLayout, tokens: r
   );
   if (pointed === undefined) return [];
   const label = buildMessageLabel(scene, layout, pointed.members, 'full');
-  const { x, y, h } = padBox(pointed.box, layout.text * 0.2);
+  const { x, y, h } = padBox(pointed.box, layout.fontSize * 0.2);
   const offset = ((y < layout.center.y ? 1 : -1) * (h + label.h)) / 2;
   return [{ ...pointed, label, box: keepInArea({ x, y: y + offset, w: label.w, h: label.h }, layout) }];
 }

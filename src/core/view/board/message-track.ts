@@ -64,34 +64,34 @@ function curveThrough(from: Point, via: Point, to: Point): Point[] {
 }
 
 /** Returns the places that a label avoids: the first note of each node, and the middle of a triangle, so that two labels fit side by side. */
-function listReservedBoxes({ nodes, center, radius, text, height }: ClusterLayout, ends: readonly Point[]): CenteredBox[] {
+function listReservedBoxes({ nodes, center, radius, fontSize, height }: ClusterLayout, ends: readonly Point[]): CenteredBox[] {
   const top = nodes.get(1)!;
-  if (nodes.size === 3 && ends.length === 2 && ends.includes(top)) return [{ ...center, w: text * 0.3, h: 2 * (center.y - top.y) }];
-  if (height < text * MIN_HEIGHT_FOR_NOTES || nodes.size > 5 || nodes.size <= 3) return [];
-  const [h, upper] = [text * NOTE_HEIGHT, [...nodes.values()].filter(({ y }) => y < center.y)];
-  return upper.map(({ x, y }) => ({ x, y: y - radius - h / 2, w: text * 9, h }));
+  if (nodes.size === 3 && ends.length === 2 && ends.includes(top)) return [{ ...center, w: fontSize * 0.3, h: 2 * (center.y - top.y) }];
+  if (height < fontSize * MIN_HEIGHT_FOR_NOTES || nodes.size > 5 || nodes.size <= 3) return [];
+  const [h, upper] = [fontSize * NOTE_HEIGHT, [...nodes.values()].filter(({ y }) => y < center.y)];
+  return upper.map(({ x, y }) => ({ x, y: y - radius - h / 2, w: fontSize * 9, h }));
 }
 
 /** Returns the distances that a token tries to keep from its ends, best first. A label leaves room for its arrowhead and for dots. */
-function listClearances({ nodes, radius, text, channel }: ClusterLayout, isLabel: boolean, hasClient: boolean): number[] {
-  if (channel !== undefined) return [isLabel ? MAX_FAN : ARROWHEAD_ROOM, ARROWHEAD_ROOM, MIN_CLEARANCE];
+function listClearances({ nodes, radius, fontSize, messageArea }: ClusterLayout, isLabel: boolean, hasClient: boolean): number[] {
+  if (messageArea !== undefined) return [isLabel ? MAX_FAN : ARROWHEAD_ROOM, ARROWHEAD_ROOM, MIN_CLEARANCE];
   if (hasClient || nodes.size <= 3) return isLabel ? [ARROWHEAD_ROOM, MIN_CLEARANCE] : [0];
   // At this distance, the dots of a broadcast fit side by side.
-  const fan = Math.max(0, Math.min(MAX_FAN, (DOT_SIZE * nodes.size) / Math.PI - radius / text - DOT_SIZE / 2));
+  const fan = Math.max(0, Math.min(MAX_FAN, (DOT_SIZE * nodes.size) / Math.PI - radius / fontSize - DOT_SIZE / 2));
   return isLabel ? [fan + DOT_SIZE + MIN_CLEARANCE, ARROWHEAD_ROOM, MIN_CLEARANCE] : [fan, 0];
 }
 
 function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, size: TokenSize): Track {
-  const { text, radius, center } = layout;
+  const { fontSize, radius, center } = layout;
   // A node's message to itself stays at its edge.
   if (from === to) return { points: [{ x: from.x + radius, y: from.y - radius * 0.7 }], first: 0, last: 0, isDirect: false };
-  const isLabel = size.w > text * DOT_SIZE;
+  const isLabel = size.w > fontSize * DOT_SIZE;
   const ends = [from, to].filter((end) => end !== layout.clients);
-  const reserved = isLabel && layout.channel === undefined ? listReservedBoxes(layout, ends) : [];
+  const reserved = isLabel && layout.messageArea === undefined ? listReservedBoxes(layout, ends) : [];
   const middle = pointBetween(from, to, 0.5);
-  const clearances = size.w < text * DOT_SIZE ? [0] : listClearances(layout, isLabel, ends.length < 2);
+  const clearances = size.w < fontSize * DOT_SIZE ? [0] : listClearances(layout, isLabel, ends.length < 2);
   const ahead = directionOf(from, to);
-  const toLane = ({ x, y }: Point): Point => ({ x: x - ahead.y * text * LANE_OFFSET, y: y + ahead.x * text * LANE_OFFSET });
+  const toLane = ({ x, y }: Point): Point => ({ x: x - ahead.y * fontSize * LANE_OFFSET, y: y + ahead.x * fontSize * LANE_OFFSET });
   let best: { readonly track: Track; readonly cost: number } | null = null;
   for (const [rank, clearance] of clearances.entries())
     for (const bend of BENDS) {
@@ -100,14 +100,16 @@ function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, si
       const points = curveThrough(toLane(from), toLane(pointBetween(middle, center, bend)), toLane(to));
       const free = points.map((point) => {
         const box = keepInArea({ ...point, ...size }, layout);
-        const isNearEnd = ends.some((end) => distanceToBox(end, box) < radius + text * clearance);
-        return !isNearEnd && !coversNodeOrClients(layout, box, text * 0.1) && !overlapsAny(box, reserved);
+        const isNearEnd = ends.some((end) => distanceToBox(end, box) < radius + fontSize * clearance);
+        return !isNearEnd && !coversNodeOrClients(layout, box, fontSize * 0.1) && !overlapsAny(box, reserved);
       });
       const [first, last] = [free.indexOf(true), free.lastIndexOf(true)];
       if (first < 0) continue;
       const isBlocked = free.slice(first, last).includes(false);
       const isShort =
-        layout.channel === undefined && (isLabel || clearance > 0) && distanceBetween(points[first]!, points[last]!) < text * MIN_TRAVEL;
+        layout.messageArea === undefined &&
+        (isLabel || clearance > 0) &&
+        distanceBetween(points[first]!, points[last]!) < fontSize * MIN_TRAVEL;
       const cost = baseCost + (isBlocked ? PENALTIES.crossesNode : 0) + (isShort ? PENALTIES.shortTravel : 0);
       if (best === null || cost < best.cost) best = { track: { points, first, last, isDirect: cost === 0 }, cost };
     }

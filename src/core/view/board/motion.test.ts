@@ -10,14 +10,14 @@ import { drawBoard } from './draw-board.ts';
 import { ENTRY_SECONDS, sceneDuringMotion, scheduleMotion } from './motion.ts';
 import type { StepPosition } from './step.ts';
 
-const LAPTOP = { width: 1318, height: 360, text: 14 };
+const LAPTOP = { width: 1318, height: 360, fontSize: 14 };
 const FPS = 30;
 
 function sceneAt({ source, index }: SteppedRun, { event, index: stepIndex }: StepPosition): BoardScene {
   const moment = source.momentAt(event);
   const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
-  return { frame, step: board.step, t: frame.at, progress: 1, colors: THEME_COLORS.light };
+  return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
 }
 
 /** Returns the scenes that a screen shows on the way from one step to another. The last is the destination. */
@@ -54,7 +54,7 @@ describe('the motion between two steps', () => {
     expect(texts.at(-1)).toMatch(effect);
     expect(before.filter((text) => cause.test(text)).length).toBeGreaterThan(FPS / 4);
     const back = play(intro, at(to), at(from));
-    expect(isAscending(back.map(({ t }) => t).toReversed())).toBe(true);
+    expect(isAscending(back.map(({ timeMicros }) => timeMicros).toReversed())).toBe(true);
     expect(back.map(textOf).filter((text) => cause.test(text) && !effect.test(text)).length).toBeGreaterThan(FPS / 8);
   });
 
@@ -73,7 +73,7 @@ describe('the motion between two steps', () => {
       let deliveries = 0;
       for (const [i, to] of steps.slice(1).entries()) {
         const scenes = play(run, steps[i]!, to, 200);
-        expect(isAscending(scenes.map(({ t }) => t))).toBe(true);
+        expect(isAscending(scenes.map(({ timeMicros }) => timeMicros))).toBe(true);
         for (const [k, { frame }] of scenes.entries()) {
           const last = scenes[k - 1];
           if (last === undefined || last.frame.event === frame.event) continue;
@@ -83,7 +83,7 @@ describe('the motion between two steps', () => {
           const flight = last.frame.flights.find(({ id }) => happening.kind === 'deliver' && id === happening.flight.id);
           if (flight === undefined || flight.arrivesAt === flight.sentAt) continue;
           deliveries++;
-          expect((last.t - flight.sentAt) / (flight.arrivesAt - flight.sentAt)).toBeGreaterThan(0.8);
+          expect((last.timeMicros - flight.sentAt) / (flight.arrivesAt - flight.sentAt)).toBeGreaterThan(0.8);
         }
       }
       expect(deliveries).toBeGreaterThan(15);
@@ -102,7 +102,7 @@ describe('the motion between two steps', () => {
 
   it('runs a timer down, and shows the heartbeat that resets it', () => {
     const scenes = play(intro, at(99), at(120));
-    const timeLeft = scenes.map(({ frame, t }) => frame.nodes[2]!.timeout!.dueAt - t);
+    const timeLeft = scenes.map(({ frame, timeMicros }) => frame.nodes[2]!.timeout!.dueAt - timeMicros);
     const reset = scenes.findIndex(
       ({ frame }, k) => k > 0 && frame.nodes[2]!.timeout!.setAt > scenes[k - 1]!.frame.nodes[2]!.timeout!.setAt,
     );

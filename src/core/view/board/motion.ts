@@ -16,7 +16,7 @@ export interface Motion {
   readonly fromTime?: Micros;
 }
 
-type MotionPicture = Pick<BoardScene, 'frame' | 't' | 'delivery'>;
+type MotionPicture = Pick<BoardScene, 'frame' | 'timeMicros' | 'delivery'>;
 
 /** The screen time of a whole flight, fsync or replay, and of an election timeout, if the motion has room for it. */
 const SECONDS = { message: 0.8, heartbeat: 0.6, disk: 0.4, timeout: 1.2, delivery: 0.25 } as const;
@@ -89,7 +89,7 @@ export function scheduleMotion({ from, to, frames, fromTime = 0 }: Motion, desti
     for (; i < frames.length - 1 && position >= weights[i]!; i++) position -= weights[i]!;
     const [start, end] = spans[i]!;
     const [flight, share] = [deliveries[i], Math.min(1, position / (weights[i]! || 1))];
-    return { frame: frames[i]!, t: start + (end - start) * share, ...(flight !== undefined && { delivery: { flight, share } }) };
+    return { frame: frames[i]!, timeMicros: start + (end - start) * share, ...(flight !== undefined && { delivery: { flight, share } }) };
   };
   return { seconds, pictureAt };
 }

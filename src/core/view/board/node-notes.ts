@@ -101,19 +101,19 @@ function describeActivity(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   return noteIf('activity', c.ink2, caption ?? (node.disk.replay !== undefined && 'replays its log'));
 }
 
-function describeProperties({ frame, colors: c, t }: BoardScene, node: NodeViewModel): NodeNote[] {
+function describeProperties({ frame, colors: c, timeMicros }: BoardScene, node: NodeViewModel): NodeNote[] {
   const { queued, membership = 'member', configuration } = node;
   const isUp = !isNodeDown(node);
   const isChanging = (node.change ?? '') !== '';
   const standing = node.unaware === true ? 'removed' : membership === 'member' && node.witness === true ? 'witness' : membership;
-  const lease = node.leases?.find(({ what, until }) => (what === 'leader' || what === 'follower') && until > t);
+  const lease = node.leases?.find(({ what, until }) => (what === 'leader' || what === 'follower') && until > timeMicros);
   const waiting = node.processor?.waiting ?? 0;
   return [
     ...noteIf('property', c.ink2, node.region),
     ...noteIf('property', c.ink, configuration === undefined ? standing !== 'member' && standing : `${configuration} member`),
     ...noteIf('property', c.bad, isUp && isStaleLeader(node, frame) && 'deposed, unaware', 'deposed'),
     ...noteIf('property', c.bad, isUp && describeIsolation(node, frame.nodes)),
-    ...noteIf('property', c.ok, lease && `lease ${formatDuration(Math.ceil((lease.until - t) / 1000) * 1000)}`, 'lease'),
+    ...noteIf('property', c.ok, lease && `lease ${formatDuration(Math.ceil((lease.until - timeMicros) / 1000) * 1000)}`, 'lease'),
     ...noteIf('property', c.warn, isChanging && 'reconfiguring'),
     ...noteIf('activity', c.warn, isChanging && queued > 0 && `${queued} queued`),
     ...noteIf('activity', c.ink2, isUp && waiting > 0 && `CPU ${waiting}`),

@@ -38,22 +38,22 @@ export const isRoutineHeartbeat = ({ flight, isSubject }: VisibleMessage): boole
   flight?.shape === 'heartbeat' && flight.waits === undefined && !isSubject;
 
 /** Once time passes, a message at a node makes way for that node's next message, or else fades before such a message could arrive. */
-function restingOpacity({ frame, t }: BoardScene, step: Step, { to, fate, arrivesAt }: StepMessage): number {
-  if (t <= step.at) return 1;
+function restingOpacity({ frame, timeMicros }: BoardScene, step: Step, { to, fate, arrivesAt }: StepMessage): number {
+  if (timeMicros <= step.at) return 1;
   const since = fate === 'sent' ? Math.max(step.at, arrivesAt) : step.at;
   const isAnswered = frame.flights.some((flight) => flight.from === to && flight.sentAt >= since && flight.shape !== 'heartbeat');
   if (isAnswered && fate !== 'lost' && !isClient(to)) return 0;
   const lifetime = isClient(to) ? frame.config.heartbeatMicros : maxLinkDelay(frame.config) * (fate === 'lost' ? 1 : 0.5);
-  return 1 - elapsedFraction(since + lifetime / 2, since + lifetime, t);
+  return 1 - elapsedFraction(since + lifetime / 2, since + lifetime, timeMicros);
 }
 
 export const hasFaded = ({ flight, opacity }: VisibleMessage): boolean => flight === undefined && opacity === 0;
 
 /** Returns the messages in flight, and those of the step that have ended. */
 export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
-  const { frame, step, t, traffic } = scene;
+  const { frame, step, timeMicros, traffic } = scene;
   const subjects = new Map(step?.messages?.map((message) => [message.id, message]));
-  const isAtStep = step?.event === frame.event && t === frame.at;
+  const isAtStep = step?.event === frame.event && timeMicros === frame.at;
   // The messages of the last event wait if one of its later steps may be about them, or if they could answer a question.
   const hidesNewest = isAtStep && (hides(scene, 'decisions') || frame.board?.later[0]?.event === frame.event);
   const isCut = (m: Pick<StepMessage, 'from' | 'to' | 'isDropped'>): boolean =>
@@ -75,17 +75,17 @@ export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
     const reach = isPaused(flight.to) ? DEFERRED_PROGRESS : 1;
     // A link that is cut during the flight loses the message only at its arrival time. Until then, the token stops at the cut.
     const limit = isCut(flight) && flight.waits === undefined ? LOST_PROGRESS : 1;
-    const progress = scene.isPrinted === true ? 0.5 : Math.min(limit, reach * messageProgress(flight, t));
+    const progress = scene.isPrinted === true ? 0.5 : Math.min(limit, reach * messageProgress(flight, timeMicros));
     visible.push({
       message: isDoomed ? { ...subject, fate: 'lost' } : (subject ?? toStepMessage(flight)),
       flight,
       isDeferred: deferred.includes(flight),
       isSubject: subject !== undefined && subject.fate !== 'late',
       progress: traffic?.isMotionReduced === true ? snapMessageProgress(progress) : progress,
-      opacity: messageOpacity(flight, t) * (isAtStep && isUncounted ? UNCOUNTED_OPACITY : 1),
+      opacity: messageOpacity(flight, timeMicros) * (isAtStep && isUncounted ? UNCOUNTED_OPACITY : 1),
     });
   }
-  const isRecent = step !== null && t - step.at < frame.config.heartbeatMicros + 2 * maxLinkDelay(frame.config);
+  const isRecent = step !== null && timeMicros - step.at < frame.config.heartbeatMicros + 2 * maxLinkDelay(frame.config);
   // Once a new leader's proposals are on their way, they take the place of the promises, which the log still lists.
   const hasProposed = (step?.takeover?.proposals.length ?? 0) > 0 && !hidesNewest && scene.isPrinted !== true;
   for (const message of isRecent ? subjects.values() : []) {
@@ -105,7 +105,7 @@ export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
 }
 
 /** Whether the message had already ended at its step. Such a token does not move. */
-export const isResting = ({ flight, message }: VisibleMessage): boolean => flight === undefined && message.fate !== 'sent';
+export const isStationaryMessage = ({ flight, message }: VisibleMessage): boolean => flight === undefined && message.fate !== 'sent';
 
 export function toGroup(members: readonly VisibleMessage[]): MessageGroup {
   const progresses = members.map(({ progress }) => progress);

@@ -32,27 +32,27 @@ function labelOf(scene: BoardScene, layout: ClusterLayout, item: VisibleMessage,
   const { message, flight } = item;
   if (flight?.shape === 'heartbeat') return buildMessageLabel(scene, layout, [item], 'name');
   // Between two columns, the second line of an empty promise would move the other messages and cost them their values.
-  const isEmptyPromise = layout.channel !== undefined && message.detail?.kind === 'votes' && message.detail.count === 0;
+  const isEmptyPromise = layout.messageArea !== undefined && message.detail?.kind === 'votes' && message.detail.count === 0;
   return buildMessageLabel(scene, layout, [item], style === 'full' && isEmptyPromise ? 'title' : style);
 }
 
 /** Between two columns, a message waits beside its acceptor, if possible in the row of its other end. Returns null within a column. */
 function listPlacesBesideAcceptor(
-  { channel, nodes, text }: ClusterLayout,
+  { messageArea, nodes, fontSize }: ClusterLayout,
   ends: readonly CenteredBox[],
   { w, h }: Pick<CenteredBox, 'w' | 'h'>,
 ): CenteredBox[] | null {
   const [partner, acceptor] = ends.toSorted((a, b) => a.x - b.x) as [CenteredBox, CenteredBox];
-  if (channel === undefined || partner.x === acceptor.x) return null;
+  if (messageArea === undefined || partner.x === acceptor.x) return null;
   const partners = [...nodes.values()].filter(({ x }) => x === partner.x);
-  const room = channel.h / (nodes.size - partners.length);
-  const pitch = h + text * GAP * 1.05;
+  const room = messageArea.h / (nodes.size - partners.length);
+  const pitch = h + fontSize * GAP * 1.05;
   const rowCount = Math.max(1, Math.floor(room / pitch));
   const ownRow = (Math.max(0, Math.floor((rowCount - partners.length) / 2)) + partners.indexOf(partner)) % rowCount;
   const rows = Array.from({ length: rowCount }, (_, row) => row).sort((a, b) => Math.abs(a - ownRow) - Math.abs(b - ownRow));
-  const slack = channel.w - w;
-  const right = channel.x + slack / 2 - Math.min(text * 1.2, slack / 2);
-  const xs = Array.from({ length: Math.max(0, Math.ceil((2 * slack) / text)) }, (_, i) => right - (i * text) / 2);
+  const slack = messageArea.w - w;
+  const right = messageArea.x + slack / 2 - Math.min(fontSize * 1.2, slack / 2);
+  const xs = Array.from({ length: Math.max(0, Math.ceil((2 * slack) / fontSize)) }, (_, i) => right - (i * fontSize) / 2);
   return xs.flatMap((x) => rows.map((row) => ({ x, y: acceptor.y + (row - (rowCount - 1) / 2) * pitch, w, h })));
 }
 
@@ -66,7 +66,7 @@ function findPlace(
 ): Place | null {
   const { from, to, isReply } = item.message;
   const label = labelOf(scene, layout, item, style);
-  const diameter = layout.text * WAITING_DOT_SIZE;
+  const diameter = layout.fontSize * WAITING_DOT_SIZE;
   const size = label ?? { w: diameter, h: diameter };
   const [sender, receiver] = [boxOfAddress(layout, from), boxOfAddress(layout, to)];
   const beside = listPlacesBesideAcceptor(layout, [sender, receiver], size);
@@ -81,11 +81,12 @@ function findPlace(
   for (const first of indexes.sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred))) {
     const track = { ...line, first };
     const box = boxOnTrack(layout, track, size, 0);
-    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box, from === to ? 0 : layout.text * GAP)) return { track, box, label };
+    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box, from === to ? 0 : layout.fontSize * GAP))
+      return { track, box, label };
   }
   const middle = boxOnTrack(layout, line, size, 0.5);
   const box = findFreeBox(layout, middle, taken);
-  if (box === null || (!mayBeAnywhere && distanceBetween(box, middle) > layout.text * MAX_LABEL_DETOUR + size.h)) return null;
+  if (box === null || (!mayBeAnywhere && distanceBetween(box, middle) > layout.fontSize * MAX_LABEL_DETOUR + size.h)) return null;
   return { track: trackWithCorner(sender, box, receiver), box, label };
 }
 
@@ -108,7 +109,7 @@ function findPlaces(scene: BoardScene, layout: ClusterLayout, items: readonly Vi
   for (const styles of listStyles(items)) {
     places = [];
     for (const [i, item] of items.entries()) {
-      const taken = places.map(({ box }) => padBox(box, layout.text * GAP));
+      const taken = places.map(({ box }) => padBox(box, layout.fontSize * GAP));
       const place = findPlace(scene, layout, item, styles[i]!, taken);
       if (place === null) break;
       places.push(place);

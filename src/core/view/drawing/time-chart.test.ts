@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { THEME_COLORS } from './colors.ts';
-import { drawTimeChart, findBurstCap } from './time-chart.ts';
+import { drawTimeChart, findOutlierCutoff } from './time-chart.ts';
 
-const AXIS = { from: 0, to: 5, left: 0, right: 100, text: 10, colors: THEME_COLORS.light };
+const AXIS = { from: 0, to: 5, left: 0, right: 100, fontSize: 10, colors: THEME_COLORS.light };
 
 function draw(values: readonly (number | null)[]): { line: string | undefined; texts: string[] } {
   const shapes = drawTimeChart(
-    { binMicros: 1, lines: [{ values, color: 'red' }], format: String, cap: findBurstCap(values) },
+    { binMicros: 1, lines: [{ values, color: 'red' }], format: String, cap: findOutlierCutoff(values) },
     AXIS,
     0,
     100,

@@ -20,7 +20,7 @@ export interface TimeAxis {
   readonly to: Micros;
   readonly left: number;
   readonly right: number;
-  readonly text: number;
+  readonly fontSize: number;
   readonly colors: ThemeColors;
 }
 
@@ -45,7 +45,7 @@ function roundUp(value: number): number {
 }
 
 /** Returns a cap that cuts off one or two past values if they are far above all others. The latest value may be the start of a trend. */
-export function findBurstCap(values: readonly (number | null)[]): number {
+export function findOutlierCutoff(values: readonly (number | null)[]): number {
   const known = values.filter((value) => value !== null);
   const third = known.toSorted((a, b) => b - a)[2] ?? 0;
   return third > 0 ? Math.max(third * 1.5, known.at(-1)!) : Infinity;
@@ -69,7 +69,7 @@ export function drawTimeChart(
   top: number,
   bottom: number,
 ): ImageShape[] {
-  const { from, left, right, text, colors: c } = axis;
+  const { from, left, right, fontSize, colors: c } = axis;
   const largest = Math.max(0, ...lines.flatMap(({ values }) => values.filter((value) => value !== null)));
   const scaleEnd = roundUp(Math.min(cap, largest));
   const yOf = (value: number): number => bottom - (Math.min(value, scaleEnd) / scaleEnd) * (bottom - top);
@@ -86,7 +86,7 @@ export function drawTimeChart(
     // A single value becomes a dot, because the line has round ends.
     const d = runs.map((run) => `M${joinPoints(run.length === 1 ? [run[0]!, { ...run[0]!, x: run[0]!.x + 0.1 }] : run)}`).join('');
     const area = runs.map((run) => `M${joinPoints([{ x: run[0]!.x, y: bottom }, ...run, { x: run.at(-1)!.x, y: bottom }])}Z`).join('');
-    const style = isDashed === true ? { width: text * 0.13, dash: [text * 0.3, text * 0.3] } : { width: text * 0.18 };
+    const style = isDashed === true ? { width: fontSize * 0.13, dash: [fontSize * 0.3, fontSize * 0.3] } : { width: fontSize * 0.18 };
     return [
       ...(isFilled === true ? [pathShape(area, { fill: color, opacity: 0.11 })] : []),
       pathShape(d, { stroke: color, round: true, ...style }),
@@ -95,36 +95,36 @@ export function drawTimeChart(
   const peaks = plotted.flatMap(({ points, color }) =>
     splitRuns(points, ({ value }) => (value ?? 0) > scaleEnd).map((run) => {
       const content = `↑ ${format(Math.max(...run.map(({ value }) => value!)))}`;
-      const width = estimateTextWidth(content, text) * 1.1;
-      const after = run.at(-1)!.x + text * 0.6;
-      return { content, color, width, x: after + width <= right ? after : Math.max(left, run[0]!.x - text * 0.6 - width) };
+      const width = estimateTextWidth(content, fontSize) * 1.1;
+      const after = run.at(-1)!.x + fontSize * 0.6;
+      return { content, color, width, x: after + width <= right ? after : Math.max(left, run[0]!.x - fontSize * 0.6 - width) };
     }),
   );
-  const label = (value: string, y: number): ImageShape => textShape(left - text * 0.45, y, value, text, c.ink3, { anchor: 'end' });
+  const label = (value: string, y: number): ImageShape => textShape(left - fontSize * 0.45, y, value, fontSize, c.ink3, { anchor: 'end' });
   const grid = [top, (top + bottom) / 2].map((y) => [left, y, right, y]);
   return [
     ...segmentShapes(grid, { stroke: c.line, opacity: 0.55 }),
     lineShape(left, bottom, right, bottom, { stroke: c.lineStrong }),
     label('0', bottom),
-    ...(largest === 0 ? [] : [label(format(scaleEnd), top + text * 0.8)]),
+    ...(largest === 0 ? [] : [label(format(scaleEnd), top + fontSize * 0.8)]),
     ...strokes,
     ...peaks
       .filter((peak, i) => peaks.slice(i + 1).every(({ x, width }) => x >= peak.x + peak.width || x + width <= peak.x))
-      .map(({ content, color, x }) => textShape(x, top + text * 0.95, content, text, color, { weight: 600, halo: c.surface })),
+      .map(({ content, color, x }) => textShape(x, top + fontSize * 0.95, content, fontSize, color, { weight: 600, halo: c.surface })),
   ];
 }
 
 /** Draws the times below a plot that ends at the height `y`. */
 export function drawTimeTicks(axis: TimeAxis, y: number): ImageShape[] {
-  const { from, to, left, right, text, colors: c } = axis;
-  const { every, at } = computeTimeTicks(from, to, ((to - from) * text * 4.6) / Math.max(1, right - left));
+  const { from, to, left, right, fontSize, colors: c } = axis;
+  const { every, at } = computeTimeTicks(from, to, ((to - from) * fontSize * 4.6) / Math.max(1, right - left));
   const ticks = at.map((time) => ({ x: positionOfTime(axis, time), content: formatTick(time, every) }));
-  const lines = ticks.map(({ x }) => [x, y, x, y + text * 0.25]);
+  const lines = ticks.map(({ x }) => [x, y, x, y + fontSize * 0.25]);
   return [
     ...segmentShapes(lines, { stroke: c.lineStrong }),
     ...ticks.map(({ x, content }) => {
-      const middle = Math.min(x, right - estimateTextWidth(content, text) / 2);
-      return textShape(middle, y + text * 1.2, content, text, c.ink3, { anchor: 'middle' });
+      const middle = Math.min(x, right - estimateTextWidth(content, fontSize) / 2);
+      return textShape(middle, y + fontSize * 1.2, content, fontSize, c.ink3, { anchor: 'middle' });
     }),
   ];
 }

@@ -9,11 +9,11 @@ import { drawLoadCluster, type LoadCluster } from './draw-load-cluster.ts';
 import { countLeaderRows, drawQueues, placeDiskRow } from './draw-queues.ts';
 import type { LoadFrame } from './load-frame.ts';
 import { layOutQueues } from './queue-layout.ts';
-import { rememberLast } from './remember-last.ts';
+import { memoizeLast } from './remember-last.ts';
 
-const rememberCharts = rememberLast<readonly ImageShape[]>();
-const rememberQueues = rememberLast<readonly ImageShape[]>();
-const rememberCluster = rememberLast<LoadCluster>();
+const rememberCharts = memoizeLast<readonly ImageShape[]>();
+const rememberQueues = memoizeLast<readonly ImageShape[]>();
+const rememberCluster = memoizeLast<LoadCluster>();
 
 /** The charts change only once per bin, although each frame brings a new copy of their data. */
 function drawChartsOnce({ from, to, points, recent, marks }: LoadFrame, area: BoardArea, colors: ThemeColors): readonly ImageShape[] {
@@ -41,8 +41,8 @@ export function drawLoadPanel(
 ): Required<Pick<BoardDrawing, 'shapes' | 'disks'>> {
   const { nodes } = scene.frame;
   const layout = layOutQueues(area, nodes.length, countLeaderRows(load));
-  const { chartsTop, text, minText, diskWidth: w, rowHeight: h } = layout;
-  const charts = drawChartsOnce(load, { width: area.width, height: area.height - chartsTop, text, minText }, scene.colors);
+  const { chartsTop, fontSize, minFontSize, diskWidth: w, rowHeight: h } = layout;
+  const charts = drawChartsOnce(load, { width: area.width, height: area.height - chartsTop, fontSize, minFontSize }, scene.colors);
   const queues = rememberQueues(listInputs(scene, load, layout), () => drawQueues(scene, load, layout));
   return {
     shapes: [makeGroupShape(x, y, queues), makeGroupShape(x, y + chartsTop, charts)],
@@ -57,5 +57,5 @@ export function drawLoadBoard(scene: BoardScene, load: LoadFrame, area: BoardAre
   const parts = splitBoard(area, scene.frame.nodes.length);
   const { cluster, shapesAt } = rememberCluster(listInputs(scene, load, parts.cluster), () => drawLoadCluster(scene, load, parts.cluster));
   const { shapes, disks } = drawLoadPanel(scene, load, parts.log, parts.x, parts.y);
-  return { shapes: [...shapesAt(scene.streamTime ?? scene.t), ...shapes], cluster, disks };
+  return { shapes: [...shapesAt(scene.streamTime ?? scene.timeMicros), ...shapes], cluster, disks };
 }

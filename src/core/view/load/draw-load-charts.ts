@@ -8,7 +8,7 @@ import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import {
   drawTimeChart,
   drawTimeTicks,
-  findBurstCap,
+  findOutlierCutoff,
   positionOfTime,
   type ChartLine,
   type TimeAxis,
@@ -69,7 +69,7 @@ function defineRateChart({ points, recent }: LoadHistory, c: ThemeColors): Title
     binMicros: LOAD_BIN_MICROS,
     lines: [done, offered],
     format: formatPerSecond,
-    cap: Math.max(findBurstCap(offered.values), typicalDone * 1.2),
+    cap: Math.max(findOutlierCutoff(offered.values), typicalDone * 1.2),
   };
 }
 
@@ -83,28 +83,35 @@ function defineLatencyChart({ points, recent }: LoadHistory, c: ThemeColors): Ti
     binMicros: LOAD_BIN_MICROS,
     lines: [{ values, color: c.ink, isFilled: true }],
     format: formatDuration,
-    cap: findBurstCap(values),
+    cap: findOutlierCutoff(values),
   };
 }
 
 /** The readings end at the right edge. The title is left out if they need its room. */
-function drawTitle({ titles, readings }: TitledChart, { right, text, colors: c }: TimeAxis, y: number): ImageShape[] {
-  const widthOf = (content: string): number => estimateTextWidth(content, text) * BOLD_WIDTH_FACTOR;
+function drawTitle({ titles, readings }: TitledChart, { right, fontSize, colors: c }: TimeAxis, y: number): ImageShape[] {
+  const widthOf = (content: string): number => estimateTextWidth(content, fontSize) * BOLD_WIDTH_FACTOR;
   let end = right;
   const shapes = readings.toReversed().flatMap(({ content, color, line }) => {
-    const label = textShape(end, y, content, text, color, { weight: 700, anchor: 'end' });
-    const start = end - widthOf(content) - (line === undefined ? 0 : text * SAMPLE_WIDTH);
-    end = start - text * 0.8;
-    const style = { stroke: color, round: true, width: text * 0.15, ...(line?.isDashed === true && { dash: [text * 0.3, text * 0.3] }) };
-    return line === undefined ? [label] : [label, lineShape(start, y - text * 0.33, start + text * 1.5, y - text * 0.33, style)];
+    const label = textShape(end, y, content, fontSize, color, { weight: 700, anchor: 'end' });
+    const start = end - widthOf(content) - (line === undefined ? 0 : fontSize * SAMPLE_WIDTH);
+    end = start - fontSize * 0.8;
+    const style = {
+      stroke: color,
+      round: true,
+      width: fontSize * 0.15,
+      ...(line?.isDashed === true && { dash: [fontSize * 0.3, fontSize * 0.3] }),
+    };
+    return line === undefined
+      ? [label]
+      : [label, lineShape(start, y - fontSize * 0.33, start + fontSize * 1.5, y - fontSize * 0.33, style)];
   });
   const title = titles.find((wording) => widthOf(wording) <= end);
-  return [...(title === undefined ? [] : [textShape(0, y, title, text, c.ink, { weight: 700 })]), ...shapes];
+  return [...(title === undefined ? [] : [textShape(0, y, title, fontSize, c.ink, { weight: 700 })]), ...shapes];
 }
 
 /** Shades each outage. Only the longest one is labeled. */
 function drawOutages({ points, from }: LoadHistory, axis: TimeAxis, top: number, bottom: number, isLabeled: boolean): ImageShape[] {
-  const { text, colors: c } = axis;
+  const { fontSize, colors: c } = axis;
   const xOf = (bin: number): number => positionOfTime(axis, from + bin * LOAD_BIN_MICROS);
   const periods = points.flatMap(({ isOutage }, bin) => {
     if (!isOutage || points[bin - 1]?.isOutage === true) return [];
@@ -112,23 +119,23 @@ function drawOutages({ points, from }: LoadHistory, axis: TimeAxis, top: number,
     return { x: xOf(bin), w: xOf(end < 0 ? points.length : end) - xOf(bin) };
   });
   const longest = periods.toSorted((a, b) => b.w - a.w)[0];
-  const hasLabel = isLabeled && longest !== undefined && longest.w >= estimateTextWidth('outage', text);
+  const hasLabel = isLabeled && longest !== undefined && longest.w >= estimateTextWidth('outage', fontSize);
   return [
     ...periods.map(({ x, w }) => rectShape(x, top, w, bottom - top, 0, { fill: c.badSoft })),
-    ...(hasLabel ? [textShape(longest.x + longest.w / 2, bottom - text * 0.4, 'outage', text, c.bad, { anchor: 'middle' })] : []),
+    ...(hasLabel ? [textShape(longest.x + longest.w / 2, bottom - fontSize * 0.4, 'outage', fontSize, c.bad, { anchor: 'middle' })] : []),
   ];
 }
 
 /** Draws the labels above the height `y`. Later actions get room first. A label touches its line, and is left out if no wording fits. */
 function drawMarkLabels(marks: readonly ActionMark[], axis: TimeAxis, y: number): ImageShape[] {
-  const { text, colors: c } = axis;
-  const gap = text * 0.3;
+  const { fontSize, colors: c } = axis;
+  const gap = fontSize * 0.3;
   let end = axis.right;
   return marks.toReversed().flatMap(({ at, wordings }, i, reversed) => {
     const x = positionOfTime(axis, at);
     const previous = reversed[i + 1];
     const fitting = wordings
-      .map((content) => ({ content, width: estimateTextWidth(content, text) + text * 0.8 }))
+      .map((content) => ({ content, width: estimateTextWidth(content, fontSize) + fontSize * 0.8 }))
       .filter(({ width }) => width <= end);
     if (x > end + gap / 2 || fitting.length === 0) return [];
     // A label keeps clear of the previous line if it can, so that this line gets its label too.
@@ -137,8 +144,8 @@ function drawMarkLabels(marks: readonly ActionMark[], axis: TimeAxis, y: number)
     const start = Math.max(0, Math.min(end - width, Math.max(x - width / 2, Math.min(clearFrom, x))));
     end = start - gap;
     return [
-      rectShape(start, y - text * 1.4, width, text * 1.3, text * 0.65, { fill: c.cell }),
-      textShape(start + width / 2, y - text * 0.4, content, text, c.ink, { weight: 500, anchor: 'middle' }),
+      rectShape(start, y - fontSize * 1.4, width, fontSize * 1.3, fontSize * 0.65, { fill: c.cell }),
+      textShape(start + width / 2, y - fontSize * 0.4, content, fontSize, c.ink, { weight: 500, anchor: 'middle' }),
     ];
   });
 }
@@ -147,24 +154,24 @@ function drawMarkLabels(marks: readonly ActionMark[], axis: TimeAxis, y: number)
 function drawStack(
   history: LoadHistory,
   charts: readonly TitledChart[],
-  { width, height, text, minText = 0 }: BoardArea,
+  { width, height, fontSize, minFontSize = 0 }: BoardArea,
   colors: ThemeColors,
 ): ImageShape[] {
-  const axis = { from: history.from, to: history.to, left: text * SCALE_WIDTH, right: width, text, colors };
-  const scaleAxis = { ...axis, text: Math.max(minText, text * 0.92) };
-  const axisTop = height - text * AXIS_HEIGHT;
-  const pitch = (axisTop + text * (CHART_GAP - MARKS_HEIGHT)) / charts.length;
-  const plotsTop = text * (TITLE_HEIGHT + MARKS_HEIGHT);
+  const axis = { from: history.from, to: history.to, left: fontSize * SCALE_WIDTH, right: width, fontSize, colors };
+  const scaleAxis = { ...axis, fontSize: Math.max(minFontSize, fontSize * 0.92) };
+  const axisTop = height - fontSize * AXIS_HEIGHT;
+  const pitch = (axisTop + fontSize * (CHART_GAP - MARKS_HEIGHT)) / charts.length;
+  const plotsTop = fontSize * (TITLE_HEIGHT + MARKS_HEIGHT);
   const marked = history.marks.map(({ at }) => positionOfTime(axis, at));
   const plots = charts.flatMap((chart, i) => {
     const top = plotsTop + i * pitch;
-    const bottom = top + pitch - text * (TITLE_HEIGHT + CHART_GAP);
+    const bottom = top + pitch - fontSize * (TITLE_HEIGHT + CHART_GAP);
     const isLast = i === charts.length - 1;
     const lines = marked.map((x) => [x, top, x, bottom]);
     return [
-      ...drawTitle(chart, axis, i === 0 ? text * (TITLE_HEIGHT - 0.6) : top - text * 0.6),
-      ...drawOutages(history, scaleAxis, top, bottom, isLast && bottom - top > text * 2.6),
-      ...segmentShapes(lines, { stroke: colors.ink3, dash: [text * 0.15, text * 0.22] }),
+      ...drawTitle(chart, axis, i === 0 ? fontSize * (TITLE_HEIGHT - 0.6) : top - fontSize * 0.6),
+      ...drawOutages(history, scaleAxis, top, bottom, isLast && bottom - top > fontSize * 2.6),
+      ...segmentShapes(lines, { stroke: colors.ink3, dash: [fontSize * 0.15, fontSize * 0.22] }),
       ...drawTimeChart(chart, scaleAxis, top, bottom),
     ];
   });
@@ -173,13 +180,13 @@ function drawStack(
 
 /** In a low area, the charts stand side by side. If that is too narrow, the latency is only a figure. */
 export function drawLoadCharts(history: LoadHistory, area: BoardArea, colors: ThemeColors): ImageShape[] {
-  const { width, height, text } = area;
+  const { width, height, fontSize } = area;
   const [rates, latency] = [defineRateChart(history, colors), defineLatencyChart(history, colors)];
-  if (height >= text * MIN_CHARTS_HEIGHT.two) return drawStack(history, [rates, latency], area, colors);
-  if (width < 2 * text * MIN_CHART_WIDTH) {
+  if (height >= fontSize * MIN_CHARTS_HEIGHT.two) return drawStack(history, [rates, latency], area, colors);
+  if (width < 2 * fontSize * MIN_CHART_WIDTH) {
     const merged = { ...rates, readings: [...rates.readings, ...latency.readings] };
     return drawStack(history, [merged], area, colors);
   }
-  const half = { ...area, width: width / 2 - text * 0.8 };
+  const half = { ...area, width: width / 2 - fontSize * 0.8 };
   return [rates, latency].map((chart, i) => makeGroupShape(i * (width - half.width), 0, drawStack(history, [chart], half, colors)));
 }

@@ -41,11 +41,11 @@ const formatSetLoad = ({ load, clients, openPerSecond }: WorldConfig): string =>
   clients === 0 ? 'No load' : load === 'open' ? `${formatInteger(clients * openPerSecond)}/s` : pluralize(clients, 'client');
 
 function drawClients({ frame: { config }, colors: c }: BoardScene, load: LoadFrame, layout: ClusterLayout): ImageShape[] {
-  const { text, minText, clients: box } = layout;
+  const { fontSize, minFontSize, clients: box } = layout;
   const { waiting, unsent, isLosingCommands, diagnosis } = load;
-  const isTall = box.h >= text * 6;
+  const isTall = box.h >= fontSize * 6;
   const hasRateRow = isTall && config.clients > 0 && config.load === 'open';
-  const titleHeight = text * (isTall ? 2.1 : 1.5);
+  const titleHeight = fontSize * (isTall ? 2.1 : 1.5);
   const isQueued = diagnosis.limits.some((limit) => limit !== 'clients');
   const rate = formatSetLoad(config);
   const lost = [`${formatInteger(unsent)} not sent`, `${formatInteger(unsent)} unsent`, `${Math.round(unsent / 1000)}k unsent`];
@@ -58,15 +58,15 @@ function drawClients({ frame: { config }, colors: c }: BoardScene, load: LoadFra
     },
     ...(unsent > 0 || hasRateRow ? [{ wordings: lost, color: isLosingCommands ? c.bad : c.ink3, isBold: isLosingCommands }] : []),
   ];
-  const pitch = Math.min(text * 1.4, (box.h - titleHeight - text * 0.2) / (hasRateRow ? 3 : 2));
+  const pitch = Math.min(fontSize * 1.4, (box.h - titleHeight - fontSize * 0.2) / (hasRateRow ? 3 : 2));
   const draw = (left: number, y: number, size: number, label: Label): ImageShape =>
-    makeGroupShape(left, 0, drawLabel({ w: box.w - left, h: pitch, text, minText, colors: c }, y, size, label, 'start'));
+    makeGroupShape(left, 0, drawLabel({ w: box.w - left, h: pitch, fontSize, minFontSize, colors: c }, y, size, label, 'start'));
   const titles = hasRateRow ? ['Clients', ''] : [rate, config.load === 'closed' ? `× ${config.clients}` : ''];
   return [
-    boxShape(box, text * 0.5, diagnosis.limits.includes('clients') ? clientLimitStyle(c, text) : { fill: c.sunken }),
+    boxShape(box, fontSize * 0.5, diagnosis.limits.includes('clients') ? clientLimitStyle(c, fontSize) : { fill: c.sunken }),
     drawPerson(0, 0, titleHeight, c.ink2),
-    draw(titleHeight + text * 0.1, titleHeight * 0.58, text * 1.08, { wordings: titles, color: c.ink, isBold: true }),
-    ...rows.map((label, i) => draw(text * 0.4, titleHeight + (i + 0.55) * pitch, text, label)),
+    draw(titleHeight + fontSize * 0.1, titleHeight * 0.58, fontSize * 1.08, { wordings: titles, color: c.ink, isBold: true }),
+    ...rows.map((label, i) => draw(fontSize * 0.4, titleHeight + (i + 0.55) * pitch, fontSize, label)),
   ];
 }
 
@@ -77,8 +77,8 @@ function drawKey(
   layout: ClusterLayout,
   showsRates: boolean,
 ): { shapes: ImageShape[]; boxes: CenteredBox[] } {
-  const { width, height, minText, text } = layout;
-  const size = Math.max(minText, text * 0.85);
+  const { width, height, minFontSize, fontSize } = layout;
+  const size = Math.max(minFontSize, fontSize * 0.85);
   const wordings = showsRates
     ? ['messages per second', 'messages/s']
     : [`= ${pluralize(load.messagesPerDot, 'message')}`, `= ${load.messagesPerDot}`];
@@ -87,11 +87,11 @@ function drawKey(
     const corners = [width - w / 2, w / 2].flatMap((x) => [h / 2, height - h / 2].map((y) => ({ x, y, w, h })));
     return corners.map((box) => ({ content, box }));
   });
-  const place = places.find(({ box }) => !coversNodeOrClients(layout, box, text * 0.3));
+  const place = places.find(({ box }) => !coversNodeOrClients(layout, box, fontSize * 0.3));
   if (place === undefined || load.streams.length === 0) return { shapes: [], boxes: [] };
   const { content, box } = place;
   const left = box.x - box.w / 2;
-  const dot = showsRates ? [] : drawDots([{ x: left + size * 0.35, y: box.y }], text, scene.colors.ink3, null);
+  const dot = showsRates ? [] : drawDots([{ x: left + size * 0.35, y: box.y }], fontSize, scene.colors.ink3, null);
   return { shapes: [...dot, textShape(left + size, box.y + size * 0.35, content, size, scene.colors.ink3)], boxes: [box] };
 }
 
@@ -106,7 +106,7 @@ export function drawLoadCluster(given: BoardScene, load: LoadFrame, area: BoardA
   // A step's highlights are true only at its own event.
   const scene = given.step?.event === frame.event ? given : { ...given, step: null };
   const layout = layOutCluster(area, frame.nodes.length);
-  const showsRates = scene.isStill === true || scene.isPrinted === true;
+  const showsRates = scene.showsRatesOnly === true || scene.isPrinted === true;
   const key = drawKey(scene, load, layout, showsRates);
   const nodeNotes = frame.nodes.flatMap((node) => listLastingNotes(scene, load, node).map((note): [NodeId, NodeNote] => [node.id, note]));
   const notes = placeNotes(layout, [...nodeNotes, ...listGroupNotes(scene)], key.boxes);
@@ -114,7 +114,7 @@ export function drawLoadCluster(given: BoardScene, load: LoadFrame, area: BoardA
   const timers = load.diagnosis.limits.includes('elections') ? [...layout.nodes.values()] : [];
   const below = [
     [...drawPartition(scene, layout), ...drawHalos(scene, layout)],
-    timers.map((node) => circleShape(node, layout.radius * 1.17, limitStyle(c, layout.text))),
+    timers.map((node) => circleShape(node, layout.radius * 1.17, limitStyle(c, layout.fontSize))),
     [...drawLinks(scene, layout), ...drawUsedLinks(scene, load, layout), ...drawCuts(scene, layout)],
   ];
   const rates = showsRates ? drawRates(scene, load, layout, [...key.boxes, ...boxesOf([...notes, ...captions])]) : null;
@@ -126,5 +126,5 @@ export function drawLoadCluster(given: BoardScene, load: LoadFrame, area: BoardA
   ];
   const shapesAt = (streamTime: Micros): ImageShape[] =>
     [...below, rates ?? drawStreams({ ...scene, streamTime }, load, layout), ...above].map((shapes) => makeGroupShape(0, 0, shapes));
-  return { cluster: { shapes: shapesAt(scene.t), cards: layout.nodes, layout, tokens: [] }, shapesAt };
+  return { cluster: { shapes: shapesAt(scene.timeMicros), cards: layout.nodes, layout, tokens: [] }, shapesAt };
 }

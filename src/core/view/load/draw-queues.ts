@@ -72,15 +72,15 @@ function wordDiskNote(scene: BoardScene, node: NodeViewModel, { recentSync }: Di
 
 function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout: QueueLayout, node: NodeViewModel): ImageShape[] {
   const { colors: c, highlight } = scene;
-  const { diskColumns: columns, text } = layout;
+  const { diskColumns: columns, fontSize } = layout;
   const { written, synced, sync } = node.disk;
   const disk = load.disks[node.id - 1]!;
   const [isLimit, isLagging] = [load.diagnosis.limitingDisks.includes(node.id), load.diagnosis.lagging.includes(node.id)];
   const isPointedAt = highlight?.nodes.includes(node.id) === true || (highlight?.part === 'disk' && highlight.nodes.length === 0);
-  const plain = { fill: isPointedAt ? c.highlight : c.cell, ...(isLagging && laggingStyle(c, text)) };
+  const plain = { fill: isPointedAt ? c.highlight : c.cell, ...(isLagging && laggingStyle(c, fontSize)) };
   const queue = { length: written - synced, active: sync === null ? 0 : sync.covers - synced };
   return [
-    row.background(columns.range.left, layout.diskWidth, isLimit ? limitStyle(c, text) : plain),
+    row.background(columns.range.left, layout.diskWidth, isLimit ? limitStyle(c, fontSize) : plain),
     ...drawNodeName(row, c, columns, node),
     ...drawSyncedSlots(row, scene, columns, node, disk),
     ...row.count(columns.count, queue.length, isLimit || isLagging),
@@ -91,10 +91,10 @@ function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout
 
 function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
   const { colors: c } = scene;
-  const { diskColumns: columns, headerHeight, text } = layout;
+  const { diskColumns: columns, headerHeight, fontSize } = layout;
   const row = new RowPainter({ ...layout, rowHeight: headerHeight * 0.9 }, c);
   const title = { wordings: ['Synced on disk', 'On disk', 'Disk'], color: c.ink, isBold: true };
-  const queue = { left: columns.queue.left + text * 0.4, width: columns.queue.width + columns.count.width - text * 0.4 };
+  const queue = { left: columns.queue.left + fontSize * 0.4, width: columns.queue.width + columns.count.width - fontSize * 0.4 };
   return [
     ...row.label({ left: 0, width: columns.queue.left }, { ...title, wordings: [...title.wordings, ''] }, 'start'),
     ...row.label(queue, { wordings: ['records waiting for fsync', 'waiting for fsync', 'unsynced'], color: c.ink2 }, 'start'),
@@ -118,17 +118,17 @@ function drawChosenSlots(row: RowPainter, scene: BoardScene, { chosenSlot }: Loa
 /** The window follows the chosen slots, as it does in the log. */
 function drawLeaderRows(row: RowPainter, scene: BoardScene, load: LoadFrame, layout: QueueLayout): ImageShape[][] {
   const { frame, colors: c } = scene;
-  const { leaderColumns: columns, text, width } = layout;
+  const { leaderColumns: columns, fontSize, width } = layout;
   const { node, window, openSlots, queued, resources } = load.leader;
   const { limits } = load.diagnosis;
   const { slot } = termsOf(frame.config);
   const color = ballotColor(c, node === null ? null : frame.nodes[node - 1]!.ballot);
   const owner = node === null ? 'Leader’s' : `n${node}’s`;
-  const titleColumn = { left: 0, width: columns.queue.left - text * 0.15 };
+  const titleColumn = { left: 0, width: columns.queue.left - fontSize * 0.15 };
   const title = (...wordings: string[]): ImageShape[] =>
-    row.label({ ...titleColumn, left: text * 0.2 }, { wordings, color: c.ink }, 'start');
+    row.label({ ...titleColumn, left: fontSize * 0.2 }, { wordings, color: c.ink }, 'start');
   const drawQueue = (isLimit: boolean, length: number, wordings: readonly string[], capacity = 0): ImageShape[] => [
-    row.background(columns.queue.left, width, isLimit ? limitStyle(c, text) : { fill: c.cell }),
+    row.background(columns.queue.left, width, isLimit ? limitStyle(c, fontSize) : { fill: c.cell }),
     ...row.count(columns.count, length, isLimit),
     ...row.label(columns.note, { wordings, color: isLimit ? c.warn : c.ink2, isBold: isLimit }),
     ...row.bars(columns.queue, color, { length, capacity }),
@@ -162,13 +162,13 @@ export const placeDiskRow = ({ diskRows, diskPitch, headerHeight, rowHeight }: Q
 });
 
 export function drawQueues(scene: BoardScene, load: LoadFrame, layout: QueueLayout): ImageShape[] {
-  const { leaderTop, rowHeight, width, text, diskRows } = layout;
+  const { leaderTop, rowHeight, width, fontSize, diskRows } = layout;
   const { nodes } = scene.frame;
   const row = new RowPainter(layout, scene.colors);
   const header = drawHeader(scene, layout);
   return [
     ...nodes.flatMap((_, i) => (i % diskRows === 0 ? makeGroupShape(placeDiskRow(layout, i).x, 0, header) : [])),
-    lineShape(0, leaderTop - text * 0.25, width, leaderTop - text * 0.25, { stroke: scene.colors.line }),
+    lineShape(0, leaderTop - fontSize * 0.25, width, leaderTop - fontSize * 0.25, { stroke: scene.colors.line }),
     ...nodes.map((node, i) => {
       const { x, y } = placeDiskRow(layout, i);
       return makeGroupShape(x, y, drawDiskRow(row, scene, load, layout, node));

@@ -30,7 +30,7 @@ function laneBetween(layout: ClusterLayout, from: Address, to: Address, shift: n
   const [a, b] = [boxOfAddress(layout, from), boxOfAddress(layout, to)];
   const d = directionOf(a, b);
   const reach = (address: Address, { w, h }: CenteredBox): number =>
-    address === 0 ? Math.min(w / 2 / Math.abs(d.x), h / 2 / Math.abs(d.y)) - layout.text : layout.radius * 0.7;
+    address === 0 ? Math.min(w / 2 / Math.abs(d.x), h / 2 / Math.abs(d.y)) - layout.fontSize : layout.radius * 0.7;
   const move = ({ x, y }: Point, forward: number): Point => ({ x: x + d.x * forward - d.y * shift, y: y + d.y * forward + d.x * shift });
   return [move(a, reach(from, a)), move(b, -reach(to, b))];
 }
@@ -65,27 +65,29 @@ function styleOf({ frame, colors }: BoardScene, { from, to }: MessageStream): St
 }
 
 /** Draws all dots of one style as one path, whose segments have no length but round ends. */
-export function drawDots(dots: readonly Point[], text: number, color: string, innerColor: string | null): ImageShape[] {
+export function drawDots(dots: readonly Point[], fontSize: number, color: string, innerColor: string | null): ImageShape[] {
   const d = dots
     .map(({ x, y }) => `M${roundCoordinate(x)} ${roundCoordinate(y)}L${roundCoordinate(x + 0.02)} ${roundCoordinate(y)}`)
     .join('');
-  const stroke = (paint: string, radius: number): ImageShape => pathShape(d, { stroke: paint, width: 2 * text * radius, round: true });
+  const stroke = (paint: string, radius: number): ImageShape => pathShape(d, { stroke: paint, width: 2 * fontSize * radius, round: true });
   return [stroke(color, DOT_RADIUS), ...(innerColor === null ? [] : [stroke(innerColor, DOT_RADIUS * 0.58)])];
 }
 
 export function drawStreams(scene: BoardScene, load: LoadFrame, layout: ClusterLayout): ImageShape[] {
   // Among many small nodes, dots of the usual size would merge.
-  const text = Math.min(layout.text, layout.radius * 0.58);
+  const fontSize = Math.min(layout.fontSize, layout.radius * 0.58);
   const groups = new Map<string, StreamStyle & { readonly dots: Point[] }>();
   for (const stream of load.streams) {
     const style = styleOf(scene, stream);
     const key = `${style.color} ${style.isReply}`;
     if (!groups.has(key)) groups.set(key, { ...style, dots: [] });
-    const lane = laneBetween(layout, stream.from, stream.to, text * LANE_OFFSET);
-    groups.get(key)!.dots.push(...placeDots(stream, load, scene.streamTime ?? scene.t).map((share) => pointBetween(...lane, share)));
+    const lane = laneBetween(layout, stream.from, stream.to, fontSize * LANE_OFFSET);
+    groups
+      .get(key)!
+      .dots.push(...placeDots(stream, load, scene.streamTime ?? scene.timeMicros).map((share) => pointBetween(...lane, share)));
   }
   return [...groups.values()].flatMap(({ dots, color, isReply }) =>
-    dots.length === 0 ? [] : drawDots(dots, text, color, isReply ? scene.colors.surface : null),
+    dots.length === 0 ? [] : drawDots(dots, fontSize, color, isReply ? scene.colors.surface : null),
   );
 }
 
@@ -103,15 +105,15 @@ export function rateOf({ counts }: MessageStream): number {
 
 /** Draws each stream as a line with its rate, which is nearer to the receiver. A rate without room is left out. */
 export function drawRates(scene: BoardScene, load: LoadFrame, layout: ClusterLayout, occupied: readonly CenteredBox[]): ImageShape[] {
-  const { text, minText } = layout;
-  const size = Math.max(minText, text * 0.85);
+  const { fontSize, minFontSize } = layout;
+  const size = Math.max(minFontSize, fontSize * 0.85);
   const streams = load.streams.filter((stream) => rateOf(stream) > 0).sort((a, b) => rateOf(b) - rateOf(a));
   const taken = [...occupied];
   const [lines, labels]: [ImageShape[], ImageShape[]] = [[], []];
   for (const stream of streams) {
     const { color } = styleOf(scene, stream);
-    const lane = laneBetween(layout, stream.from, stream.to, text * LANE_OFFSET);
-    const width = text * (0.08 + (0.3 * rateOf(stream)) / rateOf(streams[0]!));
+    const lane = laneBetween(layout, stream.from, stream.to, fontSize * LANE_OFFSET);
+    const width = fontSize * (0.08 + (0.3 * rateOf(stream)) / rateOf(streams[0]!));
     lines.push(pathShape(toPath(...lane), { stroke: color, width, opacity: 0.4 }));
     const content = `${formatInteger(rateOf(stream))}/s`;
     const [w, h] = [estimateTextWidth(content, size) * BOLD_WIDTH_FACTOR + size * 0.7, size * 1.4];
@@ -121,7 +123,7 @@ export function drawRates(scene: BoardScene, load: LoadFrame, layout: ClusterLay
     if (box === undefined) continue;
     taken.push(box);
     labels.push(
-      boxShape(box, h / 2, { fill: scene.colors.surface, stroke: color, width: text * 0.08 }),
+      boxShape(box, h / 2, { fill: scene.colors.surface, stroke: color, width: fontSize * 0.08 }),
       textShape(box.x, box.y + size * 0.35, content, size, color, { weight: 600, anchor: 'middle' }),
     );
   }

@@ -22,14 +22,14 @@ function findLayoutFaults(scene: BoardScene): string[] {
     // The page has a margin around the board.
     const image = { width: area.width + 4, height: area.height + 4, title: '', description: '', shapes: [makeGroupShape(2, 2, shapes)] };
     const truncated = listTexts(shapes).flatMap(({ text }) => (text.includes('…') ? `truncated: ${text}` : []));
-    return [...findTextCollisions(image), ...truncated].map((fault) => `${screen} at ${scene.t}, ${fault}`);
+    return [...findTextCollisions(image), ...truncated].map((fault) => `${screen} at ${scene.timeMicros}, ${fault}`);
   });
 }
 
 describe('the texts neither overlap nor leave the board', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('with %i nodes', { tags: ['slow'] }, (nodes) => {
     const scenes = loadScenesAt(overloadAndCure(nodes, nodes % 2 === 0 ? 'protocol=raft' : ''), [10, 2990, 5300]);
-    expect([...scenes, { ...scenes[1]!, isStill: true }].flatMap(findLayoutFaults)).toEqual([]);
+    expect([...scenes, { ...scenes[1]!, showsRatesOnly: true }].flatMap(findLayoutFaults)).toEqual([]);
     expect(scenes.flatMap(({ frame }) => findPrintFaults(drawRunFigure(frame, { view: 'chart', answers: 'all' })))).toEqual([]);
   });
 
@@ -79,7 +79,7 @@ describe('an overload', () => {
   });
 
   it('draws one dot for the stated number of messages, and moves it evenly from one bin to the next', () => {
-    const [earlier, later] = [before!, overloaded!].map(({ load, t }) => placeDots(load.streams[0]!, load, t));
+    const [earlier, later] = [before!, overloaded!].map(({ load, timeMicros }) => placeDots(load.streams[0]!, load, timeMicros));
     // The clients send 180 requests per second, and a dot is under way for 750 ms.
     expect(later!.length * overloaded!.load.messagesPerDot).toBeCloseTo(135, -2);
     for (const share of earlier!.map((old) => old + 20 / 750).filter((moved) => moved < 1))
@@ -87,7 +87,7 @@ describe('an overload', () => {
   });
 
   it('shows rates instead of dots if nothing may move', () => {
-    const still = { ...overloaded!, isStill: true };
+    const still = { ...overloaded!, showsRatesOnly: true };
     expect(textsOf(still).filter((text) => /^\d+\/s$/.test(text)).length).toBeGreaterThanOrEqual(8);
     expect(textsOf(still)).toContain('messages per second');
   });

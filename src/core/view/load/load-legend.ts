@@ -1,23 +1,23 @@
 // The legend's entries for the zoomed-out board. Their samples come from the functions that draw it.
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
-import type { Mark } from '../board/cluster-legend.ts';
+import type { LegendEntry } from '../board/cluster-legend.ts';
 import { nodeColor } from '../drawing/colors.ts';
 import { rectShape } from '../drawing/shapes.ts';
 import { drawDots } from './draw-streams.ts';
 import { clientLimitStyle, laggingStyle, limitStyle, RowPainter } from './row-painter.ts';
 
-export function listLoadMarks({ frame, colors: c }: BoardScene, { width, height, text }: BoardArea): Mark[] {
+export function listLoadLegendEntries({ frame, colors: c }: BoardScene, { width, height, fontSize }: BoardArea): LegendEntry[] {
   const { slot, checkpoint } = termsOf(frame.config);
   const color = nodeColor(c, 1);
   const dotsAt = (y: number) => [0.2, 0.4, 0.6, 0.8].map((share) => ({ x: width * share, y }));
-  const row = new RowPainter({ text, minText: text * 0.7, rowHeight: height }, c);
+  const row = new RowPainter({ fontSize, minFontSize: fontSize * 0.7, rowHeight: height }, c);
   // Wider bars than on the board stay distinct in a small sample.
-  const queueRow = new RowPainter({ text: text * 1.7, minText: text, rowHeight: height }, c);
+  const queueRow = new RowPainter({ fontSize: fontSize * 1.7, minFontSize: fontSize, rowHeight: height }, c);
   const whole = { left: 0, width };
   return [
     [
-      [...drawDots(dotsAt(height * 0.3), text, color, null), ...drawDots(dotsAt(height * 0.7), text, color, c.surface)],
+      [...drawDots(dotsAt(height * 0.3), fontSize, color, null), ...drawDots(dotsAt(height * 0.7), fontSize, color, c.surface)],
       'Requests and replies. A dot stands for the number of messages named in the corner, and moves more slowly than they do.',
     ],
     [queueRow.bars(whole, color, { length: 8, active: 3 }), 'A queue, with one bar for each item. The running fsync covers the wide bars.'],
@@ -27,9 +27,12 @@ export function listLoadMarks({ frame, colors: c }: BoardScene, { width, height,
       row.block(whole, { fill: c.ink2 }, { wordings: ['1–200'], color: c.surface, isBold: true }),
       `The ${slot.plural} in ${checkpoint.withArticle}`,
     ],
-    [[row.background(1, width - 1, limitStyle(c, text))], 'The resource that limits the throughput. Around the nodes, it means elections.'],
-    [[row.background(1, width - 1, clientLimitStyle(c, text))], 'Around the clients: the cluster could do more than they ask for'],
-    [[row.background(1, width - 1, { fill: c.cell, ...laggingStyle(c, text) })], 'The disk of a follower that is falling behind'],
+    [
+      [row.background(1, width - 1, limitStyle(c, fontSize))],
+      'The resource that limits the throughput. Around the nodes, it means elections.',
+    ],
+    [[row.background(1, width - 1, clientLimitStyle(c, fontSize))], 'Around the clients: the cluster could do more than they ask for'],
+    [[row.background(1, width - 1, { fill: c.cell, ...laggingStyle(c, fontSize) })], 'The disk of a follower that is falling behind'],
     [
       [rectShape(width * 0.3, 0, width * 0.4, height, 0, { fill: c.badSoft })],
       'In a chart, an outage: commands wait, and reach no working leader',

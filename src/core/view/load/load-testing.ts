@@ -17,7 +17,15 @@ export function loadScenesAt(scenario: string, millis: readonly number[]): LoadS
     while ((moment.nextAt(source.journal) ?? Infinity) <= time * 1000) moment.step(source.journal);
     const board = buildBoardFrame(moment, source, null, { view: 'chart', stepIndex: 0 });
     const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 1 }, moment.checks, ''), board };
-    return { frame, step: null, t: time * 1000, progress: 1, colors: THEME_COLORS.light, load: board.load!, moment: moment.clone() };
+    return {
+      frame,
+      step: null,
+      timeMicros: time * 1000,
+      progress: 1,
+      colors: THEME_COLORS.light,
+      load: board.load!,
+      moment: moment.clone(),
+    };
   });
 }
 

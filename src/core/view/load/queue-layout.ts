@@ -7,8 +7,8 @@ export type RowColumns = Readonly<Record<'name' | 'range' | 'queue' | 'count' | 
 
 export interface QueueLayout {
   readonly width: number;
-  readonly text: number;
-  readonly minText: number;
+  readonly fontSize: number;
+  readonly minFontSize: number;
   readonly headerHeight: number;
   readonly rowHeight: number;
   /** Many disks are listed in several groups side by side, each of `diskRows` rows. */
@@ -42,21 +42,21 @@ const COLUMN_WIDTHS = [
   { from: 0, name: 2.6, range: 0, count: 2.7, note: 0 },
 ] as const;
 
-function layOutColumns(width: number, text: number): RowColumns {
-  const { name, range, count, note } = COLUMN_WIDTHS.find(({ from }) => width >= from * text - 0.01)!;
-  const queueLeft = (name + range) * text;
-  const countLeft = width - (count + note) * text;
+function layOutColumns(width: number, fontSize: number): RowColumns {
+  const { name, range, count, note } = COLUMN_WIDTHS.find(({ from }) => width >= from * fontSize - 0.01)!;
+  const queueLeft = (name + range) * fontSize;
+  const countLeft = width - (count + note) * fontSize;
   return {
-    name: { left: 0, width: name * text },
-    range: { left: name * text, width: range * text },
+    name: { left: 0, width: name * fontSize },
+    range: { left: name * fontSize, width: range * fontSize },
     queue: { left: queueLeft, width: countLeft - queueLeft },
-    count: { left: countLeft, width: count * text },
-    note: { left: width - note * text, width: note * text },
+    count: { left: countLeft, width: count * fontSize },
+    note: { left: width - note * fontSize, width: note * fontSize },
   };
 }
 
 export function layOutQueues(
-  { width, height, text: preferred, minText: limit }: BoardArea,
+  { width, height, fontSize: preferred, minFontSize: limit }: BoardArea,
   diskCount: number,
   leaderRows: number,
 ): QueueLayout {
@@ -67,32 +67,32 @@ export function layOutQueues(
     .map((groups) => {
       const rows = Math.ceil(diskCount / groups) + leaderRows;
       const fitting = height / (HEADER_HEIGHT + RULE_HEIGHT + CHARTS_GAP + rows * ROW_HEIGHT.min + MIN_CHARTS_HEIGHT.one);
-      return { groups, rows, text: Math.min(largest, fitting) };
+      return { groups, rows, fontSize: Math.min(largest, fitting) };
     });
-  const { groups, rows, text } = options.find((option) => option.text >= smallest) ?? options.at(-1)!;
+  const { groups, rows, fontSize } = options.find((option) => option.fontSize >= smallest) ?? options.at(-1)!;
 
-  const lines = height / text - HEADER_HEIGHT - RULE_HEIGHT - CHARTS_GAP;
+  const lines = height / fontSize - HEADER_HEIGHT - RULE_HEIGHT - CHARTS_GAP;
   const rowsLeaving = (chartsHeight: number): number => (lines - chartsHeight) / rows;
   const chartsHeight = rowsLeaving(MIN_CHARTS_HEIGHT.two) >= ROW_HEIGHT.min ? MIN_CHARTS_HEIGHT.two + 0.01 : MIN_CHARTS_HEIGHT.one;
   const compact = Math.min(ROW_HEIGHT.comfortable, rowsLeaving(chartsHeight));
-  const rowHeight = text * Math.min(ROW_HEIGHT.max, Math.max(compact, rowsLeaving(COMFORTABLE_CHARTS_HEIGHT)));
+  const rowHeight = fontSize * Math.min(ROW_HEIGHT.max, Math.max(compact, rowsLeaving(COMFORTABLE_CHARTS_HEIGHT)));
 
   const diskRows = rows - leaderRows;
-  const diskPitch = (width + text * GROUP_GAP) / groups;
-  const diskWidth = diskPitch - text * GROUP_GAP;
-  const leaderTop = text * (HEADER_HEIGHT + RULE_HEIGHT) + diskRows * rowHeight;
+  const diskPitch = (width + fontSize * GROUP_GAP) / groups;
+  const diskWidth = diskPitch - fontSize * GROUP_GAP;
+  const leaderTop = fontSize * (HEADER_HEIGHT + RULE_HEIGHT) + diskRows * rowHeight;
   return {
     width,
-    text,
-    minText: Math.min(text, limit ?? Math.max(10, text * 0.85)),
-    headerHeight: text * HEADER_HEIGHT,
+    fontSize,
+    minFontSize: Math.min(fontSize, limit ?? Math.max(10, fontSize * 0.85)),
+    headerHeight: fontSize * HEADER_HEIGHT,
     rowHeight,
     diskRows,
     diskWidth,
     diskPitch,
-    diskColumns: layOutColumns(diskWidth, text),
+    diskColumns: layOutColumns(diskWidth, fontSize),
     leaderTop,
-    leaderColumns: layOutColumns(width, text),
-    chartsTop: leaderTop + leaderRows * rowHeight + text * CHARTS_GAP,
+    leaderColumns: layOutColumns(width, fontSize),
+    chartsTop: leaderTop + leaderRows * rowHeight + fontSize * CHARTS_GAP,
   };
 }

@@ -11,14 +11,18 @@ const MAX_BARS = 64;
 const MIN_BAR_PITCH = 0.17;
 
 /** The outline still shows in forced colors, which have no fill. */
-export const limitStyle = (c: ThemeColors, text: number): ShapeStyle => ({ fill: c.highlight, stroke: c.warn, width: text * 0.09 });
+export const limitStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({ fill: c.highlight, stroke: c.warn, width: fontSize * 0.09 });
 
 /** Clients that ask for less than the cluster can do are no fault. */
-export const clientLimitStyle = (c: ThemeColors, text: number): ShapeStyle => ({ fill: c.sunken, stroke: c.ok, width: text * 0.09 });
+export const clientLimitStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({
+  fill: c.sunken,
+  stroke: c.ok,
+  width: fontSize * 0.09,
+});
 
-export const laggingStyle = (c: ThemeColors, text: number): ShapeStyle => ({ stroke: c.warn, dash: [text * 0.3, text * 0.25] });
+export const laggingStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({ stroke: c.warn, dash: [fontSize * 0.3, fontSize * 0.25] });
 
-type RowSizes = Pick<QueueLayout, 'text' | 'minText' | 'rowHeight'>;
+type RowSizes = Pick<QueueLayout, 'fontSize' | 'minFontSize' | 'rowHeight'>;
 
 /** Draws the parts of one row, whose top left corner is at the origin. */
 export class RowPainter {
@@ -29,25 +33,25 @@ export class RowPainter {
   constructor(sizes: RowSizes, colors: ThemeColors) {
     this.sizes = sizes;
     this.colors = colors;
-    this.cellHeight = Math.min(sizes.rowHeight * 0.74, sizes.text * 1.7);
+    this.cellHeight = Math.min(sizes.rowHeight * 0.74, sizes.fontSize * 1.7);
   }
 
   background(left: number, right: number, style: ShapeStyle): ImageShape {
-    const { rowHeight, text } = this.sizes;
-    return rectShape(left, rowHeight * 0.05, right - left, rowHeight * 0.9, text * 0.4, style);
+    const { rowHeight, fontSize } = this.sizes;
+    return rectShape(left, rowHeight * 0.05, right - left, rowHeight * 0.9, fontSize * 0.4, style);
   }
 
   label({ left, width }: Column, label: Label, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
-    const { text, minText, rowHeight } = this.sizes;
-    const box: CellBox = { w: width, h: rowHeight, text, minText, colors: this.colors };
-    return width <= 0 ? [] : drawLabel(box, rowHeight / 2, text * 0.94, label, anchor).map((shape) => shiftRight(shape, left));
+    const { fontSize, minFontSize, rowHeight } = this.sizes;
+    const box: CellBox = { w: width, h: rowHeight, fontSize, minFontSize, colors: this.colors };
+    return width <= 0 ? [] : drawLabel(box, rowHeight / 2, fontSize * 0.94, label, anchor).map((shape) => shiftRight(shape, left));
   }
 
   /** Draws a labeled block, such as a range of slots. */
   block({ left, width }: Column, style: ShapeStyle, label: Label): ImageShape[] {
-    const { text, rowHeight } = this.sizes;
-    const inner = { left: left + text * 0.15, width: width - text * 0.3 };
-    const shape = rectShape(inner.left, (rowHeight - this.cellHeight) / 2, inner.width, this.cellHeight, text * 0.3, style);
+    const { fontSize, rowHeight } = this.sizes;
+    const inner = { left: left + fontSize * 0.15, width: width - fontSize * 0.3 };
+    const shape = rectShape(inner.left, (rowHeight - this.cellHeight) / 2, inner.width, this.cellHeight, fontSize * 0.3, style);
     return width <= 0 ? [] : [shape, ...this.label(inner, label)];
   }
 
@@ -66,10 +70,10 @@ export class RowPainter {
     color: string,
     queue: { readonly length: number; readonly active?: number; readonly capacity?: number },
   ): ImageShape[] {
-    const { text, rowHeight } = this.sizes;
+    const { fontSize, rowHeight } = this.sizes;
     const { capacity = 0 } = queue;
-    const [left, width] = [column.left + text * 0.4, column.width - text * 1.1];
-    const places = Math.max(1, Math.min(MAX_BARS, Math.floor(width / (text * MIN_BAR_PITCH))));
+    const [left, width] = [column.left + fontSize * 0.4, column.width - fontSize * 1.1];
+    const places = Math.max(1, Math.min(MAX_BARS, Math.floor(width / (fontSize * MIN_BAR_PITCH))));
     const pitch = width / places;
     const toBars = (count: number): number => Math.min(places, capacity > places ? Math.ceil((count * places) / capacity) : count);
     const [active, length] = [toBars(queue.active ?? 0), toBars(queue.length)];
@@ -79,7 +83,7 @@ export class RowPainter {
       for (let i = from; i < to; i++) d += `M${roundCoordinate(left + (i + 0.5) * pitch)} ${top}V${bottom}`;
       return pathShape(d, { stroke, width: pitch * share });
     };
-    const [end, middle, size] = [left + width + text * 0.15, rowHeight / 2, text * 0.36];
+    const [end, middle, size] = [left + width + fontSize * 0.15, rowHeight / 2, fontSize * 0.36];
     const arrow = `M${roundCoordinate(end)} ${roundCoordinate(middle - size)}L${roundCoordinate(end + size * 1.3)} ${roundCoordinate(middle)}L${roundCoordinate(end)} ${roundCoordinate(middle + size)}Z`;
     // Without colors, the widths tell the three kinds of bars apart.
     return [

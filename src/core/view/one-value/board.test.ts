@@ -43,7 +43,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   for (const drawn of texts) {
     const { text, size, x, y, w } = drawn;
     if (text.includes('…') || x < w / 2 - 1 || x + w / 2 > area.width + 1 || y < 0 || y > area.height) problems.push(`${text} is cut`);
-    if (size < (area.minText ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
+    if (size < (area.minFontSize ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
     if (texts.some((other) => other !== drawn && overlapArea(other, drawn) > 0)) problems.push(`${text} overlaps other text`);
   }
   for (const { box, message } of cluster!.tokens)

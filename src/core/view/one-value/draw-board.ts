@@ -23,11 +23,11 @@ const MIN_HEIGHT_ABOVE = { small: 25, large: 46 } as const;
 
 /** Returns the cluster's part of the area, or null if it needs all of it. */
 function findClusterArea({ frame: { config, nodes } }: BoardScene, area: BoardArea): BoardArea | null {
-  const { width, height, text, minText = text } = area;
-  if (width >= minText * MIN_WIDTH_BESIDE[nodes.length < MANY_NODES ? 'fewNodes' : 'manyNodes'] && width > height * 1.2)
+  const { width, height, fontSize, minFontSize = fontSize } = area;
+  if (width >= minFontSize * MIN_WIDTH_BESIDE[nodes.length < MANY_NODES ? 'fewNodes' : 'manyNodes'] && width > height * 1.2)
     return { ...area, width: width * CLUSTER_SHARE.beside };
   const isSmall = config.proposers > 0 && nodes.length - config.nodes <= 2 && config.nodes <= 3 && !config.byHand;
-  return height >= text * MIN_HEIGHT_ABOVE[isSmall ? 'small' : 'large'] ? { ...area, height: height * CLUSTER_SHARE.above } : null;
+  return height >= fontSize * MIN_HEIGHT_ABOVE[isSmall ? 'small' : 'large'] ? { ...area, height: height * CLUSTER_SHARE.above } : null;
 }
 
 export function drawOneValueBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
@@ -35,7 +35,7 @@ export function drawOneValueBoard(scene: BoardScene, view: BoardView, area: Boar
   const part = view === 'cluster' || scene.frame.board?.history === undefined ? null : findClusterArea(scene, area);
   const cluster = drawOneValueCluster(scene, part ?? area);
   if (part === null) return { shapes: cluster.shapes, cluster };
-  const [x, y] = part.width < area.width ? [part.width + area.text * 2, 0] : [0, part.height + area.text * 0.3];
+  const [x, y] = part.width < area.width ? [part.width + area.fontSize * 2, 0] : [0, part.height + area.fontSize * 0.3];
   const diagram = drawLatestRows(scene, { ...area, width: area.width - x, height: area.height - y });
   return { shapes: [...cluster.shapes, makeGroupShape(x, y, diagram)], cluster };
 }

@@ -8,7 +8,7 @@ import { drawCounts, drawCuts, drawLinks, hasLinkLine, MAX_TOKENS } from '../boa
 import { drawGroupCaption, drawPartition, listGroupNotes, placeGroupCaptions } from '../board/draw-groups.ts';
 import { drawMessages } from '../board/draw-messages.ts';
 import { drawHalos, drawNode } from '../board/draw-node.ts';
-import { drawNote, measureNote, placeNotes, uncoverNotes, type PlacedNote } from '../board/draw-notes.ts';
+import { drawNote, measureNote, placeNotes, moveNotesClearOfTokens, type PlacedNote } from '../board/draw-notes.ts';
 import { placeTokens, placeTooltip, type MessageToken } from '../board/message-tokens.ts';
 import { type NodeNote, describeForgottenPromise } from '../board/node-notes.ts';
 import { nodeColor } from '../drawing/colors.ts';
@@ -63,15 +63,15 @@ function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
 
 /** Draws a note in one line of a column. If it is too wide, it shrinks. */
 function drawColumnNote({ colors }: BoardScene, layout: ClusterLayout, note: NodeNote, line: CenteredBox): ImageShape[] {
-  const smallest = { ...layout, smallText: layout.minText };
+  const smallest = { ...layout, smallFontSize: layout.minFontSize };
   const wording = note.wordings.find((candidate) => measureNote(smallest, note, candidate) <= line.w) ?? note.wordings.at(-1)!;
   if (measureNote(layout, note, wording) <= line.w)
     return drawNote(colors, layout, { node: line, note, wording, box: { ...line, w: measureNote(layout, note, wording) } }, true);
-  return [fittedText(layout, line, wording, layout.smallText, note.color, { weight: note.kind === 'role' ? 700 : 500 })];
+  return [fittedText(layout, line, wording, layout.smallFontSize, note.color, { weight: note.kind === 'role' ? 700 : 500 })];
 }
 
 function drawColumnNotes(scene: BoardScene, { cluster, notes }: OneValueLayout): ImageShape[] {
-  const h = cluster.text * NOTE_PITCH;
+  const h = cluster.fontSize * NOTE_PITCH;
   return [...notes].flatMap(([id, room]) =>
     listNotes(scene, scene.frame.nodes[id - 1]!)
       .filter((note, i) => note.kind !== 'activity' || i < Math.round(room.h / h))
@@ -82,7 +82,7 @@ function drawColumnNotes(scene: BoardScene, { cluster, notes }: OneValueLayout):
 /** A ring has no headings, so a node that is not an acceptor names its role until it has something else to say. */
 function placeRingNotes(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): PlacedNote[] {
   const shorten = (wording: string): string =>
-    truncateToWidth(wording, layout.smallText * BOLD_WIDTH_FACTOR, layout.text * MAX_RING_NOTE_WIDTH);
+    truncateToWidth(wording, layout.smallFontSize * BOLD_WIDTH_FACTOR, layout.fontSize * MAX_RING_NOTE_WIDTH);
   const notes = scene.frame.nodes.flatMap((node) => {
     const { role } = node.oneValue!;
     const own = listNotes(scene, node);
@@ -93,7 +93,7 @@ function placeRingNotes(scene: BoardScene, layout: ClusterLayout, tokens: readon
     ]);
   });
   const still = tokens.filter(({ flight }) => flight === undefined || flight.waits !== undefined || scene.isPrinted === true);
-  return uncoverNotes(layout, placeNotes(layout, [...notes, ...listGroupNotes(scene)], boxesOf(still)), boxesOf(tokens));
+  return moveNotesClearOfTokens(layout, placeNotes(layout, [...notes, ...listGroupNotes(scene)], boxesOf(still)), boxesOf(tokens));
 }
 
 /** A proposer in Phase 2 is drawn without the leader's crown. A separate proposer always has its own color. */
@@ -111,7 +111,7 @@ export function drawOneValueCluster(scene: BoardScene, area: BoardArea): BoardCl
   const { frame, colors } = scene;
   const parts = layOutOneValue(area, frame);
   const { cluster: layout, table } = parts;
-  const isRing = layout.channel === undefined;
+  const isRing = layout.messageArea === undefined;
   const showsCounts = scene.traffic?.showsCounts ?? (frame.flightCount > MAX_TOKENS && scene.isPrinted !== true);
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
   const tokens = placeTokens(scene, layout, showsCounts);
@@ -125,7 +125,7 @@ export function drawOneValueCluster(scene: BoardScene, area: BoardArea): BoardCl
     [...drawLinks(scene, layout), ...drawCuts(isRing ? scene : unsided, layout)],
     [...counts.lines, ...messages.lines],
     frame.nodes.map((node) => drawOneValueNode(scene, layout, node)),
-    parts.headings.map((heading) => fittedText(layout, heading, heading.title, layout.text, colors.ink, { weight: 700 })),
+    parts.headings.map((heading) => fittedText(layout, heading, heading.title, layout.fontSize, colors.ink, { weight: 700 })),
     drawTable(scene, table),
     [...drawColumnNotes(scene, parts), ...ringNotes.flatMap((note) => drawNote(colors, layout, note, true))],
     captions.flatMap((caption) => drawGroupCaption(colors, layout, caption)),

@@ -28,19 +28,19 @@ export function shownVoteOf(scene: Pick<BoardScene, 'frame' | 'hidden'>, node: N
 export const describeShownChoice = (scene: Pick<BoardScene, 'frame' | 'hidden'>): string =>
   hides(scene, 'chosen') ? 'Chosen: ?' : describeChosenValues(scene.frame.chosenValues!);
 
-export function cellBoxOf({ columns, text }: TableLayout, row: CenteredBox, column: TableColumn): CenteredBox {
-  return { x: columns[column].x, y: row.y, w: columns[column].w - text * 0.4, h: row.h - Math.min(text * 0.7, row.h * 0.12) };
+export function cellBoxOf({ columns, fontSize }: TableLayout, row: CenteredBox, column: TableColumn): CenteredBox {
+  return { x: columns[column].x, y: row.y, w: columns[column].w - fontSize * 0.4, h: row.h - Math.min(fontSize * 0.7, row.h * 0.12) };
 }
 
 /** Shows a running fsync, or else the most important facts for which the cell has room. */
 function drawStatus(box: CellBox, scene: BoardScene, node: NodeViewModel): ImageShape[] {
-  const { colors: c, frame, t } = scene;
+  const { colors: c, frame, timeMicros } = scene;
   const { sync, syncMicros } = node.disk;
   if (sync !== null)
     return drawProgress(
       box,
       { wordings: ['fsync'], color: c.ink },
-      elapsedFraction(sync.began, sync.dueAt, t),
+      elapsedFraction(sync.began, sync.dueAt, timeMicros),
       ballotColor(c, node.promised),
     );
   const { wanted, wantedValue, decision } = node.oneValue!;
@@ -56,54 +56,65 @@ function drawStatus(box: CellBox, scene: BoardScene, node: NodeViewModel): Image
     return lines.map((line) => ({ wordings: [line], color }));
   });
   const [first, second = null] = condition === null ? labels : [condition, ...labels];
-  return first === undefined ? [] : drawLabels({ ...box, text: Math.max(box.minText, box.text * 0.85) }, first, second);
+  return first === undefined ? [] : drawLabels({ ...box, fontSize: Math.max(box.minFontSize, box.fontSize * 0.85) }, first, second);
 }
 
 /** Without a status column, a running fsync is a bar along the row's lower edge. */
-function drawFsyncEdge({ colors, t }: BoardScene, { disk, promised }: NodeViewModel, row: CenteredBox, thickness: number): ImageShape[] {
+function drawFsyncEdge(
+  { colors, timeMicros }: BoardScene,
+  { disk, promised }: NodeViewModel,
+  row: CenteredBox,
+  thickness: number,
+): ImageShape[] {
   if (disk.sync === null) return [];
   const bar = (share: number, fill: string): ImageShape =>
     rectShape(row.x - row.w / 2, row.y + row.h / 2 - thickness / 2, row.w * share, thickness, thickness / 2, { fill });
-  return [bar(1, colors.line), bar(elapsedFraction(disk.sync.began, disk.sync.dueAt, t), ballotColor(colors, promised))];
+  return [bar(1, colors.line), bar(elapsedFraction(disk.sync.began, disk.sync.dueAt, timeMicros), ballotColor(colors, promised))];
 }
 
 function drawRow(scene: BoardScene, table: TableLayout, node: NodeViewModel, row: CenteredBox): ImageShape[] {
   const { colors: c, hidesBallots = false } = scene;
-  const { text, minText, columns } = table;
+  const { fontSize, minFontSize, columns } = table;
   const inColumn = (column: TableColumn, draw: (box: CellBox) => ImageShape[]): ImageShape[] => {
     const { x, y, w, h } = cellBoxOf(table, row, column);
-    return w <= 0 ? [] : [makeGroupShape(x - w / 2, y - h / 2, draw({ w, h, text: text * 1.1, minText, colors: c }))];
+    return w <= 0 ? [] : [makeGroupShape(x - w / 2, y - h / 2, draw({ w, h, fontSize: fontSize * 1.1, minFontSize, colors: c }))];
   };
   const { syncedPromise, unsyncedPromise } = diskContentsOf(boardLogOf(scene), node);
   const isHighlighted = (scene.highlight ?? scene.step)?.nodes.includes(node.id) === true;
   return [
-    boxShape(row, Math.min(text * 0.6, row.h / 4), {
+    boxShape(row, Math.min(fontSize * 0.6, row.h / 4), {
       fill: isNodeDown(node) ? c.badSoft : mixColors(isHighlighted ? c.highlight : c.cell, 0.7, c.surface),
     }),
     ...inColumn('name', (box) => drawLabels(box, { wordings: [`n${node.id}`], color: c.ink, isBold: true }, null)),
     ...inColumn('promise', (box) => (hidesBallots ? [] : drawPromise(box, syncedPromise, unsyncedPromise))),
     ...inColumn('vote', (box) => drawCell(box, shownVoteOf(scene, node), { hidesBallot: hidesBallots })),
     ...inColumn('status', (box) => drawStatus(box, scene, node)),
-    ...(columns.status.w === 0 ? drawFsyncEdge(scene, node, row, text * 0.25) : []),
+    ...(columns.status.w === 0 ? drawFsyncEdge(scene, node, row, fontSize * 0.25) : []),
   ];
 }
 
 function drawChoice(scene: BoardScene, table: TableLayout): ImageShape[] {
   const { colors: c, frame } = scene;
-  const { footer, text } = table;
+  const { footer, fontSize } = table;
   const chosen = hides(scene, 'chosen') ? [] : frame.chosenValues!;
   const color = chosen.length > 1 ? c.bad : chosen.length === 1 ? c.ok : c.ink2;
   return [
     ...(chosen.length === 0
       ? []
-      : [boxShape(footer, text * 0.6, { fill: mixColors(color, 0.12, c.surface), stroke: color, width: text * 0.1 })]),
-    fittedText(table, { ...footer, w: footer.w - text }, describeShownChoice(scene), text * 1.2, color, { weight: 700 }),
+      : [boxShape(footer, fontSize * 0.6, { fill: mixColors(color, 0.12, c.surface), stroke: color, width: fontSize * 0.1 })]),
+    fittedText(table, { ...footer, w: footer.w - fontSize }, describeShownChoice(scene), fontSize * 1.2, color, { weight: 700 }),
   ];
 }
 
 export function drawTable(scene: BoardScene, table: TableLayout): ImageShape[] {
   const heading = (column: TableColumn, title: string): ImageShape =>
-    fittedText(table, { ...table.columns[column], w: table.text * 6, y: table.headingY }, title, table.text * 0.9, scene.colors.ink2);
+    fittedText(
+      table,
+      { ...table.columns[column], w: table.fontSize * 6, y: table.headingY },
+      title,
+      table.fontSize * 0.9,
+      scene.colors.ink2,
+    );
   return [
     ...(scene.hidesBallots === true ? [] : [heading('promise', 'promised')]),
     heading('vote', byVocabulary('voted', 'accepted')),

@@ -3,14 +3,14 @@
 import type { NodeId } from '../../../base/index.ts';
 import { nodesWithRole, type OneValueCluster } from '../../../consensus/index.ts';
 import type { BoardArea } from '../board/board-scene.ts';
-import { listRingShares, meanPoint, NO_CLIENTS, type ClusterLayout } from '../board/cluster-layout.ts';
+import { listNormalizedRingPositions, meanPoint, OFFSCREEN_CLIENTS_BOX, type ClusterLayout } from '../board/cluster-layout.ts';
 import type { CenteredBox } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import type { Frame } from '../frame.ts';
 
 export type TableColumn = 'name' | 'promise' | 'vote' | 'status';
 
-export interface TableLayout extends Pick<ClusterLayout, 'text' | 'minText'> {
+export interface TableLayout extends Pick<ClusterLayout, 'fontSize' | 'minFontSize'> {
   readonly headingY: number;
   readonly rows: ReadonlyMap<NodeId, CenteredBox>;
   /** A column that is left out has no width. */
@@ -38,14 +38,14 @@ const NOTE_WIDTH = { full: 8.6, compact: 7.2 } as const;
 const NOTE_LINES = { proposer: 3, learner: 1 } as const;
 const MAX_TEXT_GROWTH = 1.25;
 
-type TextSizes = Pick<ClusterLayout, 'text' | 'smallText' | 'minText'>;
+type TextSizes = Pick<ClusterLayout, 'fontSize' | 'smallFontSize' | 'minFontSize'>;
 
 /** `lines` is the height that the area must hold, in multiples of the text size. */
 function chooseTextSizes(area: BoardArea, lines: number): TextSizes {
-  const preferred = Math.max(area.text, Math.min(area.text * MAX_TEXT_GROWTH, area.width / WIDTH.roomy, area.height / 25));
-  const text = Math.max(area.minText ?? 0, Math.min(preferred, area.width / WIDTH.min, area.height / lines));
-  const minText = area.minText ?? text * 0.82;
-  return { text, minText, smallText: Math.max(minText, text * 0.94) };
+  const preferred = Math.max(area.fontSize, Math.min(area.fontSize * MAX_TEXT_GROWTH, area.width / WIDTH.roomy, area.height / 25));
+  const fontSize = Math.max(area.minFontSize ?? 0, Math.min(preferred, area.width / WIDTH.min, area.height / lines));
+  const minFontSize = area.minFontSize ?? fontSize * 0.82;
+  return { fontSize, minFontSize, smallFontSize: Math.max(minFontSize, fontSize * 0.94) };
 }
 
 const tableLines = (rows: number, rowHeight: number = ROW_HEIGHT.min): number => HEADING_HEIGHT + FOOTER_HEIGHT + rows * rowHeight;
@@ -57,22 +57,22 @@ const boxAt = (left: number, top: number, w: number, h: number): CenteredBox => 
 
 /** The columns share the width of `box` in proportion to `weights`. */
 function layOutTable(
-  { text, minText }: TextSizes,
+  { fontSize, minFontSize }: TextSizes,
   box: CenteredBox,
   nodes: readonly NodeId[],
   weights: Record<TableColumn, number>,
 ): TableLayout {
   const [left, top] = [box.x - box.w / 2, box.y - box.h / 2];
-  const pitch = (box.h - text * tableLines(0)) / nodes.length;
-  const h = Math.min(pitch * 0.92, text * ROW_HEIGHT.max);
-  const rowsTop = top + text * HEADING_HEIGHT;
+  const pitch = (box.h - fontSize * tableLines(0)) / nodes.length;
+  const h = Math.min(pitch * 0.92, fontSize * ROW_HEIGHT.max);
+  const rowsTop = top + fontSize * HEADING_HEIGHT;
   const { name, promise, vote, status } = weights;
   const unit = box.w / (name + promise + vote + status);
   const column = (before: number, weight: number) => ({ x: left + (before + weight / 2) * unit, w: weight * unit });
   return {
-    text,
-    minText,
-    headingY: rowsTop + (pitch - h) / 2 - (text * HEADING_HEIGHT) / 2,
+    fontSize,
+    minFontSize,
+    headingY: rowsTop + (pitch - h) / 2 - (fontSize * HEADING_HEIGHT) / 2,
     rows: new Map(nodes.map((id, i) => [id, { ...box, y: rowsTop + (i + 0.5) * pitch, h }])),
     columns: {
       name: column(0, name),
@@ -80,15 +80,19 @@ function layOutTable(
       vote: column(name + promise, vote),
       status: column(name + promise + vote, status),
     },
-    footer: boxAt(left, top + box.h - text * (FOOTER_HEIGHT - 0.2), box.w, text * (FOOTER_HEIGHT - 0.5)),
+    footer: boxAt(left, top + box.h - fontSize * (FOOTER_HEIGHT - 0.2), box.w, fontSize * (FOOTER_HEIGHT - 0.5)),
   };
 }
 
 /** Returns a table with a column of names, in the middle of `room`. */
 function layOutNamedTable(sizes: TextSizes, room: CenteredBox, nodes: readonly NodeId[]): TableLayout {
-  const { text, minText } = sizes;
-  const box = { ...room, w: Math.min(room.w, text * WIDTH.maxTable), h: Math.min(room.h, text * tableLines(nodes.length, ROW_HEIGHT.max)) };
-  const name = widestName(nodes, minText) + text * 1.4;
+  const { fontSize, minFontSize } = sizes;
+  const box = {
+    ...room,
+    w: Math.min(room.w, fontSize * WIDTH.maxTable),
+    h: Math.min(room.h, fontSize * tableLines(nodes.length, ROW_HEIGHT.max)),
+  };
+  const name = widestName(nodes, minFontSize) + fontSize * 1.4;
   const rest = box.w - name;
   return layOutTable(sizes, box, nodes, { name, promise: rest * 0.29, vote: rest * 0.35, status: rest * 0.36 });
 }
@@ -105,70 +109,76 @@ export function layOutTableAlone(area: BoardArea, { config }: Frame): TableLayou
 function layOutColumns(area: BoardArea, config: OneValueCluster, needsStatus: boolean): OneValueLayout | null {
   const { width, height } = area;
   const sizes = chooseTextSizes(area, Math.max(tableLines(config.nodes, 1.9), 18));
-  const { text, minText } = sizes;
-  const isCompact = width < text * WIDTH.full;
+  const { fontSize, minFontSize } = sizes;
+  const isCompact = width < fontSize * WIDTH.full;
   const density = isCompact ? 'compact' : 'full';
   const acceptors = nodesWithRole(config, 'acceptor');
   const groups = (['proposer', 'learner'] as const)
     .map((role) => ({ role, ids: nodesWithRole(config, role) }))
     .filter(({ ids }) => ids.length > 0);
   const others = groups.flatMap(({ ids }) => ids);
-  const bodyHeight = height - text * tableLines(0);
+  const bodyHeight = height - fontSize * tableLines(0);
   const radius = Math.min(
-    text * (isCompact ? 1.4 : 2.3),
+    fontSize * (isCompact ? 1.4 : 2.3),
     (bodyHeight / Math.max(acceptors.length, others.length + groups.length - 1)) * 0.44,
   );
-  const nodeWidth = (ids: readonly NodeId[]): number => Math.max(2 * radius, widestName(ids, minText));
+  const nodeWidth = (ids: readonly NodeId[]): number => Math.max(2 * radius, widestName(ids, minFontSize));
 
-  const margin = Math.max(0, (width - text * WIDTH.max) / 2);
-  const noteWidth = text * NOTE_WIDTH[density];
+  const margin = Math.max(0, (width - fontSize * WIDTH.max) / 2);
+  const noteWidth = fontSize * NOTE_WIDTH[density];
   const { promise, vote } = COLUMN_WIDTHS[density];
-  const status = width < text * WIDTH.withStatus ? 0 : COLUMN_WIDTHS[density].status;
-  const tableWidth = text * (promise + vote + status);
+  const status = width < fontSize * WIDTH.withStatus ? 0 : COLUMN_WIDTHS[density].status;
+  const tableWidth = fontSize * (promise + vote + status);
   const tableLeft = width - margin - tableWidth;
-  const channelLeft = margin + (isCompact ? Math.max(noteWidth, nodeWidth(others)) : noteWidth + text * 0.6 + nodeWidth(others));
-  const channelRight = tableLeft - text * 0.6 - nodeWidth(acceptors);
+  const channelLeft = margin + (isCompact ? Math.max(noteWidth, nodeWidth(others)) : noteWidth + fontSize * 0.6 + nodeWidth(others));
+  const channelRight = tableLeft - fontSize * 0.6 - nodeWidth(acceptors);
   const heightOf = (lines: number): number =>
-    isCompact ? 2 * radius + text * (NOTE_PITCH * lines + 0.3) : Math.max(2.1 * radius, text * NOTE_PITCH * lines);
-  const needed = groups.reduce((sum, { role, ids }) => sum + text * HEADING_HEIGHT + ids.length * heightOf(NOTE_LINES[role]), 0);
-  if (needed > height || channelRight - channelLeft < text * WIDTH.minChannel || (status === 0 && needsStatus)) return null;
+    isCompact ? 2 * radius + fontSize * (NOTE_PITCH * lines + 0.3) : Math.max(2.1 * radius, fontSize * NOTE_PITCH * lines);
+  const needed = groups.reduce((sum, { role, ids }) => sum + fontSize * HEADING_HEIGHT + ids.length * heightOf(NOTE_LINES[role]), 0);
+  if (needed > height || channelRight - channelLeft < fontSize * WIDTH.minChannel || (status === 0 && needsStatus)) return null;
 
   const table = layOutTable(sizes, boxAt(tableLeft, 0, tableWidth, height), acceptors, { name: 0, promise, vote, status });
   const nodes = new Map([...table.rows].map(([id, { y }]) => [id, boxAt(channelRight, y - radius, nodeWidth(acceptors), 2 * radius)]));
-  const heading = (title: string, x: number, top: number) => ({ title, ...boxAt(x - text * 3, top, text * 6, text * HEADING_HEIGHT) });
-  const headings = [heading('Acceptors', Math.min(nodes.get(1)!.x, tableLeft - text * 3), 0)];
+  const heading = (title: string, x: number, top: number) => ({
+    title,
+    ...boxAt(x - fontSize * 3, top, fontSize * 6, fontSize * HEADING_HEIGHT),
+  });
+  const headings = [heading('Acceptors', Math.min(nodes.get(1)!.x, tableLeft - fontSize * 3), 0)];
   const notes = new Map<NodeId, CenteredBox>();
   const x = isCompact ? (margin + channelLeft) / 2 : channelLeft - nodeWidth(others) / 2;
-  const spare = Math.max(0, height - text * FOOTER_HEIGHT - needed) / others.length;
+  const spare = Math.max(0, height - fontSize * FOOTER_HEIGHT - needed) / others.length;
   let top = 0;
   for (const { role, ids } of groups) {
     headings.push(heading(role === 'proposer' ? 'Proposers' : 'Learners', x, top));
-    top += text * HEADING_HEIGHT;
-    const [h, notesHeight] = [heightOf(NOTE_LINES[role]), text * NOTE_PITCH * NOTE_LINES[role]];
+    top += fontSize * HEADING_HEIGHT;
+    const [h, notesHeight] = [heightOf(NOTE_LINES[role]), fontSize * NOTE_PITCH * NOTE_LINES[role]];
     // The replies that a proposer awaits get a line of their own if there is room.
-    const extraLine = spare >= text * NOTE_PITCH ? text * NOTE_PITCH : 0;
+    const extraLine = spare >= fontSize * NOTE_PITCH ? fontSize * NOTE_PITCH : 0;
     for (const id of ids) {
       const y = top + Math.min(spare / 2, spare - extraLine) + (isCompact ? radius : h / 2);
       nodes.set(id, { x, y, w: nodeWidth(others), h: 2 * radius });
-      notes.set(id, boxAt(margin, isCompact ? y + radius + text * 0.25 : y - notesHeight / 2, noteWidth, notesHeight + extraLine));
+      notes.set(id, boxAt(margin, isCompact ? y + radius + fontSize * 0.25 : y - notesHeight / 2, noteWidth, notesHeight + extraLine));
       top += h + spare;
     }
   }
-  const channel = boxAt(channelLeft, text * HEADING_HEIGHT, channelRight - channelLeft, bodyHeight);
+  const messageArea = boxAt(channelLeft, fontSize * HEADING_HEIGHT, channelRight - channelLeft, bodyHeight);
   const footerLeft = isCompact ? channelLeft : channelRight;
   const footer = { ...table.footer, x: (footerLeft + width - margin) / 2, w: width - margin - footerLeft };
-  const cluster = { ...sizes, width, height, isCompact, center: channel, radius, nodes, clients: NO_CLIENTS, channel };
+  const cluster = { ...sizes, width, height, isCompact, center: messageArea, radius, nodes, clients: OFFSCREEN_CLIENTS_BOX, messageArea };
   return { cluster, table: { ...table, footer }, headings, notes };
 }
 
 function layOutRing(sizes: TextSizes, width: number, height: number, ids: readonly NodeId[]): ClusterLayout {
-  const { text, minText } = sizes;
-  const radius = Math.min(text * 2.3, Math.min(width, height * 1.2) / (8 + Math.max(3, ids.length)));
-  const w = Math.max(2 * radius, widestName(ids, minText));
+  const { fontSize, minFontSize } = sizes;
+  const radius = Math.min(fontSize * 2.3, Math.min(width, height * 1.2) / (8 + Math.max(3, ids.length)));
+  const w = Math.max(2 * radius, widestName(ids, minFontSize));
   // The margins hold the notes.
-  const side = Math.max(w / 2 + text * 0.8, (width - height * 1.9) / 2);
-  const top = Math.max(radius + text * (height >= text * 22 ? 3.2 : height >= text * 16 ? 1.7 : 0.4), (height - width * 0.9) / 2);
-  const boxes = listRingShares(ids.length).map(({ x, y }) => ({
+  const side = Math.max(w / 2 + fontSize * 0.8, (width - height * 1.9) / 2);
+  const top = Math.max(
+    radius + fontSize * (height >= fontSize * 22 ? 3.2 : height >= fontSize * 16 ? 1.7 : 0.4),
+    (height - width * 0.9) / 2,
+  );
+  const boxes = listNormalizedRingPositions(ids.length).map(({ x, y }) => ({
     x: side + x * (width - 2 * side),
     y: top + y * (height - 2 * top),
     w,
@@ -179,11 +189,11 @@ function layOutRing(sizes: TextSizes, width: number, height: number, ids: readon
     ...sizes,
     width,
     height,
-    isCompact: width < text * 28 || height < text * 20,
+    isCompact: width < fontSize * 28 || height < fontSize * 20,
     center: meanPoint(boxes),
     radius,
     nodes,
-    clients: NO_CLIENTS,
+    clients: OFFSCREEN_CLIENTS_BOX,
   };
 }
 
@@ -191,18 +201,18 @@ function layOutRingAndTable(area: BoardArea, { config, nodes }: Frame): OneValue
   const { width, height } = area;
   const acceptors = nodesWithRole(config, 'acceptor');
   const ids = nodes.map(({ id }) => id);
-  const isBeside = width > height * 1.35 && width >= (area.minText ?? area.text) * WIDTH.min;
+  const isBeside = width > height * 1.35 && width >= (area.minFontSize ?? area.fontSize) * WIDTH.min;
   const lines = tableLines(acceptors.length);
   const sizes = chooseTextSizes(
-    isBeside ? { ...area, text: Math.min(area.text, width / WIDTH.ringBeside) } : area,
+    isBeside ? { ...area, fontSize: Math.min(area.fontSize, width / WIDTH.ringBeside) } : area,
     isBeside ? lines : lines + 14,
   );
-  const { text } = sizes;
-  const tableWidth = Math.min(width / 2, text * 18.5 + widestName(acceptors, sizes.minText));
-  const tableHeight = Math.max(text * lines, Math.min(height * 0.4, text * tableLines(acceptors.length, 3)));
+  const { fontSize } = sizes;
+  const tableWidth = Math.min(width / 2, fontSize * 18.5 + widestName(acceptors, sizes.minFontSize));
+  const tableHeight = Math.max(fontSize * lines, Math.min(height * 0.4, fontSize * tableLines(acceptors.length, 3)));
   const room = isBeside ? boxAt(width - tableWidth, 0, tableWidth, height) : boxAt(0, height - tableHeight, width, tableHeight);
   const cluster = isBeside
-    ? layOutRing(sizes, width - tableWidth - text, height, ids)
+    ? layOutRing(sizes, width - tableWidth - fontSize, height, ids)
     : layOutRing(sizes, width, height - tableHeight, ids);
   return { cluster, table: layOutNamedTable(sizes, room, acceptors), headings: [], notes: new Map() };
 }

@@ -1,7 +1,7 @@
 // The legend of Paxos for one value. Its samples come from the functions that draw the board.
 import { phrase } from '../../../base/index.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
-import { layOutLegendSample, listMessageMarks, type Mark } from '../board/cluster-legend.ts';
+import { layOutLegendSample, listMessageLegendEntries, type LegendEntry } from '../board/cluster-legend.ts';
 import { drawCell, drawPromise } from '../board/draw-cell.ts';
 import { drawProgress } from '../board/draw-disk-status.ts';
 import { ballotColor } from '../drawing/colors.ts';
@@ -10,17 +10,17 @@ import type { LogCellViewModel, NodeViewModel } from '../frame.ts';
 import { EMPTY_CELL, toBallotViewModel } from '../labels.ts';
 import { drawOneValueNode } from './draw-nodes.ts';
 import { nodesWithRole } from '../../../consensus/index.ts';
-import { listDiagramMarks } from '../row-diagram/legend.ts';
+import { listDiagramLegendEntries } from '../row-diagram/legend.ts';
 
-export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonly<Record<string, readonly Mark[]>> {
+export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonly<Record<string, readonly LegendEntry[]>> {
   const { frame, colors } = scene;
-  const { width, height, text } = area;
+  const { width, height, fontSize } = area;
   const ballot = toBallotViewModel({ round: 1, node: nodesWithRole(frame.config, 'proposer')[0] ?? 1 })!;
   const color = ballotColor(colors, ballot);
-  const cell = { w: width, h: height, text, minText: text * 0.72, colors };
+  const cell = { w: width, h: height, fontSize, minFontSize: fontSize * 0.72, colors };
   const vote: LogCellViewModel = { ...EMPTY_CELL, state: 'voted', ballot, text: 'tea' };
   const box = { x: width / 2, y: height / 2, w: height, h: height };
-  const layout = { ...layOutLegendSample(area), text: text * 0.8, radius: height / 2, nodes: new Map([[1, box]]) };
+  const layout = { ...layOutLegendSample(area), fontSize: fontSize * 0.8, radius: height / 2, nodes: new Map([[1, box]]) };
   const node = (changes: Partial<NodeViewModel>): ImageShape[] => [
     drawOneValueNode(scene, layout, { ...frame.nodes[0]!, ballot, timeout: null, ...changes }),
   ];
@@ -40,7 +40,7 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
       [node({ status: 'paused' }), 'A paused node'],
       [node({ status: 'crashed' }), 'A node that is down'],
     ],
-    Messages: listMessageMarks(scene, area),
-    'Space–time diagram': listDiagramMarks(scene, area, ballot),
+    Messages: listMessageLegendEntries(scene, area),
+    'Space–time diagram': listDiagramLegendEntries(scene, area, ballot),
   };
 }

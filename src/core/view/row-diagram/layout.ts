@@ -48,8 +48,8 @@ export class RowLayout {
   readonly scene: BoardScene;
   readonly rows: readonly DiagramRow[];
   readonly width: number;
-  readonly text: number;
-  readonly minText: number;
+  readonly fontSize: number;
+  readonly minFontSize: number;
   readonly names: ReadonlyMap<Address, string>;
   /** The horizontal position of each lane, from left to right. */
   readonly lanes: ReadonlyMap<Address, number>;
@@ -60,16 +60,17 @@ export class RowLayout {
 
   constructor(scene: BoardScene, area: Omit<BoardArea, 'height'>) {
     const { width } = area;
-    const text = Math.max(area.minText ?? 0, Math.min(area.text * 0.92, width / 33));
+    const fontSize = Math.max(area.minFontSize ?? 0, Math.min(area.fontSize * 0.92, width / 33));
     this.scene = scene;
     this.rows = listDiagramRows(scene);
     this.width = width;
-    this.text = text;
-    this.minText = area.minText ?? text * 0.85;
+    this.fontSize = fontSize;
+    this.minFontSize = area.minFontSize ?? fontSize * 0.85;
     this.names = nameLanes(scene, this.rows);
     const gaps = this.names.size - 1;
-    const nameWidth = Math.max(...[...this.names.values()].map((name) => estimateTextWidth(name, text))) * BOLD_WIDTH_FACTOR + text * 0.8;
-    const pitch = Math.min(text * MAX_LANE_PITCH, (width - Math.max(nameWidth, text * 2)) / Math.max(1, gaps));
+    const nameWidth =
+      Math.max(...[...this.names.values()].map((name) => estimateTextWidth(name, fontSize))) * BOLD_WIDTH_FACTOR + fontSize * 0.8;
+    const pitch = Math.min(fontSize * MAX_LANE_PITCH, (width - Math.max(nameWidth, fontSize * 2)) / Math.max(1, gaps));
     this.lanes = new Map([...this.names.keys()].map((id, i) => [id, width / 2 + (i - gaps / 2) * pitch]));
     this.nameLines = Math.ceil(nameWidth / pitch);
   }
@@ -80,7 +81,7 @@ export class RowLayout {
 
   /** Returns the height above the first row. */
   headerHeight(isCut: boolean): number {
-    return this.text * (LINE_HEIGHT * (this.nameLines + (isCut ? 1 : 0)) + 0.5);
+    return this.fontSize * (LINE_HEIGHT * (this.nameLines + (isCut ? 1 : 0)) + 0.5);
   }
 
   /** Returns the lines of a row's label, or none if it repeats the row above. `first` is the first row that is drawn. */
@@ -93,7 +94,7 @@ export class RowLayout {
 
   rowHeight(index: number, first: number): number {
     const { length } = this.linesOf(index, first);
-    return this.text * (length === 0 ? ROW_HEIGHT.repeated : ROW_HEIGHT.labeled + (length - 1) * LINE_HEIGHT);
+    return this.fontSize * (length === 0 ? ROW_HEIGHT.repeated : ROW_HEIGHT.labeled + (length - 1) * LINE_HEIGHT);
   }
 
   /** Returns as many of the latest rows as fit. */
@@ -126,9 +127,9 @@ export class RowLayout {
   }
 
   private wrapLabel(index: number): readonly string[] {
-    const { scene, rows, text, width, labels } = this;
+    const { scene, rows, fontSize, width, labels } = this;
     if (!labels.has(index))
-      labels.set(index, wrapToWidth(labelDiagramRow(scene, rows[index]!), text * BOLD_WIDTH_FACTOR, width - text, MAX_LABEL_LINES));
+      labels.set(index, wrapToWidth(labelDiagramRow(scene, rows[index]!), fontSize * BOLD_WIDTH_FACTOR, width - fontSize, MAX_LABEL_LINES));
     return labels.get(index)!;
   }
 }

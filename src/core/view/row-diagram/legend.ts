@@ -1,15 +1,19 @@
 // The legend of the space-time diagram. Its samples come from the functions that draw the diagram.
 import { modeOf } from '../../sim/protocol-catalog.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
-import type { Mark } from '../board/cluster-legend.ts';
+import type { LegendEntry } from '../board/cluster-legend.ts';
 import type { StepMessage } from '../board/step.ts';
 import type { ImageShape } from '../drawing/shapes.ts';
 import type { BallotViewModel } from '../frame.ts';
 import { drawArrow, drawLane, drawTail } from './draw.ts';
 
-export function listDiagramMarks(scene: BoardScene, { width, height, text }: BoardArea, ballot: BallotViewModel | null): Mark[] {
+export function listDiagramLegendEntries(
+  scene: BoardScene,
+  { width, height, fontSize }: BoardArea,
+  ballot: BallotViewModel | null,
+): LegendEntry[] {
   const request: StepMessage = { id: 1, from: 1, to: 2, ballot, arrivesAt: 0, fate: 'arrived', name: '', isReply: false, detail: null };
-  const layout = { scene, text, lanes: new Map([0, width, width / 2].map((x, i) => [i + 1, x])) };
+  const layout = { scene, fontSize, lanes: new Map([0, width, width / 2].map((x, i) => [i + 1, x])) };
   const arrow = (changes: Partial<StepMessage>): ImageShape[] => drawArrow(layout, { ...request, ...changes }, height / 2);
   const lane = (isDown: boolean): ImageShape[] => [drawLane(layout, 3, { top: 0, bottom: height, isDown })];
   return [

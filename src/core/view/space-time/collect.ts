@@ -39,9 +39,9 @@ const MAX_TRACKED_QUORUMS = 2000;
 
 /** Collects events with their causes. When a quorum chooses a slot or elects a leader, every counted response is a cause, not only the last. */
 class DiagramEventCollector {
-  readonly all: DiagramEvent[] = [];
+  readonly events: DiagramEvent[] = [];
   /** Events at which a response was counted toward a quorum, keyed by node, ballot and slot. */
-  private readonly counted = new Map<string, EventNumber[]>();
+  private readonly quorumReplyEvents = new Map<string, EventNumber[]>();
 
   /** Records an event, given the simulation state just after it. */
   add(record: AnyEventRecord, moment: Moment): void {
@@ -54,12 +54,12 @@ class DiagramEventCollector {
     const ballot = roleNote && toBallotViewModel(roleNote.ballot);
     const command = commandAt(record);
     const quiet = learned.length === 0 && marks.length === 0 && roleNote === undefined;
-    this.all.push({
+    this.events.push({
       event,
       at,
       actor,
       kind: h.kind,
-      because: this.because(record, actorNotes),
+      because: this.listCauses(record, actorNotes),
       ...((h.kind === 'deliver' || h.kind === 'lose') && h.flight.from !== h.flight.to ? { flight: h.flight.id } : {}),
       ...(quiet && isRoutine(record) ? { faint: true } : {}),
       ...(learned.length === 0 ? {} : { learned }),
@@ -72,18 +72,18 @@ class DiagramEventCollector {
   private count(notes: readonly NodeEvent[], { number, actor }: AnyEventRecord): void {
     for (const n of notes) {
       if (n.kind !== 'count') continue;
-      appendAt(this.counted, quorumKey(actor, n.ballot, n.slot ?? 0), number);
-      if (this.counted.size > MAX_TRACKED_QUORUMS) this.counted.delete(this.counted.keys().next().value!);
+      appendAt(this.quorumReplyEvents, quorumKey(actor, n.ballot, n.slot ?? 0), number);
+      if (this.quorumReplyEvents.size > MAX_TRACKED_QUORUMS) this.quorumReplyEvents.delete(this.quorumReplyEvents.keys().next().value!);
     }
   }
 
-  private because(record: AnyEventRecord, notes: readonly NodeEvent[]): EventNumber[] {
+  private listCauses(record: AnyEventRecord, notes: readonly NodeEvent[]): EventNumber[] {
     const cause = causingEventOf(record);
     const found = new Set<EventNumber>(cause === null ? [] : [cause]);
     for (const n of notes) {
       if (!(n.kind === 'elected' || (n.kind === 'chosen' && n.how === 'quorum')) || n.ballot === null) continue;
       const slot = n.kind === 'elected' ? 0 : n.slot;
-      for (const e of this.counted.get(quorumKey(record.actor, n.ballot, slot)) ?? []) if (e !== record.number) found.add(e);
+      for (const e of this.quorumReplyEvents.get(quorumKey(record.actor, n.ballot, slot)) ?? []) if (e !== record.number) found.add(e);
     }
     return [...found];
   }
@@ -182,7 +182,7 @@ export class SpaceTimeCollector {
    */
   finish({ world, event }: Moment, to: Micros, focusTime: Micros, leftOut: SpaceTimeData['leftOut']): SpaceTimeData {
     const operations = [...this.answeredOperations, ...this.openOperations.values()];
-    const events = this.events.all;
+    const events = this.events.events;
     // A heartbeat that has changed something is shown even if heartbeats are hidden.
     const effective = new Set<EventNumber | null>(events.flatMap((e) => (e.faint === true ? [] : e.event)));
     const flights = [...this.messages.values()].filter((f) => this.start.heartbeats || f.shape !== 'heartbeat' || effective.has(f.endedBy));

@@ -85,7 +85,7 @@ export function describeTruncatedRange({ leftOut, from, to }: Pick<SpaceTimeData
 export interface DiagramDescription {
   readonly summary: string;
   readonly nodes: readonly string[];
-  readonly happenings: readonly string[];
+  readonly events: readonly string[];
   readonly messages: readonly string[];
   readonly syncs: readonly string[];
 }
@@ -101,7 +101,7 @@ export function describeDiagramRange(s: SpaceTimeData, from: Micros, to: Micros,
     summary:
       `${span}: ${pluralize(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${pluralize(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
     nodes: s.nodes.map((n) => describeNodeHistory(spans, n, s.isLeaderless === true)),
-    happenings: limitList(events.map((e) => summarizeDiagramEvent(e, t))),
+    events: limitList(events.map((e) => summarizeDiagramEvent(e, t))),
     messages: limitList(flights.map(describeDiagramMessage)),
     syncs: limitList(syncs.map(describePastSync)),
   };

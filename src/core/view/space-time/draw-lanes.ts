@@ -41,20 +41,20 @@ export function drawDiagramLanes(scene: SceneWithAxis): ImageShape[] {
   ];
 }
 
-function drawLaneBackground({ layout: { gutter, width }, colors, selection }: SceneWithAxis, lane: DiagramLane): ImageShape[] {
-  if (lane.node === null) return [lineShape(gutter, lane.y, width, lane.y, { stroke: colors.line })];
+function drawLaneBackground({ layout: { gutterWidth, width }, colors, selection }: SceneWithAxis, lane: DiagramLane): ImageShape[] {
+  if (lane.node === null) return [lineShape(gutterWidth, lane.y, width, lane.y, { stroke: colors.line })];
   if (lane.node !== selection.node) return [];
-  return [rectShape(gutter, lane.top, width - gutter, lane.height, 0, { fill: nodeColor(colors, lane.node), opacity: 0.08 })];
+  return [rectShape(gutterWidth, lane.top, width - gutterWidth, lane.height, 0, { fill: nodeColor(colors, lane.node), opacity: 0.08 })];
 }
 
 function drawNodeSpan({ layout, colors, data, now, axis }: SceneWithAxis, s: NodeStateSpan): ImageShape[] {
   const { y } = layout.laneOf.get(s.node)!;
   // Extend the node's last known state to the current playback time.
   const to = s.to >= data.to ? Math.max(s.to, now) : s.to;
-  const [left, right] = [Math.max(axis.x(s.from), layout.gutter), Math.min(axis.x(to), layout.width)];
+  const [left, right] = [Math.max(axis.x(s.from), layout.gutterWidth), Math.min(axis.x(to), layout.width)];
   if (right <= left) return [];
   if (s.status === 'crashed') return [lineShape(left, y, right, y, { stroke: colors.bad, width: 1.2, dash: [3, 4], opacity: 0.75 })];
-  const h = layout.band;
+  const h = layout.stateBarHalfHeight;
   const owner = s.role === 'follower' ? s.leader : s.node;
   const color = nodeColor(colors, owner);
   const opacity = s.status === 'paused' ? PAUSED_OPACITY : s.role === 'leader' ? 1 : FOLLOWER_OPACITY;
@@ -73,7 +73,7 @@ function drawNodeSpan({ layout, colors, data, now, axis }: SceneWithAxis, s: Nod
 function drawSync({ layout, colors, highlight, axis }: SceneWithAxis, s: DiagramDiskSync): ImageShape[] {
   const isHighlighted = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || highlight.events.has(e)) && s.endedBy !== null;
   const opacity = highlightOpacity(highlight, isHighlighted);
-  const bandBottom = layout.laneOf.get(s.node)!.y + layout.band;
+  const bandBottom = layout.laneOf.get(s.node)!.y + layout.stateBarHalfHeight;
   const [y, h] = [bandBottom + layout.unit * 0.24, layout.unit * 0.34];
   const [written, began, end] = [axis.x(s.writtenAt), axis.x(s.began ?? s.endsAt), axis.x(s.endsAt)];
   const tone = s.end === 'lost' ? colors.bad : colors.ink3;
@@ -97,7 +97,7 @@ function drawSync({ layout, colors, highlight, axis }: SceneWithAxis, s: Diagram
 function drawOperation(scene: SceneWithAxis, o: DiagramOperation): ImageShape {
   const { layout, colors, highlight, data, axis } = scene;
   const isHighlighted = isOperationHighlighted(scene, o);
-  const [left, right] = [Math.max(axis.x(o.from), layout.gutter - 4), axis.x(o.to ?? Math.max(data.to, scene.now))];
+  const [left, right] = [Math.max(axis.x(o.from), layout.gutterWidth - 4), axis.x(o.to ?? Math.max(data.to, scene.now))];
   const h = layout.unit * OPERATION_BAR_HALF_HEIGHT;
   return rectShape(left, layout.laneOf.get(o.client)!.y - h, Math.max(2, right - left), 2 * h, h, {
     fill: colors.cell,
@@ -143,8 +143,8 @@ function layOutOperationLabels({ layout, data, now, axis }: SceneWithAxis): read
   for (const operation of data.operations.toSorted((a, b) => a.from - b.from)) {
     const lane = layout.laneOf.get(operation.client);
     const right = Math.min(axis.x(operation.to ?? Math.max(data.to, now)), layout.width);
-    const left = Math.max(axis.x(operation.from), layout.gutter) + size * 0.4;
-    if (lane === undefined || right < layout.gutter) continue;
+    const left = Math.max(axis.x(operation.from), layout.gutterWidth) + size * 0.4;
+    if (lane === undefined || right < layout.gutterWidth) continue;
     const before = last.get(lane);
     const end = before === undefined ? -Infinity : before.left + estimateTextWidth(operationText(before), size);
     if (before !== undefined && left < end + size * 0.6) {
@@ -207,7 +207,7 @@ export function drawSlotBox({ colors }: SceneWithAxis, { learned = [] }: Diagram
 }
 
 function drawMarker(scene: SceneWithAxis, e: DiagramEvent, kind: TimelineMarkerKind): ImageShape[] {
-  const { colors, layout, highlight, scrolled, axis } = scene;
+  const { colors, layout, highlight, scrollTopPx, axis } = scene;
   if (kind === 'lost') return []; // A lost message needs no icon, because its line already shows the loss.
   const icon = TIMELINE_MARKER_ICONS[kind];
   const actorColor = e.actor === 0 || isClient(e.actor) ? colors.ink2 : nodeColor(colors, e.actor);
@@ -216,8 +216,8 @@ function drawMarker(scene: SceneWithAxis, e: DiagramEvent, kind: TimelineMarkerK
   const onLane = lane === undefined || isClient(e.actor) ? [] : drawIcon(scene, e, lane.y, icon, color);
   if (!isClusterMarker(layout, e, kind)) return onLane;
   const [x, opacity] = [axis.x(e.at), highlightOpacity(highlight, highlight.events.has(e.event)) * 0.8];
-  const line = lineShape(x, layout.axis + scrolled, x, layout.height, { stroke: color, width: 1.2, dash: [5, 4], opacity });
-  return [line, ...onLane, ...drawIcon(scene, e, clusterIconY(layout) + scrolled, icon, color)];
+  const line = lineShape(x, layout.axisHeight + scrollTopPx, x, layout.height, { stroke: color, width: 1.2, dash: [5, 4], opacity });
+  return [line, ...onLane, ...drawIcon(scene, e, clusterIconY(layout) + scrollTopPx, icon, color)];
 }
 
 /** Draws an event's icon on a background disc that masks the lines below it. */

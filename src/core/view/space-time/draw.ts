@@ -39,11 +39,11 @@ const FUTURE_OVERLAY_OPACITY = 0.62;
 
 export function drawSpaceTimeDiagram(diagram: DiagramScene): ImageShape[] {
   const scene = { ...diagram, axis: makeTimeAxis(diagram) };
-  const { layout, view, colors, now, scrolled, axis } = scene;
-  const { gutter, width, height } = layout;
+  const { layout, view, colors, now, scrollTopPx, axis } = scene;
+  const { gutterWidth, width, height } = layout;
   const { from, to } = visibleTimeRange(layout, view);
   const ticks = computeTimeTicks(from, to, ((TICK_SPACING * layout.unit) / view.scale) * 1000);
-  const tickLines = ticks.at.map((t) => [axis.x(t), layout.axis, axis.x(t), height]);
+  const tickLines = ticks.at.map((t) => [axis.x(t), layout.axisHeight, axis.x(t), height]);
   const flights = findVisibleFlights(scene);
   const shapes = [
     ...segmentShapes(tickLines, { stroke: colors.lineSoft }),
@@ -63,34 +63,36 @@ export function drawSpaceTimeDiagram(diagram: DiagramScene): ImageShape[] {
     ...drawPlayhead(scene),
   ];
   return [
-    makeGroupShape(0, 0, shapes, { clip: { x: gutter, y: 0, w: width - gutter, h: height } }),
-    rectShape(0, scrolled, gutter, height, 0, { fill: colors.surface }),
-    lineShape(gutter, scrolled + layout.axis, gutter, height, { stroke: colors.line }),
+    makeGroupShape(0, 0, shapes, { clip: { x: gutterWidth, y: 0, w: width - gutterWidth, h: height } }),
+    rectShape(0, scrollTopPx, gutterWidth, height, 0, { fill: colors.surface }),
+    lineShape(gutterWidth, scrollTopPx + layout.axisHeight, gutterWidth, height, { stroke: colors.line }),
     ...layout.lanes.flatMap((lane) => drawLaneName(scene, lane)),
   ];
 }
 
-function drawFutureOverlay({ layout: { gutter, width, height, axis: top }, colors, now, axis }: SceneWithAxis): ImageShape[] {
-  const x = Math.max(axis.x(now), gutter);
+function drawFutureOverlay({ layout: { gutterWidth, width, height, axisHeight: top }, colors, now, axis }: SceneWithAxis): ImageShape[] {
+  const x = Math.max(axis.x(now), gutterWidth);
   if (x >= width) return [];
   const overlay = rectShape(x, top, width - x, height - top, 0, { fill: colors.surface, opacity: FUTURE_OVERLAY_OPACITY });
-  return x > gutter ? [overlay, lineShape(x, top, x, height, { stroke: colors.ink, width: 1.6 })] : [overlay];
+  return x > gutterWidth ? [overlay, lineShape(x, top, x, height, { stroke: colors.ink, width: 1.6 })] : [overlay];
 }
 
 /** Shades the time ranges whose data was dropped because the diagram had too many messages. */
 function drawTruncatedAreas({ layout, colors, data, axis }: SceneWithAxis): ImageShape[] {
   const shade = (left: number, right: number): ImageShape[] =>
-    right - left > 1 ? [rectShape(left, layout.axis, right - left, layout.height - layout.axis, 0, { fill: colors.sunken })] : [];
+    right - left > 1
+      ? [rectShape(left, layout.axisHeight, right - left, layout.height - layout.axisHeight, 0, { fill: colors.sunken })]
+      : [];
   const { earlier, later } = data.leftOut;
-  return [...(earlier ? shade(layout.gutter, axis.x(data.from)) : []), ...(later ? shade(axis.x(data.to), layout.width) : [])];
+  return [...(earlier ? shade(layout.gutterWidth, axis.x(data.from)) : []), ...(later ? shade(axis.x(data.to), layout.width) : [])];
 }
 
-function drawAxis({ layout, colors, scrolled, axis }: SceneWithAxis, { at, every }: TimeAxisTicks): ImageShape[] {
-  const { unit: size, gutter, width } = layout;
-  const bottom = scrolled + layout.axis;
+function drawAxis({ layout, colors, scrollTopPx, axis }: SceneWithAxis, { at, every }: TimeAxisTicks): ImageShape[] {
+  const { unit: size, gutterWidth, width } = layout;
+  const bottom = scrollTopPx + layout.axisHeight;
   const shapes: ImageShape[] = [
-    rectShape(gutter, scrolled, width - gutter, layout.axis, 0, { fill: colors.surface }),
-    lineShape(gutter, bottom, width, bottom, { stroke: colors.line }),
+    rectShape(gutterWidth, scrollTopPx, width - gutterWidth, layout.axisHeight, 0, { fill: colors.surface }),
+    lineShape(gutterWidth, bottom, width, bottom, { stroke: colors.line }),
   ];
   let used = -Infinity;
   for (const t of at) {
@@ -104,9 +106,9 @@ function drawAxis({ layout, colors, scrolled, axis }: SceneWithAxis, { at, every
   return shapes;
 }
 
-function drawPlayhead({ layout, colors, now, scrolled, axis }: SceneWithAxis): ImageShape[] {
-  const [x, y, k] = [axis.x(now), scrolled + layout.axis, layout.unit * 0.36];
-  if (x < layout.gutter - 8 || x > layout.width + 8) return [];
+function drawPlayhead({ layout, colors, now, scrollTopPx, axis }: SceneWithAxis): ImageShape[] {
+  const [x, y, k] = [axis.x(now), scrollTopPx + layout.axisHeight, layout.unit * 0.36];
+  if (x < layout.gutterWidth - 8 || x > layout.width + 8) return [];
   return [
     lineShape(x, y - k, x, y, { stroke: colors.ink, width: 1.6 }),
     drawSymbol(`M${-k} ${-1.6 * k}H${k}V${-0.4 * k}L0 ${k}L${-k} ${-0.4 * k}Z`, x, y - k * 0.6, { fill: colors.ink }),
@@ -114,10 +116,10 @@ function drawPlayhead({ layout, colors, now, scrolled, axis }: SceneWithAxis): I
 }
 
 /** A leader's ballot is below its name, if the lane has room for it. */
-function drawLaneName({ layout, colors, selection, scrolled, data, now }: DiagramScene, lane: DiagramLane): ImageShape[] {
+function drawLaneName({ layout, colors, selection, scrollTopPx, data, now }: DiagramScene, lane: DiagramLane): ImageShape[] {
   const { unit } = layout;
-  const [size, right] = [unit * 1.05, layout.gutter - unit * 0.55];
-  if (lane.y < scrolled + layout.axis - size) return [];
+  const [size, right] = [unit * 1.05, layout.gutterWidth - unit * 0.55];
+  if (lane.y < scrollTopPx + layout.axisHeight - size) return [];
   if (lane.node === null) return [textShape(right, lane.y + size * 0.36, lane.name, unit, colors.ink2, { anchor: 'end' })];
   const span = data.stretches.findLast((s) => s.node === lane.node && s.from <= now);
   const ballot = lane.height >= unit * 2.3 && span?.role === 'leader' && span.status !== 'crashed' ? span.ballot : null;
@@ -140,11 +142,11 @@ interface VisibleFlight {
   readonly opacity: number;
 }
 
-function findVisibleFlights({ data, layout, view, heartbeats, highlight, axis }: SceneWithAxis): VisibleFlight[] {
+function findVisibleFlights({ data, layout, view, showsHeartbeats, highlight, axis }: SceneWithAxis): VisibleFlight[] {
   return data.flights.flatMap((flight) => {
     const isHighlighted = highlight.flights.has(flight.id);
     const isFaint = flight.shape === 'heartbeat' && !isHighlighted;
-    if (flight.endsAt < axis.from || flight.sentAt > axis.to || (isFaint && !heartbeats)) return [];
+    if (flight.endsAt < axis.from || flight.sentAt > axis.to || (isFaint && !showsHeartbeats)) return [];
     const segment = messageSegmentOf(layout, view, flight);
     const opacity = highlightOpacity(highlight, isHighlighted) * (isFaint ? HEARTBEAT_OPACITY : 1);
     return segment === null ? [] : { flight, segment, isHighlighted, opacity };
@@ -197,17 +199,17 @@ function iconPosition({ now, axis }: SceneWithAxis, f: DiagramMessage, segment: 
 }
 
 /** Returns the labels to draw, with their boxes in the coordinates of the viewport. */
-function findVisibleLabels({ labels, layout, highlight, heartbeats, data, now, axis }: SceneWithAxis): DiagramLabel[] {
+function findVisibleLabels({ labels, layout, highlight, showsHeartbeats, data, now, axis }: SceneWithAxis): DiagramLabel[] {
   const isCrowded =
     data.flights.filter((f) => f.shape !== 'heartbeat' && f.endsAt >= axis.from && f.sentAt <= axis.to).length > MAX_LABELED_FLIGHTS;
   const isShown = (label: DiagramLabel): boolean => {
     if (label.kind !== 'message') return label.kind !== 'held' || !(highlight.any || isCrowded);
     if (highlight.any) return highlight.flights.has(label.flight.id);
-    return (label.isKey || !isCrowded) && (heartbeats || label.flight.shape !== 'heartbeat');
+    return (label.isKey || !isCrowded) && (showsHeartbeats || label.flight.shape !== 'heartbeat');
   };
   const [origin, playhead, gap] = [axis.x(0), axis.x(now), layout.unit * PLAYHEAD_GAP];
   const inView = labels
-    .filter((label) => origin + label.box.right > layout.gutter && origin + label.box.left < layout.width && isShown(label))
+    .filter((label) => origin + label.box.right > layout.gutterWidth && origin + label.box.left < layout.width && isShown(label))
     .map((label) => ({ ...label, box: shiftBox(label.box, origin) }));
   const crossesPlayhead = ({ kind, box }: DiagramLabel): boolean =>
     kind === 'message' && box.left < playhead + gap && box.right > playhead - gap;

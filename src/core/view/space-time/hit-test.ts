@@ -18,11 +18,11 @@ const EVENT_BONUS = 0.35;
 
 export function hitTestDiagram(scene: DiagramScene, x: number, y: number): DiagramHitTestResult | null {
   const { layout } = scene;
-  if (x < layout.gutter) {
+  if (x < layout.gutterWidth) {
     const lane = layout.lanes.find((l) => y >= l.top && y < l.top + l.height);
     return lane === undefined || lane.node === null ? null : { kind: 'node', node: lane.node };
   }
-  if (y < layout.axis + scene.scrolled) return null;
+  if (y < layout.axisHeight + scene.scrollTopPx) return null;
   const radius = HIT_RADIUS * layout.unit;
   const event = nearestEvent(scene, x, y, radius);
   const flight = nearestFlight(scene, x, y, radius);
@@ -37,15 +37,15 @@ interface HitCandidate<T> {
 }
 
 function nearestEvent(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<DiagramEvent> | null {
-  const { layout, data, heartbeats, scrolled } = scene;
+  const { layout, data, showsHeartbeats, scrollTopPx } = scene;
   const axis = makeTimeAxis(scene);
   let best: HitCandidate<DiagramEvent> | null = null;
   for (const e of data.events) {
-    if (e.faint === true && !heartbeats) continue;
+    if (e.faint === true && !showsHeartbeats) continue;
     const dx = Math.abs(axis.x(e.at) - x);
     if (dx > radius * 1.6) continue;
     const lane = layout.laneOf.get(e.actor);
-    const top = lane?.y ?? layout.axis + scrolled + layout.unit * 0.7;
+    const top = lane?.y ?? layout.axisHeight + scrollTopPx + layout.unit * 0.7;
     // The log cell drawn for a learned slot extends the event's hit area above the lane.
     const dy = e.learned !== undefined && y < top ? Math.max(0, top - y - layout.unit * 1.5) : Math.abs(top - y);
     const score = vectorLength(dx, dy) - (rank(e) * layout.unit) / 4;
@@ -59,7 +59,7 @@ const rank = (e: DiagramEvent): number => (e.marks !== undefined || e.becomes !=
 function nearestFlight(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<DiagramMessage> | null {
   let best: HitCandidate<DiagramMessage> | null = null;
   for (const f of scene.data.flights) {
-    if (f.shape === 'heartbeat' && !scene.heartbeats) continue;
+    if (f.shape === 'heartbeat' && !scene.showsHeartbeats) continue;
     const segment = messageSegmentOf(scene.layout, scene.view, f);
     if (segment === null || segment.x0 > x + radius || segment.x1 < x - radius) continue;
     const score = distanceTo(segment, x, y);
@@ -80,7 +80,7 @@ function syncAt(scene: DiagramScene, x: number, y: number): DiagramHitTestResult
   const axis = makeTimeAxis(scene);
   for (const s of data.syncs) {
     const lane = layout.laneOf.get(s.node);
-    if (lane === undefined || y < lane.y + layout.band || y > lane.y + layout.band + layout.unit) continue;
+    if (lane === undefined || y < lane.y + layout.stateBarHalfHeight || y > lane.y + layout.stateBarHalfHeight + layout.unit) continue;
     if (x < axis.x(s.writtenAt) - 2 || x > axis.x(s.endsAt) + 2) continue;
     const number = s.endedBy ?? s.beganBy ?? s.writtenBy;
     const event = data.events.find((e) => e.event === number);

@@ -35,10 +35,11 @@ const broadcastKeyOf = (f: DiagramMessage): string => `${f.sentBy ?? f.id} ${f.f
 const needsLabel = ({ shape }: DiagramMessage): boolean => shape !== 'heartbeat' && shape !== 'client';
 
 /** Returns the top edge of the boxes that show the slots that a node learned. */
-export const slotBoxTop = ({ unit, band }: DiagramLayout, lane: DiagramLane): number => lane.y - band - unit * SLOT_BOX_HEIGHT - 2;
+export const slotBoxTop = ({ unit, stateBarHalfHeight }: DiagramLayout, lane: DiagramLane): number =>
+  lane.y - stateBarHalfHeight - unit * SLOT_BOX_HEIGHT - 2;
 
 /** Returns the vertical center of the icons for events that concern the whole cluster. */
-export const clusterIconY = ({ axis, unit }: DiagramLayout): number => axis + unit * 0.7;
+export const clusterIconY = ({ axisHeight, unit }: DiagramLayout): number => axisHeight + unit * 0.7;
 
 export const isClusterMarker = ({ laneOf }: DiagramLayout, { actor }: DiagramEvent, kind: string): boolean =>
   kind !== 'lost' && (kind === 'violation' || !laneOf.has(actor));
@@ -137,7 +138,7 @@ class LabelPlacer {
     const key = broadcastKeyOf(flight);
     if (this.#labeledBroadcasts.has(key)) return true;
     const layout = this.#layout;
-    const segment = messageSegmentOf(layout, { scale: this.#scale, x: -layout.gutter }, flight);
+    const segment = messageSegmentOf(layout, { scale: this.#scale, x: -layout.gutterWidth }, flight);
     if (segment === null || Math.abs(segment.x1 - segment.x0) + Math.abs(segment.y1 - segment.y0) < MIN_LABELED_LENGTH) return false;
     const width = estimateTextWidth(text, layout.unit);
     const points = pointsBetweenLanes(flight, segment, layout);
@@ -151,29 +152,31 @@ class LabelPlacer {
   }
 
   placeHeldCounts({ syncs }: SpaceTimeData): void {
-    const { laneOf, unit, band } = this.#layout;
+    const { laneOf, unit, stateBarHalfHeight } = this.#layout;
     for (const { node, held, writtenAt, endsAt } of syncs) {
       const lane = laneOf.get(node);
       if (held === 0 || lane === undefined || lane.height < unit * 3.4) continue;
       const text = `${held} held`;
       const [left, width] = [this.#x(writtenAt), estimateTextWidth(text, unit)];
       if (left + width <= this.#x(endsAt))
-        this.#place({ kind: 'held' }, text, writtenAt, [this.#lineBox(left, lane.y + band + unit * 1.2, width)]);
+        this.#place({ kind: 'held' }, text, writtenAt, [this.#lineBox(left, lane.y + stateBarHalfHeight + unit * 1.2, width)]);
     }
   }
 
   /** Places a label to the right of an event's icon, or else to its left. */
   #placeAboveLane(subject: LabelSubject, text: string, at: Micros, lane: DiagramLane): boolean {
-    const { unit, band } = this.#layout;
+    const { unit, stateBarHalfHeight } = this.#layout;
     const [x, width] = [this.#x(at), estimateTextWidth(text, unit * BOLD_WIDTH_FACTOR)];
-    const boxes = [x + unit * 0.6, x - unit * 0.6 - width].map((left) => this.#lineBox(left, lane.y - band - unit * 0.7, width));
+    const boxes = [x + unit * 0.6, x - unit * 0.6 - width].map((left) =>
+      this.#lineBox(left, lane.y - stateBarHalfHeight - unit * 0.7, width),
+    );
     return this.#place(subject, text, at, boxes);
   }
 
   /** Uses the first of the candidate boxes that is free. */
   #place(subject: LabelSubject, text: string, at: Micros, boxes: readonly TextBox[], gap = this.#layout.unit * LABEL_GAP): boolean {
-    const { axis, height } = this.#layout;
-    const box = boxes.find((b) => b.top >= axis && b.bottom <= height && this.#taken.isFree(b, gap));
+    const { axisHeight, height } = this.#layout;
+    const box = boxes.find((b) => b.top >= axisHeight && b.bottom <= height && this.#taken.isFree(b, gap));
     if (box === undefined) return false;
     this.#taken.add(box);
     this.labels.push({ ...subject, text, at, box });

@@ -27,13 +27,13 @@ export interface DiagramLayout {
   /** The small font size in pixels. Other diagram dimensions are multiples of it. */
   readonly unit: number;
   /** Width of the column of lane names. */
-  readonly gutter: number;
+  readonly gutterWidth: number;
   /** Height of the time axis above the lanes. */
-  readonly axis: number;
+  readonly axisHeight: number;
   readonly lanes: readonly DiagramLane[];
   readonly laneOf: ReadonlyMap<Address, DiagramLane>;
   /** Half the height of the colored bar that shows a node's state in the space-time diagram. */
-  readonly band: number;
+  readonly stateBarHalfHeight: number;
 }
 
 /** Diagram dimensions, as multiples of the small font size. */
@@ -52,13 +52,14 @@ export function layoutDiagram(
   { width, height, unit, unfolded }: Pick<DiagramLayout, 'width' | 'height' | 'unit'> & { readonly unfolded: boolean },
 ): DiagramLayout {
   const rows = rowsOf(nodes, clients, unfolded);
-  const axis = AXIS * unit;
+  const axisHeight = AXIS * unit;
   const parts = rows.reduce((sum, r) => sum + weightOf(r.node), 0);
-  const evenHeight = (height - axis) / Math.max(1, parts);
+  const evenHeight = (height - axisHeight) / Math.max(1, parts);
   // Client lanes stop shrinking first, so in a short panel the node lanes share the height that is left.
-  const heightLeftPerNode = (height - axis - (rows.length - nodes.length) * MIN_CLIENT_LANE_HEIGHT * unit) / Math.max(1, nodes.length);
+  const heightLeftPerNode =
+    (height - axisHeight - (rows.length - nodes.length) * MIN_CLIENT_LANE_HEIGHT * unit) / Math.max(1, nodes.length);
   const nodeLaneHeight = Math.max(MIN_LANE_HEIGHT * unit, Math.min(evenHeight, heightLeftPerNode, MAX_LANE_HEIGHT * unit));
-  let top = axis;
+  let top = axisHeight;
   const lanes = rows.map(({ name, node }) => {
     const laneHeight = node === null ? Math.max(MIN_CLIENT_LANE_HEIGHT * unit, nodeLaneHeight * CLIENT_WEIGHT) : nodeLaneHeight;
     const lane: DiagramLane = { name, node, top, height: laneHeight, y: top + laneHeight * (node === null ? 0.5 : 0.48) };
@@ -67,8 +68,8 @@ export function layoutDiagram(
   });
   const laneOf = new Map<Address, DiagramLane>(rows.flatMap((r, i) => r.actors.map((a) => [a, lanes[i]!] as const)));
   const nameWidths = rows.flatMap((r) => (r.node === null ? [] : estimateTextWidth(r.name, NODE_NAME_WIDTH_FACTOR) + 0.7));
-  const gutter = Math.max(rows.some((r) => r.name.length > 3) ? LONG_GUTTER : GUTTER, ...nameWidths) * unit;
-  return { width, height: Math.max(height, top), unit, gutter, axis, lanes, laneOf, band: unit * 0.3 };
+  const gutterWidth = Math.max(rows.some((r) => r.name.length > 3) ? LONG_GUTTER : GUTTER, ...nameWidths) * unit;
+  return { width, height: Math.max(height, top), unit, gutterWidth, axisHeight, lanes, laneOf, stateBarHalfHeight: unit * 0.3 };
 }
 
 /** Half the height of an operation's bar on a client lane, relative to the small font size. The bar contains its label. */
@@ -86,14 +87,14 @@ function rowsOf(nodes: readonly NodeId[], clients: readonly Address[], unfolded:
   return [{ name: clients.length === 1 ? formatAddress(clients[0]!) : 'clients', node: null, actors: clients }, ...nodeRows];
 }
 
-export const timeToX = (layout: Pick<DiagramLayout, 'gutter'>, view: DiagramViewport, at: Micros): number =>
-  layout.gutter + view.x + (at / 1000) * view.scale;
+export const timeToX = (layout: Pick<DiagramLayout, 'gutterWidth'>, view: DiagramViewport, at: Micros): number =>
+  layout.gutterWidth + view.x + (at / 1000) * view.scale;
 
-export const xToTime = (layout: Pick<DiagramLayout, 'gutter'>, view: DiagramViewport, x: number): Micros =>
-  ((x - layout.gutter - view.x) / view.scale) * 1000;
+export const xToTime = (layout: Pick<DiagramLayout, 'gutterWidth'>, view: DiagramViewport, x: number): Micros =>
+  ((x - layout.gutterWidth - view.x) / view.scale) * 1000;
 
 export const visibleTimeRange = (layout: DiagramLayout, view: DiagramViewport): { readonly from: Micros; readonly to: Micros } => ({
-  from: xToTime(layout, view, layout.gutter),
+  from: xToTime(layout, view, layout.gutterWidth),
   to: xToTime(layout, view, layout.width),
 });
 
@@ -111,8 +112,8 @@ export function messageSegmentOf(layout: DiagramLayout, view: DiagramViewport, f
 }
 
 /** Returns the signed vertical offset from the center of a diagram row to the edge of its colored bar. */
-const bandOffset = ({ band, unit }: DiagramLayout, lane: DiagramLane, down: boolean): number =>
-  (lane.node === null ? unit * OPERATION_BAR_HALF_HEIGHT : band) * (down ? 1 : -1);
+const bandOffset = ({ stateBarHalfHeight, unit }: DiagramLayout, lane: DiagramLane, down: boolean): number =>
+  (lane.node === null ? unit * OPERATION_BAR_HALF_HEIGHT : stateBarHalfHeight) * (down ? 1 : -1);
 
 /** Zoom limits in pixels per millisecond. */
 export const MIN_DIAGRAM_SCALE = 0.02;
@@ -142,12 +143,12 @@ export function isTooFastToAutoScroll(layout: DiagramLayout, view: DiagramViewpo
 
 const at = (layout: DiagramLayout, view: DiagramViewport, t: Micros, share: number): DiagramViewport => ({
   ...view,
-  x: (layout.width - layout.gutter) * share - (t / 1000) * view.scale,
+  x: (layout.width - layout.gutterWidth) * share - (t / 1000) * view.scale,
 });
 
 /** Pans the view to keep the playhead visible. If `paged`, the view jumps a page at a time instead of scrolling smoothly. */
 export function followPlayhead(layout: DiagramLayout, view: DiagramViewport, t: Micros, playing: boolean, paged: boolean): DiagramViewport {
-  const share = (timeToX(layout, view, t) - layout.gutter) / Math.max(1, layout.width - layout.gutter);
+  const share = (timeToX(layout, view, t) - layout.gutterWidth) / Math.max(1, layout.width - layout.gutterWidth);
   if (share < EDGE) return at(layout, view, t, RECENTER_POSITION);
   if (!playing) return share > FAR_EDGE ? at(layout, view, t, RECENTER_POSITION) : view;
   if (paged) return share > FAR_EDGE ? at(layout, view, t, PAGE_TURN_POSITION) : view;
@@ -172,11 +173,11 @@ export function clampViewportToRun(layout: DiagramLayout, view: DiagramViewport,
 /** Zooms by `factor` around the pixel position `anchorX`. */
 export function zoomViewport(layout: DiagramLayout, view: DiagramViewport, factor: number, anchorX: number): DiagramViewport {
   const scale = clampDiagramScale(view.scale * factor);
-  return { scale, x: anchorX - layout.gutter - (xToTime(layout, view, anchorX) / 1000) * scale };
+  return { scale, x: anchorX - layout.gutterWidth - (xToTime(layout, view, anchorX) / 1000) * scale };
 }
 
 /** Centers time `t` if it is outside the view. */
 export function panTimeIntoView(layout: DiagramLayout, view: DiagramViewport, t: Micros): DiagramViewport {
-  const share = (timeToX(layout, view, t) - layout.gutter) / Math.max(1, layout.width - layout.gutter);
+  const share = (timeToX(layout, view, t) - layout.gutterWidth) / Math.max(1, layout.width - layout.gutterWidth);
   return share < EDGE || share > 1 - EDGE ? at(layout, view, t, 0.5) : view;
 }

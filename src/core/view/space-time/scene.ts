@@ -17,8 +17,8 @@ export interface DiagramScene {
   /** Playhead time. Everything after it is dimmed. */
   readonly now: Micros;
   /** Vertical scroll offset in pixels, used to keep the axis visible. */
-  readonly scrolled: number;
-  readonly heartbeats: boolean;
+  readonly scrollTopPx: number;
+  readonly showsHeartbeats: boolean;
 }
 
 /** Opacity of everything that is not highlighted while a highlight is active. */

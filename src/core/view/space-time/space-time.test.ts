@@ -133,7 +133,7 @@ function scene(change: Partial<DiagramScene> = {}): DiagramScene {
   const at = layout();
   const labels = placeDiagramLabels(run, at, VIEW.scale, new Set());
   const base = { data: run, layout: at, view: VIEW, highlight: NO_HIGHLIGHT, selection: NO_SELECTION, labels, colors: THEME_COLORS.light };
-  return { ...base, now: 150_000, scrolled: 0, heartbeats: false, ...change };
+  return { ...base, now: 150_000, scrollTopPx: 0, showsHeartbeats: false, ...change };
 }
 
 const shapesOf = (at: DiagramScene) => flattenShapes(drawSpaceTimeDiagram(at)).map(({ shape }) => shape);

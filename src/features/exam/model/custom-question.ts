@@ -1,7 +1,7 @@
 // Turns a teacher's table into a question with a written answer. The key and every reason come from the table solver.
 import { capitalize, errorResult, explainSingleNumberBallots, ok, phrase, pluralize, type Result } from '../../../base/index.ts';
 import { describeChosenPrefix, hasTerms, listTableSlots, type LogTable } from '../../../core/table/log-table.ts';
-import { answerTable, protectValues, type TableFinding } from '../../../core/table/table-answers.ts';
+import { answerTable, withVerbatimValues, type TableFinding } from '../../../core/table/table-answers.ts';
 import { tableSolverOf } from '../../../core/table/table-solver.ts';
 import { findCustomTableProblem } from './exam-request.ts';
 import { GAP_ASSUMPTIONS_MESSAGE, NO_LEADER_MESSAGE } from './paxos/wording.ts';
@@ -66,7 +66,7 @@ export function makeCustomQuestion({ protocol, topic, difficulty }: QuestionKind
 }
 
 function findStateProblem(table: LogTable, topic: QuestionTopic): string | null {
-  const { verdict, reason } = tableSolverOf(table).decide(protectValues(table), { kind: 'possible' });
+  const { verdict, reason } = tableSolverOf(table).decide(withVerbatimValues(table), { kind: 'possible' });
   if (verdict === 'undecided') return `The solver has no definite answer to whether the state is possible. ${reason} Change the table.`;
   return verdict === 'no' && topic !== 'possible'
     ? `The state is impossible. ${reason} Change the table, or ask whether the state is possible.`
@@ -74,7 +74,7 @@ function findStateProblem(table: LogTable, topic: QuestionTopic): string | null 
 }
 
 function listNoOpFindings(given: LogTable): TableFinding[] {
-  const table = protectValues(given);
+  const table = withVerbatimValues(given);
   return listTableSlots(table).map((slot) => {
     const claim = { kind: 'noOp', slot } as const;
     const decision = tableSolverOf(table).decide(table, claim);

@@ -71,7 +71,7 @@ export interface EventWithNodeState {
 export interface ExplorerActionResult<T> {
   readonly after: T;
   readonly sent: readonly ExplorerMessage[];
-  readonly seen: readonly EventWithNodeState[];
+  readonly events: readonly EventWithNodeState[];
 }
 
 /** Disables timing costs and randomness, because the explorer decides when things happen. */
@@ -95,7 +95,7 @@ export class ExplorerActionExecutor {
   private readonly event: EventNumber;
   private readonly start: Micros;
   /** The virtual time that passes in one `wait` action of the model checker. */
-  private readonly step: Micros;
+  private readonly waitMicros: Micros;
   private readonly keepsLostMessages: boolean;
 
   constructor(start: AnyWorld, keepsLostMessages: boolean) {
@@ -104,11 +104,11 @@ export class ExplorerActionExecutor {
     this.world.config = { ...start.config, ...TIMELESS_CONFIG };
     this.event = start.events;
     this.start = start.now;
-    this.step = halfLeaseMicros(start.header.config);
+    this.waitMicros = halfLeaseMicros(start.header.config);
   }
 
-  onNode(before: AnySimNode, action: ExplorerNodeAction, waits: number): TimedResults<ExplorerActionResult<AnySimNode>> {
-    const now = localTime(before.clock, this.start + waits * this.step);
+  executeOnNode(before: AnySimNode, action: ExplorerNodeAction, waits: number): TimedResults<ExplorerActionResult<AnySimNode>> {
+    const now = localTime(before.clock, this.start + waits * this.waitMicros);
     return tryEveryTiming(now, (map) => {
       const n = cloneSimNode(this.world.rules, before);
       modelCheckerAdapterFor(this.world).mapTimestamps(n.node, map);
@@ -121,44 +121,44 @@ export class ExplorerActionExecutor {
     const { world } = this;
     // The other nodes are paused, so that an input for the leader goes to this node.
     world.nodes = world.nodes.map((other) => (other.id === n.id ? n : { ...other, status: 'paused' }));
-    const seen: EventWithNodeState[] = [];
+    const events: EventWithNodeState[] = [];
     const recordEvent = (record: AnyEventRecord | null): void => {
       assert(record !== null, 'every action produces an event', { action: action.kind });
-      seen.push({ record, after: clearNodeTiming(world, hasPendingSelfMessage(world) ? cloneSimNode(world.rules, n) : n) });
+      events.push({ record, after: clearNodeTiming(world, hasPendingSelfMessage(world) ? cloneSimNode(world.rules, n) : n) });
       world.events = this.event;
     };
-    if (action.kind === 'deliver') this.arrive(action.letter);
+    if (action.kind === 'deliver') this.scheduleDelivery(action.letter);
     else if (action.kind === 'sync') n.syncTag = this.schedule({ kind: 'sync', node: n.id });
     else if (action.kind === 'group') n.groupTag = this.schedule({ kind: 'group', node: n.id });
-    else if (action.kind === 'timer') this.fire(n, action.timer);
+    else if (action.kind === 'timer') this.scheduleTimer(n, action.timer);
     else recordEvent(world.apply(action.kind === 'reconfigure' ? toReconfigureInput(action) : action, world.now));
-    if (seen.length === 0) recordEvent(world.step());
+    if (events.length === 0) recordEvent(world.step());
     // Messages that a node sent to itself and that waited for the disk sync are delivered before any other event.
     while (hasPendingSelfMessage(world)) {
       n.busyUntil = 0; // A blocking checkpoint must not leave the message in the processor's queue.
       recordEvent(world.step());
     }
-    return { after: n, sent: this.sentMessages(seen), seen };
+    return { after: n, sent: this.sentMessages(events), events };
   }
 
-  onClients(before: Sessions, action: ExplorerClientAction, waits: number): ExplorerActionResult<Sessions> {
+  executeOnClients(before: Sessions, action: ExplorerClientAction, waits: number): ExplorerActionResult<Sessions> {
     const { world } = this;
     this.resetWorld(waits);
     world.sessions = before.map(cloneSession);
-    if (action.kind === 'deliver') this.arrive(action.letter);
+    if (action.kind === 'deliver') this.scheduleDelivery(action.letter);
     else if (action.kind === 'retry')
       world.session(action.session)!.timer = this.schedule({ kind: 'client', session: action.session, what: action.timer });
     const record = action.kind === 'command' ? world.apply(action, world.now) : world.step();
     assert(record !== null, 'every action produces an event', { action: action.kind });
-    const seen = [{ record, after: null }];
-    return { after: sessionsWithoutTiming(world.sessions, drainEventQueue(world)), sent: this.sentMessages(seen), seen };
+    const events = [{ record, after: null }];
+    return { after: sessionsWithoutTiming(world.sessions, drainEventQueue(world)), sent: this.sentMessages(events), events };
   }
 
   /** Empties the event queue and sets the time that `waits` wait actions lead to. */
   resetWorld(waits: number): void {
     this.world.agenda = new EventQueue<AnyProtocol>();
     this.world.events = this.event;
-    this.world.now = this.start + waits * this.step;
+    this.world.now = this.start + waits * this.waitMicros;
   }
 
   private sentMessages(seen: readonly EventWithNodeState[]): ExplorerMessage[] {
@@ -179,11 +179,11 @@ export class ExplorerActionExecutor {
     return { id, ...message, sentAt: now, endsAt: now, arrivesAt: now, fate: 'arrive', sentBy: events };
   }
 
-  private arrive(message: ExplorerMessage): void {
+  private scheduleDelivery(message: ExplorerMessage): void {
     this.schedule({ kind: 'deliver', flight: this.toFlight(message, 0) });
   }
 
-  private fire(n: AnySimNode, timer: AnyProtocol['timer']): void {
+  private scheduleTimer(n: AnySimNode, timer: AnyProtocol['timer']): void {
     const { now, events } = this.world;
     const tag = this.schedule({ kind: 'timer', node: n.id, timer });
     n.timers.set(timer, { setAt: now, dueAt: now, cause: events, tag, queuedAt: now });

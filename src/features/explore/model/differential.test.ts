@@ -140,7 +140,7 @@ function stateCandidates(world: AnyWorld): string[] {
     `chosen ${node.log.last()} on n${id}`,
     `checkpoint ${node.appliedIndex} on n${id}`,
     `gap on n${id}`,
-    `open ${reader.open(node)}`,
+    `open ${reader.openSlotCount(node)}`,
     `configuration ${formatMembers(reader.members(node))} governs on n${id}`,
   ]);
   return ['no leader', 'unknown', `acknowledged ${acknowledged}`, ...perNode];

@@ -140,12 +140,12 @@ class Explorer {
     this.reductions = reductions;
     this.firstSlot = firstUnchosenSlot(world, checks);
     const options = {
-      abstracts: reductions.has('merge-states'),
+      usesAbstraction: reductions.has('merge-states'),
       readsDisks: query?.aboutDisks === true,
       keepsLostMessages: query?.aboutMessages === true,
     };
     const space = (this.space = new ExplorerStateSpace(toStartingState(world), checks, bounds, options));
-    this.checksPart = space.size + 1;
+    this.checksPart = space.nodeCount + 1;
     const makeState = (): ExplorerState => ({ parts: space.startParts.slice(), inFlight: [], faults: 0 });
     [this.state, this.parent, this.successor] = [makeState(), makeState(), makeState()];
     const { chosen } = space.checkStates.at(space.startParts[this.checksPart]!);
@@ -203,7 +203,7 @@ class Explorer {
   // Creates the initial state. The messages that nodes have already sent to themselves are delivered first, as in the simulator.
   private begin(): void {
     const { space, state, successor } = this;
-    this.visited = new VisitedStates(space.size + 2, this.reductions.has('skip-subsumed'));
+    this.visited = new VisitedStates(space.nodeCount + 2, this.reductions.has('skip-subsumed'));
     [this.parents, this.labels, this.effectIds] = [[-1], [-1], [-1]];
     this.current = 0;
     this.cutBy.clear();
@@ -241,7 +241,7 @@ class Explorer {
   }
 
   private exceedsSlotBound({ parts }: ExplorerState): boolean {
-    for (let part = 0; part < this.space.size; part++) if (this.usesSlotAboveBound(parts[part]!)) return true;
+    for (let part = 0; part < this.space.nodeCount; part++) if (this.usesSlotAboveBound(parts[part]!)) return true;
     return false;
   }
 
@@ -254,10 +254,10 @@ class Explorer {
     const { space } = this;
     const { parts, inFlight, faults } = this.state;
     const enabled: number[] = [];
-    for (let part = 0; part <= space.size; part++)
+    for (let part = 0; part <= space.nodeCount; part++)
       for (const label of space.spontaneousActions(part, parts[part]!)) {
         let allowed = true;
-        for (const fault of space.acts.at(label).faults) allowed = this.isWithinBound(fault) && allowed;
+        for (const fault of space.actions.at(label).faults) allowed = this.isWithinBound(fault) && allowed;
         if (allowed) enabled.push(label);
       }
     const mayDuplicate = inFlight.length > 0 && this.isWithinBound('copies');
@@ -266,15 +266,15 @@ class Explorer {
       if (i > 0 && id === inFlight[i - 1]) continue;
       enabled.push(space.delivery(id));
       if (mayDuplicate) enabled.push(space.duplicateDelivery(id));
-      if (mayDuplicate && this.query?.aboutMessages === true) enabled.push(space.copy(id));
+      if (mayDuplicate && this.query?.aboutMessages === true) enabled.push(space.duplicateAction(id));
     }
     if (modeOf(this.world.config).hasClients && this.isWithinBound('commands'))
       enabled.push(...space.commandActions(1 + unpackFaultCount(faults, 'commands')));
     // A bound of 0 on reads or changes does not count as a cut. The verdict names it instead.
     if (this.bounds.reads > 0 && this.isWithinBound('reads')) enabled.push(...space.readActions);
     if (this.bounds.changes > 0 && this.isWithinBound('changes'))
-      for (let part = 0; part < space.size; part++) enabled.push(...space.changeActions(part, parts[part]!));
-    if (space.scope.leases && this.isWithinBound('waits')) enabled.push(space.wait());
+      for (let part = 0; part < space.nodeCount; part++) enabled.push(...space.changeActions(part, parts[part]!));
+    if (space.scope.leases && this.isWithinBound('waits')) enabled.push(space.waitAction());
     return enabled.sort((a, b) => space.rankOf(a) - space.rankOf(b));
   }
 
@@ -287,16 +287,16 @@ class Explorer {
 
   private tryAction(label: number): void {
     const { space, state, successor } = this;
-    const info = space.acts.at(label);
+    const info = space.actions.at(label);
     let { faults } = state;
     for (const fault of info.faults) faults += packedFaultIncrement(fault);
-    if (info.part < 0) {
+    if (info.statePartIndex < 0) {
       successor.parts.set(state.parts);
       successor.inFlight = info.message < 0 ? state.inFlight : [...state.inFlight, info.message].sort((a, b) => a - b);
       successor.faults = faults;
       return this.visit(label, null);
     }
-    for (const effect of space.effectsOf(label, state.parts[info.part]!, unpackFaultCount(faults, 'waits'))) {
+    for (const effect of space.effectsOf(label, state.parts[info.statePartIndex]!, unpackFaultCount(faults, 'waits'))) {
       if (this.end !== 'every' || this.isRedundantOrder(label, effect)) continue;
       this.tried++;
       this.computeSuccessor(label, effect, faults);
@@ -306,18 +306,19 @@ class Explorer {
 
   private computeSuccessor(label: number, effect: ActionEffect, faults: number): void {
     const { space, state, successor, query } = this;
-    const { act, part, message } = space.acts.at(label);
+    const { action, statePartIndex, message } = space.actions.at(label);
     const { parts } = successor;
     parts.set(state.parts);
-    parts[part] = effect.after;
+    parts[statePartIndex] = effect.nextStateId;
     parts[this.checksPart] = space.applyChecks(state.parts[this.checksPart]!, effect, parts);
     const removesObsolete = this.reductions.has('remove-obsolete') && query?.aboutEvents !== true && query?.aboutMessages !== true;
     const waits = unpackFaultCount(faults, 'waits');
     const inFlight: number[] = [];
-    let consumed = act.kind === 'deliver' && !act.again ? message : -1;
+    let consumed = action.kind === 'deliver' && !action.again ? message : -1;
     for (const id of state.inFlight)
       if (id === consumed) consumed = -1;
-      else if (!removesObsolete || space.recipientOf(id) !== part || !space.isObsolete(id, effect.after, waits)) inFlight.push(id);
+      else if (!removesObsolete || space.recipientOf(id) !== statePartIndex || !space.isObsolete(id, effect.nextStateId, waits))
+        inFlight.push(id);
     for (const id of effect.sent)
       if (!removesObsolete || !space.isObsolete(id, parts[space.recipientOf(id)]!, waits)) insertSorted(inFlight, id);
     successor.inFlight = inFlight;
@@ -330,12 +331,12 @@ class Explorer {
     const { space, parent, state, checksPart } = this;
     if (!this.reductions.has('order-actions')) return false;
     if (lastLabel < 0 || space.rankOf(lastLabel) <= space.rankOf(label) || this.needsEveryEvent(effect)) return false;
-    const action = space.acts.at(label);
-    const last = space.acts.at(lastLabel);
+    const action = space.actions.at(label);
+    const last = space.actions.at(lastLabel);
     const lastEffect = space.effects[this.effectIds[this.current]!];
-    if (lastEffect === undefined || last.part === action.part || effect.isCrash || lastEffect.isCrash) return false;
+    if (lastEffect === undefined || last.statePartIndex === action.statePartIndex || effect.isCrash || lastEffect.isCrash) return false;
     if (action.message >= 0 && !parent.inFlight.includes(action.message)) return false;
-    if (action.part < space.size && this.usesSlotAboveBound(effect.after)) return false; // The other order would end after this action.
+    if (action.statePartIndex < space.nodeCount && this.usesSlotAboveBound(effect.nextStateId)) return false; // The other order would end after this action.
     const first = space.applyChecks(parent.parts[checksPart]!, effect, parent.parts);
     const swapped = space.applyChecks(first, lastEffect, state.parts);
     return swapped === space.applyChecks(state.parts[checksPart]!, effect, state.parts) && space.checkStates.at(swapped).violation === null;
@@ -343,7 +344,7 @@ class Explorer {
 
   // Whether the query can hold during an action even if it does not hold in the resulting state.
   private needsEveryEvent(effect: ActionEffect | null): boolean {
-    return this.query !== null && (this.query.aboutEvents || (effect !== null && effect.seen.length > 1));
+    return this.query !== null && (this.query.aboutEvents || (effect !== null && effect.events.length > 1));
   }
 
   private visit(label: number, effect: ActionEffect | null): void {
@@ -381,10 +382,10 @@ class Explorer {
 
   // Returns the steps to the successor. `label` is its last action, or -1 for the initial state.
   private pathTo(label: number, effect: ActionEffect | null): readonly ExplorerStep[] {
-    const { acts, effects } = this.space;
-    const steps: ExplorerStep[] = label < 0 ? [] : [{ ...acts.at(label).act, elapsed: effect?.elapsed ?? {} }];
+    const { actions, effects } = this.space;
+    const steps: ExplorerStep[] = label < 0 ? [] : [{ ...actions.at(label).action, elapsed: effect?.elapsed ?? {} }];
     for (let s = this.current; s > 0; s = this.parents[s]!)
-      steps.push({ ...acts.at(this.labels[s]!).act, elapsed: effects[this.effectIds[s]!]?.elapsed ?? {} });
+      steps.push({ ...actions.at(this.labels[s]!).action, elapsed: effects[this.effectIds[s]!]?.elapsed ?? {} });
     return steps.reverse();
   }
 }

@@ -59,16 +59,16 @@ export class ReachabilityQuery {
   holds(space: ExplorerStateSpace, { parts, inFlight, faults }: ExplorerState, effect: ActionEffect | null): boolean {
     const { world } = space.executor;
     space.executor.resetWorld(unpackFaultCount(faults, 'waits'));
-    const nodes = Array.from({ length: space.size }, (_, i) => space.nodes.at(parts[i]!));
+    const nodes = Array.from({ length: space.nodeCount }, (_, i) => space.nodes.at(parts[i]!));
     world.nodes = nodes;
-    world.sessions = [...space.clients.at(parts[space.size]!)];
+    world.sessions = [...space.clients.at(parts[space.nodeCount]!)];
     const flights = this.aboutMessages ? inFlight.map((id, i) => space.executor.toFlight(space.messages.at(id), i + 1)) : [];
     for (const flight of flights) if (flight.from !== flight.to) world.agenda.hold({ ...flight, waits: true });
-    const { violation, checks } = space.checkStates.at(parts[space.size + 1]!);
+    const { violation, checks } = space.checkStates.at(parts[space.nodeCount + 1]!);
     if (effect === null) return conditionHolds(this.condition, null, world, violation, checks);
     const holdsNow = (c: ScenarioCondition): boolean => conditionHolds(c, null, world, violation, checks);
-    const falseAtEnd = effect.seen.length > 1 ? this.conjuncts.filter((c) => !holdsNow(c)) : [];
-    return effect.seen.some(({ record, after }) => {
+    const falseAtEnd = effect.events.length > 1 ? this.conjuncts.filter((c) => !holdsNow(c)) : [];
+    return effect.events.some(({ record, after }) => {
       if (after !== null) nodes[after.id - 1] = after;
       this.hasTransientConjunct ||= falseAtEnd.some(holdsNow);
       return conditionHolds(this.condition, record, world, violation, checks);

@@ -39,24 +39,23 @@ export interface ReproducedFinding {
   readonly violation: Violation | null;
 }
 
-/**
- * A timing strategy for the replay. `gap` is the time per action: normally the message's travel time, or less if a timeout would interfere.
- * `alive` keeps delivering heartbeats, for long paths. `sleep` pauses a node whose timeout would interfere until its next action, so that a
- * delivered message can reset the timeout first.
- */
+/** A timing strategy for the replay. */
 interface ReplayPace {
-  readonly gap: Micros | 'as messages travel';
-  readonly alive: boolean;
-  readonly sleep: boolean;
+  /** The time per action: normally the message's travel time, or less if a timeout would interfere. */
+  readonly gapMicros: Micros | 'as messages travel';
+  /** Keeps delivering heartbeats, for long paths. */
+  readonly deliversHeartbeats: boolean;
+  /** Pauses a node whose timeout would interfere until its next action, so that a delivered message can reset the timeout first. */
+  readonly pausesBeforeTimeout: boolean;
 }
 const PACES: readonly ReplayPace[] = [
-  { gap: 'as messages travel', alive: false, sleep: false },
-  { gap: 2_000, alive: false, sleep: false },
-  { gap: 1, alive: false, sleep: false },
-  { gap: 'as messages travel', alive: true, sleep: false },
-  { gap: 1, alive: true, sleep: false },
-  { gap: 1, alive: true, sleep: true },
-  { gap: 1, alive: false, sleep: true },
+  { gapMicros: 'as messages travel', deliversHeartbeats: false, pausesBeforeTimeout: false },
+  { gapMicros: 2_000, deliversHeartbeats: false, pausesBeforeTimeout: false },
+  { gapMicros: 1, deliversHeartbeats: false, pausesBeforeTimeout: false },
+  { gapMicros: 'as messages travel', deliversHeartbeats: true, pausesBeforeTimeout: false },
+  { gapMicros: 1, deliversHeartbeats: true, pausesBeforeTimeout: false },
+  { gapMicros: 1, deliversHeartbeats: true, pausesBeforeTimeout: true },
+  { gapMicros: 1, deliversHeartbeats: false, pausesBeforeTimeout: true },
 ];
 
 /** Returns null if the simulator does not reproduce the outcome. */
@@ -85,14 +84,14 @@ class PathReplayer {
   private readonly steps: readonly ExplorerStep[];
   private readonly pace: ReplayPace;
   /** The least time between two actions. */
-  private readonly gap: Micros;
+  private readonly minGapMicros: Micros;
   /** Heartbeats and replies waiting to be delivered. A leader that gets no replies steps down (rule E6). */
   private readonly pendingHeartbeats: AnyInFlightMessage[] = [];
   /** The flight IDs taken from `pendingHeartbeats`. The replies to these messages are delivered too. */
   private readonly deliveredHeartbeats = new Set<number>();
   private readonly journal: InputJournalEntry[] = [];
   /** Whether messages were already delivered by hand at the start. */
-  private readonly wasByHand: boolean;
+  private readonly wasManualDelivery: boolean;
   /** The nodes that had messages waiting for their processor at the start. */
   private readonly queuedAtStart: ReadonlySet<NodeId>;
   /** The first violation, which ends the replay. */
@@ -115,8 +114,8 @@ class PathReplayer {
     this.outcome = outcome;
     this.steps = steps;
     this.pace = pace;
-    this.gap = pace.gap === 'as messages travel' ? 1_000 : pace.gap;
-    this.wasByHand = world.config.byHand;
+    this.minGapMicros = pace.gapMicros === 'as messages travel' ? 1_000 : pace.gapMicros;
+    this.wasManualDelivery = world.config.byHand;
     this.queuedAtStart = new Set(world.nodes.filter((n) => n.inbox.length > 0).map((n) => n.id));
     this.now = world.now;
   }
@@ -125,23 +124,23 @@ class PathReplayer {
   replay(): ReproducedFinding | null {
     const { world } = this;
     this.evaluateQuery(null);
-    if (!this.wasByHand) this.apply({ kind: 'set', field: 'byHand', value: true });
+    if (!this.wasManualDelivery) this.apply({ kind: 'set', field: 'byHand', value: true });
     // The model checker lets a node handle messages during a sync.
     const { blockingSync } = world.config;
     if (blockingSync) this.apply({ kind: 'set', field: 'blockingSync', value: false });
-    for (const n of world.nodes) this.wake(n.id);
+    for (const n of world.nodes) this.resumeIfPaused(n.id);
     for (const f of world.flights()) if (f.fate === 'arrive' || this.query?.aboutMessages === true) this.hold(f);
     // Syncs of the same instant precede a node's own messages. Those syncs are separate actions, so they are postponed.
     if (world.nextAt() === world.now) for (const node of world.syncsDue()) this.apply({ kind: 'stall', node, micros: 1 });
     if (!this.deliverSelfMessages()) return null;
     // An action fails if an event outside the path interferes.
     for (; this.stepIndex < this.steps.length && this.violation === null; this.stepIndex++)
-      if (!this.act(this.steps[this.stepIndex]!)) return null;
+      if (!this.performAction(this.steps[this.stepIndex]!)) return null;
     if (!this.isReproduced()) return null;
     if (this.outcome.kind !== 'violation') {
       // Resume paused nodes and automatic message delivery so that the run can continue.
-      for (const n of world.nodes) this.wake(n.id);
-      if (!this.wasByHand) this.apply({ kind: 'set', field: 'byHand', value: false });
+      for (const n of world.nodes) this.resumeIfPaused(n.id);
+      if (!this.wasManualDelivery) this.apply({ kind: 'set', field: 'byHand', value: false });
       if (blockingSync) this.apply({ kind: 'set', field: 'blockingSync', value: true });
     }
     return { journal: this.journal, events: world.events, at: world.now, violation: this.violation };
@@ -156,7 +155,7 @@ class PathReplayer {
   }
 
   // Resumes a paused node for its next action.
-  private wake(node: NodeId): void {
+  private resumeIfPaused(node: NodeId): void {
     if (this.world.nodes[node - 1]?.status === 'paused') this.apply({ kind: 'resume', node });
   }
 
@@ -174,12 +173,12 @@ class PathReplayer {
     return wait === 0 || this.advanceTo(this.now + localToGlobalDuration(n.clock, wait) - (step.kind === 'timer' ? 1 : 0));
   }
 
-  private act(action: ExplorerStep): boolean {
+  private performAction(action: ExplorerStep): boolean {
     const { world } = this;
     if (!this.waitForElapsedTimes(action)) return false;
     if (action.kind === 'timer' && action.timer === nodeStateReaderOf(world).electionTimer?.(world.node(action.node).node))
       return this.applyAfterGap({ kind: 'election-timer', node: action.node });
-    if ('node' in action && action.kind !== 'campaign') this.wake(action.node);
+    if ('node' in action && action.kind !== 'campaign') this.resumeIfPaused(action.node);
     switch (action.kind) {
       case 'deliver':
         return this.deliver(action.letter, action.again);
@@ -212,20 +211,20 @@ class PathReplayer {
   }
 
   private applyAfterGap(input: SimulationInput): boolean {
-    if (!this.advanceTo(this.now + this.gap)) return false;
-    if (input.kind === 'campaign' || input.kind === 'election-timer') this.wake(input.node);
+    if (!this.advanceTo(this.now + this.minGapMicros)) return false;
+    if (input.kind === 'campaign' || input.kind === 'election-timer') this.resumeIfPaused(input.node);
     return this.apply(input) && this.deliverSelfMessages();
   }
 
   // Leaders with higher ballots are paused for the request, because the simulator would give it to them.
   private reconfigure(action: Extract<ExplorerAction, { kind: 'reconfigure' }>): boolean {
-    if (!this.advanceTo(this.now + this.gap)) return false;
-    this.wake(action.node);
+    if (!this.advanceTo(this.now + this.minGapMicros)) return false;
+    this.resumeIfPaused(action.node);
     const { nodes, rules } = this.world;
     const rivals = nodes.filter((n) => n.status === 'up' && rules.reign(n.node) > rules.reign(this.world.node(action.node).node));
     for (const { id } of rivals) this.apply({ kind: 'pause', node: id });
     const isAccepted = this.apply(toReconfigureInput(action));
-    if (this.violation === null) for (const { id } of rivals) this.wake(id);
+    if (this.violation === null) for (const { id } of rivals) this.resumeIfPaused(id);
     return isAccepted && this.deliverSelfMessages();
   }
 
@@ -240,10 +239,10 @@ class PathReplayer {
     const flight = this.findFlight(letter);
     // A message that waited for the recipient's processor at the start is handled as soon as the processor is free.
     if (flight === undefined) return this.untilInboxIsEmpty(letter.to);
-    const soon = this.now + this.gap;
-    if (!this.advanceTo(this.pace.gap === 'as messages travel' ? Math.max(soon, flight.arrivesAt) : soon)) return false;
+    const soon = this.now + this.minGapMicros;
+    if (!this.advanceTo(this.pace.gapMicros === 'as messages travel' ? Math.max(soon, flight.arrivesAt) : soon)) return false;
     if (again) this.duplicate(flight);
-    this.wake(letter.to);
+    this.resumeIfPaused(letter.to);
     return this.arrive(flight.id);
   }
 
@@ -307,7 +306,7 @@ class PathReplayer {
       const { what } = next;
       // A proposer for one value ignores its timers while messages are delivered by hand.
       if (what.kind === 'timer' && modeOf(this.world.config).hasLeader && (what.timer === 'election' || what.timer === 'candidacy')) {
-        if (!this.pace.sleep || !this.apply({ kind: 'pause', node: what.node })) return false;
+        if (!this.pace.pausesBeforeTimeout || !this.apply({ kind: 'pause', node: what.node })) return false;
         if (!this.step()) return false;
       } else if (what.kind === 'sync') this.stallDisk(what.node, until);
       else if (!this.step()) return false;
@@ -325,7 +324,7 @@ class PathReplayer {
     const { sync } = this.world.node(node).disk;
     const actions = this.steps.slice(this.stepIndex + 1);
     const ends = actions.findIndex((a) => a.kind === 'sync' && a.node === node);
-    const later = (ends < 0 ? actions.length : ends) * this.gap;
+    const later = (ends < 0 ? actions.length : ends) * this.minGapMicros;
     this.apply({ kind: 'stall', node, micros: Math.max(1, until - sync!.dueAt + 1 + later) });
   }
 
@@ -360,7 +359,7 @@ class PathReplayer {
     if (this.violation !== null || (happening.kind === 'input' && 'flight' in happening.input)) return;
     for (const f of record.sent) this.hold(f);
     if (
-      (this.pace.alive && happening.kind === 'timer') ||
+      (this.pace.deliversHeartbeats && happening.kind === 'timer') ||
       (happening.kind === 'deliver' && this.deliveredHeartbeats.has(happening.flight.id))
     )
       this.pendingHeartbeats.push(...record.sent.filter((f) => modelCheckerAdapterFor(world).keepsAlive(f.message)));

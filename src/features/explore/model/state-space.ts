@@ -23,9 +23,9 @@ import { withOrderedMaps } from './structural.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 
 export interface ExplorerActionInfo {
-  readonly act: ExplorerAction;
+  readonly action: ExplorerAction;
   /** The part of the state that the action affects: a zero-based node index, the node count for the clients, or -1 for time and the network. */
-  readonly part: number;
+  readonly statePartIndex: number;
   /** The ID of the in-flight message that the action applies to, or -1 if the action involves no message. */
   readonly message: number;
   /** The bounds that the action counts against. */
@@ -36,9 +36,9 @@ export interface ExplorerActionInfo {
 export interface ActionEffect {
   readonly id: number;
   /** Interned ID of the node or client state after the action. */
-  readonly after: number;
+  readonly nextStateId: number;
   readonly sent: readonly number[];
-  readonly seen: readonly EventWithNodeState[];
+  readonly events: readonly EventWithNodeState[];
   /** Effects that look the same to the checks share this ID. */
   readonly observation: number;
   readonly elapsed: ElapsedTimes;
@@ -55,7 +55,7 @@ interface InvariantCheckState {
 
 export interface StateSpaceOptions {
   /** If false, states are merged only if they differ in nothing but deadlines and statistics. */
-  readonly abstracts: boolean;
+  readonly usesAbstraction: boolean;
   /** Whether the queried condition reads synced records. */
   readonly readsDisks: boolean;
   /** Whether messages stay in flight even if they are certain to be lost. */
@@ -74,10 +74,10 @@ export class ExplorerStateSpace {
   readonly clients = new ValueInterner<readonly SimClientSession[]>();
   readonly messages = new ValueInterner<ExplorerMessage>();
   readonly checkStates = new ValueInterner<InvariantCheckState>();
-  readonly acts = new ValueInterner<ExplorerActionInfo>();
+  readonly actions = new ValueInterner<ExplorerActionInfo>();
   readonly effects: ActionEffect[] = [];
-  /** The number of nodes. A state's parts are the nodes, the clients at index `size`, and the checks at index `size + 1`. */
-  readonly size: number;
+  /** The number of nodes. A state's parts are the nodes, the clients at index `nodeCount`, and the checks at index `nodeCount + 1`. */
+  readonly nodeCount: number;
   readonly scope: ExplorationScope;
   readonly startParts: Int32Array;
   readonly startMessages: readonly number[];
@@ -87,7 +87,7 @@ export class ExplorerStateSpace {
   private readonly keys: StateKeys;
   private readonly groups: IntTupleHashSet;
   private readonly group: Int32Array;
-  private readonly openFrom: Slot;
+  private readonly firstOpenSlot: Slot;
   private readonly observations = new ValueInterner<readonly EventWithNodeState[]>();
   private readonly spontaneousCache: (readonly number[])[][] = [];
   private readonly deliveries: number[] = [];
@@ -98,7 +98,7 @@ export class ExplorerStateSpace {
   readonly readActions: readonly number[];
 
   constructor({ world, flights }: StartingState, checks: InvariantChecks, bounds: ExplorationBounds, options: StateSpaceOptions) {
-    this.size = world.nodes.length;
+    this.nodeCount = world.nodes.length;
     const letters = flights
       .filter((f) => f.fate === 'arrive' || options.keepsLostMessages)
       .map(({ from, to, message }) => ({ from, to, message }));
@@ -106,15 +106,15 @@ export class ExplorerStateSpace {
     const scope = (this.scope = findScope(world, letters, bounds));
     const abstraction = {
       ...modelCheckerAdapterFor(world).makeAbstraction(world, inFlight, scope),
-      ...(!options.abstracts && COMPLETE_KEYS),
+      ...(!options.usesAbstraction && COMPLETE_KEYS),
     };
     this.abstraction = abstraction;
-    this.keys = new StateKeys({ rules: world.rules, scope, abstraction, keepsHistory: options.readsDisks || !options.abstracts });
+    this.keys = new StateKeys({ rules: world.rules, scope, abstraction, keepsHistory: options.readsDisks || !options.usesAbstraction });
     this.executor = new ExplorerActionExecutor(world, options.keepsLostMessages);
-    this.groups = new IntTupleHashSet(this.size);
-    this.group = new Int32Array(this.size);
-    this.openFrom = firstUncommittedSlot(world);
-    this.readActions = bounds.reads === 0 ? [] : listReads(world).map((act) => this.label(act, this.size, ['reads']));
+    this.groups = new IntTupleHashSet(this.nodeCount);
+    this.group = new Int32Array(this.nodeCount);
+    this.firstOpenSlot = firstUncommittedSlot(world);
+    this.readActions = bounds.reads === 0 ? [] : listReads(world).map((act) => this.label(act, this.nodeCount, ['reads']));
     this.startMessages = letters.map((l) => this.internMessage(l));
     this.startParts = Int32Array.from([
       ...world.nodes.map((n) => this.internNode(n)),
@@ -125,22 +125,22 @@ export class ExplorerStateSpace {
 
   /** Returns the distinct results of an action, one per timing. `waits` is the number of `wait` actions so far. */
   readonly effectsOf = memoizeByIntegers((label, before, waits): readonly ActionEffect[] => {
-    const { act, part } = this.acts.at(label);
+    const { action, statePartIndex } = this.actions.at(label);
     const list: ActionEffect[] = [];
-    const addEffect = (after: number, { sent: letters, seen }: ExplorerActionResult<unknown>, elapsed: ElapsedTimes): void => {
+    const addEffect = (after: number, { sent: letters, events }: ExplorerActionResult<unknown>, elapsed: ElapsedTimes): void => {
       const sent = letters.map((l) => this.internMessage(l));
-      const observation = this.observations.intern(this.keys.observationKey(seen), seen);
-      if (list.some((other) => other.after === after && other.observation === observation)) return;
-      const isCrash = seen.some(({ record }) => record.worldNotes.some((note) => note.kind === 'crashed'));
-      const effect = { id: this.effects.length, after, sent, seen, observation, elapsed, isCrash };
+      const observation = this.observations.intern(this.keys.observationKey(events), events);
+      if (list.some((other) => other.nextStateId === after && other.observation === observation)) return;
+      const isCrash = events.some(({ record }) => record.worldNotes.some((note) => note.kind === 'crashed'));
+      const effect = { id: this.effects.length, nextStateId: after, sent, events, observation, elapsed, isCrash };
       this.effects.push(effect);
       list.push(effect);
     };
-    if (part === this.size) {
-      const result = this.executor.onClients(this.clients.at(before), act as ExplorerClientAction, waits);
+    if (statePartIndex === this.nodeCount) {
+      const result = this.executor.executeOnClients(this.clients.at(before), action as ExplorerClientAction, waits);
       addEffect(this.internSessions(result.after), result, {});
     } else {
-      const { results, isComplete } = this.executor.onNode(this.nodes.at(before), act as ExplorerNodeAction, waits);
+      const { results, isComplete } = this.executor.executeOnNode(this.nodes.at(before), action as ExplorerNodeAction, waits);
       this.hasSkippedTimings ||= !isComplete;
       for (const [result, elapsed] of results) addEffect(this.internNode(result.after), result, elapsed);
     }
@@ -152,15 +152,17 @@ export class ExplorerStateSpace {
     const { to, message } = this.messages.at(id);
     // A client that ignores a reply ignores it forever, because request numbers never decrease (rule S1).
     if (!isClient(to) && !this.abstraction.staysIneffective(this.nodes.at(recipient), message)) return false;
-    const isIneffective = ({ after, sent, seen }: ActionEffect): boolean =>
-      after === recipient && sent.length === 0 && seen.every(({ record: r }) => r.worldNotes.length === 0 && r.written.length === 0);
+    const isIneffective = ({ nextStateId, sent, events }: ActionEffect): boolean =>
+      nextStateId === recipient &&
+      sent.length === 0 &&
+      events.every(({ record: r }) => r.worldNotes.length === 0 && r.written.length === 0);
     return this.effectsOf(this.delivery(id), recipient, waits).every(isIneffective);
   });
 
   /** Returns the labels of the actions that a node or the clients can start on their own in this state. */
   spontaneousActions(part: number, state: number): readonly number[] {
     const known = (this.spontaneousCache[part] ??= []);
-    return (known[state] ??= part === this.size ? this.clientActions(state) : this.nodeActions(part, this.nodes.at(state)));
+    return (known[state] ??= part === this.nodeCount ? this.clientActions(state) : this.nodeActions(part, this.nodes.at(state)));
   }
 
   private nodeActions(part: number, n: AnySimNode): number[] {
@@ -183,14 +185,14 @@ export class ExplorerStateSpace {
   private clientActions(state: number): number[] {
     const waiting = this.clients.at(state).filter((s) => s.operation !== null);
     const timerOf = (s: SimClientSession) => (s.timer === CLIENT_TIMER_CODES.retry ? 'retry' : 'timeout');
-    return waiting.map((s) => this.label({ kind: 'retry', session: s.id, timer: timerOf(s) }, this.size, ['retries']));
+    return waiting.map((s) => this.label({ kind: 'retry', session: s.id, timer: timerOf(s) }, this.nodeCount, ['retries']));
   }
 
   /** Returns the labels of the actions that send the nth new command, one for each node. */
   commandActions(nth: number): readonly number[] {
     const toLabel = (to: NodeId): number =>
-      this.label({ kind: 'command', operation: makeExplorerCommand(nth), to }, this.size, ['commands']);
-    return (this.commands[nth] ??= Array.from({ length: this.size }, (_, i) => toLabel(i + 1)));
+      this.label({ kind: 'command', operation: makeExplorerCommand(nth), to }, this.nodeCount, ['commands']);
+    return (this.commands[nth] ??= Array.from({ length: this.nodeCount }, (_, i) => toLabel(i + 1)));
   }
 
   /** Returns the labels of the actions that ask a node in this state for a membership change. Only a leader can be asked. */
@@ -202,10 +204,10 @@ export class ExplorerStateSpace {
 
   /** Actions are tried in order of rank. Changes come last, so that the first path to a state seldom has a change that waits for time. */
   rankOf(label: number): number {
-    return this.scope.changes && this.acts.at(label).act.kind === 'reconfigure' ? label + (1 << 29) : label;
+    return this.scope.changes && this.actions.at(label).action.kind === 'reconfigure' ? label + (1 << 29) : label;
   }
 
-  wait(): number {
+  waitAction(): number {
     return this.label({ kind: 'wait' }, -1, ['waits']);
   }
 
@@ -218,23 +220,28 @@ export class ExplorerStateSpace {
     return (this.duplicateDeliveries[message] ??= this.deliveryLabel(message, true));
   }
 
-  copy(message: number): number {
-    const act = { kind: 'copy', letter: this.messages.at(message) } as const;
-    return this.acts.intern([message], { act, part: -1, message, faults: ['copies'] });
+  duplicateAction(message: number): number {
+    const action = { kind: 'copy', letter: this.messages.at(message) } as const;
+    return this.actions.intern([message], { action, statePartIndex: -1, message, faults: ['copies'] });
   }
 
   private deliveryLabel(message: number, again: boolean): number {
-    const act = { kind: 'deliver', letter: this.messages.at(message), again } as const;
-    return this.acts.intern([message, again], { act, part: this.recipientOf(message), message, faults: again ? ['copies'] : [] });
+    const action = { kind: 'deliver', letter: this.messages.at(message), again } as const;
+    return this.actions.intern([message, again], {
+      action,
+      statePartIndex: this.recipientOf(message),
+      message,
+      faults: again ? ['copies'] : [],
+    });
   }
 
-  private label(act: ExplorerAction, part: number, faults: readonly ModelCheckerFault[] = []): number {
-    return this.acts.intern(act, { act, part, message: -1, faults });
+  private label(action: ExplorerAction, statePartIndex: number, faults: readonly ModelCheckerFault[] = []): number {
+    return this.actions.intern(action, { action, statePartIndex, message: -1, faults });
   }
 
   /** Returns the invariant checker's state after an action. `parts` is the new cluster state, for checks that read every disk. */
   applyChecks(checkState: number, effect: ActionEffect, parts: Int32Array): number {
-    for (let i = 0; i < this.size; i++) this.group[i] = parts[i]!;
+    for (let i = 0; i < this.nodeCount; i++) this.group[i] = parts[i]!;
     if (!effect.isCrash) return this.checksMemo(checkState, effect.observation);
     const known = this.groups.find(this.group);
     return this.checksMemo(checkState, effect.observation, 1 + (known >= 0 ? known : this.groups.add(this.group)));
@@ -255,7 +262,7 @@ export class ExplorerStateSpace {
   /** Returns the part of the state that receives the message. */
   recipientOf(message: number): number {
     const { to } = this.messages.at(message);
-    return isClient(to) ? this.size : to - 1;
+    return isClient(to) ? this.nodeCount : to - 1;
   }
 
   private internNode(n: AnySimNode): number {
@@ -272,7 +279,7 @@ export class ExplorerStateSpace {
 
   private internCheckState(checks: InvariantChecks, violation: Violation | null): number {
     const chosen: (readonly [Slot, string])[] = [];
-    for (let slot = this.openFrom; slot <= checks.lastChosen(); slot++) {
+    for (let slot = this.firstOpenSlot; slot <= checks.lastChosen(); slot++) {
       const choice = checks.chosen(slot);
       if (choice !== undefined) chosen.push([slot, spellEntry(choice.entry)]);
     }

@@ -17,7 +17,7 @@ import { LatestJobController, type TaskSignals } from '../../../runtime/jobs/job
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { type ExplorationOptions, explorationFragment, parseExplorationFragment } from '../model/exploration-link.ts';
 import { shareTraceFile } from '../../../ui/state/save-run.ts';
-import { listPrivateTraceContent, traceFor } from '../../../ui/state/shared-copy.ts';
+import { listPrivateTraceContent, traceForAudience } from '../../../ui/state/shared-copy.ts';
 import { compressLinkPayload } from '../../../ui/state/share-link.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { makeMeasurementLinkHandler } from '../../sweep/state/measurement-links.ts';
@@ -42,7 +42,7 @@ export interface ExplorationState {
   /** Error message if the exploration failed. */
   readonly error: string;
   /** True while a stop request is pending. */
-  readonly stopping: boolean;
+  readonly isStopping: boolean;
 }
 
 /** The default state limit in a browser. */
@@ -51,7 +51,7 @@ const PAGE_STATE_LIMIT = 1_500_000;
 export const BASIC_FAULTS: readonly ModelCheckerFault[] = ['candidacies', 'crashes', 'commands'];
 
 const DEFAULT_OPTIONS: ExplorationOptions = { faults: { ...ZERO_FAULT_COUNTS, candidacies: 1 }, condition: '' };
-const IDLE = { stage: 'idle', from: null, report: null, error: '', stopping: false } as const;
+const IDLE = { stage: 'idle', from: null, report: null, error: '', isStopping: false } as const;
 
 export const useExploration = create<ExplorationState>()(() => ({ options: DEFAULT_OPTIONS, showsAllBounds: false, ...IDLE }));
 
@@ -109,7 +109,7 @@ async function explore(from: Omit<ExplorationStart, 'options'>, signals: TaskSig
   const condition = options.condition.trim() === '' ? null : withDefaultNotation(options.condition);
   const request = { trace, branch, event, bounds: { ...faults, slots, states }, chosenBounds, condition };
   const report = await runJob('explore', request, { ...signals, onProgress: showPartialResult });
-  useExploration.setState({ stage: 'done', report, stopping: false });
+  useExploration.setState({ stage: 'done', report, isStopping: false });
   if (useUiState.getState().drawer === 'explore') return;
   const text = `It found ${pluralize(report.shown.length, 'possible outcome')}.`;
   const action = { label: 'Show the results', run: () => openDrawer('explore') };
@@ -119,13 +119,13 @@ async function explore(from: Omit<ExplorationStart, 'options'>, signals: TaskSig
 /** Stops the exploration and keeps the results found so far. Cancels an exploration that has no results yet. */
 export function stopExploring(): void {
   if (useExploration.getState().stage === 'exploring') {
-    useExploration.setState({ stopping: true });
+    useExploration.setState({ isStopping: true });
     slot.stop();
   } else discardExploration();
 }
 
 const showPartialResult = (report: ExplorationReport): void => useExploration.setState({ stage: 'exploring', report });
-const fail = (error: string): void => useExploration.setState({ stage: 'failed', error, stopping: false });
+const fail = (error: string): void => useExploration.setState({ stage: 'failed', error, isStopping: false });
 
 /** Adds a path that the model checker found as a new branch and plays it from the fork. Resolves to true on success. */
 export async function playExploredPath({ journal, events: tip }: ReproducedFinding, name: string): Promise<boolean> {
@@ -144,7 +144,7 @@ export const copyExplorationLink = ({ trace, event, options }: ExplorationStart)
     listPrivateContent: () => listPrivateTraceContent(trace, 'branch'),
     build: async (choice) => ({
       title: 'Exploration',
-      fragment: explorationFragment(await compressLinkPayload(traceFor(choice, trace, 'branch')), event, options),
+      fragment: explorationFragment(await compressLinkPayload(traceForAudience(choice, trace, 'branch')), event, options),
     }),
     saveFile: {
       label: 'Save the run as a file',

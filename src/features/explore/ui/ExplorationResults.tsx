@@ -180,8 +180,8 @@ function ResultItem({ path: { what, steps, replayed, scenario }, subject }: { re
 }
 
 /** Status text for screen readers. It changes only when the exploration enters another phase. */
-export function describeExplorationStatus({ stage, report, stopping }: ExplorationState): string {
-  if (stopping) return 'Stopping.';
+export function describeExplorationStatus({ stage, report, isStopping }: ExplorationState): string {
+  if (isStopping) return 'Stopping.';
   if (stage === 'loading') return 'Loading the run.';
   if (stage === 'exploring') return 'Trying every order.';
   return stage === 'done' ? `${describeSearchEnd(report!)} Found ${pluralize(report!.shown.length, 'outcome')}.` : '';

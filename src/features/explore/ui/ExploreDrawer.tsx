@@ -28,7 +28,7 @@ const BUDGET_OPTIONS = [0, 1, 2, 3];
 
 function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
   const t = useTerms();
-  const { options, stopping, showsAllBounds } = exploring;
+  const { options, isStopping, showsAllBounds } = exploring;
   const { config, hasLeader } = useMode();
   const isAvailable = (fault: ModelCheckerFault): boolean => modelCheckerFaultsOf(config).includes(fault);
   const busy = isExploring(exploring);
@@ -74,8 +74,8 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
         onChange={(e) => setExplorationCondition(e.target.value)}
       />
       {busy ? (
-        <Button icon={Square} disabled={stopping} data-key-target="explore" onClick={stopExploring}>
-          {stopping ? 'Stopping' : 'Stop'}
+        <Button icon={Square} disabled={isStopping} data-key-target="explore" onClick={stopExploring}>
+          {isStopping ? 'Stopping' : 'Stop'}
         </Button>
       ) : (
         <Button type="submit" variant="primary" icon={Split} data-key-target="explore">

@@ -19,7 +19,7 @@ export interface EventRange {
 interface ExportImageStyle {
   readonly theme: ImageTheme;
   /** Whether to draw the log next to the cluster. */
-  readonly log: boolean;
+  readonly showsLog: boolean;
 }
 
 /** `tikz` is LaTeX source. */
@@ -87,7 +87,7 @@ export interface TextExportJob extends EventRange {
   readonly kind: 'text';
   readonly format: ExportId;
   /** The virtual time interval that each row of a metrics export covers. */
-  readonly every: Micros;
+  readonly rowIntervalMicros: Micros;
 }
 
 export type ExportJob =

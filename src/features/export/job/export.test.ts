@@ -19,7 +19,7 @@ import { exportTextFile, replayFrame } from './export.ts';
 import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 
 const quiet = (): void => undefined;
-const STYLE = { theme: 'light', log: true } as const;
+const STYLE = { theme: 'light', showsLog: true } as const;
 
 function traceOf(world: string): TraceOperationInput {
   const opened = loadAndSetUpScenario(BUILT_IN_SCENARIOS.find((w) => w.id === world)!.text);
@@ -40,10 +40,10 @@ describe('video export', () => {
     const plan = { from: cursor.at, to: ahead.at, speed: 0.05, fps: 24 };
     const frames = [...generateVideoFrames(cursor, plan)];
     expect(frames.length).toBe(countAnimatedFrames(plan));
-    frames.forEach(({ frame, t }, k) => {
-      expect(t).toBe(videoFrameTime(plan, k));
-      expect(frame.at).toBeLessThanOrEqual(t);
-      expect(frame.nextAt ?? Infinity).toBeGreaterThan(t);
+    frames.forEach(({ frame, timeMicros }, k) => {
+      expect(timeMicros).toBe(videoFrameTime(plan, k));
+      expect(frame.at).toBeLessThanOrEqual(timeMicros);
+      expect(frame.nextAt ?? Infinity).toBeGreaterThan(timeMicros);
     });
     expect(frames.at(-1)!.frame.event).toBeGreaterThanOrEqual(120);
     expect(frames.at(-1)!.frame.sentence).toMatch(/^[\d,]+\.\d{3} ms: /);
@@ -111,7 +111,9 @@ describe('text export', () => {
     const trace = traceOf('leader-dies');
     for (const { id, extension } of EXPORT_FORMATS) {
       const progress: number[] = [];
-      const exported = written({ kind: 'text', format: id, from: 0, to: 80, every: 100_000 }, trace, (_, done) => progress.push(done));
+      const exported = written({ kind: 'text', format: id, from: 0, to: 80, rowIntervalMicros: 100_000 }, trace, (_, done) =>
+        progress.push(done),
+      );
       expect([id, exported.extension, exported.file.size > 50, progress.at(-1)]).toEqual([id, extension, true, 80]);
     }
   });
@@ -119,7 +121,7 @@ describe('text export', () => {
   it('can start a diagram in the middle of the run', async () => {
     const trace = traceOf('leader-dies');
     const diagram = async (from: number): Promise<string[]> =>
-      (await written({ kind: 'text', format: 'mermaid', from, to: 120, every: 1 }, trace).file.text()).split('\n');
+      (await written({ kind: 'text', format: 'mermaid', from, to: 120, rowIntervalMicros: 1 }, trace).file.text()).split('\n');
     const [full, part] = [await diagram(0), await diagram(80)];
     expect(part.find((l) => l.includes('Note'))).toBe('  Note over n1: 80 events of the run lie before.');
     expect(full.slice(-3)).toEqual(part.slice(-3));
@@ -128,7 +130,7 @@ describe('text export', () => {
 
   it("rejects an unreadable trace with the parser's error message", () => {
     const text = '{"format":"synod-trace","version":99}\n';
-    expect(() => written({ kind: 'text', format: 'csv', from: 0, to: 1, every: 1 }, { name: 'x', text })).toThrow(
+    expect(() => written({ kind: 'text', format: 'csv', from: 0, to: 1, rowIntervalMicros: 1 }, { name: 'x', text })).toThrow(
       /^x: .*A newer Synod wrote this file/,
     );
   });

@@ -39,7 +39,7 @@ export async function exportMessagePictures(
   for (const record of generateEvents(cursor, job.to)) {
     if (!hasPicture(record, job.messages)) continue;
     const frame = cursor.frame();
-    const picture = drawPicture(frame, { title, theme: job.theme, view: job.log ? 'both' : 'cluster' });
+    const picture = drawPicture(frame, { title, theme: job.theme, view: job.showsLog ? 'both' : 'cluster' });
     const name = await zip.addImage(picture, `-event-${frame.event}`);
     entries.push({ name, event: frame.event, at: frame.at, sentence: notate(frame.sentence) });
     report('Drawing', entries.length, count);

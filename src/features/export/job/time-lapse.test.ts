@@ -17,6 +17,7 @@ it('a video shows the queue grow on its way to the overload, and never passes th
   expect(timeLapseSeconds(start.at, cursor.frame())).toBeNull();
   const frames = [...generateTimeLapse(start, destination, 10)];
   expect(frames).toHaveLength(10);
-  for (const { frame, t } of frames) expect(frame.at <= t && t < frame.nextAt! && frame.event < overload.event).toBe(true);
+  for (const { frame, timeMicros } of frames)
+    expect(frame.at <= timeMicros && timeMicros < frame.nextAt! && frame.event < overload.event).toBe(true);
   expect(frames.at(-1)!.frame.board!.load!.waiting).toBeGreaterThan(frames[0]!.frame.board!.load!.waiting + 20);
 });

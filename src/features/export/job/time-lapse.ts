@@ -14,11 +14,11 @@ export function* generateTimeLapse(
   cursor: RunCursor,
   destination: Frame,
   count: number,
-): Generator<{ readonly frame: Frame; readonly t: Micros }> {
+): Generator<{ readonly frame: Frame; readonly timeMicros: Micros }> {
   const from = cursor.at;
   for (let k = 0; k < count; k++) {
-    const t = from + Math.floor(((destination.at - from) * k) / count);
-    while (cursor.event < destination.event - 1 && cursor.nextAt()! <= t) cursor.on();
-    yield { frame: { ...cursor.frame(), board: cursor.board!(destination.board!.view, null) }, t };
+    const timeMicros = from + Math.floor(((destination.at - from) * k) / count);
+    while (cursor.event < destination.event - 1 && cursor.nextAt()! <= timeMicros) cursor.on();
+    yield { frame: { ...cursor.frame(), board: cursor.board!(destination.board!.view, null) }, timeMicros };
   }
 }

@@ -26,7 +26,7 @@ import { compareStepPositions, type StepPosition } from '../../../core/view/boar
 export const exportVideo = (job: VideoExportJob, cursor: RunCursor, report: ProgressCallback): Promise<ExportedFile> =>
   job.source === undefined ? exportAtFixedSpeed(job, cursor, report) : exportLecture(job, job.source, cursor, report);
 
-type BoardOptions = Pick<LectureSlideOptions, 'view' | 't' | 'animate' | 'captionFrame'>;
+type BoardOptions = Pick<LectureSlideOptions, 'view' | 'timeMicros' | 'animate' | 'captionFrame'>;
 
 interface VideoWriter {
   readonly add: (frame: Frame, shown: LectureSlideContent, options: BoardOptions, seconds: number) => Promise<void>;
@@ -61,10 +61,10 @@ async function exportAtFixedSpeed(job: VideoExportJob, cursor: RunCursor, report
     );
   const video = await startVideo(job);
   let done = 0;
-  for (const { frame, t } of generateVideoFrames(cursor, plan)) {
+  for (const { frame, timeMicros } of generateVideoFrames(cursor, plan)) {
     const shown = { sentence: frame.sentence, question: null, revealed: false };
     const held = ++done < moving ? 0 : total - moving;
-    await video.add(frame, shown, { view: job.log ? 'both' : 'cluster', t }, (1 + held) / fps);
+    await video.add(frame, shown, { view: job.showsLog ? 'both' : 'cluster', timeMicros }, (1 + held) / fps);
     report('Drawing and encoding', done + held, total);
   }
   return video.end(`${(total / fps).toFixed(1)} seconds, ${formatInteger(total)} frames.`);
@@ -75,21 +75,21 @@ export function* generateVideoFrames(
   cursor: RunCursor,
   plan: VideoPlan,
   end = Infinity,
-): Generator<{ readonly frame: Frame; readonly t: number }> {
+): Generator<{ readonly frame: Frame; readonly timeMicros: number }> {
   const captions = new CaptionScheduler();
   const moving = countAnimatedFrames(plan);
   let frame = cursor.frame();
   captions.add({ at: frame.at, text: frame.sentence, interest: 'routine' });
   for (let k = 0; k < moving; k++) {
-    const t = videoFrameTime(plan, k);
+    const timeMicros = videoFrameTime(plan, k);
     const before = cursor.event;
-    for (let next = cursor.nextAt(); next !== null && next <= t; next = cursor.nextAt()) {
+    for (let next = cursor.nextAt(); next !== null && next <= timeMicros; next = cursor.nextAt()) {
       if (cursor.event >= end || cursor.on() === null) break;
       captions.add(cursor.said()!);
     }
     if (cursor.event !== before) frame = cursor.frame();
     const caption = captions.at(k / plan.fps);
-    yield { frame: caption === null ? frame : { ...frame, sentence: `${formatTime(caption.at)} ms: ${caption.text}` }, t };
+    yield { frame: caption === null ? frame : { ...frame, sentence: `${formatTime(caption.at)} ms: ${caption.text}` }, timeMicros };
   }
 }
 
@@ -142,8 +142,8 @@ async function exportLecture(
         // The caption of a single message would be false almost at once.
         const isBlank = previous!.frame.board?.load === undefined || skipsSteps(previous!.frame, pause);
         const { sentence, reason = '' } = isBlank ? { sentence: '' } : previous!.shown;
-        for (const { frame: passing, t } of generateTimeLapse(start, frame, arrivalFrames))
-          await add(passing, { ...shown, sentence, reason }, { view, t, captionFrame: previous!.frame });
+        for (const { frame: passing, timeMicros } of generateTimeLapse(start, frame, arrivalFrames))
+          await add(passing, { ...shown, sentence, reason }, { view, timeMicros, captionFrame: previous!.frame });
       }
       const frames = isTimeLapse ? 0 : arrivalFrames;
       const schedule = scheduleArrival(cursor, frames > 0 ? previous?.frame.event : undefined, frame);
@@ -163,7 +163,7 @@ async function exportLecture(
     const transition = transitions[i];
     if (transition === undefined) continue;
     for (const next of generateVideoFrames(cursor.fork(), transition, pauses[i + 1]!.event))
-      await add(next.frame, { ...previous!.shown, sentence: next.frame.sentence }, { view, t: next.t });
+      await add(next.frame, { ...previous!.shown, sentence: next.frame.sentence }, { view, timeMicros: next.timeMicros });
   }
   return video.end(`${seconds.toFixed(1)} seconds, from ${describePauses(pauses)}.`);
 }

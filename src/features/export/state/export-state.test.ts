@@ -11,7 +11,7 @@ vi.mock('./page-fonts.ts', () => ({ listPageFonts: () => [] }));
 
 const downloads: string[] = [];
 const COPY = { audience: 'teacher', privateContent: [] } as const;
-const JOB: ExportJob = { kind: 'text', format: 'csv', from: 0, to: 9, every: 1000 };
+const JOB: ExportJob = { kind: 'text', format: 'csv', from: 0, to: 9, rowIntervalMicros: 1000 };
 
 async function begin(): Promise<FakeJobWorker<'exportFile'>> {
   const worker = FakeJobWorker.install<'exportFile'>();

@@ -7,7 +7,7 @@ import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { showNotice } from '../../../ui/state/notices.ts';
 import { toStudentTrace, type Audience } from '../../../core/scenario/student-copy.ts';
-import { describeCopy, fileNameOfCopy, omitsContent, traceFor, type SharedCopy } from '../../../ui/state/shared-copy.ts';
+import { describeCopy, fileNameOfCopy, omitsContent, traceForAudience, type SharedCopy } from '../../../ui/state/shared-copy.ts';
 import { markRunSaved } from '../../../ui/state/unsaved-changes.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat } from '../job/export-types.ts';
@@ -39,21 +39,21 @@ export interface ExportDialogOptions {
   readonly audience: Audience;
   /** Is reset together with `audience`. */
   readonly includesRest: boolean;
-  readonly pictureAs: Exclude<ImageFileFormat, 'tikz'>;
+  readonly pictureFormat: Exclude<ImageFileFormat, 'tikz'>;
   readonly pictureView: BoardView;
-  readonly figureAs: ImageFileFormat;
+  readonly figureFormat: ImageFileFormat;
   readonly figureView: BoardView;
   readonly figure: { readonly question: boolean; readonly title: boolean; readonly caption: boolean };
   readonly slidesView: BoardView;
   readonly boardOnly: boolean;
-  readonly slidesAs: Exclude<ImageFileFormat, 'tikz'>;
-  readonly videoAs: VideoFormat;
+  readonly slidesFormat: Exclude<ImageFileFormat, 'tikz'>;
+  readonly videoFormat: VideoFormat;
   /** Whether a video plays a range of events at a fixed speed, instead of the lecture. */
   readonly hasFixedSpeed: boolean;
   readonly scale: number;
   /** If null, the export uses the page's theme. */
   readonly theme: ImageTheme | null;
-  readonly log: boolean;
+  readonly showsLog: boolean;
   /** Time range of the space-time diagram. Null means a few round trips up to the displayed time. */
   readonly span: { readonly from: Micros; readonly to: Micros } | null;
   readonly messages: 'arrive' | 'all';
@@ -62,7 +62,7 @@ export interface ExportDialogOptions {
   readonly fps: Readonly<Record<VideoFormat, number>>;
   readonly width: Readonly<Record<VideoFormat, number>>;
   /** The interval that each row of a metrics export covers, in microseconds. */
-  readonly every: number;
+  readonly rowIntervalMicros: number;
   readonly opensAt: 'shown' | 'start';
   readonly embed: boolean;
 }
@@ -72,25 +72,25 @@ const DEFAULT_COPY = { audience: 'students', includesRest: false } as const;
 const DEFAULT_OPTIONS: ExportDialogOptions = {
   format: 'trace',
   ...DEFAULT_COPY,
-  pictureAs: 'svg',
+  pictureFormat: 'svg',
   pictureView: 'both',
-  figureAs: VECTOR_FORMAT,
+  figureFormat: VECTOR_FORMAT,
   figureView: 'log',
   figure: { question: false, title: false, caption: false },
   slidesView: 'both',
   boardOnly: false,
-  slidesAs: VECTOR_FORMAT,
-  videoAs: 'mp4',
+  slidesFormat: VECTOR_FORMAT,
+  videoFormat: 'mp4',
   hasFixedSpeed: false,
   scale: 2,
   theme: null,
-  log: true,
+  showsLog: true,
   span: null,
   messages: 'arrive',
   speed: null,
   fps: { mp4: 30, webm: 30, gif: 10 },
   width: { mp4: 1280, webm: 1280, gif: 800 },
-  every: 100_000,
+  rowIntervalMicros: 100_000,
   opensAt: 'shown',
   embed: false,
 };
@@ -119,7 +119,7 @@ export const startExport = (job: ExportJob, text: string, copy: SharedCopy): Pro
 function selectJobTrace({ kind }: ExportJob, text: string, copy: SharedCopy): string {
   if (kind === 'image') return '';
   // An action after the lecture could change its last step: a run that continues has no summary there.
-  return kind === 'slides' || kind === 'video' ? toStudentTrace(text) : traceFor(copy, text, 'run');
+  return kind === 'slides' || kind === 'video' ? toStudentTrace(text) : traceForAudience(copy, text, 'run');
 }
 
 /** Runs an export on the main thread, such as a standalone page. */
@@ -130,7 +130,7 @@ export const startMainThreadExport = (createFile: () => Promise<ExportResult>, c
 export const startTraceExport = ({ name, text }: EngineReplies['save'], copy: SharedCopy): Promise<void> =>
   runExport('Reading the run', copy, () => {
     if (!omitsContent(copy)) markRunSaved();
-    return Promise.resolve({ name, file: toOutputBlob(traceFor(copy, text), 'application/json'), note: '' });
+    return Promise.resolve({ name, file: toOutputBlob(traceForAudience(copy, text), 'application/json'), note: '' });
   });
 
 /** Cancels the export without writing a file. */

@@ -23,7 +23,14 @@ import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../ui/
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { contentOf, copyOf, buildExportJob, buildStandaloneHtmlExport, type ContentSettings, type ExportSettings } from './export-job.ts';
+import {
+  contentOf,
+  toSharedCopy,
+  buildExportJob,
+  buildStandaloneHtmlExport,
+  type ContentSettings,
+  type ExportSettings,
+} from './export-job.ts';
 import { ContentField, SlideFields, SlidePreview } from './LectureFields.tsx';
 import { MomentPreview } from './ImagePreview.tsx';
 import { useSlideSlots } from '../state/slide-draft.ts';
@@ -104,8 +111,8 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
           <OtherBranchWarning />
           {error !== '' && <p role="alert">{error}</p>}
           {settings === null && error === '' && <p className="kit-sentence">Reading the run.</p>}
-          {settings && <AudienceField copy={copyOf(settings)} onChange={updateExportOptions} />}
-          {settings && <FormatOptions settings={settings} still={still} onRange={setRange} />}
+          {settings && <AudienceField copy={toSharedCopy(settings)} onChange={updateExportOptions} />}
+          {settings && <FormatOptions settings={settings} exportImage={still} onRange={setRange} />}
         </section>
       </div>
     </Dialog>
@@ -122,7 +129,7 @@ const toDiagramSource = ({ text }: ExportedRun, { first, last }: StepRange): Dia
 /** Returns the function that starts the export, or null while its data is not ready. */
 function prepareExport(settings: ExportSettings, title: string): (() => Promise<void>) | null {
   const { options, exported } = settings;
-  const copy = copyOf(settings);
+  const copy = toSharedCopy(settings);
   if (options.format === 'trace') return () => startTraceExport(exported, copy);
   if (options.format === 'page') return () => startMainThreadExport(() => buildStandaloneHtmlExport(settings, title), copy);
   const job = buildExportJob(settings);
@@ -131,19 +138,19 @@ function prepareExport(settings: ExportSettings, title: string): (() => Promise<
 
 interface FormatOptionsProps {
   readonly settings: ExportSettings;
-  readonly still: ExportImage;
+  readonly exportImage: ExportImage;
   readonly onRange: (range: StepRange) => void;
 }
 
-function FormatOptions({ settings, still, onRange }: FormatOptionsProps) {
+function FormatOptions({ settings, exportImage, onRange }: FormatOptionsProps) {
   const { options, exported, steps, theme, hasSteps } = settings;
   const fields = <StepRangeFields source={exported} kind={rangeKindOf(settings)} range={steps} onChange={onRange} />;
   const summary = <LectureSummary extent={hasSteps ? exported.extent : null} />;
   const isDiagramOfSteps = options.figureView === 'space-time' && options.span === null && hasSteps;
-  if (options.format === 'picture') return <PictureFields still={still} theme={theme} />;
+  if (options.format === 'picture') return <PictureFields still={exportImage} theme={theme} />;
   if (options.format === 'figure')
     return (
-      <FigureFields still={still}>
+      <FigureFields still={exportImage}>
         {isDiagramOfSteps && fields}
         {isDiagramOfSteps && options.figure.question && settings.frame.event < steps.last.event && (
           <p className="kit-sentence">To hide the answers, the diagram already ends at the step that the board shows.</p>
@@ -197,7 +204,7 @@ function MessagesField() {
 }
 
 function CsvIntervalField() {
-  const every = useExportState((s) => s.options.every);
+  const every = useExportState((s) => s.options.rowIntervalMicros);
   return (
     <NumberField
       label="Interval per row"
@@ -206,7 +213,7 @@ function CsvIntervalField() {
       max={60_000}
       unit="ms"
       sentence="In simulated time."
-      onCommit={(millis) => updateExportOptions({ every: millis * 1000 })}
+      onCommit={(millis) => updateExportOptions({ rowIntervalMicros: millis * 1000 })}
     />
   );
 }

@@ -30,7 +30,7 @@ export function PictureFields({ still, theme }: { readonly still: ExportImage; r
 
 /** `children` are the fields of a diagram's range. */
 export function FigureFields({ still, children }: { readonly still: ExportImage; readonly children: ReactNode }) {
-  const { figureView: view, figureAs, figure } = useExportState((s) => s.options);
+  const { figureView: view, figureFormat, figure } = useExportState((s) => s.options);
   const { choose } = useTerms();
   const { slots, setSlots } = still;
   const { hasLog } = useMode();
@@ -42,8 +42,8 @@ export function FigureFields({ still, children }: { readonly still: ExportImage;
         {children}
         <FileFormatField
           formats={['pdf', 'svg', 'tikz', 'png']}
-          value={figureAs}
-          onChange={(as) => updateExportOptions({ figureAs: as })}
+          value={figureFormat}
+          onChange={(as) => updateExportOptions({ figureFormat: as })}
         />
         <ToggleSwitch
           label="Hide the answers"
@@ -100,13 +100,13 @@ export function FileFormatField<Format extends ImageFileFormat>({ formats, ...fi
 }
 
 export function ImageFormatFields({ hasPdf }: { readonly hasPdf: boolean }) {
-  const { pictureAs: chosen, scale } = useExportState((s) => s.options);
+  const { pictureFormat: chosen, scale } = useExportState((s) => s.options);
   const formats = hasPdf ? (['svg', 'png', 'pdf'] as const) : (['svg', 'png'] as const);
-  const pictureAs = formats.find((format) => format === chosen) ?? 'svg';
+  const pictureFormat = formats.find((format) => format === chosen) ?? 'svg';
   return (
     <div className="export-pair">
-      <FileFormatField formats={formats} value={pictureAs} onChange={(as) => updateExportOptions({ pictureAs: as })} />
-      {pictureAs === 'png' && (
+      <FileFormatField formats={formats} value={pictureFormat} onChange={(as) => updateExportOptions({ pictureFormat: as })} />
+      {pictureFormat === 'png' && (
         <Segmented
           label="Size"
           value={String(scale)}
@@ -124,7 +124,7 @@ export const ExportThemeField = ({ theme }: { readonly theme: ImageTheme }) => (
 );
 
 export function ThemeAndLogFields({ theme }: { readonly theme: ImageTheme }) {
-  const log = useExportState((s) => s.options.log);
+  const log = useExportState((s) => s.options.showsLog);
   const views = useBoardViews().filter(({ value }) => value === 'both' || value === 'cluster');
   return (
     <div className="export-pair">
@@ -133,7 +133,7 @@ export function ThemeAndLogFields({ theme }: { readonly theme: ImageTheme }) {
         label="Content of the picture"
         value={log ? 'both' : 'cluster'}
         options={views}
-        onChange={(shown) => updateExportOptions({ log: shown === 'both' })}
+        onChange={(shown) => updateExportOptions({ showsLog: shown === 'both' })}
       />
     </div>
   );

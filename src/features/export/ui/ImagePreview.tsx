@@ -31,7 +31,7 @@ export function ImagePreview({ picture, className = 'export-preview' }: ImagePre
 
 /** Previews the current moment, for the exports that follow events instead of steps. */
 export function MomentPreview({ settings: { frame, theme, options } }: { readonly settings: ExportSettings }) {
-  const view = options.log ? 'both' : 'cluster';
+  const view = options.showsLog ? 'both' : 'cluster';
   const picture = useMemo(() => drawPicture(frame, { title: '', theme, view }), [frame, theme, view]);
   return <ImagePreview picture={picture} />;
 }

@@ -67,14 +67,14 @@ function BoardFields({ settings: { options, slots, frame } }: { readonly setting
 }
 
 export function SlideFields({ settings }: { readonly settings: ExportSettings }) {
-  const { slidesAs: as } = settings.options;
+  const { slidesFormat: as } = settings.options;
   return (
     <div className="export-pair">
       <FileFormatField
         formats={['pdf', 'png', 'svg']}
         value={as}
         sentence={as === 'pdf' ? 'One page per slide.' : 'Numbered images in a ZIP file.'}
-        onChange={(slidesAs) => updateExportOptions({ slidesAs })}
+        onChange={(slidesFormat) => updateExportOptions({ slidesFormat })}
       />
       <ExportThemeField theme={settings.theme} />
     </div>

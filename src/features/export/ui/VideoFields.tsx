@@ -33,7 +33,7 @@ const NO_ENCODER_WARNING = 'This browser has no video encoder (WebCodecs). Choos
 export function VideoFields({ settings }: { readonly settings: ExportSettings }) {
   const { options, speed, theme, bookmarks } = settings;
   const range = toEventRange(settings.steps);
-  const { videoAs: as, fps, width } = options;
+  const { videoFormat: as, fps, width } = options;
   const content = contentOf(settings);
   // A video of steps sets its own pace.
   const hasSpeed = content === 'events' || !settings.hasSteps;
@@ -51,7 +51,7 @@ export function VideoFields({ settings }: { readonly settings: ExportSettings })
           value={as}
           options={{ mp4: 'MP4', webm: 'WebM', gif: 'GIF' }}
           sentence={as !== 'gif' && typeof VideoEncoder === 'undefined' ? NO_ENCODER_WARNING : FORMAT_HINTS[as]}
-          onChange={(next) => updateExportOptions({ videoAs: next })}
+          onChange={(next) => updateExportOptions({ videoFormat: next })}
         />
         {hasSpeed && (
           <Select
@@ -96,7 +96,7 @@ async function timeOf(event: number, { hasSteps, exported }: ExportSettings): Pr
 /** Describes the video's duration and frame count, with a warning if it exceeds the limit. */
 function describeLength(times: { readonly from: Micros; readonly to: Micros }, settings: ExportSettings): string {
   const { options, speed, bookmarks } = settings;
-  const as = options.videoAs;
+  const as = options.videoFormat;
   const plan = { ...times, speed, fps: options.fps[as] };
   if (contentOf(settings) === 'bookmarks') {
     const pauses = listLecturePauses([], bookmarks, 'teacher');
@@ -116,7 +116,7 @@ const H264 = { codec: 'avc1.42001f', width: 1280, height: 720 } as const;
 
 /** Switches to WebM if the browser cannot encode MP4. */
 async function fallBackToWebm(): Promise<void> {
-  if (typeof VideoEncoder === 'undefined' || useExportState.getState().options.videoAs !== 'mp4') return;
+  if (typeof VideoEncoder === 'undefined' || useExportState.getState().options.videoFormat !== 'mp4') return;
   const support = await VideoEncoder.isConfigSupported(H264).catch(() => null);
-  if (support?.supported !== true && useExportState.getState().options.videoAs === 'mp4') updateExportOptions({ videoAs: 'webm' });
+  if (support?.supported !== true && useExportState.getState().options.videoFormat === 'mp4') updateExportOptions({ videoFormat: 'webm' });
 }

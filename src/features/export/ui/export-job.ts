@@ -1,7 +1,7 @@
 // Converts the export dialog's settings into a worker job or a standalone page.
 import type { StepRange } from '../model/step-range.ts';
 import type { ExportedRun } from './use-exported-run.ts';
-import { traceFor, type SharedCopy } from '../../../ui/state/shared-copy.ts';
+import { traceForAudience, type SharedCopy } from '../../../ui/state/shared-copy.ts';
 import { hasPrivateNote, type Audience, type PrivateContent } from '../../../core/scenario/student-copy.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
@@ -45,29 +45,36 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
   const content = contentOf(settings);
   const pauses = content === 'bookmarks' ? { bookmarks } : { first: steps.first, last: steps.last, stops: bookmarks };
   const source = { ...pauses, slots, view: options.slidesView };
-  const style = { theme, log: options.log };
-  const { pictureAs, scale, videoAs } = options;
+  const style = { theme, showsLog: options.showsLog };
+  const { pictureFormat, scale, videoFormat } = options;
   switch (options.format) {
     case 'picture':
-      return image && { kind: 'image', as: pictureAs, scale, pages: image, name: `event-${frame.event}` };
+      return image && { kind: 'image', as: pictureFormat, scale, pages: image, name: `event-${frame.event}` };
     case 'figure': {
       const name = `${options.figureView === 'both' ? 'figure' : options.figureView}${options.figure.question ? '-question' : ''}`;
-      return image && { kind: 'image', as: options.figureAs, scale: FIGURE_PNG_SCALE, pages: image, name };
+      return image && { kind: 'image', as: options.figureFormat, scale: FIGURE_PNG_SCALE, pages: image, name };
     }
     case 'messages':
-      return { kind: 'messages', as: pictureAs === 'pdf' ? 'svg' : pictureAs, scale, messages: options.messages, ...range, ...style };
+      return {
+        kind: 'messages',
+        as: pictureFormat === 'pdf' ? 'svg' : pictureFormat,
+        scale,
+        messages: options.messages,
+        ...range,
+        ...style,
+      };
     case 'slides':
       return {
         kind: 'slides',
-        as: options.slidesAs,
+        as: options.slidesFormat,
         theme,
         source,
         audience: effectiveSlidesAudience(settings),
         isBoardOnly: options.boardOnly,
       };
     case 'video': {
-      const [fps, width] = [options.fps[videoAs], options.width[videoAs]];
-      const video = { kind: 'video', as: videoAs, speed, fps, width, ...range, ...style } as const;
+      const [fps, width] = [options.fps[videoFormat], options.width[videoFormat]];
+      const video = { kind: 'video', as: videoFormat, speed, fps, width, ...range, ...style } as const;
       return content === 'events' ? video : { ...video, source };
     }
     case 'trace':
@@ -76,7 +83,7 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
     case 'lesson':
       return { kind: 'lesson' };
     default:
-      return { kind: 'text', format: options.format, from: range.from, to: range.to, every: options.every };
+      return { kind: 'text', format: options.format, from: range.from, to: range.to, rowIntervalMicros: options.rowIntervalMicros };
   }
 }
 
@@ -100,7 +107,7 @@ export const effectiveSlidesAudience = (settings: ContentSettings): Audience =>
 
 const FORMATS_WITH_CODE: readonly ExportSettings['options']['format'][] = ['trace', 'page', 'lesson'];
 
-export const copyOf = (settings: ExportSettings): SharedCopy => ({
+export const toSharedCopy = (settings: ExportSettings): SharedCopy => ({
   audience: settings.options.audience,
   includesRest: settings.options.includesRest,
   privateContent: listPrivateExportContent(settings),
@@ -119,6 +126,6 @@ export async function buildStandaloneHtmlExport({ options, exported }: ExportSet
   const { makeStandalonePage } = await import('../../../ui/state/standalone-export.ts');
   const { name, text, shownEvent } = exported;
   const event = options.opensAt === 'shown' && findLectureStart(useRunState.getState().run) === undefined ? shownEvent : null;
-  const file = await makeStandalonePage(traceFor(options, text), title, { event, embed: options.embed });
+  const file = await makeStandalonePage(traceForAudience(options, text), title, { event, embed: options.embed });
   return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'The file works offline in any browser.' };
 }

@@ -37,7 +37,7 @@ const NO_DATA_MESSAGE = 'This run uses an earlier engine that has no data for th
 
 /** A figure's space-time diagram covers `lecture`. Every other image shows the moment `shown`. */
 export function useExportImage(shown: Frame, title: string, theme: ImageTheme, lecture?: DiagramSource): ExportImage {
-  const { format, pictureView, figureView, figureAs, figure, span } = useExportState((s) => s.options);
+  const { format, pictureView, figureView, figureFormat, figure, span } = useExportState((s) => s.options);
   const [chosenSlots, setChosenSlots] = useState<SlotRange | null>(null);
   const view = format === 'picture' ? pictureView : format === 'figure' ? figureView : null;
   const range = format === 'figure' ? chosenSlots : null;
@@ -64,8 +64,10 @@ export function useExportImage(shown: Frame, title: string, theme: ImageTheme, l
       caption: figure.caption && !figure.question ? `${headline} ${reason}` : '',
       ...(range && { slots: range }),
     };
-    return figureAs === 'pdf' || figureAs === 'tikz' ? drawRunFigurePages(frame, content, figureAs) : [drawRunFigure(frame, content)];
-  }, [frame, view, isUnavailable, format, title, theme, figure, figureAs, range]);
+    return figureFormat === 'pdf' || figureFormat === 'tikz'
+      ? drawRunFigurePages(frame, content, figureFormat)
+      : [drawRunFigure(frame, content)];
+  }, [frame, view, isUnavailable, format, title, theme, figure, figureFormat, range]);
 
   const { log = shown.log, step = null } = loaded?.frame.board ?? {};
   const slots = chosenSlots ?? defaultFigureSlots(log, focusOfStep(step));

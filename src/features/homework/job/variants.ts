@@ -22,7 +22,7 @@ import {
   renameNodesInText,
   type NodeOrder,
   renameProse,
-  COMMAND,
+  RENAMABLE_COMMAND_PATTERN,
   type VariantRenaming,
   parseNodeOrders,
   selectRenaming,
@@ -60,7 +60,7 @@ function listSimulatedKeys({ header: { config }, journal }: ChallengeStart): rea
 }
 
 const listGoalCommands = ({ goals }: GradableAssignment): readonly string[] =>
-  [...new Set(goals.flatMap((goal) => goal.split(/\s+/)))].filter((word) => COMMAND.test(word));
+  [...new Set(goals.flatMap((goal) => goal.split(/\s+/)))].filter((word) => RENAMABLE_COMMAND_PATTERN.test(word));
 const keyOf = (command: string): string => command.split('=')[0]!;
 
 function listRenamedKeys(assignment: GradableAssignment, start: ChallengeStart): ReadonlySet<string> {

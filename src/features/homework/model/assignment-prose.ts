@@ -4,7 +4,7 @@ import { assert, perVocabulary, sameJson, currentNotation } from '../../../base/
 import type { HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { parseChallenge, type ParsedChallenge } from '../../../core/scenario/challenge.ts';
 import { BUILT_IN_ASSIGNMENTS, builtInAssignmentInNotation, type BuiltInAssignment } from './assignments.ts';
-import { renameProse, type VariantRenaming, parseNodeOrders, selectRenaming, renameGoal, COMMAND } from './renaming.ts';
+import { renameProse, type VariantRenaming, parseNodeOrders, selectRenaming, renameGoal, RENAMABLE_COMMAND_PATTERN } from './renaming.ts';
 
 interface AssignmentProse {
   readonly question: string;
@@ -27,7 +27,7 @@ const listSources = perVocabulary(() =>
 const listWrittenKeys = ({ from }: ParsedChallenge, goals: readonly string[]): readonly string[] =>
   [...goals, from.kind === 'below' ? from.text : '']
     .flatMap((text) => text.split(/[\s,]+/))
-    .flatMap((word) => COMMAND.exec(word)?.[1] ?? []);
+    .flatMap((word) => RENAMABLE_COMMAND_PATTERN.exec(word)?.[1] ?? []);
 
 const listParagraphs = ({ question, hints = [] }: HomeworkAssignment, renaming: VariantRenaming): readonly string[] =>
   [...question.split('\n'), ...hints].map((paragraph) => renameProse(renaming, paragraph));

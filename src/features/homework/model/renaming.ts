@@ -6,7 +6,7 @@ import { initialMembers } from '../../../core/sim/config.ts';
 export type NodeOrder = readonly NodeId[];
 
 const VALUE_COUNT = 99;
-export const COMMAND = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;
+export const RENAMABLE_COMMAND_PATTERN = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;
 const COMMAND_IN_PROSE = /(?<![\w=-])[A-Za-z]\w{0,9}=[1-9]\d?(?![\w%]|\.\d)/g;
 
 export interface VariantRenaming {
@@ -48,7 +48,7 @@ export function selectRenaming({ variants, orders, isRenamedKey }: Variation, st
   return {
     order: direction === 1 ? order : invertOrder(order),
     command: (word) => {
-      const [, key, value] = COMMAND.exec(word) ?? [];
+      const [, key, value] = RENAMABLE_COMMAND_PATTERN.exec(word) ?? [];
       return key !== undefined && isRenamedKey(key) ? `${key}=${((Number(value) - 1 + offset + VALUE_COUNT) % VALUE_COUNT) + 1}` : word;
     },
   };

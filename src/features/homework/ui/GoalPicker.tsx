@@ -9,7 +9,7 @@ import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { capitalize, currentNotation, notate, type Terms } from '../../../base/index.ts';
-import { type Capability, supports } from '../../../core/sim/mode.ts';
+import { type Capability, modeSupports } from '../../../core/sim/mode.ts';
 import { useMode, currentMode, useTerms } from '../../../ui/state/run-mode.ts';
 
 type GoalFieldName = 'slot' | 'node' | 'command' | 'value' | 'ballot' | 'text';
@@ -126,7 +126,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const parsed = parseCondition(condition, undefined, currentNotation());
   const kinds = (Object.keys(GOAL_TEMPLATES) as GoalTemplateId[])
     .filter((id) => supportsLogGaps || id !== 'gap')
-    .filter((id) => supports(mode, (GOAL_TEMPLATES[id] as GoalTemplate).requires));
+    .filter((id) => modeSupports(mode, (GOAL_TEMPLATES[id] as GoalTemplate).requires));
   const invalid = showError && !parsed.ok;
   const add = (): void => {
     setShowError(!parsed.ok);

@@ -43,7 +43,7 @@ export function AudienceView() {
         {shown !== null && <SuggestionsSlot />}
       </div>
       <div className="hall-board">
-        {shown !== null && <Board plain={plain} {...(showsRule && { view: 'both' })} />}
+        {shown !== null && <Board ignoresStep={plain} {...(showsRule && { view: 'both' })} />}
         {showsRule && (
           <div className="guided-rule">
             <Pseudocode />

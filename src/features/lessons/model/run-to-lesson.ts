@@ -76,11 +76,11 @@ function segmentsTo({ header, journal }: FlattenedRun, bookmarks: readonly Bookm
   return bookmarks.map(({ event }, i) => {
     const { now: from } = run.world;
     for (let entry = journal[next]; entry !== undefined && entry.event < event; entry = journal[++next]) {
-      run.to(entry.event);
-      run.input(entry);
+      run.advanceTo(entry.event);
+      run.transcribeInput(entry);
     }
-    run.to(event);
-    const lines = [...(i === 0 ? printRunHeader(header) : []), ...run.take()];
+    run.advanceTo(event);
+    const lines = [...(i === 0 ? printRunHeader(header) : []), ...run.takeLines()];
     return { lines, micros: run.world.now - from };
   });
 }

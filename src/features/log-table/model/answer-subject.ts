@@ -2,14 +2,14 @@
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { answerTable } from '../../../core/table/table-answers.ts';
 import { tableSolverOf } from '../../../core/table/table-solver.ts';
-import type { Messages } from './message-text.ts';
+import type { ParsedMessages } from './message-text.ts';
 import { answerMessageRows } from './messages/message-answers.ts';
 import { isLogSequence } from './sequence/multi-paxos/log-sequence.ts';
 import { answerLogSequence } from './sequence/multi-paxos/solve/answer-log.ts';
 import { answerSequence } from './sequence/solve/answer-sequence.ts';
 import type { MessageAnswer } from './sequence/solve/message-answer.ts';
 
-export type TableSubject = LogTable | Messages;
+export type TableSubject = LogTable | ParsedMessages;
 
 export function answerSubject(subject: TableSubject): readonly MessageAnswer[] {
   if (isLogSequence(subject)) return answerLogSequence(subject);

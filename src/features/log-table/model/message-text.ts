@@ -14,10 +14,10 @@ import { chooseReader } from './table-input.ts';
 import type { MessageReader, TextReader } from './text-reader.ts';
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
-export type Messages = MessageRows | Sequence | LogSequence;
+export type ParsedMessages = MessageRows | Sequence | LogSequence;
 
 export interface ReadMessages {
-  readonly subject: Messages;
+  readonly subject: ParsedMessages;
   readonly reading: TableReading;
   readonly notation: Notation;
 }
@@ -45,7 +45,7 @@ export function readMessageText(text: string, reader: MessageReader, choices?: C
 }
 
 /** Returns a Markdown table that shows how each message was read. */
-export function printMessages(messages: Messages, notation: Notation): string {
+export function printMessages(messages: ParsedMessages, notation: Notation): string {
   if ('rows' in messages) return printMessageRows(messages, notation);
   return printMarkdownRows(
     ['Line', 'Read as'],

@@ -9,7 +9,7 @@ import { messagesOutweighRows } from '../../../core/table/weigh-messages.ts';
 import type { TextReader } from './text-reader.ts';
 import { isGridEmpty } from './edit-grid.ts';
 import { readAnySequence } from './sequence/parse/read-any-sequence.ts';
-import { RAFT_MESSAGE } from './sequence/parse/single-run.ts';
+import { RAFT_MESSAGE_PATTERN } from './sequence/parse/single-run.ts';
 
 /** Messages stay text, which may still have errors, because the editor edits them as text. */
 export type TableInput = (PastedTable & { readonly tableText: string }) | { readonly messageText: string };
@@ -50,7 +50,7 @@ export function chooseReader(text: string, protocol: ProtocolName): TextReader {
   const lines = splitLines(text);
   // The reader of sequences explains what to do with Raft messages.
   const hasNoRows = whole.lines.length + rowLines.length === 0;
-  if (hasNoRows && lines.some((line) => RAFT_MESSAGE.test(line) && SEQUENCE_STATEMENT.test(line.slice(0, 200)))) return 'sequence';
+  if (hasNoRows && lines.some((line) => RAFT_MESSAGE_PATTERN.test(line) && SEQUENCE_STATEMENT.test(line.slice(0, 200)))) return 'sequence';
   if (messageLines.length === 0) return whole.reader;
   // Rows such as `S1: p1 a1A` are never part of a sequence.
   if (whole.reader === 'rows' && rowLines.some((line) => /^\s*\w+: +p\d/.test(lines[line - 1]!))) return 'rows';

@@ -14,7 +14,7 @@ import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { isGridEmpty, changeGridProtocol, maxSlotCountOf, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
 import { describeUnsupportedNotation } from '../../../runtime/files/file-kinds.ts';
-import { printMessages, readMessageText, chooseMessageReader, type Messages, type ReadMessages } from '../model/message-text.ts';
+import { printMessages, readMessageText, chooseMessageReader, type ParsedMessages, type ReadMessages } from '../model/message-text.ts';
 import { playFinding, saveMarkdown, saveScenario, saveTableFigure, tableScenarioText } from '../state/table-actions.ts';
 import { useTableRequest } from '../state/table-request.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
@@ -202,7 +202,7 @@ function NoAnswers({ isSequence, invalidInput }: { readonly isSequence: boolean;
 interface ExportMenuProps {
   readonly table: LogTable | null;
   /** Exported if there is no table. */
-  readonly messages: Messages | null;
+  readonly messages: ParsedMessages | null;
   readonly scenario: string | null;
   /** The notation in which the dialog shows the table. */
   readonly notation: Notation;

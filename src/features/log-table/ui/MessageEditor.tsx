@@ -2,7 +2,7 @@
 import { useEffect, useId, useRef, type ClipboardEvent } from 'react';
 import { nodeNameIn, phrase, verbatim } from '../../../base/index.ts';
 import { Chip } from '../../../ui/kit/Chip.tsx';
-import type { Messages } from '../model/message-text.ts';
+import type { ParsedMessages } from '../model/message-text.ts';
 import type { MessageRows } from '../model/messages/message-rows.ts';
 import { deliveriesByRow, describeDelivery } from '../model/messages/print-messages.ts';
 import { listLineReadings } from '../model/sequence/describe-sequence.ts';
@@ -14,7 +14,7 @@ interface MessageEditorProps {
   readonly text: string;
   readonly isSequence: boolean;
   /** Null while the text is invalid, or while the acceptors' replies would give away an answer. */
-  readonly messages: Messages | null;
+  readonly messages: ParsedMessages | null;
   /** The first line that breaks a rule. */
   readonly markedLine: number | null;
   readonly hintId: string;

@@ -121,7 +121,7 @@ function recordText(r: DiskRecord): string {
   return r.type === 'promise' ? `Its promise of ${formatBallot(r.ballot)}` : r.type;
 }
 
-/** (rule D7) Summarizes the state that recovery would produce if this record were appended. */
+/** Summarizes the state that recovery would produce if this record were appended (rule D7). */
 function recoveredState(node: PaxosNode, record: DiskRecord | null): string {
   const found = { ...beginDiskReplay(), promised: node.promised, log: node.log.clone() };
   if (record !== null) paxosAlgorithmOf(node.settings).replayRecord(found, record);
@@ -147,7 +147,7 @@ function sendTimingQuestion(s: PracticeDecisionPoint): PracticeQuestion {
   };
 }
 
-/** (rules D2, D3) Whether the requested promise or vote is already synced. */
+/** Whether the requested promise or vote is already synced (rules D2, D3). */
 export function isSynced(s: PracticeDecisionPoint): boolean {
   const prepareMessage = incomingMessage(s, 'Prepare');
   if (prepareMessage !== null) return compareBallots(s.syncedPromise, prepareMessage.ballot) >= 0;

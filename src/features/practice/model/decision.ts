@@ -17,7 +17,7 @@ export interface PracticeDecisionPoint {
   readonly node: PaxosNode;
   /** Disk records that the node has written but not yet synced. */
   readonly unsynced: readonly DiskRecord[];
-  /** (rule D7) The highest ballot in the synced records, which is the promise that would survive a crash. */
+  /** The highest ballot in the synced records, which is the promise that would survive a crash (rule D7). */
   readonly syncedPromise: Ballot;
   readonly input: NodeInput;
 }

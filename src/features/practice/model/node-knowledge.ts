@@ -11,7 +11,7 @@ import { labelEntry, incomingMessage, type PracticeQuestion, type PracticeDecisi
 export interface NodeKnowledge {
   readonly facts: readonly (readonly [name: string, value: string])[];
   readonly slots: readonly LocalSlotState[];
-  /** (rule L1) The promises received for the node's ballot, with their reported votes. Undefined unless the node is a candidate. */
+  /** The promises received for the node's ballot, with their reported votes (rule L1). Undefined unless the node is a candidate. */
   readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | undefined;
 }
 
@@ -59,7 +59,7 @@ function factsOf({ node, syncedPromise }: PracticeDecisionPoint): NodeFacts {
   ];
 }
 
-/** (rule S2) The session table's entry for an incoming request, which tells a retry from a new command. */
+/** The session table's entry for an incoming request, which tells a retry from a new command (rule S2). */
 function sessionFactsOf(s: PracticeDecisionPoint): NodeFacts {
   const request = incomingMessage(s, 'Request');
   if (request === null) return [];
@@ -96,7 +96,7 @@ interface LocalSlotState {
   readonly synced: boolean;
   readonly chosen: string;
   readonly applied: boolean;
-  /** (rule R1) The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */
+  /** The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot (rule R1). */
   readonly votes: string[] | null;
 }
 

@@ -39,7 +39,7 @@ const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
   { id: 'no', text: noText },
 ];
 
-/** (rules E1, D1) The election timer fires. */
+/** The election timer fires (rules E1, D1). */
 export const timeoutQuestions: QuestionLister = (s) => {
   const { input, node } = s;
   if (input.kind !== 'timer' || input.timer !== 'election' || node.role !== 'follower') return null;
@@ -77,7 +77,7 @@ export const timeoutQuestions: QuestionLister = (s) => {
   ];
 };
 
-/** (rules L1, L3) A candidate receives a promise for its ballot, possibly its own. */
+/** A candidate receives a promise for its ballot, possibly its own (rules L1, L3). */
 export const promiseQuestions: QuestionLister = (s) => {
   const m = incomingMessage(s, 'Promise');
   const { candidacy } = s.node;
@@ -98,7 +98,7 @@ export const promiseQuestions: QuestionLister = (s) => {
   ];
 };
 
-/** (rule L3) The slots that are not known to be chosen, up to the highest reported vote. */
+/** The slots that are not known to be chosen, up to the highest reported vote (rule L3). */
 function slotsToPropose({ node }: PracticeDecisionPoint, promises: readonly PromiseMessage[]): readonly Slot[] {
   const chosen = Math.max(node.commitIndex, ...promises.map((p) => p.chosenUpTo));
   const last = Math.max(chosen, ...promises.flatMap((p) => p.votes.map((v) => v.slot)));
@@ -131,7 +131,7 @@ function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): Practi
 
 const entryOf = (e: Extract<PaxosNodeEffect, { kind: 'propose' }>): string => (e.why === 'new' ? 'new' : formatEntry(e.entry));
 
-/** (rules L7, E2) A leader or candidate receives a Reject. */
+/** A leader or candidate receives a Reject (rules L7, E2). */
 export const rejectQuestions: QuestionLister = (s) => {
   const m = incomingMessage(s, 'Reject');
   const { role, ballot } = s.node;

@@ -1,6 +1,6 @@
 // Jobs that read and write stored runs without executing them, for backups and for runs that fail to open.
 import { errorResult } from '../../../base/index.ts';
-import { homeOfRunId, openBrowserRunLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
+import { siteOfRunId, openBrowserRunLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
 import { toStorageFailure } from '../../../runtime/storage/failure.ts';
 import { exportRuns, importRuns, type ExportedRuns, type ImportedRuns } from '../../../runtime/storage/run-backup.ts';
 import { recoverRunAsTrace, type RecoveredTraceFile } from './rescue-run.ts';
@@ -36,7 +36,7 @@ export async function importRunRecords({
   records,
 }: StorageRequest & { readonly records: readonly unknown[] }): Promise<RestoredRuns> {
   const imported = await withStorageErrors(() => importRuns(openBrowserRunLibrary(home), records));
-  const [sourceSite = null] = [...imported.storedIds.keys()].flatMap((id) => homeOfRunId(id) ?? []);
+  const [sourceSite = null] = [...imported.storedIds.keys()].flatMap((id) => siteOfRunId(id) ?? []);
   return { ...imported, sourceSite };
 }
 

@@ -136,7 +136,7 @@ interface RunCardProps {
 
 /** An entry in the list of runs. Clicking opens the run, and its title can be edited in place. */
 function RunCard({ run, open, onDelete }: RunCardProps) {
-  const openInOtherTab = useOtherTabs((o) => o.open.includes(run.id));
+  const openInOtherTab = useOtherTabs((o) => o.openRunIds.includes(run.id));
   const busy = useStoredRuns((r) => r.busy === run.id);
   const now = useStoredRuns((r) => r.fetchedAt);
   const [renaming, setRenaming] = useState(false);

@@ -39,6 +39,7 @@ export interface RandomSearchProgress {
   readonly events: number;
   /** Number of faults and other inputs applied. */
   readonly inputs: number;
+  /** Number of chosen slots, summed over all runs. */
   readonly chosen: number;
   /** Elapsed real time. */
   readonly millis: number;

@@ -244,7 +244,7 @@ export interface LeaderState {
   transfer: LeadershipTransfer | null;
   /** Rule F4: bitmask of the quorum that voted fastest, or 0 if unknown. */
   fastest: number;
-  /** Rule M6: true if a configuration has taken effect under this leader, so its members may not know of it yet. */
+  /** Whether the leader must announce a configuration that took effect under it, before it steps down in basic mode (rule M6). */
   announces: boolean;
   /** Rule M5: joining nodes, which also receive heartbeats. */
   learners: readonly NodeId[];

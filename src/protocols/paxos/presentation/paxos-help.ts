@@ -14,13 +14,13 @@ import { paxosRuleSwitches, type PaxosRuleSwitch } from '../algorithm/switches.t
 import { paxosCheckTitles } from '../checks/titles.ts';
 import { phrase, perVocabulary, byVocabulary } from '../../../base/index.ts';
 
-// Rule E4.
+// Basic Paxos keeps no leader between commands (rule E4).
 const needsStableLeader: LimitationRule = (c) => noEffectIf(c.election === 'basic', 'election=basic has no stable leader');
-// Rules E4, E5, E8.
+// Basic Paxos (rule E4) and ballot leader election (rule E8) skip the pre-vote (rule E5).
 const needsPreVoteMode: LimitationRule = (c) =>
   noEffectIf(c.election === 'basic' || c.election === 'ble', `election=${c.election} runs no pre-vote`);
 const needsPreVote: LimitationRule = (c) => needsPreVoteMode(c) ?? noEffectIf(!c.preVote, 'pre-vote is off');
-// Rules E7, H3.
+// Nodes send probes only for ballot leader election (rule E7) or for a preferred leader (rule H3).
 const needsProbes: LimitationRule = (c) =>
   noEffectIf(c.election !== 'ble' && c.preferredLeader === 0, 'only election=ble and a preferred leader send probes');
 const needsFollowerLeases: LimitationRule = (c) => noEffectIf(c.followerLeaseMicros === 0, 'follower leases are off (follower-lease=0)');
@@ -169,8 +169,8 @@ export const paxosHelp = perVocabulary((): ProtocolHelp => ({
   checkTitles: paxosCheckTitles(),
   membershipChanges: null,
   colors: `Cells and messages have the color of the node that owns their ${phrase('ballot')}`,
-  inFact: `the entries that are chosen according to the ${phrase('votes')} on disk`,
-  marks: {},
+  chosenRowHelp: `the entries that are chosen according to the ${phrase('votes')} on disk`,
+  markerDescriptions: {},
   settings: {},
   limitations: PAXOS_LIMITATIONS,
   logRead: `Uses a slot and a round of ${phrase('votes:counted')}, like a write.`,

@@ -3,7 +3,7 @@
 import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, type Entry } from '../../../consensus/index.ts';
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
 import {
-  hasOnlyDisk,
+  hasLostVolatileState,
   isConfiguredWitness,
   localTime,
   localToGlobalDuration,
@@ -217,7 +217,7 @@ function findMissingSlots(world: World<MultiPaxos>): readonly Slot[] {
 }
 
 function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): LogCellViewModel[] {
-  if (hasOnlyDisk(n)) {
+  if (hasLostVolatileState(n)) {
     const { commitIndex } = readRecoverableState(n);
     return slots.map((slot) => crashedNodeCell(n, votes.get(slot)?.[0], slot, commitIndex));
   }

@@ -34,7 +34,7 @@ export function findPaxosWait(world: World<MultiPaxos>, n: Node): Wait | null {
   return { reason: 'election', count: Math.max(1, ...missing) };
 }
 
-// Rules L2, H1, R1, Q4, B1, Q2, C4.
+// Returns what a leader waits for, such as missing entries, a transfer or votes (rules L2, H1, R1, Q4, B1, Q2, C4).
 function findLeaderWait(world: World<MultiPaxos>, n: Node, l: LeaderState): Wait | null {
   const { commitIndex, holders, queue, settings } = n.node;
   if (commitIndex < l.chosenUpTo) return { reason: 'entries', slot: l.chosenUpTo, nodes: [l.learnFrom] };
@@ -73,14 +73,14 @@ export function findChangeWait(world: World<MultiPaxos>, { node, clock }: Node):
   return algorithm.holdsBackCommands(l) ? { reason: 'change-effect' } : null;
 }
 
-// Rules C5, D6.
+// A node can wait for its checkpoint to be serialized or synced (rules C5, D6).
 function findCheckpointWait({ node: { taking, installing }, timers, disk }: Node): Wait | null {
   if (disk.held.length === 0 && !timers.has('checkpoint')) return null;
   if (installing !== null) return { reason: 'checkpoint-fsync', slot: installing.index, nodes: [installing.from] };
   return taking && { reason: timers.has('checkpoint') ? 'serialize' : 'checkpoint-fsync', slot: taking.index };
 }
 
-// Rules R2, Q4, M5, A4, W1, Q3, E8, E2.
+// Returns what a follower waits for, such as missing entries or a lease (rules R2, Q4, M5, A4, W1, Q3, E8, E2).
 function findFollowerWait(world: World<MultiPaxos>, n: Node): Wait | null {
   const { node } = n;
   const count = node.reads.length;

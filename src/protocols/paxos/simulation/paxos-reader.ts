@@ -44,9 +44,9 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   findChosen,
   findChosenAsReleased,
   voteIn: (record) => (record.type === 'vote' ? record : null),
-  open: (node) => node.leadership?.proposals.size ?? 0,
+  openSlotCount: (node) => node.leadership?.proposals.size ?? 0,
   lastRecoveredSlot: (node) => node.leadership?.recoverTo,
-  queued: (node) => node.queue.length,
+  queuedRequestCount: (node) => node.queue.length,
   members: (node) => configurationForSlot(node, node.commitIndex + 1).members,
   membership: membershipStatusOf,
   explainNoCheckpoint,
@@ -59,7 +59,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   common: (record) => normalizeEventRecord(record, mapNote),
 };
 
-// Rules A4, W1, E8, E3, E4. A node that is bound by a lease reports that itself (rule Q3).
+// Says why the node starts no election (rules A4, W1, E8, E3, E4). A node that is bound by a lease reports that itself (rule Q3).
 function explainNoElection(node: PaxosNode): string {
   if (node.role === 'leader') return 'it is already the leader';
   if (!paxosAlgorithmOf(node.settings).isMember(node)) return 'it is not a member';

@@ -80,7 +80,7 @@ export function explainRejection(c: Context, { what, ballot, promised, slot }: N
   // A candidate that already follows the winner learns nothing from a rejection.
   const { role, leader } = c.world.node(candidate).node;
   const isSettled = role === 'follower' && runningLeaders(c.world).includes(leader);
-  if (what === 'Prepare' && isSettled && !c.memory.watched.has(message.id)) return [];
+  if (what === 'Prepare' && isSettled && !c.memory.changedDeliveries.has(message.id)) return [];
   const isFirst = c.memory.takeTopic({ kind: 'rejection', request: what, ballot });
   const outcome = claimRoundRejected(c, { node: candidate, ballot, slot: slot ?? null });
   if (!isFirst && outcome.length === 0) return [];

@@ -6,7 +6,7 @@ import {
   explainLearned,
   explainProposal,
   explainResend,
-  findFollowed,
+  findFollowedProposal,
   followOpenRound,
   isReallyChosen,
   sentRequests,
@@ -14,7 +14,7 @@ import {
 import {
   claim,
   deliveredMessages,
-  idea,
+  claimIdeaOnce,
   mayBeForgotten,
   sentMessages,
   toMessageRef,
@@ -22,7 +22,7 @@ import {
   type NoteOfKind,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { claimMissed, explainWait, findMissingReplies, queuedAt, tallyOpenRound } from '../../../core/steps/waits.ts';
+import { claimMessageIfLost, explainWait, findMissingReplies, listMessagesQueuedAt, tallyOpenRound } from '../../../core/steps/waits.ts';
 import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
 import { claimPendingCommands, claimSkippedGap } from '../../../core/steps/skipped-gap.ts';
 import type { AnyInFlightMessage } from '../../../core/sim/events.ts';
@@ -41,7 +41,7 @@ export function explainNewProposals(c: Context, proposals: readonly Note<'propos
   const { config } = c.world;
   const claims = explainProposal(c, proposals[0]!.ballot, proposals.map(toSlotEntry), false);
   return claims.length === 1
-    ? [...claims, ...idea(c, 'one-phase', config.election !== 'basic' && !config.switches.includes('skip-phase-1'))]
+    ? [...claims, ...claimIdeaOnce(c, 'one-phase', config.election !== 'basic' && !config.switches.includes('skip-phase-1'))]
     : claims;
 }
 
@@ -78,7 +78,8 @@ function explainGap(c: Context, { slot: chosen, ballot, entry }: Note<'chosen'>)
   const missing = findMissingReplies(c, round, tally).map((f) => f.missing);
   const arriving = missing.flatMap((m) => (m.reason === 'in-flight' && m.message.to === leader ? [m.node] : []));
   if (isQuorum(makeTally(tally.electorates, (id) => tally.nodes.includes(id) || arriving.includes(id)))) return [];
-  const isNotable = findFollowed(c, ballot, round.slot) !== undefined || missing.some((m) => m.reason === 'lost' || m.reason === 'held');
+  const isNotable =
+    findFollowedProposal(c, ballot, round.slot) !== undefined || missing.some((m) => m.reason === 'lost' || m.reason === 'held');
   if (!isNotable || !c.memory.takeTopic({ kind: 'gap' })) return [];
   c.memory.expect({ kind: 'resend', slot: round.slot });
   followOpenRound(c, round);
@@ -104,7 +105,7 @@ export function explainLeaseWait(c: Context, ballot: Ballot, slot: Slot): Claims
   );
   const isBrief = holders.every((id) => arriving.includes(id)) && proposal.entry.type !== 'configuration';
   if (holders.length === 0) return [];
-  const isFirst = findFollowed(c, ballot, slot) !== undefined && c.memory.takeMilestone({ kind: 'first-lease-wait' });
+  const isFirst = findFollowedProposal(c, ballot, slot) !== undefined && c.memory.takeMilestone({ kind: 'first-lease-wait' });
   const isShown = isBrief ? isFirst : c.memory.takeTopic({ kind: 'lease-wait' });
   return isShown ? [claim(c, 'lease-wait', { leader, slot, holders })] : [];
 }
@@ -173,7 +174,9 @@ export function explainTruncatedVote(c: Context, { slot, ballot, entry }: Note<'
   const [message] = deliveredMessages(c);
   if (message === undefined) return [];
   const isRoutine =
-    runningLeaders(c.world)[0] === message.from && findFollowed(c, ballot, slot) === undefined && !c.memory.watched.has(message.id);
+    runningLeaders(c.world)[0] === message.from &&
+    findFollowedProposal(c, ballot, slot) === undefined &&
+    !c.memory.changedDeliveries.has(message.id);
   if (isRoutine || !c.memory.takeTopic({ kind: 'accepted-without-vote', node: message.to, ballot })) return [];
   return [claim(c, 'accepted-without-vote', { message, entry })];
 }
@@ -191,7 +194,7 @@ function explainUnknownSlot(c: Context, slot: Slot): Claims {
   const last = c.memory.messages.findLast(({ flight: { to, message: m } }) => to === id && m.type === 'Accept' && m.slot === slot);
   const isMember = membersOf(c.protocol.electorates(c, id, 'phase2', slot)).includes(id);
   const isKnown = c.memory.configurations[0]!.from <= slot;
-  if (last !== undefined || !isKnown) return claimMissed(c, last);
+  if (last !== undefined || !isKnown) return claimMessageIfLost(c, last);
   return isMember ? claimThriftySkip(c, slot) : [claim(c, 'not-asked', { node: id, slot })];
 }
 
@@ -204,7 +207,7 @@ function claimThriftySkip(c: Context, slot: Slot): Claims {
   // The memory has every copy of an Accept only if it reaches back to the proposal.
   const proposals = history.entriesInSlot(slot).flatMap((entry) => factsOf(entry, 'proposed'));
   if (first === undefined || !proposals.some(({ event }) => event === first.sentBy)) return [];
-  const isUnderWay = [...world.flights(), ...queuedAt(world, record.actor)].some((f) => f.to === record.actor && isAccept(f));
+  const isUnderWay = [...world.flights(), ...listMessagesQueuedAt(world, record.actor)].some((f) => f.to === record.actor && isAccept(f));
   return isUnderWay ? [] : [claim(c, 'thrifty-skipped', { node: record.actor, message: toMessageRef(first) })];
 }
 
@@ -233,5 +236,5 @@ export function explainCatchUp(c: Context, choices: readonly Note<'chosen'>[]): 
     ...(alreadyHeld.length > 0 && { alreadyHeld }),
     messages: deliveredMessages(c),
   });
-  return [[copy, ...idea(c, 'catch-up', !isUnsafeConfig(c.world.config))], ...replaced];
+  return [[copy, ...claimIdeaOnce(c, 'catch-up', !isUnsafeConfig(c.world.config))], ...replaced];
 }

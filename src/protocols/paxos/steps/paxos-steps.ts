@@ -19,8 +19,8 @@ import { explainVote } from '../../../core/steps/proposal-steps.ts';
 import {
   claim,
   deliveredMessages,
-  groupAtFirst,
-  idea,
+  listMatchingNotesIfFirst,
+  claimIdeaOnce,
   sentMessages,
   toMessageRef,
   type Claims,
@@ -94,7 +94,7 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
     case 'count':
       return note.count >= note.needed && !notes.some((n) => n.kind === 'chosen') ? [explainLeaseWait(c, note.ballot, note.slot)] : [];
     case 'chosen': {
-      const choices = groupAtFirst(notes, note, (n): n is Note<'chosen'> => n.kind === 'chosen' && n.how === note.how);
+      const choices = listMatchingNotesIfFirst(notes, note, (n): n is Note<'chosen'> => n.kind === 'chosen' && n.how === note.how);
       if (choices.length === 0 || note.how === 'commit-index') return [];
       return note.how === 'quorum' ? explainQuorumChoices(c, choices) : explainCatchUp(c, choices);
     }
@@ -138,7 +138,11 @@ const purposeOf = ({ why, entry }: Note<'propose'>): string => (why !== 'new' ? 
 
 function explainProposals(c: Context, note: Note<'propose'>): readonly Claims[] {
   const purpose = purposeOf(note);
-  const proposals = groupAtFirst(c.record.notes, note, (n): n is Note<'propose'> => n.kind === 'propose' && purposeOf(n) === purpose);
+  const proposals = listMatchingNotesIfFirst(
+    c.record.notes,
+    note,
+    (n): n is Note<'propose'> => n.kind === 'propose' && purposeOf(n) === purpose,
+  );
   if (proposals.length === 0) return [];
   return purpose === 'recovery'
     ? explainRecovery(c, proposals)
@@ -276,7 +280,7 @@ function findElectionRequest(c: Context): Claims {
   const claims = explainElectionRequest(c, prepare.ballot, {
     firstSlot: prepare.firstSlot,
   });
-  return claims.length === 0 ? explainNewMembersPrepare(c, prepare.ballot) : [...claims, ...idea(c, 'prepare')];
+  return claims.length === 0 ? explainNewMembersPrepare(c, prepare.ballot) : [...claims, ...claimIdeaOnce(c, 'prepare')];
 }
 
 export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
@@ -310,15 +314,15 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
         }
       : null;
   },
-  roleIn({ ballot, slot }, m) {
+  messageRoleIn({ ballot, slot }, m) {
     const belongs =
       slot === null ? m.type === 'Prepare' || m.type === 'Promise' : (m.type === 'Accept' || m.type === 'Accepted') && m.slot === slot;
     if (!belongs || !('ballot' in m) || !sameBallot(m.ballot, ballot)) return null;
     return m.type === 'Prepare' || m.type === 'Accept' ? 'request' : 'reply';
   },
   isPreVoting: ({ preVote }) => preVote !== null,
-  refuses: ({ promised }, { ballot }) => compareBallots(promised, ballot) > 0,
-  counted(world, { node: id, ballot, slot }) {
+  wouldRefuse: ({ promised }, { ballot }) => compareBallots(promised, ballot) > 0,
+  listCountedRepliers(world, { node: id, ballot, slot }) {
     const { status, node } = world.node(id);
     if (status === 'crashed' || status === 'damaged' || !sameBallot(node.ballot, ballot)) return null;
     if (slot === null) return node.candidacy === null ? null : [...node.candidacy.promises.keys()];

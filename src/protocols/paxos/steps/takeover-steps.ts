@@ -7,7 +7,7 @@ import { explainProposal } from '../../../core/steps/proposal-steps.ts';
 import {
   claim,
   deliveredMessages,
-  idea,
+  claimIdeaOnce,
   toMessageRef,
   type Claims,
   type NoteOfKind,
@@ -89,7 +89,7 @@ export function explainRecovery(c: Context, proposals: readonly Proposal[]): Cla
       steps.push([claim(c, 'fill', { ...phase1, slots: slotsOf(filled), adopted: entries }, events), ...explainGap(c, phase1, filled[0]!)]);
   }
   const accept = explainProposal(c, ballot, proposals.map(toSlotEntry), true);
-  return [...steps, claimSkippedGap(c, c.record.actor), accept.length === 1 ? [...accept, ...idea(c, 'phase-2')] : accept];
+  return [...steps, claimSkippedGap(c, c.record.actor), accept.length === 1 ? [...accept, ...claimIdeaOnce(c, 'phase-2')] : accept];
 }
 
 interface VoteReport {
@@ -131,7 +131,7 @@ function explainAdoption(
   if (vote?.kind !== 'adopted-vote') return [];
   if (late !== null && vote.nodes.join() === String(late.from)) return [vote, claim(c, 'late-promise', { message: late })];
   const { rejected } = vote;
-  const rule = idea(c, 'highest-ballot', isSafe && rejected !== null && compareBallots(shown.from!, rejected.ballot) > 0);
+  const rule = claimIdeaOnce(c, 'highest-ballot', isSafe && rejected !== null && compareBallots(shown.from!, rejected.ballot) > 0);
   if (rule.length > 0) return [vote, ...rule];
   const chosenEvent = chosenAt(shown);
   const chosen = adopted.filter((p) => chosenAt(p) !== null);
@@ -140,7 +140,7 @@ function explainAdoption(
   if (rejected === null && isNews(shown) && chosenEvent !== null && !isMixed)
     return [vote, claim(c, 'never-seen', { leader, slot, entry }, [chosenEvent, ...events])];
   if (status.length > 0) return [...(adopted.length === 2 ? adopted.flatMap(claimSource) : [vote]), ...status];
-  return [vote, ...idea(c, 'adopt', isSafe && rejected === null && c.record.notes.some((n) => n.kind === 'lead'))];
+  return [vote, ...claimIdeaOnce(c, 'adopt', isSafe && rejected === null && c.record.notes.some((n) => n.kind === 'lead'))];
 }
 
 /** Says which of the adopted entries are chosen already, unless a truncated log leaves that open, or the leader knows it. */
@@ -158,7 +158,7 @@ function explainGap(c: Context, phase1: Phase1, { slot, ballot }: Proposal): Cla
     const vote = status === 'damaged' || phase1.promises.some((p) => p.message.from === id) ? undefined : node.log.vote(slot);
     return vote !== undefined && compareBallots(vote.ballot, ballot) < 0 ? [{ id, vote }] : [];
   });
-  const overlap = idea(c, 'empty-slot', !isUnsafeConfig(c.world.config) && c.checks.chosen(slot) === undefined);
+  const overlap = claimIdeaOnce(c, 'empty-slot', !isUnsafeConfig(c.world.config) && c.checks.chosen(slot) === undefined);
   if (unheard.length === 0 || c.checks.chosen(slot) !== undefined) return overlap;
   const { vote } = unheard[0]!;
   const nodes = unheard.filter((u) => sameBallot(u.vote.ballot, vote.ballot)).map((u) => u.id);

@@ -51,7 +51,7 @@ export function decideElected(model: TableModel, node: NodeId, round: number | u
   );
 }
 
-// Rules A1, E1, L1.
+// Decides whether the node can get a quorum of promises for a ballot of this round (rules A1, E1, L1).
 function decideElectedInRound(model: TableModel, node: NodeId, round: number, searchesTable: boolean): TableDecision {
   const ballot = { round, node: model.hasOwners ? node : 0 };
   const name = `${phrase('ballot')} ${formatTableBallot(ballot)}`;

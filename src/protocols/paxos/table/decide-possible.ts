@@ -165,7 +165,7 @@ export function findBrokenRule(model: TableModel): TableDecision | null {
   return checkWitnesses(model);
 }
 
-// Rule A3.
+// An acceptor's promise is at least the ballot of its highest vote (rule A3).
 function checkPromises(model: TableModel): TableDecision | null {
   for (const [i, promise] of model.promises.entries()) {
     const vote = model.highestVotes[i]!;
@@ -179,7 +179,7 @@ function checkPromises(model: TableModel): TableDecision | null {
   return null;
 }
 
-// Rule L5.
+// A ballot proposes only one value in a slot (rule L5).
 function checkOneValuePerBallot(model: TableModel, votes: SlotVotes): TableDecision | null {
   const second = votes.values.findIndex((value, i) => value !== valueAt(votes, votes.ranks[i]!));
   if (second < 0) return null;
@@ -192,7 +192,7 @@ function checkOneValuePerBallot(model: TableModel, votes: SlotVotes): TableDecis
   );
 }
 
-// Rule L1.
+// A ballot gets votes only after a phase 1 quorum has promised it (rule L1).
 function checkPhase1Quorum(model: TableModel, votes: SlotVotes): TableDecision | null {
   const rank = votedRanks(votes).find((r) => countNodes(model.ballots[r]!.eligible) < model.quorum1);
   if (rank === undefined) return null;
@@ -204,7 +204,7 @@ function checkPhase1Quorum(model: TableModel, votes: SlotVotes): TableDecision |
   );
 }
 
-// Rule L3.
+// A leader must propose the value of the highest vote that its promises report (rule L3).
 function checkProposedValues(model: TableModel, votes: SlotVotes): TableDecision | null {
   if (!isSearchable(model)) return null;
   const filter = proposalFilterOf(model, votes);

@@ -5,7 +5,7 @@ import { valueAt, votedRanks, votersAt, type Rank, type SlotVotes, type TableMod
 import { listNodes, type NodeSet } from './node-sets.ts';
 import type { SlotHistory } from './slot-history.ts';
 
-/** Rule L3 in words. */
+/** Returns the sentence that explains which value a leader must propose (rule L3). */
 export const highestVoteRule = (): string =>
   `A leader must propose the value with the highest ${phrase('ballot')} among the ${phrase('votes')} that its promises report.`;
 

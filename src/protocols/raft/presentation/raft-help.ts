@@ -52,8 +52,8 @@ export const RAFT_HELP: ProtocolHelp = {
   checkTitles: RAFT_CHECK_TITLES,
   membershipChanges: 'Raft adds or removes one server directly. Any other change goes through joint consensus.',
   colors: 'Cells and messages have the color of their term',
-  inFact: 'the entries that are committed according to the disks',
-  marks: {
+  chosenRowHelp: 'the entries that are committed according to the disks',
+  markerDescriptions: {
     filled: 'a new leader appended its no-op',
     adopted: null,
     installed: 'a snapshot was installed',

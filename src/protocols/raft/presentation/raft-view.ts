@@ -9,7 +9,7 @@ import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
 import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';
 import { RAFT_STATE_READER } from '../simulation/raft-reader.ts';
-import { hasOnlyDisk, type SimNode } from '../../../core/sim/sim-node.ts';
+import { hasLostVolatileState, type SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/types.ts';
 import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL, toBallotViewModel } from '../../../core/view/labels.ts';
 import type { BallotViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
@@ -26,7 +26,7 @@ const recoveryCache = new WeakMap<RaftServer, { readonly rows: number; readonly 
 /** Returns a server's state. For a server that has only its disk, recovers it from there. */
 function serverOf(n: RaftNode): RaftServer {
   const { id, node, disk } = n;
-  if (!hasOnlyDisk(n)) return node;
+  if (!hasLostVolatileState(n)) return node;
   const rows = disk.rows.length;
   // Recovery removes a torn record.
   const intactRecords = () => [...diskRecords(disk)].filter((_, i) => disk.rows.get(i)!.flaw !== 'torn');

@@ -16,7 +16,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
       .map(([node, f]) => ({ node, nextIndex: f.next, matchIndex: f.match }))
       .sort((a, b) => a.node - b.node),
   electionTimer: () => 'election',
-  // Rules RM8, RR2.
+  // A server starts no election if it is not a member (rule RM8), or while a lease binds it (rule RR2).
   explainNoElection(s) {
     if (s.role === 'leader') return 'it is already the leader';
     return raftAlgorithmOf(s.settings).mayCampaign(s) ? 'a lease that it may have granted has not expired' : 'it is not a member';
@@ -38,9 +38,9 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     return informed === undefined ? null : RAFT_STATE_READER.vote(informed.node, index)!;
   },
   voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: raftTermToBallot(r.term), entry: r.entry } : null),
-  open: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
+  openSlotCount: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
   lastRecoveredSlot: (s) => s.leadership?.first,
-  queued: (s) => s.leadership?.queue.length ?? 0,
+  queuedRequestCount: (s) => s.leadership?.queue.length ?? 0,
   members: (s) => votersOf(s.log.configuration()),
   membership(s) {
     const latest = s.log.configuration();

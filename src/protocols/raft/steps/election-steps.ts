@@ -5,7 +5,7 @@ import { isQuorum, makeTally, membersOf } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig, localTime, type Flight } from '../../../core/sim/index.ts';
 import { explainConnectivity, findNodeWithQuorum } from '../../../core/steps/connectivity.ts';
 import { closeCampaign, explainElectionRequest, explainRefusal } from '../../../core/steps/election-steps.ts';
-import { claim, idea, type Claims, type NoteOfKind, type StepContext } from '../../../core/steps/step-context.ts';
+import { claim, claimIdeaOnce, type Claims, type NoteOfKind, type StepContext } from '../../../core/steps/step-context.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { RequestVote } from '../algorithm/messages.ts';
 import { hasLeader } from '../algorithm/server.ts';
@@ -28,7 +28,7 @@ export function findElectionRequest(c: Context): Claims {
   const request = c.record.sent.find((f) => f.message.type === 'RequestVote' && !f.message.pre && f.sentBy === c.record.number)?.message;
   if (request?.type !== 'RequestVote') return [];
   const claims = explainElectionRequest(c, raftTermToBallot(request.term), { logEnd: logEndOf(request) });
-  return claims.length === 0 ? [] : [...claims, ...idea(c, 'log-check', comparesLogs(c))];
+  return claims.length === 0 ? [] : [...claims, ...claimIdeaOnce(c, 'log-check', comparesLogs(c))];
 }
 
 export function explainVoteDecision(c: Context, note: VoteNote): Claims[] {
@@ -84,7 +84,7 @@ function explainSplitVote(c: Context, term: number): Claims {
   for (const node of rivals) closeCampaign(c, node);
   return [
     claim(c, 'split-vote', { ballot: raftTermToBallot(term), down, candidates }),
-    ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : idea(c, 'split-vote')),
+    ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : claimIdeaOnce(c, 'split-vote')),
   ];
 }
 

@@ -2,7 +2,7 @@
 import type { NodeId, Slot } from '../../../base/index.ts';
 import type { SlotEntry } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig, type Flight } from '../../../core/sim/index.ts';
-import { reaches, runningLeaders } from '../../../core/steps/connectivity.ts';
+import { canExchangeMessages, runningLeaders } from '../../../core/steps/connectivity.ts';
 import {
   explainLearned,
   explainProposal,
@@ -14,13 +14,13 @@ import {
 import {
   claim,
   deliveredMessages,
-  idea,
+  claimIdeaOnce,
   toMessageRef,
   type Claims,
   type NoteOfKind,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { claimMissed } from '../../../core/steps/waits.ts';
+import { claimMessageIfLost } from '../../../core/steps/waits.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { claimErased } from '../../../core/steps/erasure-steps.ts';
@@ -42,15 +42,15 @@ export function explainOwnEntries(c: Context, appends: readonly Note<'append'>[]
     return [
       ...claims,
       claim(c, 'joint', { leader, old: entry.old ?? null, members: entry.members }),
-      ...idea(c, 'single-change', isDirect),
+      ...claimIdeaOnce(c, 'single-change', isDirect),
     ];
   }
   const checksLogs = !c.world.config.switches.includes('no-consistency-check');
   return [
     ...claims,
     ...(why === 'first'
-      ? idea(c, 'own-term', !c.world.config.switches.includes('commit-earlier-terms'))
-      : idea(c, 'log-matching', checksLogs)),
+      ? claimIdeaOnce(c, 'own-term', !c.world.config.switches.includes('commit-earlier-terms'))
+      : claimIdeaOnce(c, 'log-matching', checksLogs)),
   ];
 }
 
@@ -99,13 +99,13 @@ export function explainMismatch(c: Context, { prevIndex }: Note<'mismatch'>): Cl
   if (!memory.takeMilestone({ kind: 'mismatch', node: id, slot: prevIndex, entryTerm: term, term: node.term })) return [];
   memory.expect({ kind: 'repair', node: id, slot: prevIndex });
   const mismatch = claim(c, 'mismatch', { node: id, slot: prevIndex, term, messages: [toMessageRef(reply)] });
-  return [mismatch, ...reason, ...idea(c, 'no-gaps', node.leader !== 0 && !isTruncated)];
+  return [mismatch, ...reason, ...claimIdeaOnce(c, 'no-gaps', node.leader !== 0 && !isTruncated)];
 }
 
 function explainTruncated(c: Context, leader: NodeId): Claims {
   const node = c.record.actor;
   const last = c.memory.messages.findLast(({ flight: f }) => f.from === leader && f.to === node && f.message.type === 'InstallSnapshot');
-  const missed = claimMissed(c, last);
+  const missed = claimMessageIfLost(c, last);
   const reason = missed.length > 0 ? missed : claimErasedCheckpoint(c, node, c.world.node(node).node.log.last() + 1);
   return [claim(c, 'needs-checkpoint', { node, leader }), ...reason];
 }
@@ -131,7 +131,7 @@ function explainShortLog(c: Context): Claims | null {
   const last = copies.at(-1);
   const first = copies.find((m) => m.fate === 'lost');
   if (last?.flight.message.type !== 'AppendEntries' || last.fate === 'lost')
-    return [...claimMissed(c, first), ...(last?.lossReason === first?.lossReason ? [] : claimMissed(c, last))];
+    return [...claimMessageIfLost(c, first), ...(last?.lossReason === first?.lossReason ? [] : claimMessageIfLost(c, last))];
   const { term, prevIndex } = last.flight.message;
   if (term === node.term) return null;
   return last.fate === 'refused' && prevIndex === slot - 1
@@ -152,7 +152,9 @@ export function explainResends(c: Context, resends: readonly Note<'resend'>[]): 
   // A leader counts copies only for entries of its own term.
   const open = { node: id, ballot, slot: Math.max(node.commitIndex + 1, node.leadership?.first ?? 0) };
   if (isSent(open.slot) && resends.some(({ to }) => wasRequested(c, open, to))) return explainResend(c, ballot, sentFrom(open.slot));
-  const useful = resends.filter(({ to, from }) => reaches(c.world, id, to) && isSent(from) && c.world.node(to).node.log.last() < from);
+  const useful = resends.filter(
+    ({ to, from }) => canExchangeMessages(c.world, id, to) && isSent(from) && c.world.node(to).node.log.last() < from,
+  );
   const claims = useful.length === 0 ? [] : explainResend(c, ballot, sentFrom(useful[0]!.from));
   if (claims.length > 0) for (const { to, from } of useful) c.memory.expect({ kind: 'repair', node: to, slot: from });
   return claims;

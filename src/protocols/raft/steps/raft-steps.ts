@@ -14,8 +14,8 @@ import {
 } from '../../../core/steps/election-steps.ts';
 import {
   claim,
-  groupAtFirst,
-  idea,
+  listMatchingNotesIfFirst,
+  claimIdeaOnce,
   sentMessages,
   type Claims,
   type NoteOfKind,
@@ -60,12 +60,15 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
       const isComplete = !isUnsafeConfig(c.world.config) && c.world.node(node).node.leadership?.first !== 1;
       const losers = c.world.nodes.filter((n) => n.id !== node && n.node.term <= note.term);
       const unsent = losers.flatMap(({ id }) => claimUnsentElection(c, id)).slice(0, 1);
-      return [[...explainElected(c, ballot, note.quorum), ...unsent, ...idea(c, 'complete-log', isComplete)], explainTwoLeaders(c, ballot)];
+      return [
+        [...explainElected(c, ballot, note.quorum), ...unsent, ...claimIdeaOnce(c, 'complete-log', isComplete)],
+        explainTwoLeaders(c, ballot),
+      ];
     }
     case 'resign':
       return [explainResignation(c, note)];
     case 'append': {
-      const appends = groupAtFirst(notes, note, (n): n is Note<'append'> => n.kind === 'append' && n.why === note.why);
+      const appends = listMatchingNotesIfFirst(notes, note, (n): n is Note<'append'> => n.kind === 'append' && n.why === note.why);
       return appends.length === 0 ? [] : note.why === 'copied' ? explainCopiedEntries(c, appends) : [explainOwnEntries(c, appends)];
     }
     case 'commit':
@@ -73,7 +76,7 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
     case 'mismatch':
       return [explainMismatch(c, note)];
     case 'resend': {
-      const resends = groupAtFirst(notes, note, (n) => n.kind === 'resend');
+      const resends = listMatchingNotesIfFirst(notes, note, (n) => n.kind === 'resend');
       return resends.length === 0 ? [] : [explainResends(c, resends)];
     }
     case 'ignore':
@@ -132,7 +135,7 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
     if (m.type === 'AppendEntries' && m.entries.length > 0) return { node: from, ballot: raftTermToBallot(m.term), slot: m.prevIndex + 1 };
     return m.type === 'AppendReply' && m.match > 0 ? { node: to, ballot: raftTermToBallot(m.term), slot: m.match } : null;
   },
-  roleIn({ ballot: { round: term }, slot }, m) {
+  messageRoleIn({ ballot: { round: term }, slot }, m) {
     if (slot === null) {
       if (m.type === 'RequestVote') return !m.pre && m.term === term ? 'request' : null;
       return m.type === 'Vote' && m.granted && !m.pre && m.election === term ? 'reply' : null;
@@ -142,9 +145,9 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
     return (m.type === 'AppendReply' && m.match >= slot) || (m.type === 'Appended' && m.index >= slot) ? 'reply' : null;
   },
   isPreVoting: ({ candidacy }) => candidacy?.pre === true,
-  refuses: ({ term, votedFor }, { node, ballot, slot }) =>
+  wouldRefuse: ({ term, votedFor }, { node, ballot, slot }) =>
     term > ballot.round || (slot === null && term === ballot.round && votedFor !== 0 && votedFor !== node),
-  counted(world, { node: id, ballot, slot }) {
+  listCountedRepliers(world, { node: id, ballot, slot }) {
     const { status, node } = world.node(id);
     const { candidacy, leadership } = node;
     if (status === 'crashed' || status === 'damaged' || node.term !== ballot.round) return null;

@@ -20,7 +20,7 @@ import {
 import { formatEntry } from './phrases.ts';
 import { isCommittedInEveryRun } from './refute-runs.ts';
 
-/** Rules RC1 and RC2 in words. */
+/** Explains when a leader may commit an entry (rules RC1, RC2). */
 const COMMIT_RULE = 'A leader commits only entries of its own term by counting copies, and earlier entries are committed along with them.';
 
 /** An entry that a majority stored during the entry's own term. */

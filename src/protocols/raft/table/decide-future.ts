@@ -16,7 +16,7 @@ import {
 } from './table-logs.ts';
 import { formatEntry, formatLogEnd, VOTING_RULE_MESSAGE } from './phrases.ts';
 
-// Rule RE4.
+// A server can be elected only if its log is at least as up to date as those of a majority (rule RE4).
 export function decideElected(logs: readonly TermLog[], node: NodeId): TableDecision {
   const log = logs[node - 1]!;
   const voters = votersFor(logs, node);

@@ -1,7 +1,7 @@
 // Phrases that the solver's reasons share.
 import { lastTerm, type TermLog } from './table-logs.ts';
 
-/** Rule RE4 in words. */
+/** Explains why a server refuses its vote (rule RE4). */
 export const VOTING_RULE_MESSAGE =
   'A server refuses to vote for a candidate whose log is less up to date than its own: the later last term wins, and then the longer log.';
 

@@ -173,14 +173,14 @@ function OperationLanes({ window, span }: { readonly window: NonlinearizableWind
   return (
     <div className="window-lanes" role="img" aria-label={`Timeline of the operations on ${verbatim(window.key)}`}>
       {window.operations.map((o, i) => {
-        const { left, width, open } = bars[i]!;
+        const { left, width, isPending } = bars[i]!;
         const labelPosition = left > 50 ? { right: `${Math.max(0, 100 - left - width)}%` } : { left: `${left}%` };
         return (
           <div key={o.command} className="window-lane" data-wrong={o.wrong || undefined}>
             <span className="window-label mono" style={labelPosition}>
               {formatOperationLabel(o)}
             </span>
-            <i className="window-bar" data-open={open || undefined} style={{ left: `${left}%`, width: `${width}%` }} />
+            <i className="window-bar" data-open={isPending || undefined} style={{ left: `${left}%`, width: `${width}%` }} />
           </div>
         );
       })}

@@ -53,11 +53,11 @@ export function operationTimeRange({ operations }: Pick<NonlinearizableWindow, '
   return { from: Math.max(0, first - padding), until: last + padding };
 }
 
-/** Position of an operation's bar, in percent of the time range. `open` means that the operation has no response. */
+/** Position of an operation's bar, in percent of the time range. `isPending` means that the operation has no response. */
 interface OperationBar {
   readonly left: number;
   readonly width: number;
-  readonly open: boolean;
+  readonly isPending: boolean;
 }
 
 export function layoutOperationBars(
@@ -68,7 +68,7 @@ export function layoutOperationBars(
   return operations.map(({ invokedAt, answeredAt }) => {
     const left = Math.min(98, toPercent(invokedAt));
     const right = answeredAt === null ? 100 : toPercent(answeredAt);
-    return { left, width: Math.max(2, right - left), open: answeredAt === null };
+    return { left, width: Math.max(2, right - left), isPending: answeredAt === null };
   });
 }
 

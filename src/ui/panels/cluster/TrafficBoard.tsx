@@ -36,14 +36,21 @@ export function TrafficBoard(props: TrafficBoardProps) {
   const size = useBoardSize(ref);
   const showsCounts = explainMessageCounts(published, playing, speed) !== '';
   // Counts and cells that changed on every animation frame would be unreadable.
-  const { frame, t } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
+  const { frame, timeMicros } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
   const traffic = { showsCounts, pointedFlight, command, isMotionReduced: useReducedMotion() };
   const renderer = useBoardRenderer(view, { frame: published, traffic });
-  const scene = { frame, t, step: null, progress: 1, highlight, traffic, colors: CSS_THEME_COLORS };
+  const scene = { frame, timeMicros, step: null, progress: 1, highlight, traffic, colors: CSS_THEME_COLORS };
   const drawing = size && renderer.draw(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
   const sentences = useMemo(() => {
     if (playing) return null;
-    const still = { frame: published, t: published.at, step: null, progress: 1, traffic: { showsCounts: false }, colors: CSS_THEME_COLORS };
+    const still = {
+      frame: published,
+      timeMicros: published.at,
+      step: null,
+      progress: 1,
+      traffic: { showsCounts: false },
+      colors: CSS_THEME_COLORS,
+    };
     return renderer.describe(hidden === null ? still : withoutAnswers(still, hidden), view);
   }, [renderer, published, hidden, view, playing]);
   return (

@@ -80,7 +80,7 @@ function DeviceName({ device: { label, settings } }: { readonly device: DiskPres
 
 function PerNodeLatency({ config, nodes }: { readonly config: WorldConfig; readonly nodes: number }) {
   const syncs = nodeSyncLatencies(config, nodes);
-  const differs = syncs.some((s) => s.own);
+  const differs = syncs.some((s) => s.isOverride);
   const [expanded, setExpanded] = useState(false);
   const perNode = expanded || differs;
   return (
@@ -94,7 +94,7 @@ function PerNodeLatency({ config, nodes }: { readonly config: WorldConfig; reado
         onChange={(value) => {
           setExpanded(value === 'each');
           if (value === 'all')
-            void sendSimInputs(syncs.filter((s) => s.own).map(({ node }) => ({ kind: 'set-node-sync', node, micros: null })));
+            void sendSimInputs(syncs.filter((s) => s.isOverride).map(({ node }) => ({ kind: 'set-node-sync', node, micros: null })));
         }}
       />
       {perNode && (
@@ -109,7 +109,7 @@ function PerNodeLatency({ config, nodes }: { readonly config: WorldConfig; reado
 }
 
 /** Per-node latency slider. Setting it to the shared value removes the override. */
-function NodeSync({ node, micros, own, common }: NodeSyncLatency & { readonly common: number }) {
+function NodeSync({ node, micros, isOverride, common }: NodeSyncLatency & { readonly common: number }) {
   const [shown, send] = useOptimisticValue(micros);
   return (
     <Slider
@@ -117,7 +117,7 @@ function NodeSync({ node, micros, own, common }: NodeSyncLatency & { readonly co
       label={`n${node}`}
       node={node}
       value={shown}
-      note={own ? undefined : 'cluster default'}
+      note={isOverride ? undefined : 'cluster default'}
       defaultValue={common}
       needs="syncMicros"
       format={(v) => formatFieldNumber('syncMicros', v)}

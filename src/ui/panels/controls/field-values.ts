@@ -137,7 +137,7 @@ export interface NodeSyncLatency {
   readonly node: number;
   readonly micros: number;
   /** True if the node overrides the shared value. */
-  readonly own: boolean;
+  readonly isOverride: boolean;
 }
 
 export function nodeSyncLatencies(
@@ -146,7 +146,7 @@ export function nodeSyncLatencies(
 ): readonly NodeSyncLatency[] {
   return Array.from({ length: nodes }, (_, i) => {
     const own = config.nodeSyncMicros[i] ?? null;
-    return { node: i + 1, micros: own ?? config.syncMicros, own: own !== null };
+    return { node: i + 1, micros: own ?? config.syncMicros, isOverride: own !== null };
   });
 }
 

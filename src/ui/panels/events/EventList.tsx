@@ -33,7 +33,7 @@ import { makeThrottle } from '../../state/throttle.ts';
 import { engine } from '../../state/engine-client.ts';
 import { ANIMATION_CUTOFF_SPEED } from '../../state/frame-source.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
-import { supports } from '../../../core/sim/mode.ts';
+import { modeSupports } from '../../../core/sim/mode.ts';
 import { useMode, useTerms, currentTerms } from '../../state/run-mode.ts';
 import './events.css';
 
@@ -189,7 +189,7 @@ const EventFilterBar = memo(function EventFilterBar({ actors }: { readonly actor
   const filter = useUiState((c) => c.eventFilter);
   const [open, setOpen] = useState(false);
   const mode = useMode();
-  const labels = eventTopicLabels(useTerms()).filter(([topic]) => supports(mode, TOPIC_REQUIREMENTS[topic]));
+  const labels = eventTopicLabels(useTerms()).filter(([topic]) => modeSupports(mode, TOPIC_REQUIREMENTS[topic]));
   const shown = open ? labels : labels.filter(([t]) => filter.topics.includes(t));
   const toggle = (topic: (typeof labels)[number][0]): void =>
     setEventFilter({ topics: filter.topics.includes(topic) ? filter.topics.filter((t) => t !== topic) : [...filter.topics, topic] });

@@ -37,7 +37,7 @@ interface BoardProps {
   /** The view to draw, such as the cluster or the log. Defaults to the view of the current frame. */
   readonly view?: BoardView;
   /** Draws the plain state even if the frame is at a step. */
-  readonly plain?: boolean;
+  readonly ignoresStep?: boolean;
   /** Offers "Why?" on cells, nodes and clients. The explanation card must be shown too. */
   readonly canAsk?: boolean;
 }
@@ -75,20 +75,20 @@ interface BoardPictureProps extends BoardProps {
 }
 
 function BoardPicture(props: BoardPictureProps) {
-  const { frame: published, view, size, plain = false } = props;
+  const { frame: published, view, size, ignoresStep = false } = props;
   const hidden = useHiddenConclusions();
   // A frozen engine adds no board to its frames, and has no answers.
   const canAsk = props.canAsk === true && hidden === null && published.board !== undefined;
-  const asked = useWhyQuestion(({ open }) => (canAsk && open?.isAway === false ? open : null));
+  const asked = useWhyQuestion(({ open }) => (canAsk && open?.isVisitingCause === false ? open : null));
   const motion = useStepMotion((s) => (asked === null ? s.motion : null));
   const lessonHighlight = useUiState((c) => c.lessonHighlight);
   const selection = useUiState((c) => c.selection);
-  const logFirst = useUiState((c) => c.logFirst ?? undefined);
+  const firstLogSlot = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const isPlaying = useRunState((s) => s.playing);
   const renderer = useBoardRenderer(view, { frame: published });
   const isTooFast = useRunState((s) => s.playing && s.speed > 1);
-  const isStill = useReducedMotion() || isTooFast;
+  const showsRatesOnly = useReducedMotion() || isTooFast;
   // After a delivery by hand, the focus moves to the next waiting message, which must be there by then.
   const isHeld = useIsStarting(motion) && motion!.origin.flights.every(({ waits }) => waits === undefined);
   const hasPainted = useHasPainted();
@@ -96,14 +96,14 @@ function BoardPicture(props: BoardPictureProps) {
   const options = {
     progress: 1,
     hidesBallots,
-    isStill,
+    showsRatesOnly,
     canAsk,
-    logFirst,
+    firstLogSlot,
     highlight: highlightOf({ lessonHighlight, selection }),
     colors: CSS_THEME_COLORS,
   };
-  const sceneAt = ({ frame, t }: Playhead): BoardScene => {
-    const scene = { ...options, frame, t, step: plain ? null : (frame.board?.recentStep ?? null) };
+  const sceneAt = ({ frame, timeMicros }: Playhead): BoardScene => {
+    const scene = { ...options, frame, timeMicros, step: ignoresStep ? null : (frame.board?.recentStep ?? null) };
     return asked === null ? scene : withAnswer(scene, asked);
   };
   const draw = (shown: BoardScene): BoardDrawing =>
@@ -114,7 +114,7 @@ function BoardPicture(props: BoardPictureProps) {
       <KeepLast>
         {hasPainted && !isHeld && (
           <BoardDescription
-            sentences={isPlaying ? null : renderer.describe(conceal(sceneAt({ frame: published, t: published.at })), view)}
+            sentences={isPlaying ? null : renderer.describe(conceal(sceneAt({ frame: published, timeMicros: published.at })), view)}
           />
         )}
       </KeepLast>
@@ -147,8 +147,8 @@ function MovingPicture({ published, sceneAt, draw, motion, canAsk, isHeld }: Mov
   const isTooFast = useRunState((s) => s.playing && s.speed > 1);
   const isPlaying = useRunState((s) => s.playing);
   const atPlayhead = sceneAt(usePlayhead(published, isTooFast ? null : frameSource));
-  const { frame, isStill = false } = atPlayhead;
-  const scene = { ...atPlayhead, streamTime: useStreamTime(isPlaying && !isStill && frame.board?.load !== undefined) };
+  const { frame, showsRatesOnly = false } = atPlayhead;
+  const scene = { ...atPlayhead, streamTime: useStreamTime(isPlaying && !showsRatesOnly && frame.board?.load !== undefined) };
   const drawing = isHeld ? null : draw(scene);
   return (
     <>
@@ -202,7 +202,7 @@ function MotionShapes({ motion, destination, resting, draw }: MotionShapesProps)
     let request = requestAnimationFrame(function tick() {
       const now = performance.now();
       setTickAt(now);
-      const seconds = (now - motion.startedAt) / 1000;
+      const seconds = (now - motion.startedAtMs) / 1000;
       if (seconds < motion.seconds + ENTRY_SECONDS) request = requestAnimationFrame(tick);
       else if (useStepMotion.getState().motion === motion) finishMotion();
     });
@@ -211,21 +211,24 @@ function MotionShapes({ motion, destination, resting, draw }: MotionShapesProps)
   const scene =
     motion === null
       ? destination
-      : sceneDuringMotion(motion, motion.origin, destination, Math.max(FRAME_MS, tickAt - motion.startedAt) / 1000);
+      : sceneDuringMotion(motion, motion.origin, destination, Math.max(FRAME_MS, tickAt - motion.startedAtMs) / 1000);
   return <SvgShapes shapes={(scene === destination && resting !== null ? resting : draw(scene)).shapes} />;
 }
 
 interface Playhead {
   readonly frame: Frame;
-  readonly t: Micros;
+  readonly timeMicros: Micros;
 }
 
 /** Follows the source's playhead on every animation frame, so that messages and timers move smoothly. Without a source, stays at `published`. */
 export function usePlayhead(published: Frame, source: FrameSource | null): Playhead {
   const [painted, setPainted] = useState<Playhead | null>(null);
   useLayoutEffect(
-    () => source?.onPaint((frame, t) => setPainted((old) => (old?.frame === frame && old.t === t ? old : { frame, t }))),
+    () =>
+      source?.onPaint((frame, timeMicros) =>
+        setPainted((old) => (old?.frame === frame && old.timeMicros === timeMicros ? old : { frame, timeMicros })),
+      ),
     [source],
   );
-  return source !== null && painted !== null ? painted : { frame: published, t: published.at };
+  return source !== null && painted !== null ? painted : { frame: published, timeMicros: published.at };
 }

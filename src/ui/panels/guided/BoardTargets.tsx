@@ -209,15 +209,15 @@ function listCompanionItems(companions: readonly VisibleMessage[], frame: Frame 
   return [{ heading: 'Traveling with it' }, ...new Map(items.map((item) => [item.label, item])).values()];
 }
 
-function openItemMenu(from: HTMLElement, target: Item, canAsk: boolean, companions: readonly VisibleMessage[] = []): void {
+function openItemMenu(opener: HTMLElement, target: Item, canAsk: boolean, companions: readonly VisibleMessage[] = []): void {
   const { open, menu } = useMenu.getState();
-  if (open && menu?.from === from) return;
-  const { left, top, width, height } = from.getBoundingClientRect();
+  if (open && menu?.opener === opener) return;
+  const { left, top, width, height } = opener.getBoundingClientRect();
   const frame = latestSimFrame();
   const items = [...buildClusterContextMenu(target, frame), ...listCompanionItems(companions, frame)];
   const sentence = 'Explains its state, and what it is waiting for.';
   const why =
     canAsk && target.kind === 'node' ? [{ label: 'Why?', sentence, icon: CircleQuestionMark, run: () => void askWhy(target, null) }] : [];
   const side = target.kind === 'node' && !isPhoneLayout() && window.innerWidth > window.innerHeight ? 'right' : 'bottom';
-  openMenu({ items: items.toSpliced(-1, 0, ...why), align: 'start', side, from, at: { left, top, width, height } });
+  openMenu({ items: items.toSpliced(-1, 0, ...why), align: 'start', side, opener, anchorRect: { left, top, width, height } });
 }

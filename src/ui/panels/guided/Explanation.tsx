@@ -5,9 +5,9 @@ import { FittedText } from '../../kit/FittedText.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
-import { HIDDEN_EXPLANATION, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
+import { HIDDEN_EXPLANATION_MESSAGE, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
-import { isFreePlay, useSequenceGuide } from '../../state/sequence-guide.ts';
+import { isUnguided, useSequenceGuide } from '../../state/sequence-guide.ts';
 import { useIsCaptionDimmed } from '../../state/step-motion.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { returnToQuestion, useWhyQuestion } from '../../state/why-question.ts';
@@ -35,7 +35,7 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
   const why = useWhyQuestion((s) => s.open);
   const isEditing = useIsEditingCaption();
   const isFollowing = useIsFollowingSelection();
-  if (why?.isAway === false)
+  if (why?.isVisitingCause === false)
     return (
       <Suspense>
         <WhyCard answer={why.answer} />
@@ -84,12 +84,12 @@ function StepCaption() {
   const suggestsAutoSpeed = useFrozenEngine() === null && hasFixedSpeed;
   const caption = useSequenceGuide(({ guide }) => guide?.caption);
   const isDimmed = useIsCaptionDimmed(frame);
-  if (frame === null || isHidden) return <p className="explanation-text">{isHidden ? HIDDEN_EXPLANATION : ''}</p>;
+  if (frame === null || isHidden) return <p className="explanation-text">{isHidden ? HIDDEN_EXPLANATION_MESSAGE : ''}</p>;
   const { headline, sentences, colors, lastEvent } = explainFrame(frame, playing, {
     caption,
     hidesBallots,
     suggestsAutoSpeed,
-    suggestsExperiment: isFreePlay(),
+    suggestsExperiment: isUnguided(),
   });
   return (
     <FittedText className="explanation-text" isDimmed={isDimmed && headline !== ''}>

@@ -63,14 +63,14 @@ export function GlossaryText(props: {
 }
 
 function hideDefinition(): void {
-  if (useTooltipStore.getState().tip?.from.hasAttribute('data-term') === true) hideTooltip();
+  if (useTooltipStore.getState().tip?.anchor.hasAttribute('data-term') === true) hideTooltip();
 }
 
-async function showDefinition(from: HTMLElement, protocol: ProtocolName): Promise<void> {
+async function showDefinition(anchor: HTMLElement, protocol: ProtocolName): Promise<void> {
   const { glossaryOf } = await import('../../../protocols/glossary.ts');
-  const entry = glossaryOf(protocol).find(({ term }) => term === from.dataset['term']);
-  if (entry === undefined || !from.isConnected) return;
+  const entry = glossaryOf(protocol).find(({ term }) => term === anchor.dataset['term']);
+  if (entry === undefined || !anchor.isConnected) return;
   const text = `${capitalize(entry.term)}: ${entry.definition}`;
-  showTooltip({ text, keys: undefined, side: 'top', from });
+  showTooltip({ text, keys: undefined, side: 'top', anchor });
   queueAnnouncement('selection', text);
 }

@@ -35,7 +35,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const showsSuggestions = useShowsSuggestions();
   const isEditing = useIsEditingCaption();
   const isInLesson = useUiState((c) => c.lesson !== '' && !c.embed);
-  const isAsking = useWhyQuestion((s) => s.open?.isAway === false);
+  const isAsking = useWhyQuestion((s) => s.open?.isVisitingCause === false);
   const hasPlainBoard = useUiState((c) => c.hasPlainBoard);
   const isStepMissing = useRunState((s) => s.frame?.board?.step === null && findCurrentBookmark(s)?.step !== undefined);
   // The rules and the answers to "Why?" speak of ballots.
@@ -60,7 +60,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
       data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}
     >
       <section className="guided-board" aria-label={boardLabel} data-part="board">
-        <Board canAsk={!hidesBallots && !isReading} plain={hasPlainBoard || isStepMissing} {...(showsRule && { view: 'both' })} />
+        <Board canAsk={!hidesBallots && !isReading} ignoresStep={hasPlainBoard || isStepMissing} {...(showsRule && { view: 'both' })} />
         {showsRule && (
           <div className="guided-rule">
             <ToolButton icon={X} label="Close the rule" onClick={togglePseudocode} />

@@ -9,14 +9,14 @@ import { engine } from '../../state/engine-client.ts';
 import { startPlayback } from '../../state/playback.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { runScript } from '../../state/scripts.ts';
-import { isFreePlay } from '../../state/sequence-guide.ts';
+import { isUnguided } from '../../state/sequence-guide.ts';
 
 const zoom = (to: BoardZoom): Promise<unknown> => requestOrShowError('Could not change the view', () => engine.request('zoom', { to }));
 
 /** A write of the user's own has steps up to its reply. Where it would spoil a lesson or an assignment, the board only zooms in. */
 async function followOneWrite(): Promise<void> {
   const { run, locks, playing } = useRunState.getState();
-  if (!isFreePlay() || run?.readOnly !== false || locks?.commands !== undefined || assignedBookmark(run) !== undefined) {
+  if (!isUnguided() || run?.readOnly !== false || locks?.commands !== undefined || assignedBookmark(run) !== undefined) {
     await zoom('in');
     return;
   }
@@ -31,7 +31,7 @@ export function LoadControls({ board }: { readonly board: BoardFrame }) {
   );
   return (
     <>
-      {hasSmallWindow === true && isFreePlay() && <CommandButton command="enlargeWindow" icon={undefined} />}
+      {hasSmallWindow === true && isUnguided() && <CommandButton command="enlargeWindow" icon={undefined} />}
       {board.zoom !== undefined && (
         <Button onClick={() => void (isOut ? followOneWrite() : zoom('out'))}>{isOut ? 'Follow one write' : 'Zoom out'}</Button>
       )}

@@ -70,7 +70,7 @@ export function LogTargets({ layout, frame, canAsk }: LogTargetsProps) {
 
 function CellGrid({ layout, rows }: GridProps) {
   const t = useTerms();
-  const asked = useWhyQuestion(({ open }) => (open?.isAway === false ? open.question : null));
+  const asked = useWhyQuestion(({ open }) => (open?.isVisitingCause === false ? open.question : null));
   const ref = useRef<HTMLDivElement>(null);
   // The focus moves by columns, and a range of no-ops is one column.
   const firstColumn = layout.slots[0]!;

@@ -119,11 +119,11 @@ export function fitEpisodes(episodes: readonly Episode[], current: SequenceItem 
 class WidthBudget {
   /** The episodes that show their title. */
   readonly widths = new Map<Episode, number>();
-  private readonly room: number;
+  private readonly totalWidth: number;
   private readonly byPriority: readonly Episode[];
 
   constructor(room: number, byPriority: readonly Episode[]) {
-    this.room = room;
+    this.totalWidth = room;
     this.byPriority = byPriority;
   }
 
@@ -144,6 +144,6 @@ class WidthBudget {
 
   private roomFor(episode: Episode): number {
     const taken = [...this.widths].reduce((sum, [other, width]) => (other === episode ? sum : sum + width), 0);
-    return this.room - taken - this.listSlivers(episode).length * SLIVER_WIDTH;
+    return this.totalWidth - taken - this.listSlivers(episode).length * SLIVER_WIDTH;
   }
 }

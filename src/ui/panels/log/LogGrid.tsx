@@ -50,8 +50,8 @@ function useLogScene(): BoardScene | null {
   if (frame === null) return null;
   const highlight = highlightOf({ lessonHighlight, selection });
   const followsHighlight = highlight === lessonHighlight && (highlight?.slots.length ?? 0) > 0;
-  const logFirst = scrolledTo ?? (followsHighlight ? undefined : 'end');
-  return { frame, step: null, t: frame.at, progress: 1, highlight, logFirst, colors: CSS_THEME_COLORS };
+  const firstLogSlot = scrolledTo ?? (followsHighlight ? undefined : 'end');
+  return { frame, step: null, timeMicros: frame.at, progress: 1, highlight, firstLogSlot, colors: CSS_THEME_COLORS };
 }
 
 function FullLog({ heading }: { readonly heading: ReactNode }) {
@@ -59,7 +59,7 @@ function FullLog({ heading }: { readonly heading: ReactNode }) {
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
   // The element's font size is the smallest that the page allows, which is larger in presenter mode.
-  const area = size && { ...size, text: size.text * 1.25, minText: Math.max(size.text, size.minText ?? 0) };
+  const area = size && { ...size, fontSize: size.fontSize * 1.25, minFontSize: Math.max(size.fontSize, size.minFontSize ?? 0) };
   const layout = scene && area && drawBoardLog(scene, area).log;
   return (
     <Panel

@@ -15,7 +15,7 @@ const SpaceTime = lazyComponent(async () => (await import('../space-time/SpaceTi
 export function LogPanel() {
   const view = useUiState((c) => (c.lessonHighlight?.panel === 'log' ? 'log' : c.beside));
   const [chosen, setChosen] = useState(false);
-  const heading = <ViewSwitch value={view} chosen={chosen} onChosen={setChosen} />;
+  const heading = <ViewSwitch value={view} wasJustUsed={chosen} onChosen={setChosen} />;
   if (view === 'log') return <LogOrAcceptors heading={heading} />;
   return (
     <PanelBoundary loading={<div className="kit-panel" aria-hidden />} onClose={() => showLogOrSpaceTimeView('log')}>
@@ -31,19 +31,19 @@ export function LogOrAcceptors({ heading }: { readonly heading?: ReactNode }) {
 interface ViewSwitchProps {
   readonly value: UiState['beside'];
   /** Whether the user has just used this control to switch between the log and the space-time diagram. */
-  readonly chosen: boolean;
+  readonly wasJustUsed: boolean;
   readonly onChosen: (chosen: boolean) => void;
 }
 
 /** Switching views remounts this control along with the panel header, so it restores its own focus. */
-function ViewSwitch({ value, chosen, onChosen }: ViewSwitchProps) {
+function ViewSwitch({ value, wasJustUsed, onChosen }: ViewSwitchProps) {
   const { views } = useMode();
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!chosen) return;
+    if (!wasJustUsed) return;
     box.current?.querySelector<HTMLElement>('[data-state=checked]')?.focus();
     onChosen(false);
-  }, [chosen, onChosen]);
+  }, [wasJustUsed, onChosen]);
   return (
     <div ref={box} className="log-which">
       <Segmented

@@ -4,7 +4,7 @@ import { scaleLinear } from 'd3-scale';
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { errorMessageOf, formatAddress, formatDuration, formatTime } from '../../../base/index.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
-import { drawTimeChart, drawTimeTicks, findBurstCap, type TimeAxis } from '../../../core/view/drawing/time-chart.ts';
+import { drawTimeChart, drawTimeTicks, findOutlierCutoff, type TimeAxis } from '../../../core/view/drawing/time-chart.ts';
 import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
 import { TableHead } from '../../kit/Lists.tsx';
@@ -133,7 +133,7 @@ function ChartStack({ trend, leaderSpans, bin, onHoverBin }: ChartStackProps) {
   const left = LEFT * em;
   const end = Math.max(1, trend.bins.length * trend.binMicros);
   const x = scaleLinear([0, end], [left, Math.max(left + 1, width)]);
-  const axis = { from: 0, to: end, left, right: x(end), text: em, colors: CSS_THEME_COLORS };
+  const axis = { from: 0, to: end, left, right: x(end), fontSize: em, colors: CSS_THEME_COLORS };
   const playheadX = (t: number): string => `${Math.min(width, x(t))}px`;
   const timeAt = (offset: number): number => Math.max(0, Math.min(trend.at, x.invert(offset)));
   const hover = (offset: number | null): void =>
@@ -206,8 +206,8 @@ function Row({ row, trend, bin, axis, height }: RowProps) {
     values: metricValuesPerBin(trend, of),
     ...(i === 0 ? { color: ink, isFilled: true } : { color: ink3, isDashed: true }),
   }));
-  const cap = findBurstCap(trend.bins.map((_, i) => Math.max(...lines.map(({ values }) => values[i] ?? 0))));
-  const shapes = drawTimeChart({ binMicros: trend.binMicros, lines, format: row.format, cap }, axis, axis.text * 0.3, height - 1);
+  const cap = findOutlierCutoff(trend.bins.map((_, i) => Math.max(...lines.map(({ values }) => values[i] ?? 0))));
+  const shapes = drawTimeChart({ binMicros: trend.binMicros, lines, format: row.format, cap }, axis, axis.fontSize * 0.3, height - 1);
   return (
     <figure className="trend-row">
       <figcaption>

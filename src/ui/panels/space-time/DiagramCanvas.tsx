@@ -25,10 +25,10 @@ interface HoverState {
   readonly hit: DiagramHitTestResult;
   readonly x: number;
   readonly y: number;
-  /** The side of the pointer with more space for the tooltip. `room` is the width of that space in px. */
+  /** The side of the pointer with more space for the tooltip. `availableWidthPx` is the width of that space in px. */
   readonly side: 'left' | 'right';
-  readonly room: number;
-  readonly above: boolean;
+  readonly availableWidthPx: number;
+  readonly isAbove: boolean;
 }
 
 export function DiagramCanvas({ diagram, error }: DiagramCanvasProps) {
@@ -81,15 +81,15 @@ export function DiagramCanvas({ diagram, error }: DiagramCanvasProps) {
 }
 
 function HoverTooltip({ hover }: { readonly hover: HoverState }) {
-  const { hit, x, y, side, room, above } = hover;
+  const { hit, x, y, side, availableWidthPx, isAbove } = hover;
   const sentence = useEventDescription(diagramItemEventNumber(hit), '');
   if (hit.kind === 'node') return null;
   return (
     <div
       className="space-time-card"
-      style={{ left: x, top: y, '--room': `${room}px` }}
+      style={{ left: x, top: y, '--room': `${availableWidthPx}px` }}
       data-side={side}
-      data-above={above || undefined}
+      data-above={isAbove || undefined}
       aria-hidden
     >
       {describeDiagramItem(hit, sentence)}
@@ -118,7 +118,7 @@ function usePointer(
   const at = (e: { clientX: number; clientY: number }): { x: number; y: number; hit: DiagramHitTestResult | null } => {
     const rect = box.current!.getBoundingClientRect();
     const [x, y] = [e.clientX - rect.left, e.clientY - rect.top];
-    return { x, y, hit: diagram.scene === null ? null : hitTestDiagram(diagram.scene, x, y + diagram.scene.scrolled) };
+    return { x, y, hit: diagram.scene === null ? null : hitTestDiagram(diagram.scene, x, y + diagram.scene.scrollTopPx) };
   };
   const point = (hit: DiagramHitTestResult | null, x: number, y: number): void => {
     if (isSameDiagramItem(hit, last.current)) return;
@@ -126,7 +126,7 @@ function usePointer(
     setHoveredCommand(diagramItemCommandId(hit));
     const { width = 0, height = 0 } = box.current?.getBoundingClientRect() ?? {};
     const side = x > width / 2 ? 'left' : 'right';
-    setHover(hit === null ? null : { hit, x, y, side, room: side === 'left' ? x : width - x, above: y > height / 2 });
+    setHover(hit === null ? null : { hit, x, y, side, availableWidthPx: side === 'left' ? x : width - x, isAbove: y > height / 2 });
     requestRepaint();
   };
   return {

@@ -22,7 +22,7 @@ import {
 } from '../../../core/view/space-time/describe-diagram.ts';
 import { useDiagram, type UseDiagramResult } from './use-diagram.ts';
 import { TextList } from '../../kit/Lists.tsx';
-import { type Capability, supports } from '../../../core/sim/mode.ts';
+import { type Capability, modeSupports } from '../../../core/sim/mode.ts';
 import { useMode, useTerms, currentTerms } from '../../state/run-mode.ts';
 import type { Terms } from '../../../base/index.ts';
 import './space-time.css';
@@ -126,7 +126,7 @@ function Legend() {
   return (
     <ul className="space-time-legend" aria-label="Legend">
       {legendItems(t)
-        .filter(([sign]) => supports(mode, SIGN_REQUIREMENTS[sign]))
+        .filter(([sign]) => modeSupports(mode, SIGN_REQUIREMENTS[sign]))
         .map(([sign, means]) => (
           <li key={sign}>
             <span className="space-time-sign" data-sign={sign} aria-hidden />
@@ -162,7 +162,7 @@ function DiagramTextAlternative({ diagram, feed }: UseDiagramResult) {
     <div className="unseen" role="group" aria-label="Diagram description">
       <p>{description.summary}</p>
       <Sentences title="Nodes" of={description.nodes} />
-      <Sentences title="Events" of={description.happenings} />
+      <Sentences title="Events" of={description.events} />
       <Sentences title="Messages" of={description.messages} />
       <Sentences title="Disks" of={description.syncs} />
     </div>

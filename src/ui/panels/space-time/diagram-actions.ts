@@ -93,7 +93,7 @@ export function exportDiagram({ scene }: DiagramController): void {
 }
 
 const navigationStops = ({ scene }: DiagramController): readonly DiagramEvent[] =>
-  scene === null ? [] : navigableEvents(scene.data, scene.heartbeats);
+  scene === null ? [] : navigableEvents(scene.data, scene.showsHeartbeats);
 
 function stepInTime(diagram: DiagramController, by: 1 | -1): void {
   const { selection } = useUiState.getState();
@@ -144,7 +144,7 @@ export function usePanZoom(ref: RefObject<Target | null>, diagram: DiagramContro
   useEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;
-    const gutter = (): number => diagram.scene?.layout.gutter ?? 0;
+    const gutter = (): number => diagram.scene?.layout.gutterWidth ?? 0;
     const zoom = makeZoom<Target, unknown>()
       .scaleExtent([MIN_DIAGRAM_SCALE, MAX_DIAGRAM_SCALE])
       .clickDistance(CLICK_PX)

@@ -109,9 +109,9 @@ export class DiagramController {
   zoom(factor: number, now: Micros): void {
     const scene = this.#scene;
     if (scene === null || this.#view === null) return;
-    const { gutter, width } = scene.layout;
-    const head = gutter + this.#view.x + (now / 1000) * this.#view.scale;
-    this.#move(zoomViewport(scene.layout, this.#view, factor, head > gutter && head < width ? head : (gutter + width) / 2));
+    const { gutterWidth, width } = scene.layout;
+    const head = gutterWidth + this.#view.x + (now / 1000) * this.#view.scale;
+    this.#move(zoomViewport(scene.layout, this.#view, factor, head > gutterWidth && head < width ? head : (gutterWidth + width) / 2));
   }
 
   /** Pans by a fraction of the visible width. */
@@ -119,7 +119,7 @@ export class DiagramController {
     const scene = this.#scene;
     if (scene === null || this.#view === null) return;
     this.follow(false);
-    this.#move({ ...this.#view, x: this.#view.x - fraction * (scene.layout.width - scene.layout.gutter) });
+    this.#move({ ...this.#view, x: this.#view.x - fraction * (scene.layout.width - scene.layout.gutterWidth) });
   }
 
   /** Restores the default view, which spans a few round trips. */
@@ -153,11 +153,11 @@ export class DiagramController {
     const view = this.#view!;
     this.#need(layout, t, options, playback);
     const now = this.fast && loaded !== null ? Math.min(t, loaded.to) : t;
-    const { chosen: selection, heartbeats } = options;
+    const { chosen: selection, heartbeats: showsHeartbeats } = options;
     // Highlights and labels are expensive to compute, so they are memoized instead of recomputed on every animation frame.
     const highlight = this.#memo.highlight(loaded ?? data, selection);
     const labels = this.#memo.labels(loaded ?? data, layout, view.scale, highlight);
-    this.#scene = { data, layout, view, highlight, selection, labels, colors, now, scrolled: this.#scrolled, heartbeats };
+    this.#scene = { data, layout, view, highlight, selection, labels, colors, now, scrollTopPx: this.#scrolled, showsHeartbeats };
     return this.#scene;
   }
 

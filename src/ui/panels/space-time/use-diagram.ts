@@ -73,7 +73,7 @@ export function useDiagramPainter(
       const ratio = window.devicePixelRatio;
       context.setTransform(ratio, 0, 0, ratio, 0, 0);
       context.clearRect(0, 0, element.width, element.height);
-      context.translate(0, -scene.scrolled);
+      context.translate(0, -scene.scrollTopPx);
       paintShapes(context, drawSpaceTimeDiagram(scene));
     });
     const stopChoices = useUiState.subscribe((now, before) => {

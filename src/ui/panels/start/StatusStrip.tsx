@@ -10,7 +10,7 @@ import { Button, ToolButton } from '../../kit/Button.tsx';
 import { formatSimulationStatus, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
-import { HIDDEN_EXPLANATION, useIsHiddenByQuestion } from '../../state/open-question.ts';
+import { HIDDEN_EXPLANATION_MESSAGE, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { SuggestionsSlot, useShowsSuggestions } from './SuggestionsSlot.tsx';
 import './start.css';
 
@@ -29,7 +29,7 @@ export function StatusStrip() {
   const isHidden = useIsHiddenByQuestion('explanation');
   return (
     <div className="now" data-part="now" data-suggestions={showsSuggestions || undefined}>
-      <Sentence key={sentence} text={isHidden ? HIDDEN_EXPLANATION : sentence} />
+      <Sentence key={sentence} text={isHidden ? HIDDEN_EXPLANATION_MESSAGE : sentence} />
       {!isHidden && <SuggestionHint />}
       <SuggestionsSlot />
     </div>

@@ -252,8 +252,8 @@ function BranchBars({ boxes, readOnly }: { readonly boxes: readonly BranchBarLay
 }
 
 /** Describes where a branch forks and how many events it has. */
-const describeBranch = ({ branch, leaves }: BranchBarLayout): string =>
-  `“${branch.name}” forks at ${formatTime(leaves)} ms and ends after ${pluralize(branch.tipEvent, 'event')}.`;
+const describeBranch = ({ branch, divergesAtMicros }: BranchBarLayout): string =>
+  `“${branch.name}” forks at ${formatTime(divergesAtMicros)} ms and ends after ${pluralize(branch.tipEvent, 'event')}.`;
 
 function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly readOnly: boolean }) {
   const { branch, x, width, lane } = box;

@@ -20,7 +20,7 @@ export function timelineEndTime(tip: Micros): Micros {
 export interface LeaderSpanBox {
   readonly from: Micros;
   /** Whether the leadership is ongoing, and so extends to the end of the run. */
-  readonly open: boolean;
+  readonly isOngoing: boolean;
   readonly x: number;
   readonly width: number;
   readonly node: number;
@@ -49,7 +49,16 @@ export function layoutLeaderSpans(
     const room = right - left;
     const label = room >= LABEL_LONG_PX ? `n${node} leads ${ballot}` : room >= LABEL_SHORT_PX ? `n${node}` : '';
     const title = `n${node} leads ${t.ballotPreposition} ${t.nameBallot(ballot)}`;
-    boxes.push({ from, open: to === null, x: left, width: room, node, colorIndex: leadershipColorIndex({ node, ballot }), label, title });
+    boxes.push({
+      from,
+      isOngoing: to === null,
+      x: left,
+      width: room,
+      node,
+      colorIndex: leadershipColorIndex({ node, ballot }),
+      label,
+      title,
+    });
   }
   return boxes;
 }
@@ -134,7 +143,7 @@ export function describeTimelineMarkers(group: TimelineMarkerGroup): readonly st
 
 export interface BranchBarLayout {
   readonly branch: BranchViewModel;
-  readonly leaves: Micros;
+  readonly divergesAtMicros: Micros;
   readonly x: number;
   readonly width: number;
   readonly lane: number;
@@ -178,16 +187,16 @@ export function layoutBranches(
   const laneEnds: number[] = [];
   const boxes: BranchBarLayout[] = [];
   const room = BRANCH_LABEL_PX * scale;
-  const others = branches.filter((b) => !b.current).map((branch) => ({ branch, leaves: findDivergenceTime(branches, branch) }));
-  for (const { branch, leaves } of others.sort((a, b) => a.leaves - b.leaves || a.branch.id - b.branch.id)) {
-    const left = Math.min(Math.max(0, x(leaves)), Math.max(0, width - room));
+  const others = branches.filter((b) => !b.current).map((branch) => ({ branch, divergesAtMicros: findDivergenceTime(branches, branch) }));
+  for (const { branch, divergesAtMicros } of others.sort((a, b) => a.divergesAtMicros - b.divergesAtMicros || a.branch.id - b.branch.id)) {
+    const left = Math.min(Math.max(0, x(divergesAtMicros)), Math.max(0, width - room));
     const minimum = left + BRANCH_MIN_PX * scale;
     // The branch name is drawn after its bar, so shorten a long bar to leave room for the name.
     const right = Math.max(minimum, Math.min(Math.max(minimum, width - room), x(branch.tipAt)));
     const free = laneEnds.findIndex((end) => end <= left);
     const lane = free === -1 ? laneEnds.length : free;
     laneEnds[lane] = right + room + BRANCH_GAP_PX;
-    boxes.push({ branch, leaves, x: left, width: right - left, lane });
+    boxes.push({ branch, divergesAtMicros, x: left, width: right - left, lane });
   }
   return boxes;
 }

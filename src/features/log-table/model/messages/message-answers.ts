@@ -92,7 +92,7 @@ class MessageSolver {
     return no(`n${node} ${cause}.`, [node]);
   }
 
-  // Rule A1.
+  // A promise must report the acceptor's last vote (rule A1).
   private checkReportedVotes(): TableDecision | null {
     for (const { node, rank, voted, reportedVote } of this.deliveries) {
       if (reportedVote === undefined) continue;
@@ -110,7 +110,7 @@ class MessageSolver {
     return null;
   }
 
-  // Rules L5 and L1.
+  // A ballot proposes only one value (rule L5), and only after a quorum has promised it (rule L1).
   private checkBallots(): TableDecision | null {
     for (const [rank, [value]] of this.candidates.entries()) {
       const accepts = this.deliveries.filter((d) => d.kind === 'accept' && d.rank === rank);

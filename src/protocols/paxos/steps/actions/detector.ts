@@ -21,7 +21,7 @@ import type { Draft } from './draft.ts';
 import type { EventContext } from './event-context.ts';
 import { draftEvent, draftHarm } from './event-drafts.ts';
 import { addRemarks, type ExplainedSyncs } from './remarks.ts';
-import { claimDecisions, claimFinalOutcome, claimHeldMessages, claimNow, type RunState } from './state-claims.ts';
+import { claimDecisions, claimFinalOutcome, claimHeldMessages, claimAtLatestEvent, type RunState } from './state-claims.ts';
 import { StepList, type Position } from './step-list.ts';
 
 /** A run with rule code that has not ended has a step in each stretch of twice this many events. */
@@ -46,7 +46,7 @@ export class ActionDetector implements Detector {
   readonly vocabulary: Vocabulary;
   private readonly moment: Moment;
   private readonly code: CodeExplainer | null;
-  private readonly base: Omit<EventContext, 'record' | 'violation' | 'delivery'>;
+  private readonly baseContext: Omit<EventContext, 'record' | 'violation' | 'delivery'>;
   private readonly list: StepList;
   private readonly candidacies = new Map<NodeId, Candidacy | null>();
   /** By message ID. */
@@ -63,7 +63,7 @@ export class ActionDetector implements Detector {
     const { checks, event, at } = moment;
     this.moment = moment;
     this.code = code;
-    this.base = {
+    this.baseContext = {
       world,
       checks,
       journal,
@@ -75,17 +75,17 @@ export class ActionDetector implements Detector {
       openRounds: new Map(),
     };
     this.start = this.lastActivity = { event, at };
-    this.list = new StepList(this.base, this.start);
+    this.list = new StepList(this.baseContext, this.start);
     this.steps = this.list.steps;
     this.vocabulary = this.list.vocabulary;
     this.recordCandidacies();
     if (event > 0) return;
-    const setup = [...(code === null ? [] : [code.claimCode()]), ...claimRoles(this.base)];
+    const setup = [...(code === null ? [] : [code.claimCode()]), ...claimRoles(this.baseContext)];
     this.list.add({ claims: explainStart(world, protocolStepsOf(world.config)).toSpliced(1, 0, ...setup) }, false);
   }
 
   observe(anyRecord: AnyEventRecord): void {
-    const { world, memory, history } = this.base;
+    const { world, memory, history } = this.baseContext;
     const { violation, event, at } = this.moment;
     const record = anyRecord as EventContext['record'];
     const { happening } = record;
@@ -94,7 +94,7 @@ export class ActionDetector implements Detector {
     history.observe(record, events);
     memory.isPastViolation = violation !== null;
     const delivery = 'flight' in happening ? this.deliveries.get(happening.flight.id) : undefined;
-    const c: EventContext = { ...this.base, record, violation, delivery };
+    const c: EventContext = { ...this.baseContext, record, violation, delivery };
     this.context = c;
     this.list.position = { event, at };
     if (this.code?.trackProgress(c) === true) this.noteActivity();
@@ -153,7 +153,7 @@ export class ActionDetector implements Detector {
   }
 
   private recordCandidacies(): void {
-    for (const { id, node } of this.base.world.nodes) this.candidacies.set(id, node.candidacy);
+    for (const { id, node } of this.baseContext.world.nodes) this.candidacies.set(id, node.candidacy);
   }
 
   private recordDelivery({ record: { happening, sent } }: EventContext): void {
@@ -166,7 +166,7 @@ export class ActionDetector implements Detector {
 function claimRoles(run: RunState): Claims {
   const { config } = run.world;
   if (!config.oneValue) return [];
-  const roles = claimNow(run, 'roles', {
+  const roles = claimAtLatestEvent(run, 'roles', {
     acceptors: nodesWithRole(config, 'acceptor'),
     proposers: nodesWithRole(config, 'proposer'),
     learners: nodesWithRole(config, 'learner'),

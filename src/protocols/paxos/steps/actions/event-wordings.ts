@@ -22,7 +22,7 @@ import {
 import type { OneValueEventClaims, VoteReport } from '../../../../core/claims/one-value-claims.ts';
 import {
   agree,
-  captionAll,
+  captionEachNode,
   draw,
   inBallot,
   joinClauses,
@@ -167,7 +167,7 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     label: sameEntry(claim.entry, claim.wanted) ? 'Own value' : 'Adopt',
     text: describeSelection(claim, t),
     nodes: [claim.node],
-    captions: captionAll(nodesOf(claim.reports), 'promise counted'),
+    captions: captionEachNode(nodesOf(claim.reports), 'promise counted'),
   }),
   'votes-cast': ({ nodes, messages, ...vote }, t) => ({
     label: byVocabulary('Vote', 'Accepted'),

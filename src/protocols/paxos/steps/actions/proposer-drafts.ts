@@ -3,7 +3,14 @@ import { groupBy } from '../../../../base/index.ts';
 import { compareBallots, ONE_VALUE_SLOT, sameBallot, sameEntry } from '../../../../consensus/index.ts';
 import type { Claim } from '../../../../core/claims/claim.ts';
 import type { VoteReport } from '../../../../core/claims/one-value-claims.ts';
-import { claim, deliveredMessages, onePerLink, sentMessages, toMessageRef, type Claims } from '../../../../core/steps/step-context.ts';
+import {
+  claim,
+  deliveredMessages,
+  oneFlightPerLink,
+  sentMessages,
+  toMessageRef,
+  type Claims,
+} from '../../../../core/steps/step-context.ts';
 import type { PaxosDecisionOfKind } from '../../algorithm/effects.ts';
 import { claimVote } from './acceptor-drafts.ts';
 import { groupOfMessage, groupOfVote, type Draft } from './draft.ts';
@@ -15,7 +22,7 @@ export function claimBroadcasts(c: EventContext, type: 'Prepare' | 'Accept' | 'D
   const flights = c.record.sent.filter(({ message, sentBy }) => message.type === type && sentBy === c.record.number);
   return [...groupBy(flights, groupOfMessage).values()].map((group) => {
     const { message } = group[0]!;
-    const messages = onePerLink(group).map(toMessageRef);
+    const messages = oneFlightPerLink(group).map(toMessageRef);
     const entry = message.type === 'Accept' || message.type === 'Decided' ? message.entry : null;
     return claim(c, 'broadcast', { ballot: messages[0]!.ballot!, entry, messages });
   });

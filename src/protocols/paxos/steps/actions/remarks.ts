@@ -4,7 +4,7 @@ import type { Claim } from '../../../../core/claims/claim.ts';
 import { isUnsafeConfig, repliesBeforeSync } from '../../../../core/sim/index.ts';
 import type { SimulationInput } from '../../../../core/sim/types.ts';
 import { runningLeaders } from '../../../../core/steps/connectivity.ts';
-import { claim, deliveredMessages, idea, type Claims } from '../../../../core/steps/step-context.ts';
+import { claim, deliveredMessages, claimIdeaOnce, type Claims } from '../../../../core/steps/step-context.ts';
 import { actionsOf, type Action } from './action.ts';
 import type { Draft } from './draft.ts';
 import { actorOf, type EventContext } from './event-context.ts';
@@ -37,7 +37,7 @@ function explainTimeout(c: EventContext): Claims {
   const { world, record, memory, protocol } = c;
   const isTimeout =
     record.happening.kind === 'timer' && record.happening.timer === 'election' && memory.roleBefore(record.actor) === undefined;
-  return idea(
+  return claimIdeaOnce(
     c,
     'timeout',
     isTimeout && !world.config.oneValue && !protocol.modes(world.config).isBasic && runningLeaders(world).length === 0,
@@ -62,7 +62,7 @@ function explainSync(c: EventContext, reply: 'Promise' | 'Accepted', group: Draf
   const reason = !waits ? 'no-fsync' : keepsRules(c) ? 'fsync' : 'unsynced';
   return [
     claim(c, 'reply-sync', { reply, waits, writers: [{ node, micros }] }),
-    ...idea(c, reason, !config.battery && (waits || reply === 'Accepted')),
+    ...claimIdeaOnce(c, reason, !config.battery && (waits || reply === 'Accepted')),
   ];
 }
 
@@ -73,9 +73,9 @@ function explainAction(c: EventContext, { type }: Action, { group }: Draft, sync
     case 'promise':
       return explainSync(c, 'Promise', group, syncs);
     case 'vote':
-      return [...explainSync(c, 'Accepted', group, syncs), ...idea(c, 'phase-2', keepsRules(c))];
+      return [...explainSync(c, 'Accepted', group, syncs), ...claimIdeaOnce(c, 'phase-2', keepsRules(c))];
     case 'choose':
-      return idea(c, 'overlap', c.world.config.nodes > 1 && keepsRules(c));
+      return claimIdeaOnce(c, 'overlap', c.world.config.nodes > 1 && keepsRules(c));
     default:
       return [];
   }
@@ -86,24 +86,24 @@ function explainClaim(c: EventContext, stated: Claim): Claims {
   const { world } = c;
   switch (stated.kind) {
     case 'broadcast':
-      return idea(c, 'prepare', stated.entry === null && keepsRules(c));
+      return claimIdeaOnce(c, 'prepare', stated.entry === null && keepsRules(c));
     case 'value-selected': {
       const hasOtherValue = stated.reports.some(({ vote }) => vote !== null && !sameEntry(vote.entry, stated.entry));
-      return idea(c, 'highest-ballot', hasOtherValue && keepsRules(c));
+      return claimIdeaOnce(c, 'highest-ballot', hasOtherValue && keepsRules(c));
     }
     case 'attempt-ended': {
       const rival = world.nodes.find(({ id }) => id === stated.preemption?.seen.node);
-      return idea(c, 'rivals', rival?.status === 'up' && rival.node.role !== 'follower' && keepsRules(c));
+      return claimIdeaOnce(c, 'rivals', rival?.status === 'up' && rival.node.role !== 'follower' && keepsRules(c));
     }
     case 'entries-applied': {
       const { role, appliedIndex } = actorOf(c);
       const isAhead = world.nodes.some(({ status, node }) => status === 'up' && node.appliedIndex < appliedIndex);
-      return idea(c, 'commit-index', role === 'leader' && c.memory.roleBefore(stated.node)?.role === 'leader' && isAhead);
+      return claimIdeaOnce(c, 'commit-index', role === 'leader' && c.memory.roleBefore(stated.node)?.role === 'leader' && isAhead);
     }
     case 'dropped':
     case 'message-lost':
     case 'messages-lost':
-      return idea(c, 'lost-message');
+      return claimIdeaOnce(c, 'lost-message');
     default:
       return [];
   }

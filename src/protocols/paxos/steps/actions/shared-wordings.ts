@@ -1,9 +1,9 @@
 // Rewords the claims that Paxos for one value shares with Multi-Paxos, whose sentences mention a leader or a log.
 import { formatWordList, phrase, pluralize } from '../../../../base/index.ts';
-import type { ModeWordings } from '../../../../core/claims/claim.ts';
+import type { ClaimWordingOverrides } from '../../../../core/claims/claim.ts';
 import {
   DISK_WORDINGS,
-  describeKept,
+  describeKeptRecords,
   listMissingEntries,
   type LostRecords,
   type RecordSummary,
@@ -30,11 +30,11 @@ function describeLoss(subject: string, lost: LostRecords, t: Vocabulary): string
   return records === ''
     ? []
     : [
-        `${subject} loses ${records}, ${lost.includesSynced ? SYNCED_LOSS_CLAUSE : 'which it had not synced'}${describeKept(lost, 'keeps', t)}.`,
+        `${subject} loses ${records}, ${lost.includesSynced ? SYNCED_LOSS_CLAUSE : 'which it had not synced'}${describeKeptRecords(lost, 'keeps', t)}.`,
       ];
 }
 
-export const SHARED_CLAIM_WORDINGS: ModeWordings = {
+export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
   start: ({ nodes, members, election, write }) => ({
     label: 'Start',
     text: [

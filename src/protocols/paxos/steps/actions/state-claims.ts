@@ -30,7 +30,7 @@ export interface RunState {
 }
 
 /** Makes a claim that the latest event supports. */
-export const claimNow = <K extends ClaimKind>({ world }: RunState, kind: K, fields: ClaimFields[K]): Claim =>
+export const claimAtLatestEvent = <K extends ClaimKind>({ world }: RunState, kind: K, fields: ClaimFields[K]): Claim =>
   ({ kind, ...fields, events: world.events === 0 ? [] : [world.events - 1] }) as unknown as Claim;
 
 /** Copies the vote out of a record or message that has further fields. */
@@ -38,7 +38,7 @@ export const toVote = ({ ballot, entry }: Vote): Vote => ({ ballot, entry });
 
 export const toOptionalVote = (vote: Vote | undefined): Vote | null => (vote === undefined ? null : toVote(vote));
 
-export const hasMemory = ({ status }: SimNode<MultiPaxos>): boolean => status === 'up' || status === 'paused';
+export const hasVolatileState = ({ status }: SimNode<MultiPaxos>): boolean => status === 'up' || status === 'paused';
 
 export const acceptorsOf = ({ world }: RunState): readonly SimNode<MultiPaxos>[] => world.nodes.slice(0, world.config.nodes);
 
@@ -55,7 +55,7 @@ export function isChosenValue(run: RunState, entry: Entry): boolean {
 export const countedVotersOf = ({ settings, oneValue }: PaxosNode, ballot: Ballot): NodeId[] =>
   settings.members.filter((id) => ((oneValue!.votesSeen.get(formatBallot(ballot)) ?? 0) & nodeBit(id)) !== 0);
 
-export const claimOutcome = (run: RunState): Claim => claimNow(run, 'value-outcome', { chosen: chosenVoteOf(run) });
+export const claimOutcome = (run: RunState): Claim => claimAtLatestEvent(run, 'value-outcome', { chosen: chosenVoteOf(run) });
 
 /** Finds the values other than the first chosen one for which a quorum of disks has synced votes in one ballot. */
 export function findConflictingChoices(run: RunState): ClaimFields['conflicting-choice'][] {
@@ -74,7 +74,7 @@ export function findConflictingChoices(run: RunState): ClaimFields['conflicting-
 /** Like `claimOutcome`, but reads the whole disks, to report a second chosen value. */
 export function claimFinalOutcome(run: RunState): Claim {
   const [conflict] = findConflictingChoices(run);
-  return conflict === undefined ? claimOutcome(run) : claimNow(run, 'conflicting-choice', conflict);
+  return conflict === undefined ? claimOutcome(run) : claimAtLatestEvent(run, 'conflicting-choice', conflict);
 }
 
 function hasWrittenVote({ disk, node }: SimNode<MultiPaxos>, { ballot, entry }: Vote): boolean {
@@ -96,14 +96,14 @@ export function claimProgress(run: RunState, vote: Vote): Claim {
   const mayLackVotes = journal.some(({ event, input }) => event < world.events && ERASING_INPUTS.includes(input.kind));
   if (chosenVoteOf(run) !== null || mayLackVotes) return claimOutcome(run);
   const nodes = acceptorsOf(run).flatMap((n) => (hasWrittenVote(n, vote) ? n.id : []));
-  return claimNow(run, 'vote-count', { ...toVote(vote), nodes, needed: configuredQuorumSize(world.config, 'phase2') });
+  return claimAtLatestEvent(run, 'vote-count', { ...toVote(vote), nodes, needed: configuredQuorumSize(world.config, 'phase2') });
 }
 
 export const claimProgressOf = (run: RunState, message: Message): Claims =>
   message.type === 'Accept' ? [claimProgress(run, message)] : [];
 
 export function listDecisions(run: RunState): ClaimFields['decisions-known']['decisions'] {
-  const known = run.world.nodes.filter(hasMemory).flatMap(({ id, node }) => {
+  const known = run.world.nodes.filter(hasVolatileState).flatMap(({ id, node }) => {
     const { decision } = node.oneValue!;
     return decision === null ? [] : { id, entry: decision.entry };
   });
@@ -116,12 +116,12 @@ export function listDecisions(run: RunState): ClaimFields['decisions-known']['de
 /** Says who knows the decision, unless there is nothing to know. */
 export function claimDecisions(run: RunState): Claims {
   const decisions = listDecisions(run);
-  return decisions.length === 0 && chosenVoteOf(run) === null ? [] : [claimNow(run, 'decisions-known', { decisions })];
+  return decisions.length === 0 && chosenVoteOf(run) === null ? [] : [claimAtLatestEvent(run, 'decisions-known', { decisions })];
 }
 
 export function claimHeldMessages(run: RunState): Claims {
   const count = run.world.agenda.held().length;
-  return count === 0 ? [] : [claimNow(run, 'messages-held', { count })];
+  return count === 0 ? [] : [claimAtLatestEvent(run, 'messages-held', { count })];
 }
 
 export function findAvailableAcceptors(run: RunState, node: NodeId | null): ClaimFields['acceptors-available'] {
@@ -137,12 +137,12 @@ export function findAvailableAcceptors(run: RunState, node: NodeId | null): Clai
 /** Says so if the node cannot reach a quorum. */
 export function claimUnreachableQuorum(run: RunState, node: NodeId): Claims {
   const available = findAvailableAcceptors(run, node);
-  return available.nodes.length < available.needed ? [claimNow(run, 'acceptors-available', available)] : [];
+  return available.nodes.length < available.needed ? [claimAtLatestEvent(run, 'acceptors-available', available)] : [];
 }
 
 export function readAcceptor(acceptor: SimNode<MultiPaxos>): ClaimFields['acceptor-state'] {
   const { id, node, disk } = acceptor;
-  const isFromDisk = !hasMemory(acceptor);
+  const isFromDisk = !hasVolatileState(acceptor);
   const records = isFromDisk ? [...intactRecords(disk)].filter((record) => record.type === 'promise' || record.type === 'vote') : [];
   const ballots = isFromDisk ? records.map(({ ballot }) => ballot) : [node.promised];
   const promised = ballots.sort(compareBallots).at(-1) ?? NO_BALLOT;
@@ -160,5 +160,5 @@ export function claimProposerState(run: RunState, node: PaxosNode): Claims {
     nodes: candidacy === null ? countedVotersOf(node, ballot) : [...candidacy.promises.keys()],
     needed: requiredVotes(node, node.settings, candidacy === null ? 'phase2' : 'phase1'),
   };
-  return [claimNow(run, 'proposer-state', { node: node.id, wanted, attempt: node.role === 'follower' ? null : attempt })];
+  return [claimAtLatestEvent(run, 'proposer-state', { node: node.id, wanted, attempt: node.role === 'follower' ? null : attempt })];
 }

@@ -52,7 +52,7 @@ export class StepList {
     // A directive such as `drop all` is several inputs at one instant, which need only one caption. With rule code, each has a step that a
     // stored lecture can name.
     const isSameAction = isManual && !this.run.hasCode && lastMain.step.event === position.event - 1 && lastMain.step.at === position.at;
-    this.cover(isSameAction ? { ...lastMain, isManual: false } : lastMain);
+    this.supersede(isSameAction ? { ...lastMain, isManual: false } : lastMain);
     this.push(mergeDrafts(lastMain.draft, next, isManual), isManual);
   }
 
@@ -67,7 +67,7 @@ export class StepList {
     const earlier = this.beforePrepare.get(ballot.node) ?? [];
     const attempt = earlier.at(-1)?.draft.claims[0];
     if (attempt?.kind !== 'attempt' || !sameBallot(attempt.ballot, ballot)) return this.push({ claims, remarks, isDetail: true }, true);
-    for (const added of earlier) this.cover(added);
+    for (const added of earlier) this.supersede(added);
     const drafts = [...earlier.map(({ draft }) => draft), { claims, remarks }];
     this.push({ claims: drafts.flatMap((draft) => draft.claims), remarks: drafts.flatMap((draft) => draft.remarks ?? []) }, false);
     this.beforePrepare.delete(ballot.node);
@@ -122,7 +122,7 @@ export class StepList {
   }
 
   /** Removes or folds a step whose claims the current event's step repeats. Every event with steps keeps one at index 0. */
-  private cover({ step, isManual }: AddedStep): void {
+  private supersede({ step, isManual }: AddedStep): void {
     const i = this.steps.lastIndexOf(step);
     if ((isManual && step.event < this.position.event) || this.steps[i + 1]?.event === step.event) this.fold(step);
     else this.steps.splice(i, 1);

@@ -24,12 +24,12 @@ import {
   claimDecisions,
   claimFinalOutcome,
   claimHeldMessages,
-  claimNow,
+  claimAtLatestEvent,
   claimOutcome,
   claimProgress,
   claimProposerState,
   claimUnreachableQuorum,
-  hasMemory,
+  hasVolatileState,
   isChosenValue,
   readAcceptor,
   type RunState,
@@ -88,18 +88,18 @@ export function explainNode(inquiry: Inquiry, id: NodeId): Findings {
   const simNode = run.world.node(id);
   const { node, status } = simNode;
   const role = oneValueRoleOf(run.world.config, id);
-  const claims = [claimNow(run, 'node-status', { node: id, role, status })];
+  const claims = [claimAtLatestEvent(run, 'node-status', { node: id, role, status })];
   const filters: ClaimFilter[] = [];
   if (role === 'acceptor') {
     const acceptor = readAcceptor(simNode);
-    claims.push(claimNow(run, 'acceptor-state', acceptor));
+    claims.push(claimAtLatestEvent(run, 'acceptor-state', acceptor));
     filters.push(...acceptorHistoryOf(acceptor));
   }
-  if (hasMemory(simNode)) {
+  if (hasVolatileState(simNode)) {
     const { wanted, decision } = node.oneValue!;
     const entry = decision?.entry ?? null;
     claims.push(...claimProposerState(run, node));
-    claims.push(claimNow(run, 'node-decision', { node: id, entry, isChosen: entry !== null && isChosenValue(run, entry) }));
+    claims.push(claimAtLatestEvent(run, 'node-decision', { node: id, entry, isChosen: entry !== null && isChosenValue(run, entry) }));
     if (decision !== null) filters.push(withAction('learn', (a) => a.node === id));
     if (wanted !== null)
       for (const type of ['start', 'propose', 'abandon'] as const) filters.push(withAction(type, (a) => sameBallot(a.ballot, node.ballot)));
@@ -117,7 +117,10 @@ export function explainValue(inquiry: Inquiry, id: NodeId | null): Findings {
   if (oneValueRoleOf(run.world.config, id) !== 'acceptor') return explainNode(inquiry, id);
   const acceptor = readAcceptor(run.world.node(id));
   return {
-    claims: [claimNow(run, 'acceptor-state', acceptor), acceptor.vote === null ? claimOutcome(run) : claimProgress(run, acceptor.vote)],
+    claims: [
+      claimAtLatestEvent(run, 'acceptor-state', acceptor),
+      acceptor.vote === null ? claimOutcome(run) : claimProgress(run, acceptor.vote),
+    ],
     causes: [...findCauses(inquiry, acceptorHistoryOf(acceptor)), findNodeStopCause(inquiry, id)],
   };
 }

@@ -1,7 +1,7 @@
 // The sentences of a run with rule code.
 import { formatEventNumber, formatWordList, groupBy, phrase, pluralize, verbatim, type NodeId } from '../../../../base/index.ts';
 import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
-import type { ModeWordings } from '../../../../core/claims/claim.ts';
+import type { ClaimWordingOverrides } from '../../../../core/claims/claim.ts';
 import { nameCommand } from '../../../../core/claims/client-claims.ts';
 import { DISK_WORDINGS } from '../../../../core/claims/disk-claims.ts';
 import {
@@ -205,7 +205,7 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
 };
 
 /** Also rewords the shared claims whose usual sentences state a built-in rule. */
-export const RULE_CODE_WORDINGS: ModeWordings = {
+export const RULE_CODE_WORDINGS: ClaimWordingOverrides = {
   ...OWN_WORDINGS,
   broadcast: EVENT_WORDINGS.broadcast,
   'reply-sync': wordReplySync,

@@ -8,7 +8,7 @@ import type { ClassifiedStatement } from './classify.ts';
 import type { Lifeline } from './diagram.ts';
 import { isGroup, shortNameOf } from './lifeline-names.ts';
 import type { ReadingLog } from './reading-log.ts';
-import { assignRoles, hasLeaderLabel, seriesOf, serverNameOf } from './roles.ts';
+import { assignRoles, hasLeaderLabel, nameSeriesPrefixOf, serverNameOf } from './roles.ts';
 
 export interface ActorList {
   readonly actors: readonly Actor[];
@@ -92,9 +92,9 @@ export function listActors(
 /** The acceptor “L as Leader S1” is called S1 beside S2 and S3. */
 function nameAmong(lifeline: Lifeline, acceptors: readonly Lifeline[]): string {
   const name = serverNameOf(lifeline);
-  const series = seriesOf(name);
-  const fitsOthers = series !== null && acceptors.some((other) => other !== lifeline && seriesOf(other.id) === series);
-  return fitsOthers && acceptors.includes(lifeline) && seriesOf(lifeline.id) !== series ? name : shortNameOf(lifeline);
+  const series = nameSeriesPrefixOf(name);
+  const fitsOthers = series !== null && acceptors.some((other) => other !== lifeline && nameSeriesPrefixOf(other.id) === series);
+  return fitsOthers && acceptors.includes(lifeline) && nameSeriesPrefixOf(lifeline.id) !== series ? name : shortNameOf(lifeline);
 }
 
 /** Puts names such as S1, S3 and S2 in the order of their numbers. */

@@ -3,9 +3,9 @@ import { quote, refuse } from '../../../../../core/table/table-source.ts';
 import type { SequenceMessage } from '../sequence.ts';
 import { isNumberedBallot } from './ballots.ts';
 import { isComponent } from './components.ts';
-import { EXPECTED_MESSAGE, type Arrow, type Lifeline, type Note, type Statement } from './diagram.ts';
+import { EXPECTED_ARROW_SYNTAX_HINT, type Arrow, type Lifeline, type Note, type Statement } from './diagram.ts';
 import { splitFields, statesNoVote } from './fields.ts';
-import { familyOf, isGroup, namedRoleOf } from './lifeline-names.ts';
+import { lifelineNameStemOf, isGroup, namedRoleOf } from './lifeline-names.ts';
 import { CRASH, DELAY, findMessageWord, LOSS, SILENCE, statesRejection, withoutQuoted, type FoundWord } from './message-words.ts';
 import type { ReadingLog } from './reading-log.ts';
 
@@ -96,7 +96,7 @@ class ArrowClassifier {
     const type = this.typeOf(arrow, found);
     if (type === null || isUnsent(type, label, found)) return note;
     if (type === 'Prepare' && /^ ?(?:[/+&]|and) ?accept/i.test(found?.rest ?? ''))
-      refuse(source.line, 'both phases in one arrow', EXPECTED_MESSAGE);
+      refuse(source.line, 'both phases in one arrow', EXPECTED_ARROW_SYNTAX_HINT);
     if (found === null || (found.word === 'decided') !== (type === 'Decided'))
       this.log.guess(`${quote(label)} may not mean ${type}`, source);
     if (found !== null && found.word !== 'reject' && statesRejection(found.rest) && !/false|\) ?\W*\p{L}+\W*$/u.test(found.rest))
@@ -192,7 +192,11 @@ class ArrowClassifier {
   /** A server's “Accept” to an earlier proposer is a request if it has a new highest ballot, and the text does not call votes “Accept”. */
   private startsOwnBallot(arrow: Arrow, { rest }: FoundWord): boolean {
     const { from, to, source } = arrow;
-    const arePeers = namedRoleOf(from) === null && namedRoleOf(to) === null && !/^[PQ]$/.test(to.label) && familyOf(from) === familyOf(to);
+    const arePeers =
+      namedRoleOf(from) === null &&
+      namedRoleOf(to) === null &&
+      !/^[PQ]$/.test(to.label) &&
+      lifelineNameStemOf(from) === lifelineNameStemOf(to);
     const round = roundOf(rest);
     const isHighest = round !== null && this.sent.every((other) => !isRequest(other.type) || (roundOf(other.rest) ?? Infinity) < round);
     if (!arePeers || !isHighest || splitFields(rest).length < 2 || this.uses('from', to, 'propose')) return false;
@@ -269,5 +273,5 @@ const refuseLabel = ({ source, label }: Arrow): never =>
   refuse(
     source.line,
     `${quote(label)}, which Synod cannot read as Prepare, Promise, Accept, Accepted, Reject or Decided`,
-    EXPECTED_MESSAGE,
+    EXPECTED_ARROW_SYNTAX_HINT,
   );

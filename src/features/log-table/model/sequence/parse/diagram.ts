@@ -40,7 +40,7 @@ export interface Diagram {
   readonly statements: readonly Statement[];
 }
 
-export const EXPECTED_MESSAGE = 'one message on each line, as in “P1 -> A2: Prepare(3)” or “P1 -> A2: Accept(3, X)”';
+export const EXPECTED_ARROW_SYNTAX_HINT = 'one message on each line, as in “P1 -> A2: Prepare(3)” or “P1 -> A2: Accept(3, X)”';
 
 const MAX_BLOCK_DEPTH = 20;
 export const MAX_SEQUENCE_MESSAGES = 1_000;
@@ -80,7 +80,7 @@ class DiagramReader {
   read(written: readonly WrittenStatement[]): Diagram {
     for (const statement of written) this.readStatement(statement);
     while (this.blocks.length > 0) this.closeBlock();
-    for (const { line, text } of this.announcements.values()) refuse(line, quote(text), EXPECTED_MESSAGE);
+    for (const { line, text } of this.announcements.values()) refuse(line, quote(text), EXPECTED_ARROW_SYNTAX_HINT);
     return { lifelines: this.names.lifelines, statements: this.statements };
   }
 
@@ -119,7 +119,7 @@ class DiagramReader {
   }
 
   private readArrow(written: WrittenArrow, source: SourceLine): void {
-    if (SECOND_ARROW.test(written.label)) refuse(source.line, 'a second message', EXPECTED_MESSAGE);
+    if (SECOND_ARROW.test(written.label)) refuse(source.line, 'a second message', EXPECTED_ARROW_SYNTAX_HINT);
     const isExchange = written.head === 'double' && isRequestLabel(written.label.split(REPLY_IN_EXCHANGE)[0]!);
     const separator = (isExchange ? REPLY_IN_EXCHANGE : REPLY_ON_SAME_LINE).exec(written.label);
     const first = { ...written, label: written.label.slice(0, separator?.index) };
@@ -155,7 +155,7 @@ class DiagramReader {
       isAboutActor || label.split(/[^\p{L}\d_]+/u).some((name) => ACTOR_NAME.test(name) || this.names.find(name) !== undefined);
     const hasArrow =
       /^\S+ ?(<*-+[>x]|<-|[→←↔])/.test(label) || (namesActor && /-+>|→/.test(label) && word !== null && word.word !== 'decided');
-    if (hasArrow || (hasMessage && !/^\W*(phase|round)/i.test(label))) refuse(source.line, quote(text), EXPECTED_MESSAGE);
+    if (hasArrow || (hasMessage && !/^\W*(phase|round)/i.test(label))) refuse(source.line, quote(text), EXPECTED_ARROW_SYNTAX_HINT);
     this.add({ kind: 'note', source, over: [], label });
   }
 
@@ -178,7 +178,7 @@ class DiagramReader {
   private addArrows(arrow: WrittenArrow, source: SourceLine): void {
     const senders = this.names.resolve(arrow.from, source);
     const receivers = this.names.resolve(arrow.to, source);
-    if (senders.length === 0 || receivers.length === 0) refuse(source.line, quote(source.text), EXPECTED_MESSAGE);
+    if (senders.length === 0 || receivers.length === 0) refuse(source.line, quote(source.text), EXPECTED_ARROW_SYNTAX_HINT);
     this.arrowCount += senders.length * receivers.length;
     if (this.arrowCount > MAX_SEQUENCE_MESSAGES) refuse(source.line, 'more messages', `at most ${MAX_SEQUENCE_MESSAGES}`);
     const isRequest = isRequestLabel(arrow.label);

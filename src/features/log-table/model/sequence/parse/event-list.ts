@@ -18,7 +18,7 @@ import {
   readMajorityValue,
   readRequestedValue,
   readWantedValue,
-  statesOnly,
+  noteStatesOnlyFacts,
   type NoteFact,
 } from './notes.ts';
 import { findOutcomeHint } from './outcome-hints.ts';
@@ -54,7 +54,7 @@ export class EventList {
   /** The indexes of the delayed messages that have not arrived. */
   private readonly inFlight = new Set<number>();
   /** The indexes of the messages whose delivery is inferred from a cross or a remark, and which a reply shows to have arrived. */
-  private readonly doubtful = new Set<number>();
+  private readonly uncertainDeliveries = new Set<number>();
   /** The index of the statement that is being read. */
   private position = 0;
   /** True once a crash has been read from a note that says more, such as when it happens. */
@@ -84,7 +84,7 @@ export class EventList {
       else if (!this.addOtherArrow(statement) && statement.source !== this.actors.countSource) this.log.ignore(statement.source);
     }
     for (const index of this.inFlight)
-      if (this.doubtful.has(index)) this.log.assume('A delayed request without a reply never arrives', this.events[index]);
+      if (this.uncertainDeliveries.has(index)) this.log.assume('A delayed request without a reply never arrives', this.events[index]);
     return this.events;
   }
 
@@ -162,7 +162,7 @@ export class EventList {
       const delivery = isLost || isUnreachable ? 'lost' : isDelayed ? 'delayed' : 'immediate';
       const index = this.events.push({ ...event, delivery }) - 1;
       if (delivery === 'delayed') this.inFlight.add(index);
-      if (delivery !== 'immediate' && !isCalledLost && !isInFlight && !isUnreachable) this.doubtful.add(index);
+      if (delivery !== 'immediate' && !isCalledLost && !isInFlight && !isUnreachable) this.uncertainDeliveries.add(index);
       if (hasCross && !arrow.hasCross && !isCalledLost && !isRejected)
         this.log.assume('A request with a cross is lost, unless it gets a reply', source);
     }
@@ -206,7 +206,7 @@ export class EventList {
     const original = this.events[sent] as MessageEvent;
     if (original.delivery === 'lost') this.events[sent] = { ...original, delivery: 'delayed' };
     this.inFlight.delete(sent);
-    this.doubtful.delete(sent);
+    this.uncertainDeliveries.delete(sent);
     this.events.push({ line, text, kind: 'arrival', sent });
   }
 
@@ -217,7 +217,7 @@ export class EventList {
 
   private deliverRequestOf(reply: MessageEvent): void {
     const request = this.findLastMessage(({ to, message }) => to === reply.from && isReplyTo(reply.message, message));
-    if (request === null || !this.doubtful.has(request[0])) return;
+    if (request === null || !this.uncertainDeliveries.has(request[0])) return;
     // A Promise or a vote in reply to a lost request is a contradiction, which the solver reports.
     if (request[1].delivery === 'lost' && reply.message.type !== 'Reject') return;
     this.log.assume('A request that is delayed or has a cross arrives just before its reply', request[1]);
@@ -268,7 +268,7 @@ export class EventList {
       return;
     }
     const names = [...this.actors.byLifeline.keys()].flatMap((lifeline) => [lifeline.id, lifeline.label]);
-    if (statesOnly(label, facts, [...names, ...this.values.listTexts()])) return;
+    if (noteStatesOnlyFacts(label, facts, [...names, ...this.values.listTexts()])) return;
     this.hasVagueFault ||= facts.includes('fault');
     this.log.assume(
       `A note is read only for ${formatWordList(facts.map((fact) => FACT_NAMES[fact]))}, and the rest is not checked`,
@@ -373,7 +373,7 @@ export class EventList {
 
   /** Decides whether a word that a note calls chosen is a value, although no earlier line has it. Records a guess if that is uncertain. */
   private admitNewValue(text: string, label: string, source: SourceLine): boolean {
-    const isWholeNote = statesOnly(label, ['chosen'], [text]);
+    const isWholeNote = noteStatesOnlyFacts(label, ['chosen'], [text]);
     if (label.includes(`"${text}"`) || (isWholeNote && /^(\p{L}\d?|\d+)$/u.test(text) && / is /i.test(label))) return true;
     if (!VALUE_PATTERN.test(text) || findNamedLifelines(text, [...this.actors.byLifeline.keys()]).length > 0) return false;
     const isSimilar = resemblesValue(text, this.values.listTexts());

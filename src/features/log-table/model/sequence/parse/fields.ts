@@ -43,7 +43,7 @@ const NO_VOTE = wordPattern(
 /** Separates the words of a name such as `lastAccepted_value`. */
 const toWords = (name: string): string => name.replace(/(?<=\p{Ll})(?=\p{Lu})|(?<=\p{L})[_-](?=\p{L})/gu, ' ').trim();
 
-export function keyOf(name: string): FieldKey | null {
+export function fieldKeyOf(name: string): FieldKey | null {
   const words = toWords(name);
   return KEYS.find(([, pattern]) => pattern.test(words))?.[0] ?? (PRIOR.test(words) ? 'vote' : null);
 }
@@ -54,7 +54,7 @@ export const statesNoVote = (text: string): boolean =>
 
 /** True for the name of a variable, such as `v`, `value` or `accepted_n`, but not for `v1` or `valueA`. */
 export const isVariableName = (text: string): boolean =>
-  !/\d|^v(al|alue)?[_ ]?[b-mo-z]$|^val(ue)?[_ ]?a$|^[br]$/i.test(text) && keyOf(text.replace(/['*?]+$/, '')) !== null;
+  !/\d|^v(al|alue)?[_ ]?[b-mo-z]$|^val(ue)?[_ ]?a$|^[br]$/i.test(text) && fieldKeyOf(text.replace(/['*?]+$/, '')) !== null;
 
 /** While a text is split, one private-use character stands for each quoted string. */
 const FIRST_MASK = 0xe000;
@@ -90,7 +90,7 @@ export function splitFields(rest: string): Field[] {
         const [name, content] = splitKey(piece);
         const isQuoted = /^[\ue000-\ue1ff]$/.test(content);
         const text = isQuoted ? unmask(content).slice(1, -1) : unmask(content).replace(/^#/, '');
-        return { key: keyOf(name), isPrior: mentionsEarlierVote(name), text, written: unmask(piece), isQuoted, place };
+        return { key: fieldKeyOf(name), isPrior: mentionsEarlierVote(name), text, written: unmask(piece), isQuoted, place };
       });
   return [...read(text.slice(0, end), hasBrackets ? 'argument' : 'inline'), ...read(text.slice(end), 'remark')];
 }
@@ -111,8 +111,8 @@ function splitAtKeys(segment: string): string[] {
   for (const word of spaced.split(' ').filter((each) => each !== '')) {
     const last = pieces.at(-1) ?? '';
     const [name, content] = splitKey(last);
-    const isComplete = /^[\ue000-\ue1ff]$/.test(content) || (keyOf(name) !== 'value' && /^#?\d[\w.]*$/.test(content));
-    const startsField = (/[=:]/.test(last) || last.length === 1) && keyOf(/^([^=:]+)[=:]/.exec(word)?.[1] ?? '') !== null;
+    const isComplete = /^[\ue000-\ue1ff]$/.test(content) || (fieldKeyOf(name) !== 'value' && /^#?\d[\w.]*$/.test(content));
+    const startsField = (/[=:]/.test(last) || last.length === 1) && fieldKeyOf(/^([^=:]+)[=:]/.exec(word)?.[1] ?? '') !== null;
     if (last === '' || isComplete || startsField) pieces.push(word);
     else pieces[pieces.length - 1] = `${last} ${word}`;
   }
@@ -125,12 +125,12 @@ function splitKey(piece: string): [name: string, content: string] {
   if (name !== undefined) {
     // In `n1=5` and `v2=X`, the key is numbered.
     const key = name.replace(/(?<=^[nvb])(\d|'+)$/i, '');
-    if (keyOf(key) === null) return ['', piece];
-    const [inner, innerContent] = keyOf(key) === 'vote' ? splitKey(content!) : ['', content!];
+    if (fieldKeyOf(key) === null) return ['', piece];
+    const [inner, innerContent] = fieldKeyOf(key) === 'vote' ? splitKey(content!) : ['', content!];
     return [`${key} ${inner}`, innerContent];
   }
   const [, words = '', last = ''] = /^([^<>≤≥]*[ \p{sc=Han}])([^ <>\p{sc=Han}]+)$/u.exec(piece) ?? [];
   const isDatum = !/^\p{Ll}{2,}/u.test(last) || /\d/.test(last) || /^(value|accepted) $/i.test(words);
   const isPhrase = (last.length > 1 && isVariableName(last)) || statesNoVote(words);
-  return keyOf(words) !== null && isDatum && !isPhrase ? [words, last] : ['', piece];
+  return fieldKeyOf(words) !== null && isDatum && !isPhrase ? [words, last] : ['', piece];
 }

@@ -7,7 +7,8 @@ import { isGroup } from './lifeline-names.ts';
 import { CRASH, withoutQuoted } from './message-words.ts';
 import type { ReadingLog } from './reading-log.ts';
 
-export const OTHER_CASE = /^\P{L}*(?:(?:scenario|case|example|alternative(?:ly)?|what if|otherwise|versus)\b|场景|情况|ケース|시나리오)/iu;
+export const ALTERNATIVE_CASE_PATTERN =
+  /^\P{L}*(?:(?:scenario|case|example|alternative(?:ly)?|what if|otherwise|versus)\b|场景|情况|ケース|시나리오)/iu;
 const OTHER_DECISION = /multi.?paxos|(?:second|next|new|another|subsequent) (?:command|slot|instance|decree|entry)|下一[个条]/i;
 
 export function recordGuesses(statements: readonly ClassifiedStatement[], ballots: readonly SequenceBallot[], log: ReadingLog): void {
@@ -21,7 +22,7 @@ export function recordGuesses(statements: readonly ClassifiedStatement[], ballot
   for (const { kind, label, source } of statements) {
     if (kind !== 'note' || source.line < first.line) continue;
     const startsAgain = !CRASH.test(label) && !/restart|reboot/i.test(label) && repeatsAttempt(messages, source.line);
-    if (OTHER_CASE.test(label) || OTHER_DECISION.test(withoutQuoted(label)) || startsAgain)
+    if (ALTERNATIVE_CASE_PATTERN.test(label) || OTHER_DECISION.test(withoutQuoted(label)) || startsAgain)
       log.guess(`Line ${source.line} may begin a separate run or decision`, source, Infinity);
   }
   for (const [i, { from, to, type, source }] of messages.entries()) {

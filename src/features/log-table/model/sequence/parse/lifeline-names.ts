@@ -29,7 +29,7 @@ const isPlural = (label: string): boolean =>
   ) && !/^(?!.*accept).*(learner|proposer|client)|^\p{L}+ ?\d\b(?![-.,–])/isu.test(label);
 
 /** Returns the part of a name that its peers share, such as `node` for `Node 2 (proposer)`, or null if the name is not numbered. */
-export function familyOf({ label }: Lifeline): string | null {
+export function lifelineNameStemOf({ label }: Lifeline): string | null {
   const name = label.split(/[(\n:/]| - /)[0]!.trim();
   return /^(.+?)[-_ ]?(?:\d+|(?<!\p{Lu})\p{Lu})$/u.exec(name)?.[1]!.toLowerCase() ?? null;
 }

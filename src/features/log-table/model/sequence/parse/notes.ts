@@ -3,7 +3,7 @@ import type { Lifeline, Note } from './diagram.ts';
 import { splitFields } from './fields.ts';
 import { namedRoleOf, shortNameOf } from './lifeline-names.ts';
 import { CONDITIONAL, CRASH, NEGATION, withoutQuoted, wordPattern } from './message-words.ts';
-import { seriesOf, serverNameOf } from './roles.ts';
+import { nameSeriesPrefixOf, serverNameOf } from './roles.ts';
 import { isCommonWord, isPlaceholder, isVariable, mayReferTo } from './values.ts';
 
 const RESTART = wordPattern(
@@ -18,7 +18,7 @@ export function findNamedLifelines(text: string, lifelines: readonly Lifeline[])
   const toWords = (name: string): string => ` ${name.replace(/[^\p{sc=Latin}\p{sc=Cyrillic}\d]+/gu, ' ').trim()} `;
   const words = toWords(text);
   const isUniqueServerName = (name: string): boolean =>
-    seriesOf(name) !== null && lifelines.filter((each) => each.id === name || serverNameOf(each) === name).length === 1;
+    nameSeriesPrefixOf(name) !== null && lifelines.filter((each) => each.id === name || serverNameOf(each) === name).length === 1;
   return lifelines.filter((lifeline) =>
     [lifeline.id, lifeline.label, shortNameOf(lifeline), ...[serverNameOf(lifeline)].filter(isUniqueServerName)].some((name) =>
       /\p{sc=Han}/u.test(name) ? text.includes(name) : words.trim() !== '' && words.includes(toWords(name)),
@@ -128,7 +128,7 @@ export type NoteFact = keyof typeof FACT_WORDS;
 const splitWords = (text: string): string[] => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
 
 /** True if a note has no words beyond those of the facts, and the `names` of actors and values. */
-export function statesOnly(label: string, facts: readonly NoteFact[], names: readonly string[]): boolean {
+export function noteStatesOnlyFacts(label: string, facts: readonly NoteFact[], names: readonly string[]): boolean {
   const nameWords = new Set(names.flatMap(splitWords));
   return splitWords(label).every(
     (word) => nameWords.has(word) || FILLER_WORD.test(word) || facts.some((fact) => FACT_WORDS[fact].test(word)),

@@ -2,7 +2,7 @@
 import type { SourceLine } from '../../../../../core/table/table-source.ts';
 import type { StatementSyntax, WrittenArrow, WrittenStatement } from './diagram-syntax.ts';
 import { areBlocksBalanced, parseMermaidArrow, parseMermaidStatement } from './mermaid-syntax.ts';
-import { refuseControlDirectives, removeColor, splitBlockComments, STYLE_DIRECTIVE } from './plantuml-syntax.ts';
+import { refuseControlDirectives, removeColor, splitBlockComments, STYLE_DIRECTIVE_PATTERN } from './plantuml-syntax.ts';
 
 const COMMENT = /^(%%|#|\/\/|')/;
 /** A semicolon ends a Mermaid statement. One that is followed by prose is taken as part of the label. */
@@ -65,7 +65,7 @@ function parseKeywordStatement(text: string): StatementSyntax | null {
   if (name?.startsWith('"')) return { kind: 'participant', id: alias ?? name, alias: name };
   if (name !== undefined) return { kind: 'participant', id: name, alias };
   if (LAYOUT.test(text)) return { kind: 'layout' };
-  if (COMMENT.test(text) || STYLE_DIRECTIVE.test(text)) return { kind: 'comment' };
+  if (COMMENT.test(text) || STYLE_DIRECTIVE_PATTERN.test(text)) return { kind: 'comment' };
   if (TITLE.test(text)) return { kind: 'title' };
   if (/^end( box| ?(%%|#).*)?$/i.test(text)) return { kind: 'end' };
   const keyword = (BLOCK_START.exec(text) ?? BRANCH_START.exec(text))?.[1]!.toLowerCase();

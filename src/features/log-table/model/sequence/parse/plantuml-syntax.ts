@@ -10,7 +10,7 @@ const ARROW_COLOR = /^([^:]*-)\[#\w+(?:,\w+)*\]/;
 export const removeColor = (text: string): string => text.replace(NOTE_COLOR, '$1').replace(ACTOR_COLOR, '$1').replace(ARROW_COLOR, '$1');
 
 /** Any other included file or macro may add messages, so its line is listed as unchecked. */
-export const STYLE_DIRECTIVE = /^!(?:theme |pragma |include\w* .*(?:style|theme|skin))/i;
+export const STYLE_DIRECTIVE_PATTERN = /^!(?:theme |pragma |include\w* .*(?:style|theme|skin))/i;
 const CONTROL_DIRECTIVE = /^!(?:if|ifn?def|while|foreach|(?:unquoted )?(?:procedure|function)|definelong)\b/i;
 
 /** Only the preprocessor knows whether, and how often, the lines after such a directive are drawn. */

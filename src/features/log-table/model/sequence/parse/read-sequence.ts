@@ -6,7 +6,7 @@ import { mapBallots, type Sequence } from '../sequence.ts';
 import { listActors } from './actors.ts';
 import { BallotList } from './ballots.ts';
 import { classifyStatements } from './classify.ts';
-import { EXPECTED_MESSAGE, readDiagram } from './diagram.ts';
+import { EXPECTED_ARROW_SYNTAX_HINT, readDiagram } from './diagram.ts';
 import { EventList } from './event-list.ts';
 import { recordGuesses } from './guesses.ts';
 import { ReadingLog } from './reading-log.ts';
@@ -23,7 +23,7 @@ function readOrRefuse(text: string, choices: ClusterChoices): Sequence {
   refuseSeveralCases(diagram.statements, log);
   const statements = classifyStatements(rewriteLabels(diagram.statements, log), log);
   if (!statements.some(({ kind }) => kind === 'message'))
-    throw new TableTextError(`The text has no Paxos messages; expected ${EXPECTED_MESSAGE}.`);
+    throw new TableTextError(`The text has no Paxos messages; expected ${EXPECTED_ARROW_SYNTAX_HINT}.`);
   assumeOneSlot(statements, text, log);
   const actorList = listActors(diagram.lifelines, statements, log, choices);
   const ballotList = new BallotList(actorList.actors);

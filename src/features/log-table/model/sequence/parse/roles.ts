@@ -5,7 +5,7 @@ import type { Actor } from '../sequence.ts';
 import { isRequest, type ClassifiedStatement, type MessageArrow } from './classify.ts';
 import { hasComponentName } from './components.ts';
 import type { Lifeline } from './diagram.ts';
-import { familyOf, isGroup, namedRoleOf } from './lifeline-names.ts';
+import { lifelineNameStemOf, isGroup, namedRoleOf } from './lifeline-names.ts';
 import type { ReadingLog } from './reading-log.ts';
 
 interface AssignedRoles {
@@ -65,8 +65,8 @@ function arePeers(lifeline: Lifeline, acceptor: Lifeline): boolean {
   if (/leader|node|server|replica/i.test(lifeline.label) && /^other/i.test(acceptor.label) && isGroup(acceptor)) return true;
   if (/^(L|leader)$/i.test(lifeline.label) && /^F\d$/.test(acceptor.label)) return true;
   if ([lifeline, acceptor].every(({ label }) => /^[A-G]( ?\(|$)/.test(label))) return true;
-  const family = familyOf(lifeline);
-  return family !== null && family === familyOf(acceptor);
+  const family = lifelineNameStemOf(lifeline);
+  return family !== null && family === lifelineNameStemOf(acceptor);
 }
 
 const TITLE = /\b(?:old|new|leader|proposer|candidate|coordinator|follower)\b|[^\p{L}\d]/giu;
@@ -76,7 +76,7 @@ export const serverNameOf = (lifeline: Lifeline): string =>
   lifeline.label.replace(TITLE, '') || (hasLeaderLabel(lifeline) ? lifeline.id : '');
 
 /** Returns `S` for `S1` and `Node` for `NodeB`, or null if the name is not part of a series. */
-export const seriesOf = (name: string): string | null => /^(\p{L}+?)(?:\d+|(?<=\p{Ll})\p{Lu})$/u.exec(name)?.[1] ?? null;
+export const nameSeriesPrefixOf = (name: string): string | null => /^(\p{L}+?)(?:\d+|(?<=\p{Ll})\p{Lu})$/u.exec(name)?.[1] ?? null;
 
 /** True for “Leader S1” beside S2 and S3, unless the acceptor S1 has a lifeline of its own. */
 function continuesSeries(lifeline: Lifeline, acceptors: readonly Lifeline[]): boolean {
@@ -84,7 +84,7 @@ function continuesSeries(lifeline: Lifeline, acceptors: readonly Lifeline[]): bo
   const others = acceptors.map(serverNameOf);
   if (others.includes(name)) return false;
   if (hasLeaderLabel(lifeline) && [name, ...others].every((each) => /^[A-G]$/.test(each))) return true;
-  return seriesOf(name) !== null && others.some((other) => seriesOf(other) === seriesOf(name));
+  return nameSeriesPrefixOf(name) !== null && others.some((other) => nameSeriesPrefixOf(other) === nameSeriesPrefixOf(name));
 }
 
 /** A lone leader beside two replicas, or Alice beside Bob and Carol, is the third server. The majority stays the same. */

@@ -1,13 +1,13 @@
 // Finds signs of another protocol, run or slot, which would wrongly look like a violation of the rules.
 import { quote, refuse } from '../../../../../core/table/table-source.ts';
-import { SLOT_MENTION } from '../multi-paxos/parse/slots.ts';
+import { SLOT_MENTION_PATTERN } from '../multi-paxos/parse/slots.ts';
 import type { ClassifiedStatement } from './classify.ts';
 import type { Statement } from './diagram.ts';
 import { splitFields } from './fields.ts';
 import { findMessageWord, withoutQuoted } from './message-words.ts';
 import type { ReadingLog } from './reading-log.ts';
 
-export const RAFT_MESSAGE = /append[ _-]?entr(y|ies)|request[ _-]?vote|vote[ _-]?request/i;
+export const RAFT_MESSAGE_PATTERN = /append[ _-]?entr(y|ies)|request[ _-]?vote|vote[ _-]?request/i;
 
 const EXPECTED_PAXOS = 'Paxos messages, as in “P1 -> A2: Prepare(3)”';
 const RAFT_ADVICE = 'For Raft, write the logs as a table, with the terms of each server’s entries in a row, as in “S1: 1 1 2”';
@@ -17,7 +17,7 @@ export function refuseOtherProtocols(statements: readonly Statement[]): void {
   if (variant !== undefined) refuse(variant.source.line, quote(variant.label), 'classic Paxos, in which every quorum is a majority');
   const findArrow = (name: RegExp): Statement | undefined =>
     statements.find(({ kind, label }) => kind === 'arrow' && name.test(withoutQuoted(label)));
-  const raft = findArrow(RAFT_MESSAGE);
+  const raft = findArrow(RAFT_MESSAGE_PATTERN);
   if (raft !== undefined) refuse(raft.source.line, `${quote(raft.label)}, a Raft message`, `${EXPECTED_PAXOS}. ${RAFT_ADVICE}`);
   const other = findArrow(/pre-?(prepare|accept)|(start|do)[ _-]?view[ _-]?change/i);
   if (other !== undefined) refuse(other.source.line, `${quote(other.label)}, a message of another protocol`, EXPECTED_PAXOS);
@@ -25,7 +25,7 @@ export function refuseOtherProtocols(statements: readonly Statement[]): void {
 
 /** Records why the Accepts of a text that is read as Paxos for one value may belong to several slots. */
 export function assumeOneSlot(statements: readonly ClassifiedStatement[], text: string, log: ReadingLog): void {
-  const [slot] = statements.flatMap(({ label }) => withoutQuoted(label).match(SLOT_MENTION) ?? []);
+  const [slot] = statements.flatMap(({ label }) => withoutQuoted(label).match(SLOT_MENTION_PATTERN) ?? []);
   if (slot !== undefined) log.assume(`Every message is about ${quote(slot)}`);
   const accepts = statements.filter((each) => each.kind === 'message').filter(({ type }) => type === 'Accept');
   const second = accepts.find(({ rest }) => rest !== accepts[0]!.rest);

@@ -21,8 +21,8 @@ export interface Violation extends BrokenLine {
 export function answerBrokenLine(violation: Violation, literal: CompletionSearch | null, caveats: ReadingCaveats): MessageAnswer[] {
   const { line, index, rule, reason, scopes, search } = violation;
   const earlier = { ...search.problem, statements: search.problem.statements.slice(0, index) };
-  const earlierRun = withinLimit(() => search.complete(scopes, earlier.statements));
-  const completion = literal && withinLimit(() => findFootnote(literal, search !== literal));
+  const earlierRun = nullIfSearchLimitReached(() => search.complete(scopes, earlier.statements));
+  const completion = literal && nullIfSearchLimitReached(() => findFootnote(literal, search !== literal));
   const details = {
     line,
     inferences: earlierRun === null ? [] : describeOwnRequests(earlierRun),
@@ -34,7 +34,7 @@ export function answerBrokenLine(violation: Violation, literal: CompletionSearch
     const decision = undecided(`The reading is uncertain. ${guesses.join(' ')} As read, line ${line} would break rule ${rule}. ${reason}`);
     return [answerPossible(decision, { ...details, scenario: completion?.scenario ?? null })];
   }
-  const correctedRun = withinLimit(() => playCorrectedRun(search.problem, violation, { remaining: search.maxWork }));
+  const correctedRun = nullIfSearchLimitReached(() => playCorrectedRun(search.problem, violation, { remaining: search.maxWork }));
   const decision = no(`Line ${line} breaks rule ${rule}. ${reason}`);
   const possible = answerPossible(decision, { ...details, rule, ...(correctedRun !== null && { correctedRun }) });
   if (earlierRun === null) return [possible];
@@ -43,7 +43,7 @@ export function answerBrokenLine(violation: Violation, literal: CompletionSearch
 }
 
 /** The verdict stands even if the search for one of its details reaches the limit. */
-export function withinLimit<T>(search: () => T | null): T | null {
+export function nullIfSearchLimitReached<T>(search: () => T | null): T | null {
   try {
     return search();
   } catch (error) {

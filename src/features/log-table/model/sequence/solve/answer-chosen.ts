@@ -7,12 +7,17 @@ import type { Completion } from './completion.ts';
 import { isMessageStep, listAcceptors, listGranted, type MessageStep } from './example.ts';
 import type { MessageAnswer, MessageFinding } from './message-answer.ts';
 import { deniesOwnVote, listExcludedVoters } from './own-requests.ts';
-import type { Problem } from './problem.ts';
+import type { CompletionProblem } from './problem.ts';
 import { describeChoiceRule, nameActors, nameLines, nameMessage, nameVote } from './wording.ts';
 
 const DEPENDS_ON_OWN_VOTE = 'Depends on whether the proposer accepts its own proposal';
 
-export function answerChosen(problem: Problem, completion: Completion, caveats: ReadingCaveats, scenario: string | null): MessageAnswer {
+export function answerChosen(
+  problem: CompletionProblem,
+  completion: Completion,
+  caveats: ReadingCaveats,
+  scenario: string | null,
+): MessageAnswer {
   const findings = completion.ballots.flatMap(({ value }, ballot) =>
     value === null ? [] : decideChosen(problem, completion, caveats, ballot, scenario),
   );
@@ -39,7 +44,7 @@ function needsInferredAccept(completion: Completion): boolean {
 }
 
 function decideChosen(
-  problem: Problem,
+  problem: CompletionProblem,
   completion: Completion,
   caveats: ReadingCaveats,
   ballot: BallotIndex,
@@ -111,7 +116,7 @@ function decideChosen(
 }
 
 /** Lists the unread lines that may deny an assumed own vote. There are none if one of them suggests a success. */
-function listLinesAgainstOwnVote(problem: Problem, votes: readonly MessageStep[], caveats: ReadingCaveats): number[] {
+function listLinesAgainstOwnVote(problem: CompletionProblem, votes: readonly MessageStep[], caveats: ReadingCaveats): number[] {
   const own = votes.find(({ isOwn }) => isOwn);
   const line = votes.find((vote) => vote.line !== undefined)?.line;
   if (own === undefined || line === undefined || listLinesAbout(problem, { ...own, line }, caveats.successLines).length > 0) return [];

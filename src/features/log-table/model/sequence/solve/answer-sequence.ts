@@ -2,7 +2,7 @@
 import { majorityOf } from '../../../../../base/index.ts';
 import { undecided, yes } from '../../../../../core/table/table-solver.ts';
 import type { Sequence } from '../sequence.ts';
-import { answerBrokenLine, withinLimit } from './answer-broken-line.ts';
+import { answerBrokenLine, nullIfSearchLimitReached } from './answer-broken-line.ts';
 import { answerChosen } from './answer-chosen.ts';
 import { describeCoverage, findNoteConflict, findUnrequestedReply } from './caveats.ts';
 import { CompletionSearch, withDelays, type BrokenLine } from './completion-search.ts';
@@ -22,7 +22,7 @@ const LIMIT_MESSAGE = 'The search for omitted messages has reached its limit. Sh
 
 /** Returns only the first answer if it is undecided. */
 export const answerSequence = (sequence: Sequence, maxWork = MAX_WORK): readonly MessageAnswer[] =>
-  withinLimit(() => judgeSequence(sequence, maxWork)) ?? [answerPossible(undecided(LIMIT_MESSAGE))];
+  nullIfSearchLimitReached(() => judgeSequence(sequence, maxWork)) ?? [answerPossible(undecided(LIMIT_MESSAGE))];
 
 function judgeSequence(sequence: Sequence, maxWork: number): MessageAnswer[] {
   const problem = toSolverProblem(sequence);
@@ -37,7 +37,7 @@ function judgeSequence(sequence: Sequence, maxWork: number): MessageAnswer[] {
     return [answerUncheckedLine(broken ?? { ...explainWrongActor(problem, unexpected)!, line: unexpected.line })];
   if (broken !== null) {
     // The line needs a variant of Paxos, but breaks no rule, so a delay may explain it.
-    const delayed = withinLimit(() => search.complete(withDelays(search.allScopes)));
+    const delayed = nullIfSearchLimitReached(() => search.complete(withDelays(search.allScopes)));
     return delayed === null ? [answerUncheckedLine(broken)] : answerCompleted(search, delayed, sequence);
   }
   const completion = search.completeAll()!;

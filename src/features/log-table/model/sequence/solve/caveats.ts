@@ -2,8 +2,8 @@
 import { majorityOf } from '../../../../../base/index.ts';
 import type { BallotIndex, ReadingCaveats, Sequence } from '../sequence.ts';
 import type { Completion } from './completion.ts';
-import { isMessageStep, isRequest, keyOf, listAcceptors, listGranted, phaseOf, replyTo, type MessageStep } from './example.ts';
-import { isMessageStatement, type Problem } from './problem.ts';
+import { isMessageStep, isRequest, envelopeKeyOf, listAcceptors, listGranted, phaseOf, replyTo, type MessageStep } from './example.ts';
+import { isMessageStatement, type CompletionProblem } from './problem.ts';
 import { nameActors, nameLines, nameMessage } from './wording.ts';
 
 /** Returns one sentence for each guess that may be the reason why a line breaks a rule. */
@@ -21,7 +21,11 @@ export function describeCoverage({ uncheckedLines, skippedLines }: ReadingCaveat
 }
 
 /** Returns those of `lines` that may comment on a request: from its own line to the next request of another ballot. */
-export function listLinesAbout({ statements }: Problem, { envelope, line = Infinity }: MessageStep, lines: readonly number[]): number[] {
+export function listLinesAbout(
+  { statements }: CompletionProblem,
+  { envelope, line = Infinity }: MessageStep,
+  lines: readonly number[],
+): number[] {
   const next = statements
     .filter(isMessageStatement)
     .find((other) => other.line > line && isRequest(other.envelope) && other.envelope.ballot !== envelope.ballot);
@@ -34,7 +38,7 @@ export interface DoubtfulLine {
 }
 
 /** Finds a reply with a ballot that no request has, from an acceptor whose drawn request gets no other reply. It may be a mistake. */
-export function findUnrequestedReply(problem: Problem, { ballots }: Sequence): DoubtfulLine | null {
+export function findUnrequestedReply(problem: CompletionProblem, { ballots }: Sequence): DoubtfulLine | null {
   const messages = problem.statements.filter(isMessageStatement);
   for (const [i, { envelope: reply, line }] of messages.entries()) {
     if (reply.type !== 'Promise' && reply.type !== 'Accepted') continue;
@@ -45,7 +49,10 @@ export function findUnrequestedReply(problem: Problem, { ballots }: Sequence): D
       .findLast(
         ({ kind, envelope: { type, from, to } }) => kind === 'deliver' && type === phaseOf(reply) && from === reply.to && to === reply.from,
       );
-    if (request === undefined || [true, false].some((isRejected) => problem.shown.has(keyOf(replyTo(request.envelope, isRejected)))))
+    if (
+      request === undefined ||
+      [true, false].some((isRejected) => problem.shown.has(envelopeKeyOf(replyTo(request.envelope, isRejected))))
+    )
       continue;
     const mismatch = `${nameActors(problem, reply.from)} receives ${nameMessage(problem, request.envelope)} at line ${request.line}, but replies with ${nameMessage(problem, reply)}`;
     return { line, reason: `${mismatch}. Correct the reply, or draw ${nameMessage(problem, { ...reply, type: phaseOf(reply) })}.` };
@@ -56,7 +63,7 @@ export function findUnrequestedReply(problem: Problem, { ballots }: Sequence): D
 const NOTE_ADVICE = 'Draw the replies, or state the outcome as in “X is chosen”.';
 
 /** Finds a note that is not read, and that seems to contradict a legal completion. */
-export function findNoteConflict(problem: Problem, completion: Completion, caveats: ReadingCaveats): DoubtfulLine | null {
+export function findNoteConflict(problem: CompletionProblem, completion: Completion, caveats: ReadingCaveats): DoubtfulLine | null {
   const accepts = completion.steps.filter(isMessageStep).filter(({ envelope, reaction }) => envelope.type === 'Accept' && reaction);
   for (const step of accepts) {
     const { ballot, to } = step.envelope;
@@ -75,7 +82,7 @@ export function findNoteConflict(problem: Problem, completion: Completion, cavea
     : { line, reason: `It may state a violation, but the messages alone can follow the rules. ${NOTE_ADVICE}` };
 }
 
-const showsReply = ({ statements }: Problem, ballot: BallotIndex, acceptor: number): boolean =>
+const showsReply = ({ statements }: CompletionProblem, ballot: BallotIndex, acceptor: number): boolean =>
   statements
     .filter(isMessageStatement)
     .some(
@@ -84,7 +91,7 @@ const showsReply = ({ statements }: Problem, ballot: BallotIndex, acceptor: numb
     );
 
 /** Lists the unread lines that may say that an Accept without a drawn reply is lost or rejected. */
-export function listLinesAgainstVote(problem: Problem, vote: MessageStep, caveats: ReadingCaveats): number[] {
+export function listLinesAgainstVote(problem: CompletionProblem, vote: MessageStep, caveats: ReadingCaveats): number[] {
   const decisions = problem.statements.filter(
     (each) => each.kind === 'chosen' || (isMessageStatement(each) && each.message.type === 'Decided'),
   );

@@ -3,35 +3,36 @@ import { partitionPoint } from '../../../../../base/index.ts';
 import { findCompletion, hasCompletion, type Completion } from './completion.ts';
 import { listAddedRequests } from './describe-completion.ts';
 import { explainStatement, type Explanation } from './explain-line.ts';
-import { withOmittedAcceptor, type Problem, type Statement } from './problem.ts';
+import { withOmittedAcceptor, type CompletionProblem, type Statement } from './problem.ts';
 import type { Budget } from './sat-solver.ts';
 import type { CompletionRules } from './symbolic-run.ts';
 
 /** What a completion may add. */
-export interface Scope extends CompletionRules {
-  readonly actors: Problem['actors'];
+export interface CompletionScope extends CompletionRules {
+  readonly actors: CompletionProblem['actors'];
 }
 
 export interface BrokenLine extends Explanation {
   readonly line: number;
   /** The index of the first statement that has no completion in `scopes`. */
   readonly index: number;
-  readonly scopes: readonly Scope[];
+  readonly scopes: readonly CompletionScope[];
 }
 
-export const withDelays = (scopes: readonly Scope[]): Scope[] => scopes.map((scope) => ({ ...scope, delaysRequests: true }));
+export const withDelays = (scopes: readonly CompletionScope[]): CompletionScope[] =>
+  scopes.map((scope) => ({ ...scope, delaysRequests: true }));
 
 /** Its methods throw `BudgetExceededError`. */
 export class CompletionSearch {
-  readonly problem: Problem;
+  readonly problem: CompletionProblem;
   /** The one scope that adds only replies. */
-  readonly replyScopes: readonly Scope[];
+  readonly replyScopes: readonly CompletionScope[];
   /** Each scope includes the previous one: only replies, also requests, and also an acceptor. */
-  readonly allScopes: readonly Scope[];
+  readonly allScopes: readonly CompletionScope[];
   /** Bounds each search. */
   readonly maxWork: number;
 
-  constructor(problem: Problem, isAcceptorCountStated: boolean, maxWork: number) {
+  constructor(problem: CompletionProblem, isAcceptorCountStated: boolean, maxWork: number) {
     const onlyReplies = { actors: problem.actors, addsRequests: false, delaysRequests: false, ruleSwitch: null };
     const withRequests = { ...onlyReplies, addsRequests: true };
     const larger = isAcceptorCountStated ? null : withOmittedAcceptor(problem);
@@ -54,7 +55,7 @@ export class CompletionSearch {
     return this.findBrokenLine(this.allScopes, withRequests.index);
   }
 
-  findBrokenLine(scopes: readonly Scope[], knownLegal = 0): BrokenLine | null {
+  findBrokenLine(scopes: readonly CompletionScope[], knownLegal = 0): BrokenLine | null {
     const index = countLegalStatements(this.problem, scopes, { remaining: this.maxWork }, knownLegal);
     const statement = this.problem.statements[index];
     if (statement === undefined) return null;
@@ -69,13 +70,18 @@ export class CompletionSearch {
     return (addsAttempt ? this.complete(withDelays(this.replyScopes)) : null) ?? completion;
   }
 
-  complete(scopes: readonly Scope[], statements: readonly Statement[] = this.problem.statements): Completion | null {
+  complete(scopes: readonly CompletionScope[], statements: readonly Statement[] = this.problem.statements): Completion | null {
     return completeInScopes({ ...this.problem, statements }, scopes, { remaining: this.maxWork });
   }
 }
 
 /** Returns the length of the longest prefix that has a completion. */
-export function countLegalStatements(problem: Problem, scopes: readonly Scope[], budget: Budget, knownLegal: number): number {
+export function countLegalStatements(
+  problem: CompletionProblem,
+  scopes: readonly CompletionScope[],
+  budget: Budget,
+  knownLegal: number,
+): number {
   const { statements } = problem;
   let count = knownLegal;
   for (const scope of scopes) {
@@ -91,7 +97,7 @@ export function countLegalStatements(problem: Problem, scopes: readonly Scope[],
 }
 
 /** Uses the first scope that has a completion. */
-export function completeInScopes(problem: Problem, scopes: readonly Scope[], budget: Budget): Completion | null {
+export function completeInScopes(problem: CompletionProblem, scopes: readonly CompletionScope[], budget: Budget): Completion | null {
   for (const scope of scopes) {
     const completion = findCompletion({ ...problem, actors: scope.actors }, scope, budget);
     if (completion !== null) return completion;

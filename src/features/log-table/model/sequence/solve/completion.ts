@@ -4,7 +4,7 @@ import { Circuit } from './circuit.ts';
 import {
   isMessageStep,
   isReply,
-  keyOf,
+  envelopeKeyOf,
   replyTo,
   unusedName,
   type Envelope,
@@ -14,7 +14,7 @@ import {
   type MessageStep,
 } from './example.ts';
 import type { OptionalRequest } from './pending-requests.ts';
-import { isMessageStatement, type Problem } from './problem.ts';
+import { isMessageStatement, type CompletionProblem } from './problem.ts';
 import { BudgetExceededError, not, type Budget, type Literal, type Model } from './sat-solver.ts';
 import { SymbolicRun, type CompletionRules } from './symbolic-run.ts';
 
@@ -32,13 +32,13 @@ export interface Completion extends Example {
 }
 
 /** @throws BudgetExceededError */
-export function hasCompletion(problem: Problem, rules: CompletionRules, budget: Budget): boolean {
+export function hasCompletion(problem: CompletionProblem, rules: CompletionRules, budget: Budget): boolean {
   const run = new SymbolicRun(problem, rules, new Circuit(budget));
   return run.circuit.solve(listChangeLiterals(run).map(not)) !== null;
 }
 
 /** @throws BudgetExceededError */
-export function findCompletion(problem: Problem, rules: CompletionRules, budget: Budget): Completion | null {
+export function findCompletion(problem: CompletionProblem, rules: CompletionRules, budget: Budget): Completion | null {
   const run = new SymbolicRun(problem, rules, new Circuit(budget));
   const { circuit } = run;
   const changes = listChangeLiterals(run);
@@ -149,7 +149,7 @@ function readExample(run: SymbolicRun, model: Model): Omit<Completion, 'openBall
     // Where the text shows some replies of a kind, the others stay in flight.
     const showsOthers = shownReplies.some(({ type, ballot }) => type === reply.type && ballot === reply.ballot);
     const deliversReply = !run.isShown(reply) && (affectsValue ? isUsed(reply) : !showsOthers);
-    if (deliversReply && affectsValue) inferredPromises.set(keyOf(reply), reply);
+    if (deliversReply && affectsValue) inferredPromises.set(envelopeKeyOf(reply), reply);
     const promised = reaction.promisedAtLeast.findLastIndex(model);
     return { ...step, reaction: { isRejected, promised, voted: reaction.lastVote.findLastIndex(model), deliversReply } };
   });

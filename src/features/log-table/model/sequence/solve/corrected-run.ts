@@ -2,11 +2,11 @@
 import { majorityOf } from '../../../../../base/index.ts';
 import { completeInScopes, countLegalStatements, type BrokenLine } from './completion-search.ts';
 import type { Completion } from './completion.ts';
-import { isReply, keyOf, listAcceptors, listGranted } from './example.ts';
+import { isReply, envelopeKeyOf, listAcceptors, listGranted } from './example.ts';
 import { omitContent } from './explain-line.ts';
 import type { RunOffer } from './message-answer.ts';
 import { playExample } from './play-example.ts';
-import { isMessageStatement, type MessageStatement, type Problem, type Statement } from './problem.ts';
+import { isMessageStatement, type MessageStatement, type CompletionProblem, type Statement } from './problem.ts';
 import type { Budget } from './sat-solver.ts';
 import { nameVote } from './wording.ts';
 
@@ -14,9 +14,12 @@ import { nameVote } from './wording.ts';
  * Returns null if no message is left, or if the engine cannot play the run.
  * @throws BudgetExceededError
  */
-export function playCorrectedRun(problem: Problem, { index, line, scopes }: BrokenLine, budget: Budget): RunOffer | null {
+export function playCorrectedRun(problem: CompletionProblem, { index, line, scopes }: BrokenLine, budget: Budget): RunOffer | null {
   const { statements } = problem;
-  let corrected: Problem = { ...problem, statements: [...statements.slice(0, index), ...statements.slice(index).flatMap(leaveOpen)] };
+  let corrected: CompletionProblem = {
+    ...problem,
+    statements: [...statements.slice(0, index), ...statements.slice(index).flatMap(leaveOpen)],
+  };
   let legal = countLegalStatements(corrected, scopes, budget, index);
   while (legal < corrected.statements.length) {
     corrected = withoutMessage(corrected, legal);
@@ -39,13 +42,13 @@ function leaveOpen(statement: Statement): Statement[] {
 }
 
 /** Removes the message of a statement, up to the next time that it is sent. */
-function withoutMessage(problem: Problem, index: number): Problem {
+function withoutMessage(problem: CompletionProblem, index: number): CompletionProblem {
   const { envelope } = problem.statements[index] as MessageStatement;
-  const isCopy = (other: Statement): boolean => isMessageStatement(other) && keyOf(other.envelope) === keyOf(envelope);
+  const isCopy = (other: Statement): boolean => isMessageStatement(other) && envelopeKeyOf(other.envelope) === envelopeKeyOf(envelope);
   const resent = problem.statements.findIndex((other, i) => i > index && other.kind === 'send' && isCopy(other));
   const statements = problem.statements.filter((other, i) => i < index || (resent >= 0 && i >= resent) || !isCopy(other));
   const shown = new Set(problem.shown);
-  if (isReply(envelope) && !statements.some(isCopy)) shown.delete(keyOf(envelope));
+  if (isReply(envelope) && !statements.some(isCopy)) shown.delete(envelopeKeyOf(envelope));
   return { ...problem, statements, shown };
 }
 

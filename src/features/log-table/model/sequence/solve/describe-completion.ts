@@ -1,8 +1,8 @@
 // Says what a completion adds to its text.
 import { groupBy, formatWordList, maxOf, phrase, pluralize } from '../../../../../base/index.ts';
 import type { Completion } from './completion.ts';
-import { isMessageStep, keyOf, listAcceptors, listGranted, replyTo, type MessageStep } from './example.ts';
-import type { Problem } from './problem.ts';
+import { isMessageStep, envelopeKeyOf, listAcceptors, listGranted, replyTo, type MessageStep } from './example.ts';
+import type { CompletionProblem } from './problem.ts';
 import { nameActors, nameBallot, nameLines, nameMessage } from './wording.ts';
 
 export const listAddedRequests = ({ steps }: Completion): MessageStep[] =>
@@ -28,7 +28,7 @@ export function describeOwnRequests(completion: Completion): string[] {
   );
 }
 
-export function listInferences(problem: Problem, completion: Completion): string[] {
+export function listInferences(problem: CompletionProblem, completion: Completion): string[] {
   const acceptors = listAcceptors(completion);
   const omitted = acceptors.filter((actor) => completion.actors[actor]!.isInferred);
   return [
@@ -45,7 +45,7 @@ export function listInferences(problem: Problem, completion: Completion): string
   ];
 }
 
-function describeOmittedAttempts(problem: Problem, completion: Completion): string[] {
+function describeOmittedAttempts(problem: CompletionProblem, completion: Completion): string[] {
   return [...new Set(listAddedRequests(completion).map(({ envelope }) => envelope.ballot))].flatMap((ballot) => {
     const { proposer, origin } = problem.ballots[ballot]!;
     if (!problem.actors[proposer]!.isInferred) return [];
@@ -68,7 +68,7 @@ function describeTime({ steps }: Completion, step: MessageStep): string {
 function describeDelays(completion: Completion): string[] {
   const arrivals = completion.steps.filter(isMessageStep).filter(({ isLate }) => isLate);
   const groups = groupBy(completion.delayedRequests, ({ envelope, line }) => {
-    const arrival = arrivals.find((step) => step.line === line && keyOf(step.envelope) === keyOf(envelope));
+    const arrival = arrivals.find((step) => step.line === line && envelopeKeyOf(step.envelope) === envelopeKeyOf(envelope));
     const request = `${nameMessage(completion, envelope)} of line ${line!}`;
     return arrival === undefined ? `${request} never reaches` : `${describeTime(completion, arrival)}, the delayed ${request} reaches`;
   });
@@ -86,7 +86,7 @@ function describeAddedRequests(completion: Completion): string[] {
   });
 }
 
-function describePromises(problem: Problem, completion: Completion): string[] {
+function describePromises(problem: CompletionProblem, completion: Completion): string[] {
   return completion.ballots.flatMap(({ proposer, value }, ballot) => {
     const [owner, promise] = [nameActors(completion, proposer), nameMessage(completion, { type: 'Promise', ballot })];
     const inferred = completion.inferredPromises
@@ -94,7 +94,7 @@ function describePromises(problem: Problem, completion: Completion): string[] {
       .map(({ from }) => from);
     const unused = completion.unusedPromises.filter(({ envelope }) => envelope.ballot === ballot).map(({ envelope }) => envelope.from);
     const missed = listGranted(completion, 'Prepare', ballot)
-      .filter(({ envelope, reaction }) => !reaction!.deliversReply && !problem.shown.has(keyOf(replyTo(envelope, false))))
+      .filter(({ envelope, reaction }) => !reaction!.deliversReply && !problem.shown.has(envelopeKeyOf(replyTo(envelope, false))))
       .filter(({ reaction }) => value !== null && (completion.ballots[reaction!.voted]?.value ?? value) !== value)
       .map(({ envelope }) => envelope.to);
     const sentences: string[] = [];
@@ -110,19 +110,19 @@ function describePromises(problem: Problem, completion: Completion): string[] {
 }
 
 /** Lists the requests that are rejected although the text shows no Reject. */
-const listOmittedRejects = ({ shown }: Problem, { steps }: Completion): MessageStep[] =>
+const listOmittedRejects = ({ shown }: CompletionProblem, { steps }: Completion): MessageStep[] =>
   steps
     .filter(isMessageStep)
-    .filter(({ envelope, reaction }) => reaction?.isRejected === true && !shown.has(keyOf(replyTo(envelope, true))));
+    .filter(({ envelope, reaction }) => reaction?.isRejected === true && !shown.has(envelopeKeyOf(replyTo(envelope, true))));
 
-const describeOmittedRejects = (problem: Problem, completion: Completion): string[] =>
+const describeOmittedRejects = (problem: CompletionProblem, completion: Completion): string[] =>
   listOmittedRejects(problem, completion).map((step) => {
     const { envelope, reaction } = step;
     return `${describeTime(completion, step)}, ${nameActors(problem, envelope.to)} rejects ${nameMessage(problem, envelope)}, because it has promised ${nameBallot(problem, reaction!.promised)}.`;
   });
 
 /** Returns one sentence, or none if the text shows every Reject. */
-export function summarizeOmittedRejects(problem: Problem, completion: Completion): string[] {
+export function summarizeOmittedRejects(problem: CompletionProblem, completion: Completion): string[] {
   const rejected = listOmittedRejects(problem, completion);
   if (rejected.length === 0) return [];
   const acceptors = nameActors(problem, ...new Set(rejected.map(({ envelope }) => envelope.to)));

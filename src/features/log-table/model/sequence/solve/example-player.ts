@@ -10,7 +10,7 @@ import {
   isReply,
   isRequest,
   isReusedBallot,
-  keyOf,
+  envelopeKeyOf,
   listAcceptors,
   listGranted,
   NO_BALLOT_INDEX,
@@ -229,18 +229,18 @@ export class ExamplePlayer {
     for (const flight of flights) {
       const type = flight.message.type as Envelope['type'];
       const route = { ballot: cause.ballot, from: this.plan.nodes[flight.from - 1]!.actor, to: this.plan.nodes[flight.to - 1]!.actor };
-      appendAt(this.flights, keyOf(type === 'Reject' ? replyTo(cause, true) : { ...route, type }), flight);
+      appendAt(this.flights, envelopeKeyOf(type === 'Reject' ? replyTo(cause, true) : { ...route, type }), flight);
     }
   }
 
   /** Leaves a duplicate in flight if a later step needs the message before it is sent again. */
   private takeFlight(envelope: Envelope): AnyInFlightMessage | undefined {
-    const key = keyOf(envelope);
+    const key = envelopeKeyOf(envelope);
     const queue = this.flights.get(key) ?? [];
     const resends = ({ kind, envelope: other, reaction }: MessageStep): boolean =>
-      (kind === 'send' && keyOf(other) === key) ||
-      (reaction !== undefined && keyOf({ ...replyTo(other, reaction.isRejected), to: envelope.to }) === key);
-    const next = this.remaining.filter(isMessageStep).find((step) => resends(step) || keyOf(step.envelope) === key);
+      (kind === 'send' && envelopeKeyOf(other) === key) ||
+      (reaction !== undefined && envelopeKeyOf({ ...replyTo(other, reaction.isRejected), to: envelope.to }) === key);
+    const next = this.remaining.filter(isMessageStep).find((step) => resends(step) || envelopeKeyOf(step.envelope) === key);
     if (queue.length === 1 && next !== undefined && !resends(next)) queue.push(this.scenario.duplicate(queue[0]!));
     return queue.shift();
   }
@@ -269,11 +269,11 @@ export class ExamplePlayer {
 
   /** Delivers the Accepted messages that have no step, until the node knows the decision. Returns whether it does. */
   private collectVotes(node: NodeId): boolean {
-    const scheduled = new Set(this.remaining.filter(isMessageStep).map(({ envelope }) => keyOf(envelope)));
+    const scheduled = new Set(this.remaining.filter(isMessageStep).map(({ envelope }) => envelopeKeyOf(envelope)));
     for (const ballot of [...this.plan.ballots.keys()].reverse())
       for (const from of listAcceptors(this.example)) {
         const vote = { type: 'Accepted', ballot, from, to: this.plan.nodes[node - 1]!.actor } as const;
-        if (this.receiverOf(vote) === node && !scheduled.has(keyOf(vote)) && !this.scenario.knowsDecision(node))
+        if (this.receiverOf(vote) === node && !scheduled.has(envelopeKeyOf(vote)) && !this.scenario.knowsDecision(node))
           this.deliverIfInFlight(vote);
       }
     return this.scenario.knowsDecision(node);

@@ -95,7 +95,7 @@ export const isRequest = ({ type }: Envelope): boolean => type === 'Prepare' || 
 
 export const isReply = (envelope: Envelope): boolean => !isRequest(envelope) && envelope.type !== 'Decided';
 
-export const keyOf = ({ type, ballot, from, to, request }: Envelope): string => `${type} ${ballot} ${from} ${to} ${request ?? ''}`;
+export const envelopeKeyOf = ({ type, ballot, from, to, request }: Envelope): string => `${type} ${ballot} ${from} ${to} ${request ?? ''}`;
 
 export function replyTo({ type, ballot, from, to }: Envelope, isRejected: boolean): Envelope {
   const route = { ballot, from: to, to: from };

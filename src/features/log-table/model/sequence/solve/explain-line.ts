@@ -6,7 +6,7 @@ import {
   isMessageStep,
   isReply,
   isRequest,
-  keyOf,
+  envelopeKeyOf,
   listAcceptors,
   listGranted,
   NO_BALLOT_INDEX,
@@ -15,7 +15,7 @@ import {
   type Envelope,
   type MessageStep,
 } from './example.ts';
-import { isMessageStatement, statedValueOf, type MessageStatement, type Problem, type Statement } from './problem.ts';
+import { isMessageStatement, statedValueOf, type MessageStatement, type CompletionProblem, type Statement } from './problem.ts';
 import { describeChoiceRule, describeProposalRule, nameActors, nameBallot, nameMessage, nameVote } from './wording.ts';
 
 export interface Explanation {
@@ -28,7 +28,7 @@ export interface Explanation {
 export type Completer = (statements: readonly Statement[]) => Completion | null;
 
 /** Returns null unless the statement is a message between actors that the solver does not expect. */
-export function explainWrongActor(problem: Problem, statement: Statement): Explanation | null {
+export function explainWrongActor(problem: CompletionProblem, statement: Statement): Explanation | null {
   if (!isMessageStatement(statement) || statement.envelope.type === 'Decided') return null;
   const { envelope } = statement;
   const [proposer, acceptor] = isRequest(envelope) ? [envelope.from, envelope.to] : [envelope.to, envelope.from];
@@ -42,7 +42,7 @@ export function explainWrongActor(problem: Problem, statement: Statement): Expla
 }
 
 /** The statements before `index` have a completion, and those up to `index` have none. */
-export function explainStatement(problem: Problem, index: number, complete: Completer): Explanation {
+export function explainStatement(problem: CompletionProblem, index: number, complete: Completer): Explanation {
   const statement = problem.statements[index]!;
   const earlier = problem.statements.slice(0, index);
   if (!isMessageStatement(statement) || statement.message.type === 'Decided') return explainDecision(complete(earlier)!, statement);
@@ -80,9 +80,9 @@ const requestOf = ({ ballots }: Completion, reply: Envelope): Envelope => ({
 });
 
 const findRequest = (completion: Completion, reply: Envelope): MessageStep | undefined =>
-  listReceived(completion, reply.from).findLast(({ envelope }) => keyOf(envelope) === keyOf(requestOf(completion, reply)));
+  listReceived(completion, reply.from).findLast(({ envelope }) => envelopeKeyOf(envelope) === envelopeKeyOf(requestOf(completion, reply)));
 
-function explainSecondValue(problem: Problem, statement: MessageStatement, earlier: readonly Statement[]): Explanation | null {
+function explainSecondValue(problem: CompletionProblem, statement: MessageStatement, earlier: readonly Statement[]): Explanation | null {
   const { ballot, type } = statement.envelope;
   const value = statedValueOf(statement);
   if (value === null || type === 'Promise') return null;
@@ -114,10 +114,10 @@ function explainContent(completion: Completion, statement: MessageStatement): Ex
 function explainValue(completion: Completion, ballot: BallotIndex, value: string): Explanation {
   const subject = `${nameActors(completion, completion.ballots[ballot]!.proposer)} cannot propose ${verbatim(value)} ${phrase('in:ballot')} ${nameBallot(completion, ballot)}`;
   const arrived = new Set(
-    completion.steps.filter(isMessageStep).flatMap(({ kind, envelope }) => (kind === 'deliver' ? keyOf(envelope) : [])),
+    completion.steps.filter(isMessageStep).flatMap(({ kind, envelope }) => (kind === 'deliver' ? envelopeKeyOf(envelope) : [])),
   );
   const promises = listGranted(completion, 'Prepare', ballot).filter(
-    ({ envelope, reaction }) => reaction!.deliversReply || arrived.has(keyOf(replyTo(envelope, false))),
+    ({ envelope, reaction }) => reaction!.deliversReply || arrived.has(envelopeKeyOf(replyTo(envelope, false))),
   );
   const groups = [...groupBy(promises, ({ reaction }) => reaction!.voted)].sort(([a], [b]) => b - a);
   const highest = groups[0]![0];
@@ -130,7 +130,7 @@ function explainValue(completion: Completion, ballot: BallotIndex, value: string
   return { rule: 'L3', reason: `${subject}: ${formatWordList(reports)}. ${describeProposalRule()}` };
 }
 
-function explainMissingQuorum(problem: Problem, before: Completion, ballot: BallotIndex): Explanation {
+function explainMissingQuorum(problem: CompletionProblem, before: Completion, ballot: BallotIndex): Explanation {
   const { proposer } = problem.ballots[ballot]!;
   const acceptors = listAcceptors(problem);
   const obstacles = acceptors.flatMap((from) => {
@@ -142,9 +142,9 @@ function explainMissingQuorum(problem: Problem, before: Completion, ballot: Ball
 }
 
 /** Returns a sentence if the text shows the message, but has not delivered it. */
-function describeUndelivered(problem: Problem, before: Completion, envelope: Envelope): string | null {
-  const key = keyOf(envelope);
-  const steps = before.steps.filter(isMessageStep).filter((step) => keyOf(step.envelope) === key);
+function describeUndelivered(problem: CompletionProblem, before: Completion, envelope: Envelope): string | null {
+  const key = envelopeKeyOf(envelope);
+  const steps = before.steps.filter(isMessageStep).filter((step) => envelopeKeyOf(step.envelope) === key);
   if (!problem.shown.has(key) || steps.some(({ kind }) => kind === 'deliver')) return null;
   const loss = steps.find(({ kind }) => kind === 'drop');
   const subject = `${nameMessage(problem, envelope)} from ${nameActors(problem, envelope.from)} to ${nameActors(problem, envelope.to)}`;
@@ -152,7 +152,7 @@ function describeUndelivered(problem: Problem, before: Completion, envelope: Env
 }
 
 /** Returns a sentence if the acceptor has rejected the request of this reply, or the text keeps the request from arriving. */
-function describeObstacle(problem: Problem, before: Completion, reply: Envelope): string | null {
+function describeObstacle(problem: CompletionProblem, before: Completion, reply: Envelope): string | null {
   const request = findRequest(before, reply);
   if (request === undefined) return describeUndelivered(problem, before, requestOf(before, reply));
   const { isRejected, promised } = request.reaction!;
@@ -167,7 +167,7 @@ function describeObstacle(problem: Problem, before: Completion, reply: Envelope)
 
 const acceptorRuleOf = (reply: Envelope): string => (phaseOf(reply) === 'Prepare' ? 'A1' : 'A3');
 
-function explainReply(problem: Problem, before: Completion, { envelope, message }: MessageStatement): Explanation {
+function explainReply(problem: CompletionProblem, before: Completion, { envelope, message }: MessageStatement): Explanation {
   const rule = acceptorRuleOf(envelope);
   const acceptor = nameActors(problem, envelope.from);
   const requestName = nameMessage(problem, requestOf(before, envelope));
@@ -177,7 +177,9 @@ function explainReply(problem: Problem, before: Completion, { envelope, message 
     return { rule, reason: describeObstacle(problem, before, envelope) ?? noTime };
   }
   const received = listReceived(before, envelope.from);
-  const isSecondReply = before.steps.filter(isMessageStep).some((step) => keyOf(step.envelope) === keyOf(replyTo(request.envelope, false)));
+  const isSecondReply = before.steps
+    .filter(isMessageStep)
+    .some((step) => envelopeKeyOf(step.envelope) === envelopeKeyOf(replyTo(request.envelope, false)));
   const statedPromise = message.type === 'Reject' ? message.promised : null;
   const hasCause = received.some(({ envelope: { ballot } }) => ballot > envelope.ballot && (statedPromise ?? ballot) === ballot);
   if (isSecondReply && hasCause)

@@ -1,14 +1,14 @@
 // Diagrams rarely draw a server's messages to itself. A server that proposes also promises and votes, unless the text says otherwise.
 import type { ActorIndex, BallotIndex } from '../sequence.ts';
-import { isRequest, keyOf } from './example.ts';
-import { isMessageStatement, type MessageStatement, type Problem } from './problem.ts';
+import { isRequest, envelopeKeyOf } from './example.ts';
+import { isMessageStatement, type MessageStatement, type CompletionProblem } from './problem.ts';
 
 /** Marks the first Prepare and the first Accept of each server's ballot. Returns the same problem if there is nothing to assume. */
-export function withOwnRequests(problem: Problem): Problem {
+export function withOwnRequests(problem: CompletionProblem): CompletionProblem {
   const firstSends = new Map<string, MessageStatement>();
   for (const statement of problem.statements.filter(isMessageStatement)) {
     const { envelope } = statement;
-    const key = keyOf({ ...envelope, to: envelope.from });
+    const key = envelopeKeyOf({ ...envelope, to: envelope.from });
     const isFromServer = isRequest(envelope) && problem.actors[envelope.from]!.role === 'acceptor';
     if (isFromServer && !problem.shown.has(key) && !firstSends.has(key)) firstSends.set(key, statement);
   }
@@ -21,12 +21,12 @@ export function withOwnRequests(problem: Problem): Problem {
 }
 
 /** A text that draws a server's requests to itself is taken to draw all of them. */
-export const deniesOwnVote = (problem: Problem, ballot: BallotIndex): boolean =>
+export const deniesOwnVote = (problem: CompletionProblem, ballot: BallotIndex): boolean =>
   problem.statements.filter(isMessageStatement).some(({ envelope }) => isRequest(envelope) && envelope.from === envelope.to) ||
   listExcludedVoters(problem, ballot).includes(problem.ballots[ballot]!.proposer);
 
 /** Lists the acceptors that promise a higher ballot and report no vote or a lower one, so that they never vote in `ballot`. */
-export function listExcludedVoters({ statements }: Problem, ballot: BallotIndex): ActorIndex[] {
+export function listExcludedVoters({ statements }: CompletionProblem, ballot: BallotIndex): ActorIndex[] {
   const promises = statements.filter(isMessageStatement).filter(({ message }) => {
     if (message.type !== 'Promise' || message.ballot <= ballot) return false;
     return message.vote === 'none' || (message.vote?.ballot ?? ballot) < ballot;

@@ -1,6 +1,6 @@
 // The requests whose time of arrival the solver picks: those that the text omits, and those that it may draw too early.
-import { keyOf, listAcceptors, replyTo, type Envelope, type RequestType } from './example.ts';
-import type { Problem } from './problem.ts';
+import { envelopeKeyOf, listAcceptors, replyTo, type Envelope, type RequestType } from './example.ts';
+import type { CompletionProblem } from './problem.ts';
 import { FALSE, type Literal } from './sat-solver.ts';
 
 export interface PendingRequest {
@@ -24,12 +24,17 @@ export interface OptionalRequest extends PendingRequest {
   arrivalsBeforeSend?: number;
 }
 
-export function listOptionalRequests(problem: Problem): OptionalRequest[] {
+export function listOptionalRequests(problem: CompletionProblem): OptionalRequest[] {
   return problem.ballots
     .flatMap(({ proposer, origin }, ballot) => {
       const types: readonly RequestType[] = origin === 'reject' ? ['Prepare'] : ['Prepare', 'Accept'];
       return types.flatMap((type) => listAcceptors(problem).map((to) => ({ type, ballot, from: proposer, to })));
     })
-    .filter((envelope) => !problem.shown.has(keyOf(envelope)))
-    .map((envelope) => ({ envelope, hasShownReject: problem.shown.has(keyOf(replyTo(envelope, true))), hasArrived: FALSE, arrivals: [] }));
+    .filter((envelope) => !problem.shown.has(envelopeKeyOf(envelope)))
+    .map((envelope) => ({
+      envelope,
+      hasShownReject: problem.shown.has(envelopeKeyOf(replyTo(envelope, true))),
+      hasArrived: FALSE,
+      arrivals: [],
+    }));
 }

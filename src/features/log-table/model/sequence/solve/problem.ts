@@ -13,7 +13,7 @@ import {
   type WantEvent,
 } from '../sequence.ts';
 import {
-  keyOf,
+  envelopeKeyOf,
   listAcceptors,
   NO_BALLOT_INDEX,
   unusedName,
@@ -40,7 +40,7 @@ interface ProblemBallot extends Pick<ExampleBallot, 'label' | 'round' | 'propose
   readonly origin: BallotIndex | 'vote' | 'reject';
 }
 
-export interface Problem {
+export interface CompletionProblem {
   readonly actors: Example['actors'];
   readonly ballots: readonly ProblemBallot[];
   readonly statements: readonly Statement[];
@@ -52,7 +52,7 @@ export interface Problem {
 
 export const isMessageStatement = (statement: Statement): statement is MessageStatement => 'envelope' in statement;
 
-export function toSolverProblem(sequence: Sequence): Problem {
+export function toSolverProblem(sequence: Sequence): CompletionProblem {
   const names = sequence.actors.map(({ name }) => name);
   const otherProposer = {
     name: names.includes('Other') ? unusedName('Other', names) : 'Other',
@@ -80,13 +80,13 @@ export function toSolverProblem(sequence: Sequence): Problem {
     actors: [...sequence.actors, otherProposer],
     ballots,
     statements,
-    shown: new Set(statements.filter(isMessageStatement).map(({ envelope }) => keyOf(envelope))),
+    shown: new Set(statements.filter(isMessageStatement).map(({ envelope }) => envelopeKeyOf(envelope))),
     values: [...new Set(statements.flatMap((statement) => statedValueOf(statement) ?? []))],
   };
 }
 
 /** An even number of acceptors has the same majority as the next odd number, so the text may omit one. Returns null for an odd number. */
-export function withOmittedAcceptor(problem: Problem): Problem | null {
+export function withOmittedAcceptor(problem: CompletionProblem): CompletionProblem | null {
   const count = listAcceptors(problem).length;
   if (count % 2 === 1 || count >= MAX_TABLE_NODES) return null;
   const names = problem.actors.map(({ name }) => name);

@@ -1,13 +1,13 @@
 // Models the switch `reuse-ballot`. The solver gives a ballot one value, so its second use becomes a ballot just above the first.
 import { mapBallots, type BallotIndex, type SequenceMessage } from '../sequence.ts';
-import { keyOf } from './example.ts';
-import { isMessageStatement, statedValueOf, type MessageStatement, type Problem, type Statement } from './problem.ts';
+import { envelopeKeyOf } from './example.ts';
+import { isMessageStatement, statedValueOf, type MessageStatement, type CompletionProblem, type Statement } from './problem.ts';
 
 const isSend = (statement: Statement, type: SequenceMessage['type']): statement is MessageStatement =>
   statement.kind === 'send' && statement.envelope.type === type;
 
 /** Splits the first ballot that a proposer prepares again after a restart. Returns null if there is none. */
-export function splitReusedBallot(problem: Problem): Problem | null {
+export function splitReusedBallot(problem: CompletionProblem): CompletionProblem | null {
   const start = findReuse(problem.statements);
   if (start === null) return null;
   const reused = (problem.statements[start] as MessageStatement).envelope.ballot;
@@ -30,7 +30,7 @@ export function splitReusedBallot(problem: Problem): Problem | null {
     ...problem,
     ballots: problem.ballots.toSpliced(reused, 0, problem.ballots[reused]!),
     statements,
-    shown: new Set(statements.filter(isMessageStatement).map(({ envelope }) => keyOf(envelope))),
+    shown: new Set(statements.filter(isMessageStatement).map(({ envelope }) => envelopeKeyOf(envelope))),
   };
 }
 

@@ -4,7 +4,7 @@ import { findCompletion } from './completion.ts';
 import { MODELED_SWITCHES, RESTART_SWITCHES, type ModeledSwitch } from './example.ts';
 import type { SwitchOffer } from './message-answer.ts';
 import { playExample } from './play-example.ts';
-import type { Problem } from './problem.ts';
+import type { CompletionProblem } from './problem.ts';
 import { splitReusedBallot } from './reused-ballot.ts';
 import { BudgetExceededError, type Budget } from './sat-solver.ts';
 
@@ -13,14 +13,14 @@ const MAX_WORK = 25_000_000;
 const describeSwitch = (ruleSwitch: ModeledSwitch): string => oneValueMode().help.switches[ruleSwitch]!;
 
 /** Returns null if the switch can have no effect, because a completion adds no crash. */
-function adaptProblem(problem: Problem, ruleSwitch: ModeledSwitch): Problem | null {
+function adaptProblem(problem: CompletionProblem, ruleSwitch: ModeledSwitch): CompletionProblem | null {
   if (ruleSwitch === 'reuse-ballot') return splitReusedBallot(problem);
   const needsRestart = RESTART_SWITCHES.some((name) => name === ruleSwitch);
   return needsRestart && !problem.statements.some(({ kind }) => kind === 'restart') ? null : problem;
 }
 
 /** Requests are added only if `mayAddRequests` is set, and no switch is enough without them. */
-export function findSwitchOffers(problem: Problem, mayAddRequests: boolean): SwitchOffer[] {
+export function findSwitchOffers(problem: CompletionProblem, mayAddRequests: boolean): SwitchOffer[] {
   const budget: Budget = { remaining: MAX_WORK };
   const offers: SwitchOffer[] = [];
   const trySwitches = (addsRequests: boolean): void => {

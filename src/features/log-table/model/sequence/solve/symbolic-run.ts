@@ -6,7 +6,7 @@ import type { Circuit } from './circuit.ts';
 import {
   isReply,
   isRequest,
-  keyOf,
+  envelopeKeyOf,
   listAcceptors,
   replyTo,
   type Envelope,
@@ -15,7 +15,7 @@ import {
   type RequestType,
 } from './example.ts';
 import { listOptionalRequests, type DelayableRequest, type OptionalRequest, type PendingRequest } from './pending-requests.ts';
-import { isMessageStatement, type MessageStatement, type Problem, type Statement } from './problem.ts';
+import { isMessageStatement, type MessageStatement, type CompletionProblem, type Statement } from './problem.ts';
 import { FALSE, not, TRUE, type Literal } from './sat-solver.ts';
 import { SymbolicAcceptor, type SymbolicReaction } from './symbolic-acceptor.ts';
 import { forgetVoteBallot, SymbolicDisks } from './symbolic-disks.ts';
@@ -52,7 +52,7 @@ interface Attempt {
 
 /** Mutable until its constructor returns. */
 export class SymbolicRun {
-  readonly problem: Problem;
+  readonly problem: CompletionProblem;
   readonly rules: CompletionRules;
   readonly circuit: Circuit;
   readonly steps: SymbolicStep[] = [];
@@ -76,7 +76,7 @@ export class SymbolicRun {
   private readonly highestDrawnBallots = new Map<ActorIndex, BallotIndex>();
   private readonly wantedValues = new Map<ActorIndex, string>();
 
-  constructor(problem: Problem, rules: CompletionRules, circuit: Circuit) {
+  constructor(problem: CompletionProblem, rules: CompletionRules, circuit: Circuit) {
     const acceptors = listAcceptors(problem);
     this.problem = problem;
     this.rules = rules;
@@ -108,7 +108,7 @@ export class SymbolicRun {
   }
 
   isShown(envelope: Envelope): boolean {
-    return this.problem.shown.has(keyOf(envelope));
+    return this.problem.shown.has(envelopeKeyOf(envelope));
   }
 
   /** False if an added request has the same effect after the statement as before it. */
@@ -186,7 +186,8 @@ export class SymbolicRun {
   private countOldPromise({ type, ballot, from, to }: Envelope, kind: MessageStatement['kind']): void {
     if (type === 'Prepare' && kind === 'send') this.currentBallots.set(from, ballot);
     const current = this.currentBallots.get(to) ?? ballot;
-    if (type !== 'Promise' || kind !== 'deliver' || current <= ballot || this.delivered.has(keyOf(this.promiseOf(from, current)))) return;
+    if (type !== 'Promise' || kind !== 'deliver' || current <= ballot || this.delivered.has(envelopeKeyOf(this.promiseOf(from, current))))
+      return;
     if (this.attempts[current]!.shownPromisers === null) this.attempts[current]!.oldPromises.set(from, ballot);
   }
 
@@ -199,7 +200,7 @@ export class SymbolicRun {
         request.arrivalsBeforeSend ??= request.arrivals.length;
     if (this.rules.ruleSwitch === 'count-old-promise') this.countOldPromise(envelope, kind);
     const isDelivery = kind === 'deliver';
-    if (isDelivery) this.delivered.add(keyOf(envelope));
+    if (isDelivery) this.delivered.add(envelopeKeyOf(envelope));
     if (isDelivery && envelope.type === 'Decided') this.informed.add(envelope.to);
     const deliversRequest = isDelivery && isRequest(envelope);
     const happens = deliversRequest && isImmediate && this.rules.delaysRequests ? this.allowDelay(envelope, line) : TRUE;
@@ -222,7 +223,7 @@ export class SymbolicRun {
 
   /** Has no effect if the server has promised a higher ballot, or if the completion has added the request earlier. */
   private deliverOwnRequest(envelope: Envelope): void {
-    const optional = this.optionalRequests.find((request) => keyOf(request.envelope) === keyOf(envelope));
+    const optional = this.optionalRequests.find((request) => envelopeKeyOf(request.envelope) === envelopeKeyOf(envelope));
     this.pendingRequests = this.pendingRequests.filter((request) => request !== optional);
     const wouldGrant = this.acceptors.get(envelope.to)!.wouldGrant(envelope.type as RequestType, envelope.ballot);
     if (this.mustBeGranted(envelope)) this.circuit.require(wouldGrant);
@@ -252,7 +253,7 @@ export class SymbolicRun {
   /** A reply proves that its request has arrived. Of several copies in flight, it answers the first. */
   private endDelay(reply: Envelope): void {
     const request = this.pendingRequests.find(
-      ({ envelope, line }) => line !== undefined && keyOf(replyTo(envelope, reply.type === 'Reject')) === keyOf(reply),
+      ({ envelope, line }) => line !== undefined && envelopeKeyOf(replyTo(envelope, reply.type === 'Reject')) === envelopeKeyOf(reply),
     );
     if (request === undefined) return;
     this.circuit.require(request.hasArrived);
@@ -278,7 +279,9 @@ export class SymbolicRun {
     if ('value' in message) circuit.require(this.hasValue(ballot, message.value));
     if (message.type === 'Prepare') return;
     if (message.type === 'Accept') {
-      attempt.shownPromisers ??= [...this.acceptors.keys()].filter((actor) => this.delivered.has(keyOf(this.promiseOf(actor, ballot))));
+      attempt.shownPromisers ??= [...this.acceptors.keys()].filter((actor) =>
+        this.delivered.has(envelopeKeyOf(this.promiseOf(actor, ballot))),
+      );
       return this.pickValue(ballot, TRUE);
     }
     const acceptor = this.acceptors.get(from)!;
@@ -307,7 +310,7 @@ export class SymbolicRun {
 
   /** A reply that the text shows arrives only where the text says. Any other reply may arrive as soon as it is sent. */
   private mayHaveArrived(reply: Envelope): boolean {
-    return !this.isShown(reply) || this.delivered.has(keyOf(reply));
+    return !this.isShown(reply) || this.delivered.has(envelopeKeyOf(reply));
   }
 
   /** A proposer can use only the promises that have arrived when it picks its value (rule L1). */

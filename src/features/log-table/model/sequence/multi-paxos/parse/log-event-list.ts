@@ -4,7 +4,7 @@ import type { ActorList } from '../../parse/actors.ts';
 import { isRequest, type ClassifiedStatement, type MessageArrow } from '../../parse/classify.ts';
 import { MAX_SEQUENCE_MESSAGES, type Lifeline, type Note } from '../../parse/diagram.ts';
 import { ARRIVAL, CRASH, DELAY, LOSS, statesRejection } from '../../parse/message-words.ts';
-import { isPhaseHeading, readFaults, statesOnly } from '../../parse/notes.ts';
+import { isPhaseHeading, readFaults, noteStatesOnlyFacts } from '../../parse/notes.ts';
 import { findOutcomeHint } from '../../parse/outcome-hints.ts';
 import { isCommonWord } from '../../parse/values.ts';
 import type { ActorIndex } from '../../sequence.ts';
@@ -168,7 +168,7 @@ export class LogEventList {
     const faults = readFaults(note, [...this.actors.byLifeline.keys()]);
     if (faults === null || faults.subjects.some((subject) => this.actorsOf(subject).length !== 1)) return false;
     const names = faults.subjects.flatMap((subject) => [subject.id, subject.label]);
-    const saysMore = !FAULT_NOTE.test(label) && !statesOnly(label, ['fault'], names);
+    const saysMore = !FAULT_NOTE.test(label) && !noteStatesOnlyFacts(label, ['fault'], names);
     if (saysMore && !faults.kinds.includes('restart') && faults.subjects.every((subject) => this.announcesCrash(note, subject))) {
       log.assume('A note is not read as a crash, because its node sends the next request', source);
       log.guess(`The note on line ${source.line} may state a crash`, source);

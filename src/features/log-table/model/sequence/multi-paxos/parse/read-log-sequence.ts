@@ -4,7 +4,7 @@ import type { ClusterChoices } from '../../cluster-choices.ts';
 import { listActors } from '../../parse/actors.ts';
 import { BallotList, type BallotId } from '../../parse/ballots.ts';
 import { readDiagram, type Statement } from '../../parse/diagram.ts';
-import { OTHER_CASE } from '../../parse/guesses.ts';
+import { ALTERNATIVE_CASE_PATTERN } from '../../parse/guesses.ts';
 import { rewriteLabels } from '../../parse/rewrite-labels.ts';
 import { refuseOtherProtocols, refuseSeveralCases } from '../../parse/single-run.ts';
 import { isSameExchange, listMessages, type LogEvent, type LogSequence } from '../log-sequence.ts';
@@ -50,7 +50,8 @@ function recordLimitations(statements: readonly Statement[], log: DoubtLog): voi
     if (/^is added, with|, slot \d+: (?:stop )?\{/.test(label))
       log.doubt(`The members change on line ${source.line}, and Synod checks only a fixed cluster`, statements[0]!.source);
     if (kind !== 'note') continue;
-    if (OTHER_CASE.test(label) || /\bbasic.paxos/i.test(label)) log.guess(`Line ${source.line} may begin a separate run`, source);
+    if (ALTERNATIVE_CASE_PATTERN.test(label) || /\bbasic.paxos/i.test(label))
+      log.guess(`Line ${source.line} may begin a separate run`, source);
     if (label.endsWith('of the run lie before.')) log.doubt('The diagram omits the start of its run', source);
     // Earlier releases did not show which requests a crash erases.
     if (/^crashes, [1-9]\d* record/.test(label) && !drawsOwnRequests) log.doubt('The text does not say which records are lost', source);

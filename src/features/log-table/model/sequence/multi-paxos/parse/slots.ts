@@ -9,7 +9,7 @@ const KEY = String.raw`(?<![\p{sc=Latin}_])(?:(?:${WORD}|${FOREIGN_WORD})(?:s\b)
 const NAME = String.raw`\d{1,9}(?!\d|\.\d)|(?<![\p{sc=Latin}'])[ijkmns]\d?(?: ?\+ ?\d)?(?![\p{sc=Latin}\d])`;
 
 /** The groups are the sign before the slot, the slot, the end of a range, and a mark for “and all later slots”. */
-export const SLOT_MENTION = new RegExp(
+export const SLOT_MENTION_PATTERN = new RegExp(
   String.raw`(?:${KEY})([ =:#[_≥>-]{0,4})(${NAME})(?:(?:[-–~]|\.{2,3}| to )(\d{1,9})|(\+|\.{2,3}[∞n]?))?`,
   'giu',
 );
@@ -17,7 +17,7 @@ export const SLOT_MENTION = new RegExp(
 export const toSlotName = (text: string): string => text.replaceAll(' ', '').toLowerCase();
 
 export const listSlotNames = (label: string): string[] =>
-  [...withoutQuoted(label).matchAll(SLOT_MENTION)].map((match) => toSlotName(match[2]!));
+  [...withoutQuoted(label).matchAll(SLOT_MENTION_PATTERN)].map((match) => toSlotName(match[2]!));
 
 export const mayBeSlot = (text: string): boolean => /^(?:#?\d{1,9}|(?:[ijks]\d?|slot|index|idx|instance)(?:\+\d)?)$/i.test(text);
 

@@ -1,8 +1,8 @@
 // Splits a Multi-Paxos label, such as `Promise(2, {slot 3: (1, "x")}) too late`, into tokens and a remark.
 import { isNumberedBallot } from '../../parse/ballots.ts';
 import type { MessageArrow } from '../../parse/classify.ts';
-import { findClosingBracket, keyOf, mentionsEarlierVote } from '../../parse/fields.ts';
-import { listSlotNames, SLOT_MENTION, toSlotName } from './slots.ts';
+import { findClosingBracket, fieldKeyOf, mentionsEarlierVote } from '../../parse/fields.ts';
+import { listSlotNames, SLOT_MENTION_PATTERN, toSlotName } from './slots.ts';
 
 export interface Token {
   /** `bare` has no key, so its position or its text must explain it. `progress` is a field such as `commitIndex=3`. */
@@ -81,7 +81,7 @@ export function splitLabel({ prefix, rest }: Pick<MessageArrow, 'prefix' | 'rest
   if (slot === undefined || secondSlot !== undefined || textsOf(tokens, 'slot').length > 0) return { tokens, remark };
   return {
     tokens: [...tokens, { kind: 'slot', text: slot, written: slot, isQuoted: false, group: 0 }],
-    remark: remark.replace(SLOT_MENTION, ''),
+    remark: remark.replace(SLOT_MENTION_PATTERN, ''),
   };
 }
 
@@ -111,7 +111,7 @@ function readTokens(fields: string): Token[] {
     .replace(/\b(?:from|first|start)_?(?=slot|index|instance)/gi, '')
     .replace(/\b(?:seq|from)(?= ?[=:] ?\d)/gi, 'slot')
     .replace(/(?<=[,{[] ?)s?(\d{1,9}) ?(?::(?!\d)|=|→|->)/g, 'slot=$1:')
-    .replace(SLOT_MENTION, expandSlots);
+    .replace(SLOT_MENTION_PATTERN, expandSlots);
   return normalized.split(/[()[\]{}]/).flatMap((part, group) =>
     part.split(SEPARATOR).flatMap((piece) => {
       const written = piece.replace(/^[\s:=]+|[\s!]+$/g, '').replace(/ ?([=:]) ?/g, '$1');
@@ -128,7 +128,7 @@ function splitKey(piece: string): [kind: Token['kind'], text: string] {
   if (name === undefined) return ['bare', piece];
   if (name === 'progress' || (name === 'slot' && /^(?:\d{1,9}|\p{L}+\d?)(?:\+\d)*$/u.test(text))) return [name, text];
   if (/^(?:set|put|write) /i.test(name)) return ['bare', piece];
-  const key = keyOf(name);
+  const key = fieldKeyOf(name);
   if (key === 'value' || /^(?:op|entry|v\d)$/i.test(name)) return ['value', text];
   if (key === 'ballot' || /^(?:view|[nb]\d)$/i.test(name)) return ['ballot', text];
   const isList = key !== 'slot' && (mentionsEarlierVote(name) || /^(?:log|votes|entries)$/i.test(name));
