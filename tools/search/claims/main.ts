@@ -144,7 +144,7 @@ function main(): void {
   const names = [...CLAIM_KINDS.filter((k) => k !== 'idea'), ...IDEA_NAMES.map((name) => `idea ${name}`)];
   if (kind === null) {
     console.log(`\nClaims: ${names.flatMap((name) => (claims.has(name) ? `${name} ${claims.get(name)}` : [])).join(', ')}`);
-    console.log(`\nNever claimed: ${names.filter((name) => !claims.has(name)).join(', ') || 'none'}`);
+    if (runs.length > 1) console.log(`\nNever claimed: ${names.filter((name) => !claims.has(name)).join(', ') || 'none'}`);
   }
   if (plants) printPlanted(planted, survivors);
   console.log(`\n${runs.length} runs, ${explanations} steps and answers, ${total(claims)} claims, ${total(faults)} rejected`);
