@@ -9,7 +9,7 @@ import { makeThrottle } from '../ui/state/throttle.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
 import { nextHistoryEntry, parseHistoryEntry, shouldSkipHistoryEntry, type HistoryEntry, type PagePlace } from './history-entry.ts';
 import { formatPageAddress, formatPageHash, updatePageTitle } from './url-sync.ts';
-import { useEditorPlace } from '../features/rule-editor/state/editor-place.ts';
+import { useEditorNavigation } from '../features/rule-editor/state/editor-navigation.ts';
 import { useOpenCourseItem } from '../features/learn/state/open-item.ts';
 import { displayedStepIndex } from '../core/view/board/sequence.ts';
 
@@ -99,7 +99,7 @@ class PageHistory {
     if (this.#pendingNavigations > 0 || isOpening || position === null) return;
     const { embed, lecture } = useUiState.getState();
     const place = currentPlace();
-    const isReplaced = place.run !== this.#entry.place.run && this.#entry.place.run === useEditorPlace.getState().replacedRun;
+    const isReplaced = place.run !== this.#entry.place.run && this.#entry.place.run === useEditorNavigation.getState().replacedRun;
     // An embedded page shares its history with the slides around it, and a lecture has its own navigation.
     const next =
       this.#isArriving || isReplaced || embed || lecture !== 'off' ? { ...this.#entry, place } : nextHistoryEntry(this.#entry, place);
@@ -120,7 +120,7 @@ export function startPageHistory(handlers: NavigationHandlers): Promise<boolean>
   const pageHistory = new PageHistory(handlers, stored ?? adoptLink(0));
   const { recordSoon, recordLater, recordPlayback } = pageHistory;
   for (const event of ['popstate', 'hashchange']) window.addEventListener(event, () => pageHistory.handleNavigation());
-  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, usePendingLesson, useOpenCourseItem, useEditorPlace])
+  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, usePendingLesson, useOpenCourseItem, useEditorNavigation])
     store.subscribe(recordSoon);
   useUiState.subscribe((now, before) => {
     const fields = ['lesson', 'lessonAt', 'dialog', 'drawer', 'embed', 'lecture'] as const;

@@ -7,7 +7,7 @@ import { useRunState, type RunState } from '../ui/state/run-state.ts';
 import { isUserLessonId } from '../features/lessons/state/user-lessons.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
-import { useEditorPlace } from '../features/rule-editor/state/editor-place.ts';
+import { useEditorNavigation } from '../features/rule-editor/state/editor-navigation.ts';
 import { useOpenCourseItem } from '../features/learn/state/open-item.ts';
 import { displayedStepIndex } from '../core/view/board/sequence.ts';
 
@@ -39,7 +39,7 @@ export function formatPageAddress(): string | null {
   const { dialog, lesson, lessonAt, embed, lecture } = useUiState.getState();
   const dialogFragment = useDialogFragments.getState()[dialog ?? ''] ?? null;
   if (dialogFragment !== null) return `#${dialogFragment}`;
-  const build = useEditorPlace.getState().address;
+  const build = useEditorNavigation.getState().address;
   if (build !== undefined && lecture === 'off') return `#${formatFragment({ build })}`;
   const course = useOpenCourseItem.getState().id;
   if (course !== null && (lecture === 'off' || lesson === '')) return `#${formatFragment({ course, embed })}`;

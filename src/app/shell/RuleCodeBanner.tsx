@@ -1,14 +1,14 @@
 // The banner of a run with rule code. It also reports an error of the code that has stopped the run.
 import { Code, OctagonAlert } from 'lucide-react';
 import { verbatim } from '../../base/index.ts';
-import { useEditorPlace } from '../../features/rule-editor/state/editor-place.ts';
+import { useEditorNavigation } from '../../features/rule-editor/state/editor-navigation.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { Banner } from './Banner.tsx';
 
 export function RuleCodeBanner() {
   const failure = useRunState((s) => s.run?.ruleFailure);
-  const isEditing = useEditorPlace((s) => s.isOpen);
+  const isEditing = useEditorNavigation((s) => s.isOpen);
   const isReadOnly = useUiState((s) => s.embed || s.lecture === 'hall' || s.lecture === 'projector');
   const action = !isEditing && !isReadOnly && 'editRules';
   if (failure === undefined)

@@ -1,7 +1,7 @@
 // Where the guided view shows its banners. The place is fixed when a run opens, so that a later banner does not move the board.
 import { create } from 'zustand';
 import { isUnsafeConfig } from '../../core/sim/unsafe-config.ts';
-import { useEditorPlace } from '../../features/rule-editor/state/editor-place.ts';
+import { useEditorNavigation } from '../../features/rule-editor/state/editor-navigation.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { isElectionTimeoutTooShort } from '../../core/sim/election-time.ts';
@@ -28,7 +28,7 @@ useRunState.subscribe(({ run, frame }, before) => {
 export function useReservesBannerRow(): boolean {
   const hasBrokenLine = useRunState(({ run, original }) => run !== null && original?.of === run.id);
   // The editor opens many runs, and needs the height.
-  const isEditing = useEditorPlace((s) => s.isOpen);
+  const isEditing = useEditorNavigation((s) => s.isOpen);
   return (useOpenedRun(({ hadBanner }) => hadBanner) || hasBrokenLine) && !isEditing;
 }
 

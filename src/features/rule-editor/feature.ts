@@ -1,7 +1,7 @@
 // The editor for rule code, and Build Paxos.
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
-import { useEditorPlace } from './state/editor-place.ts';
+import { useEditorNavigation } from './state/editor-navigation.ts';
 import { assignedBookmark } from '../../ui/state/bookmark-queries.ts';
 
 const loadEditor = () => import('./state/open-editor.ts');
@@ -27,7 +27,7 @@ export const ruleEditorManifest: Feature<{ commands: 'buildPaxos' | 'editRules';
     tabLabel: 'Code',
     coversBoard: true,
     Panel: lazyComponent(async () => (await import('./ui/RuleEditorPanel.tsx')).RuleEditorPanel),
-    useIsOpen: () => useEditorPlace((s) => s.isOpen),
+    useIsOpen: () => useEditorNavigation((s) => s.isOpen),
     close: () => void loadEditor().then((editor) => editor.leaveEditor()),
   },
   EditRuleButton: lazyComponent(async () => (await import('./ui/EditRuleButton.tsx')).EditRuleButton),

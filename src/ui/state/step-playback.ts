@@ -30,10 +30,10 @@ import { findFollowingChapter, openChapterScenario } from './chapter-scenarios.t
 export const useStepPlayback = create<{ readonly hasControls: boolean }>()(() => ({ hasControls: false }));
 
 /** Whether the step's rule is shown as pseudocode. The rule stays open from step to step, and closes when another run opens. */
-export const useShownRule = create<{ readonly isShown: boolean }>()(() => ({ isShown: false }));
-scopeToRun(() => useShownRule.setState({ isShown: false }));
+export const usePseudocodeVisibility = create<{ readonly isShown: boolean }>()(() => ({ isShown: false }));
+scopeToRun(() => usePseudocodeVisibility.setState({ isShown: false }));
 
-export const togglePseudocode = (): void => useShownRule.setState(({ isShown }) => ({ isShown: !isShown }));
+export const togglePseudocode = (): void => usePseudocodeVisibility.setState(({ isShown }) => ({ isShown: !isShown }));
 
 let lastMove = Promise.resolve(true);
 

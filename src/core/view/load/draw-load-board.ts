@@ -9,7 +9,7 @@ import { drawLoadCluster, type LoadCluster } from './draw-load-cluster.ts';
 import { countLeaderRows, drawQueues, placeDiskRow } from './draw-queues.ts';
 import type { LoadFrame } from './load-frame.ts';
 import { layOutQueues } from './queue-layout.ts';
-import { memoizeLast } from './remember-last.ts';
+import { memoizeLast } from './memoize-last.ts';
 
 const rememberCharts = memoizeLast<readonly ImageShape[]>();
 const rememberQueues = memoizeLast<readonly ImageShape[]>();

@@ -10,7 +10,7 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { useBookmarkResponses, type BookmarkResponse } from '../../../ui/state/open-question.ts';
-import { useShownRule } from '../../../ui/state/step-playback.ts';
+import { usePseudocodeVisibility } from '../../../ui/state/step-playback.ts';
 
 export type ToProjectorMessage =
   | { readonly frame: ViewUpdateMessage }
@@ -58,7 +58,9 @@ export function connectProjector(to: Window): void {
   if (frame !== null) post({ frame });
   const unsubscribers = [
     frameSource.onFrame((message) => post({ frame: message })),
-    ...[useUiState, useBookmarkResponses, useShownRule, useAudience, useStepMotion, useNotation].map((store) => store.subscribe(postState)),
+    ...[useUiState, useBookmarkResponses, usePseudocodeVisibility, useAudience, useStepMotion, useNotation].map((store) =>
+      store.subscribe(postState),
+    ),
     useRunState.subscribe((now, before) => now.run !== null && now.run !== before.run && postRun(now.run, post)),
   ];
   const onMessage = ({ data, source }: MessageEvent<FromProjectorMessage>): void => {
@@ -111,7 +113,7 @@ function getSharedState(): SharedLectureState {
   const ui = { selection, hoverCommand, hoverFlight, theme, notation };
   const isMoving = useStepMotion.getState().motion !== null;
   const { course, isSuspended } = useNotation.getState();
-  const stores = { responses: useBookmarkResponses.getState(), rule: useShownRule.getState(), audience: useAudience.getState() };
+  const stores = { responses: useBookmarkResponses.getState(), rule: usePseudocodeVisibility.getState(), audience: useAudience.getState() };
   return { ui, isMoving, ...stores, notationSources: { course, isSuspended } };
 }
 
@@ -120,7 +122,7 @@ export function applySharedState({ ui, isMoving, responses, rule, audience, nota
   if (!isMoving) finishMotion();
   useUiState.setState(ui);
   useBookmarkResponses.setState(responses, true);
-  useShownRule.setState(rule);
+  usePseudocodeVisibility.setState(rule);
   useNotation.setState(notationSources);
   useAudience.setState(audience);
 }

@@ -3,7 +3,7 @@
 import { ChevronLeft, ChevronRight, Code, Expand, MonitorUp, Pause, Play, SkipForward, X } from 'lucide-react';
 import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
 import { runCommand } from '../../../ui/state/commands.ts';
-import { useShownRule, togglePseudocode } from '../../../ui/state/step-playback.ts';
+import { usePseudocodeVisibility, togglePseudocode } from '../../../ui/state/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { endLecture, skipToNextBookmark } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
@@ -32,7 +32,7 @@ export function AudienceView() {
   const isProjector = useUiState((c) => c.lecture === 'projector');
   const shown = useAudience((s) => s.isBlank) ? null : frame;
   const current = useCurrentBookmark();
-  const showsRule = useShownRule((s) => s.isShown) && current?.isOpen !== true && shown?.board !== undefined;
+  const showsRule = usePseudocodeVisibility((s) => s.isShown) && current?.isOpen !== true && shown?.board !== undefined;
   const slide = shown === null || current === null ? null : composeSlide(shown.board?.step ?? null, current.bookmark, !current.isOpen);
   // A bookmark without a step marks the plain state.
   const plain = current !== null && (current.bookmark.step === undefined || !shown?.board?.step);
@@ -109,7 +109,7 @@ const FullScreenButton = () => (
 function LectureControls() {
   const playing = useRunState((s) => s.playing);
   const hasBookmarks = useRunState((s) => s.run?.bookmarks.length !== 0);
-  const showsRule = useShownRule((s) => s.isShown);
+  const showsRule = usePseudocodeVisibility((s) => s.isShown);
   return (
     <div className="hall-acts" role="group" aria-label="Lecture">
       <CommandIconButton command="lectureBack" icon={ChevronLeft} variant="quiet" />

@@ -13,7 +13,7 @@ import { selectPhoneTab } from '../../../ui/state/ui-state.ts';
 import { describeUnsavedChanges } from '../../../ui/state/unsaved-changes.ts';
 import type { CheckedRun } from '../job/check-draft.ts';
 import type { RunEvidence } from '../model/run-evidence.ts';
-import { useEditorPlace } from './editor-place.ts';
+import { useEditorNavigation } from './editor-navigation.ts';
 import { currentDocument, editorScope, sourceOf, useEditor, type RunPositions } from './editor-store.ts';
 import { modeOf } from '../../../core/sim/protocol-catalog.ts';
 import type { ModeId } from '../../../core/sim/mode.ts';
@@ -28,7 +28,7 @@ export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }
   const { run } = useRunState.getState();
   const isDisposable =
     run?.id === useEditor.getState().ownRun && run.id !== currentDocument().origin?.id && describeUnsavedChanges(run, '') === '';
-  if (isDisposable) useEditorPlace.setState({ replacedRun: run.id });
+  if (isDisposable) useEditorNavigation.setState({ replacedRun: run.id });
   const { ok } = await editorScope.keepDuring(open);
   // The run stays if another tab has it open.
   if (ok && isDisposable) await engine.request('remove-run', { run: run.id }).catch(() => undefined);

@@ -9,7 +9,7 @@ import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import type { DraftCheck } from '../job/check-draft.ts';
 import { LEVELS } from '../model/ladder/levels.ts';
 import { readDraft, saveDraftNow } from './drafts.ts';
-import { useEditorPlace } from './editor-place.ts';
+import { useEditorNavigation } from './editor-navigation.ts';
 
 const STORAGE_KEY = 'synod editor';
 
@@ -102,7 +102,7 @@ export const editorScope = scopeToRun(closeEditor);
 export function closeEditor(): void {
   checkJob.cancel();
   saveDraftNow();
-  useEditorPlace.setState({ isOpen: false }, true);
+  useEditorNavigation.setState({ isOpen: false }, true);
 }
 
 /** The editor must be open. */

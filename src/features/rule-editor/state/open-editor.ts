@@ -9,11 +9,11 @@ import { openTraceFile, showImportError } from '../../../ui/state/open-file.ts';
 import { openStoredRun, type OpenRunResult } from '../../../ui/state/open-run.ts';
 import { pausePlayback } from '../../../ui/state/playback.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { useShownRule } from '../../../ui/state/step-playback.ts';
+import { usePseudocodeVisibility } from '../../../ui/state/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import { findLevel, LADDER_ID, LEVELS, startingSource } from '../model/ladder/levels.ts';
 import { readDraft, replaceDraft, writeDraft } from './drafts.ts';
-import { useEditorPlace } from './editor-place.ts';
+import { useEditorNavigation } from './editor-navigation.ts';
 import { replaceOwnRun } from './editor-runs.ts';
 import { checkJob, closeEditor, currentDocument, focusCode, NO_CHECK, sourceOf, useEditor, type EditorDocument } from './editor-store.ts';
 import { findRuleFunction } from './find-functions.ts';
@@ -31,7 +31,7 @@ async function openDocument(document: EditorDocument): Promise<void> {
   const level = findLevel(document.levelId ?? '');
   checkJob.cancel();
   leaveLesson();
-  useShownRule.setState({ isShown: false });
+  usePseudocodeVisibility.setState({ isShown: false });
   useUiState.setState({ view: 'guided', drawer: null, phoneTab: 'lesson' });
   useEditor.setState({
     ...NO_CHECK,
@@ -40,11 +40,11 @@ async function openDocument(document: EditorDocument): Promise<void> {
     openedSource: sourceOf(document),
     isRuleWithheld: level !== undefined,
   });
-  useEditorPlace.setState({ isOpen: true });
+  useEditorNavigation.setState({ isOpen: true });
   await Promise.all([pausePlayback(), document.levelIds.length > 0 && runCheck({ opensLevel: true })]);
   // An earlier change of the address would be recorded in the previous run's history entry.
-  if (useEditorPlace.getState().isOpen && currentDocument() === document)
-    useEditorPlace.setState({ address: (document.kind === 'ladder' && document.levelId) || DRAFT_ADDRESS });
+  if (useEditorNavigation.getState().isOpen && currentDocument() === document)
+    useEditorNavigation.setState({ address: (document.kind === 'ladder' && document.levelId) || DRAFT_ADDRESS });
 }
 
 /** Null opens the ending. The ladder's starting code has the earlier levels repaired, so that a link can open any level. */
@@ -117,13 +117,13 @@ async function readCodeFile(file: File): Promise<Result<string>> {
 
 /** Opens the code of the open run, or else the free draft. A missing function `name` is added with the built-in rule. */
 export async function editRules(name?: RuleFunctionName): Promise<void> {
-  if (!useEditorPlace.getState().isOpen) await openCodeOfRun(name ?? 'onAccept');
-  if (!useEditorPlace.getState().isOpen) return;
+  if (!useEditorNavigation.getState().isOpen) await openCodeOfRun(name ?? 'onAccept');
+  if (!useEditorNavigation.getState().isOpen) return;
   const document = currentDocument();
   const source = sourceOf(document);
   if (name !== undefined && document.levelIds.length === 0 && findRuleFunction(source, name) === undefined)
     writeDraft(document.draftKey, `${source.trimEnd()}\n\n${REFERENCE_FUNCTIONS[name]}\n`.trimStart());
-  useShownRule.setState({ isShown: false });
+  usePseudocodeVisibility.setState({ isShown: false });
   selectPhoneLessonTab();
   focusCode(name ?? findLevel(document.levelId ?? '')?.functionName ?? 1);
 }
@@ -140,7 +140,7 @@ function openCodeOfRun(name: RuleFunctionName): Promise<void> {
 
 /** Handles `#build=LEVEL`. */
 export async function openEditorLink(address: string): Promise<boolean> {
-  if (address === useEditorPlace.getState().address) return true;
+  if (address === useEditorNavigation.getState().address) return true;
   const { lastDocument } = useEditor.getState();
   if (address === DRAFT_ADDRESS) await (lastDocument === null ? editRules() : openDocument(lastDocument));
   else {

@@ -7,7 +7,7 @@ import { pausePlayback } from '../../state/playback.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { findCurrentBookmark, findQuestionRoom, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
-import { togglePseudocode, useShownRule } from '../../state/step-playback.ts';
+import { togglePseudocode, usePseudocodeVisibility } from '../../state/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useWhyQuestion } from '../../state/why-question.ts';
 import { ActionBar } from './ActionBar.tsx';
@@ -41,7 +41,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   // The rules and the answers to "Why?" speak of ballots.
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const hasRule = !useIsHiddenByQuestion('explanation') && !hidesBallots && hasSteps;
-  const showsRule = useShownRule((s) => s.isShown) && hasRule && !isAsking && !isReading;
+  const showsRule = usePseudocodeVisibility((s) => s.isShown) && hasRule && !isAsking && !isReading;
   const ruleAction: MenuAction = {
     label: showsRule ? 'Hide the rule' : 'Show the rule',
     disabled: !hasRule && !isFrozen,

@@ -1,7 +1,7 @@
 // What the shell and the browser history need to know about the editor. This module is part of the first load.
 import { create } from 'zustand';
 
-interface EditorPlace {
+interface EditorNavigation {
   readonly isOpen: boolean;
   /** The value of the `build` parameter that reopens the editor. */
   readonly address?: string;
@@ -9,4 +9,4 @@ interface EditorPlace {
   readonly replacedRun?: string;
 }
 
-export const useEditorPlace = create<EditorPlace>()(() => ({ isOpen: false }));
+export const useEditorNavigation = create<EditorNavigation>()(() => ({ isOpen: false }));
