@@ -188,6 +188,14 @@ it.each([
   expect(resultText()).toContain(rule);
 });
 
+it('leads to the line of a slip in JavaScript, and does not blame the student’s Paxos', async () => {
+  await act(() => openLadder('duplicate'));
+  await check(REFERENCE_FUNCTIONS.isChosen.replace(').size', ').length'));
+  expect(resultText()).toContain('Did you mean size?');
+  expect(resultText()).not.toMatch(/earlier level|Rule:/);
+  await waitFor(() => expect(primaryActions()).toEqual(['Go to line 3']));
+});
+
 it('links no definition that gives away the rule of a level', async () => {
   await act(() => openLadder('late-accept'));
   await click('Wrong call');

@@ -6,6 +6,7 @@ import { openSteppedScenario } from '../../../core/steps/testing.ts';
 import { answerWhy } from '../../../core/steps/why/answer-why.ts';
 import { checkDraft, type DraftCheck } from './check-draft.ts';
 import { describeCallLegend } from '../model/call-legend.ts';
+import { titleOfFinding } from '../model/finding-title.ts';
 import { LEVELS, startingSource } from '../model/ladder/levels.ts';
 
 const checkLevel = (levelId: string, source = startingSource([levelId])): Promise<DraftCheck> =>
@@ -30,6 +31,7 @@ function listTexts({ run, reported }: DraftCheck): string {
 it.each(LEVELS)('$id shows the call of its run and the harm, but not the rule', async ({ id, properties: [property] }) => {
   const check = await checkLevel(id);
   expect(check.reported).toMatchObject({ property, inRun: {} });
+  expect(titleOfFinding(property!, check)).toBe(id === 'node-down' ? 'Can stall.' : 'Unsafe.');
   expect(notate(check.harm!.text)).toBe(OTHER_HARMS[id] ?? MISSED_WRITE);
   expect(check.consequence).toBe(id === 'node-down' ? 'stall' : 'wrong-data');
   expect(listTexts(check)).not.toContain(RULE_PROPERTIES[property!].description);
@@ -51,5 +53,5 @@ it('translates the ballots and values of the call to those on the board', async 
 
 it('follows a stall past the end of the scenario', async () => {
   const { harm } = await checkLevel('duplicate', 'function isChosen() { return false; }');
-  expect(notate(harm!.text)).toMatch(/^The run has stalled/);
+  expect(notate(harm!.text)).toMatch(/still have no reply/);
 });

@@ -71,7 +71,7 @@ function describeViolation({ kind, headline, claims }: Step, t: Vocabulary): str
 }
 
 function describeStall(step: Step, t: Vocabulary): string | null {
-  if (step.kind === 'stalled') return textOf(step);
+  if (step.kind === 'stalled') return step.sentences.join(' ');
   const timeout = step.claims.find(({ kind }) => kind === 'votes-at-timeout');
   return timeout === undefined ? null : describeClaims([timeout], t);
 }

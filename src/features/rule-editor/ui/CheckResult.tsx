@@ -64,7 +64,17 @@ const Summary = ({ title, text }: { readonly title: string; readonly text: strin
 );
 
 function Verdict({ check, level }: VerdictProps) {
+  const isRuleWithheld = useEditor((s) => s.isRuleWithheld);
   const [problem] = check.problems;
+  const hasSlip = check.inspection !== null && check.inspection.slips.length > 0;
+  // After a slip in JavaScript, a verdict about Paxos would send the student to change logic that may be right.
+  if (level !== undefined && hasSlip && check.reported !== null)
+    return (
+      <>
+        <WrongCall reported={check.reported} />
+        <ConsoleOutput inspection={check.inspection} />
+      </>
+    );
   switch (problem?.kind) {
     case undefined:
       return <NothingFound check={check} level={level} />;
@@ -85,7 +95,7 @@ function Verdict({ check, level }: VerdictProps) {
       return <Mistake title={`Your code fails the earlier level “${findLevel(problem.levelId)!.title}”.`} check={check} />;
     case 'finding':
       if (check.levelOutcome?.kind === 'success') return <Mistake title="The scenario succeeds, but another case fails." check={check} />;
-      return <Mistake title={titleOfFinding(problem.finding.property, check)} check={check} />;
+      return <Mistake title={titleOfFinding(problem.finding.property, check, isRuleWithheld)} check={check} />;
   }
 }
 

@@ -86,10 +86,10 @@ function RunButtons({
   );
 }
 
-function chooseNextAction(document: EditorDocument, { problems: [problem], coverage }: DraftCheck): NextAction | null {
+function chooseNextAction(document: EditorDocument, { problems: [problem], coverage, inspection }: DraftCheck): NextAction | null {
   const { kind, levelId, levelIds } = document;
   if (problem !== undefined) {
-    const target = locateProblem(problem) ?? findLevel(levelId ?? '')?.functionName ?? 1;
+    const target = inspection?.slips[0]?.line ?? locateProblem(problem) ?? findLevel(levelId ?? '')?.functionName ?? 1;
     return { label: typeof target === 'number' ? `Go to line ${target}` : `Repair ${target}`, icon: Pencil, run: () => focusCode(target) };
   }
   if (coverage?.functions.length === 0) return null;
