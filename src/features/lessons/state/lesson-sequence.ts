@@ -19,7 +19,9 @@ export function buildLessonSequence(
   const asked = lesson.stops.findIndex((_, i) => i >= stop && isAwaitingAnswer(lesson, progress, i));
   const last = Math.min(asked < 0 ? Infinity : asked, Math.max(progress.stop, stop + (phase === 'running' ? 1 : 0)));
   // The title of a stop often states the answer to the question before it.
-  const stops = lesson.stops.slice(0, last + 1).map(({ title }, i) => ({ event: i, title: i <= progress.stop ? title : `Step ${i + 1}` }));
+  const stops = lesson.stops
+    .slice(0, last + 1)
+    .map(({ title }, i) => ({ event: i, title: i <= progress.stop || i === stop ? title : `Step ${i + 1}` }));
   const steps = (passage?.steps ?? []).map((marker, i) => ({ ...marker, event: passage!.from, index: i + 1, episode: '' }));
   const items = attachStops(steps, stops);
   const at = items.findLastIndex((item) => compareStepPositions(item, { event: stop, index: step }) <= 0);

@@ -20,7 +20,7 @@ import { useUserLessons } from './user-lessons.ts';
 import { isOnFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestLessonFocus } from '../../../ui/kit/focus.ts';
-import { EMPTY_LESSON_PROGRESS, isAwaitingAnswer, withLessonAnswer, withLessonStopReached } from './progress.ts';
+import { EMPTY_LESSON_PROGRESS, hasSkippedTo, isAwaitingAnswer, withLessonAnswer, withLessonStopReached } from './progress.ts';
 import { frameSource, latestSimFrame } from '../../../ui/state/frame-source.ts';
 import { useLessonQuestion } from '../../../ui/state/open-question.ts';
 import { choosePassageSteps } from '../model/passage-steps.ts';
@@ -141,9 +141,17 @@ export const openLessonStop = async (lesson: Lesson, stop: number): Promise<bool
 export const tryOpenLessonStop = (lesson: Lesson, stop: number): Promise<OpenRunResult> =>
   runTransition(() => frameSource.holdDuring(() => loadStop(lesson, stop)));
 
+/** A teacher's link may start a lesson at a later stop, which counts as reached. Returning to a search result's address does not count. */
+export async function openLinkedLessonStop(lesson: Lesson, stop: number): Promise<void> {
+  const hasSkipped = hasSkippedTo(lessonProgressOf(lesson.id), useUiState.getState().lessonRuns[lesson.id]?.at.stop ?? 0);
+  const isOpen = await openLessonStop(lesson, stop);
+  if (isOpen && !hasSkipped) saveProgress(lesson, withLessonStopReached(lesson, lessonProgressOf(lesson.id), stop));
+}
+
 async function loadStop(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   const number = ++transition.number;
   const before = useLesson.getState();
+  const isJump = useUiState.getState().lesson !== lesson.id || stop !== before.stop + 1;
   useLesson.setState({ stop, phase: 'opening', ...AT_STOP });
   // Read the scenario first, because the lesson text may be edited while the run is being created.
   const scenario = getLessonStopScenario(lesson, stop);
@@ -156,7 +164,7 @@ async function loadStop(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   showLesson(lesson);
   const place = await fetchRunPosition();
   if (place !== null && number === transition.number) await showBoardStep(lesson, stop, place);
-  if (number === transition.number) arriveAtStop(lesson, stop, place, scenario);
+  if (number === transition.number) arriveAtStop(lesson, stop, place, { scenario, isJump });
   return opened;
 }
 
@@ -194,14 +202,15 @@ function showLesson(lesson: Lesson): void {
   selectPhoneLessonTab();
 }
 
-/** Resumes the lesson in its stored run, or in a new run if that was deleted. */
+/** Resumes the lesson in its stored run, or in a new run if that was deleted or is beyond a skipped stop. */
 export const resumeLesson = (lesson: Lesson): Promise<void> => runTransition(() => reopenLessonRun(lesson));
 
 async function reopenLessonRun(lesson: Lesson): Promise<void> {
   const stored = useUiState.getState().lessonRuns[lesson.id];
   const runs = stored === undefined ? [] : await engine.request('runs').catch(() => []);
-  const isStored = stored !== undefined && runs.some((r) => r.id === stored.run);
-  if (!isStored || !(await openStoredRun(stored.run, lesson.title, { forLesson: true })).ok)
+  const canResume =
+    stored !== undefined && !hasSkippedTo(lessonProgressOf(lesson.id), stored.at.stop) && runs.some((r) => r.id === stored.run);
+  if (!canResume || !(await openStoredRun(stored.run, lesson.title, { forLesson: true })).ok)
     return void (await openLessonStop(lesson, Math.min(lessonProgressOf(lesson.id).stop, lesson.stops.length - 1)));
   transition.number++;
   showLesson(lesson);
@@ -255,12 +264,19 @@ async function leaveStop(lesson: Lesson): Promise<void> {
   const next = lesson.stops[stop + 1];
   const progress = lessonProgressOf(lesson.id);
   useLesson.setState({ hasNewAnswer: false });
+  if (stop === findFinishingStop(lesson, stop) && hasSkippedTo(progress, stop)) return offerSkippedStops(lesson);
   if (next === undefined || (stop === findFinishingStop(lesson, stop) && !progress.done))
     return saveProgress(lesson, { ...progress, done: true });
   // Engine 3 has no steps.
   if (next.scenario !== undefined || place === null || isOnFrozenEngine()) return void (await openLessonStop(lesson, stop + 1));
   const passage = await runTransition(() => frameSource.holdDuring(() => loadPassage(lesson, place.event)));
   if (passage !== null) await showPassageStep(lesson, passage, 1);
+}
+
+function offerSkippedStops(lesson: Lesson): void {
+  const { stop } = lessonProgressOf(lesson.id);
+  const action = { label: `Go to step ${stop + 1}`, run: () => void openLessonStop(lesson, stop) };
+  showNotice({ id: 'skipped-steps', title: 'You skipped some steps', text: 'Go through them to finish the lesson.', action });
 }
 
 /** Creates the run up to the next stop, and rewinds it to the current one. Returns null on failure, or if a newer move has started. */
@@ -347,11 +363,19 @@ export async function restartLesson(lesson: Lesson): Promise<void> {
   showNotice({ id: `answers:${lesson.id}`, title: 'Your answers were cleared', text, action: { label: 'Undo', run: undo } });
 }
 
-function arriveAtStop(lesson: Lesson, stop: number, place: RunPosition | null, scenario = getLessonStopScenario(lesson, stop)): void {
+function arriveAtStop(
+  lesson: Lesson,
+  stop: number,
+  place: RunPosition | null,
+  { scenario = getLessonStopScenario(lesson, stop), isJump = false } = {},
+): void {
   transition.scenario = scenario;
   useLesson.setState({ stop, phase: 'there', place, left: null, step: 0, hasNewAnswer: false });
   selectPhoneLessonTab();
-  saveProgress(lesson, withLessonStopReached(lesson, lessonProgressOf(lesson.id), stop));
+  const progress = lessonProgressOf(lesson.id);
+  const isInOrder = !isJump && stop === progress.stop + 1;
+  const isAuthorPreview = useUiState.getState().drawer === 'writing';
+  saveProgress(lesson, isInOrder || isAuthorPreview ? withLessonStopReached(lesson, progress, stop) : progress);
 }
 
 /** Asks the engine for the position in the run, since the displayed view data may be stale. Null if the engine has crashed. */

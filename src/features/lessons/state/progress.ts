@@ -51,6 +51,9 @@ export function withLessonStopReached(lesson: Lesson, progress: LessonProgress, 
   return { ...progress, stop: Math.min(lesson.stops.length - 1, Math.max(progress.stop, stop)) };
 }
 
+/** Whether the student got to this stop from a search result, without passing all earlier stops. */
+export const hasSkippedTo = (progress: LessonProgress, stop: number): boolean => !progress.done && stop > progress.stop;
+
 /** The total includes the optional stops only after the student has entered them. */
 export const formatLessonProgress = (lesson: Lesson, { stop }: Pick<LessonProgress, 'stop'>): string =>
   `step ${Math.min(stop, lesson.stops.length - 1) + 1} of ${findFinishingStop(lesson, stop) + 1}`;

@@ -12,7 +12,7 @@ import { usePendingLesson, useUserLessons, type QueuedLessonImport } from '../st
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { openLessonStop } from '../state/player.ts';
+import { openLessonStop, openLinkedLessonStop } from '../state/player.ts';
 import { openLessonEditor } from '../state/authoring.ts';
 import { replaceUserLesson } from '../state/update-lesson.ts';
 
@@ -77,7 +77,7 @@ async function importLesson(pending: QueuedLessonImport, resolveConflict: Resolv
   flushSync(closeDrawer);
   if (pending.kind === 'course') {
     const lesson = LESSONS.find((l) => l.id === pending.id);
-    if (lesson !== undefined) return void (await openLessonStop(lesson, Math.min(pending.stop ?? 0, lesson.stops.length - 1)));
+    if (lesson !== undefined) return openLinkedLessonStop(lesson, Math.min(pending.stop ?? 0, lesson.stops.length - 1));
     return showImportError(
       'Lesson not found',
       `No lesson has the ID “${verbatim(pending.id.slice(0, 60))}”. Learn > Learning path lists all lessons.`,
