@@ -82,7 +82,7 @@ export const STEP_QUESTIONS: Readonly<Record<string, Readonly<Record<string, str
     offer: 'What if a follower needs entries that were already deleted?',
   },
   recovery: {
-    back: 'How does a node recover its state after a restart?',
+    back: 'How does a node, such as a follower, recover its state after a crash and a restart?',
     lost: 'What if a node loses its disk?',
   },
   elections: {
@@ -106,7 +106,7 @@ export const STEP_QUESTIONS: Readonly<Record<string, Readonly<Record<string, str
     silent: 'Can a read from the leader return stale data?',
   },
   relatives: {
-    kin: 'Which protocols do ZooKeeper and etcd use?',
+    kin: 'Who uses these protocols in practice, and which do ZooKeeper and etcd use?',
     spanner: 'How does Paxos differ from two-phase commit?',
   },
   'side-by-side': {
