@@ -24,7 +24,7 @@ export const positionOf = ({ runner }: ScenarioInterpreter): RunPosition => ({ d
 export class EngineFallback {
   /** The run on the earlier engine. It executes calls only when a call has failed on the current engine. */
   readonly interpreter: ScenarioInterpreter;
-  /** The calls that `interpreter` has not executed yet. Null once the two runs differ, because the program has already seen the current run. */
+  /** The calls that `interpreter` has not executed yet. Null once the two runs differ, because the program has seen the current run. */
   private pending: WorldCall[] | null = [];
 
   constructor(interpreter: ScenarioInterpreter) {

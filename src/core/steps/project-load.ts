@@ -1,7 +1,7 @@
 // Builds the data of the zoomed-out board from a moment's load summary and its live queues. The cost does not grow with the run.
 import type { Address, Micros, Slot } from '../../base/index.ts';
 import type { Moment } from '../history/moment.ts';
-import { LOAD_BIN_MICROS, perSecondOver, sumForNode, type LoadBin } from '../metrics/load/load-bin.ts';
+import { LOAD_BIN_MICROS, perSecondOverBins, sumForNode, type LoadBin } from '../metrics/load/load-bin.ts';
 import { newestRecords } from '../sim/disk.ts';
 import { findChosenByQuorum, findCurrentLeader, nodeStateReaderOf, windowOf } from '../sim/index.ts';
 import type { AnySimNode, AnyWorld, InputJournalEntry } from '../sim/types.ts';
@@ -72,8 +72,8 @@ function takeSteadyEnd(bins: readonly LoadBin[]): readonly LoadBin[] {
 }
 
 const measureRates = (bins: readonly LoadBin[]): Omit<LoadPoint, 'isOutage'> => ({
-  offered: perSecondOver(bins, (bin) => bin.offered),
-  done: perSecondOver(bins, (bin) => bin.done),
+  offered: perSecondOverBins(bins, (bin) => bin.offered),
+  done: perSecondOverBins(bins, (bin) => bin.done),
   medianMicros: bins.at(-1)!.medianMicros,
 });
 

@@ -14,7 +14,7 @@ import { drawMessages } from '../../core/view/board/draw-messages.ts';
 import { drawBoardView } from '../../core/view/board/draw-view.ts';
 import { listMessageTargets } from '../../core/view/board/message-tokens.ts';
 import { sceneDuringMotion, scheduleMotion } from '../../core/view/board/motion.ts';
-import { hasFaded, isRoutineHeartbeat, listVisibleMessages } from '../../core/view/board/visible-messages.ts';
+import { hasMessageFaded, isRoutineHeartbeat, listVisibleMessages } from '../../core/view/board/visible-messages.ts';
 import { THEME_COLORS } from '../../core/view/drawing/colors.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { HostTestPage } from './testing.ts';
@@ -36,7 +36,7 @@ function findProblems(scene: BoardScene, screen: string): string[] {
     problems.push('a message is a letter');
   const targets = new Set(listMessageTargets(tokens).map(({ message }) => message.id));
   for (const item of scene.frame.flightCount > MAX_TOKENS ? [] : listVisibleMessages(scene))
-    if (!hasFaded(item) && !targets.has(item.message.id)) problems.push(`${item.message.name} has no target`);
+    if (!hasMessageFaded(item) && !targets.has(item.message.id)) problems.push(`${item.message.name} has no target`);
   return problems.map((problem) => `${screen}, event ${scene.frame.event}: ${problem}`);
 }
 

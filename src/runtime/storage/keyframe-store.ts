@@ -186,7 +186,7 @@ export class KeyframeStore {
     this.table?.close();
   }
 
-  // Moves a superseded keyframe to `olderKeyframeKeys` and returns the keys to delete. When there are too many keyframes, the interval doubles and
+  // Moves a superseded keyframe to `olderKeyframeKeys` and returns the keys to delete. With too many keyframes, the interval doubles and
   // those off the interval, including former branch tips, are deleted.
   private demote(key: KeyframeKey): readonly KeyframeKey[] {
     if (this.interval > 1 && key[1] % this.interval !== 0) return [key];

@@ -2,7 +2,7 @@
 // `tools/search/limits` checks the result by making those changes.
 import { windowOf } from '../../sim/node-settings.ts';
 import type { AnyWorld, WorldConfig } from '../../sim/types.ts';
-import { hasElection, isLossy, meanOver, perSecondOver, sumForNode, sumOver, type LoadBin } from './load-bin.ts';
+import { hasElection, isLossy, meanOverBins, perSecondOverBins, sumForNode, sumOverBins, type LoadBin } from './load-bin.ts';
 import type { LoadLimit, LoadState } from './load-report.ts';
 import {
   findDecidingNode,
@@ -45,7 +45,7 @@ function measureWaitShare(name: SerialResource, bins: readonly LoadBin[], world:
   const { config } = world;
   const isWindowFull = hasFullWindow(bins);
   const commandsPerSlot = measureCommandsPerSlot(bins, config);
-  const commands = config.load === 'closed' ? config.clients : meanOver(bins, (bin) => bin.waiting);
+  const commands = config.load === 'closed' ? config.clients : meanOverBins(bins, (bin) => bin.waiting);
   const shareOf = (waitingSlots: number): number =>
     Math.min(1, waitingSlots / (isWindowFull ? windowOf(world) : commands / commandsPerSlot));
   if (name === 'disks') {
@@ -54,18 +54,18 @@ function measureWaitShare(name: SerialResource, bins: readonly LoadBin[], world:
   }
   // A command waits at the leader before it is replicated, and again before its reply.
   const visits = name === 'links' || isWindowFull ? 1 : 2;
-  const slotsPerMicro = perSecondOver(bins, (bin) => bin.done) / commandsPerSlot / 1_000_000;
+  const slotsPerMicro = perSecondOverBins(bins, (bin) => bin.done) / commandsPerSlot / 1_000_000;
   return shareOf(visits * meanWithLeader(bins, `${name}WaitMicros`) * slotsPerMicro);
 }
 
 /** Returns the factor by which the throughput would grow without elections, as far as the clients want more. */
 function estimateElectionGain(bins: readonly LoadBin[], config: WorldConfig): number {
-  const done = perSecondOver(bins, (bin) => bin.done);
-  if (config.load === 'open') return perSecondOver(bins, (bin) => bin.offered) / done;
+  const done = perSecondOverBins(bins, (bin) => bin.done);
+  if (config.load === 'open') return perSecondOverBins(bins, (bin) => bin.offered) / done;
   // Every reply may have waited for an election, so the fastest one can understate what the clients would get.
   const fastest = Math.min(...bins.flatMap(({ fastestMicros }) => fastestMicros ?? []));
   const undisturbed = (config.clients * 1_000_000) / (fastest + config.thinkMicros);
-  return done === 0 ? Infinity : Math.max(undisturbed / done, 1 / meanOver(bins, ({ leader }) => 1 - leader.absent));
+  return done === 0 ? Infinity : Math.max(undisturbed / done, 1 / meanOverBins(bins, ({ leader }) => 1 - leader.absent));
 }
 
 function estimateGains(bins: readonly LoadBin[], world: AnyWorld, state: LoadState): Partial<Record<LoadLimit, number>> {
@@ -83,7 +83,7 @@ function estimateGains(bins: readonly LoadBin[], world: AnyWorld, state: LoadSta
     // Open-loop clients that get all their replies gain nothing from a faster cluster, however busy it is.
     if (state === 'keeping-up') return { clients };
     // A cluster with capacity to spare only works off an earlier queue, or has yet to fill its batches.
-    const canQueueGrow = sumOver(bins, (bin) => bin.unsent) === 0;
+    const canQueueGrow = sumOverBins(bins, (bin) => bin.unsent) === 0;
     if ((canQueueGrow ? estimateCapacityRatio : measureReplyRatio)(bins, config) >= MIN_GAIN) return {};
   }
   const gainOf = (name: SerialResource): number => {
@@ -104,7 +104,7 @@ function estimateGains(bins: readonly LoadBin[], world: AnyWorld, state: LoadSta
 
 /** Whether leaders are elected, and then last only while proposals stand in for their heartbeats. More clients can end such elections. */
 const dependsOnTraffic = (bins: readonly LoadBin[], { heartbeatMicros, electionTimeoutMicros }: WorldConfig): boolean =>
-  heartbeatMicros > electionTimeoutMicros && meanOver(bins, ({ leader }) => 1 - leader.absent) >= MIN_LEADER_SHARE;
+  heartbeatMicros > electionTimeoutMicros && meanOverBins(bins, ({ leader }) => 1 - leader.absent) >= MIN_LEADER_SHARE;
 
 function countElectionSpan(bins: readonly LoadBin[]): number {
   return 1 + bins.findLastIndex(hasElection) - bins.findIndex(hasElection);
@@ -114,7 +114,7 @@ function countElectionSpan(bins: readonly LoadBin[]): number {
 export function findLimits(bins: readonly LoadBin[], world: AnyWorld, state: LoadState): LoadLimit[] {
   const { config } = world;
   if (state === 'unstable' && countElectionSpan(bins) < MIN_ELECTION_SPAN_BINS) return [];
-  const hasReplies = sumOver(bins, (bin) => bin.done) >= MIN_REPLIES;
+  const hasReplies = sumOverBins(bins, (bin) => bin.done) >= MIN_REPLIES;
   const gains = {
     ...(hasReplies && estimateGains(bins, world, state)),
     ...(state === 'unstable' && { elections: estimateElectionGain(bins, config) }),

@@ -4,7 +4,7 @@ import { configuredQuorumSize } from '../../sim/quorums.ts';
 import type { AnyWorld } from '../../sim/types.ts';
 import { latencyPercentiles } from '../counters.ts';
 import { findLimits } from './find-limits.ts';
-import { hasElection, isLossy, LOAD_BIN_MICROS, perSecondOver, sumForNode, sumOver, type LoadBin } from './load-bin.ts';
+import { hasElection, isLossy, LOAD_BIN_MICROS, perSecondOverBins, sumForNode, sumOverBins, type LoadBin } from './load-bin.ts';
 import type { LoadReport, LoadState, OutageCause } from './load-report.ts';
 import { findSteadyState, isOverload, MIN_QUEUE, MIN_TREND_BINS, TREND_BINS } from './steady-state.ts';
 import { findDecidingNode, isSaturated } from './utilization.ts';
@@ -35,7 +35,7 @@ export interface LoadJudgment {
   readonly hasRetried: boolean;
 }
 
-export const NO_JUDGMENT: LoadJudgment = { report: null, isOutdated: true, inputBin: 0, steadyBin: 0, hasRetried: false };
+export const INITIAL_LOAD_JUDGMENT: LoadJudgment = { report: null, isOutdated: true, inputBin: 0, steadyBin: 0, hasRetried: false };
 
 /** Call after an input in the bin `binNumber`. */
 export const restartJudgment = (judgment: LoadJudgment, binNumber: number): LoadJudgment => ({
@@ -106,14 +106,16 @@ function countShrinkingBins(bins: readonly LoadBin[], binsSinceInput: number): n
   if (binsSinceInput < TREND_BINS) return 0;
   const trend = bins.slice(-TREND_BINS);
   const shrinkage = waitingBefore(bins, TREND_BINS) - waiting;
-  return waiting >= MIN_QUEUE && shrinkage >= Math.max(MIN_QUEUE, 0.2 * sumOver(trend, (bin) => bin.done)) ? TREND_BINS : 0;
+  return waiting >= MIN_QUEUE && shrinkage >= Math.max(MIN_QUEUE, 0.2 * sumOverBins(trend, (bin) => bin.done)) ? TREND_BINS : 0;
 }
 
 /** Drops the first bins until the replies come at about the same rate in both halves of the rest. */
 function trimToSteadyRate(bins: readonly LoadBin[]): readonly LoadBin[] {
   const isSteadyFrom = (first: number): boolean => {
     const half = (bins.length - first) >> 1;
-    const [early, late] = [bins.slice(first, first + half), bins.slice(bins.length - half)].map((part) => sumOver(part, (bin) => bin.done));
+    const [early, late] = [bins.slice(first, first + half), bins.slice(bins.length - half)].map((part) =>
+      sumOverBins(part, (bin) => bin.done),
+    );
     const most = Math.max(early!, late!);
     return bins[first]!.done > 0 && Math.abs(early! - late!) <= most / 5 + 2 * Math.sqrt(most);
   };
@@ -186,7 +188,7 @@ function findLagging(bins: readonly LoadBin[], deciding: NodeId | null, before: 
 function makeReport({ state, binCount }: Finding, { bins: all, endBin, world }: LoadEvidence, previous: LoadReport | null): LoadReport {
   const { config } = world;
   const bins = all.slice(-binCount);
-  const rate = (figure: 'offered' | 'unsent' | 'done' | 'timeouts'): number => Math.round(perSecondOver(bins, (bin) => bin[figure]));
+  const rate = (figure: 'offered' | 'unsent' | 'done' | 'timeouts'): number => Math.round(perSecondOverBins(bins, (bin) => bin[figure]));
   const deciding = findDecidingNode(bins, config);
   const ofDisk = (figure: 'syncs' | 'synced' | 'syncMicros'): number => (deciding === null ? 0 : sumForNode(bins, deciding, figure));
   const isSteady = state !== 'unavailable' && state !== 'draining';
@@ -202,8 +204,8 @@ function makeReport({ state, binCount }: Finding, { bins: all, endBin, world }: 
     waitingBefore: waitingBefore(all, binCount),
     waiting: bins.at(-1)!.waiting,
     medianMicros: latencyPercentiles(bins.flatMap((bin) => bin.medianMicros ?? [])).p50Micros,
-    campaigns: sumOver(bins, (bin) => bin.campaigns),
-    lostMessages: isLossy(bins) ? sumOver(bins, (bin) => bin.lostMessages) : 0,
+    campaigns: sumOverBins(bins, (bin) => bin.campaigns),
+    lostMessages: isLossy(bins) ? sumOverBins(bins, (bin) => bin.lostMessages) : 0,
     limits: isSteady && config.election !== 'basic' ? findLimits(bins, world, state) : [],
     disk: syncs === 0 ? null : { syncMicros: Math.round(ofDisk('syncMicros') / syncs), recordsPerSync: ofDisk('synced') / syncs },
     lagging: isSteady && state !== 'unstable' ? findLagging(bins, deciding, previous?.lagging ?? []) : [],

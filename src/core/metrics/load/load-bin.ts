@@ -78,16 +78,17 @@ export interface LoadBin extends CommandCounts {
   readonly traffic: readonly LinkTraffic[];
 }
 
-export const sumOver = (bins: readonly LoadBin[], read: (bin: LoadBin) => number): number => bins.reduce((sum, bin) => sum + read(bin), 0);
+export const sumOverBins = (bins: readonly LoadBin[], read: (bin: LoadBin) => number): number =>
+  bins.reduce((sum, bin) => sum + read(bin), 0);
 
-export const meanOver = (bins: readonly LoadBin[], read: (bin: LoadBin) => number): number => sumOver(bins, read) / bins.length;
+export const meanOverBins = (bins: readonly LoadBin[], read: (bin: LoadBin) => number): number => sumOverBins(bins, read) / bins.length;
 
-export const perSecondOver = (bins: readonly LoadBin[], read: (bin: LoadBin) => number): number =>
-  (meanOver(bins, read) * 1_000_000) / LOAD_BIN_MICROS;
+export const perSecondOverBins = (bins: readonly LoadBin[], read: (bin: LoadBin) => number): number =>
+  (meanOverBins(bins, read) * 1_000_000) / LOAD_BIN_MICROS;
 
 /** Returns the sum of a node's figure. A node that was added later has none in the earlier bins. */
 export const sumForNode = (bins: readonly LoadBin[], node: NodeId, figure: keyof NodeLoad): number =>
-  sumOver(bins, ({ nodes }) => nodes[node - 1]?.[figure] ?? 0);
+  sumOverBins(bins, ({ nodes }) => nodes[node - 1]?.[figure] ?? 0);
 
 /** A node that is cut off campaigns without disturbing the leader, which is no election in this sense. */
 export const hasElection = ({ campaigns, leader }: LoadBin): boolean => campaigns > 0 && leader.absent > 0;
@@ -96,6 +97,6 @@ export const hasElection = ({ campaigns, leader }: LoadBin): boolean => campaign
 const MIN_LOST_SHARE = 0.005;
 
 export function isLossy(bins: readonly LoadBin[]): boolean {
-  const sent = sumOver(bins, ({ traffic }) => traffic.reduce((sum, { messages }) => sum + messages, 0));
-  return sumOver(bins, (bin) => bin.lostMessages) > MIN_LOST_SHARE * sent;
+  const sent = sumOverBins(bins, ({ traffic }) => traffic.reduce((sum, { messages }) => sum + messages, 0));
+  return sumOverBins(bins, (bin) => bin.lostMessages) > MIN_LOST_SHARE * sent;
 }

@@ -4,7 +4,7 @@ import type { Moment } from '../../history/moment.ts';
 import { deserializeSimState, serializeSimState } from '../../history/snapshot.ts';
 import { FOUR_PHASES, steadyLoad } from '../../steps/load-testing.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
-import { sumOver } from './load-bin.ts';
+import { sumOverBins } from './load-bin.ts';
 import type { LoadReport } from './load-report.ts';
 
 function runUntil(scenario: string, seconds: number): Moment {
@@ -19,7 +19,7 @@ const reportAfter = (scenario: string, seconds = 3): LoadReport => runUntil(scen
 describe('the bins', () => {
   it('account for every command, including those that a client could not send', { tags: ['slow'] }, () => {
     const { load, world, counters } = runUntil(steadyLoad('sync=50ms sync-policy=each client-timeout=60s'), 6);
-    const total = (figure: 'offered' | 'unsent' | 'done'): number => sumOver(load.bins, (bin) => bin[figure]);
+    const total = (figure: 'offered' | 'unsent' | 'done'): number => sumOverBins(load.bins, (bin) => bin[figure]);
     expect(load.unsent).toBeGreaterThan(0);
     expect(load.unsent).toBe(total('unsent'));
     expect(total('offered') - total('unsent') - total('done')).toBe(load.bins.at(-1)!.waiting);

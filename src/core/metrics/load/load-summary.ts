@@ -6,7 +6,7 @@ import type { AnyWorld, NormalizedEventRecord } from '../../sim/types.ts';
 import { isHeavyLoad } from './heavy-load.ts';
 import { LOAD_BIN_MICROS, type LoadBin } from './load-bin.ts';
 import type { LoadChange, LoadSetup } from './load-report.ts';
-import { judgeLoad, NO_JUDGMENT, restartJudgment, type LoadJudgment } from './judge-load.ts';
+import { judgeLoad, INITIAL_LOAD_JUDGMENT, restartJudgment, type LoadJudgment } from './judge-load.ts';
 import { OpenBin, SAMPLES_PER_BIN } from './open-bin.ts';
 
 const MAX_BINS = 64;
@@ -46,7 +46,7 @@ export class LoadSummary {
   disturbedAt: EventNumber = 0;
   /** The number of events at the user's last command, or at the last sample at which the user waited for a reply. */
   userWaitedAt: EventNumber = -Infinity;
-  private judgment: LoadJudgment = NO_JUDGMENT;
+  private judgment: LoadJudgment = INITIAL_LOAD_JUDGMENT;
   private open = new OpenBin();
   private sampleNumber = 0;
   /** The time of the next sample, or of the bin's end. */

@@ -1,7 +1,7 @@
 // Decides whether a cluster with a stable leader keeps up with its load. Each state is harder to enter than to keep, so that random
 // arrivals do not make a steady load change its state.
 import type { WorldConfig } from '../../sim/types.ts';
-import { sumOver, type LoadBin } from './load-bin.ts';
+import { sumOverBins, type LoadBin } from './load-bin.ts';
 import type { LoadState } from './load-report.ts';
 import { compareReplyRateToOffered, estimateCapacityRatio, FULLY_SATURATED, isSaturated, NEARLY_SATURATED } from './utilization.ts';
 
@@ -48,7 +48,7 @@ function judgeClosedLoop({ steadyBins, config, previous, isSameLoad, canWaitForM
 /** Near its capacity, a cluster has a queue that comes and goes. Only the rate of its replies shows whether it keeps up. */
 function judgeOpenLoop({ steadyBins, config, previous, isSameLoad, isSettled, canWaitForMoreBins }: SteadyEvidence): QueueState | null {
   const trend = steadyBins.slice(-TREND_BINS);
-  const total = (figure: 'offered' | 'unsent' | 'done'): number => sumOver(trend, (bin) => bin[figure]);
+  const total = (figure: 'offered' | 'unsent' | 'done'): number => sumOverBins(trend, (bin) => bin[figure]);
   if (total('unsent') > 0) return canWaitForMoreBins && compareReplyRateToOffered(trend, config) === 'faster' ? null : 'overloaded';
   const { waiting } = trend.at(-1)!;
   const isFull = isSaturated(trend, config);
@@ -79,11 +79,11 @@ function judgeOpenLoop({ steadyBins, config, previous, isSameLoad, isSettled, ca
 /** Returns the state of the load, or null if more bins are needed to decide it. */
 export function findSteadyState(evidence: SteadyEvidence): LoadState | null {
   const { steadyBins, config, previous, isSameLoad, canWaitForMoreBins } = evidence;
-  if (steadyBins.length < MIN_TREND_BINS || (canWaitForMoreBins && sumOver(steadyBins, (bin) => bin.done) < MIN_REPLIES)) return null;
+  if (steadyBins.length < MIN_TREND_BINS || (canWaitForMoreBins && sumOverBins(steadyBins, (bin) => bin.done) < MIN_REPLIES)) return null;
   const state = config.load === 'open' ? judgeOpenLoop(evidence) : judgeClosedLoop(evidence);
   if (state !== 'overloaded') return state;
   const hasRetries = (bins: readonly LoadBin[], share: number): boolean =>
-    sumOver(bins, (bin) => bin.timeouts) > share * sumOver(bins, (bin) => bin.done);
+    sumOverBins(bins, (bin) => bin.timeouts) > share * sumOverBins(bins, (bin) => bin.done);
   const trend = steadyBins.slice(-TREND_BINS);
   if (previous !== 'retrying') return hasRetries(trend, 0.25) ? 'retrying' : 'overloaded';
   return hasRetries(trend, 0.02) || (isSameLoad && hasRetries(steadyBins, 0.02)) ? 'retrying' : 'overloaded';

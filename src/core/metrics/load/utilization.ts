@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/index.ts';
 import { configuredQuorumSize } from '../../sim/quorums.ts';
 import type { WorldConfig } from '../../sim/types.ts';
-import { LOAD_BIN_MICROS, sumForNode, sumOver, type LeaderLoad, type LoadBin } from './load-bin.ts';
+import { LOAD_BIN_MICROS, sumForNode, sumOverBins, type LeaderLoad, type LoadBin } from './load-bin.ts';
 import type { LoadLimit } from './load-report.ts';
 
 /** A resource that serves one command at a time. */
@@ -33,8 +33,8 @@ export function findDecidingNode(bins: readonly LoadBin[], config: WorldConfig):
 
 /** Returns the mean of a figure over the time in which there was a leader. */
 export function meanWithLeader(bins: readonly LoadBin[], figure: keyof LeaderLoad): number {
-  const present = sumOver(bins, ({ leader }) => 1 - leader.absent);
-  return present === 0 ? 0 : sumOver(bins, ({ leader }) => leader[figure]) / present;
+  const present = sumOverBins(bins, ({ leader }) => 1 - leader.absent);
+  return present === 0 ? 0 : sumOverBins(bins, ({ leader }) => leader[figure]) / present;
 }
 
 /** Returns how busy each resource was that serves one command at a time. */
@@ -60,7 +60,7 @@ const countExpectedCommands = (bins: readonly LoadBin[], { clients, openPerSecon
 /** Compares the replies with the rate of open-loop clients. */
 export function compareReplyRateToOffered(bins: readonly LoadBin[], config: WorldConfig): 'slower' | 'same' | 'faster' {
   const expected = countExpectedCommands(bins, config);
-  const surplus = sumOver(bins, (bin) => bin.done) - expected;
+  const surplus = sumOverBins(bins, (bin) => bin.done) - expected;
   if (Math.abs(surplus) <= SIGNIFICANT_DEVIATIONS * Math.sqrt(expected)) return 'same';
   return surplus < 0 ? 'slower' : 'faster';
 }
@@ -69,12 +69,12 @@ export function compareReplyRateToOffered(bins: readonly LoadBin[], config: Worl
 export function measureCommandsPerSlot(bins: readonly LoadBin[], config: WorldConfig): number {
   const deciding = findDecidingNode(bins, config);
   const slots = deciding === null ? 0 : sumForNode(bins, deciding, 'written');
-  return Math.min(config.batchSize, Math.max(1, sumOver(bins, (bin) => bin.done) / Math.max(1, slots)));
+  return Math.min(config.batchSize, Math.max(1, sumOverBins(bins, (bin) => bin.done) / Math.max(1, slots)));
 }
 
 /** Returns the number of replies divided by the number of commands that open-loop clients are expected to offer. */
 export const measureReplyRatio = (bins: readonly LoadBin[], config: WorldConfig): number =>
-  sumOver(bins, (bin) => bin.done) / countExpectedCommands(bins, config);
+  sumOverBins(bins, (bin) => bin.done) / countExpectedCommands(bins, config);
 
 /** Returns the reply ratio that a saturated cluster would reach with full batches. A growing queue fills the batches. */
 export const estimateCapacityRatio = (bins: readonly LoadBin[], config: WorldConfig): number =>

@@ -19,12 +19,12 @@ import { buildMessageLabel, type LabelStyle, type MessageLabel } from './message
 import { boxOnTrack, DOT_SIZE, HEARTBEAT_SIZE, trackPointIndexAt, LANE_OFFSET, trackBetween, type Track } from './message-track.ts';
 import {
   groupMessages,
-  hasFaded,
+  hasMessageFaded,
   isStationaryMessage,
   isRoutineHeartbeat,
   listVisibleMessages,
-  toGroup,
-  UNCOUNTED_OPACITY,
+  toMessageGroup,
+  UNCOUNTED_MESSAGE_OPACITY,
   type MessageGroup,
   type VisibleMessage,
 } from './visible-messages.ts';
@@ -161,7 +161,7 @@ function listLabelRequests(scene: BoardScene, layout: ClusterLayout, groups: rea
     return { token: isShortened ? toLabeledToken(scene, layout, token, 'name') : token, isRepeated };
   });
   const rankOf = ({ token, isRepeated }: LabelRequest): number => (token.isSubject ? 0 : 2) + Number(isRepeated);
-  return requests.filter(({ token }) => !hasFaded(token)).sort((a, b) => rankOf(a) - rankOf(b));
+  return requests.filter(({ token }) => !hasMessageFaded(token)).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 function placeLabels(
@@ -229,14 +229,16 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const others = visible
     .filter((item) => !isWaiting(item) && (item.isSubject || !isCrowded))
     // Among messages that wait for a click, one that has ended fades, so that it does not look undelivered.
-    .map((item) => (waiting.length > 0 && item.flight === undefined ? { ...item, opacity: item.opacity * UNCOUNTED_OPACITY } : item));
+    .map((item) =>
+      waiting.length > 0 && item.flight === undefined ? { ...item, opacity: item.opacity * UNCOUNTED_MESSAGE_OPACITY } : item,
+    );
   const groups = groupMessages(others.filter((item) => !isRoutineHeartbeat(item)));
   const occupied = waiting.map(({ box }) => padBox(box, layout.fontSize * TOKEN_GAP));
   const tokens = placeLabels(scene, layout, groups, occupied);
   const labeled = new Set(tokens.map(({ members }) => members));
   for (const group of groups)
-    if (!labeled.has(group.members) && !hasFaded(group)) tokens.unshift(placeDot(layout, group, [...occupied, ...boxesOf(tokens)]));
-  return [...others.filter(isRoutineHeartbeat).map((item) => placeDot(layout, toGroup([item]), [])), ...tokens, ...waiting];
+    if (!labeled.has(group.members) && !hasMessageFaded(group)) tokens.unshift(placeDot(layout, group, [...occupied, ...boxesOf(tokens)]));
+  return [...others.filter(isRoutineHeartbeat).map((item) => placeDot(layout, toMessageGroup([item]), [])), ...tokens, ...waiting];
 }
 
 /** The part of a token that selects one message. */

@@ -32,7 +32,7 @@ const MAX_GROUP_SPREAD = 0.5;
 const DEFERRED_PROGRESS = 0.4;
 const LOST_PROGRESS = 0.5;
 /** For a message that the step's decision did not wait for. */
-export const UNCOUNTED_OPACITY = 0.5;
+export const UNCOUNTED_MESSAGE_OPACITY = 0.5;
 
 export const isRoutineHeartbeat = ({ flight, isSubject }: VisibleMessage): boolean =>
   flight?.shape === 'heartbeat' && flight.waits === undefined && !isSubject;
@@ -47,7 +47,7 @@ function restingOpacity({ frame, timeMicros }: BoardScene, step: Step, { to, fat
   return 1 - elapsedFraction(since + lifetime / 2, since + lifetime, timeMicros);
 }
 
-export const hasFaded = ({ flight, opacity }: VisibleMessage): boolean => flight === undefined && opacity === 0;
+export const hasMessageFaded = ({ flight, opacity }: VisibleMessage): boolean => flight === undefined && opacity === 0;
 
 /** Returns the messages in flight, and those of the step that have ended. */
 export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
@@ -82,7 +82,7 @@ export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
       isDeferred: deferred.includes(flight),
       isSubject: subject !== undefined && subject.fate !== 'late',
       progress: traffic?.isMotionReduced === true ? snapMessageProgress(progress) : progress,
-      opacity: messageOpacity(flight, timeMicros) * (isAtStep && isUncounted ? UNCOUNTED_OPACITY : 1),
+      opacity: messageOpacity(flight, timeMicros) * (isAtStep && isUncounted ? UNCOUNTED_MESSAGE_OPACITY : 1),
     });
   }
   const isRecent = step !== null && timeMicros - step.at < frame.config.heartbeatMicros + 2 * maxLinkDelay(frame.config);
@@ -107,7 +107,7 @@ export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
 /** Whether the message had already ended at its step. Such a token does not move. */
 export const isStationaryMessage = ({ flight, message }: VisibleMessage): boolean => flight === undefined && message.fate !== 'sent';
 
-export function toGroup(members: readonly VisibleMessage[]): MessageGroup {
+export function toMessageGroup(members: readonly VisibleMessage[]): MessageGroup {
   const progresses = members.map(({ progress }) => progress);
   const [front, back] = [Math.max(...progresses), Math.min(...progresses)];
   return {
@@ -122,7 +122,7 @@ export function toGroup(members: readonly VisibleMessage[]): MessageGroup {
 export function groupMessages(visible: readonly VisibleMessage[]): MessageGroup[] {
   const keyOf = (item: VisibleMessage): string => {
     const { from, to, name, ballot, detail, fate } = item.message;
-    const state = [fate === 'lost', item.flight?.lostAt !== undefined, item.isDeferred, hasFaded(item)];
+    const state = [fate === 'lost', item.flight?.lostAt !== undefined, item.isDeferred, hasMessageFaded(item)];
     // All clients share their lanes.
     return [isClient(from) || from, isClient(to) || to, name, ballot?.text, detail?.kind, ...state].join();
   };
@@ -133,6 +133,6 @@ export function groupMessages(visible: readonly VisibleMessage[]): MessageGroup[
       if (group === undefined) groups.push([item]);
       else group.push(item);
     }
-    return groups.map(toGroup);
+    return groups.map(toMessageGroup);
   });
 }

@@ -15,7 +15,7 @@ import { MAX_TOKENS } from './draw-flows.ts';
 import { buildMessageLabel, type LabelStyle, type MessageLabel } from './message-label.ts';
 import type { MessageToken } from './message-tokens.ts';
 import { boxOnTrack, trackPointIndexAt, trackBetween, trackWithCorner } from './message-track.ts';
-import { toGroup, type VisibleMessage } from './visible-messages.ts';
+import { toMessageGroup, type VisibleMessage } from './visible-messages.ts';
 
 /** Sizes in multiples of the text size. The gap has room for two dashed outlines. */
 const GAP = 0.55;
@@ -130,7 +130,7 @@ export function placeWaitingTokens(scene: BoardScene, layout: ClusterLayout, wai
   );
   if (last.key !== key) Object.assign(last, { key, places: findPlaces(scene, layout, items) });
   return last.places.map((place, i) => {
-    const token = { ...toGroup([items[i]!]), ...place, progress: 0, opacity: 1 };
+    const token = { ...toMessageGroup([items[i]!]), ...place, progress: 0, opacity: 1 };
     if (scene.delivery?.flight !== token.message.id) return token;
     const { share } = scene.delivery;
     const track = { ...place.track, last: place.track.points.length - 1 };

@@ -16,7 +16,7 @@ import {
   describeDifficulty,
   examTitleOf,
   formatQuestionSettings,
-  showsOptions,
+  showsAnswerOptions,
   type ExamRequest,
   type QuestionSettings,
 } from './exam-request.ts';
@@ -48,8 +48,8 @@ function describePoints({ questions }: ExamRequest, counted: readonly QuestionSe
 }
 
 function describeTask({ questions }: ExamRequest): string {
-  if (!questions.some(showsOptions)) return 'Write your answer below each question.';
-  return `Mark exactly one option for each question${questions.every(showsOptions) ? '' : ' that has options'}.`;
+  if (!questions.some(showsAnswerOptions)) return 'Write your answer below each question.';
+  return `Mark exactly one option for each question${questions.every(showsAnswerOptions) ? '' : ' that has options'}.`;
 }
 
 /** The sheets contain neither answers nor the seed, from which the answers could be generated. */
@@ -76,7 +76,7 @@ function renderQuestion(request: ExamRequest, question: ExamQuestion, index: num
   const image = drawLogTableFigure(question.table);
   const blocks = [
     paragraph(settings.isOpen === true ? question.openPrompt : question.prompt),
-    ...(showsOptions(settings) ? [options] : []),
+    ...(showsAnswerOptions(settings) ? [options] : []),
   ];
   const body: PrintBlock[] =
     image.width > MAX_SIDE_TABLE_WIDTH ? [{ kind: 'figure', image }, ...blocks] : [{ kind: 'sideFigure', image, blocks }];
@@ -125,11 +125,11 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]):
   };
   const shortAnswer = (question: ExamQuestion, index: number): string => {
     if (questions[index]!.table !== undefined) return 'See above';
-    return showsOptions(questions[index]!) ? optionLabel(question.correctIndex) : correctOptionOf(question).text;
+    return showsAnswerOptions(questions[index]!) ? optionLabel(question.correctIndex) : correctOptionOf(question).text;
   };
   const answerRows = variants.map((variant, index) => [String(index + 1), ...variant.map(shortAnswer)]);
   const header = ['Var.', ...questions.map((_, index) => `Q${index + 1}`)];
-  const widths = [1, ...questions.map((settings) => (showsOptions(settings) ? 1 : 3))];
+  const widths = [1, ...questions.map((settings) => (showsAnswerOptions(settings) ? 1 : 3))];
   // Short tables repeat the header, so that every page has one.
   const answerTables: PrintBlock[] = [];
   for (let first = 0; first < variants.length; first += VARIANTS_PER_TABLE)
@@ -141,7 +141,7 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]):
     paragraph([{ text: verbatim(formatCommand(request)), code: true }]),
     heading(2, 'Questions'),
     { kind: 'list', start: 1, items: questions.map(describe) },
-    heading(2, questions.every(showsOptions) ? 'Correct options' : 'Correct answers'),
+    heading(2, questions.every(showsAnswerOptions) ? 'Correct options' : 'Correct answers'),
     ...answerTables,
   ];
 }
@@ -153,7 +153,7 @@ function renderSolution(question: ExamQuestion, settings: QuestionSettings): Pri
   const widthOf = (column: number): number =>
     Math.min(maxLength, maxOf(rows.map((row) => toSpans(row[column]!)[0]!.text.length))) + COLUMN_PADDING;
   const widths = [widthOf(0), widthOf(1), KEY_LINE_LENGTH - widthOf(0) - widthOf(1)];
-  const hasLetters = showsOptions(settings);
+  const hasLetters = showsAnswerOptions(settings);
   const mistakes = question.options.flatMap(({ text, misconception }, index) =>
     misconception === null
       ? []

@@ -10,7 +10,7 @@ import {
 } from '../../../core/print/moodle-xml.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
-import { describeDifficulty, examTitleOf, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
+import { describeDifficulty, examTitleOf, showsAnswerOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
 import { correctOptionOf, describeWrongOption, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { toTableGrid } from './table-grid.ts';
@@ -59,7 +59,7 @@ function renderQuestion(question: ExamQuestion, settings: QuestionSettings, id: 
   const html = `${paragraph(question.setup)}\n${renderLogTable(question.table)}\n<p>${strong(isOpen ? question.openPrompt : question.prompt)}</p>`;
   const common = { id, name, points, html, feedbackHtml: renderSolution(question) };
   const list = `\n<ul>${question.options.map(({ text }) => `<li>${toHtml(text)}</li>`).join('')}</ul>`;
-  if (isOpen) return renderMoodleEssay({ ...common, html: showsOptions(settings) ? html + list : html });
+  if (isOpen) return renderMoodleEssay({ ...common, html: showsAnswerOptions(settings) ? html + list : html });
   return renderMoodleQuestion({
     ...common,
     options: question.options.map((option, index) => {

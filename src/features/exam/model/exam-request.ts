@@ -77,7 +77,7 @@ export function formatQuestionSettings(question: QuestionSettings): string {
 }
 
 /** The options of a generated question about possible states are the states to judge, so they stay even if the answer is written. */
-export const showsOptions = ({ topic, table, isOpen = false }: QuestionSettings): boolean =>
+export const showsAnswerOptions = ({ topic, table, isOpen = false }: QuestionSettings): boolean =>
   table === undefined && (!isOpen || topic === 'possible');
 
 export const describeDifficulty = ({ table, difficulty }: QuestionSettings): string => (table === undefined ? difficulty : 'custom table');

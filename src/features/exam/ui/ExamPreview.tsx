@@ -7,7 +7,7 @@ import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.
 import { ErrorMessage } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { PointsField } from '../../homework/ui/PointsField.tsx';
-import { MAX_QUESTION_DRAW, showsOptions, type QuestionSettings } from '../model/exam-request.ts';
+import { MAX_QUESTION_DRAW, showsAnswerOptions, type QuestionSettings } from '../model/exam-request.ts';
 import { LATEST_QUESTION_EDITION, type ExamQuestion } from '../model/question.ts';
 import { beliefOf, listRecipes } from '../model/recipes.ts';
 import { editCustomTable } from '../state/custom-table.ts';
@@ -121,7 +121,7 @@ function PreviewedQuestion({ question, settings, showAnswer }: PreviewedQuestion
       <p>
         <TranslatableText text={settings.isOpen === true ? question.openPrompt : question.prompt} />
       </p>
-      {showsOptions(settings) && (
+      {showsAnswerOptions(settings) && (
         <ul className="kit-stack-tight">
           {question.options.map(({ text }, index) => (
             <li key={index}>
@@ -130,7 +130,7 @@ function PreviewedQuestion({ question, settings, showAnswer }: PreviewedQuestion
           ))}
         </ul>
       )}
-      {showAnswer && <WorkedSolution question={question} hasLetters={showsOptions(settings)} />}
+      {showAnswer && <WorkedSolution question={question} hasLetters={showsAnswerOptions(settings)} />}
     </div>
   );
 }
