@@ -36,3 +36,17 @@ test('a standalone page without code says that it cannot run any', async ({ lab 
   await lab.command('Build Paxos');
   await expect(lab.notice('The code editor is not available')).toBeVisible();
 });
+
+for (const [result, code, button, outcome] of [
+  ['a violation', 'const valueToPropose = (votes, wanted) => wanted;', 'Play the run', 'Invariant violated'],
+  ['an error', 'const restore = (node) => node.vote.ballot;', 'Open the run', 'Your code stops the run in line 1.'],
+] as const)
+  test(`random testing runs the code of the open run, and opens ${result}`, async ({ lab, page }) => {
+    await lab.openWorld(`title Code\ncluster 3\nrules api=1\ncode ${code}`);
+    await page.keyboard.press('v');
+    const drawer = lab.drawer('Random testing');
+    await expect(drawer.getByRole('combobox')).toContainText('test your code');
+    await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
+    await drawer.getByRole('button', { name: button }).click();
+    await expect(page.getByText(outcome).first()).toBeVisible();
+  });
