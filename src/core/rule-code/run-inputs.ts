@@ -2,14 +2,7 @@
 // in one function cannot change the inputs of another.
 import { groupBy } from '../../base/index.ts';
 import type { RuleCall, RuleFunctionName } from '../../consensus/rule-code.ts';
-import {
-  executePlan,
-  planTakeovers,
-  RETRYING_CLIENT,
-  UNRELIABLE_NETWORK,
-  windowFor,
-  type TakeoverOptions,
-} from '../search/takeover-plan.ts';
+import { executePlan, planTakeovers, RETRYING_CLIENT, UNRELIABLE_NETWORK, windowFor, type TakeoverOptions } from './takeover-plan.ts';
 import { makeAnyWorld } from '../sim/index.ts';
 import { REFERENCE_SOURCE } from './reference.ts';
 

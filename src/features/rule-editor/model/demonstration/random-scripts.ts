@@ -10,7 +10,13 @@ import { LOG_FUNCTIONS, RULE_PROPERTIES, SYNC_PROPERTIES, type RulePropertyId } 
 import { printClusterDirective, printInputDirective } from '../../../../core/scenario/print-directive.ts';
 import { makeHarmChecker } from '../../../../core/search/continue-to-harm.ts';
 import { Replay, shrinkIncrementally, type FailingRun, type RunChecks } from '../../../../core/search/shrink.ts';
-import { executePlan, planTakeovers, randomTakeoverOptions, windowFor, type TakeoverPlan } from '../../../../core/search/takeover-plan.ts';
+import {
+  executePlan,
+  planTakeovers,
+  randomTakeoverOptions,
+  windowFor,
+  type TakeoverPlan,
+} from '../../../../core/rule-code/takeover-plan.ts';
 import { makeAnyWorld, makeInvariantChecks, type AnyEventRecord, type AnyWorld, type Violation } from '../../../../core/sim/index.ts';
 import type { Script, ScriptLine } from './script-builder.ts';
 import { listBallots } from './template.ts';
