@@ -149,6 +149,13 @@ export interface CallInspection {
   readonly omittedLines: number;
 }
 
+export interface RecoveredSource {
+  /** Code that compiles, with the line numbers of the draft. */
+  readonly source: string;
+  /** The top-level statements that do not compile, in source order, with the names that they declare. */
+  readonly omitted: readonly { readonly name: string | null; readonly failure: RuleFailure }[];
+}
+
 /** Compiled rule code. It keeps no state between calls. */
 export interface RuleProgram {
   /** The functions that the source defines. The others keep the built-in rule. */

@@ -1,12 +1,16 @@
 // The synchronous entry to the sandbox, and to the other code that only runs with rule code need. The first load omits all of it, and
 // `loadRuleSandbox` (runtime/sandbox) registers it as one object.
 import { assert } from '../base/index.ts';
-import type { CallInspection, RuleInput, RuleProgram } from './rule-code.ts';
+import type { CallInspection, RecoveredSource, RuleFunctionName, RuleInput, RuleProgram } from './rule-code.ts';
 
 /** A higher layer adds the member that it needs by module augmentation. */
 export interface RuleCodeSupport {
   readonly compile: (source: string) => RuleProgram;
   readonly inspect: (source: string, input: RuleInput) => CallInspection;
+  /** Omits the top-level statements of a draft that do not compile. */
+  readonly recoverSource: (draft: string) => RecoveredSource;
+  /** Rewrites a source that compiles, so that only the given functions replace built-in rules. */
+  readonly isolateRules: (source: string, kept: readonly RuleFunctionName[]) => string;
 }
 
 let registered: RuleCodeSupport | null = null;

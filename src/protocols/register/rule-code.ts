@@ -6,11 +6,10 @@ import { makeCodeDecisions } from '../paxos/algorithm/decisions/from-code.ts';
 import { PAXOS_RULE_CODE_STEPS } from '../paxos/steps/rule-code/index.ts';
 import { RULE_CODE_DESCRIBERS } from '../paxos/presentation/describe-rule-code.ts';
 
-export function registerRuleCode({ compile, inspect }: Pick<RuleCodeSupport, 'compile' | 'inspect'>): void {
+export function registerRuleCode(sandbox: Pick<RuleCodeSupport, 'compile' | 'inspect' | 'recoverSource' | 'isolateRules'>): void {
   registerRuleCodeSupport({
-    compile,
-    inspect,
-    makeDecisions: ({ source }) => makeCodeDecisions(compile(source)),
+    ...sandbox,
+    makeDecisions: ({ source }) => makeCodeDecisions(sandbox.compile(source)),
     findTraits: findCodeTraits,
     describers: RULE_CODE_DESCRIBERS,
     steps: PAXOS_RULE_CODE_STEPS,

@@ -1,16 +1,9 @@
 // Recovers the code that compiles from a half-written draft. Nothing is repaired: a statement is kept as written, or omitted.
-import { RuleCodeError, type RuleFailure } from '../../consensus/rule-code.ts';
+import { RuleCodeError, type RecoveredSource, type RuleFailure } from '../../consensus/rule-code.ts';
 import { compileRules } from '../../consensus/rule-sandbox.ts';
 import { MAX_SOURCE_LENGTH } from './limits.ts';
 import { normalizeSource } from './parse-source.ts';
 import { keepSpans, splitSource, type SourcePart } from './split-source.ts';
-
-export interface RecoveredSource {
-  /** Code that compiles, with the line numbers of the draft. */
-  readonly source: string;
-  /** The top-level statements that do not compile, in source order, with the names that they declare. */
-  readonly omitted: readonly { readonly name: string | null; readonly failure: RuleFailure }[];
-}
 
 /** The sandbox must be loaded. */
 export function recoverSource(draft: string): RecoveredSource {

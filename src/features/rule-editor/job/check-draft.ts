@@ -1,11 +1,10 @@
 // The job behind the editor's Check button: finds the problem to repair first, and the run that shows it.
 import type { EventNumber } from '../../../base/index.ts';
 import type { CallInspection, RuleFunctionName, RuleWarning } from '../../../consensus/rule-code.ts';
-import { inspectRuleCall } from '../../../consensus/rule-sandbox.ts';
+import { inspectRuleCall, ruleCodeSupport } from '../../../consensus/rule-sandbox.ts';
 import { checkRules, type RuleFinding } from '../../../core/rule-code/check-rules.ts';
 import { asExercise } from '../../../core/scenario/rule-code.ts';
 import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
-import { recoverSource } from '../../../runtime/sandbox/recover-source.ts';
 import { demonstrateFinding, type Demonstration } from '../model/demonstration/demonstrate.ts';
 import { reviewLevel } from '../model/ladder/review-level.ts';
 import type { LevelOutcome, LevelProblem } from '../model/ladder/level.ts';
@@ -53,7 +52,7 @@ export async function checkDraft({ source, levelId, oneValue }: DraftCheckReques
 
 function inspectShownCall(draft: string, { problems: [problem], reported }: RunEvidence): CallInspection | null {
   const call = problem?.kind === 'failure' ? problem.failure.input : reported?.call;
-  return call ? inspectRuleCall(recoverSource(draft).source, call) : null;
+  return call ? inspectRuleCall(ruleCodeSupport().recoverSource(draft).source, call) : null;
 }
 
 function checkAllProperties(source: string, oneValue: boolean): DraftVerdict {

@@ -39,8 +39,9 @@ export function runCheck({ opensLevel = false } = {}): Promise<void> {
       const isEndingShown = opensLevel && document.kind === 'ladder' && levelId === null && problem === undefined;
       useEditor.setState({ check, positions, isChecking: false, isIntroducing, isEndingShown });
       if (problem !== undefined && isAttempt(check.source)) revealRule();
-      if (problem?.kind === 'failure' && problem.failure.line !== null && check.source === sourceOf(document))
-        useEditor.setState({ cursorRequest: { target: problem.failure.line, takesFocus: false } });
+      const faultyLine = check.inspection?.slips[0]?.line ?? (problem?.kind === 'failure' ? problem.failure.line : null);
+      if (faultyLine !== null && check.source === sourceOf(document))
+        useEditor.setState({ cursorRequest: { target: faultyLine, takesFocus: false } });
       if (opensLevel || positions === null) return;
       if (problem === undefined && !isMotionReduced() && !isPhoneLayout()) await playUntil(positions.end);
       else if (problem === undefined) await goToPosition(positions, positions.end);

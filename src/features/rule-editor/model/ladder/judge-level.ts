@@ -1,12 +1,10 @@
 // Decides which levels of Build Paxos a draft passes. The editor and grading share this verdict.
 // A level is judged by its own function, with the built-in rules for the rest, so a mistake costs only the levels of its function.
 import { assert } from '../../../../base/index.ts';
-import { RuleCodeError, type RuleFailure, type RuleFunctionName } from '../../../../consensus/rule-code.ts';
-import { compileRules } from '../../../../consensus/rule-sandbox.ts';
+import { RuleCodeError, type RecoveredSource, type RuleFailure, type RuleFunctionName } from '../../../../consensus/rule-code.ts';
+import { compileRules, ruleCodeSupport } from '../../../../consensus/rule-sandbox.ts';
 import { checkRules, type RuleFinding, type RuleReport } from '../../../../core/rule-code/check-rules.ts';
 import { RULE_PROPERTIES } from '../../../../core/rule-code/properties.ts';
-import { isolateRules } from '../../../../runtime/sandbox/isolate-rules.ts';
-import { recoverSource, type RecoveredSource } from '../../../../runtime/sandbox/recover-source.ts';
 import type { Level, LevelProblem, LevelResult, LevelRun } from './level.ts';
 import { findLevel, LEVELS } from './levels.ts';
 import { runLevel } from './run-level.ts';
@@ -33,7 +31,7 @@ export class DraftJudge {
   private readonly reports = new Map<string, RuleReport>();
 
   constructor(draft: string) {
-    this.recovered = recoverSource(draft);
+    this.recovered = ruleCodeSupport().recoverSource(draft);
   }
 
   judgeLevel(level: Level): LevelResult {
@@ -45,7 +43,7 @@ export class DraftJudge {
   }
 
   private judgeWith(level: Level, functions: readonly RuleFunctionName[]): LevelResult {
-    const source = isolateRules(this.recovered.source, functions);
+    const source = ruleCodeSupport().isolateRules(this.recovered.source, functions);
     const toResult = (problems: readonly LevelProblem[], run: LevelRun | null, tolerated: readonly RuleFinding[] = []): LevelResult => ({
       id: level.id,
       isPassed: problems.length === 0,

@@ -1,8 +1,7 @@
 // A level's result for the editor: the verdict of grading, the run to show, and warnings about the rest of the draft.
 import { RULE_FUNCTION_NAMES, RuleCodeError, type RuleWarning } from '../../../../consensus/rule-code.ts';
-import { compileRules } from '../../../../consensus/rule-sandbox.ts';
+import { compileRules, ruleCodeSupport } from '../../../../consensus/rule-sandbox.ts';
 import { RULE_PROPERTIES } from '../../../../core/rule-code/properties.ts';
-import { isolateRules } from '../../../../runtime/sandbox/isolate-rules.ts';
 import { DraftJudge, listJudgedFunctions } from './judge-level.ts';
 import type { Level, LevelResult, LevelRun } from './level.ts';
 import { findLevel } from './levels.ts';
@@ -39,7 +38,8 @@ export function reviewLevel(draft: string, levelId: string): LevelReview {
 function listDisruptions(source: string, level: Level): RuleWarning[] {
   const { functions } = compileRules(source);
   const others = RULE_FUNCTION_NAMES.filter((name) => name in functions && !listJudgedFunctions(level.functionName).includes(name));
-  const succeedsWith = (names: typeof others): boolean => tryRunLevel(isolateRules(source, names), level)?.outcome.kind === 'success';
+  const succeedsWith = (names: typeof others): boolean =>
+    tryRunLevel(ruleCodeSupport().isolateRules(source, names), level)?.outcome.kind === 'success';
   if (succeedsWith(others)) return [];
   return others
     .filter((name) => !succeedsWith([name]))
