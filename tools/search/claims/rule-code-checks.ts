@@ -1,10 +1,9 @@
 // Checks of the claims about a run with rule code. A call is checked against the event's notes, and is executed again.
-import type { Command } from '../../../src/consensus/index.ts';
+import type { Command, CommandId } from '../../../src/consensus/index.ts';
 import { RULE_FUNCTION_NAMES, type RuleCall, type RuleProgram } from '../../../src/consensus/rule-code.ts';
 import { compileRules } from '../../../src/consensus/rule-sandbox.ts';
 import type { LoggedCommand, NodeCall, RuleCodeClaims } from '../../../src/core/claims/rule-code-claims.ts';
 import { judgeCall } from '../../../src/core/rule-code/judge-call.ts';
-import { isSameCommand } from '../../../src/core/steps/step-context.ts';
 import { ensureBallotEnds, ensureBallotStarts, ensureFirstChoice, ensureLearns, ensureRequest, forEachAction } from './action-checks.ts';
 import { ensure, ensureEqual, ensureList, isEqual, range, reject } from './ensure.ts';
 import { LOSS_CHECKS } from './loss-checks.ts';
@@ -40,6 +39,8 @@ const ensureNoLaterInput = ({ run, count }: Scene): void =>
     run.journal.every(({ event }) => event < count),
     'the run has a later input',
   );
+
+const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
 
 function listChosenCommands(scene: Scene, slot: number): readonly Command[] {
   const { entry } = firstChoiceOf(scene, slot) ?? reject(`slot ${slot} is not chosen`);
