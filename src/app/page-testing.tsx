@@ -90,7 +90,7 @@ export async function renderPage(scenario: string): Promise<void> {
   watchNotation();
   void connectEngine(makeWorker, { title: 'A test run', scenario });
   await waitFor(() => expect(useRunState.getState().engine).not.toBe('starting'));
-  expect(useRunState.getState()).toMatchObject({ engine: 'ready', why: '' });
+  expect(useRunState.getState()).toMatchObject({ engine: 'ready', engineError: '' });
   await waitFor(() => expect(currentFrame()).not.toBeNull());
   render(<Shell />);
 }
