@@ -27,14 +27,14 @@ export function* buildWorksheetDocument(lessons: readonly Lesson[], options: Wor
     ];
     for (const question of questions) {
       if (options.onePerPage && question.number > 1) blocks.push({ kind: 'pageBreak' });
-      blocks.push(toMessageGroup(question));
+      blocks.push(toGroup(question));
     }
     sections.push({ footer: lesson.title, blocks });
   }
   return { title: worksheetTitle(lessons), compact: true, sections };
 }
 
-function toMessageGroup({ number, text, ask, options, figure }: IllustratedQuestion): PrintBlock {
+function toGroup({ number, text, ask, options, figure }: IllustratedQuestion): PrintBlock {
   const prompt: PrintBlock[] = [
     { kind: 'paragraph', text: boldText(markdownToPrintText(ask)) },
     { kind: 'options', options: options.map((option) => markdownToPrintText(option.text)) },
