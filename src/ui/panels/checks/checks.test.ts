@@ -55,9 +55,9 @@ describe('operation bars', () => {
   test('share one time axis, and are open-ended without a response', () => {
     const operations = [operation(1000, 3000), operation(2000, null), operation(3000, 5000)];
     expect(layoutOperationBars({ operations }, { from: 1000, until: 5000 })).toEqual([
-      { left: 0, width: 50, open: false },
-      { left: 25, width: 75, open: true },
-      { left: 50, width: 50, open: false },
+      { left: 0, width: 50, isPending: false },
+      { left: 25, width: 75, isPending: true },
+      { left: 50, width: 50, isPending: false },
     ]);
     expect(operationTimeRange({ operations })).toEqual({ from: 840, until: 5160 });
     expect(operations.map(formatOperationLabel)).toEqual(['c1 x=1 → version 1', 'c1 x=1 → unknown', 'c1 x=1 → version 1']);

@@ -100,9 +100,9 @@ describe('fields', () => {
     expect(findDiskPresetId({ ...DEFAULT_CONFIG, syncMicros: 1234 })).toBe('');
     expect(findDiskPresetId({ ...DEFAULT_CONFIG, diskKibPerSecond: 0 })).toBe('');
     expect(nodeSyncLatencies({ nodes: 3, syncMicros: 1000, nodeSyncMicros: [null, 40_000] })).toEqual([
-      { node: 1, micros: 1000, own: false },
-      { node: 2, micros: 40_000, own: true },
-      { node: 3, micros: 1000, own: false },
+      { node: 1, micros: 1000, isOverride: false },
+      { node: 2, micros: 40_000, isOverride: true },
+      { node: 3, micros: 1000, isOverride: false },
     ]);
   });
 });
