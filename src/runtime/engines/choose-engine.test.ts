@@ -42,7 +42,7 @@ describe('a text that names its engine', () => {
     '{"format":"synod-scenario","version":1,"engine":3,"steps":[{"comment":"first"},{"runUntil":"leader"}]}',
   ])('accepts a seed override: %j', async (text) =>
     expect(await chooseEngine([text], { seed: 77 })).toMatchObject({
-      value: { engine: 3, runs: [{ course: { header: { config: { seed: 77 } } } }] },
+      value: { engine: 3, runs: [{ flattenedRun: { header: { config: { seed: 77 } } } }] },
     }),
   );
 
@@ -88,7 +88,7 @@ describe('the fallback', () => {
       value: {
         engine: 4,
         notice: expect.stringMatching(/^Running on engine 4, /),
-        runs: [{ course: { header: { config: { engine: 4 } } } }],
+        runs: [{ flattenedRun: { header: { config: { engine: 4 } } } }],
       },
     });
     expect(printed).toEqual([expect.stringMatching(/^no violation/)]);
