@@ -83,7 +83,7 @@ const onAccept = (node, m) => { node.vote = m; accepted(); };`;
   });
 
   it('does not blame a finding for the harm of another function', { tags: ['slow'] }, () => {
-    // In each script, isChosen violates an invariant before the late request arrives.
+    // In each plan, isChosen violates an invariant before the late request arrives.
     const source = `${RULE_CASES['m23-duplicate-only-if-equal']}\nconst isChosen = () => true;`;
     expect(demonstrate(source, 'skips-earlier-command')).toBeNull();
   });

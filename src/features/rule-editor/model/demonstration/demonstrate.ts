@@ -1,4 +1,4 @@
-// Turns a finding of Check into a short run with the student's code in the nodes. Templates and random runs only suggest scripts. A script
+// Turns a finding of Check into a short run with the student's code in the nodes. Templates and random runs only suggest plans. A plan
 // is shown only if its run has a call that violates the property and then goes wrong, while the reference runs it without harm.
 import { assert, type EventNumber } from '../../../../base/index.ts';
 import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
@@ -11,10 +11,10 @@ import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
 import { BLOCK_EVENTS } from '../../../../core/steps/step-detector.ts';
 import { sequentialStepSource, StepIndex } from '../../../../core/steps/step-index.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
-import { listScripts } from './list-scripts.ts';
-import { findRandomScripts, type RandomSearchGoal } from './random-scripts.ts';
-import { printScript, type Script } from './script-builder.ts';
-import { cutScript, Trial } from './trial.ts';
+import { listPlans } from './list-plans.ts';
+import { findRandomPlans, type RandomSearchGoal } from './random-plans.ts';
+import { printPlan, type ScenarioPlan } from './scenario-builder.ts';
+import { cutPlan, Trial } from './trial.ts';
 
 export interface Demonstration {
   /** Includes the code. */
@@ -31,11 +31,11 @@ export interface Demonstration {
   readonly stepCount: number;
 }
 
-/** A script whose run has a call that violates the finding's property. */
+/** A plan whose run has a call that violates the finding's property. */
 interface Candidate {
   readonly source: string;
   readonly finding: RuleFinding;
-  readonly script: Script;
+  readonly plan: ScenarioPlan;
   readonly trial: Trial;
   /** The run without the mistakes of other functions. It must go wrong in the same way, or the finding would not be the cause. */
   readonly isolated: Trial;
@@ -44,7 +44,7 @@ interface Candidate {
 export const MAX_DEMONSTRATION_STEPS = 30;
 /** A random run is rarely shorter than a template's run of this length. */
 export const MAX_TEMPLATE_STEPS = 35;
-/** A stall is confirmed by running far beyond its script, so fewer scripts are tried. */
+/** A stall is confirmed by running far beyond its plan, so fewer plans are tried. */
 const MAX_SCRIPTS = { safety: 60, progress: 10 };
 /** Once this many runs are found, a better one is unlikely. */
 const MAX_COMPARED_RUNS = 8;
@@ -71,10 +71,10 @@ export function demonstrateFinding(
 
 function* tryTemplatesThenRandomRuns(source: string, finding: RuleFinding, goal: RandomSearchGoal): Generator<Demonstration> {
   const { kind } = RULE_PROPERTIES[finding.property];
-  const best = pickBest(findDemonstrations(source, finding, listScripts(finding, goal.oneValue).slice(0, MAX_SCRIPTS[kind])));
+  const best = pickBest(findDemonstrations(source, finding, listPlans(finding, goal.oneValue).slice(0, MAX_SCRIPTS[kind])));
   if (best !== null) yield best;
   const isGoodEnough = best !== null && best.showsHarm && best.stepCount <= MAX_TEMPLATE_STEPS;
-  if (kind === 'safety' && !isGoodEnough) yield* findDemonstrations(source, finding, findRandomScripts(source, finding, goal));
+  if (kind === 'safety' && !isGoodEnough) yield* findDemonstrations(source, finding, findRandomPlans(source, finding, goal));
 }
 
 /** Returns the first stall or the first short run that shows harm, or else the shortest run, preferably one with harm. */
@@ -96,15 +96,15 @@ export function listDemonstrationSteps({ scenario, endEvent }: Pick<Demonstratio
   return [...new StepIndex(sequentialStepSource(Moment.first(header), journal)).between(0, endEvent)];
 }
 
-function* findDemonstrations(source: string, finding: RuleFinding, scripts: Iterable<Script>): Generator<Demonstration> {
+function* findDemonstrations(source: string, finding: RuleFinding, plans: Iterable<ScenarioPlan>): Generator<Demonstration> {
   const { kind } = RULE_PROPERTIES[finding.property];
   const demonstrate = kind === 'safety' ? demonstrateViolations : demonstrateStall;
-  for (const script of scripts) {
-    const trial = Trial.run(script, source);
+  for (const plan of plans) {
+    const trial = Trial.run(plan, source);
     if (!trial?.wrongCalls.has(finding.property)) continue;
     const hasOtherMistakes = [...trial.wrongCalls.keys()].some((property) => RULE_PROPERTIES[property].functionName !== finding.call.name);
-    const isolated = hasOtherMistakes ? Trial.run(script, withoutOtherFunctions(source, finding)) : trial;
-    if (isolated !== null) yield* demonstrate({ source, finding, script, trial, isolated });
+    const isolated = hasOtherMistakes ? Trial.run(plan, withoutOtherFunctions(source, finding)) : trial;
+    if (isolated !== null) yield* demonstrate({ source, finding, plan, trial, isolated });
   }
 }
 
@@ -115,12 +115,12 @@ function withoutOtherFunctions(source: string, { call, otherCall }: RuleFinding)
 }
 
 /** Yields the run up to the harm that a client sees, and then the shorter runs up to a conflict and up to the first violation. */
-function* demonstrateViolations({ source, finding, script, trial, isolated }: Candidate): Generator<Demonstration> {
+function* demonstrateViolations({ source, finding, plan, trial, isolated }: Candidate): Generator<Demonstration> {
   if (trial.violation === null) return;
   for (const ending of ['harm', 'conflict', 'violation'] as const) {
     const planned = trial[ending];
     if (planned === null || planned.invariant !== isolated[ending]?.invariant) continue;
-    const cut = cutScript(script, trial.violation, planned);
+    const cut = cutPlan(plan, trial.violation, planned);
     // The line `go on` is an event too, so only a new run gives the final event numbers.
     const final = Trial.run(cut, source);
     const end = final?.[ending];
@@ -130,7 +130,7 @@ function* demonstrateViolations({ source, finding, script, trial, isolated }: Ca
     yield {
       ...run,
       outcome: 'violation',
-      oneValue: script.oneValue,
+      oneValue: plan.oneValue,
       showsHarm: HARMFUL_INVARIANTS.has(end.invariant),
       callEvent: wrongCall + 1,
       stepCount: listDemonstrationSteps(run).length,
@@ -138,27 +138,27 @@ function* demonstrateViolations({ source, finding, script, trial, isolated }: Ca
   }
 }
 
-function* demonstrateStall({ source, finding, script, trial, isolated }: Candidate): Generator<Demonstration> {
-  const expected = runReference(script)?.progress ?? 0;
+function* demonstrateStall({ source, finding, plan, trial, isolated }: Candidate): Generator<Demonstration> {
+  const expected = runReference(plan)?.progress ?? 0;
   if (![trial, isolated].every((run) => run.isHarmless && run.progress < expected)) return;
-  const scenario = printScenario(script, source, finding);
-  // The timers fire after the script. If a retry or another leader then succeeds, the run was only delayed.
+  const scenario = printScenario(plan, source, finding);
+  // The timers fire after the plan. If a retry or another leader then succeeds, the run was only delayed.
   const steps = listDemonstrationSteps({ scenario, endEvent: BLOCK_EVENTS });
   const { kind, event: endEvent } = steps.at(-1)!;
   const callEvent = trial.wrongCalls.get(finding.property)! + 1;
   if (kind === 'stalled')
-    yield { scenario, outcome: 'stall', oneValue: script.oneValue, showsHarm: false, callEvent, endEvent, stepCount: steps.length };
+    yield { scenario, outcome: 'stall', oneValue: plan.oneValue, showsHarm: false, callEvent, endEvent, stepCount: steps.length };
 }
 
-/** Returns null unless the reference runs the whole script without harm. */
-function runReference(script: Script): Trial | null {
-  const trial = Trial.run(script, REFERENCE_SOURCE);
+/** Returns null unless the reference runs the whole plan without harm. */
+function runReference(plan: ScenarioPlan): Trial | null {
+  const trial = Trial.run(plan, REFERENCE_SOURCE);
   return trial?.isHarmless ? trial : null;
 }
 
-function printScenario(script: Script, source: string, { property }: RuleFinding): string {
+function printScenario(plan: ScenarioPlan, source: string, { property }: RuleFinding): string {
   const { functionName, isSynodSpecific } = RULE_PROPERTIES[property];
   const title = `A ${isSynodSpecific ? 'textbook rule' : 'mistake'} in ${functionName}`;
-  const description = describeProperty(property, script.oneValue);
-  return withRuleCode(`title ${title}\nabout ${description}\n${printScript(script)}`, source, [property]);
+  const description = describeProperty(property, plan.oneValue);
+  return withRuleCode(`title ${title}\nabout ${description}\n${printPlan(plan)}`, source, [property]);
 }

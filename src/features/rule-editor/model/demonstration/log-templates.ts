@@ -1,49 +1,49 @@
 // Scenarios about learning, applying and repeating commands.
 import type { Ballot } from '../../../../consensus/index.ts';
 import { ownerOf } from '../../../../core/rule-code/probe.ts';
-import { DELAY_MILLIS, ScriptBuilder, WRITE } from './script-builder.ts';
-import { toBallot, toCommand, type RivalScript, type Template } from './template.ts';
+import { DELAY_MILLIS, ScenarioBuilder, WRITE } from './scenario-builder.ts';
+import { toBallot, toCommand, type RivalScenario, type Template } from './template.ts';
 
 const FIRST_BALLOT: Ballot = { round: 1, node: 1 };
 
 const countUpTo = (last: number): number[] => Array.from({ length: last }, (_, index) => index + 1);
 
 /** n1 is elected, and one client writes x=1, x=2 and so on. A copy of the request numbered `copied` is held. */
-function writeInSequence(count: number, copied = 0): ScriptBuilder {
-  const script = new ScriptBuilder(3, false);
-  script.elect(FIRST_BALLOT, script.nodes);
+function writeInSequence(count: number, copied = 0): ScenarioBuilder {
+  const scenario = new ScenarioBuilder(3, false);
+  scenario.elect(FIRST_BALLOT, scenario.nodes);
   for (const sequence of countUpTo(count)) {
-    script.add(`command x=${sequence} to n1`);
-    if (sequence === copied) script.add('duplicate Request', 'hold 2nd Request');
-    script.add(5 * DELAY_MILLIS);
+    scenario.add(`command x=${sequence} to n1`);
+    if (sequence === copied) scenario.add('duplicate Request', 'hold 2nd Request');
+    scenario.add(5 * DELAY_MILLIS);
   }
-  return script;
+  return scenario;
 }
 
 /** n1 is elected, and applies this many slots. It adopts them together, which takes fewer steps than a command for each. */
-function startWithAppliedSlots(count: number): ScriptBuilder {
+function startWithAppliedSlots(count: number): ScenarioBuilder {
   if (count <= 1) return writeInSequence(count);
-  const script = new ScriptBuilder(3, false);
+  const scenario = new ScenarioBuilder(3, false);
   for (const slot of countUpTo(count))
-    script.startWith({ slot, ballot: FIRST_BALLOT, electors: script.nodes, voters: script.nodes, value: `x=${slot}` });
-  return script.lead({ round: 2, node: 1 }, script.nodes, []);
+    scenario.startWith({ slot, ballot: FIRST_BALLOT, electors: scenario.nodes, voters: scenario.nodes, value: `x=${slot}` });
+  return scenario.lead({ round: 2, node: 1 }, scenario.nodes, []);
 }
 
-export const singleWrite: RivalScript = (script, { low }) => script.lead(low, script.nodes, WRITE);
+export const singleWrite: RivalScenario = (scenario, { low }) => scenario.lead(low, scenario.nodes, WRITE);
 
 /** A node with a vote that was not chosen hears the new leader's commit index, which the second Accept carries. */
 export const staleVoteHearsCommit: Template = ({ name, args }) => {
   if (name !== 'isMyVoteChosen') return [];
   const [vote, leaderBallot] = args;
   const ballot = toBallot(leaderBallot);
-  const script = new ScriptBuilder(3, false);
-  script.startWith({
+  const scenario = new ScenarioBuilder(3, false);
+  scenario.startWith({
     ballot: toBallot(vote.ballot),
     electors: [ownerOf(vote.ballot), 3],
     voters: [3],
     value: toCommand(vote.value, [vote]),
   });
-  return [script.lead(ballot, [1, 2], WRITE).submit(ballot.node, script.nodes, ['y=2'])];
+  return [scenario.lead(ballot, [1, 2], WRITE).submit(ballot.node, scenario.nodes, ['y=2'])];
 };
 
 /** The leader knows the slots of the failing call to be chosen. The Accepts for the slots between them are lost. */
@@ -61,9 +61,9 @@ export const chosenSlots: Template = ({ name, args }) => {
   const withGaps = [last, last + 2].map((end) => {
     const slots = countUpTo(end).slice(applied);
     const requests = slots.filter((slot) => slot < end && !chosen.includes(slot)).map((slot) => `drop all Accept ${slot}`);
-    const script = startWithAppliedSlots(applied);
+    const scenario = startWithAppliedSlots(applied);
     const writes = slots.map((slot) => `x=${slot}`);
-    return script.submit(1, script.nodes, writes, { requests });
+    return scenario.submit(1, scenario.nodes, writes, { requests });
   });
   return [...withGaps, inOneCall];
 };
@@ -76,8 +76,8 @@ export const lateRequestCopy: Template = ({ name, args }) =>
 export const commandDuringTakeover: Template = ({ name, args }) => {
   if (name !== 'isDuplicate') return [];
   const [sequence, lastSequence] = args;
-  const script = writeInSequence(lastSequence);
+  const scenario = writeInSequence(lastSequence);
   // A read that bypasses the log uses up a sequence number.
-  for (let skipped = lastSequence + 1; skipped < sequence; skipped++) script.add('command x? stale to n1', 3 * DELAY_MILLIS);
-  return [script.add('timeout n2', `command x=${sequence} to n2`, 6 * DELAY_MILLIS)];
+  for (let skipped = lastSequence + 1; skipped < sequence; skipped++) scenario.add('command x? stale to n1', 3 * DELAY_MILLIS);
+  return [scenario.add('timeout n2', `command x=${sequence} to n2`, 6 * DELAY_MILLIS)];
 };

@@ -1,27 +1,27 @@
 // Scenarios whose safety depends on the shared node keeping its promise.
-import { DELAY_MILLIS, READ, ScriptBuilder, WRITE } from './script-builder.ts';
-import { ballotAfter, type RivalScript, type Template } from './template.ts';
+import { DELAY_MILLIS, READ, ScenarioBuilder, WRITE } from './scenario-builder.ts';
+import { ballotAfter, type RivalScenario, type Template } from './template.ts';
 
 /** A replaced leader sends an Accept after its successor has finished a write. */
-export const staleLeader: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
-  script.elect(low, lowGroup).lead(high, highGroup, WRITE).submit(low.node, lowGroup, READ);
+export const staleLeader: RivalScenario = (scenario, { low, high, lowGroup, highGroup }) =>
+  scenario.elect(low, lowGroup).lead(high, highGroup, WRITE).submit(low.node, lowGroup, READ);
 
 /** The old leader writes after the new leader's election, so no promise has reported that write. */
-export const writeAfterElection: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
-  script.elect(low, lowGroup).elect(high, highGroup).submit(low.node, lowGroup, WRITE).submit(high.node, highGroup, READ);
+export const writeAfterElection: RivalScenario = (scenario, { low, high, lowGroup, highGroup }) =>
+  scenario.elect(low, lowGroup).elect(high, highGroup).submit(low.node, lowGroup, WRITE).submit(high.node, highGroup, READ);
 
 /** The lower ballot starts after the higher one has its promises. */
-export const latePrepare: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
-  script.elect(high, highGroup).lead(low, lowGroup, WRITE).submit(high.node, highGroup, READ);
+export const latePrepare: RivalScenario = (scenario, { low, high, lowGroup, highGroup }) =>
+  scenario.elect(high, highGroup).lead(low, lowGroup, WRITE).submit(high.node, highGroup, READ);
 
 /** The higher promise is already on disk, for code with which no ordinary election succeeds. */
-export const prepareBelowInitialPromise: RivalScript = (script, { low, high, highGroup }) =>
-  script.startWith({ ballot: high, electors: highGroup, voters: highGroup, value: 'x=0' }).lead(low, script.nodes, WRITE);
+export const prepareBelowInitialPromise: RivalScenario = (scenario, { low, high, highGroup }) =>
+  scenario.startWith({ ballot: high, electors: highGroup, voters: highGroup, value: 'x=0' }).lead(low, scenario.nodes, WRITE);
 
 /** A copy of the old Prepare arrives after the higher promise. */
-export const latePrepareCopy: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) => {
+export const latePrepareCopy: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) => {
   const prepare = `Prepare n${low.node} -> n${shared}`;
-  return script
+  return scenario
     .elect(low, lowGroup, { requests: [`duplicate ${prepare}`, `hold 2nd ${prepare}`] })
     .elect(high, highGroup)
     .connect(lowGroup)
@@ -31,32 +31,32 @@ export const latePrepareCopy: RivalScript = (script, { low, high, shared, lowGro
 };
 
 /** The first copy of an outdated Accept is rejected, but may lower the promise for the second. */
-export const repeatedStaleAccept: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) =>
-  script
+export const repeatedStaleAccept: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
+  scenario
     .elect(low, lowGroup)
     .lead(high, highGroup, WRITE)
     .submit(low.node, lowGroup, READ, { requests: [`duplicate Accept n${low.node} -> n${shared}`, 'drop every Reject'] });
 
-export const restartAfterPromise: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) =>
-  script.elect(high, highGroup).restart(shared).lead(low, lowGroup, WRITE).submit(high.node, highGroup, READ);
+export const restartAfterPromise: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
+  scenario.elect(high, highGroup).restart(shared).lead(low, lowGroup, WRITE).submit(high.node, highGroup, READ);
 
-export const restartBeforeStaleAccept: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) =>
-  script.elect(low, lowGroup).lead(high, highGroup, WRITE).restart(shared).submit(low.node, lowGroup, READ);
+export const restartBeforeStaleAccept: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
+  scenario.elect(low, lowGroup).lead(high, highGroup, WRITE).restart(shared).submit(low.node, lowGroup, READ);
 
 /** The shared node crashes before its promise is synced. It may have received the Prepare twice. */
 export const crashBeforePromiseSync =
-  (isRepeated: boolean): RivalScript =>
-  (script, { low, high, shared, lowGroup, highGroup }) =>
-    script
+  (isRepeated: boolean): RivalScenario =>
+  (scenario, { low, high, shared, lowGroup, highGroup }) =>
+    scenario
       .elect(high, highGroup, { requests: [`stall n${shared} 1s`, ...(isRepeated ? [`duplicate Prepare to n${shared}`] : [])] })
       .restart(shared)
       .lead(low, lowGroup, WRITE)
       .submit(high.node, highGroup, READ);
 
 /** A checkpoint replaces the record of the promise. The shared node leads first, so that it has a slot to put in a checkpoint. */
-export const restartFromCheckpoint: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) =>
-  script
-    .lead({ round: 1, node: shared }, script.nodes, ['x=0'])
+export const restartFromCheckpoint: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
+  scenario
+    .lead({ round: 1, node: shared }, scenario.nodes, ['x=0'])
     .elect(ballotAfter(high, high.node), highGroup)
     .add(3 * DELAY_MILLIS, `checkpoint n${shared}`, DELAY_MILLIS)
     .restart(shared)
@@ -65,8 +65,8 @@ export const restartFromCheckpoint: RivalScript = (script, { low, high, shared, 
     .submit(high.node, highGroup, READ);
 
 /** A shorter run without a lost write: the promise that the checkpoint replaces is the shared node's own ballot. */
-export const leaderRestartsFromCheckpoint: RivalScript = (script, { low, shared, lowGroup, highGroup }) =>
-  script
+export const leaderRestartsFromCheckpoint: RivalScenario = (scenario, { low, shared, lowGroup, highGroup }) =>
+  scenario
     .lead(ballotAfter(low, shared), highGroup, ['x=0'])
     .add(`checkpoint n${shared}`, DELAY_MILLIS)
     .restart(shared)
@@ -78,12 +78,12 @@ export const voteWithoutPrepare =
   (hasRestart: boolean): Template =>
   (_call, oneValue) =>
     [2, 1].map((round) => {
-      const script = new ScriptBuilder(5, oneValue);
+      const scenario = new ScenarioBuilder(5, oneValue);
       // A node that has seen a round cannot start an election in it.
-      script
-        .elect({ round: 1, node: 1 }, round === 1 || oneValue ? [1, 2, 3] : script.nodes)
+      scenario
+        .elect({ round: 1, node: 1 }, round === 1 || oneValue ? [1, 2, 3] : scenario.nodes)
         .elect({ round, node: 5 }, [3, 4, 5])
         .submit(5, [2, 4, 5], WRITE);
-      if (hasRestart) script.restart(2);
-      return script.submit(1, [1, 2, 3], ['y=2']).lead({ round: 3, node: 3 }, [1, 2, 3], []);
+      if (hasRestart) scenario.restart(2);
+      return scenario.submit(1, [1, 2, 3], ['y=2']).lead({ round: 3, node: 3 }, [1, 2, 3], []);
     });

@@ -3,10 +3,10 @@ import type { NodeId } from '../../../../base/index.ts';
 import type { Ballot } from '../../../../consensus/index.ts';
 import { CODE_NOOP, type CodeBallot, type CodeValue, type CodeVote, type RuleCall } from '../../../../consensus/rule-code.ts';
 import { ownerOf } from '../../../../core/rule-code/probe.ts';
-import { ScriptBuilder } from './script-builder.ts';
+import { ScenarioBuilder } from './scenario-builder.ts';
 
-/** Returns scripts that may repeat the failing call and then show its harm. Only running them tells whether they do. */
-export type Template = (call: RuleCall, oneValue: boolean) => readonly ScriptBuilder[];
+/** Returns plans that may repeat the failing call and then show its harm. Only running them tells whether they do. */
+export type Template = (call: RuleCall, oneValue: boolean) => readonly ScenarioBuilder[];
 
 /** Two competing ballots in a cluster of three. The third node is the only one in both majorities. */
 export interface Rivals {
@@ -17,7 +17,7 @@ export interface Rivals {
   readonly highGroup: readonly NodeId[];
 }
 
-export type RivalScript = (script: ScriptBuilder, rivals: Rivals) => ScriptBuilder;
+export type RivalScenario = (plan: ScenarioBuilder, rivals: Rivals) => ScenarioBuilder;
 
 const THREE_NODES: readonly NodeId[] = [1, 2, 3];
 
@@ -62,9 +62,9 @@ function listRivals(call: RuleCall): readonly Rivals[] {
 }
 
 export const withRivals =
-  (...scripts: readonly RivalScript[]): Template =>
+  (...plans: readonly RivalScenario[]): Template =>
   (call, oneValue) =>
-    listRivals(call).flatMap((rivals) => scripts.map((write) => write(new ScriptBuilder(3, oneValue), rivals)));
+    listRivals(call).flatMap((rivals) => plans.map((write) => write(new ScenarioBuilder(3, oneValue), rivals)));
 
 /** Restricts a template that needs slots, commands or checkpoints. */
 export const onlyWithLog =

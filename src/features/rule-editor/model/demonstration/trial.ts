@@ -1,4 +1,4 @@
-// Runs one script with rule code, and records its wrong calls, its harm and its progress.
+// Runs one plan with rule code, and records its wrong calls, its harm and its progress.
 import type { EventNumber } from '../../../../base/index.ts';
 import { sameEntry } from '../../../../consensus/index.ts';
 import { RuleCodeError, type RuleProgram } from '../../../../consensus/rule-code.ts';
@@ -11,13 +11,13 @@ import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
 import { makeHarmChecker } from '../../../../core/search/continue-to-harm.ts';
 import type { RunChecks } from '../../../../core/search/shrink.ts';
 import type { AnyEventRecord, AnyWorld, Violation } from '../../../../core/sim/index.ts';
-import { printScript, type Script, type ScriptLine } from './script-builder.ts';
+import { printPlan, type ScenarioPlan, type PlanLine } from './scenario-builder.ts';
 
 const MAX_EVENTS = 1_000;
 
-/** A violation, and the point of the script at which it happens. */
+/** A violation, and the point of the plan at which it happens. */
 export interface LocatedViolation extends Violation {
-  /** An index of `Script.lines`. */
+  /** An index of `ScenarioPlan.lines`. */
   readonly line: number;
   /** The time since that line began. */
   readonly afterMillis: number;
@@ -44,13 +44,13 @@ export class Trial {
   private lineStartMicros = 0;
 
   /** Continues past violations. Returns null if Paxos cannot reach the initial state, or the code fails to start from it. */
-  static run(script: Script, source: string): Trial | null {
-    const parsed = parseScenario(withRuleCode(printScript(script), source));
+  static run(plan: ScenarioPlan, source: string): Trial | null {
+    const parsed = parseScenario(withRuleCode(printPlan(plan), source));
     if (!parsed.ok) return null;
     let trial: Trial | null = null;
     try {
       trial = new Trial(parsed.value, source);
-      trial.execute(parsed.value, script.lines.length);
+      trial.execute(parsed.value, plan.lines.length);
     } catch (error) {
       if (!(error instanceof RuleCodeError)) throw error;
     }
@@ -104,7 +104,7 @@ export class Trial {
   }
 }
 
-function splitLines(lines: readonly ScriptLine[], { line, afterMillis }: LocatedViolation): [ScriptLine[], ScriptLine[]] {
+function splitLines(lines: readonly PlanLine[], { line, afterMillis }: LocatedViolation): [PlanLine[], PlanLine[]] {
   const current = lines[line]!;
   const [before, after] = [lines.slice(0, line), lines.slice(line + 1)];
   if (typeof current === 'string') return [[...before, current], after];
@@ -114,10 +114,10 @@ function splitLines(lines: readonly ScriptLine[], { line, afterMillis }: Located
   ];
 }
 
-/** Ends the script at `end`. If the first violation is earlier, the script continues past it. */
-export function cutScript({ lines, ...script }: Script, first: LocatedViolation, end: LocatedViolation): Script {
+/** Ends the plan at `end`. If the first violation is earlier, the plan continues past it. */
+export function cutPlan({ lines, ...plan }: ScenarioPlan, first: LocatedViolation, end: LocatedViolation): ScenarioPlan {
   const [kept] = splitLines(lines, end);
-  if (first.event >= end.event) return { ...script, lines: kept };
+  if (first.event >= end.event) return { ...plan, lines: kept };
   const [before, after] = splitLines(kept, first);
-  return { ...script, lines: [...before, 'go on', ...after] };
+  return { ...plan, lines: [...before, 'go on', ...after] };
 }

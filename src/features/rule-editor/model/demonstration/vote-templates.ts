@@ -1,44 +1,44 @@
 // Scenarios whose safety depends on a vote being stored, reported and adopted.
 import type { NodeId } from '../../../../base/index.ts';
 import type { CodeBallot } from '../../../../consensus/rule-code.ts';
-import { DELAY_MILLIS, READ, ScriptBuilder, WRITE, type PhaseFaults } from './script-builder.ts';
-import { ballotAfter, toBallot, toCommand, type Rivals, type RivalScript, type Template } from './template.ts';
+import { DELAY_MILLIS, READ, ScenarioBuilder, WRITE, type PhaseFaults } from './scenario-builder.ts';
+import { ballotAfter, toBallot, toCommand, type Rivals, type RivalScenario, type Template } from './template.ts';
 
 /** Only the shared node can tell the new leader about a finished write. */
-export const takeover: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
-  script.lead(low, lowGroup, WRITE).lead(high, highGroup, READ);
+export const takeover: RivalScenario = (scenario, { low, high, lowGroup, highGroup }) =>
+  scenario.lead(low, lowGroup, WRITE).lead(high, highGroup, READ);
 
 /** For code that needs every node's reply. */
 export const takeoverWithAllNodes =
-  (hasPowerFailure: boolean): RivalScript =>
-  (script, { low, high }) => {
-    script.lead(low, script.nodes, WRITE);
-    if (hasPowerFailure) script.add('power failure');
-    return script.lead(high, script.nodes, READ);
+  (hasPowerFailure: boolean): RivalScenario =>
+  (scenario, { low, high }) => {
+    scenario.lead(low, scenario.nodes, WRITE);
+    if (hasPowerFailure) scenario.add('power failure');
+    return scenario.lead(high, scenario.nodes, READ);
   };
 
 /** The first promise is lost, so the new leader relies on the reply to a copy of its Prepare. */
-export const takeoverWithRepeatedPrepare: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) =>
-  script
+export const takeoverWithRepeatedPrepare: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
+  scenario
     .lead(low, lowGroup, WRITE)
     .elect(high, highGroup, { requests: [`duplicate Prepare to n${shared}`], replies: [`drop Promise from n${shared}`] })
     .submit(high.node, highGroup, READ);
 
-export const takeoverAfterRestart: RivalScript = (script, { low, high, shared, lowGroup, highGroup }) =>
-  script.lead(low, lowGroup, WRITE).restart(shared).lead(high, highGroup, READ);
+export const takeoverAfterRestart: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
+  scenario.lead(low, lowGroup, WRITE).restart(shared).lead(high, highGroup, READ);
 
 /** The shared node crashes before its vote is synced. It may have received the Accept twice. */
 export const crashBeforeVoteSync =
-  (isRepeated: boolean): RivalScript =>
-  (script, { low, high, shared, lowGroup, highGroup }) =>
-    script
+  (isRepeated: boolean): RivalScenario =>
+  (scenario, { low, high, shared, lowGroup, highGroup }) =>
+    scenario
       .lead(low, lowGroup, WRITE, { requests: [`stall n${shared} 1s`, ...(isRepeated ? [`duplicate Accept to n${shared}`] : [])] })
       .restart(shared)
       .lead(high, highGroup, READ);
 
 /** An outdated Accept reaches the node in both leaders’ quorums. The next leader depends on that node’s vote. */
-export const takeoverAfterStaleAccept: RivalScript = (script, { low, high, lowGroup, highGroup }) =>
-  script
+export const takeoverAfterStaleAccept: RivalScenario = (scenario, { low, high, lowGroup, highGroup }) =>
+  scenario
     .elect(low, lowGroup)
     .lead(high, highGroup, WRITE)
     .submit(low.node, lowGroup, ['y=2'])
@@ -46,73 +46,73 @@ export const takeoverAfterStaleAccept: RivalScript = (script, { low, high, lowGr
 
 /** The last leader has an old vote of its own, and hears of a newer one. */
 export const competingVotes =
-  (hasRestart: boolean): RivalScript =>
-  (script, { low, high, shared, lowGroup, highGroup }) => {
-    script.startWith({ ballot: low, electors: lowGroup, voters: [low.node], value: 'x=0' }).lead(high, highGroup, WRITE);
-    if (hasRestart) script.restart(shared);
-    return script.lead(ballotAfter(high, low.node), lowGroup, READ);
+  (hasRestart: boolean): RivalScenario =>
+  (scenario, { low, high, shared, lowGroup, highGroup }) => {
+    scenario.startWith({ ballot: low, electors: lowGroup, voters: [low.node], value: 'x=0' }).lead(high, highGroup, WRITE);
+    if (hasRestart) scenario.restart(shared);
+    return scenario.lead(ballotAfter(high, low.node), lowGroup, READ);
   };
 
 /** The shared node misses a Prepare, and must replace its old vote when the Accept arrives. */
 export const writeOverOldVote = (
-  script: ScriptBuilder,
+  scenario: ScenarioBuilder,
   { low, high, shared, lowGroup, highGroup }: Rivals,
   faults?: PhaseFaults,
-): ScriptBuilder =>
-  script
+): ScenarioBuilder =>
+  scenario
     .startWith({ ballot: low, electors: lowGroup, voters: [shared], value: 'x=0' })
     .elect(high, [low.node, high.node])
     .submit(high.node, highGroup, WRITE, faults);
 
 /** The next leader needs the vote that has replaced the old one. */
 export const replacedVote =
-  (disturbance: 'none' | 'restart' | 'crash-before-sync'): RivalScript =>
-  (script, rivals) => {
+  (disturbance: 'none' | 'restart' | 'crash-before-sync'): RivalScenario =>
+  (scenario, rivals) => {
     const { low, high, shared, lowGroup } = rivals;
-    writeOverOldVote(script, rivals, { requests: disturbance === 'crash-before-sync' ? [`stall n${shared} 1s`] : [] });
-    if (disturbance !== 'none') script.restart(shared);
-    return script.lead(ballotAfter(high, low.node), lowGroup, READ);
+    writeOverOldVote(scenario, rivals, { requests: disturbance === 'crash-before-sync' ? [`stall n${shared} 1s`] : [] });
+    if (disturbance !== 'none') scenario.restart(shared);
+    return scenario.lead(ballotAfter(high, low.node), lowGroup, READ);
   };
 
 /** n2 votes for its value again in round 3. Only the ballot of that vote outranks n1's vote from round 2. */
 export const renewedVote =
   (hasRestart: boolean): Template =>
   (_call, oneValue) => {
-    const script = new ScriptBuilder(3, oneValue)
+    const scenario = new ScenarioBuilder(3, oneValue)
       .startWith({ ballot: { round: 1, node: 2 }, electors: [2, 3], voters: [2], value: 'x=1' })
       .startWith({ ballot: { round: 2, node: 1 }, electors: [1, 3], voters: [1], value: 'x=2' })
       .lead({ round: 3, node: 3 }, [2, 3], []);
-    if (hasRestart) script.restart(2);
-    return [script.lead({ round: 4, node: 1 }, [1, 2], [])];
+    if (hasRestart) scenario.restart(2);
+    return [scenario.lead({ round: 4, node: 1 }, [1, 2], [])];
   };
 
 /** Two writes are in flight together, so that a promise must report two slots. */
 export const takeoverOfTwoSlots =
-  (read: string): RivalScript =>
-  (script, { low, high, lowGroup, highGroup }) =>
-    script.lead(low, lowGroup, ['x=1', 'y=2']).lead(high, highGroup, [read]);
+  (read: string): RivalScenario =>
+  (scenario, { low, high, lowGroup, highGroup }) =>
+    scenario.lead(low, lowGroup, ['x=1', 'y=2']).lead(high, highGroup, [read]);
 
 /** The votes of the failing Prepare are chosen by n1 and n2, and n3 takes over. */
 export const takeoverOfInitialLog: Template = ({ name, args }, oneValue) => {
   if (name !== 'onPrepare') return [];
   const [{ promised, votes }] = args;
-  const script = new ScriptBuilder(3, oneValue);
+  const scenario = new ScenarioBuilder(3, oneValue);
   for (const { slot, ballot, value } of votes)
-    script.startWith({ slot, ballot: toBallot(ballot), electors: [1, 2], voters: [1, 2], value: toCommand(value, votes) });
-  if (promised > 0) script.startWith({ ballot: toBallot(promised), electors: [1, 2], voters: [], value: '' });
-  return [script.lead(ballotAfter(toBallot(promised), 3), [2, 3], WRITE).add(5 * DELAY_MILLIS)];
+    scenario.startWith({ slot, ballot: toBallot(ballot), electors: [1, 2], voters: [1, 2], value: toCommand(value, votes) });
+  if (promised > 0) scenario.startWith({ ballot: toBallot(promised), electors: [1, 2], voters: [], value: '' });
+  return [scenario.lead(ballotAfter(toBallot(promised), 3), [2, 3], WRITE).add(5 * DELAY_MILLIS)];
 };
 
 /**
  * The first nodes report the votes of the failing call, in its order. The other nodes are a minority that has helped to choose the highest
- * vote. One script writes that value during the run, with renumbered ballots. The other starts from the call's exact ballots and no-ops.
+ * vote. One scenario writes that value during the run, with renumbered ballots. The other starts from the call's exact ballots and no-ops.
  */
 export const reportedVotes: Template = ({ name, args }, oneValue) => {
   if (name !== 'valueToPropose' || args[0].length === 0) return [];
   const [votes] = args;
   const majority = Math.max(2, votes.length);
-  const written = new ScriptBuilder(2 * majority - 1, oneValue);
-  const exact = new ScriptBuilder(2 * majority - 1, oneValue);
+  const written = new ScenarioBuilder(2 * majority - 1, oneValue);
+  const exact = new ScenarioBuilder(2 * majority - 1, oneValue);
   const reporters = written.nodes.slice(0, majority);
   const others = written.nodes.slice(majority);
   const ballots = [...new Set(votes.map((vote) => vote.ballot))].sort((a, b) => a - b);

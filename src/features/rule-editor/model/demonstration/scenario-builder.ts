@@ -5,13 +5,13 @@ import { compareBallots, NO_BALLOT, type Ballot } from '../../../../consensus/in
 import { nodesOfCluster } from '../../../../core/rule-code/judge-quorum.ts';
 
 /** A directive, or a wait in milliseconds. */
-export type ScriptLine = string | number;
+export type PlanLine = string | number;
 
-export interface Script {
+export interface ScenarioPlan {
   readonly oneValue: boolean;
   /** The `cluster` and `holds` lines. */
   readonly setup: readonly string[];
-  readonly lines: readonly ScriptLine[];
+  readonly lines: readonly PlanLine[];
 }
 
 /** Directives to run while the requests of a phase, or its replies, are in flight. */
@@ -40,10 +40,10 @@ const WANTED_VALUES: readonly string[] = ['tea', 'coffee', 'milk', 'juice', 'wat
 const printNodes = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(' ');
 const printBallot = ({ round, node }: Ballot): string => (round === 0 ? 'none' : `${round}.n${node}`);
 
-export class ScriptBuilder {
+export class ScenarioBuilder {
   readonly nodes: readonly NodeId[];
   readonly oneValue: boolean;
-  private readonly lines: ScriptLine[] = [];
+  private readonly lines: PlanLine[] = [];
   private readonly initialVotes: InitialVote[] = [];
   /** The directive that describes the current links. */
   private links = 'heal';
@@ -57,13 +57,13 @@ export class ScriptBuilder {
     this.oneValue = oneValue;
   }
 
-  build(): Script {
+  build(): ScenarioPlan {
     const cluster = `cluster ${this.nodes.length} exact timeout=10s ${this.oneValue ? 'one-value=yes' : LONG_TIMERS}`;
     const holds = this.initialVotes.length === 0 ? [] : this.nodes.map((node) => this.printHolds(node));
     return { setup: [cluster, ...holds], lines: this.lines, oneValue: this.oneValue };
   }
 
-  add(...lines: readonly ScriptLine[]): this {
+  add(...lines: readonly PlanLine[]): this {
     for (const line of lines) {
       const last = this.lines.at(-1);
       if (typeof line === 'number' && typeof last === 'number') this.lines[this.lines.length - 1] = last + line;
@@ -150,5 +150,5 @@ export class ScriptBuilder {
   }
 }
 
-export const printScript = ({ setup, lines }: Script): string =>
+export const printPlan = ({ setup, lines }: ScenarioPlan): string =>
   [...setup, ...lines.map((line) => (typeof line === 'number' ? `run ${line}ms` : line)), ''].join('\n');

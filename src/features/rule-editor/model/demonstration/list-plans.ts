@@ -26,7 +26,7 @@ import {
   minorityElects,
   nodeElectsItself,
 } from './quorum-templates.ts';
-import { printScript, type Script } from './script-builder.ts';
+import { printPlan, type ScenarioPlan } from './scenario-builder.ts';
 import { onlyWithLog, withRivals, type Template } from './template.ts';
 import {
   competingVotes,
@@ -89,9 +89,9 @@ const TEMPLATES: Readonly<Record<RulePropertyId, readonly Template[]>> = {
   'restores-vote-promise': [voteWithoutPrepare(true)],
 };
 
-/** Returns distinct scripts. Those of the finding's simplest call come first. */
-export function listScripts({ property, call, moreCalls }: RuleFinding, oneValue: boolean): readonly Script[] {
+/** Returns distinct plans. Those of the finding's simplest call come first. */
+export function listPlans({ property, call, moreCalls }: RuleFinding, oneValue: boolean): readonly ScenarioPlan[] {
   const builders = [call, ...moreCalls].flatMap((failing) => TEMPLATES[property].flatMap((template) => template(failing, oneValue)));
-  const scripts = builders.map((builder) => builder.build());
-  return [...new Map(scripts.map((script) => [printScript(script), script])).values()];
+  const plans = builders.map((builder) => builder.build());
+  return [...new Map(plans.map((plan) => [printPlan(plan), plan])).values()];
 }

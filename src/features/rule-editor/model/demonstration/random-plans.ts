@@ -1,4 +1,4 @@
-// Searches seeded runs for one in which a finding's mistake does harm, shrinks that run, and writes it as a script.
+// Searches seeded runs for one in which a finding's mistake does harm, shrinks that run, and writes it as a plan.
 import { makeRandomStream, randomBetween } from '../../../../base/index.ts';
 import { RuleCodeError, type RuleProgram } from '../../../../consensus/rule-code.ts';
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
@@ -18,7 +18,7 @@ import {
   type TakeoverPlan,
 } from '../../../../core/rule-code/takeover-plan.ts';
 import { makeAnyWorld, makeInvariantChecks, type AnyEventRecord, type AnyWorld, type Violation } from '../../../../core/sim/index.ts';
-import type { Script, ScriptLine } from './script-builder.ts';
+import type { ScenarioPlan, PlanLine } from './scenario-builder.ts';
 import { listBallots } from './template.ts';
 
 export interface RandomSearchGoal {
@@ -35,7 +35,7 @@ const MAX_SHRUNK_RUNS = 3;
 const MAX_SHRINK_ATTEMPTS = 200;
 
 /** The sandbox must be loaded. */
-export function* findRandomScripts(source: string, finding: RuleFinding, { oneValue, ending }: RandomSearchGoal): Generator<Script> {
+export function* findRandomPlans(source: string, finding: RuleFinding, { oneValue, ending }: RandomSearchGoal): Generator<ScenarioPlan> {
   const rules = { api: 1, source } as const;
   let events = 0;
   let shrunkRuns = 0;
@@ -49,8 +49,8 @@ export function* findRandomScripts(source: string, finding: RuleFinding, { oneVa
     events += replay.world.events;
     if (found === null) continue;
     shrunkRuns++;
-    // A script has only times, so it cannot place an input between two simultaneous events.
-    yield toScript(drainGenerator(shrinkIncrementally(found, MAX_SHRINK_ATTEMPTS, ['time'])), plan);
+    // A plan has only times, so it cannot place an input between two simultaneous events.
+    yield toPlan(drainGenerator(shrinkIncrementally(found, MAX_SHRINK_ATTEMPTS, ['time'])), plan);
   }
 }
 
@@ -77,8 +77,8 @@ function runToFailure(plan: TakeoverPlan, replay: Replay): FailingRun | null {
   return null;
 }
 
-function toScript({ journal }: FailingRun, { config, endMicros }: TakeoverPlan): Script {
-  const lines = journal.flatMap(({ at, input }, index): ScriptLine[] => {
+function toPlan({ journal }: FailingRun, { config, endMicros }: TakeoverPlan): ScenarioPlan {
+  const lines = journal.flatMap(({ at, input }, index): PlanLine[] => {
     const waitMicros = (journal[index + 1]?.at ?? endMicros) - at;
     return [printInputDirective(input, config)!, waitMicros / 1_000];
   });
