@@ -228,7 +228,7 @@ export interface SideViewModel {
   readonly nodes: readonly NodeId[];
   /** Its running members, such as `2 of 5 nodes`. */
   readonly size: string;
-  /** Null while a question hides them. */
+  /** Null while a question hides them, and in a run with rule code, which decides by itself what is enough. */
   readonly quorums: Readonly<Record<'election' | 'write', QuorumStatus>> | null;
 }
 

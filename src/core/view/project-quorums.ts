@@ -93,6 +93,6 @@ function judgeSide(world: AnyWorld, side: readonly AnySimNode[]): SideViewModel 
   return {
     nodes: side.map((n) => n.id),
     size: `${election.map(count).join(', ')} ${running.length < side.length ? 'running here' : noun}`,
-    quorums: { election: statusOf(election), write: statusOf(write) },
+    quorums: world.config.rules === undefined ? { election: statusOf(election), write: statusOf(write) } : null,
   };
 }

@@ -9,6 +9,7 @@ import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { withRuleCode } from '../../core/scenario/rule-code.ts';
 import { configuredQuorumSize, DEFAULT_CONFIG, makeAnyWorld, parseWorldConfig, type SimulationInput } from '../../core/sim/index.ts';
 import { validateInput } from '../../core/sim/validate-input.ts';
+import { projectSides } from '../../core/view/project-quorums.ts';
 import { unwrapOrReject } from '../../runtime/host/rejected-error.ts';
 import { loadRuleSandbox } from '../../runtime/sandbox/load-sandbox.ts';
 
@@ -103,4 +104,8 @@ run 25ms`;
     invariant,
     says: expect.stringMatching(says),
   });
+});
+
+it('does not say that a side of a partition has enough nodes, because the code decides that', () => {
+  expect(projectSides(makeWorld('const isChosen = () => false;')).map((side) => side.quorums)).toEqual([null]);
 });

@@ -1,5 +1,5 @@
 // Draws the clients as one figure, with the status of their latest commands below it.
-import { formatAddress, formatDuration, USER_CLIENT_ID, type ClientId } from '../../../base/index.ts';
+import { formatAddress, formatDuration, pluralize, USER_CLIENT_ID, type ClientId } from '../../../base/index.ts';
 import { formatOperation } from '../../../consensus/index.ts';
 import { formatClientStatus } from '../describe-cluster.ts';
 import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
@@ -171,7 +171,7 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   const sent = frame.userCommandCount ?? commands.length;
   const unlisted = [...others].filter((id) => !shown.some((row) => row.client === id)).length;
   const ownTitles = sent > shown.length ? [`You: ${sent} sent`, `${sent} sent`, 'You'] : ['You'];
-  const sharedTitles = unlisted === 0 ? ['Clients'] : [`${others.size} clients`, 'Clients'];
+  const sharedTitles = unlisted === 0 ? ['Clients'] : [pluralize(others.size, 'client'), 'Clients'];
   const titles = isPacked ? [`You: ${awaited.length} waiting`, `${awaited.length} waiting`] : isUserOnly ? ownTitles : sharedTitles;
   const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - fontSize * 0.7, h: pitch });
   const packed = isPacked ? packCommands(layout, awaited, rowBox(0).w, capacity) : [];
