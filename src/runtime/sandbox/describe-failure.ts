@@ -24,6 +24,17 @@ const LIMITS_BY_ERROR: ReadonlyMap<string, keyof typeof LIMIT_MESSAGES> = new Ma
 const HOST_NAMES =
   /^(Date|performance|Promise|set(Timeout|Interval)|fetch|require|process|window|document|localStorage|alert|eval|Function|structuredClone|Weak\w+|\w+\dArray|ArrayBuffer)$/;
 
+const JAVASCRIPT_BY_PYTHON_NAME: ReadonlyMap<string, string> = new Map([
+  ['len', 'list.length, or set.size'],
+  ['set', 'new Set(list)'],
+  ['max', 'Math.max(...numbers)'],
+  ['min', 'Math.min(...numbers)'],
+  ['print', 'console.log(value)'],
+  ['True', 'true'],
+  ['False', 'false'],
+  ['None', 'null'],
+]);
+
 export function describeFailure(outcome: Exclude<RawOutcome, RawCompletion | { kind: 'not-a-function' }>): Cause {
   const lastLine = outcome.line === 0 ? null : outcome.line;
   if (outcome.kind !== 'exception') return { kind: 'limit', message: LIMIT_MESSAGES[outcome.kind], line: lastLine };
@@ -40,6 +51,9 @@ export function describeFailure(outcome: Exclude<RawOutcome, RawCompletion | { k
 function explainException({ name, message }: RawException): string {
   const missing = /^'?([\w$]+)'? is not defined$/.exec(message)?.[1];
   if (missing !== undefined) {
+    const equivalent = JAVASCRIPT_BY_PYTHON_NAME.get(missing);
+    if (equivalent !== undefined)
+      return `${missing} is not defined. If you mean Python’s ${missing}, write ${equivalent}. Otherwise declare it.`;
     return HOST_NAMES.test(missing)
       ? `${missing} is not available in rule code, which has only its arguments and basic JavaScript.`
       : `${missing} is not defined. Check its spelling, or declare it with let or const.`;

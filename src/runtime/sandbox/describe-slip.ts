@@ -41,6 +41,14 @@ export function describeSlip(source: ParsedSource, expression: WatchedExpression
       const repair = `${quote(source, expression.node.right)}.${method}(${quote(source, expression.node.left)})`;
       return toSlip(`uses “in”, which looks for ${key} of the ${observation.type}, not for an item. Did you mean ${repair}?`);
     }
+    case 'negative-index': {
+      const repair = `${quote(source, expression.node.object)}.at(${quote(source, expression.node.property)})`;
+      return toSlip(`reads ${text}, but a negative index does not count from the end. Did you mean ${repair}?`);
+    }
+    case 'condition':
+      return toSlip(`tests ${text}, but even an empty array counts as true. Did you mean ${text}.length?`);
+    case 'floor-division':
+      return toSlip(`has “// 2”, which is a comment in JavaScript. Did you mean Math.floor(${text} / 2)?`);
     case 'half':
       return toSlip(`computes ${text} as ${observation.value}, because division does not round. Did you mean Math.floor(${text})?`);
   }

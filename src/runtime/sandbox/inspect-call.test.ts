@@ -36,6 +36,11 @@ describe('slips', () => {
     ['const list = [102]; m.ballot + 1 in list', 'Did you mean list.includes(m.ballot + 1)?'],
     ['const seen = new Set([101]); m.ballot in seen', 'Did you mean seen.has(m.ballot)?'],
     ['const size = 3; return 2 >= size / 2 + 1', 'computes size / 2 as 1.5'],
+    ['node.votes[-1].value', 'Did you mean node.votes.at(-1)?'],
+    ['const votes = []; if (votes) votes[0].value', 'Did you mean votes.length?'],
+    ['const votes = []; return !votes ? 0 : votes[0].value', 'even an empty array counts as true'],
+    ['const size = 3; return 2 > size // 2', 'Did you mean Math.floor(size / 2)?'],
+    ['const size = 3, needed = (size + 1) //2 + 1;', 'Did you mean Math.floor((size + 1) / 2)?'],
   ])('explains %s', (body, text) => expect(inspect(body).slips).toEqual([{ line: 2, message: expect.stringContaining(text) }]));
 
   it.each([
@@ -48,11 +53,19 @@ describe('slips', () => {
     'node.votes.size ?? node.votes.length; typeof m.slot',
     'const { slot = 1, ...rest } = m',
     'if (false) node.promise',
+    'const votes = [], best = null; if (!votes || votes.length === 0); if (best);',
+    'const size = 3, needed = size // 2 of 3 would do',
     'class A extends Set { #x = 1; get x() { return #x in this && super.size + this.#x } }; new globalThis.Set([new A().x])',
   ])('accepts and completes %s', (body) => expect(inspect(`${body}\nconsole.log('end')`)).toMatchObject({ slips: [], printed: ['end'] }));
 
   it.each(['2 > 3 / 2 + 1', '1 >= Math.floor(3 / 2 + 1)'])('does not blame the division in %s, where rounding changes nothing', (test) => {
     expect(inspect(`return ${test}`).slips).toEqual([]);
+  });
+
+  it('translates a name from Python', () => {
+    expect(() => compileRules('const applyThrough = (applied, chosen) => len(chosen)').call('applyThrough', [0, []])).toThrow(
+      'list.length',
+    );
   });
 
   it('accepts a read of the value of any record', () => {

@@ -78,8 +78,15 @@ const CREATE_WATCHER = `const createWatcher = (report, args, roundsDown) => {
     const owner = ['array', 'Set', 'Map'].includes(typeOf(value)) ? Object.getPrototypeOf(value) : value;
     report.observations.push({ index, type: typeOf(value), value: format(value), fields: Object.getOwnPropertyNames(owner).join(' ') });
   };
+  const observeIf = (matches) => (index, value) => {
+    if (matches(value)) observe(index, value);
+    return value;
+  };
   const searchedItems = new Map();
   return {
+    array: observeIf(Array.isArray),
+    emptyArray: observeIf((value) => Array.isArray(value) && value.length === 0),
+    number: observeIf((value) => typeof value === 'number'),
     read(index, key, object) {
       if (object !== null && object !== undefined && !(key in Object(object))) observe(index, object);
       return object;

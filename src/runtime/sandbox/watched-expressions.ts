@@ -1,4 +1,4 @@
-// Instruments the expressions in which a JavaScript slip can hide: reads of a named field, `in`, and `size / 2 + 1`.
+// Instruments the expressions in which a JavaScript slip can hide: reads of a named field, and expressions that mean something else in Python.
 import type { AnyNode, BinaryExpression, MemberExpression, ObjectPattern } from 'acorn';
 import { WATCHER_NAME } from './inspection-script.ts';
 import { instrumentSource } from './instrument.ts';
@@ -13,7 +13,15 @@ export interface WatchedRead {
   readonly object: AnyNode | null;
 }
 
-export type WatchedExpression = WatchedRead | { readonly kind: 'in' | 'half'; readonly node: BinaryExpression };
+export type WatchedExpression =
+  | WatchedRead
+  | { readonly kind: 'in' | 'half'; readonly node: BinaryExpression }
+  | { readonly kind: 'negative-index'; readonly node: MemberExpression }
+  /** The whole condition of an `if`, and the operand before `// 2`. */
+  | { readonly kind: 'condition' | 'floor-division'; readonly node: AnyNode };
+
+/** Matches `// 2` and `// 2 + 1`, but not a remark such as `// 2 of 3`. */
+const FLOOR_DIVISION = /^ *\/\/ *2 *(\+ *1 *)?;? *(\n|$)/;
 
 /** The name that a member expression or a property spells out. `seen[id]` and `votes[0]` have none. */
 export function fieldNameOf(node: AnyNode): string | null {
@@ -45,6 +53,8 @@ export class WatchedSource {
         if (node.type === 'MemberExpression') this.watchMember(node, parent);
         else if (node.type === 'ObjectPattern') this.watchPattern(node, parent);
         else if (node.type === 'BinaryExpression') this.watchOperator(node);
+        else if (node.type === 'IfStatement' || node.type === 'ConditionalExpression') this.watchCondition(node.test);
+        else if (node.type === 'Identifier' || node.type === 'ParenthesizedExpression') this.watchFloorDivision(node, parent);
       }
   }
 
@@ -67,8 +77,21 @@ export class WatchedSource {
       parent.right.type === 'MemberExpression' &&
       this.textOf(parent.right.object) === this.textOf(object);
     // Wrapping a part of an optional chain would end its short circuit.
-    if (field === null || isWritten || isTested || hasAlternative || object.type === 'Super' || hasOptionalLink(object)) return;
-    this.passThrough(object, 'read', [this.add({ kind: 'read', node: node.property, field, object }), field]);
+    if (isWritten || isTested || hasAlternative || object.type === 'Super' || hasOptionalLink(object)) return;
+    if (field !== null) this.passThrough(object, 'read', [this.add({ kind: 'read', node: node.property, field, object }), field]);
+    else if (/^-[1-9]$/.test(this.textOf(node.property))) this.passThrough(object, 'array', [this.add({ kind: 'negative-index', node })]);
+  }
+
+  private watchCondition(test: AnyNode): void {
+    const node = test.type === 'UnaryExpression' && test.operator === '!' ? test.argument : test;
+    if (node.type === 'Identifier') this.passThrough(node, 'emptyArray', [this.add({ kind: 'condition', node })]);
+  }
+
+  private watchFloorDivision(node: AnyNode, parent: AnyNode): void {
+    const isLastOperand =
+      (parent.type === 'BinaryExpression' && parent.right === node) || (parent.type === 'VariableDeclarator' && parent.init === node);
+    if (isLastOperand && FLOOR_DIVISION.test(this.source.text.slice(node.end)))
+      this.passThrough(node, 'number', [this.add({ kind: 'floor-division', node })]);
   }
 
   private watchPattern({ properties }: ObjectPattern, parent: AnyNode): void {
