@@ -112,6 +112,14 @@ it.each(['while (true) {}', 'return 1 +;', 'return missing;'])('marks the line o
   expect(lessonContentStore.items.get('code/free')).toBe(source);
 });
 
+it('says after an error that the board shows earlier code', async () => {
+  await act(editRules);
+  await check('function isDuplicate() { return false; }');
+  expect(resultText()).not.toContain('earlier code');
+  await check('function isDuplicate() {}');
+  expect(resultText()).toContain('The board still shows a run of your earlier code.');
+});
+
 it('keeps names in code and in its errors under another notation', async () => {
   act(() => useUiState.setState({ notation: 'names=S1' }));
   await act(editRules);

@@ -6,6 +6,7 @@ import { formatCall } from '../../../core/rule-code/format-call.ts';
 import { describeProperty } from '../../../core/rule-code/properties.ts';
 import { reveal } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import type { DraftCheck } from '../job/check-draft.ts';
 import { titleOfFinding } from '../model/finding-title.ts';
 import type { Level } from '../model/ladder/level.ts';
@@ -83,6 +84,7 @@ function Verdict({ check, level }: VerdictProps) {
         <>
           <Failure failure={problem.failure} />
           <ConsoleOutput inspection={check.inspection} />
+          {check.run === null && <EarlierRunNote source={check.source} />}
         </>
       );
     case 'missing-function':
@@ -128,6 +130,12 @@ function Failure({ failure: { line, message, input } }: { readonly failure: Rule
   );
 }
 
+/** Code with an error gets no run, so the captions may still describe the calls of another version. */
+function EarlierRunNote({ source }: { readonly source: string }) {
+  const sourceOnBoard = useRunState((s) => s.frame?.config.rules?.source);
+  return sourceOnBoard !== undefined && sourceOnBoard !== source && <p>The board still shows a run of your earlier code.</p>;
+}
+
 /** Shows the harm and the call first. In a level, the student gets a chance to derive the rule from them. */
 function Mistake({ title, text = '', check }: { readonly title: string; readonly text?: string; readonly check: DraftCheck }) {
   const isRuleWithheld = useEditor((s) => s.isRuleWithheld);
@@ -150,6 +158,6 @@ function BrokenRule({ reported: { property, otherCall }, check }: { readonly rep
     const nodes = formatWordList(otherCall.args[1].map(({ from }) => `n${from}`));
     sentences.push(`Here, \`${otherCall.name}\` returns true for a separate quorum: ${nodes}.`);
   }
-  if (count > 1) sentences.push(`(Finding 1 of ${count}.)`);
+  if (count > 1) sentences.push(`(Finding 1 of ${count}. Repair it to see the next.)`);
   return <Summary title="Rule:" text={sentences.join(' ')} />;
 }

@@ -28,7 +28,7 @@ export function LadderEnding() {
               </li>
             ))}
           </ol>
-          <p>Check tests your functions on examples. It does not prove that they always do this.</p>
+          <p>Your functions passed on examples, which is no proof that they always do this.</p>
         </div>
       </div>
       <div className="rule-editor-actions">

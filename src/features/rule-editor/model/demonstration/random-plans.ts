@@ -1,4 +1,4 @@
-// Searches seeded runs for one in which a finding's mistake does harm, shrinks that run, and writes it as a plan.
+// Searches seeded runs for one in which a finding's mistake does harm, shrinks that run, and writes it as the lines of a scenario.
 import { makeRandomStream, randomBetween } from '../../../../base/index.ts';
 import { RuleCodeError, type RuleProgram } from '../../../../consensus/rule-code.ts';
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
@@ -40,7 +40,7 @@ export function* findRandomPlans(source: string, finding: RuleFinding, { oneValu
   let events = 0;
   let shrunkRuns = 0;
   for (let seed = 1; seed <= MAX_SEEDS && events < MAX_EVENTS && shrunkRuns < MAX_SHRUNK_RUNS; seed++) {
-    const plan = planFor(finding, seed, oneValue);
+    const plan = planTakeoversFor(finding, seed, oneValue);
     const world = makeAnyWorld({ config: { ...plan.config, rules } });
     const endChecks = ending === 'harm' ? makeHarmChecker(world.config) : makeInvariantChecks(world);
     const checks = new AttributingChecks(endChecks, finding, compileRules(source));
@@ -49,13 +49,13 @@ export function* findRandomPlans(source: string, finding: RuleFinding, { oneValu
     events += replay.world.events;
     if (found === null) continue;
     shrunkRuns++;
-    // A plan has only times, so it cannot place an input between two simultaneous events.
-    yield toPlan(drainGenerator(shrinkIncrementally(found, MAX_SHRINK_ATTEMPTS, ['time'])), plan);
+    // The scenario has only times, so it cannot place an input between two simultaneous events.
+    yield toScenarioPlan(drainGenerator(shrinkIncrementally(found, MAX_SHRINK_ATTEMPTS, ['time'])), plan);
   }
 }
 
 /** A mistake often needs the cluster size, the rounds or the number of slots of its call. */
-function planFor({ call }: RuleFinding, seed: number, oneValue: boolean): TakeoverPlan {
+function planTakeoversFor({ call }: RuleFinding, seed: number, oneValue: boolean): TakeoverPlan {
   const options = randomTakeoverOptions(seed, oneValue);
   const size = (call.name === 'isElected' || call.name === 'isChosen') && { nodes: call.args[2] };
   if (seed > SIMPLE_SEEDS || LOG_FUNCTIONS.includes(call.name))
@@ -77,7 +77,7 @@ function runToFailure(plan: TakeoverPlan, replay: Replay): FailingRun | null {
   return null;
 }
 
-function toPlan({ journal }: FailingRun, { config, endMicros }: TakeoverPlan): ScenarioPlan {
+function toScenarioPlan({ journal }: FailingRun, { config, endMicros }: TakeoverPlan): ScenarioPlan {
   const lines = journal.flatMap(({ at, input }, index): PlanLine[] => {
     const waitMicros = (journal[index + 1]?.at ?? endMicros) - at;
     return [printInputDirective(input, config)!, waitMicros / 1_000];

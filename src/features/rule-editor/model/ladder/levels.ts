@@ -45,7 +45,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A late Accept',
     hardship: 'n1 and n3 cannot reach each other. n1 proposes `x=1`, but its Accept reaches n2 only after n2 has helped to elect n3.',
     task: 'Change `onAccept` so that an old leader cannot collect votes that the new leader never hears of.',
-    explanation: 'A promise now stops older leaders, so the new leader has heard of all that they can still choose.',
+    explanation: 'A promise now stops older leaders. They cannot get a value chosen that the new leader has not heard of.',
     functionName: 'onAccept',
     properties: ['accept-respects-promise', 'accept-keeps-promise'],
     hints: [

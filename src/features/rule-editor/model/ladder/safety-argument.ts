@@ -14,7 +14,8 @@ interface ArgumentStep {
   readonly inference?: string;
 }
 
-export const ARGUMENT_PREMISE = 'Why is it safe? Suppose that a leader treats value V as chosen in a slot, in ballot B.';
+export const ARGUMENT_PREMISE =
+  'Why is it safe? In Synod, a ballot proposes at most one value for each slot. Suppose that a leader treats value V as chosen in a slot, in ballot B.';
 
 export const SAFETY_ARGUMENT: readonly ArgumentStep[] = [
   {
@@ -49,7 +50,7 @@ export const SAFETY_ARGUMENT: readonly ArgumentStep[] = [
   },
   {
     conclusion: 'Followers learn only V.',
-    citations: [{ levelIds: ['outdated-vote'], predicate: 'trusts no vote from below the ballot of a leader that knows V.' }],
+    citations: [{ levelIds: ['outdated-vote'], predicate: 'trusts no vote that is older than the leader’s ballot.' }],
   },
   {
     conclusion: 'So all nodes pass through the same states.',
