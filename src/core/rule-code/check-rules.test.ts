@@ -6,13 +6,13 @@ import { checkRules } from './check-rules.ts';
 import { formatFinding } from './format-call.ts';
 import type { RulePropertyId } from './properties.ts';
 import { REFERENCE_FUNCTIONS, REFERENCE_SOURCE } from './reference.ts';
-import { listRunInputs } from './run-inputs.ts';
+import { listRecordedArguments } from './run-inputs.ts';
 import { RULE_CASES } from './testdata/cases.ts';
 import { MISTAKES_IN_RUNS, MORE_MISTAKES, MORE_VARIANTS, TEXTBOOK_VARIANTS } from './testdata/edits.ts';
 
 beforeAll(async () => {
   await loadRuleSandbox();
-  listRunInputs('restore'); // The first call executes the seeded runs.
+  listRecordedArguments('restore'); // The first call executes the seeded runs.
 });
 
 const EXPECTED: Readonly<Record<keyof typeof RULE_CASES, readonly RulePropertyId[]>> = {

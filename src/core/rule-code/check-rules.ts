@@ -13,7 +13,7 @@ import { judgeCall } from './judge-call.ts';
 import { findDisjointQuorum } from './judge-quorum.ts';
 import { probe } from './probe.ts';
 import { RULE_PROPERTIES, RULE_PROPERTY_IDS, type RulePropertyId } from './properties.ts';
-import { listRunInputs } from './run-inputs.ts';
+import { listRecordedArguments } from './run-inputs.ts';
 import { SMALL_INPUTS } from './small-inputs.ts';
 
 export interface RuleFinding {
@@ -98,7 +98,7 @@ function checkProgram(program: RuleProgram): RuleReport {
 /** Small inputs make the clearest examples, so a call from a run is reported only for a property that they do not violate. */
 function checkFunction(name: RuleFunctionName, program: RecordingProgram): readonly RuleFinding[] {
   const small = findViolations(name, SMALL_INPUTS[name](), program);
-  const fromRuns = findViolations(name, program.errors.has(name) ? [] : listRunInputs(name), program);
+  const fromRuns = findViolations(name, program.errors.has(name) ? [] : listRecordedArguments(name), program);
   return RULE_PROPERTY_IDS.flatMap((property) => {
     const [call, ...others] = small.get(property) ?? fromRuns.get(property) ?? [];
     return call === undefined ? [] : toFinding(property, call, others, program);

@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from 'vitest';
 import type { CodeReply, RuleArguments, RuleFunctionName } from '../../consensus/rule-code.ts';
 import { loadRuleSandbox } from '../../runtime/sandbox/load-sandbox.ts';
 import { ownerOf, roundOf } from './probe.ts';
-import { listRunInputs } from './run-inputs.ts';
+import { listRecordedArguments } from './run-inputs.ts';
 
 beforeAll(loadRuleSandbox);
 
@@ -61,5 +61,5 @@ const SITUATIONS = [
 ];
 
 it.each(SITUATIONS)('the seeded runs call $name with $description', ({ name, matches }) => {
-  expect(listRunInputs(name).some(matches)).toBe(true);
+  expect(listRecordedArguments(name).some(matches)).toBe(true);
 });

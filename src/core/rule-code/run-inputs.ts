@@ -2,7 +2,14 @@
 // in one function cannot change the inputs of another.
 import { groupBy } from '../../base/index.ts';
 import type { RuleCall, RuleFunctionName } from '../../consensus/rule-code.ts';
-import { executePlan, planTakeovers, RETRYING_CLIENT, UNRELIABLE_NETWORK, windowFor, type TakeoverOptions } from './takeover-plan.ts';
+import {
+  executeTakeoverPlan,
+  planTakeovers,
+  RETRYING_CLIENT,
+  UNRELIABLE_NETWORK,
+  windowFor,
+  type TakeoverOptions,
+} from './takeover-plan.ts';
 import { makeAnyWorld } from '../sim/index.ts';
 import { REFERENCE_SOURCE } from './reference.ts';
 
@@ -31,7 +38,7 @@ const RUNS: readonly SeededRun[] = [
 let recorded: ReadonlyMap<RuleFunctionName, readonly RuleCall[]> | undefined;
 
 /** Returns the distinct arguments of a function, shortest first. The first call executes the runs. The sandbox must be loaded. */
-export function listRunInputs(name: RuleFunctionName): readonly RuleCall['args'][] {
+export function listRecordedArguments(name: RuleFunctionName): readonly RuleCall['args'][] {
   recorded ??= recordCalls();
   return (recorded.get(name) ?? []).map(({ args }) => args);
 }
@@ -41,7 +48,7 @@ function recordCalls(): ReadonlyMap<RuleFunctionName, readonly RuleCall[]> {
   const calls = new Map<string, RuleCall>();
   for (const run of RUNS) {
     const plan = planTakeovers(run.seed, run);
-    for (const record of executePlan(plan, makeAnyWorld({ config: { ...plan.config, rules } })))
+    for (const record of executeTakeoverPlan(plan, makeAnyWorld({ config: { ...plan.config, rules } })))
       for (const note of record.notes)
         if (note.kind === 'rule-call') calls.set(JSON.stringify([note.call.name, note.call.args]), note.call);
   }

@@ -74,14 +74,14 @@ export function randomTakeoverOptions(seed: number, oneValue: boolean): Takeover
 
 export const planTakeovers = (seed: number, options: TakeoverOptions): TakeoverPlan => new TakeoverPlanner(seed, options).plan();
 
-/** A world, or a run that checks and journals its events. */
+/** Executes the events of a takeover plan: either a plain `World`, or a `Replay`, which also checks invariants and records inputs. */
 interface PlanExecutor {
   step(): AnyEventRecord | null;
   apply(input: SimulationInput, at: Micros): AnyEventRecord | null;
 }
 
 /** Yields each event until the executor stops. Omits the inputs that the world would refuse, such as a round that the node has seen. */
-export function* executePlan(
+export function* executeTakeoverPlan(
   { inputs, endMicros }: TakeoverPlan,
   world: AnyWorld,
   executor: PlanExecutor = world,

@@ -4,7 +4,7 @@ import { CheckedRun } from './checked-run.ts';
 import { searchOneValueSeed } from './one-value-search.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed, runToOutcome, type FuzzSeedOutcome } from './run-seed.ts';
 import { addSeedOutcome, addTotals, emptyFuzzTotals, type FuzzTotals } from './search-totals.ts';
-import { executePlan, planTakeovers, randomTakeoverOptions } from '../rule-code/takeover-plan.ts';
+import { executeTakeoverPlan, planTakeovers, randomTakeoverOptions } from '../rule-code/takeover-plan.ts';
 
 /** Searches one seed: a run of takeovers in a quiet cluster, then the mode's random runs. The sandbox must be loaded. */
 export function searchRuleCodeSeed(seed: number, rules: RuleCode, oneValue: boolean): FuzzTotals {
@@ -21,7 +21,7 @@ function runTakeovers(seed: number, rules: RuleCode, oneValue: boolean): FuzzSee
   const plan = planTakeovers(seed, randomTakeoverOptions(seed, oneValue));
   const run = CheckedRun.start({ ...plan.config, rules });
   return runToOutcome(run, () => {
-    const events = executePlan(plan, run.world, run);
+    const events = executeTakeoverPlan(plan, run.world, run);
     while (events.next().done !== true);
     run.checkHistory();
   });

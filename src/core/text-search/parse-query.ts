@@ -1,7 +1,7 @@
 // Corrects a query's spelling, and expands its words with synonyms and completions.
 import { SYNONYM_GROUPS } from './synonyms.ts';
 import { splitWords, stemWord, STOP_WORDS, toStems } from './tokenize.ts';
-import type { Vocabulary } from './vocabulary.ts';
+import type { IndexedWords } from './indexed-words.ts';
 
 /** The search fields accept this many characters. */
 export const MAX_QUERY_LENGTH = 300;
@@ -43,7 +43,7 @@ const EXPANSIONS = SYNONYM_GROUPS.flatMap(({ terms, related = [] }) => {
   return terms.map((term) => ({ phrase: toStems(term), alternatives }));
 });
 
-export function parseQuery(query: string, vocabulary: Vocabulary): ParsedQuery {
+export function parseQuery(query: string, vocabulary: IndexedWords): ParsedQuery {
   const typed = splitWords(query.slice(0, MAX_QUERY_LENGTH));
   // A short word is the start of many unrelated ones, so it is completed only at the end, where the user may still be typing.
   const canComplete = (word: string): boolean => word === typed.at(-1) || (word.length >= MIN_ABBREVIATION_LENGTH && !vocabulary.has(word));
@@ -73,7 +73,7 @@ function listSynonyms(stems: readonly string[], position: number): QueryClause {
   return found.flatMap(({ alternatives }) => alternatives);
 }
 
-function listCompletions(word: string, vocabulary: Vocabulary): QueryClause {
+function listCompletions(word: string, vocabulary: IndexedWords): QueryClause {
   const stems = [...new Set(vocabulary.complete(word).map(stemWord))];
   if (vocabulary.has(word))
     return word.length < MIN_COMPLETED_LENGTH ? [] : stems.map((stem) => ({ stems: [stem], weight: LONGER_WORD_WEIGHT }));

@@ -5,7 +5,7 @@ import { groupBy } from '../../base/index.ts';
 import { parseQuery, type ParsedQuery, type QueryClause } from './parse-query.ts';
 import { SYNONYM_GROUPS } from './synonyms.ts';
 import { splitWords, STOP_WORDS, toBigrams, toStems } from './tokenize.ts';
-import { Vocabulary } from './vocabulary.ts';
+import { IndexedWords } from './indexed-words.ts';
 
 export interface SearchDocument {
   readonly title: string;
@@ -60,7 +60,7 @@ const MIN_RELATIVE_SCORE = 0.12;
 export class SearchIndex {
   /** Indexed by document ID. */
   private readonly documents: readonly (SearchDocument & DocumentLocation)[];
-  private readonly vocabulary: Vocabulary;
+  private readonly vocabulary: IndexedWords;
   private readonly index = new MiniSearch({
     fields: Object.keys(FIELD_BOOSTS),
     tokenize: (text) => {
@@ -81,7 +81,7 @@ export class SearchIndex {
       text: [title, keywords, description, details].join(' '),
     }));
     this.index.addAll(fields);
-    this.vocabulary = new Vocabulary([...fields.map(({ text }) => text), ...SYNONYM_GROUPS.flatMap(({ terms }) => terms), ...STOP_WORDS]);
+    this.vocabulary = new IndexedWords([...fields.map(({ text }) => text), ...SYNONYM_GROUPS.flatMap(({ terms }) => terms), ...STOP_WORDS]);
   }
 
   /** An item need not contain every word. But if most words are unknown, the query is about something else, and nothing matches. */

@@ -3,7 +3,7 @@ import type { AnyNode } from 'acorn';
 import { formatWordList } from '../../base/index.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
 import type { RuleSlip } from '../../consensus/rule-code.ts';
-import type { Observation } from './inspection-script.ts';
+import type { ExpressionObservation } from './inspection-script.ts';
 import type { ParsedSource } from './parse-source.ts';
 import { fieldNameOf, type WatchedExpression, type WatchedRead } from './watched-expressions.ts';
 
@@ -25,7 +25,7 @@ function quote(source: ParsedSource, node: AnyNode): string {
   return node.type === 'NewExpression' ? `new ${quote(source, node.callee)}(…)` : '(…)';
 }
 
-export function describeSlip(source: ParsedSource, expression: WatchedExpression, observation: Observation): RuleSlip | null {
+export function describeSlip(source: ParsedSource, expression: WatchedExpression, observation: ExpressionObservation): RuleSlip | null {
   const line = source.lineAt(expression.node.start);
   const toSlip = (predicate: string): RuleSlip => ({ line, message: `Line ${line} ${predicate}` });
   const text = quote(source, expression.node);
@@ -54,7 +54,7 @@ export function describeSlip(source: ParsedSource, expression: WatchedExpression
   }
 }
 
-function mayBeIntended({ nodes }: ParsedSource, { field }: WatchedRead, { type, fields }: Observation): boolean {
+function mayBeIntended({ nodes }: ParsedSource, { field }: WatchedRead, { type, fields }: ExpressionObservation): boolean {
   const isAssigned = nodes.some((node) => node.type === 'AssignmentExpression' && fieldNameOf(node.left) === field);
   // Only some of the records that `restore` receives have a value.
   if (type === 'argument') return field === 'value' ? fields.split(' ').includes('type') : isAssigned && !isApiField(field);
@@ -65,7 +65,7 @@ function mayBeIntended({ nodes }: ParsedSource, { field }: WatchedRead, { type, 
 
 const isApiField = (field: string): boolean => [...VOTE_FIELDS, 'promised', 'vote', 'votes'].includes(field);
 
-function suggestRepair(source: ParsedSource, { field, object }: WatchedRead, { type, value, fields }: Observation): string {
+function suggestRepair(source: ParsedSource, { field, object }: WatchedRead, { type, value, fields }: ExpressionObservation): string {
   if (type === 'string' && object?.type === 'Identifier' && /^'\d+'$/.test(value) && isForInVariable(source, object.name))
     return `${object.name} is the index ${value}, because for…in loops over indexes. Did you mean for…of?`;
   if (type === 'string' || type === 'number' || type === 'boolean') return `The value is the ${type} ${value}, not an object.`;

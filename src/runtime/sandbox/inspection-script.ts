@@ -6,7 +6,7 @@ import { MAX_PRINTED_LINE_LENGTH, MAX_PRINTED_LINES, MAX_STATEMENTS } from './li
 export const WATCHER_NAME = '$synodWatch';
 
 /** What happened at a watched expression. */
-export interface Observation {
+export interface ExpressionObservation {
   /** An index of the watched expressions. */
   readonly index: number;
   /** The type of the value that the expression used. `node` and `argument` are objects that Synod passed to the rule. */
@@ -20,7 +20,7 @@ export interface Observation {
 export interface RawInspection {
   readonly printed: readonly string[];
   readonly omittedLines: number;
-  readonly observations: readonly Observation[];
+  readonly observations: readonly ExpressionObservation[];
 }
 
 const FORMAT_VALUE = `const format = (value, depth = 3) => {

@@ -13,7 +13,7 @@ import { sequentialStepSource, StepIndex } from '../../../../core/steps/step-ind
 import type { Step } from '../../../../core/view/board/step.ts';
 import { listPlans } from './list-plans.ts';
 import { findRandomPlans, type RandomSearchGoal } from './random-plans.ts';
-import { printPlan, type ScenarioPlan } from './scenario-builder.ts';
+import { printScenarioPlan, type ScenarioPlan } from './scenario-builder.ts';
 import { cutPlan, Trial } from './trial.ts';
 
 export interface Demonstration {
@@ -160,5 +160,5 @@ function printScenario(plan: ScenarioPlan, source: string, { property }: RuleFin
   const { functionName, isSynodSpecific } = RULE_PROPERTIES[property];
   const title = `A ${isSynodSpecific ? 'textbook rule' : 'mistake'} in ${functionName}`;
   const description = describeProperty(property, plan.oneValue);
-  return withRuleCode(`title ${title}\nabout ${description}\n${printPlan(plan)}`, source, [property]);
+  return withRuleCode(`title ${title}\nabout ${description}\n${printScenarioPlan(plan)}`, source, [property]);
 }

@@ -26,7 +26,7 @@ import {
   minorityElects,
   nodeElectsItself,
 } from './quorum-templates.ts';
-import { printPlan, type ScenarioPlan } from './scenario-builder.ts';
+import { printScenarioPlan, type ScenarioPlan } from './scenario-builder.ts';
 import { onlyWithLog, withRivals, type Template } from './template.ts';
 import {
   competingVotes,
@@ -93,5 +93,5 @@ const TEMPLATES: Readonly<Record<RulePropertyId, readonly Template[]>> = {
 export function listPlans({ property, call, moreCalls }: RuleFinding, oneValue: boolean): readonly ScenarioPlan[] {
   const builders = [call, ...moreCalls].flatMap((failing) => TEMPLATES[property].flatMap((template) => template(failing, oneValue)));
   const plans = builders.map((builder) => builder.build());
-  return [...new Map(plans.map((plan) => [printPlan(plan), plan])).values()];
+  return [...new Map(plans.map((plan) => [printScenarioPlan(plan), plan])).values()];
 }

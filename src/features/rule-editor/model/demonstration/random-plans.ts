@@ -11,7 +11,7 @@ import { printClusterDirective, printInputDirective } from '../../../../core/sce
 import { makeHarmChecker } from '../../../../core/search/continue-to-harm.ts';
 import { Replay, shrinkIncrementally, type FailingRun, type RunChecks } from '../../../../core/search/shrink.ts';
 import {
-  executePlan,
+  executeTakeoverPlan,
   planTakeovers,
   randomTakeoverOptions,
   windowFor,
@@ -69,7 +69,7 @@ function planTakeoversFor({ call }: RuleFinding, seed: number, oneValue: boolean
 
 function runToFailure(plan: TakeoverPlan, replay: Replay): FailingRun | null {
   try {
-    const events = executePlan(plan, replay.world, replay);
+    const events = executeTakeoverPlan(plan, replay.world, replay);
     while (events.next().done !== true) if (replay.violation !== null) return replay.found(replay.violation);
   } catch (error) {
     if (!(error instanceof RuleCodeError)) throw error;

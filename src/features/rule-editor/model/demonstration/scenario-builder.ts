@@ -150,5 +150,5 @@ export class ScenarioBuilder {
   }
 }
 
-export const printPlan = ({ setup, lines }: ScenarioPlan): string =>
+export const printScenarioPlan = ({ setup, lines }: ScenarioPlan): string =>
   [...setup, ...lines.map((line) => (typeof line === 'number' ? `run ${line}ms` : line)), ''].join('\n');

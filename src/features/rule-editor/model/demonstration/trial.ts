@@ -11,7 +11,7 @@ import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
 import { makeHarmChecker } from '../../../../core/search/continue-to-harm.ts';
 import type { RunChecks } from '../../../../core/search/shrink.ts';
 import type { AnyEventRecord, AnyWorld, Violation } from '../../../../core/sim/index.ts';
-import { printPlan, type ScenarioPlan, type PlanLine } from './scenario-builder.ts';
+import { printScenarioPlan, type ScenarioPlan, type PlanLine } from './scenario-builder.ts';
 
 const MAX_EVENTS = 1_000;
 
@@ -45,7 +45,7 @@ export class Trial {
 
   /** Continues past violations. Returns null if Paxos cannot reach the initial state, or the code fails to start from it. */
   static run(plan: ScenarioPlan, source: string): Trial | null {
-    const parsed = parseScenario(withRuleCode(printPlan(plan), source));
+    const parsed = parseScenario(withRuleCode(printScenarioPlan(plan), source));
     if (!parsed.ok) return null;
     let trial: Trial | null = null;
     try {

@@ -40,6 +40,7 @@ interface ProblemBallot extends Pick<ExampleBallot, 'label' | 'round' | 'propose
   readonly origin: BallotIndex | 'vote' | 'reject';
 }
 
+/** The input of the search for a legal run that adds the messages which a diagram leaves out. */
 export interface CompletionProblem {
   readonly actors: Example['actors'];
   readonly ballots: readonly ProblemBallot[];

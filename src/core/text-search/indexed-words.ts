@@ -7,7 +7,7 @@ const MIN_LENGTH_FOR_TWO_EDITS = 8;
 const MAX_COMPLETIONS = 12;
 
 /** The words of the indexed texts. A query is completed and corrected against whole words, because a mistyped word has no valid stem. */
-export class Vocabulary {
+export class IndexedWords {
   /** How often each word occurs. */
   private readonly counts: SearchableMap<number>;
   private readonly stems: ReadonlySet<string>;
