@@ -1,7 +1,6 @@
 // Collects everything that the command palette can find.
 import { once, withNotation } from '../../../base/index.ts';
 import { glossaryEntries } from '../../../protocols/glossary.ts';
-import { markupToPlainText } from '../../../core/markdown/markup.ts';
 import { LISTED_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { toSearchableScenario } from '../../../ui/panels/start/find-scenarios.ts';
@@ -108,9 +107,9 @@ const listPathEntries = (): readonly PaletteEntry[] =>
 const listGuideEntries = once((): readonly PaletteEntry[] => {
   const termByHeading = new Map(withNotation({}, glossaryEntries).map((entry) => [glossaryHeading(entry), entry.term]));
   return guidePages().flatMap((page) =>
-    page.sections.map(({ heading, anchor, body, level }): PaletteEntry => {
+    page.sections.map(({ heading, anchor, paragraphs, level }): PaletteEntry => {
       const id = `${page.id}/${anchor}`;
-      const text = markupToPlainText(body);
+      const text = paragraphs.join('\n');
       const section = { id, title: heading, run: (): void => openUserGuide(id) };
       if (level === 1) return { ...section, kind: 'Guide', details: text };
       if (page.id === GLOSSARY_PAGE_ID) return { ...section, kind: 'Glossary', name: termByHeading.get(heading)!, description: text };

@@ -39,6 +39,11 @@ describe('the user guide', () => {
     expect(markupToPlainText(body)).toBe('a b c (docs/reference/cli.md)');
   });
 
+  it('gives search the text without file paths and table separators', () => {
+    const markdown = '# Title\n\nSee [the CLI](../reference/cli.md).\n\n| Key | Effect |\n|---|---|\n| `X` | Crashes the leader. |';
+    expect(parseGuidePage('tour', markdown).sections[0]!.paragraphs).toEqual(['See the CLI.', 'X: Crashes the leader.']);
+  });
+
   it('derives anchors as GitHub does', () => {
     const { sections } = parseGuidePage('page', '# Title\n## Measure (`⇧ Q`)\n## Limits\n### Limits');
     expect(sections.map(({ anchor }) => anchor)).toEqual(['title', 'measure--q', 'limits', 'limits-1']);

@@ -13,6 +13,8 @@ export interface GuideSection {
   /** The heading's anchor, as GitHub derives it. */
   readonly anchor: string;
   readonly body: readonly MarkupNode[];
+  /** The body as text for search, without the paths of linked files. */
+  readonly paragraphs: readonly string[];
 }
 
 export interface GuidePage {
@@ -46,19 +48,32 @@ const toAnchor = (heading: string): string =>
     .replaceAll(' ', '-');
 
 export function parseGuidePage(id: string, markdown: string): GuidePage {
-  const sections: (GuideSection & { readonly body: MarkupNode[] })[] = [];
-  const blocks = parseBlockTokens(markdown.replaceAll(PICTURE_LINE, ''));
-  rewriteLinks(blocks, id);
-  for (const block of blocks) {
+  const sections: (GuideSection & { readonly body: MarkupNode[]; readonly paragraphs: string[] })[] = [];
+  for (const block of parseBlockTokens(markdown.replaceAll(PICTURE_LINE, ''))) {
+    const paragraphs = tokensToMarkup([block]).flatMap(listParagraphs);
+    rewriteLinks([block], id);
     const markup = tokensToMarkup([block], (href) => href.startsWith(GUIDE_LINK_PREFIX));
     if (block.token.type === 'heading_open') {
       const heading = markupToPlainText(markup);
       const repeats = sections.filter((section) => section.heading === heading).length;
       const anchor = toAnchor(repeats === 0 ? heading : `${heading} ${repeats}`);
-      sections.push({ heading, level: Number(block.token.tag.slice(1)), anchor, body: [] });
-    } else sections.at(-1)?.body.push(...markup);
+      sections.push({ heading, level: Number(block.token.tag.slice(1)), anchor, body: [], paragraphs: [] });
+    } else {
+      sections.at(-1)?.body.push(...markup);
+      sections.at(-1)?.paragraphs.push(...paragraphs);
+    }
   }
   return { id, title: sections[0]?.heading ?? id, sections };
+}
+
+/** Each row of a table's body becomes a paragraph that starts with its first cell. */
+function listParagraphs(node: MarkupNode): readonly string[] {
+  if (typeof node === 'string') return [node];
+  if (node.tag === 'thead') return [];
+  if (node.tag === 'table' || node.tag === 'tbody') return node.children.flatMap(listParagraphs);
+  if (node.tag !== 'tr') return [markupToPlainText([node])];
+  const [first, ...others] = node.children.flatMap(listParagraphs);
+  return [`${first}: ${others.join(' — ')}`];
 }
 
 /** Resolves a path that is relative to a page's file. */
