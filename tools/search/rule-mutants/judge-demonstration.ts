@@ -17,7 +17,7 @@ export function judgeDemonstration(source: string, finding: RuleFinding, oneValu
     if (demonstration === null) return reject('no run');
     const run = scenarioToRun(demonstration.scenario);
     if (run.header.config.oneValue !== oneValue) return reject('a run only in the other mode');
-    if (demonstration.stepCount > MAX_DEMONSTRATION_STEPS) return reject(`${demonstration.stepCount} steps`);
+    if (demonstration.steps.length > MAX_DEMONSTRATION_STEPS) return reject(`${demonstration.steps.length} steps`);
     const [rejected] = checkRun({ ...run, events: demonstration.endEvent }).rejected;
     if (rejected !== undefined) return reject(`rejected claim “${rejected.claim.kind}” in “${rejected.explanation.text}”`);
     return { problem: null, showsHarm: demonstration.showsHarm };

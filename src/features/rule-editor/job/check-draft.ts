@@ -9,6 +9,7 @@ import { demonstrateFinding, type Demonstration } from '../model/demonstration/d
 import { reviewLevel } from '../model/ladder/review-level.ts';
 import type { LevelOutcome, LevelProblem } from '../model/ladder/level.ts';
 import { findRunEvidence, type RunEvidence } from '../model/run-evidence.ts';
+import type { JudgedRun } from '../model/run-harm.ts';
 
 interface DraftCheckRequest {
   readonly source: string;
@@ -17,11 +18,8 @@ interface DraftCheckRequest {
   readonly oneValue: boolean;
 }
 
-export interface CheckedRun {
-  readonly scenario: string;
-  readonly outcome: LevelOutcome['kind'];
+export interface CheckedRun extends JudgedRun {
   readonly startEvent: EventNumber;
-  readonly endEvent: EventNumber;
 }
 
 export type DraftCheck = DraftVerdict & RunEvidence & { readonly inspection: CallInspection | null };
@@ -74,9 +72,11 @@ function checkLevel(source: string, levelId: string): DraftVerdict {
   return { source, problems, warnings, run: otherRun ?? { ...run, outcome: run.outcome.kind }, levelOutcome: run.outcome };
 }
 
-/** The steps of a level's run never state the rule. The editor decides when to show it. */
+/** The steps of a level's run never state the rule, so they are detected again. The editor decides when to show it. */
 function withholdRule({ run, ...verdict }: DraftVerdict): DraftVerdict {
-  return { ...verdict, run: run && { ...run, scenario: asExercise(run.scenario) } };
+  if (run === null) return { ...verdict, run };
+  const { scenario, outcome, startEvent, endEvent } = run;
+  return { ...verdict, run: { scenario: asExercise(scenario), outcome, startEvent, endEvent } };
 }
 
 function findRun(source: string, finding: RuleFinding, oneValue: boolean): (CheckedRun & Demonstration) | null {

@@ -44,7 +44,7 @@ export function findRunEvidence({ problems, run }: CheckedSource): RunEvidence {
   const parsed = parseScenario(run.scenario);
   assert(parsed.ok, 'the scenario of a check is valid', { parsed });
   const { config } = parsed.value;
-  const steps = listDemonstrationSteps(run);
+  const steps = run.steps ?? listDemonstrationSteps(run);
   const wrongCalls = steps.flatMap((step) => toReportedCall(step, config.rules!.source) ?? []);
   const t = vocabularyOf(config);
   return { ...chooseCall(problems, wrongCalls), harm: findHarm(run, steps, t), consequence: findConsequence(run, steps, t) };

@@ -18,6 +18,8 @@ export interface JudgedRun {
   readonly scenario: string;
   readonly outcome: LevelOutcome['kind'];
   readonly endEvent: EventNumber;
+  /** The steps up to `endEvent`, if they are already detected. Detection takes longer than the run. */
+  readonly steps?: readonly Step[];
 }
 
 /** `steps` reach the run's `endEvent`. Harm to a client says more than the violation that has led to it. */

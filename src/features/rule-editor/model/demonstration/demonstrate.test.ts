@@ -8,13 +8,7 @@ import { MISTAKES_IN_RUNS, MORE_MISTAKES, VOTE_KEEPS_FIRST_BALLOT } from '../../
 import { loadAndSetUpScenario, type LoadedScenario } from '../../../../core/scenario/open-scenario.ts';
 import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
 import { loadRuleSandbox } from '../../../../runtime/sandbox/load-sandbox.ts';
-import {
-  demonstrateFinding,
-  listDemonstrationSteps,
-  MAX_DEMONSTRATION_STEPS,
-  MAX_TEMPLATE_STEPS,
-  type Demonstration,
-} from './demonstrate.ts';
+import { demonstrateFinding, MAX_DEMONSTRATION_STEPS, MAX_TEMPLATE_STEPS, type Demonstration } from './demonstrate.ts';
 
 beforeAll(loadRuleSandbox);
 
@@ -39,7 +33,7 @@ function expectRun(source: string, property: RulePropertyId, oneValue = false): 
   assert(demonstration !== null, 'the finding has a run', { property });
   const { scenario, outcome, callEvent, endEvent } = demonstration;
   const { header, violation } = open(scenario);
-  const steps = listDemonstrationSteps(demonstration);
+  const { steps } = demonstration;
   expect(header.config.rules?.source.trim()).toBe(source.trim());
   expect(outcome).toBe(RULE_PROPERTIES[property].kind === 'safety' ? 'violation' : 'stall');
   expect(violation !== null).toBe(outcome === 'violation');
@@ -53,7 +47,7 @@ function expectRun(source: string, property: RulePropertyId, oneValue = false): 
 
 describe('demonstrateFinding', () => {
   it('ends with a read that misses an acknowledged write', { tags: ['slow'] }, () => {
-    const steps = listDemonstrationSteps(expectRun(NO_REPORTS, 'prepare-reports-votes'));
+    const { steps } = expectRun(NO_REPORTS, 'prepare-reports-votes');
     expect(steps.at(-1)!.claims.map((claim) => claim.kind)).toContain('missed-write');
   });
 

@@ -27,8 +27,8 @@ export interface Demonstration {
   readonly callEvent: EventNumber;
   /** The position of the step with the harm or the stall. */
   readonly endEvent: EventNumber;
-  /** The number of steps up to `endEvent`. */
-  readonly stepCount: number;
+  /** The steps up to `endEvent`. */
+  readonly steps: readonly Step[];
 }
 
 /** A plan whose run has a call that violates the finding's property. */
@@ -73,7 +73,7 @@ function* tryTemplatesThenRandomRuns(source: string, finding: RuleFinding, goal:
   const { kind } = RULE_PROPERTIES[finding.property];
   const best = pickBest(findDemonstrations(source, finding, listPlans(finding, goal.oneValue).slice(0, MAX_SCRIPTS[kind])));
   if (best !== null) yield best;
-  const isGoodEnough = best !== null && best.showsHarm && best.stepCount <= MAX_TEMPLATE_STEPS;
+  const isGoodEnough = best !== null && best.showsHarm && best.steps.length <= MAX_TEMPLATE_STEPS;
   if (kind === 'safety' && !isGoodEnough) yield* findDemonstrations(source, finding, findRandomPlans(source, finding, goal));
 }
 
@@ -81,12 +81,12 @@ function* tryTemplatesThenRandomRuns(source: string, finding: RuleFinding, goal:
 function pickBest(demonstrations: Iterable<Demonstration>): Demonstration | null {
   const found: Demonstration[] = [];
   for (const demonstration of demonstrations) {
-    const { stepCount, showsHarm, outcome } = demonstration;
-    if (outcome === 'stall' || (showsHarm && stepCount <= MAX_DEMONSTRATION_STEPS)) return demonstration;
+    const { steps, showsHarm, outcome } = demonstration;
+    if (outcome === 'stall' || (showsHarm && steps.length <= MAX_DEMONSTRATION_STEPS)) return demonstration;
     found.push(demonstration);
     if (found.length === MAX_COMPARED_RUNS) break;
   }
-  return found.sort((a, b) => Number(b.showsHarm) - Number(a.showsHarm) || a.stepCount - b.stepCount)[0] ?? null;
+  return found.sort((a, b) => Number(b.showsHarm) - Number(a.showsHarm) || a.steps.length - b.steps.length)[0] ?? null;
 }
 
 export function listDemonstrationSteps({ scenario, endEvent }: Pick<Demonstration, 'scenario' | 'endEvent'>): readonly Step[] {
@@ -133,7 +133,7 @@ function* demonstrateViolations({ source, finding, plan, trial, isolated }: Cand
       oneValue: plan.oneValue,
       showsHarm: HARMFUL_INVARIANTS.has(end.invariant),
       callEvent: wrongCall + 1,
-      stepCount: listDemonstrationSteps(run).length,
+      steps: listDemonstrationSteps(run),
     };
   }
 }
@@ -146,8 +146,7 @@ function* demonstrateStall({ source, finding, plan, trial, isolated }: Candidate
   const steps = listDemonstrationSteps({ scenario, endEvent: BLOCK_EVENTS });
   const { kind, event: endEvent } = steps.at(-1)!;
   const callEvent = trial.wrongCalls.get(finding.property)! + 1;
-  if (kind === 'stalled')
-    yield { scenario, outcome: 'stall', oneValue: plan.oneValue, showsHarm: false, callEvent, endEvent, stepCount: steps.length };
+  if (kind === 'stalled') yield { scenario, outcome: 'stall', oneValue: plan.oneValue, showsHarm: false, callEvent, endEvent, steps };
 }
 
 /** Returns null unless the reference runs the whole plan without harm. */
