@@ -182,6 +182,14 @@ it('leads through a level with one primary action at a time, and on to the endin
   expect(currentFrame().config.rules?.source).toBe(REFERENCE_SOURCE);
 });
 
+it('names the unfinished level after the last one', async () => {
+  act(() => markLevelPassed(LADDER_ID, LEVELS[0]!.id));
+  await act(() => openLadder(LEVELS.at(-1)!.id));
+  await check(REFERENCE_SOURCE);
+  await click('Go to unfinished level 2');
+  await waitFor(() => expect(useRunState.getState().run!.title).toContain(LEVELS[1]!.title));
+});
+
 it.each([
   ['a hint', () => click('Hint')],
   ['a failed attempt', () => check(NAIVE_SOURCE.replace('>= size', '=== size'))],
@@ -199,7 +207,7 @@ it.each([
 it('leads to the line of a slip in JavaScript, and does not blame the student’s Paxos', async () => {
   await act(() => openLadder('duplicate'));
   await check(REFERENCE_FUNCTIONS.isChosen.replace(').size', ').length'));
-  expect(resultText()).toContain('Did you mean size?');
+  expect(resultText()).toMatch(/Did you mean size\?.*may be why/);
   expect(resultText()).not.toMatch(/earlier level|Rule:/);
   await waitFor(() => expect(primaryActions()).toEqual(['Go to line 3']));
 });

@@ -55,3 +55,9 @@ it('follows a stall past the end of the scenario', async () => {
   const { harm } = await checkLevel('duplicate', 'function isChosen() { return false; }');
   expect(notate(harm!.text)).toMatch(/still have no reply/);
 });
+
+it('shows the unsafe case of a fixed quorum before its stall in a cluster of one node', async () => {
+  const check = await checkLevel('node-down', startingSource(['node-down']).replace('>= size', '>= 2'));
+  expect(check).toMatchObject({ levelOutcome: { kind: 'success' }, consequence: 'wrong-data' });
+  expect(check.reported!.call.args[2]).toBeGreaterThan(3);
+});

@@ -72,6 +72,7 @@ function Verdict({ check, level }: VerdictProps) {
   if (level !== undefined && hasSlip && check.reported !== null)
     return (
       <>
+        <p>That may be why this call goes wrong. Correct it first, and then check again.</p>
         <WrongCall reported={check.reported} />
         <ConsoleOutput inspection={check.inspection} />
       </>

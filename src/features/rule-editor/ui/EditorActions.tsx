@@ -96,7 +96,9 @@ function chooseNextAction(document: EditorDocument, { problems: [problem], cover
   if (levelId === null) return { label: 'Run in a cluster', icon: Play, run: runInCluster };
   const nextLevel = levelIds[levelIds.indexOf(levelId) + 1] ?? findUnfinishedLevel(document);
   if (nextLevel === null && kind === 'assignment') return { label: 'Go to your submission', icon: ArrowRight, run: leaveEditor };
-  return { label: nextLevel === null ? 'Finish' : 'Next level', icon: ArrowRight, run: () => openLevel(document, nextLevel) };
+  const open = { icon: ArrowRight, run: () => openLevel(document, nextLevel) };
+  if (nextLevel === null) return { ...open, label: 'Finish' };
+  return { ...open, label: levelId === levelIds.at(-1) ? `Go to unfinished level ${levelIds.indexOf(nextLevel) + 1}` : 'Next level' };
 }
 
 function locateProblem(problem: LevelProblem): CursorRequest['target'] | undefined {

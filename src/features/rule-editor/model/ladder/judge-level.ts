@@ -93,8 +93,8 @@ function listProblems(level: Level, { functions, failures, findings }: RuleRepor
   if (failure !== undefined) return [{ kind: 'failure', failure }];
 
   const isOwn = ({ property }: RuleFinding): boolean => RULE_PROPERTIES[property].functionName === functionName;
-  // The level's first property is the one that its scenario shows.
-  const isShown = ({ property }: RuleFinding): boolean => property === level.properties[0];
+  // The level's first property is the one that its failing scenario shows. Otherwise Check's order applies, with safety first.
+  const isShown = ({ property }: RuleFinding): boolean => outcome.kind !== 'success' && property === level.properties[0];
   const own = findings
     .filter(isOwn)
     .sort((a, b) => Number(isShown(b)) - Number(isShown(a)))
