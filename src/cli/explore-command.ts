@@ -1,7 +1,7 @@
 // `synod explore`: model-checks every ordering of events from a point in a scenario. Prints the result as text or JSON, and can write each
 // history as a branch of a trace.
 import { capitalize, pluralize, errorResult, type Terms } from '../base/index.ts';
-import { makeRunAnnotations } from '../core/history/run-annotations.ts';
+import { formatRunTitle, makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { makeLinearRun, type Run } from '../core/history/run.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
@@ -118,7 +118,7 @@ function formatReport(title: string, search: PreparedExploration, result: Result
   const { firstSlot, condition } = search;
   const t = termsOf(search);
   const lines = [
-    `${title || 'Untitled run'}: ${pluralize(search.nodes, 'node')}`,
+    `${formatRunTitle(title)}: ${pluralize(search.nodes, 'node')}`,
     `Messages arrive in any order, late or never${describeFaultBounds(result)}.`,
     '',
     `${describeSearchEnd(result)} ${pluralize(result.states, 'state')}, ${pluralize(result.tried, 'step')} tried.`,

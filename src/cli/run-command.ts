@@ -4,7 +4,7 @@ import { formatDigest, ok, errorResult, notate, type Result } from '../base/inde
 import { chooseEngine, unknownEngineError, type EngineChoice } from '../runtime/engines/choose-engine.ts';
 import type { TraceOperationInput, RunCursor } from '../runtime/engines/engine.ts';
 import { loadEngine } from '../runtime/engines/load.ts';
-import { makeRunAnnotations } from '../core/history/run-annotations.ts';
+import { formatRunTitle, makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import type { Scenario } from '../core/scenario/parse-scenario.ts';
 import { readScenario, writeScenarioJson, writeScenarioText } from '../core/scenario/scenario-json.ts';
@@ -49,7 +49,7 @@ export async function runCommand({ files, seed, until, out, progress }: CommandO
     return traced;
   });
   printed.forEach(printStderr);
-  printStderr(`${title || 'Untitled run'}: ${last?.event ?? 0} events, digest ${last === undefined ? 'none' : formatDigest(last.digest)}`);
+  printStderr(`${formatRunTitle(title)}: ${last?.event ?? 0} events, digest ${last === undefined ? 'none' : formatDigest(last.digest)}`);
   faults.notices.forEach(printStderr);
   if (missed !== null)
     printStderr(`${notate(formatViolationLine(missed))}\n${formatViolationCause(describeMissedViolation(choice.engine))}`);

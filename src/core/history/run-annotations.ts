@@ -177,3 +177,5 @@ export function appendBookmarksToNotes(notes: string | undefined, orphaned: read
   }
   return extended;
 }
+
+export const formatRunTitle = (title: string): string => title || 'Untitled run';

@@ -1,7 +1,7 @@
 // Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
 import * as v from 'valibot';
 import { errorMessageOf, jsonChecksum, sameJson, verbatim } from '../../base/index.ts';
-import { ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
+import { formatRunTitle, ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
 import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
 import type { RunLibrary, StoredRunEntry } from './library.ts';
 import type { RunWithoutDisks } from './run-content.ts';
@@ -58,7 +58,7 @@ export async function exportRuns(library: RunLibrary, onlyId: string | null = nu
       if (run !== null) records.push(toRecord(entry, run));
       else if (entry.title !== '') problems.push(`“${verbatim(entry.title)}”: The run is not in the browser’s storage.`);
     } catch (error) {
-      problems.push(`“${verbatim(entry.title || 'Untitled run')}”: ${errorMessageOf(error)}`);
+      problems.push(`“${verbatim(formatRunTitle(entry.title))}”: ${errorMessageOf(error)}`);
     }
   }
   return { records, problems };

@@ -10,6 +10,7 @@ import { openStoredRun } from '../../../ui/state/open-run.ts';
 import { queryOtherTabs } from '../../../ui/state/other-tabs.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { verbatim } from '../../../base/index.ts';
+import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 
 interface StoredRunsState {
   /** Null until the list of stored runs has been loaded for the first time. */
@@ -68,7 +69,7 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   showNotice({
     id: `deleted:${run.id}`,
     title: 'The run was deleted',
-    text: `“${verbatim(run.title || 'Untitled run')}”.`,
+    text: `“${verbatim(formatRunTitle(run.title))}”.`,
     action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },
   });
 }

@@ -23,6 +23,7 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import { formatDuration, pluralize, verbatim } from '../../../base/index.ts';
+import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 import './runs.css';
 
@@ -38,7 +39,7 @@ function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; read
   return (
     <Dialog
       onClose={onDone}
-      title={`Delete “${verbatim(runDisplayTitle(run))}”?`}
+      title={`Delete “${verbatim(formatRunTitle(run.title))}”?`}
       text={`${run.touched ? 'Your changes are deleted with the run. ' : ''}You can undo this right after deleting. To open the run again later, save it as a file.`}
       actions={
         <>
@@ -140,7 +141,7 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
   const busy = useStoredRuns((r) => r.busy === run.id);
   const now = useStoredRuns((r) => r.fetchedAt);
   const [renaming, setRenaming] = useState(false);
-  const title = runDisplayTitle(run);
+  const title = formatRunTitle(run.title);
   const handleOpen = async (): Promise<void> => {
     if (open || (await openRunFromList(run))) closeDrawerOnPhone();
   };
@@ -213,8 +214,6 @@ function formatRelativeDay(millis: number, now: number): string {
   return (then.getFullYear() === today.getFullYear() ? DAY : DAY_AND_YEAR).format(then);
 }
 
-const runDisplayTitle = ({ title }: Pick<StoredRunSummary, 'title'>): string => (title === '' ? 'Untitled run' : title);
-
 /** Describes when a run was last open and when it was created. `open` means that it is open at present. */
 function describeRunDates({ begun, used }: StoredRunSummary, open: boolean, now: number): string {
   if (begun === 0) return 'Open the run to see its details.';
@@ -236,5 +235,5 @@ function describeRunRetention({ touched, custom }: StoredRunSummary): string {
 /** Filters runs to those whose title contains every search word. */
 function filterRunsByTitle(runs: readonly StoredRunSummary[], search: string): readonly StoredRunSummary[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  return runs.filter((run) => words.every((word) => runDisplayTitle(run).toLowerCase().includes(word)));
+  return runs.filter((run) => words.every((word) => formatRunTitle(run.title).toLowerCase().includes(word)));
 }
