@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { removeGuards } from '../../../../../base/index.ts';
 import { openSteppedScenario } from '../../../../../core/steps/testing.ts';
 import { BlockScan } from '../../../../../core/steps/block-scan.ts';
+import { answerSubject } from '../../answer-subject.ts';
 import { chooseReader } from '../../table-input.ts';
 import { readAnySequence } from '../parse/read-any-sequence.ts';
 import { judgeDiagram } from './testing.ts';
@@ -53,6 +54,24 @@ it('delays an Accepted so that a new leader proposes a chosen entry again', () =
   const { scenario, runNotes } = judgeDiagram(failoverWith());
   expect(scenario!.match(/deliver Accept \d n3 -> n2/g)).toHaveLength(2);
   expect(runNotes!.join()).toContain('The Accepted on line 2 arrives later than drawn.');
+});
+
+it.each([
+  ['note over S1, S2', 'S1 -> S2: Accept(1, slot=1, z)', 'end note'],
+  ['hnote across #red', '- S1 prepares → S2 answers', 'else', 'end', 'endhnote'],
+])('reads no statement inside “%s”', (...note) => {
+  const { verdict, chosen } = judgeDiagram(failoverWith(...note));
+  expect({ verdict, chosen }).toEqual({ verdict: 'yes', chosen: ['slot 1 (x)', 'slot 2 (y)'] });
+});
+
+it.each([
+  [['A2'], 'Depends on the history'],
+  [['A2', 'A3'], 'Not chosen by these messages'],
+])('counts %j out of an earlier vote if they report the slot as empty', (deniers, outcome) => {
+  const lines = ['L -> A1, A2, A3: Prepare(9)', 'A1 -> L: Promise(9, slot 1: (4, x), slot 2: (4, y))'];
+  const denials = deniers.map((name) => `${name} -> L: Promise(9, slot 1: (4, x), slot 2: none)`);
+  const read = readAnySequence([...lines, ...denials].join('\n'));
+  expect(read.ok && answerSubject(read.value)[1]!.findings).toMatchObject([{ outcome: 'Chosen' }, { outcome }]);
 });
 
 it('omits the new proposal of a committed entry', () => {

@@ -2,13 +2,20 @@
 import type { SourceLine } from '../../../../../core/table/table-source.ts';
 import type { StatementSyntax, WrittenArrow, WrittenStatement } from './diagram-syntax.ts';
 import { areBlocksBalanced, parseMermaidArrow, parseMermaidStatement } from './mermaid-syntax.ts';
-import { refuseControlDirectives, removeColor, splitBlockComments, STYLE_DIRECTIVE_PATTERN } from './plantuml-syntax.ts';
+import {
+  findNoteBodies,
+  NOTE_END_PATTERN,
+  refuseControlDirectives,
+  removeColor,
+  splitBlockComments,
+  STYLE_DIRECTIVE_PATTERN,
+} from './plantuml-syntax.ts';
 
 const COMMENT = /^(%%|#|\/\/|')/;
 /** A semicolon ends a Mermaid statement. One that is followed by prose is taken as part of the label. */
 const STATEMENT_END = /(?<![#&]\w{1,8});(?=\s*(?:$|[\p{L}\d_]+ ?--?[>x)]|(?:participant|actor|note) |end\b))/iu;
 const DECLARATION = /^(?:create )?(?:participant|actor|database|entity|collections) (.+?)(?:@\{(.*)\})?(?: as (.+))?$/i;
-const LAYOUT = /^(?:(?:autonumber|activate|deactivate|links?|skinparam|hide|@startuml|@enduml)(?: |$)|end ?note$|[^\p{L}\d]*$)/iu;
+const LAYOUT = /^(?:(?:autonumber|activate|deactivate|links?|skinparam|hide|@startuml|@enduml)(?: |$)|[^\p{L}\d]*$)/iu;
 const TITLE = /^(title|accTitle|accDescr)\b/i;
 const BLOCK_START = /^(alt|opt|loop|par|par_over|critical|break|rect|box|group)(?:[ []|$)/i;
 const BRANCH_START = /^(else|and|option)(?:[ []|$)/i;
@@ -32,9 +39,11 @@ const SENDS =
 export function parsePlainLines(lines: readonly SourceLine[], hasHeader: boolean): WrittenStatement[] {
   const uncommented = splitBlockComments(lines);
   refuseControlDirectives(uncommented);
-  const plain = uncommented
-    .flatMap(splitStatements)
-    .map((source) => ({ ...parseStatement(removeColor(source.text.replace('：', ':'))), source }));
+  const noteBodies = findNoteBodies(uncommented);
+  const plain = uncommented.flatMap((line): WrittenStatement[] => {
+    if (noteBodies.has(line) && !COMMENT.test(line.text)) return [{ kind: 'note', over: '', label: line.text, source: line }];
+    return splitStatements(line).map((source) => ({ ...parseStatement(removeColor(source.text.replace('：', ':'))), source }));
+  });
   if (!hasHeader) return plain;
   const mixed = plain.map((statement) => {
     const syntax = statement.kind === 'prose' ? parseMermaidStatement(statement.source.text) : null;
@@ -64,7 +73,7 @@ function parseKeywordStatement(text: string): StatementSyntax | null {
   // PlantUML puts the quoted label first.
   if (name?.startsWith('"')) return { kind: 'participant', id: alias ?? name, alias: name };
   if (name !== undefined) return { kind: 'participant', id: name, alias };
-  if (LAYOUT.test(text)) return { kind: 'layout' };
+  if (LAYOUT.test(text) || NOTE_END_PATTERN.test(text)) return { kind: 'layout' };
   if (COMMENT.test(text) || STYLE_DIRECTIVE_PATTERN.test(text)) return { kind: 'comment' };
   if (TITLE.test(text)) return { kind: 'title' };
   if (/^end( box| ?(%%|#).*)?$/i.test(text)) return { kind: 'end' };

@@ -1,4 +1,4 @@
-// Handles the parts of PlantUML that draw no message: colors, block comments and preprocessor lines.
+// Handles the parts of PlantUML that draw no message: colors, block comments, notes of several lines and preprocessor lines.
 import { quote, refuse, type SourceLine } from '../../../../../core/table/table-source.ts';
 
 /** The number in `Node #101` is part of the name. */
@@ -29,4 +29,21 @@ export function splitBlockComments(lines: readonly SourceLine[]): SourceLine[] {
     isInComment = after.length === 0;
     return [`' ${comment.trim()}`, after.join("'/")].map((part) => ({ line, text: part.trim() }));
   });
+}
+
+const NOTE_START_PATTERN = /^[hr]?note (?:over|across|left|right)\b[^:：]*$/i;
+export const NOTE_END_PATTERN = /^end ?[hr]?note$/i;
+
+/** Returns the lines between a `note` without a colon and its `end note`. They are text, even if they look like statements. */
+export function findNoteBodies(lines: readonly SourceLine[]): ReadonlySet<SourceLine> {
+  const bodies: SourceLine[][] = [];
+  let body: SourceLine[] | null = null;
+  for (const source of lines) {
+    if (NOTE_START_PATTERN.test(source.text)) body = [];
+    else if (NOTE_END_PATTERN.test(source.text)) {
+      bodies.push(body ?? []);
+      body = null;
+    } else body?.push(source);
+  }
+  return new Set(bodies.flat());
 }

@@ -121,11 +121,26 @@ function decideSlot(slot: Slot, history: VotingHistory, isCertain: VoteTest): Me
   const mayBeServer = leader !== null && !acceptors.includes(leader) && acceptors.length % 2 === 0 && !log.isAcceptorCountStated;
   if (mayBeServer && voters.length + 1 === majority)
     return { ...finding, ...dependsOnHistory(votes, nodes), outcome: 'Chosen only if the leader is also an acceptor' };
-  if (log.earlierVotes.some((vote) => vote.slot === slot))
+  if (log.earlierVotes.some((vote) => vote.slot === slot) && mayHaveMajority(slot, history))
     return {
       ...finding,
       ...dependsOnHistory(`${votes} Others may have done so before the first line.`, nodes),
       outcome: 'Depends on the history',
     };
   return { ...finding, ...no(`${votes} ${describeChoiceRule()}`, nodes), outcome: 'Not chosen by these messages' };
+}
+
+/** Whether enough acceptors remain for a majority, without those that report no vote in the slot and cast none later. */
+function mayHaveMajority(slot: Slot, history: VotingHistory): boolean {
+  const { log, acceptors, proposals } = history;
+  const votes = proposals.filter((proposal) => proposal.slot === slot).flatMap((proposal) => history.listVotes(proposal));
+  const denials = listMessages(log.events, 'Promise').filter(
+    ({ message: { emptySlots } }) => emptySlots !== 'others' && emptySlots.includes(slot),
+  );
+  const nonVoters = acceptors.filter(
+    (actor) => denials.some(({ from }) => from === actor) && !votes.some(({ acceptor }) => acceptor === actor),
+  );
+  // With an even number of drawn acceptors, a leader may be one more.
+  const total = acceptors.length + Number(acceptors.length % 2 === 0 && !log.isAcceptorCountStated);
+  return total - nonVoters.length >= history.majority;
 }
