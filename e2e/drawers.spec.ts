@@ -2,7 +2,7 @@
 import { LISTED_SCENARIOS } from '../src/core/scenario/built-in-scenarios.ts';
 import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
-test('Worlds: all are listed, and one from each group opens paused and plays', { tag: '@soak' }, async ({ lab, page }) => {
+test('Scenarios: all are listed, and one from each group opens paused and plays', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Scenarios');
   expect(LISTED_SCENARIOS.length).toBeGreaterThanOrEqual(8);
@@ -18,6 +18,12 @@ test('Worlds: all are listed, and one from each group opens paused and plays', {
       // The simulation opens paused. Ask the engine for the event number, because the page may still show the previous run.
       const { event } = await lab.digest();
       await drawer.getByRole('button', { name: 'Play the run' }).click();
+      // No event happens in this scenario until the user delivers a message.
+      if (world.id === 'by-hand')
+        await page
+          .locator('.explanation')
+          .getByRole('button', { name: /^Deliver/ })
+          .click();
       const hasAdvanced = async (): Promise<boolean> => {
         const shown = await lab.frame();
         return (shown.event > event || shown.violation !== null) && shown.event <= (await lab.digest()).event;
