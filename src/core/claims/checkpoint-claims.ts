@@ -54,7 +54,7 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
       text: [
         appliedIndex !== undefined
           ? `n${node} has applied the log only up to ${t.slot.singular} ${appliedIndex}, but saves a ${t.checkpoint.singular} of ${t.slot.singular} ${slot}${describeValues(values, ':')}.`
-          : `n${node} has applied ${t.slot.singular} ${slot}, and saves a ${t.checkpoint.singular} of that state${describeValues(values, ':')}.`,
+          : `n${node} saves a ${t.checkpoint.singular} of its state after ${t.slot.singular} ${slot}${describeValues(values, ':')}.`,
         ...(isTruncated ? [`The ${t.checkpoint.singular} replaces the log up to there${independence ?? ''}.`] : []),
       ],
       nodes: [node],

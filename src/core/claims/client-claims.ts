@@ -131,7 +131,8 @@ function describeResult(operation: Operation, { value, ok, version }: OperationR
 
 export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   request: ({ commands }) => wordRequests(commands, 'Request', (what, to) => `You send ${what} to ${to}.`),
-  'not-leader': ({ node, role }) => ({ text: `n${node} is a ${role}, not the leader.` }),
+  // A removed node has the role of a follower too, but follows nobody.
+  'not-leader': ({ node, role }) => ({ text: `n${node} is ${role === 'candidate' ? 'a candidate, ' : ''}not the leader.` }),
   unanswered: ({ missing }) => wordMissingReplies([missing]),
   'will-retry': ({ client, micros }) => ({
     text: `Without a reply, ${formatAddress(client)} will retry in ${formatDuration(micros)}.`,

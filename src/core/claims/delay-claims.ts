@@ -11,9 +11,10 @@ export interface DelayClaims {
   'copies-under-way': { message: MessageRef; copies: number };
   /**
    * The node is up, and the command has no reply. `restarted`: the node has restarted since the client sent it the command, and has not
-   * handled that request since. `stepped-down`: it has proposed the command, and no longer leads in that ballot.
+   * handled that request since. `stepped-down`: it has proposed the command, and no longer leads in that ballot. `read-unconfirmed`: it has
+   * handled a read that bypasses the log as the leader, has sent no result, and no longer leads in that ballot.
    */
-  'request-orphaned': ClientCommand & { node: NodeId; cause: 'restarted' | 'stepped-down' };
+  'request-orphaned': ClientCommand & { node: NodeId; cause: 'restarted' | 'stepped-down' | 'read-unconfirmed' };
   /**
    * The receiver's election timer fires, although the sender is up and leads. This message with the sender's commit index is in flight or,
    * if `isLost`, was lost, and the receiver has handled no such message since the loss.
@@ -32,10 +33,11 @@ export const DELAY_WORDINGS: Wordings<DelayClaims> = {
     text: `But ${pluralize(copies, 'more copy', 'more copies')} of ${nameMessage(message)} ${copies === 1 ? 'is' : 'are'} still under way.`,
   }),
   'request-orphaned': ({ node, client, cause }) => ({
-    text:
-      cause === 'restarted'
-        ? `n${node} has restarted since ${formatAddress(client)} sent it the request, and pending requests do not survive a crash.`
-        : `n${node} had added the command to its log, but then lost its leadership.`,
+    text: {
+      restarted: `n${node} has restarted since ${formatAddress(client)} sent it the request, and pending requests do not survive a crash.`,
+      'stepped-down': `n${node} had added the command to its log, but then lost its leadership.`,
+      'read-unconfirmed': `n${node} received the read as the leader, but lost its leadership before it could answer.`,
+    }[cause],
   }),
   'leader-unheard': ({ message: { from, to, type }, isLost }) => ({
     text: `n${from} is the leader, but its ${type} to n${to} ${isLost ? 'was lost' : 'has not arrived yet'}.`,

@@ -325,7 +325,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     text: `n${node} does not know that n${leader} leads ${t.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
   }),
   fenced: ({ old, tally, isSafe }, t) => ({
-    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.describePromiseMade(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of n${old}, which still acts as a leader`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.choose.participle}` : ''}.`,
+    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.describePromiseMade(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of n${old}, which has not stepped down`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.choose.participle}` : ''}.`,
     captions: captionEachNode(tally.nodes, isSafe ? `rejects n${old}` : `higher ${t.ballot.singular}`),
   }),
   'second-vote': ({ node, candidate, earlier, ballot }, t) => ({

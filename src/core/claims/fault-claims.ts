@@ -163,7 +163,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     const others = tally.nodes.filter((n) => n !== node);
     const subject = `${isLeader ? 'The leader ' : ''}n${node}`;
     if (isQuorum(tally)) {
-      const partners = `can ${goal === 'election' ? 'hold an election with' : 'get acknowledgments from'} ${formatNodeNames(others)}, and together they are`;
+      const partners = `can ${goal === 'election' ? 'hold an election with' : 'exchange messages with'} ${formatNodeNames(others)}, and together they are`;
       return { text: `${subject} ${others.length === 0 ? 'alone is' : partners} ${nameQuorum(tally.electorates)}.` };
     }
     const replies = { election: t.promise.plural, write: 'acknowledgments', read: 'confirmations' }[goal];

@@ -39,6 +39,9 @@ export function claimOrphanedRequest(c: StepContext, command: ClientCommand, nod
     return [claim(c, 'request-orphaned', { ...command, node, cause: 'restarted' }, [restart])];
   const proposals = entries.flatMap((entry) => factsOf(entry, 'proposed')).filter((fact) => fact.node === node && fact.event > restart);
   const leadsIn = (ballot: Ballot): boolean => runningLeaders(world).includes(node) && sameBallot(ballotOf(world, node), ballot);
+  const isLeaderRead = proposals.length === 0 && (command.mode === 'quorum' || command.mode === 'leader-lease');
+  if (isLeaderRead && handled?.leaderBallot !== undefined && handled.event > request.event && !leadsIn(handled.leaderBallot))
+    return [claim(c, 'request-orphaned', { ...command, node, cause: 'read-unconfirmed' }, [handled.event])];
   return proposals.length === 0 || proposals.some(({ ballot }) => leadsIn(ballot))
     ? []
     : [claim(c, 'request-orphaned', { ...command, node, cause: 'stepped-down' }, [proposals[0]!.event])];

@@ -20,7 +20,7 @@ describe.each(['multi-paxos', 'raft'])('a change of disk speed in %s', (protocol
       /still takes 80 ms\. n2 and n3 keep their own fsync setting\..*that wait is unchanged/,
     ],
     ['crash n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms/],
-    ['isolate n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms\. The leader n1 can get acknowledgments from n2,/],
+    ['isolate n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms\. The leader n1 can exchange messages with n2,/],
     ['crash n1; set sync=10ms', /takes 50 ms instead of 41 ms\. The trials leave out the wait for a leader\./],
     ['set loss=20%; set clients=3; run 50ms; set sync=10ms', /takes 50 ms instead of 41 ms\. .*other clients and random message loss/],
     ['crash n2; pause n3; set sync=10ms', /^The fsync now takes 10 ms, but a trial write gets no reply\. Too few nodes/],

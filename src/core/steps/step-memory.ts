@@ -25,6 +25,8 @@ export interface FinishedMessage<P extends AnyProtocol> {
   readonly event: EventNumber;
   readonly fate: 'handled' | 'refused' | 'lease' | 'lost';
   readonly lossReason?: LossReason;
+  /** The receiver's ballot, if it handled the message as a leader. */
+  readonly leaderBallot?: Ballot;
 }
 
 /** Entries that a leader proposed in one event, and that the steps follow until they are applied. */
@@ -151,7 +153,8 @@ export class StepMemory<P extends AnyProtocol> {
       // A node that stops on a full disk sends no refusal.
       const refusal = stops ? undefined : events.find((e) => e.kind === 'rejected' || e.kind === 'lease-refused');
       const fate = refusal === undefined ? 'handled' : refusal.kind === 'rejected' ? 'refused' : 'lease';
-      this.addMessage({ flight: happening.flight, event, fate });
+      const before = this.roleBefore(actor);
+      this.addMessage({ flight: happening.flight, event, fate, ...(before?.role === 'leader' && { leaderBallot: before.ballot }) });
     }
     for (const n of worldNotes) {
       if (n.kind === 'deferred' && happening.kind === 'deliver') this.expect({ kind: 'queued-message', messageId: happening.flight.id });

@@ -164,6 +164,11 @@ const CASES: Readonly<Record<string, Case>> = {
     script: 'cluster 3 exact timeout=2s; partition n1 | n2 n3; timeout n1; command x=1 to n1',
     tells: ['again, to n2. n1 is a candidate, not the leader.'],
   },
+  'a read that times out at a leader without a quorum': {
+    script: `${withLeader('3 exact')}; command x=1; run 100ms; partition n1 | n2 n3; run 200ms; command x? quorum to n1`,
+    tells: ['n1 received the read as the leader, but lost its leadership before it could answer.'],
+    falsified: ['request-orphaned', { cause: 'stepped-down' }],
+  },
   'a timeout at a deposed leader': {
     script: `${withLeader('3 exact protocol=raft')}; partition n1 | n2 n3; command x=1 to n1; timeout n2; run 100ms; heal`,
     tells: ['n1 had added the command to its log, but then lost its leadership.'],

@@ -37,6 +37,14 @@ export const DELAY_CHECKS: Checks<keyof DelayClaims> = {
       ensure(restarts(event.input, node.id) && requests.some(({ sentIn }) => sentIn < event.number), 'no restart follows a request');
       return ensure(!requests.some((m) => scene.fateOf(m) === 'handled' && m.handledIn! > event.number), 'the node has the request again');
     }
+    if (claim.cause === 'read-unconfirmed') {
+      const before = scene.after(event.number).previous.node(node.id);
+      const isHandled = requests.some(({ handledIn }) => handledIn === event.number);
+      ensure(isHandled && claim.operation.op === 'get' && before.role === 'leader', 'the node does not handle the read as a leader');
+      const replies = scene.sent(node.id, claim.client).filter(({ sentIn }) => sentIn >= event.number);
+      ensure(!replies.some(({ message }) => message.type === 'Reply' && scene.run.command(message) === command), 'the node has answered');
+      return ensure(!hasRole(node, 'leader', before.ballot), 'the node still leads in that ballot');
+    }
     const proposed = [...votesWrittenIn(event), ...event.messages.flatMap(({ message }) => entriesIn(message))];
     const hasCommand = proposed.some(
       ({ entry }) => entry.type === 'commands' && entry.commands.some((x) => scene.run.command(x) === command),

@@ -33,7 +33,7 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'duplicated-request': ['recognizes a second request for your n=1'],
   'outdated-vote': ['n1 already has a log', 'said that slot 1 is chosen', 'the earlier ballot 1.n1', 'Only n1 had it on disk'],
   'raft-late-majority': ['It reached n1, n2 and n3, a majority, but too late'],
-  'superseded-leader': ['settled, with no leader.', 'n4, which still acts as a leader'],
+  'superseded-leader': ['settled, with no leader.', 'n4, which has not stepped down'],
   'failed-fsync': ['n2 stops, because its fsync returns an error. It loses k=1 in slot 1', 'Trying again would be unsafe'],
   'restart-from-checkpoint': ['the checkpoint of slot 4 and the later log', 'z=5 stays chosen', 'from its checkpoint'],
   'late-heartbeat': ['Before n1 crashed, it sent the Heartbeat', 'lost it when its disk was wiped', 'You were told that bal=100'],
