@@ -19,11 +19,7 @@ test('Scenarios: all are listed, and one from each group opens paused and plays'
       const { event } = await lab.digest();
       await drawer.getByRole('button', { name: 'Play the run' }).click();
       // No event happens in this scenario until the user delivers a message.
-      if (world.id === 'by-hand')
-        await page
-          .locator('.explanation')
-          .getByRole('button', { name: /^Deliver/ })
-          .click();
+      if (world.id === 'by-hand') await lab.button('Deliver Prepare 1.n3').click();
       const hasAdvanced = async (): Promise<boolean> => {
         const shown = await lab.frame();
         return (shown.event > event || shown.violation !== null) && shown.event <= (await lab.digest()).event;
