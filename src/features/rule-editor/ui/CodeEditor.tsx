@@ -1,7 +1,7 @@
 // The CodeMirror editor, with the help for the function at its cursor.
 import { useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { isolateHistory } from '@codemirror/commands';
-import { EditorSelection, Transaction, type ChangeSpec } from '@codemirror/state';
+import { EditorSelection, Transaction, type ChangeSpec, type Line, type Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { RuleFunctionName } from '../../../consensus/rule-code.ts';
 import type { CursorRequest } from '../state/editor-store.ts';
@@ -79,6 +79,13 @@ function findChange(before: string, after: string): ChangeSpec {
 
 const endOfLine = ({ state: { doc } }: EditorView, line: number): number => doc.line(Math.max(1, Math.min(line, doc.lines))).to;
 
+/** Returns the first line of the comment directly above the position's line, or that line if it has none. */
+function findCommentStart(doc: Text, position: number): Line {
+  let top = doc.lineAt(position);
+  while (top.number > 1 && doc.line(top.number - 1).text.startsWith('//')) top = doc.line(top.number - 1);
+  return top;
+}
+
 /** The editor follows the executed lines, unless the user is working in it. */
 function showMarks(view: EditorView, marks: readonly LineMark[]): void {
   view.dispatch({ effects: setLineMarks.of(marks) });
@@ -86,9 +93,12 @@ function showMarks(view: EditorView, marks: readonly LineMark[]): void {
   if (mark === undefined || view.hasFocus) return;
   const position = endOfLine(view, mark.line);
   const { from = position, to = position } = findRuleFunctionAt(view.state.doc.toString(), position) ?? {};
+  const comment = findCommentStart(view.state.doc, from);
+  const hasRoomForComment = view.lineBlockAt(to).bottom - view.lineBlockAt(comment.from).top < view.dom.clientHeight;
+  const range = EditorSelection.range(to, hasRoomForComment ? comment.from : from);
   // At the top of a short editor, a function stays in view when a hint or a result takes more room.
   const y = view.dom.clientHeight < SHORT_EDITOR_LINES * view.defaultLineHeight ? 'start' : 'nearest';
-  view.dispatch({ selection: { anchor: position }, effects: EditorView.scrollIntoView(EditorSelection.range(to, from), { y }) });
+  view.dispatch({ selection: { anchor: position }, effects: EditorView.scrollIntoView(range, { y }) });
 }
 
 /** A change of layout creates the editor again, which must not take the focus a second time. */
@@ -99,10 +109,7 @@ function moveCursor(view: EditorView, request: CursorRequest): void {
   const { doc } = view.state;
   const isLine = typeof target === 'number';
   const anchor = isLine ? endOfLine(view, target) : doc.lineAt(findRuleFunction(doc.toString(), target)?.from ?? doc.length).to;
-  let top = doc.lineAt(anchor);
-  // The comment above a function stays in view.
-  while (top.number > 1 && doc.line(top.number - 1).text.startsWith('//')) top = doc.line(top.number - 1);
-  const effects = EditorView.scrollIntoView(top.from, { y: isLine ? 'center' : 'start' });
+  const effects = EditorView.scrollIntoView(findCommentStart(doc, anchor).from, { y: isLine ? 'center' : 'start' });
   view.dispatch({ selection: { anchor }, effects });
   if (takesFocus && !handledRequests.has(request)) view.focus();
   handledRequests.add(request);
