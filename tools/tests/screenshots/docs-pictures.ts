@@ -42,13 +42,14 @@ export const DOCS_PICTURES: Readonly<Record<string, string>> = {
 
 const SUBJECTS = ['.export-figure-preview', '[role=dialog]', 'body'];
 const VIEWPORT = { width: 1280, height: 720 };
+const SCREEN = { viewport: VIEWPORT, deviceScaleFactor: 1 };
+/** The figure is a narrow and tall part of its dialog. */
+const FIGURE_SCREEN = { viewport: { ...VIEWPORT, height: 1200 }, deviceScaleFactor: 2 };
 
 export async function writeDocsPicture(browser: Browser, address: string, folder: string, file: string): Promise<void> {
   const record = ANIMATIONS[file];
   const reducedMotion = record === undefined ? 'reduce' : 'no-preference';
-  // The figure is only a small part of its dialog.
-  const deviceScaleFactor = file === 'figure.png' ? 2 : 1;
-  const options = { ...browserContextOptions('desk'), viewport: VIEWPORT, deviceScaleFactor, reducedMotion } as const;
+  const options = { ...browserContextOptions('desk'), ...(file === 'figure.png' ? FIGURE_SCREEN : SCREEN), reducedMotion } as const;
   const context = await browser.newContext({ ...options, baseURL: address });
   try {
     // Functions passed to the page call `__name`, a helper that the compiler inserts.
