@@ -17,9 +17,9 @@ export interface DelayClaims {
   'request-orphaned': ClientCommand & { node: NodeId; cause: 'restarted' | 'stepped-down' | 'read-unconfirmed' };
   /**
    * The receiver's election timer fires, although the sender is up and leads. This message with the sender's commit index is in flight or,
-   * if `isLost`, was lost, and the receiver has handled no such message since the loss.
+   * if `isLost`, was lost, and the receiver has handled no such message since the loss. `wasCut` if a cut link caused the loss.
    */
-  'leader-unheard': { message: MessageRef; isLost: boolean };
+  'leader-unheard': { message: MessageRef; isLost: boolean; wasCut?: true };
   /** The link from `from` to `to` is cut, and the link back is not. */
   'one-way-cut': { from: NodeId; to: NodeId };
   /** The node has sent no other node a request for its election in this ballot, because the requests wait for its fsync. */
@@ -39,8 +39,10 @@ export const DELAY_WORDINGS: Wordings<DelayClaims> = {
       'read-unconfirmed': `n${node} received the read as the leader, but lost its leadership before it could answer.`,
     }[cause],
   }),
-  'leader-unheard': ({ message: { from, to, type }, isLost }) => ({
-    text: `n${from} is the leader, but its ${type} to n${to} ${isLost ? 'was lost' : 'has not arrived yet'}.`,
+  'leader-unheard': ({ message: { from, to, type }, isLost, wasCut }) => ({
+    text: wasCut
+      ? `n${from} is the leader, but a cut link blocked its messages to n${to}.`
+      : `n${from} is the leader, but its ${type} to n${to} ${isLost ? 'was lost' : 'has not arrived yet'}.`,
   }),
   'one-way-cut': ({ from, to }) => ({
     text: `The link from n${from} to n${to} is cut in one direction: n${to} can still send to n${from}.`,

@@ -238,7 +238,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
         `${node === null ? 'Each node' : `n${node}`} ${describeUnsafeAction(claim, t)}.`,
         `In this run, ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, ruleSwitch))}`,
         ...(node === null || difference === '' ? [] : [`With the rule, n${node} would ${difference}.`]),
-        'This was the last chance to prevent the violation.',
+        'This was the rule’s last chance to prevent the violation.',
       ],
       nodes: node === null ? [] : [node],
       messages: [...draw(received === null ? [] : [received], 'arrived'), ...draw(unsent, 'sent')],

@@ -58,7 +58,9 @@ export function claimUnheardLeader(c: StepContext, node: NodeId): Claims {
   if (lost !== undefined && lost.flight.from === leader) {
     const isOneWay = !isConnected && !c.world.isCut(node, leader) && c.memory.takeTopic({ kind: 'one-way-cut' });
     return [
-      claim(c, 'leader-unheard', { message: toMessageRef(lost.flight), isLost: true }, [lost.event]),
+      claim(c, 'leader-unheard', { message: toMessageRef(lost.flight), isLost: true, ...(lost.lossReason === 'cut' && { wasCut: true }) }, [
+        lost.event,
+      ]),
       ...(isOneWay ? [claim(c, 'one-way-cut', { from: leader, to: node })] : []),
     ];
   }

@@ -160,6 +160,11 @@ const CASES: Readonly<Record<string, Case>> = {
     tells: ['n1 has restarted since you sent it the request'],
     falsified: ['request-orphaned', { cause: 'stepped-down' }],
   },
+  'an election timeout behind a partition': {
+    script: `${withLeader('3 exact')}; run 100ms; isolate n1`,
+    tells: ['n1 is the leader, but a cut link blocked its messages to n3.'],
+    falsified: ['leader-unheard', { isLost: false }],
+  },
   'a timeout at a candidate': {
     script: 'cluster 3 exact timeout=2s; partition n1 | n2 n3; timeout n1; command x=1 to n1',
     tells: ['again, to n2. n1 is a candidate, not the leader.'],

@@ -60,6 +60,7 @@ export const DELAY_CHECKS: Checks<keyof DelayClaims> = {
     ensure('commitIndex' in message.message, 'the message has no commit index');
     scene.ensureSupport(claim, ({ number }) => number === loss?.event);
     ensure((claim.isLost ? ['lost'] : ['in-flight', 'held']).includes(scene.fateOf(message)), 'the message has another fate');
+    ensure(claim.wasCut !== true || (claim.isLost && loss?.why === 'cut'), 'no cut link has caused the loss');
     const heard = scene.sent(from, to).filter((m) => 'commitIndex' in m.message && scene.fateOf(m) === 'handled');
     ensure(!claim.isLost || heard.every((m) => m.handledIn! < claim.events[0]!), 'the receiver has heard from the leader since');
   },
