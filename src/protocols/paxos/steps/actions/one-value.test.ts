@@ -111,7 +111,7 @@ it('explains a rejection, the backoff and the retry', () => {
       "n5 prepares: n5 wants milk, and starts an attempt with ballot 1.n5. n5 sends Prepare for ballot 1.n5 to n1, n2 and n3. This is Phase 1: each of them is asked to promise to reject lower ballots, and to report its vote.",
       "n4 proposes: n4 is free to propose its own value, tea. It has promises from n1 and n2, and none of them reports a vote. n4 sends Accept for tea in ballot 1.n4 to n1, n2 and n3.",
       "n4 proposes: n1, n2 and n3 promise to reject anything below ballot 1.n5. They report no vote.",
-      "n4 proposes: n1, n2 and n3 reject tea in ballot 1.n4, because they have promised the higher ballot 1.n5. Nothing is chosen yet: no acceptor has a vote for tea in ballot 1.n4, and a quorum is 2.",
+      "n4 proposes: n1, n2 and n3 reject tea in ballot 1.n4, because they have promised the higher ballot 1.n5. Nothing is chosen yet: no acceptor holds tea in ballot 1.n4, and a quorum is 2.",
       "n5 proposes: n5 is free to propose its own value, milk. It has promises from n1 and n2, and none of them reports a vote. n5 sends Accept for milk in ballot 1.n5 to n1, n2 and n3.",
       "n5 proposes: n4 abandons ballot 1.n4, because the Reject from n1 reports the higher ballot 1.n5. It backs off for a random time, here 375 ms, so that any other proposer can finish. Competing proposers can delay progress, but cannot get two different values chosen.",
       "n5 proposes: n1, n2 and n3 vote for milk in ballot 1.n5. n1, n2 and n3 wait 1 ms for fsync before sending Accepted. milk will be chosen once 2 acceptors have it on disk in ballot 1.n5. This is Phase 2: a node votes unless it has promised a higher ballot.",

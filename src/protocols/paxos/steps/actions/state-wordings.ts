@@ -42,8 +42,8 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
       return {
         text: `${nameEntry(vote.entry)} will be chosen once ${pluralize(needed, 'acceptor has', 'acceptors have')} it on disk ${inBallot(vote.ballot, t)}.`,
       };
-    const voters = nodes.length === 0 ? 'no acceptor has' : `only ${nodesAndVerb(nodes, 'has', 'have')}`;
-    return { text: `Nothing is chosen yet: ${voters} a vote for ${nameVote(vote, t)}, and a quorum is ${needed}.` };
+    const voters = nodes.length === 0 ? 'no acceptor holds' : `only ${nodesAndVerb(nodes, 'holds', 'hold')}`;
+    return { text: `Nothing is chosen yet: ${voters} ${nameVote(vote, t)}, and a quorum is ${needed}.` };
   },
   'decisions-known'({ decisions }) {
     if (decisions.length === 0) return { text: 'No running node knows that a value is chosen.' };
