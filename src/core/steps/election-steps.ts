@@ -105,8 +105,8 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   if (situation.length > 0) return [campaign, ...situation];
   const rivals = findRivals(c);
   // Random timeouts do not explain a node that campaigns again, after another candidate, or against a running leader.
-  const followsCandidate = world.nodes.some(({ id, status }) => status === 'up' && memory.roleBefore(id)?.role === 'candidate');
-  const isFirstAttempt = !isFutile && !followsCandidate && memory.roleBefore(node) === undefined;
+  const hasEarlierCandidate = world.nodes.some(({ id, status }) => status === 'up' && memory.roleBefore(id)?.role === 'candidate');
+  const isFirstAttempt = !isFutile && !hasEarlierCandidate && memory.roleBefore(node) === undefined;
   const isTimeout = trigger === 'timeout' && occasionOf(c) === 'timeout' && (isBasicRun || isFirstAttempt);
   if (rivals.length === 0)
     return [

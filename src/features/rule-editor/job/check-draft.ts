@@ -72,7 +72,7 @@ function checkLevel(source: string, levelId: string): DraftVerdict {
   return { source, problems, warnings, run: otherRun ?? { ...run, outcome: run.outcome.kind }, levelOutcome: run.outcome };
 }
 
-/** The steps of a level's run never state the rule, so they are detected again. The editor decides when to show it. */
+/** Marks the run as an exercise, whose steps do not reveal the rule. Drops any steps that were computed without that mark. */
 function withholdRule({ run, ...verdict }: DraftVerdict): DraftVerdict {
   if (run === null) return { ...verdict, run };
   const { scenario, outcome, startEvent, endEvent } = run;

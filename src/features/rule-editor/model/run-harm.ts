@@ -18,7 +18,7 @@ export interface JudgedRun {
   readonly scenario: string;
   readonly outcome: LevelOutcome['kind'];
   readonly endEvent: EventNumber;
-  /** The steps up to `endEvent`, if they are already detected. Detection takes longer than the run. */
+  /** The steps up to `endEvent`, if the caller has them. Computing them again is slow. */
   readonly steps?: readonly Step[];
 }
 

@@ -93,7 +93,7 @@ function listProblems(level: Level, { functions, failures, findings }: RuleRepor
   if (failure !== undefined) return [{ kind: 'failure', failure }];
 
   const isOwn = ({ property }: RuleFinding): boolean => RULE_PROPERTIES[property].functionName === functionName;
-  // The level's first property is the one that its failing scenario shows. Otherwise Check's order applies, with safety first.
+  // Safety findings come first, unless the scenario fails. Then the finding for the level's main property comes first.
   const isShown = ({ property }: RuleFinding): boolean => outcome.kind !== 'success' && property === level.properties[0];
   const own = findings
     .filter(isOwn)
