@@ -80,7 +80,7 @@ function MatchCount({ range, feed }: EventFeedProps) {
     <div className="events-found">
       <Status progress={playing}>{range.loading === 'first' ? 'Searching' : describeMatchCount(range, Math.min(tip, range.high))}</Status>
       {range.low > 0 && (
-        <Button size="sm" variant="quiet" disabled={range.loading !== 'none'} onClick={() => feed.loadEarlierPage(true)}>
+        <Button size="sm" variant="quiet" disabled={range.loading !== 'none'} onClick={() => feed.searchFurther()}>
           Search further
         </Button>
       )}
@@ -121,7 +121,7 @@ function EmptyEventList({ range, feed }: EventFeedProps) {
         icon={ListX}
         title="Could not load the events"
         text={range.error}
-        action={<Button onClick={() => feed.loadEarlierPage(true)}>Try again</Button>}
+        action={<Button onClick={() => feed.searchFurther()}>Try again</Button>}
       />
     );
   if (!started || range.key === '' || range.loading === 'first')
@@ -139,7 +139,7 @@ function EmptyEventList({ range, feed }: EventFeedProps) {
       text={range.low > 0 ? `Searched back to event ${formatEventNumber(range.low)}.` : 'The whole run was searched.'}
       action={
         <div className="kit-actions events-ways">
-          {range.low > 0 && <Button onClick={() => feed.loadEarlierPage(true)}>Search further</Button>}
+          {range.low > 0 && <Button onClick={() => feed.searchFurther()}>Search further</Button>}
           {filter.notableOnly && <Button onClick={() => setEventFilter({ notableOnly: false })}>Search routine events too</Button>}
           {isFilterActive(filter) && <Button onClick={() => setEventFilter(DEFAULT_EVENT_FILTER)}>Clear the filter</Button>}
         </div>

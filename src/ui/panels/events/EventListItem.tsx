@@ -63,7 +63,7 @@ function ListEnd({ range, feed }: EventFeedProps) {
   return (
     <div className="events-end">
       {hasFailed ? range.error : `Searched back to event ${formatEventNumber(range.low)}.`}
-      <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
+      <Button size="sm" onClick={() => feed.searchFurther()}>
         {hasFailed ? 'Try again' : 'Search further'}
       </Button>
     </div>

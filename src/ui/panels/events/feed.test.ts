@@ -25,7 +25,9 @@ function event(number: number): DescribedEvent {
 /** Fakes a run in which one of every `every` events matches. Each query scans at most `budget` events. */
 function makeRun(every: number, budget = 5000) {
   const queries: number[] = [];
+  const engine = { isStopped: false };
   const find = async (_: EventFilter, before: number, limit: number) => {
+    if (engine.isStopped) throw new Error('The engine is not running.');
     queries.push(before);
     const events: DescribedEvent[] = [];
     let at = before;
@@ -35,7 +37,7 @@ function makeRun(every: number, budget = 5000) {
     }
     return { events, searchedBackTo: at, done: at === 0 };
   };
-  return { feed: new EventFeed(find), asked: queries };
+  return { feed: new EventFeed(find), asked: queries, engine };
 }
 
 const settle = async (): Promise<void> => {
@@ -147,7 +149,7 @@ describe('event feed', () => {
     feed.loadEarlierPage();
     await settle();
     expect(feed.range).toMatchObject({ items: [], emptyPages: 2, low: 800 });
-    feed.loadEarlierPage(true);
+    feed.searchFurther();
     await settle();
     expect(feed.range).toMatchObject({ emptyPages: 1, low: 700 });
   });
@@ -168,7 +170,10 @@ describe('event feed', () => {
     expectComplete(feed, 1);
   });
 
-  test('keeps an error until a retry succeeds', async () => {
+  test.each([
+    ['a new target', (feed: EventFeed) => feed.setTarget(makeTarget({ tip: 4, shown: 3 }))],
+    ['Try again', (feed: EventFeed) => feed.searchFurther()],
+  ])('keeps an error until %s succeeds', async (_, retry) => {
     let fails = true;
     const feed = new EventFeed(async () => {
       if (fails) throw new Error('The engine was stopped before it answered.');
@@ -178,8 +183,44 @@ describe('event feed', () => {
     await settle();
     expect(feed.range.error).toBe('The engine was stopped before it answered.');
     fails = false;
-    feed.setTarget(makeTarget({ tip: 4, shown: 3 }));
+    retry(feed);
     await settle();
     expect(feed.range).toMatchObject({ error: '', low: 0, high: 4 });
+  });
+});
+
+describe.each([
+  ['an earlier page', (feed: EventFeed) => feed.loadEarlierPage()],
+  ['a later page', (feed: EventFeed) => feed.loadLaterPage()],
+  ['a distant event', (feed: EventFeed) => feed.loadAround(20)],
+])('loading %s', (_, load) => {
+  async function openRun() {
+    const run = makeRun(1);
+    run.feed.setTarget(makeTarget({ shown: 500 }));
+    await settle();
+    return run;
+  }
+
+  test.each([false, true])('continues with a run that opens in the meantime (the request fails: %s)', async (fails) => {
+    const { feed, engine } = await openRun();
+    engine.isStopped = fails;
+    load(feed);
+    engine.isStopped = false;
+    feed.setTarget(makeTarget({ key: 'b', tip: 200, shown: 199 }));
+    await settle();
+    expect(feed.range).toMatchObject({ key: 'b', high: 200, loading: 'none', error: '' });
+    expectComplete(feed, 1);
+  });
+
+  test('does not change the range again after an error, which would render the list forever', async () => {
+    const { feed, engine } = await openRun();
+    engine.isStopped = true;
+    load(feed);
+    await settle();
+    const failed = feed.range;
+    expect(failed.error).toBe('The engine is not running.');
+    load(feed);
+    await settle();
+    expect(feed.range).toBe(failed);
   });
 });

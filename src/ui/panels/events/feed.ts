@@ -60,52 +60,58 @@ export class EventFeed {
     return this.store.getState();
   }
 
-  /** Updates the loaded range for a new target. A newer target replaces a pending one. */
+  /** Updates the loaded range for a new target, and clears any error. A newer target replaces a pending one. */
   setTarget(target: EventFeedQuery): void {
     this.#target = target;
-    if (!this.#busy) void this.#run(() => this.#followAim());
+    if (!this.#busy) void this.#run(() => this.#satisfy(target));
+  }
+
+  /** Resumes loading after an error, or after too many pages without a match. */
+  searchFurther(): void {
+    const target = this.#target;
+    if (this.#busy || target === null) return;
+    const { key, low } = this.range;
+    this.#set({ emptyPages: 0 });
+    void this.#run(() => (key === target.key && low > 0 ? this.#loadEarlier(target) : this.#satisfy(target)));
   }
 
   /** Loads the range around an event, unless the event is already in range. */
   loadAround(event: EventNumber): void {
-    const { low, high, key } = this.range;
-    const target = this.#target;
-    if (this.#busy || target === null || target.key !== key || event >= target.tip || (event >= low && event < high)) return;
+    const { low, high } = this.range;
+    const target = this.#loadedTarget;
+    if (target === null || event >= target.tip || (event >= low && event < high)) return;
     void this.#run(() => this.#begin(target, upperBoundFor({ ...target, shown: event })));
   }
 
-  loadEarlierPage(retry = false): void {
-    const { low, loading } = this.range;
-    if (this.#busy || low === 0 || loading !== 'none') return;
-    if (retry) this.#set({ emptyPages: 0, error: '' });
-    void this.#run(() => this.#loadEarlier());
+  loadEarlierPage(): void {
+    const target = this.#loadedTarget;
+    if (target !== null && this.range.low > 0) void this.#run(() => this.#loadEarlier(target));
   }
 
   loadLaterPage(): void {
-    const target = this.#target;
+    const target = this.#loadedTarget;
     const { items, high, low } = this.range;
-    if (this.#busy || target === null || high >= target.tip) return;
+    if (target === null || high >= target.tip) return;
     const eventsPerMatch = Math.min(50, Math.max(1, (high - low) / Math.max(1, items.length)));
     void this.#run(() => this.#loadLater(target, Math.min(target.tip, high + Math.ceil(eventsPerMatch * EVENT_PAGE_SIZE))));
   }
 
-  async #run(task: () => Promise<void>): Promise<void> {
-    this.#busy = true;
-    try {
-      await task();
-      this.#set({ loading: 'none' });
-    } catch (error) {
-      this.#set({ loading: 'none', error: errorMessageOf(error) });
-    } finally {
-      this.#busy = false;
-    }
+  /**
+   * The target, or null during a request and after an error. The list asks for more events whenever the range changes, so a load that
+   * cannot succeed must not start: it would repeat forever and freeze the page.
+   */
+  get #loadedTarget(): EventFeedQuery | null {
+    return this.#busy || this.range.error !== '' ? null : this.#target;
   }
 
-  async #followAim(): Promise<void> {
-    for (let done: EventFeedQuery | null = null; this.#target !== null && this.#target !== done;) {
-      done = this.#target;
-      await this.#satisfy(done);
-    }
+  /** Runs one load, and then continues with any target that was set in the meantime. */
+  async #run(load: () => Promise<void>): Promise<void> {
+    const target = this.#target;
+    this.#busy = true;
+    const error = await load().then(() => '', errorMessageOf);
+    this.#busy = false;
+    if (this.#target !== null && this.#target !== target) this.setTarget(this.#target);
+    else this.#set({ loading: 'none', error });
   }
 
   async #satisfy(target: EventFeedQuery): Promise<void> {
@@ -123,10 +129,8 @@ export class EventFeed {
     this.#set({ items: page.events, high: top, low: lowerBoundOf(page), key: target.key, emptyPages: page.events.length === 0 ? 1 : 0 });
   }
 
-  async #loadEarlier(): Promise<void> {
-    const { items, low, key, high } = this.range;
-    const target = this.#target;
-    if (target === null || target.key !== key) return;
+  async #loadEarlier(target: EventFeedQuery): Promise<void> {
+    const { items, low, high } = this.range;
     this.#set({ loading: 'earlier', error: '' });
     const page = await this.#find(target.filter, low, EVENT_PAGE_SIZE);
     const all = [...items, ...page.events.filter((e) => e.event < low)];

@@ -84,7 +84,7 @@ export function useLoadMoreEvents(
   const lastSeen = virtual.range?.endIndex ?? 0;
   const firstSeen = virtual.range?.startIndex ?? 0;
   useEffect(() => {
-    const wantsEarlier = lastSeen >= count - LOAD_WITHIN_ROWS && loaded.emptyPages < MAX_EMPTY_RESULT_PAGES && loaded.error === '';
+    const wantsEarlier = lastSeen >= count - LOAD_WITHIN_ROWS && loaded.emptyPages < MAX_EMPTY_RESULT_PAGES;
     if (wantsEarlier) feed.loadEarlierPage();
     if (!follows && firstSeen < LOAD_WITHIN_ROWS) feed.loadLaterPage();
   }, [count, feed, firstSeen, follows, lastSeen, loaded]);
