@@ -3,6 +3,7 @@
 import { USER_CLIENT_ID, type EventNumber, type Micros } from '../../../base/index.ts';
 import { fixedAlphaOf, windowOf } from '../../sim/node-settings.ts';
 import type { AnyWorld, NormalizedEventRecord } from '../../sim/types.ts';
+import { findWorkingLeader } from '../../sim/working-leader.ts';
 import { isHeavyLoad } from './heavy-load.ts';
 import { LOAD_BIN_MICROS, type LoadBin } from './load-bin.ts';
 import type { LoadChange, LoadSetup } from './load-report.ts';
@@ -69,13 +70,8 @@ export class LoadSummary {
   /** Call before the world executes an event at the time `at`. */
   advanceTo(at: Micros, world: AnyWorld): void {
     while (this.dueAt <= at) {
-      const binStart = this.binNumber * LOAD_BIN_MICROS;
-      if (this.sampleNumber === SAMPLES_PER_BIN) {
-        this.closeBin(world, at);
-        continue;
-      }
-      if (this.waiting > 0) this.sample(world);
-      this.dueAt = binStart + Math.floor((++this.sampleNumber * LOAD_BIN_MICROS) / SAMPLES_PER_BIN);
+      if (this.sampleNumber === SAMPLES_PER_BIN) this.closeBin(world, at);
+      else this.sampleUntil(at, world);
     }
   }
 
@@ -102,8 +98,16 @@ export class LoadSummary {
     return copy;
   }
 
-  private sample(world: AnyWorld): void {
-    if (!this.open.sample(world, this.dueAt)) this.disturbedAt = world.events;
+  /** Takes the open bin's samples that are due. No event lies between them, so they have the same leader. */
+  private sampleUntil(at: Micros, world: AnyWorld): void {
+    const isIdle = this.waiting <= 0;
+    const leader = isIdle ? undefined : findWorkingLeader(world);
+    while (this.dueAt <= at && this.sampleNumber < SAMPLES_PER_BIN) {
+      if (!isIdle) this.open.sample(world, leader, this.dueAt);
+      this.dueAt = this.binNumber * LOAD_BIN_MICROS + Math.floor((++this.sampleNumber * LOAD_BIN_MICROS) / SAMPLES_PER_BIN);
+    }
+    if (isIdle) return;
+    if (leader === undefined) this.disturbedAt = world.events;
     if (world.sessions.some(({ client, state }) => client === USER_CLIENT_ID && state !== 'idle')) this.userWaitedAt = world.events;
   }
 

@@ -1,5 +1,5 @@
 // Measures the current bin. Commands, records and messages are counted, and the queues are sampled at fixed instants.
-import { isClient, type Address, type Micros } from '../../../base/index.ts';
+import { isClient, type Address, type Micros, type NodeId } from '../../../base/index.ts';
 import { repliesBeforeSync } from '../../sim/config.ts';
 import { isBlockedBySync } from '../../sim/disk.ts';
 import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/disk-fields.ts';
@@ -93,18 +93,16 @@ export class OpenBin {
     sums.syncMicros += at - happening.began;
   }
 
-  /** `at` lies between the world's last event and its next one. Returns whether a leader can reach a quorum. */
-  sample(world: AnyWorld, at: Micros): boolean {
+  /** `at` lies between the world's last event and its next one. `leader` is the leader that can reach a quorum, if any. */
+  sample(world: AnyWorld, leader: NodeId | undefined, at: Micros): void {
     for (const node of world.nodes) {
       if (node.status !== 'up' || node.disk.durable === node.disk.rows.length) continue;
       const sums = this.sumsOf(node.id);
       if (node.disk.held.length > 0) sums.meanUnsynced += node.disk.rows.length - node.disk.durable;
       sums.diskBusy += measureDiskWork(node, world.config);
     }
-    const leader = findWorkingLeader(world);
     if (leader === undefined) this.leader.absent++;
     else this.sampleLeader(world, world.node(leader), at);
-    return leader !== undefined;
   }
 
   /** `world` is the state at the end of the bin. */
