@@ -4,7 +4,7 @@ import type { Moment } from '../../history/moment.ts';
 import { deserializeSimState, serializeSimState } from '../../history/snapshot.ts';
 import { FOUR_PHASES, steadyLoad } from '../../steps/load-testing.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
-import { sumOverBins } from './load-bin.ts';
+import { LOAD_BIN_MICROS, sumOverBins } from './load-bin.ts';
 import type { LoadReport } from './load-report.ts';
 
 function runUntil(scenario: string, seconds: number): Moment {
@@ -40,6 +40,33 @@ describe('the bins', () => {
     ).load;
     expect(binNumber).toBeGreaterThanOrEqual(120);
     expect(bins).toHaveLength(64);
+  });
+
+  const SLOW_TIMERS = 'cluster 3 clients=0 timeout=10s heartbeat=5s resend=10s client-timeout=60s';
+  const ELECTION = 'timeout n1\nrun until leader n1';
+
+  it.each([
+    ['an idle cluster', `${SLOW_TIMERS}\n${ELECTION}`],
+    ['a command without a quorum', `${SLOW_TIMERS}\n${ELECTION}\ncrash n2\ncrash n3\ncommand x=1`],
+    ['a busy network card', `${SLOW_TIMERS} card=1 delay=1s\n${ELECTION}${'\ncommand x=1'.repeat(8)}`],
+  ])('of a long pause equal those that are measured one by one, for %s', (_, scenario) => {
+    const { source } = openSteppedScenario(scenario);
+    const moment = source.momentAt(0);
+    while (moment.event < 100) {
+      moment.step(source.journal);
+      const [atOnce, oneByOne] = [moment.load.clone(), moment.load.clone()];
+      const bins = moment.event % 70;
+      atOnce.advanceTo(moment.at + bins * LOAD_BIN_MICROS, moment.world);
+      for (let n = 1; n <= bins; n++) oneByOne.advanceTo(moment.at + n * LOAD_BIN_MICROS, moment.world);
+      expect(atOnce).toEqual(oneByOne);
+    }
+  });
+
+  it('of a long pause are measured only once', () => {
+    const { load, world } = runUntil(SLOW_TIMERS, 0);
+    load.advanceTo(10_000 * LOAD_BIN_MICROS, world);
+    expect(load.binNumber).toBe(10_000);
+    expect(new Set(load.bins).size).toBe(1);
   });
 
   it('are the same after a copy, and after a stored keyframe', { tags: ['slow'] }, () => {

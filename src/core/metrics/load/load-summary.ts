@@ -69,9 +69,14 @@ export class LoadSummary {
 
   /** Call before the world executes an event at the time `at`. */
   advanceTo(at: Micros, world: AnyWorld): void {
+    const firstEmptyBin = this.binNumber + 1;
     while (this.dueAt <= at) {
-      if (this.sampleNumber === SAMPLES_PER_BIN) this.closeBin(world, at);
-      else this.sampleUntil(at, world);
+      if (this.sampleNumber < SAMPLES_PER_BIN) {
+        this.sampleUntil(at, world);
+        continue;
+      }
+      this.closeBin(world, at);
+      if (this.binNumber > firstEmptyBin && !this.hasWorkload(world)) this.repeatEmptyBin(at);
     }
   }
 
@@ -118,7 +123,7 @@ export class LoadSummary {
     this.open = new OpenBin();
     this.binNumber++;
     this.sampleNumber = 0;
-    if (world.config.oneValue || (world.config.clients === 0 && !this.isHeavy)) return;
+    if (!this.hasWorkload(world)) return;
     const { judgment, news } = judgeLoad(this.judgment, { bins: this.bins, endBin: this.binNumber, world });
     this.judgment = judgment;
     const setup = describeSetup(world, this.isHeavy);
@@ -129,6 +134,23 @@ export class LoadSummary {
     const isUpdate = news.isUpdate && this.changes.at(-1)?.event !== event;
     this.latest = { report: news.report, setup, event, at, isUpdate };
     if (!isUpdate) this.changes = [...this.changes.filter((change) => change.event < event).slice(1 - MAX_CHANGES), this.latest];
+  }
+
+  /**
+   * With slow timers, hours can pass between two events. The last bin had no event, so the bins up to `at` are equal to it, unless the
+   * leader's queues were still draining.
+   */
+  private repeatEmptyBin(at: Micros): void {
+    const bin = this.bins.at(-1)!;
+    if (bin.leader.cpuWaitMicros + bin.leader.cardWaitMicros + bin.leader.linksWaitMicros > 0) return;
+    const count = Math.floor(at / LOAD_BIN_MICROS) - this.binNumber;
+    this.bins = [...this.bins, ...Array.from({ length: Math.min(count, MAX_BINS) }, () => bin)].slice(-MAX_BINS);
+    this.binNumber += count;
+    this.dueAt = this.binNumber * LOAD_BIN_MICROS;
+  }
+
+  private hasWorkload({ config }: AnyWorld): boolean {
+    return !config.oneValue && (config.clients > 0 || this.isHeavy);
   }
 
   private updateHeaviness({ config }: AnyWorld): void {
