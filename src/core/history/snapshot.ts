@@ -36,10 +36,10 @@ const CORE_CLASSES: SerializableClasses = {
   World,
 };
 
-/** A worker may load a protocol after this module. */
+/** Lists the classes of the protocols that are loaded so far. A worker loads Raft only when a run needs it. */
 const listClasses = (): SerializableClasses => ({
   ...CORE_CLASSES,
-  ...Object.fromEntries(PROTOCOL_SIMULATIONS.values().flatMap((s) => Object.entries(s.classes))),
+  ...Object.fromEntries(PROTOCOL_SIMULATIONS.names().flatMap((name) => Object.entries(PROTOCOL_SIMULATIONS.get(name).classes))),
 });
 
 export const serializeSimState = (moment: Moment): string => serializeGraph(moment, listClasses());
