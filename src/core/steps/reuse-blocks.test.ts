@@ -93,6 +93,19 @@ it.each(['protocol=raft clients=3 loss=1%', 'clients=8 loss=1%'])(
   },
 );
 
+it('finds the steps before an action under load without finishing its block', { tags: ['slow'] }, () => {
+  const { source, index } = openSteppedScenario('cluster 5 clients=6 think=2ms');
+  const start = { event: BLOCK_EVENTS + 100, index: 0 };
+  index.upTo(start, 1);
+  Array.from(index.prepare(start.event));
+  const { world, at } = source.momentAt(start.event);
+  const journal = [{ event: start.event, at, input: { kind: 'crash', node: 1 } }] as const;
+  const [fresh, reusing] = [makeSteppedRun(world.header, journal).index, makeSteppedRun(world.header, journal).index];
+  reusing.reuseBlocks(index, start.event);
+  expect(reusing.upTo(start, 3)).toEqual(fresh.upTo(start, 3));
+  expect(reusing.partlyAfter(start)).not.toBeNull();
+});
+
 eachByTier(it, { quick: 1, slow: 'all' }, [
   ['routine writes', 'cluster 3 exact\ntimeout n1\nrun 100ms\n' + [1, 2, 3, 4].map((n) => `command x=${n} to n1\nrun 200ms\n`).join('')],
   ['a failover', 'failover'],

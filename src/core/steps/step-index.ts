@@ -120,17 +120,15 @@ export class StepIndex {
   /** Returns the last `count` steps at or before the position, in order. `maxEvents` limits the search as in `after`. */
   upTo(position: StepPosition, count: number, maxEvents = Infinity, detail: StepDetail = 'main'): Step[] {
     const steps: Step[] = [];
-    for (
-      let n = blockIndexOfEvent(position.event), distance = 0;
-      n >= 0 && steps.length < count;
-      n = this.previousBlock(n, detail), distance++
-    ) {
+    for (let n = blockIndexOfEvent(position.event), distance = 0; n >= 0 && steps.length < count; distance++) {
       const inBlock = this.scanPast(n, position.event) ?? this.block(n).steps;
       steps.unshift(...inBlock.filter((step) => compareStepPositions(step, position) <= 0 && isListed(step, detail)));
       const hasEarlier = steps.some(({ event }) => event < position.event);
       const end = hasEarlier || distance === 0 ? undefined : findSearchEnd(this.block(n), distance);
       if (end !== undefined) return [end, ...steps].slice(-count);
       if (hasEarlier && n <= blockIndexOfEvent(position.event - maxEvents)) break;
+      // A block that is not cached has a paused scan that has found steps. `previousBlock` would finish it only to learn that.
+      n = this.blocks.has(n) ? this.previousBlock(n, detail) : n - 1;
     }
     return steps.slice(-count);
   }
