@@ -24,11 +24,14 @@ const SIGNIFICANT_DEVIATIONS = 1.5;
 
 /** Returns the node whose disk completes the fastest quorum, among the nodes that take part in the writes. */
 export function findDecidingNode(bins: readonly LoadBin[], config: WorldConfig): NodeId | null {
-  const ids = bins.at(-1)!.nodes.map((_, i) => i + 1);
-  const mostWritten = Math.max(...ids.map((id) => sumForNode(bins, id, 'written')));
-  const waitOf = (id: NodeId): number => sumForNode(bins, id, 'meanUnsynced');
-  const writers = ids.filter((id) => mostWritten > 0 && sumForNode(bins, id, 'written') >= mostWritten / 2);
-  return writers.sort((a, b) => waitOf(a) - waitOf(b))[configuredQuorumSize(config, 'phase2', ids.length) - 1] ?? writers.at(-1) ?? null;
+  const nodes = bins.at(-1)!.nodes.map((_, i) => ({
+    id: i + 1,
+    written: sumOverBins(bins, (bin) => bin.nodes[i]?.written ?? 0),
+    unsynced: sumOverBins(bins, (bin) => bin.nodes[i]?.meanUnsynced ?? 0),
+  }));
+  const mostWritten = Math.max(...nodes.map(({ written }) => written));
+  const writers = nodes.filter(({ written }) => mostWritten > 0 && written >= mostWritten / 2).sort((a, b) => a.unsynced - b.unsynced);
+  return (writers[configuredQuorumSize(config, 'phase2', nodes.length) - 1] ?? writers.at(-1))?.id ?? null;
 }
 
 /** Returns the mean of a figure over the time in which there was a leader. */
