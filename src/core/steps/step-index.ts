@@ -127,7 +127,7 @@ export class StepIndex {
       const end = hasEarlier || distance === 0 ? undefined : findSearchEnd(this.block(n), distance);
       if (end !== undefined) return [end, ...steps].slice(-count);
       if (hasEarlier && n <= blockIndexOfEvent(position.event - maxEvents)) break;
-      // A block that is not cached has a paused scan that has found steps. `previousBlock` would finish it only to learn that.
+      // `previousBlock` skips idle blocks, but needs a complete scan. A partly scanned block has steps, so it is not idle.
       n = this.blocks.has(n) ? this.previousBlock(n, detail) : n - 1;
     }
     return steps.slice(-count);

@@ -103,7 +103,7 @@ export class LoadSummary {
     return copy;
   }
 
-  /** Takes the open bin's samples that are due. No event lies between them, so they have the same leader. */
+  /** Samples the queues up to `at` or the end of the current bin. No event happens in that time, so the leader cannot change. */
   private sampleUntil(at: Micros, world: AnyWorld): void {
     const isIdle = this.waiting <= 0;
     const leader = isIdle ? undefined : findWorkingLeader(world);

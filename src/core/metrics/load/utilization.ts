@@ -26,8 +26,8 @@ const SIGNIFICANT_DEVIATIONS = 1.5;
 export function findDecidingNode(bins: readonly LoadBin[], config: WorldConfig): NodeId | null {
   const nodes = bins.at(-1)!.nodes.map((_, i) => ({
     id: i + 1,
-    written: sumOverBins(bins, (bin) => bin.nodes[i]?.written ?? 0),
-    unsynced: sumOverBins(bins, (bin) => bin.nodes[i]?.meanUnsynced ?? 0),
+    written: sumForNode(bins, i + 1, 'written'),
+    unsynced: sumForNode(bins, i + 1, 'meanUnsynced'),
   }));
   const mostWritten = Math.max(...nodes.map(({ written }) => written));
   const writers = nodes.filter(({ written }) => mostWritten > 0 && written >= mostWritten / 2).sort((a, b) => a.unsynced - b.unsynced);
