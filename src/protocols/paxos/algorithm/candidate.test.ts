@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PaxosNodeEffect, TimerName } from './effects.ts';
+import { stepPaxosNode } from './step.ts';
 import {
   makeBallot,
   withDisabledRules,
@@ -172,4 +173,14 @@ describe('an election', () => {
     expect(decisionsOfKind(deliverMessage(n1, 1, own), 'lead')).toHaveLength(1);
     expect(makeTestLeader().role).toBe('leader');
   });
+});
+
+it('[V1] a proposer for one value remembers the round of a Reject after an attempt with a lower one', () => {
+  const n1 = startTestNode(1, { oneValue: true });
+  stepPaxosNode(n1, { kind: 'propose', value: 'x' }, 0);
+  deliverMessage(n1, 2, { type: 'Reject', refused: makeBallot(1, 1), promised: makeBallot(5, 2) });
+  stepPaxosNode(n1, { kind: 'propose', value: 'x', round: 2 }, 0);
+  expect(n1.ballot).toEqual(makeBallot(2, 1));
+  stepPaxosNode(n1, { kind: 'propose', value: 'x' }, 0);
+  expect(n1.ballot).toEqual(makeBallot(6, 1));
 });

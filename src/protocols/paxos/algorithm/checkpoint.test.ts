@@ -108,6 +108,16 @@ describe('a checkpoint', () => {
     expect(sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat')[0]!.message.checkpointAt).toBe(0);
   });
 
+  it('[C4] extends the deadline until a quorum has reported', () => {
+    const n1 = makeTestLeader({ checkpointEvery: 1, checkpointPolicy: 'coordinated' });
+    deliverMessage(n1, 101, makePutRequest('v'));
+    for (const from of [1, 2]) deliverMessage(n1, from, { type: 'Accepted', ballot: makeBallot(1, 1), slot: 1 });
+    finish(n1);
+    expect(fireTimer(n1, 'checkpoint-bound')).toMatchObject([{ kind: 'timer', timer: 'checkpoint-bound' }]);
+    deliverMessage(n1, 2, { type: 'CheckpointDone', index: 1 });
+    expect(decisionsOfKind(fireTimer(n1, 'checkpoint-bound'), 'truncate')).toEqual([{ kind: 'truncate', index: 1 }]);
+  });
+
   it('[C4] is taken independently by each node in Basic mode, which has no stable leader', () => {
     const n2 = follower(3, { checkpointEvery: 3, checkpointPolicy: 'coordinated', election: 'basic' });
     expect(decisionsOfKind(finish(n2), 'truncate')).toEqual([{ kind: 'truncate', index: 3 }]);

@@ -57,6 +57,14 @@ describe('a membership change', () => {
     expect(decisionsOfKind(out, 'configuration')).toEqual([{ kind: 'configuration', slot: 1, from: 5, members: [1, 2] }]);
   });
 
+  it('[C4] applies to the announcement of a checkpoint at the last slot of the old members', () => {
+    const n1 = makeTestLeader({ alpha: 2, window: 2, checkpointEvery: 2, checkpointPolicy: 'coordinated' });
+    change(n1, [1, 2], 'alpha-window');
+    deliverMessage(n1, 101, makePutRequest('v'));
+    choose(n1, 1);
+    expect(sentMessages(choose(n1, 2), 'CheckpointAt')).toMatchObject([{ to: 2, message: { index: 2 } }]);
+  });
+
   it('[M3] leaves the window to commands until the new members have promised, and then fills it with no-ops', () => {
     const n1 = makeTestLeader({ alpha: 4, window: 2 });
     change(n1, [1, 4, 5], 'alpha-window');

@@ -4,6 +4,7 @@ import { findRaftLogGap } from './records.ts';
 import { cloneServer } from './server.ts';
 import {
   makeAppendMessage,
+  logTerms,
   runElection,
   fireTimer,
   makeAppendAck,
@@ -167,4 +168,12 @@ it('a cloned candidate or leader is independent of the original', () => {
   expect([leader.role, candidate.role]).toEqual(['leader', 'candidate']);
   deliverMessage(cloneServer(leader), 2, makeAppendAck(leader, 1));
   expect(leader.leadership!.followers.get(2)!.match).toBe(0);
+});
+
+it('a cloned server has its own copy of the log', () => {
+  const original = startTestServer(1, {}, makeRaftRecords(1, 2, 1, 2));
+  const clone = cloneServer(original);
+  runElection(clone);
+  expect(logTerms(clone)).toEqual([1, 2, 3]);
+  expect(logTerms(original)).toEqual([1, 2]);
 });

@@ -153,6 +153,15 @@ describe('a removed server', () => {
     expect([c.leaders(), c.at(2).term, c.fire(3, 'election')]).toEqual([[1], 1, []]);
   });
 
+  it('[RM8] is not notified of a removal that is not committed', () => {
+    const c = new RaftTestCluster(3);
+    c.isolated = [2, 3];
+    c.reconfigure([1, 2]);
+    const out = deliverMessage(c.at(1), 3, { type: 'RequestVote', term: 2, pre: false, lastIndex: 1, lastTerm: 1 });
+    expect(decisionsOfKind(out, 'ballot')).toMatchObject([{ granted: false, why: 'not-member' }]);
+    expect(sentMessages(out, 'Vote')[0]!.message).not.toHaveProperty('removed');
+  });
+
   it('[RM8] is not confused with a server that a later leader added', () => {
     const out = deliverMessage(new RaftTestCluster(3).at(1), 4, { type: 'RequestVote', term: 3, pre: false, lastIndex: 3, lastTerm: 2 });
     expect(decisionsOfKind(out, 'ballot')[0]!.granted).toBe(true);

@@ -70,6 +70,17 @@ describe('the leader', () => {
     expect(sentMessages(fireTimer(s, 'resend', 70_000), 'AppendEntries').map((o) => [o.to, o.message.entries.length])).toEqual([[3, 1]]);
   });
 
+  it('[RL2] sends no new entry after a resend, until the follower replies', () => {
+    const s = startTestServer(1);
+    runElection(s);
+    deliverMessage(s, 2, makeAppendAck(s, 1));
+    const now = s.settings.resendMicros;
+    fireTimer(s, 'resend', now);
+    const request = { type: 'Request', session: 101_000, sequence: 1, operation: { op: 'get', key: 'x' }, mode: 'log' } as const;
+    expect(sentMessages(deliverMessage(s, 101, request, now), 'AppendEntries')).toMatchObject([{ to: 2 }]);
+    expect(sentMessages(deliverMessage(s, 3, makeAppendAck(s, 1), now), 'AppendEntries')).toMatchObject([{ to: 3 }]);
+  });
+
   it('[RL2] waits 1, 1, 2, 4 and then 8 intervals between resends to a follower that answers only heartbeats', () => {
     const s = startTestServer(1);
     runElection(s);
