@@ -59,9 +59,23 @@ it('delays an Accepted so that a new leader proposes a chosen entry again', () =
 it.each([
   ['note over S1, S2', 'S1 -> S2: Accept(1, slot=1, z)', 'end note'],
   ['hnote across #red', '- S1 prepares → S2 answers', 'else', 'end', 'endhnote'],
+  ['/ note over S2', 'S1 -> S2: Accept(1, slot=1, z)', 'end note'],
+  ['rnote <<aside>> right of S2', 'S1 -> S2: Accept(1, slot=1, z)', 'end rnote'],
+  ['note over S2 [[https://example.org]]', 'S1 -> S2: Accept(1, slot=1, z)', 'end note'],
+  ['note bottom', 'S1 -> S2: Accept(1, slot=1, z)', 'end note'],
+  ['ref over S1, S2', 'S1 -> S2: Accept(1, slot=1, z)', 'end ref'],
+  ['legend right', 'S1 -> S2: Accept(1, slot=1, z)', 'endlegend'],
+  ['title', 'S1 -> S2: Accept(1, slot=1, z)', 'end title'],
+  ['center footer', 'S1 -> S2: Accept(1, slot=1, z)', 'endfooter'],
+  ['note left', 'Legend', 'S1 -> S2: Accept(1, slot=1, z)', 'end note'],
+  ['/ note over S2: S1 -> S2: Accept(1, slot=1, z)'],
 ])('reads no statement inside “%s”', (...note) => {
   const { verdict, chosen } = judgeDiagram(failoverWith(...note));
   expect({ verdict, chosen }).toEqual({ verdict: 'yes', chosen: ['slot 1 (x)', 'slot 2 (y)'] });
+});
+
+it('reads the arrows after a title that has no end', () => {
+  expect(judgeDiagram(failoverWith('title', 'S1 -> S2: Accept(1, slot=1, z)', 'note left', 'text', 'end note')).verdict).toBe('no');
 });
 
 it.each([

@@ -3,10 +3,10 @@ import type { SourceLine } from '../../../../../core/table/table-source.ts';
 import type { StatementSyntax, WrittenArrow, WrittenStatement } from './diagram-syntax.ts';
 import { areBlocksBalanced, parseMermaidArrow, parseMermaidStatement } from './mermaid-syntax.ts';
 import {
-  findNoteBodies,
+  findTextBlocks,
   NOTE_END_PATTERN,
   refuseControlDirectives,
-  removeColor,
+  removeStyle,
   splitBlockComments,
   STYLE_DIRECTIVE_PATTERN,
 } from './plantuml-syntax.ts';
@@ -19,7 +19,7 @@ const LAYOUT = /^(?:(?:autonumber|activate|deactivate|links?|skinparam|hide|@sta
 const TITLE = /^(title|accTitle|accDescr)\b/i;
 const BLOCK_START = /^(alt|opt|loop|par|par_over|critical|break|rect|box|group)(?:[ []|$)/i;
 const BRANCH_START = /^(else|and|option)(?:[ []|$)/i;
-const NOTE = /^[hr]?note (?:over|across|(?:left|right)(?: of)?) ?([^:]*)(?::(.*))?$/i;
+const NOTE = /^[hr]?note (?:over|across|top|bottom|(?:left|right)(?: of)?) ?([^:]*)(?::(.*))?$/i;
 const LIST_MARKER = /^(?:[-*•] |\(?\d{1,3}[ab]?[.):](?!\d) ?|(?:t|time|step) ?=?\d{1,4}[.:] |phase ?[12][ab]?: (?=\w+ ?(?:--?>|→)))/i;
 const NAMES = String.raw`[\p{L}\d"*{[(][^:<>|→←]{0,100}?`;
 const RIGHT_ARROW = String.raw`[-–—─=]{1,8}(?:>x(?= )|>>?|\)|\|[\\/]|\\\\|//)|[→⟶⇒➜]`;
@@ -39,10 +39,12 @@ const SENDS =
 export function parsePlainLines(lines: readonly SourceLine[], hasHeader: boolean): WrittenStatement[] {
   const uncommented = splitBlockComments(lines);
   refuseControlDirectives(uncommented);
-  const noteBodies = findNoteBodies(uncommented);
+  const textBlocks = findTextBlocks(uncommented);
   const plain = uncommented.flatMap((line): WrittenStatement[] => {
-    if (noteBodies.has(line) && !COMMENT.test(line.text)) return [{ kind: 'note', over: '', label: line.text, source: line }];
-    return splitStatements(line).map((source) => ({ ...parseStatement(removeColor(source.text.replace('：', ':'))), source }));
+    const part = textBlocks.get(line);
+    if (part === 'end') return [{ kind: 'layout', source: line }];
+    if (part === 'text' && !COMMENT.test(line.text)) return [{ kind: 'note', over: '', label: line.text, source: line }];
+    return splitStatements(line).map((source) => ({ ...parseStatement(removeStyle(source.text.replace('：', ':'))), source }));
   });
   if (!hasHeader) return plain;
   const mixed = plain.map((statement) => {
