@@ -115,6 +115,7 @@ it('installed offline from a tarball, the package serves the lab and works as a 
   });
   await lab.open(url);
   await expect.poll(() => existsSync(project.at('asked')) && readFileSync(project.at('asked'), 'utf8')).toBe(`${url}\n`);
+  await lab.page.close(); // The page may still be loading code, and would report that the server is gone.
   server.kill('SIGINT');
   expect(await ended).toBe(0);
 });
