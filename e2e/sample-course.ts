@@ -7,6 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Fixtures, Locator, Page } from '@playwright/test';
 import { expect, type LabPage } from './lab.ts';
+import { STEP_TIMEOUT_MS } from './playwright-config.ts';
 import { TestServer } from './test-server.ts';
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -21,8 +22,11 @@ export const COURSE = {
   '03-homework-1.txt': ASSIGNMENT,
 };
 
-const runSynodOf = async (checkout: string, args: readonly string[]): Promise<string> =>
-  (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], { cwd: checkout })).stdout;
+/** A command that hangs fails before the test times out, so that the error names the command. */
+async function runSynodOf(checkout: string, args: readonly string[]): Promise<string> {
+  const options = { cwd: checkout, timeout: 4 * STEP_TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
+  return (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], options)).stdout;
+}
 
 export const synod = (...args: string[]): Promise<string> => runSynodOf(ROOT, args);
 
