@@ -22,7 +22,7 @@ export const COURSE = {
   '03-homework-1.txt': ASSIGNMENT,
 };
 
-/** A command that hangs fails before the test times out, so that the error names the command. */
+/** Runs the CLI of a checkout. Kills a hung command before the test times out, so that the error names the command. */
 async function runSynodOf(checkout: string, args: readonly string[]): Promise<string> {
   const options = { cwd: checkout, timeout: 4 * STEP_TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
   return (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], options)).stdout;
