@@ -118,6 +118,19 @@ describe('a checkpoint', () => {
     expect(decisionsOfKind(fireTimer(n1, 'checkpoint-bound'), 'truncate')).toEqual([{ kind: 'truncate', index: 1 }]);
   });
 
+  it('[C4] abandons its round when the policy changes, except in engine 6, which reports the known fault', () => {
+    const changePolicyDuringRound = (engine: number) => {
+      const n1 = makeTestLeader({ engine, checkpointEvery: 1, checkpointPolicy: 'coordinated' });
+      deliverMessage(n1, 101, makePutRequest('v'));
+      for (const from of [1, 2]) deliverMessage(n1, from, { type: 'Accepted', ballot: makeBallot(1, 1), slot: 1 });
+      n1.settings = { ...n1.settings, checkpointPolicy: 'own' };
+      const faults = finish(n1).flatMap((e) => (e.kind === 'known-fault' ? [e.fault] : []));
+      return { faults, announcedIndex: sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat')[0]!.message.checkpointAt };
+    };
+    expect(changePolicyDuringRound(7)).toEqual({ faults: [], announcedIndex: 0 });
+    expect(changePolicyDuringRound(6)).toEqual({ faults: ['keep-checkpoint-round'], announcedIndex: 1 });
+  });
+
   it('[C4] is taken independently by each node in Basic mode, which has no stable leader', () => {
     const n2 = follower(3, { checkpointEvery: 3, checkpointPolicy: 'coordinated', election: 'basic' });
     expect(decisionsOfKind(finish(n2), 'truncate')).toEqual([{ kind: 'truncate', index: 3 }]);
@@ -136,6 +149,15 @@ describe('a checkpoint', () => {
     expect(idle.taking).toBeNull();
     fireTimer(idle, 'checkpoint-idle');
     expect(idle.taking?.index).toBe(3);
+  });
+
+  it('[C7] starts on request, unless the node has applied nothing since its last checkpoint', () => {
+    const requestCheckpoint = (node: PaxosNode) => decisionsOfKind(stepPaxosNode(node, { kind: 'checkpoint' }, 0), 'checkpoint');
+    expect(requestCheckpoint(follower(0))).toEqual([]);
+    const n2 = follower(2);
+    expect(requestCheckpoint(n2)).toMatchObject([{ stage: 'begun', index: 2 }]);
+    finish(n2);
+    expect(requestCheckpoint(n2)).toEqual([]);
   });
 });
 

@@ -45,6 +45,18 @@ describe('a pre-vote', () => {
     expect(n2.promised.round).toBe(0);
   });
 
+  it('[E5] counts a grant from an earlier attempt, but discards the grants after eight attempts', () => {
+    const roleAfter = (attempts: number): string => {
+      const n1 = startTestNode(1, { preVote: true, members: [1, 2, 3, 4, 5] });
+      fireTimer(n1, 'election');
+      deliverMessage(n1, 2, preVoteReply(true));
+      for (let attempt = 2; attempt <= attempts; attempt++) fireTimer(n1, 'election');
+      deliverMessage(n1, 3, preVoteReply(true)); // n1 and n3 are a quorum only together with n2.
+      return n1.role;
+    };
+    expect([2, 8, 9].map(roleAfter)).toEqual(['candidate', 'candidate', 'follower']);
+  });
+
   it('[E5] is skipped for a user-requested election, in Basic mode, or when disabled', () => {
     const started = (out: PaxosNodeEffect[]) => decisionsOfKind(out, 'candidate').length;
     expect(started(stepPaxosNode(startTestNode(1, { preVote: true }), { kind: 'campaign' }, 0))).toBe(1);

@@ -50,6 +50,18 @@ describe('a learner', () => {
     expect(wait(fireTimer(n2, 'catch-up'))).toEqual([60_000]); // The catch-up retry delay was reset when the node caught up.
   });
 
+  it('[R2] learns and writes only the entries of a catch-up reply that it does not know to be chosen', () => {
+    const n2 = startTestNode(2);
+    deliverMessage(n2, 1, accept(1, 1, '1', 1));
+    const entry = (slot: number) => makePutEntry('x', String(slot), 101_000, slot);
+    deliverMessage(n2, 1, { type: 'CatchUpReply', fromSlot: 3, entries: [entry(3)], commitIndex: 3 });
+    expect(n2.commitIndex).toBe(1); // Slot 3 is known to be chosen, but slot 2 is a gap.
+    const out = deliverMessage(n2, 1, { type: 'CatchUpReply', fromSlot: 1, entries: [1, 2, 3].map(entry), commitIndex: 3 });
+    expect(decisionsOfKind(out, 'chosen').map((c) => c.slot)).toEqual([2]);
+    expect(out.filter((e) => e.kind === 'write')).toMatchObject([{ record: { type: 'learned', slot: 2 } }]);
+    expect(n2.commitIndex).toBe(3);
+  });
+
   it('[R2] with believe-commit-index treats any vote as chosen', () => {
     const n2 = startTestNode(2, withDisabledRules('believe-commit-index'));
     deliverMessage(n2, 1, accept(1, 1, 'a'));

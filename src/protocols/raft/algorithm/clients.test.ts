@@ -81,6 +81,13 @@ describe('a snapshot', () => {
     expect([saved.snapshot.index, s.snapshot!.index]).toEqual([2, 3]);
   });
 
+  it.each(['blocking', 'background'] as const)('[RS2] takes time in proportion to its size to install in %s mode', (checkpointMode) => {
+    const snapshot = compacted().snapshot!;
+    const s = startTestServer(3, { checkpointMode, serialiseMicrosPerKib: 2 * 1024 });
+    const out = deliverMessage(s, 1, { type: 'InstallSnapshot', term: 1, round: 1, sentAt: 0, snapshot });
+    expect(out.filter((e) => e.kind === 'busy')).toEqual([{ kind: 'busy', micros: 2 * snapshot.bytes }]);
+  });
+
   it('[RS2] is sent to a follower that needs a truncated entry; the follower keeps a matching log and discards a conflicting log', () => {
     const s = compacted({ members: [1, 2, 3] });
     runElection(s, [3]);

@@ -53,6 +53,16 @@ describe('a candidate', () => {
   });
 });
 
+describe('a follower', () => {
+  it('[RE1] resets its election timer on each message from the leader, but not on a message from an earlier term', () => {
+    const s = startTestServer(2, {}, makeRaftRecords(2, 2));
+    const electionTimers = (from: number, term: number) =>
+      deliverMessage(s, from, makeAppendMessage(term, 0, 0)).filter((e) => e.kind === 'timer' && e.timer === 'election');
+    const reset = { kind: 'timer', timer: 'election', min: TEST_ELECTION_TIMEOUT, max: 2 * TEST_ELECTION_TIMEOUT - 1 };
+    expect([electionTimers(1, 2), electionTimers(1, 2), electionTimers(3, 1)]).toEqual([[reset], [reset], []]);
+  });
+});
+
 describe('a voter', () => {
   it('[RE3] votes once per term and replies after the vote is synced', () => {
     const s = startTestServer(3);

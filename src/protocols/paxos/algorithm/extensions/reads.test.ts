@@ -137,6 +137,14 @@ describe('a follower’s lease', () => {
     expect(decisionsOfKind(vote(n1, 3, 2, 12_000), 'chosen')).toHaveLength(1);
   });
 
+  it('[Q4] is denied if follower leases are disabled, although the leader holds its own lease', () => {
+    const n1 = leaderWithX({ ...leased, followerLeaseMicros: 0 });
+    ack(n1, 0, 2, 1, 0);
+    const out = deliverAt(n1, 10_000, 3, { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 });
+    expect(decisionsOfKind(out, 'lease')).toMatchObject([{ what: 'refused', whose: 'follower', node: 3 }]);
+    expect(sentMessages(out, 'LeaseGrant')).toMatchObject([{ to: 3, message: { lastsMicros: 0 } }]);
+  });
+
   it('[Q4] stops blocking the leader when it expires', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 0, 2, 1, 0);

@@ -99,6 +99,12 @@ describe('the other nodes', () => {
     expect(acknowledge()).toEqual({ ...ack(1), readyToLead: true });
   });
 
+  it('[H3] only the preferred leader probes the other members at a heartbeat', () => {
+    const probedByN3 = (preferredLeader: number): number[] =>
+      sentMessages(deliverMessage(startTestNode(3, { preferredLeader }), 1, heartbeat()), 'Probe').map((p) => p.to);
+    expect([3, 2, 0].map(probedByN3)).toEqual([[1, 2], [], []]);
+  });
+
   it('[H2] an acceptor releases a lease from the resigned ballot, but not from a later ballot', () => {
     const promises = [B, makeBallot(2, 1)].map((followed) => {
       const n2 = startTestNode(2, LEASES);
