@@ -52,6 +52,13 @@ describe('SearchIndex', () => {
     for (const query of ['noop', 'no-op', 'no op', 'no-ops']) expect(search(query, 'A no-op', 'No open slots')[0]).toBe('A no-op');
   });
 
+  it('matches the forms of a word, but not an unrelated word with a similar ending', () => {
+    expect(search('died', 'The leader dies')).toEqual(['The leader dies']);
+    expect(search('election', 'A node is elected')).toEqual(['A node is elected']);
+    expect(search('files', 'Save a file', 'The gap is filled')).toEqual(['Save a file']);
+    expect(search('cases', 'Two cases', 'A failed CAS')).toEqual(['Two cases']);
+  });
+
   it('ranks an exact title first, then titles, and then other text', () => {
     const items = [{ title: 'c', details: 'lease' }, 'Leader lease', 'Lease'];
     expect(search('lease', ...items)).toEqual(['Lease', 'Leader lease', 'c']);

@@ -1,4 +1,5 @@
 // Converts English text to index terms. Documents, queries and synonyms all use these functions, so that they agree.
+import { stem as stemPorter2 } from 'porter2';
 
 /** Words that say nothing about the topic of a question. */
 export const STOP_WORDS: ReadonlySet<string> = new Set(
@@ -20,17 +21,8 @@ export const splitWords = (text: string): readonly string[] =>
     .replaceAll('α', 'alpha')
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** Applied in order. The lookbehinds protect short words, such as "ring", and keep "case" apart from "CAS". */
-const SUFFIX_RULES: readonly (readonly [RegExp, string])[] = [
-  [/(?<=..)ie[sd]$/, 'y'],
-  [/(?<=..[^su])s$/, ''],
-  [/(?<=...)(ing|(?<!e)ed)$|(?<=...t)ion$|(?<=....)(ly|ment)$/, ''],
-  [/(?<=...)(?<!^cas)e$/, ''],
-  [/(?<=..)([glmnprt])\1$/, '$1'],
-];
-
 /** Removes inflections, so that "elects", "elected" and "election" become one term. */
-export const stemWord = (word: string): string => SUFFIX_RULES.reduce((stem, [suffix, ending]) => stem.replace(suffix, ending), word);
+export const stemWord = (word: string): string => stemPorter2(word);
 
 /** Returns the stems of the words that are not stop words. */
 export const toStems = (text: string): readonly string[] =>
