@@ -59,7 +59,11 @@ function explainException({ name, message }: RawException): string {
       : `${missing} is not defined. Check its spelling, or declare it with let or const.`;
   }
   const access = /^cannot (read|set) property '(.*)' of (null|undefined)$/.exec(message);
-  if (access) return `The code ${access[1]}s “${access[2]}” of something that is ${access[3]}. Handle that case first.`;
+  if (access) {
+    // The arguments use null for a missing vote, so undefined usually comes from a wrong name or index.
+    const advice = access[3] === 'null' ? 'Handle that case first.' : 'Check that the field or item before it exists.';
+    return `The code ${access[1]}s “${access[2]}” of something that is ${access[3]}. ${advice}`;
+  }
   if (message.endsWith('not a function')) return 'The code calls something that is not a function. Check the name before the parentheses.';
   if (message.endsWith('is read-only')) return `${message}. A const or a built-in object cannot be changed; declare a variable with let.`;
   if (message.endsWith('not extensible')) return 'The code cannot add fields to built-in or frozen objects.';

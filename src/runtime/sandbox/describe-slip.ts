@@ -71,6 +71,8 @@ function suggestRepair(source: ParsedSource, { field, object }: WatchedRead, { t
   if (type === 'string' || type === 'number' || type === 'boolean') return `The value is the ${type} ${value}, not an object.`;
   if (type === 'array' && VOTE_FIELDS.includes(field)) return 'The value is an array. Read the field from one of its items.';
   const names = fields.split(' ');
+  // The fields of `node` differ between the functions, so the student may have seen this name in correct code.
+  if (type === 'node' && isApiField(field)) return `In this function, node has only ${formatWordList(names)}.`;
   const nearest = nearestWord(field, fields.toLowerCase().split(' '));
   const synonym = SYNONYMS.find((group) => group.includes(field))?.find((name) => names.includes(name));
   const meant = synonym ?? names.find((name) => name.toLowerCase() === nearest);

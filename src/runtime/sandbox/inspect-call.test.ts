@@ -20,7 +20,7 @@ describe('slips', () => {
     ['m["balot"]', 'Did you mean ballot?'],
     ['node.votes[0]?.Ballot', 'Did you mean ballot?'],
     ['node.promised = m.promised', 'The object has only ballot.'],
-    ['node.vote.ballot', 'reads node.vote, which does not exist. Did you mean votes?'],
+    ['node.vote.ballot', 'reads node.vote, which does not exist. In this function, node has only promised and votes.'],
     ['new Set().length', 'reads new Set().length, which does not exist. Did you mean size?'],
     ['node.votes.size', 'Did you mean length?'],
     ['node.votes.contains(1)', 'Did you mean includes?'],

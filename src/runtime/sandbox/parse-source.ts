@@ -2,6 +2,7 @@
 import { parse, type AnyNode, type Program } from 'acorn';
 import { formatInteger } from '../../base/index.ts';
 import { RuleCodeError } from '../../consensus/rule-code.ts';
+import { explainPythonSyntax } from './explain-python-syntax.ts';
 import { MAX_NESTING, MAX_SOURCE_LENGTH } from './limits.ts';
 
 /** The function that instrumented code calls before each statement. */
@@ -70,11 +71,13 @@ function parseTree(text: string, lineAt: ParsedSource['lineAt']): Program {
 }
 
 function explainParserError(message: string, text: string, offset: number): string {
-  const token = /^(?:[\w$]{1,30}|\S)/u.exec(text.slice(offset))?.[0];
+  const token = /^(?:[\w$]{1,30}|\S)/u.exec(text.slice(offset).trimStart())?.[0];
   if (message.includes('stack space')) return TOO_DEEP;
   if (token === undefined) return 'The code ends too early. A closing } or ) may be missing.';
   if ('‘’“”'.includes(token)) return `${token} is a typographic quotation mark. Use ' or " instead.`;
   if (/\bawait\s+$/.test(text.slice(0, offset))) return NO_ASYNC;
+  const pythonAdvice = message.startsWith('Unexpected') ? explainPythonSyntax(text, offset) : null;
+  if (pythonAdvice !== null) return pythonAdvice;
   if (message !== 'Unexpected token') return `${message}.`;
   if (token === ':') return 'JavaScript does not expect “:” here. If this is a TypeScript type, remove it.';
   return `JavaScript does not expect “${token}” here. Look for a missing or extra bracket, comma or operator before it.`;

@@ -95,6 +95,30 @@ describe('a source', () => {
   });
 
   it.each([
+    ['return a < b or a == b;', 'write ||'],
+    ['if (a and b) return true;', 'write &&'],
+    ['if (not a) return true;', 'write !(condition)'],
+    ['return a not in b;', 'write !(condition)'],
+    ['return a is not None;', '!== for “is not”'],
+    ['if (a) { b++; } elif (b) { a++; }', 'write else if'],
+    ['def count(votes):', 'write function'],
+    ['return a.map(lambda v: v.ballot);', 'write (parameter) => result'],
+    ['if a > b: return true', 'if (condition)'],
+    ['while a > b:', 'while (condition)'],
+    ['for vote in a:', 'for (const item of list)'],
+    ['if (a > b):', 'not with a colon'],
+    ['# a majority', 'starts with //'],
+    ['return true; #done', 'starts with //'],
+    ['return a if a > b else b', 'condition ? a : b'],
+    ['return a.or b;', 'does not expect “b”'],
+    ['return door b;', 'does not expect “b”'],
+    ['a = 1 if (b) a++; else b++;', 'does not expect “if”'],
+    ['const f = (c: number) => c;', 'TypeScript'],
+  ])('names the repair of a syntax error that may be Python: %j', (line, text) => {
+    expect(failureOf(() => compileRules(`function isDuplicate(a, b) {\n${line}\n}`))).toMatchObject(failure('syntax', 2, text));
+  });
+
+  it.each([
     ['function onPrepar() {}', 'Did you mean onPrepare?'],
     ['const seen = new Set()', 'cannot remember'],
     ['function restore() {}\nfunction restore() {}', 'defined again in line 2'],
@@ -238,5 +262,9 @@ describe('a result', () => {
   it('is replaced by an exception with its own line, not that of the last helper', () => {
     const body = 'const find = () => null\nreturn find().ballot';
     expect(failureOf(() => run(body))).toMatchObject(failure('exception', 3, 'reads “ballot” of something that is null'));
+  });
+
+  it('does not suggest handling undefined, which usually comes from a wrong name', () => {
+    expect(failureOf(() => run('return a.nothing.length'))).toMatchObject(failure('exception', 2, 'field or item before it exists'));
   });
 });
