@@ -63,7 +63,7 @@ export const RULE_PROPERTIES = {
   ),
   'apply-stops-at-gap': safety('applyThrough', 'A node must not apply past a slot that it does not know to be chosen.'),
   'apply-advances': progress('applyThrough', 'A node must apply the next slot once it is chosen.'),
-  'executes-new-command': safety('isDuplicate', 'A new command must be executed, because the client is told that it was.'),
+  'executes-new-command': safety('isDuplicate', 'A new command must be executed, or its client gets a wrong reply or none.'),
   'skips-last-command': safety('isDuplicate', 'A retry of a client’s last command must not be executed again.'),
   'skips-earlier-command': safety('isDuplicate', 'A late copy of a client’s earlier command must not be executed.'),
   'restores-promise': safety('restore', 'A restart must restore the highest promised ballot.'),

@@ -15,7 +15,7 @@ export const LEVELS: readonly Level[] = [
     title: 'A node is down',
     hardship: 'n3 crashes, and then you send `x=1`. Only n1 and n2 can vote.',
     task: 'Change `isChosen` so that the cluster keeps working while a minority of its nodes is down.',
-    explanation: 'Any two majorities share a node, so the next leader hears of every chosen value.',
+    explanation: 'The nodes that choose a value overlap every majority that elects a leader, so the next leader hears of it.',
     functionName: 'isChosen',
     properties: ['chosen-when-enough'],
     hints: [
@@ -181,7 +181,7 @@ export const LEVELS: readonly Level[] = [
     hardship: 'n1 is cut off and votes for `x=1` in slot 1, where the others choose `x=2`. Later, n1 hears only that slot 1 is chosen.',
     task: 'Change `isMyVoteChosen` so that a follower never applies a value that was not chosen.',
     explanation:
-      'A ballot proposes one value in each slot. Distrusting even the leader’s ballot is safe too, but the follower must then fetch every entry.',
+      'A ballot proposes one value in each slot. Always returning false is safe too, but the follower must then fetch every entry.',
     functionName: 'isMyVoteChosen',
     properties: ['distrusts-old-vote'],
     hints: [
