@@ -1,11 +1,11 @@
 // A small course, and fixtures that publish it under a subpath.
-import { execFile } from 'node:child_process';
+import { execFile, type ExecFileException } from 'node:child_process';
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import type { Fixtures, Locator, Page } from '@playwright/test';
+import { test, type Fixtures, type Locator, type Page } from '@playwright/test';
 import { expect, type LabPage } from './lab.ts';
 import { STEP_TIMEOUT_MS } from './playwright-config.ts';
 import { TestServer } from './test-server.ts';
@@ -25,7 +25,13 @@ export const COURSE = {
 /** Runs the CLI of a checkout. Kills a hung command before the test times out, so that the error names the command. */
 async function runSynodOf(checkout: string, args: readonly string[]): Promise<string> {
   const options = { cwd: checkout, timeout: 4 * STEP_TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
-  return (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], options)).stdout;
+  try {
+    return (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], options)).stdout;
+  } catch (error) {
+    const { killed, stdout } = error as ExecFileException;
+    // Complete output means that Node hung while exiting.
+    throw killed ? new Error(`synod ${args.join(' ')} did not exit. Its output:\n${stdout}`, { cause: error }) : error;
+  }
 }
 
 export const synod = (...args: string[]): Promise<string> => runSynodOf(ROOT, args);
@@ -69,7 +75,8 @@ export const COURSE_FIXTURES: Fixtures<CourseFixtures> = {
 
 export async function saveDownload(button: Locator, path: string): Promise<string> {
   const [download] = await Promise.all([button.page().waitForEvent('download'), button.click()]);
-  await download.saveAs(path);
+  // saveAs has no timeout of its own.
+  await test.step(`save ${download.suggestedFilename()}`, () => download.saveAs(path), { timeout: STEP_TIMEOUT_MS });
   return pathToFileURL(path).href;
 }
 
