@@ -61,7 +61,7 @@ function explainException({ name, message }: RawException): string {
   const access = /^cannot (read|set) property '(.*)' of (null|undefined)$/.exec(message);
   if (access) {
     // The arguments use null for a missing vote, so undefined usually comes from a wrong name or index.
-    const advice = access[3] === 'null' ? 'Handle that case first.' : 'Check that the field or item before it exists.';
+    const advice = access[3] === 'null' ? 'Handle that case first.' : 'Check the name or index that comes before it.';
     return `The code ${access[1]}s “${access[2]}” of something that is ${access[3]}. ${advice}`;
   }
   if (message.endsWith('not a function')) return 'The code calls something that is not a function. Check the name before the parentheses.';

@@ -98,7 +98,7 @@ describe('a source', () => {
     ['return a < b or a == b;', 'write ||'],
     ['if (a and b) return true;', 'write &&'],
     ['if (not a) return true;', 'write !(condition)'],
-    ['return a not in b;', 'write !(condition)'],
+    ['return a not in b;', '!list.includes(item)'],
     ['return a is not None;', '!== for “is not”'],
     ['if (a) { b++; } elif (b) { a++; }', 'write else if'],
     ['def count(votes):', 'write function'],
@@ -110,6 +110,8 @@ describe('a source', () => {
     ['# a majority', 'starts with //'],
     ['return true; #done', 'starts with //'],
     ['return a if a > b else b', 'condition ? a : b'],
+    ['return a if (a > b) else b', 'condition ? a : b'],
+    ['const word = "elif"; return a b;', 'does not expect “b”'],
     ['return a.or b;', 'does not expect “b”'],
     ['return door b;', 'does not expect “b”'],
     ['a = 1 if (b) a++; else b++;', 'does not expect “if”'],
@@ -265,6 +267,6 @@ describe('a result', () => {
   });
 
   it('does not suggest handling undefined, which usually comes from a wrong name', () => {
-    expect(failureOf(() => run('return a.nothing.length'))).toMatchObject(failure('exception', 2, 'field or item before it exists'));
+    expect(failureOf(() => run('return a.nothing.length'))).toMatchObject(failure('exception', 2, 'Check the name or index'));
   });
 });
