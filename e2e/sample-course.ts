@@ -29,7 +29,7 @@ async function runSynodOf(checkout: string, args: readonly string[]): Promise<st
     return (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], options)).stdout;
   } catch (error) {
     const { killed, stdout } = error as ExecFileException;
-    // Complete output means that Node hung while exiting.
+    // The output shows whether the command finished its work before it hung.
     throw killed ? new Error(`synod ${args.join(' ')} did not exit. Its output:\n${stdout}`, { cause: error }) : error;
   }
 }

@@ -15,7 +15,8 @@ export const LEVELS: readonly Level[] = [
     title: 'A node is down',
     hardship: 'n3 crashes, and then you send `x=1`. Only n1 and n2 can vote.',
     task: 'Change `isChosen` so that the cluster keeps working while a minority of its nodes is down.',
-    explanation: 'The nodes that choose a value overlap every majority that elects a leader, so the next leader hears of it.',
+    explanation:
+      'Every majority that elects a leader includes a node that voted for the chosen value, so the new leader hears of that value.',
     functionName: 'isChosen',
     properties: ['chosen-when-enough'],
     hints: [
