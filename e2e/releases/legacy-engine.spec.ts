@@ -2,7 +2,7 @@
 import '../../src/protocols/register/all.ts';
 import { readFileSync } from 'node:fs';
 import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../../src/runtime/engines/testing.ts';
-import { expect, test, type LabPage } from '../support/lab.ts';
+import { expect, HEALTHY_SCENARIO, test, type LabPage } from '../support/lab.ts';
 import { stepUntilVisible } from '../support/lesson-steps.ts';
 
 const LEGACY_TRACE = readFileSync(new URL('../../compat/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');
@@ -114,3 +114,22 @@ test(
     expect(await lab.digest()).toEqual(later);
   },
 );
+
+test('slides of an engine without steps offer only the options that they can draw', async ({ lab, page }) => {
+  const view = page.getByRole('combobox', { name: 'View' });
+  const slotRange = page.getByRole('switch', { name: 'Fixed slot range' });
+  await lab.openWorld(HEALTHY_SCENARIO);
+  await lab.choose('Share', 'Export slides');
+  await view.click();
+  await page.getByRole('option', { name: 'Space–time diagram' }).click();
+  await expect(slotRange).toBeVisible();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+
+  await drop(lab, 'old.synod', LEGACY_TRACE);
+  await expect.poll(async () => (await lab.run()).title).toBe('world leader-dies');
+  await lab.choose('Share', 'Export slides');
+  await expect(view).toHaveText('Cluster and log');
+  await expect(slotRange).toHaveCount(0);
+  await view.click();
+  await expect(page.getByRole('option')).toHaveText(['Cluster and log', 'Cluster', 'Log']);
+});

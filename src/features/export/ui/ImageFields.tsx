@@ -65,7 +65,7 @@ export function FigureFields({ still, children }: { readonly still: ExportImage;
   );
 }
 
-export const ViewField = ({ view, onChange }: { readonly view: BoardView; readonly onChange: (view: BoardView) => void }) => (
+const ViewField = ({ view, onChange }: { readonly view: BoardView; readonly onChange: (view: BoardView) => void }) => (
   <Select label="View" value={view} options={useBoardViews()} onChange={onChange} />
 );
 

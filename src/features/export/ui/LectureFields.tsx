@@ -7,15 +7,16 @@ import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { SequenceItem } from '../../../core/view/board/sequence.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { IconButton, Button } from '../../../ui/kit/Button.tsx';
-import { Segmented, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
+import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
+import { useBoardViews } from '../../../ui/panels/guided/board-view-labels.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
 import { listLectureItems, listStills, precedesProposals } from '../model/lecture-slides.ts';
 import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
 import { updateExportOptions } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, setSlideSlots } from '../state/slide-draft.ts';
-import { effectiveSlidesAudience, contentOf, type ExportSettings } from './export-job.ts';
-import { ExportThemeField, FileFormatField, ViewField } from './ImageFields.tsx';
+import { effectiveSlidesAudience, effectiveSlidesView, offersSlidesView, contentOf, type ExportSettings } from './export-job.ts';
+import { ExportThemeField, FileFormatField } from './ImageFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
 import { isInRange } from '../model/step-range.ts';
@@ -37,14 +38,21 @@ export function ContentField({ settings: { options, hasSteps, bookmarks } }: { r
   );
 }
 
-function BoardFields({ settings: { options, slots, frame } }: { readonly settings: ExportSettings }) {
+function BoardFields({ settings }: { readonly settings: ExportSettings }) {
+  const { options, slots, frame, hasSteps } = settings;
+  const views = useBoardViews().filter(({ value }) => offersSlidesView(settings, value));
   const { slot } = useTerms();
   const range = slots && { first: slots.firstSlot ?? 1, last: (slots.firstSlot ?? 1) + slots.slots - 1 };
   const setRange = (next: SlotRange | null): void => setSlideSlots(next && { firstSlot: next.first, slots: next.last - next.first + 1 });
   const last = Math.max(DEFAULT_SLOTS, frame.log.last);
   return (
     <div className="export-options">
-      <ViewField view={options.slidesView} onChange={(slidesView) => updateExportOptions({ slidesView })} />
+      <Select
+        label="View"
+        value={effectiveSlidesView(settings)}
+        options={views}
+        onChange={(slidesView) => updateExportOptions({ slidesView })}
+      />
       {options.format === 'slides' && (
         <ToggleSwitch
           label="Board only"
@@ -53,7 +61,7 @@ function BoardFields({ settings: { options, slots, frame } }: { readonly setting
           onChange={(boardOnly) => updateExportOptions({ boardOnly })}
         />
       )}
-      {modeOf(frame.config).hasLog && (
+      {hasSteps && modeOf(frame.config).hasLog && (
         <ToggleSwitch
           label={`Fixed ${slot.singular} range`}
           checked={range !== null}
@@ -61,7 +69,7 @@ function BoardFields({ settings: { options, slots, frame } }: { readonly setting
           onChange={(isOn) => setRange(isOn ? { first: last - DEFAULT_SLOTS + 1, last } : null)}
         />
       )}
-      {range !== null && <SlotRangeFields range={range} limit={MAX_SLIDE_SLOTS} onChange={setRange} />}
+      {hasSteps && range !== null && <SlotRangeFields range={range} limit={MAX_SLIDE_SLOTS} onChange={setRange} />}
     </div>
   );
 }
@@ -130,7 +138,7 @@ export function SlidePreview({ settings }: { readonly settings: ExportSettings }
 /** Shows the item's first slide. An engine without steps has no request for the frame of another event, so a job replays its run. */
 function ItemPreview({ item, settings }: { readonly item: Item; readonly settings: ExportSettings }) {
   const { slots, options, theme, hasSteps, exported } = settings;
-  const view = item.stop?.view ?? options.slidesView;
+  const view = item.stop?.view ?? effectiveSlidesView(settings);
   const request = { branch: exported.extent.branch, event: item.event, stepIndex: item.index, view, ...(slots && { log: slots }) };
   const { reply } = useLatestReply(JSON.stringify([request, item.stop]), async () => {
     if (hasSteps) return { item, view, frame: await engine.request('frame-at', request) };

@@ -4,7 +4,7 @@ import type { ExportedRun } from './use-exported-run.ts';
 import { traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import { hasPrivateNote, type Audience, type PrivateContent } from '../../../core/scenario/student-copy.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
-import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ExportJob, ExportResult, EventRange } from '../job/export-types.ts';
@@ -43,7 +43,7 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
   const range = toEventRange(steps);
   const content = contentOf(settings);
   const pauses = content === 'bookmarks' ? { bookmarks } : { first: steps.first, last: steps.last, stops: bookmarks };
-  const source = { ...pauses, slots, view: options.slidesView };
+  const source = { ...pauses, slots, view: effectiveSlidesView(settings) };
   const style = { theme, showsLog: options.showsLog };
   const { pictureFormat, scale, videoFormat } = options;
   switch (options.format) {
@@ -96,6 +96,14 @@ export function contentOf({ options, bookmarks, hasSteps, isSelection }: Content
   if (options.format === 'video' && (options.hasFixedSpeed || (!hasSteps && bookmarks.length === 0))) return 'events';
   return bookmarks.length > 0 && (isSelection || !hasSteps) ? 'bookmarks' : 'sequence';
 }
+
+/** The frames of an engine without steps have no data for the diagram or the chart. */
+export const offersSlidesView = ({ hasSteps }: ContentSettings, view: BoardView): boolean =>
+  hasSteps || (view !== 'space-time' && view !== 'chart');
+
+/** The selected view may remain from a run of another engine. */
+export const effectiveSlidesView = (settings: ContentSettings): BoardView =>
+  offersSlidesView(settings, settings.options.slidesView) ? settings.options.slidesView : 'both';
 
 /** Only slides with questions have a student copy. */
 const offersStudentCopy = (settings: ContentSettings): boolean =>
