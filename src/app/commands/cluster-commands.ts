@@ -14,8 +14,9 @@ import {
 import type { AppCommand } from '../../ui/state/controls/commands.ts';
 import { latestSimFrame } from '../../ui/state/engine/frame-source.ts';
 import { findLockReason } from '../../ui/state/controls/locks.ts';
-import { showNotice } from '../../ui/state/page/notices.ts';
+import { dismissNotice, showNotice } from '../../ui/state/page/notices.ts';
 import { useRunState, type Permissions, type RunState } from '../../ui/state/engine/run-state.ts';
+import { currentTerms } from '../../ui/state/engine/run-mode.ts';
 import { crashAtNextWrite } from '../../ui/state/playback/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
@@ -59,6 +60,13 @@ export const CLUSTER_COMMANDS = {
     label: 'Make a gap, or overwrite an entry in Raft',
     tooltip: 'The leader crashes mid-write, and the next leader repairs the log.',
     ...runsScript('gap'),
+  },
+  checkpointLeader: {
+    label: 'Take a checkpoint on the leader',
+    requires: 'hasLog',
+    tooltip: 'The leader saves its state, and discards the entries that it has applied.',
+    needs: 'checkpoints',
+    run: onLeader('checkpoints', checkpointLeader),
   },
   transferCheckpoint: {
     label: 'Take a checkpoint and transfer it',
@@ -143,7 +151,7 @@ export const CLUSTER_COMMANDS = {
     needs: 'checkpoints',
     run: (target) => {
       const hasNode = target !== undefined || useUiState.getState().selection?.kind === 'node';
-      return hasNode ? onNode(takeCheckpoint)(target) : onLeader('checkpoints', takeCheckpoint)();
+      return hasNode ? onNode(takeCheckpoint)(target) : onLeader('checkpoints', checkpointLeader)();
     },
   },
   election: {
@@ -252,8 +260,20 @@ function onLeader(needs: Permissions, action: (node: number) => Promise<void>): 
     if (leader !== null) return action(leader.node);
     const lock = findLockReason(useRunState.getState(), needs);
     if (lock !== undefined) return showKeyHint('The action was not applied', lock);
-    showKeyHint('There is no leader', 'Wait for the election, or choose a node under Experiment > Cluster.');
+    showKeyHint('There is no leader', 'Press Play and wait for an election. It needs a quorum of running, connected nodes.');
   };
+}
+
+/** Takes the checkpoint, or says what the user can do to make one possible. */
+async function checkpointLeader(id: number): Promise<void> {
+  const { status, appliedIndex, checkpoint } = latestSimFrame()!.nodes.find((n) => n.id === id)!;
+  const { singular } = currentTerms().checkpoint;
+  if (status === 'paused') return showKeyHint(`The leader n${id} is paused`, 'Resume it first.');
+  if (checkpoint?.taking) return showKeyHint(`n${id} is still saving a ${singular}`, 'Press Next to let it finish.');
+  if (appliedIndex <= (checkpoint?.index ?? 0))
+    return showKeyHint(`n${id} has nothing new to save`, `Send a write, and take the ${singular} when the write is done.`);
+  dismissNotice('key');
+  await takeCheckpoint(id);
 }
 
 function toggleNodePause(id: number): Promise<void> {
