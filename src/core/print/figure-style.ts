@@ -26,6 +26,7 @@ export const MIN_FIGURE_TEXT_SIZE = 8;
 export const MAX_FIGURE_SLOTS = 32;
 
 export const PRINT_COLORS: ThemeColors = {
+  bg: '#ffffff',
   surface: '#ffffff',
   raised: '#ffffff',
   sunken: '#f2f2f2',
@@ -39,6 +40,7 @@ export const PRINT_COLORS: ThemeColors = {
   ok: '#000000',
   warn: '#000000',
   bad: '#000000',
+  warnSoft: '#ffffff',
   badSoft: '#e6e6e6',
   highlight: '#d9d9d9',
   nodes: Array.from({ length: NODE_COLOR_COUNT }, () => '#000000'),

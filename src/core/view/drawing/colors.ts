@@ -8,6 +8,8 @@ import { modeOf } from '../../sim/protocol/protocol-catalog.ts';
 export const NODE_COLOR_COUNT = 9;
 
 export interface ThemeColors {
+  /** The ground behind the cards. */
+  readonly bg: string;
   readonly surface: string;
   readonly raised: string;
   readonly sunken: string;
@@ -20,6 +22,7 @@ export interface ThemeColors {
   readonly ink3: string;
   readonly ok: string;
   readonly warn: string;
+  readonly warnSoft: string;
   readonly bad: string;
   readonly badSoft: string;
   /** For the nodes and slots involved in the current step. */
@@ -30,6 +33,7 @@ export interface ThemeColors {
 
 /** Builds the colors from the CSS tokens of ui/tokens.css. `read` receives a variable name such as `--ink-2`. */
 export const themeColorsFromTokens = (read: (variable: string) => string): ThemeColors => ({
+  bg: read('--bg'),
   surface: read('--surface'),
   raised: read('--raised'),
   sunken: read('--sunken'),
@@ -42,6 +46,7 @@ export const themeColorsFromTokens = (read: (variable: string) => string): Theme
   ink3: read('--ink-3'),
   ok: read('--ok'),
   warn: read('--warn'),
+  warnSoft: read('--warn-soft'),
   bad: read('--bad'),
   badSoft: read('--bad-soft'),
   highlight: read('--highlight'),
@@ -84,6 +89,7 @@ export type ImageTheme = 'light' | 'dark';
 /** Colors of exported images, which cannot use CSS variables. A test compares them with the CSS tokens. */
 export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
   light: {
+    bg: '#eef0f3',
     surface: '#ffffff',
     raised: '#ffffff',
     sunken: '#f4f6f8',
@@ -94,15 +100,17 @@ export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
     ink: '#141922',
     ink2: '#465060',
     ink3: '#5a6473',
-    ok: '#18713f',
-    warn: '#8a5a00',
-    bad: '#b3261e',
+    ok: '#2b7019',
+    warn: '#8f5f00',
+    warnSoft: '#fdf1d6',
+    bad: '#c0211c',
     badSoft: '#fdeae8',
     highlight: '#ffeeb8',
-    nodes: ['#0463c8', '#a64d00', '#337344', '#801b50', '#411bb8', '#275c76', '#58430d', '#620404', '#b0139c'],
+    nodes: ['#165bf0', '#8525b6', '#0e6c64', '#6e145c', '#024282', '#3a4006', '#676096', '#7c4236', '#bb2480'],
     onNode: '#ffffff',
   },
   dark: {
+    bg: '#0b0e12',
     surface: '#13171d',
     raised: '#1b2028',
     sunken: '#0f1318',
@@ -113,12 +121,13 @@ export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
     ink: '#edf1f6',
     ink2: '#b3bdca',
     ink3: '#929dac',
-    ok: '#63d69c',
+    ok: '#7fd36b',
     warn: '#f2c14e',
-    bad: '#ff8b81',
+    warnSoft: '#2d2410',
+    bad: '#ff8078',
     badSoft: '#361817',
     highlight: '#42371a',
-    nodes: ['#6cbbfe', '#f9a05a', '#6deeab', '#e07fa5', '#a78bfa', '#a3d7de', '#dfe255', '#fe6a50', '#fb8bf5'],
+    nodes: ['#419dfe', '#ccaefd', '#36d8be', '#ec60e8', '#9ae6fe', '#c3e6a2', '#85b1ce', '#aea86f', '#c589a4'],
     onNode: '#0b0e12',
   },
 };
