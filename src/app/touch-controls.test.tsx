@@ -20,10 +20,7 @@ vi.mock('../ui/state/engine/frame-source.ts', async (original) => ({
   latestSimFrame: () => useRunState.getState().frame,
 }));
 
-const REPORT: WriteTimeReport = {
-  outcome: 'last',
-  time: { totalMicros: 137_200, parts: { networkMicros: 36_600, fsyncMicros: 100_600, otherMicros: 0 } },
-};
+const REPORT: WriteTimeReport = { outcome: 'timed', micros: 137_200, needsElection: false };
 
 let inputs: SimulationInput[] = [];
 
@@ -132,11 +129,11 @@ it('partitions along a drawn line, unless it crosses no link, is canceled or is 
   expect(inputs).toEqual([{ kind: 'partition', groups: [[1], [2, 3]] }]);
 });
 
-it('shows the range of the disks, and parts of a write that add up after rounding', async () => {
+it('shows the range of the disks, and the time of a write', async () => {
   show({ nodeSyncMicros: [null, 40_000] });
   expect(screen.getByRole('slider').getAttribute('aria-valuetext')).toBe('1–40 ms');
   await screen.findByText('137 ms');
-  expect(document.querySelector('.fsync-effect')!.textContent).toBe('Last write 137 ms network 36fsync 101');
+  expect(document.querySelector('.fsync-effect')!.textContent).toBe('a write takes 137 ms');
 });
 
 it('applies a burst of arrow keys as one input', async () => {
@@ -151,7 +148,7 @@ it('applies a burst of arrow keys as one input', async () => {
   expect(inputs).toEqual([{ kind: 'set', field: 'syncMicros', value: 1_300 }]);
 });
 
-it('measures the trial write again after an election, but not after a heartbeat', async () => {
+it('measures the trial write again after a cut, but not after a heartbeat or a write', async () => {
   const countReports = () => vi.mocked(engine).request.mock.calls.filter(([type]) => type === 'write-time').length;
   const changeFrame = async (...changes: object[]) => {
     for (const change of changes) act(() => useRunState.setState(({ frame }) => ({ frame: { ...frame!, ...change } })));
@@ -160,9 +157,9 @@ it('measures the trial write again after an election, but not after a heartbeat'
   show();
   await screen.findByText('137 ms');
   const initial = countReports();
-  await changeFrame({ event: 2, leader: { node: 1 } });
-  await changeFrame({ event: 3 });
+  await changeFrame({ event: 2, cuts: [[1, 2]] });
+  await changeFrame({ event: 3, userCommandCount: 1 });
   expect(countReports()).toBe(initial + 1);
-  await changeFrame({ userCommandCount: 1 }, { userCommandCount: 2 });
+  await changeFrame({ cuts: [[1, 3]] }, { cuts: [] });
   expect(countReports(), 'changes in one task share a request').toBe(initial + 2);
 });

@@ -16,42 +16,39 @@ export interface TrialClaims {
   /**
    * The event sets the fsync latency of `node`, or the default one (null), to `micros`. `result` is that of `compareDisks` for the
    * latencies before and after the event. `omitted` is what delays a real write now, but not the trials. `unchanged` are the nodes
-   * that a new default does not affect, because they have a latency of their own.
+   * that a new default does not affect, because they have a latency of their own. `syncing` are the nodes whose latency
+   * changes during an fsync, which ends when it would have.
    */
   'write-trial': {
     node: NodeId | null;
     micros: Micros;
-    result: DiskComparison<Micros>;
+    result: DiskComparison;
     omitted: readonly TrialOmission[];
     unchanged: readonly NodeId[];
+    syncing: readonly NodeId[];
   };
 }
 
 const FAILURES: Readonly<Record<TrialFailure, string>> = {
-  'no-reply': 'a trial write gets no reply',
-  'by-hand': 'a trial write gets no reply while messages are delivered by hand',
-  'leader-changes': 'no leader lasts long enough to compare two trial writes',
+  'no-reply': 'a write gets no reply',
+  'by-hand': 'a write gets no reply while messages are delivered by hand',
+  'leader-changes': 'no leader lasts long enough to time a write',
 };
 
+function describeResult(result: DiskComparison): string {
+  if (result.outcome !== 'timed') return `but ${FAILURES[result.outcome]}`;
+  const [before, after] = [result.before, result.after].map((time) => formatDuration(time));
+  return before === after ? `but a write still takes about ${after}` : `so a new write takes about ${after} instead of ${before}`;
+}
+
 export const TRIAL_WORDINGS: Wordings<TrialClaims> = {
-  'write-trial'({ node, micros, result, omitted, unchanged }) {
-    const label = 'Setting';
-    const setting = `${node === null ? '' : `n${node}’s `}fsync at ${formatExactDuration(micros)}`;
-    const exceptions = unchanged.length === 0 ? [] : [`${nodesAndVerb(unchanged, 'keeps its', 'keep their')} own fsync setting.`];
-    if (result.outcome !== 'timed')
-      return {
-        label,
-        text: [
-          `${node === null ? 'The' : `n${node}’s`} fsync now takes ${formatExactDuration(micros)}, but ${FAILURES[result.outcome]}.`,
-          ...exceptions,
-        ],
-      };
-    const [before, after] = [result.before, result.after].map((time) => formatDuration(time));
-    const headline = `With ${setting}, a trial write ${before === after ? `still takes ${after}` : `takes ${after} instead of ${before}`}.`;
-    const omissions = omitted.map((name) => OMISSIONS[name]);
-    return {
-      label,
-      text: [headline, ...exceptions, ...(omissions.length === 0 ? [] : [`The trials leave out ${formatWordList(omissions)}.`])],
-    };
+  'write-trial'({ node, micros, result, omitted, unchanged, syncing }) {
+    const setting = `${node === null ? 'An' : `n${node}’s`} fsync now takes ${formatExactDuration(micros)}`;
+    const text = [`${setting}, ${describeResult(result)}.`];
+    if (unchanged.length > 0) text.push(`${nodesAndVerb(unchanged, 'keeps its', 'keep their')} own fsync setting.`);
+    if (syncing.length > 0) text.push(`${nodesAndVerb(syncing, 'finishes its', 'finish their')} current fsync at the old speed.`);
+    if (result.outcome === 'timed' && omitted.length > 0)
+      text.push(`The estimate leaves out ${formatWordList(omitted.map((name) => OMISSIONS[name]))}.`);
+    return { label: 'Setting', text };
   },
 };

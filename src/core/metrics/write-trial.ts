@@ -20,22 +20,17 @@ const TRIAL_SETTINGS: Partial<WorldConfig> = {
   clients: 0,
 };
 
-export interface WriteTrial {
+interface WriteTrial {
   readonly totalMicros: Micros;
   /** The node that has replied. */
   readonly node: NodeId;
-  /** The events from the request through the reply. */
-  readonly records: readonly AnyEventRecord[];
 }
 
 export type TrialFailure = 'no-reply' | 'by-hand' | 'leader-changes';
 
-export type DiskComparison<Time> =
-  | { readonly outcome: 'timed'; readonly before: Time; readonly after: Time }
+export type DiskComparison =
+  | { readonly outcome: 'timed'; readonly before: Micros; readonly after: Micros }
   | { readonly outcome: TrialFailure };
-
-export const mapComparison = <A, B>(comparison: DiskComparison<A>, convert: (time: A) => B): DiskComparison<B> =>
-  comparison.outcome === 'timed' ? { outcome: 'timed', before: convert(comparison.before), after: convert(comparison.after) } : comparison;
 
 function copyWithDisks(world: AnyWorld, { syncMicros, nodeSyncMicros }: DiskSpeeds, clientTimeoutMicros: Micros): AnyWorld {
   const copy = world.clone();
@@ -51,13 +46,11 @@ function* runWithinLimits(world: AnyWorld): Generator<AnyEventRecord> {
 }
 
 function sendWrite(world: AnyWorld, to?: NodeId): WriteTrial | null {
-  const records = [world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '0' }, ...(to && { to }) }, world.now)];
-  for (const record of runWithinLimits(world)) {
-    records.push(record);
-    const { actor, happening, worldNotes } = record;
+  world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '0' }, ...(to && { to }) }, world.now);
+  for (const { actor, happening, worldNotes } of runWithinLimits(world)) {
     const answer = worldNotes.find((note) => note.kind === 'answered');
     if (actor === USER_CLIENT_ID && answer !== undefined && happening.kind === 'deliver')
-      return { totalMicros: answer.afterMicros, node: happening.flight.from, records };
+      return { totalMicros: answer.afterMicros, node: happening.flight.from };
   }
   return null;
 }
@@ -77,7 +70,7 @@ function waitUntilIdle(world: AnyWorld, leader: NodeId): void {
  * A warm-up write with the disks of `after` first completes any election or recovery. Both trials start from the resulting state, and
  * count only if the same leader serves them. `world` is not changed.
  */
-export function compareDisks(world: AnyWorld, before: DiskSpeeds, after: DiskSpeeds): DiskComparison<WriteTrial> {
+export function compareDisks(world: AnyWorld, before: DiskSpeeds, after: DiskSpeeds): DiskComparison {
   const start = copyWithDisks(world, after, world.config.clientTimeoutMicros);
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const leader = sendWrite(start)?.node;
@@ -90,7 +83,7 @@ export function compareDisks(world: AnyWorld, before: DiskSpeeds, after: DiskSpe
       const trial = sendWrite(copy, leader);
       return trial?.node === leader && reignIn(copy) === reign ? trial : null;
     });
-    if (first && second) return { outcome: 'timed', before: first, after: second };
+    if (first && second) return { outcome: 'timed', before: first.totalMicros, after: second.totalMicros };
   }
   return { outcome: 'leader-changes' };
 }

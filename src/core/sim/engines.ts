@@ -14,7 +14,7 @@ const FIRST_ENGINE_BY_CAPABILITY = {
   hasScripts: 4,
   /** The engine answers "Why?", times a write, and lists the stored rows at an earlier event. */
   hasHistoryQueries: 4,
-  /** The `input` request accepts `settles`, `followedBy` and `rewindFrom`, and its reply has `keptBranch`. */
+  /** The `input` request accepts `settles`, `followedBy` and `splices`, and its reply has `keptBranch`. */
   hasInputOptions: 4,
   hasFsyncFailures: 4,
   hasCheckpointInput: 6,

@@ -175,7 +175,7 @@ const requestSchema = v.variant('type', [
   }),
   // Starts the story's next chapter.
   withFields('continue-story', { approved: repairsSchema }),
-  // Times the last write. With `preview`, times the write that this fsync latency would change, as `input` with `rewindFrom` does.
+  // Times a trial write. With `preview`, the trial uses this fsync latency.
   withFields('write-time', { preview: v.nullable(v.object({ syncMicros: microsSchema })) }),
   // `at` is the playback position in virtual time, between this event and the next. Defaults to the event's time.
   withFields('seek', { event: eventNumberSchema, at: v.optional(microsSchema) }),
@@ -189,8 +189,8 @@ const requestSchema = v.variant('type', [
   withFields('holds', { condition: shortText }),
   // Applies a user action at the displayed state. An action in the past forks a branch.
   // `joined` means that the input is part of the same user gesture as the previous input, so one undo reverts both.
-  // With `rewindFrom`, a disk speed applies from the start of the write that was in progress at that event, and an action on a message
-  // that has arrived applies just before the arrival. Engine 3 ignores it.
+  // With `splices`, the later inputs are kept, and an action on a message that has arrived applies just before the arrival. Engine 3
+  // ignores it.
   // With `settles`, a paused run continues until the node that the input reaches has synced its disk and sent its messages.
   // The inputs in `followedBy` apply at the same instant, as part of the same action. Engine 3 ignores them.
   withFields('input', {
@@ -198,7 +198,7 @@ const requestSchema = v.variant('type', [
     followedBy: v.optional(v.array(simInputSchema)),
     settles: v.optional(v.boolean()),
     joined: v.optional(v.boolean()),
-    rewindFrom: v.optional(eventNumberSchema),
+    splices: v.optional(v.boolean()),
   }),
   // Sets which slots the log grid shows. A null `firstSlot` follows the end of the log.
   withFields('view', { firstSlot: v.nullable(slot), slots: integer(1, REQUEST_LIMITS.slots) }),

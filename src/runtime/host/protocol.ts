@@ -20,8 +20,6 @@ import type { NonLinearizableWindow } from '../../core/checks/linearizability/ch
 import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
 import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
-import type { DiskComparison } from '../../core/metrics/write-trial.ts';
-import type { WriteTime } from '../../core/metrics/write-time.ts';
 import type { RuleFailure } from '../../consensus/rule-code.ts';
 import type { StoryId } from '../../core/sim/story-id.ts';
 import type { HomeworkAssignment } from '../../core/scenario/assignment.ts';
@@ -63,7 +61,7 @@ interface ReplyValues {
   /** If `unapproved` is set, nothing has happened, because these repairs need the user's consent. */
   'run-script': ReplyValues['input'] & { readonly preparation?: ScriptPreparation | undefined; readonly unapproved?: Repair[] };
   'continue-story': ReplyValues['run-script'];
-  /** Null before the first write, unless a disk speed has changed. */
+  /** Null if a trial says nothing about a real write, as under load. */
   'write-time': WriteTimeReport | null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };
   /** `warnings` names the parts of the condition that can never hold in this run. Engine 3 omits it. */
@@ -102,8 +100,10 @@ interface ReplyValues {
   digest: { readonly digest: string; readonly event: EventNumber; readonly disksMatchStore: boolean };
 }
 
-/** The last real write, or two trial writes with the disks before and after a change. */
-export type WriteTimeReport = { readonly outcome: 'last'; readonly time: WriteTime } | DiskComparison<WriteTime>;
+/** The result of a trial write. With `needsElection`, a real write would first wait for a leader. */
+export type WriteTimeReport =
+  | { readonly outcome: 'timed'; readonly micros: Micros; readonly needsElection: boolean }
+  | { readonly outcome: 'no-reply' };
 
 /** Summary of a stored run, available without opening it. The run list stores these fields. */
 export interface StoredRunSummary {

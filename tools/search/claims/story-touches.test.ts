@@ -41,11 +41,11 @@ function drawInput(stream: RandomStream, { nodes, flights }: Frame): SimulationI
 
 /** Drops a message that has just arrived from another node, or moves the fsync slider. */
 async function touchWithRewind(page: HostTestPage, stream: RandomStream): Promise<void> {
-  const { event, board } = page.frame.frame;
+  const { board } = page.frame.frame;
   const arrived = board?.step?.messages?.find(({ fate, from, to }) => fate === 'arrived' && from !== to);
   const inputs: SimulationInput[] = [{ kind: 'set', field: 'syncMicros', value: pickRandom(stream, [100, 20_000, 100_000]) }];
   if (arrived !== undefined) inputs.push({ kind: 'drop', flight: arrived.id });
-  await page.request('input', { input: pickRandom(stream, inputs), rewindFrom: event });
+  await page.request('input', { input: pickRandom(stream, inputs), splices: true });
 }
 
 const listFaults = ({ nodes, cuts, config }: Frame): string[] => [

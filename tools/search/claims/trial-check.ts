@@ -1,5 +1,5 @@
 // Checks the comparison of two disk speeds. The claim is defined by `compareDisks`, so this check shares that function with the detector.
-import { compareDisks, mapComparison } from '../../../src/core/metrics/write-trial.ts';
+import { compareDisks } from '../../../src/core/metrics/write-trial.ts';
 import { ensure, ensureEqual } from './ensure.ts';
 import type { Checks, Scene } from './scene.ts';
 
@@ -16,11 +16,15 @@ export const TRIAL_CHECK: Checks<'write-trial'> = {
     const hasOtherLatency = (id: number): boolean => node === null && (now.config.nodeSyncMicros[id - 1] ?? micros) !== micros;
     ensureEqual(claim.unchanged, now.world.nodes.map(({ id }) => id).filter(hasOtherLatency), 'unchanged nodes');
     const before = now.previous.config;
+    const isChangedAt = (id: number): boolean =>
+      (before.nodeSyncMicros[id - 1] ?? before.syncMicros) !== (now.config.nodeSyncMicros[id - 1] ?? now.config.syncMicros);
+    const syncing = now.world.nodes.filter(({ id, disk }) => disk.sync !== null && isChangedAt(id));
     ensureEqual(
-      result,
-      mapComparison(compareDisks(now.world, before, now.config), (trial) => trial.totalMicros),
-      'trials',
+      claim.syncing,
+      syncing.map(({ id }) => id),
+      'nodes in an fsync',
     );
+    ensureEqual(result, compareDisks(now.world, before, now.config), 'trials');
     const { clients, lossPpm, stallPpm } = now.config;
     ensureEqual(
       (['clients', 'losses', 'stalls'] as const).map((name) => omitted.includes(name)),

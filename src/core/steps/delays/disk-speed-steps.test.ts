@@ -10,20 +10,24 @@ describe.each(['multi-paxos', 'raft'])('a change of disk speed in %s', (protocol
 
   // A write needs four messages of 10 ms, and the fsync of a quorum.
   it.each([
-    ['set sync=98ms', /^With fsync at 98 ms, a trial write takes 138 ms instead of 41 ms\./],
-    ['set sync=5s', /takes 5\.04 s instead of 41 ms/],
-    ['set sync.n2=40ms', /^With n2’s fsync at 40 ms, a trial write still takes 41 ms\. .*fastest majority.*n1 and n3 sync/],
-    ['set sync.n1=40ms', /still takes 41 ms/],
-    ['set sync.n2=40ms; set sync.n3=40ms', /takes 80 ms instead of 41 ms/],
+    ['set sync=98ms', /^An fsync now takes 98 ms, so a new write takes about 138 ms instead of 41 ms\./],
+    ['set sync=5s', /takes about 5\.04 s instead of 41 ms/],
+    ['set sync.n2=40ms', /^n2’s fsync now takes 40 ms, but a write still takes about 41 ms\. .*fastest majority.*n1 and n3 sync/],
+    ['set sync.n1=40ms', /still takes about 41 ms/],
+    ['set sync.n2=40ms; set sync.n3=40ms', /takes about 80 ms instead of 41 ms/],
     [
       'set sync.n2=40ms; set sync.n3=40ms; set sync=5ms',
-      /still takes 80 ms\. n2 and n3 keep their own fsync setting\..*that wait is unchanged/,
+      /still takes about 80 ms\. n2 and n3 keep their own fsync setting\..*that wait is unchanged/,
     ],
-    ['crash n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms/],
-    ['isolate n3; set sync.n2=100ms', /takes 140 ms instead of 41 ms\. The leader n1 can exchange messages with n2,/],
-    ['crash n1; set sync=10ms', /takes 50 ms instead of 41 ms\. The trials leave out the wait for a leader\./],
-    ['set loss=20%; set clients=3; run 50ms; set sync=10ms', /takes 50 ms instead of 41 ms\. .*other clients and random message loss/],
-    ['crash n2; pause n3; set sync=10ms', /^The fsync now takes 10 ms, but a trial write gets no reply\. Too few nodes/],
+    ['crash n3; set sync.n2=100ms', /takes about 140 ms instead of 41 ms/],
+    ['isolate n3; set sync.n2=100ms', /takes about 140 ms instead of 41 ms\. The leader n1 can exchange messages with n2,/],
+    ['crash n1; set sync=10ms', /takes about 50 ms instead of 41 ms\. The estimate leaves out the wait for a leader\./],
+    [
+      'set loss=20%; set clients=3; run 50ms; set sync=10ms',
+      /takes about 50 ms instead of 41 ms\. .*other clients and random message loss/,
+    ],
+    ['crash n2; pause n3; set sync=10ms', /^An fsync now takes 10 ms, but a write gets no reply\. Too few nodes/],
+    ['set sync=50ms; command x=1 to n1; run 35ms; set sync=98ms', /n1, n2 and n3 finish their current fsync at the old speed/],
     ['drop every Reply; set sync=10ms', /gets no reply/],
     ['set by-hand=yes; set sync=10ms', /delivered by hand/],
   ])('has its result as the headline after “%s”', (lines, expected) => {
@@ -66,7 +70,7 @@ describe.each(['multi-paxos', 'raft'])('a change of disk speed in %s', (protocol
         const trials = compareDisks(world, disksAt(from), disksAt(to));
         if (trials.outcome !== 'timed') return;
         timed++;
-        expect(Math.sign(trials.after.totalMicros - trials.before.totalMicros)).toBeOneOf([0, Math.sign(to - from)]);
+        expect(Math.sign(trials.after - trials.before)).toBeOneOf([0, Math.sign(to - from)]);
       });
       fc.assert(property, { numRuns: size });
       if (expectsVariety) expect(timed).toBeGreaterThan(0.9 * size);

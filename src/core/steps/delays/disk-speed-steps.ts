@@ -3,14 +3,14 @@ import type { Micros } from '../../../base/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { isQuorum, makeTally, membersOf } from '../../claims/parts.ts';
 import type { TrialOmission } from '../../claims/trial-claims.ts';
-import { compareDisks, mapComparison } from '../../metrics/write-trial.ts';
+import { compareDisks } from '../../metrics/write-trial.ts';
 import { hasOpenLoad } from '../../sim/config/client-load.ts';
 import { syncLatencyOf } from '../../sim/config/disk-speeds.ts';
-import { isUnsafeConfig, type SimulationInput, type WorldConfig } from '../../sim/index.ts';
+import { isUnsafeConfig, type AnyWorld, type SimulationInput, type WorldConfig } from '../../sim/index.ts';
 import { modeOf } from '../../sim/protocol/protocol-catalog.ts';
 import { explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
 import { findWorkingLeader } from '../../sim/working-leader.ts';
-import { claim, type Claims, type StepContext } from '../step-context.ts';
+import { claim, protocolStepsOf, type Claims, type StepContext } from '../step-context.ts';
 
 export function explainDiskSpeed(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {
   const { world, memory } = c;
@@ -19,15 +19,24 @@ export function explainDiskSpeed(c: StepContext, input: SimulationInput, before:
   memory.expect({ kind: 'next-fsync' });
   const action = claim(c, 'input', { input });
   const quorumFsync = claimQuorumFsync(c, before);
-  // Rule code and a cluster that has violated an invariant can throw in a trial, which must not end the run's steps.
-  if (!modeOf(config).hasClients || config.rules !== undefined || memory.isPastViolation) return [action, ...quorumFsync];
-  // A trial has no queue, so its time says little about a write under load.
-  if (hasOpenLoad(config)) return [action];
+  // A trial has no queue. It can also throw with rule code or after a violation, which must not end the run's steps.
+  if (!modeOf(config).hasClients || hasOpenLoad(config) || config.rules !== undefined || memory.isPastViolation)
+    return [action, ...quorumFsync];
 
   const node = 'node' in input ? input.node : null;
-  const result = mapComparison(compareDisks(world, before, config), (trial) => trial.totalMicros);
+  const result = compareDisks(world, before, config);
   const unchanged = node === null ? world.nodes.map(({ id }) => id).filter((id) => syncLatencyOf(config, id) !== config.syncMicros) : [];
-  const trial = claim(c, 'write-trial', { node, micros: syncLatencyOf(config, node), result, omitted: listOmissions(c), unchanged });
+  const syncing = world.nodes
+    .filter(({ id, disk }) => disk.sync !== null && syncLatencyOf(before, id) !== syncLatencyOf(config, id))
+    .map(({ id }) => id);
+  const trial = claim(c, 'write-trial', {
+    node,
+    micros: syncLatencyOf(config, node),
+    result,
+    omitted: listOmissions(c),
+    unchanged,
+    syncing,
+  });
   const headline: Claims = [{ ...action, isImplied: true }, trial];
   if (result.outcome !== 'timed') return [...headline, ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : [])];
   // The fastest disks do not decide if they are cut off or far away, or if a thrifty leader does not use them.
@@ -37,10 +46,14 @@ export function explainDiskSpeed(c: StepContext, input: SimulationInput, before:
   return [...headline, ...(world.network.hasFaults ? explainConnectivity(c) : [])];
 }
 
-function listOmissions({ world, protocol }: StepContext): TrialOmission[] {
+/** Whether a write must first wait for a leader. A trial leaves that wait out. */
+export const needsElection = (world: AnyWorld): boolean =>
+  findWorkingLeader(world) === undefined && !protocolStepsOf(world.config).modes(world.config).isBasic;
+
+function listOmissions({ world }: StepContext): TrialOmission[] {
   const { config } = world;
   const omitted: TrialOmission[] = [];
-  if (findWorkingLeader(world) === undefined && !protocol.modes(config).isBasic) omitted.push('election');
+  if (needsElection(world)) omitted.push('election');
   if (config.clients > 0) omitted.push('clients');
   if (config.lossPpm > 0) omitted.push('losses');
   if (config.stallPpm > 0) omitted.push('stalls');

@@ -18,9 +18,9 @@ export function compareWithSlowDisks({ world }: Moment): WriteComparison | null 
   const { config } = world;
   if (2 * config.syncMicros > SLOW_SYNC_MICROS || config.nodeSyncMicros.some((micros) => micros !== null)) return null;
   const trials = compareDisks(world, config, { ...config, syncMicros: SLOW_SYNC_MICROS });
-  if (trials.outcome !== 'timed' || trials.after.totalMicros === trials.before.totalMicros) return null;
+  if (trials.outcome !== 'timed' || trials.after === trials.before) return null;
   return {
-    actual: { syncMicros: config.syncMicros, totalMicros: trials.before.totalMicros },
-    slow: { syncMicros: SLOW_SYNC_MICROS, totalMicros: trials.after.totalMicros },
+    actual: { syncMicros: config.syncMicros, totalMicros: trials.before },
+    slow: { syncMicros: SLOW_SYNC_MICROS, totalMicros: trials.after },
   };
 }

@@ -19,14 +19,15 @@ import { settleInput } from './settle-input.ts';
 const PROGRESS_INTERVAL_MS = 150;
 
 export const actionHandlers = {
-  input: (context, { input, followedBy = [], joined = false, settles = false, rewindFrom }) =>
+  input: (context, { input, followedBy = [], joined = false, settles = false, splices = false }) =>
     queueMutation(context, async (run) => {
       const { playhead } = context;
       context.playbackLoop.resumeIfSuspended();
-      if (rewindFrom !== undefined) {
-        const { applyWithRewind } = await import('./rewind-action.ts');
-        const { forked, keptBranch } = applyWithRewind(run, playhead, input, rewindFrom);
-        await retryProposers(run, playhead.at());
+      if (splices) {
+        const { spliceInput } = await import('./splice-input.ts');
+        const { forked, keptBranch, at } = spliceInput(run, input, playhead.at());
+        playhead.set(at);
+        await retryProposers(run, at);
         await run.recorder.commitAtTip(run.timeline);
         return { forked, keptBranch };
       }

@@ -69,10 +69,10 @@ describe.each([
     const page = await openOverloaded(id);
     const { event } = page.frame.frame;
     await page.request('run-script', { script: 'send' });
-    const reply = await page.request('input', { input: set('syncMicros', 2_000), rewindFrom: event + 1 });
+    const reply = await page.request('input', { input: set('syncMicros', 2_000), splices: true });
     expect([reply.forked, page.frame.frame.event]).toEqual([null, event + 2]);
     await runFor(page, 100_000);
-    expect(await page.request('write-time', { preview: { syncMicros: 5_000 } })).toMatchObject({ outcome: 'last' });
+    expect(await page.request('write-time', { preview: { syncMicros: 5_000 } })).toBeNull();
   });
 
   for (const script of ['send', 'crash-leader', 'partition'] as const)

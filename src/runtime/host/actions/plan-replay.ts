@@ -6,7 +6,7 @@ import { messageSlotOf, type AnyInFlightMessage, type InputJournalEntry, type Si
 import { validateInput } from '../../../core/sim/validate-input.ts';
 import type { LiveRun } from '../live-run.ts';
 
-/** Bounds the work of a replay or a measurement, so that it answers quickly in a run of any length. */
+/** Bounds the work of a replay, so that it answers quickly in a run of any length. */
 export const MAX_REPLAY_EVENTS = 10_000;
 /** How long an input waits for a message that is sent later than in the original run. */
 const MAX_MESSAGE_WAIT_MICROS: Micros = 1_000_000;

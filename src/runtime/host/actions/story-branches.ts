@@ -1,4 +1,4 @@
-// Keeps a story below the limit on branches. Every replayed write adds one, and a visitor has no reason to know about them.
+// Keeps a story below the limit on branches. Every action after Back adds one, and a visitor has no reason to know about them.
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { MAX_BRANCHES, type Branch } from '../../../core/history/branch.ts';
 import { restoreDeletedBranches } from '../../../core/history/restore.ts';

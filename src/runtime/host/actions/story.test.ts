@@ -147,7 +147,7 @@ describe.each([
     await goTo(page, 'summary');
     expect(textOf(stepOf(page))).toMatch(/about 41 ms.*would take 140 ms/);
     await setSync(page, 100_000);
-    expect(stepOf(page).headline).toBe('With fsync at 100 ms, a trial write takes 140 ms instead of 41 ms.');
+    expect(stepOf(page).headline).toBe('An fsync now takes 100 ms, so a new write takes about 140 ms instead of 41 ms.');
   });
 
   it('names the lost command that the client sent again', { tags: ['slow'] }, async () => {

@@ -16,7 +16,7 @@ import {
   Vote,
 } from 'lucide-react';
 import type { MenuAction } from '../../kit/Menu.tsx';
-import { requestElection, sendRewindingInput, sendSimInput } from '../../state/controls/actions.ts';
+import { requestElection, sendSimInput, spliceInput } from '../../state/controls/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
 import { type MessageViewModel, type Frame, type NodeViewModel } from '../../../core/view/frame.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
@@ -134,7 +134,7 @@ function diskSpeed({ id }: NodeViewModel, { config }: Frame): MenuAction {
     icon: Gauge,
     sentence: `Sets its fsync latency to ${formatDuration(micros ?? config.syncMicros)}.`,
     needs: 'syncMicros',
-    run: () => sendRewindingInput({ kind: 'set-node-sync', node: id, micros }),
+    run: () => spliceInput({ kind: 'set-node-sync', node: id, micros }),
   };
   return config.battery ? disableAction(action, 'The battery-backed cache hides the disk’s latency.') : action;
 }

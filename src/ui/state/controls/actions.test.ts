@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { crashNode, sendExactInput, sendRewindingInput } from './actions.ts';
+import { crashNode, sendExactInput, spliceInput } from './actions.ts';
 import { engine } from '../engine/engine-client.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { runScript } from './scripts.ts';
@@ -14,7 +14,7 @@ beforeEach(() => void request.mockReset().mockResolvedValue({} as never));
 
 it.each([
   ['a menu', () => crashNode(1)],
-  ['the slider', () => sendRewindingInput({ kind: 'set', field: 'syncMicros', value: 5_000 })],
+  ['the slider', () => spliceInput({ kind: 'set', field: 'syncMicros', value: 5_000 })],
   ['a button', () => runScript('send')],
 ])('lets %s act only from an assignment’s start on', async (_name, act) => {
   showEvent(START.event - 1);

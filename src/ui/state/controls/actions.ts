@@ -10,7 +10,6 @@ import { runSupports, useRunState } from '../engine/run-state.ts';
 import { coalesceCalls } from '../page/throttle.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from '../ui-state.ts';
 import { ENGINE_VERSION, findCheckpointEngineError } from '../../../core/sim/engines.ts';
-import { latestSimFrame } from '../engine/frame-source.ts';
 
 /** Limits pending steps, so that holding down a key does not build a long queue. */
 const MAX_STEPS_WAITING = 2;
@@ -67,11 +66,11 @@ export async function seekToBranchTip(): Promise<void> {
 
 /** Applies an input at the playhead. If the playhead is before the end of the branch, forks a branch and shows a notice. */
 export const sendSimInput = (input: SimulationInput): Promise<void> =>
-  'flight' in input && input.kind !== 'deliver' ? sendRewindingInput(input) : sendSimInputs([input]);
+  'flight' in input && input.kind !== 'deliver' ? spliceInput(input) : sendSimInputs([input]);
 
-/** Applies a disk speed from the start of the write in progress at `seenEvent`, or acts on a message even if it has just arrived. */
-export async function sendRewindingInput(input: SimulationInput, seenEvent = latestSimFrame()?.event ?? 0): Promise<void> {
-  if (!refuseBeforeAssignment()) await requestInput({ input, rewindFrom: seenEvent });
+/** Applies an input, and keeps the run's later inputs. An action on a message that has arrived goes back to just before its arrival. */
+export async function spliceInput(input: SimulationInput): Promise<void> {
+  if (!refuseBeforeAssignment()) await requestInput({ input, splices: true });
 }
 
 /** Applies an input. A paused run then continues through the fsync of the node that the input reaches. */

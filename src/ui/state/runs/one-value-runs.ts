@@ -1,11 +1,12 @@
 // Opens the runs of Paxos for one value: the chapters of its story, and an empty cluster.
 import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { adaptChapterScenario, type ChapterSettings } from '../../../core/scenario/chapter-scenario.ts';
-import type { Micros } from '../../../base/index.ts';
+import { formatExactDuration, type Micros } from '../../../base/index.ts';
 import { formatRunTitleFromConfig } from '../../panels/controls/world-draft.ts';
 import { engine } from '../engine/engine-client.ts';
 import { frameSource, latestSimFrame } from '../engine/frame-source.ts';
 import { openAndPlayScenario, openNewCluster } from './open-run.ts';
+import { showNotice } from '../page/notices.ts';
 import { startPlayback } from '../playback/playback.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { isMotionReduced } from '../../kit/reduced-motion.ts';
@@ -23,12 +24,17 @@ export async function openChapter(scenario: string, { paused, ...changes }: Chap
 }
 
 /** A chapter's inputs depend on its timing, so another fsync latency opens the chapter again, after the same number of steps. */
-export async function replayChapter(scenario: string, syncMicros: Micros): Promise<void> {
+export async function reopenChapter(scenario: string, syncMicros: Micros): Promise<void> {
   const { playing } = useRunState.getState();
   const passed = latestSimFrame()?.board?.earlier.length ?? 0;
   await frameSource.holdDuring(async () => {
     if (!(await openChapter(scenario, { syncMicros, paused: true }))) return;
     for (let i = 0; i < passed; i++) await engine.request('show-step', { to: 'next' });
+    showNotice({
+      id: 'chapter-reopened',
+      title: 'The chapter was reopened',
+      text: `In this new run, every fsync takes ${formatExactDuration(syncMicros)} from the start.`,
+    });
   });
   if (playing) await startPlayback();
 }

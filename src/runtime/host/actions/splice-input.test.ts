@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { assert } from '../../../base/assert.ts';
-import type { WriteTime } from '../../../core/metrics/write-time.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { GUIDED_SCENARIO } from '../../../core/scenario/first-visit-scenarios.ts';
 import type { SimulationInput } from '../../../core/sim/types.ts';
@@ -17,22 +15,15 @@ async function open(scenario: string, title = 'A write'): Promise<HostTestPage> 
 
 const setFsync = (value: number): SimulationInput => ({ kind: 'set', field: 'syncMicros', value });
 const act = (page: HostTestPage, input: SimulationInput): Promise<EngineReplies['input']> =>
-  page.request('input', { input, rewindFrom: page.frame.frame.event });
-const report = async (page: HostTestPage): Promise<WriteTimeReport> => (await page.request('write-time', { preview: null }))!;
+  page.request('input', { input, splices: true });
+const report = (page: HostTestPage): Promise<WriteTimeReport | null> => page.request('write-time', { preview: null });
 const preview = (page: HostTestPage, syncMicros: number): Promise<WriteTimeReport | null> =>
   page.request('write-time', { preview: { syncMicros } });
 const runUntil = (page: HostTestPage, condition: string): Promise<unknown> => page.request('run-until', { condition, speed: null });
 const stepOf = (page: HostTestPage): Step | null => page.frame.frame.board!.step;
 
-const trials = (before: number, after: number): object => ({ before: { totalMicros: before }, after: { totalMicros: after } });
 /** The story's disks also need a few microseconds to transfer a record. */
-const STORY_TRIALS = trials(expect.closeTo(41_000, -2) as number, expect.closeTo(140_000, -2) as number);
-
-async function lastWrite(page: HostTestPage): Promise<WriteTime> {
-  const last = await report(page);
-  assert(last.outcome === 'last', 'the report is about the last write');
-  return last.time;
-}
+const SLOW_STORY_WRITE = { micros: expect.closeTo(140_000, -2) as number };
 
 async function nextUntil(page: HostTestPage, kind: Step['kind']): Promise<Step> {
   for (let i = 0; i < 20 && stepOf(page)?.kind !== kind; i++) await page.request('show-step', { to: 'next' });
@@ -49,57 +40,37 @@ describe.each([
       `cluster 3 exact protocol=${protocol} clients=0 delay=10ms sync=1ms ${options}\ntimeout n1\nrun 200ms\ncommand x=1 to n1\n${rest}`,
     );
 
-  it('splits the last write into four messages and one fsync, ignoring a slow disk outside the quorum', { tags: ['slow'] }, async () => {
-    const page = await openWrite('run 1s', 'sync.n3=40ms');
-    const parts = { networkMicros: 40_000, fsyncMicros: 1_000, otherMicros: 0 };
-    expect(await report(page)).toEqual({ outcome: 'last', time: { totalMicros: 41_000, parts } });
+  it.each([
+    ['', { outcome: 'timed', micros: 41_000, needsElection: false }],
+    ['set sync.n3=40ms', { micros: 41_000 }],
+    ['set sync.n3=40ms\ncrash n2', { micros: 80_000 }],
+    ['crash n1', { micros: 41_000, needsElection: true }],
+    ['isolate n1\ncrash n2', { outcome: 'no-reply' }],
+  ])('times a write after %j', async (lines, expected) => {
+    const page = await openWrite(`run 100ms\n${lines}\nrun 1ms`);
+    await page.request('seek-time', { at: 301_000 });
+    expect(await report(page)).toMatchObject(expected);
   });
 
-  it('counts a retry and an election as other time', async () => {
-    const time = await lastWrite(await openWrite('crash n1\nrun until acknowledged 1'));
-    expect(time.parts).toEqual({ networkMicros: 40_000, fsyncMicros: 1_000, otherMicros: time.totalMicros - 41_000 });
-    expect(time.totalMicros).toBeGreaterThan(200_000);
-  });
-
-  it('finds no negative part under load and faults', { tags: ['slow'] }, async () => {
-    const page = await open(`cluster 5 protocol=${protocol} clients=6 loss=5% sync=8ms\nrun until acknowledged 10\n`);
-    for (let count = 11; count < 50; count++) {
-      await runUntil(page, `acknowledged ${count}`);
-      const { networkMicros, fsyncMicros, otherMicros } = (await lastWrite(page)).parts!;
-      expect([networkMicros > 0, fsyncMicros > 4_000, otherMicros >= 0]).toEqual([true, true, true]);
-    }
-  });
-
-  it('replays the write as previewed, stays on the fsync step, and is undone at once', { tags: ['slow'] }, async () => {
+  it('changes only the future in the middle of a write, as previewed, and is undone at once', { tags: ['slow'] }, async () => {
     const page = await openWrite('');
-    await nextUntil(page, 'vote');
+    const { event } = await nextUntil(page, 'vote');
     const previewed = await preview(page, 100_000);
-    expect(await act(page, setFsync(100_000))).toMatchObject({ keptBranch: 'First run' });
-    expect(stepOf(page)!.claims[0]).toMatchObject({ kind: 'vote', micros: 100_000 });
-    expect(previewed).toMatchObject(trials(41_000, 140_000));
+    expect(await act(page, setFsync(100_000))).toEqual({ forked: null });
+    expect([page.frame.frame.event, previewed]).toMatchObject([event + 1, { micros: 140_000 }]);
+    expect(stepOf(page)!.headline).toContain('takes about 140 ms');
     expect(await report(page)).toEqual(previewed);
-    await runUntil(page, 'acknowledged 1');
-    expect(await report(page)).toEqual(previewed);
-    expect(page.frame.frame.at).toBe(340_000);
     await page.request('undo');
-    expect(page.run.branches.map(({ current }) => current)).toEqual([true, false]);
-  });
-
-  it('replaces the latency of an earlier drag', { tags: ['slow'] }, async () => {
-    const page = await openWrite('run 15ms');
-    await act(page, setFsync(100_000));
-    await act(page, setFsync(20_000));
-    expect(await report(page)).toMatchObject(trials(140_000, 60_000));
-    await runUntil(page, 'acknowledged 1');
-    expect(page.frame.frame.at).toBe(260_000);
+    expect(await report(page)).toMatchObject({ micros: 41_000 });
   });
 
   it('keeps the later inputs, also those on messages', { tags: ['slow'] }, async () => {
     const page = await openWrite(`run 15ms\ndrop all ${accept} n1 -> n2\nrun 300ms\ncrash n2`, 'sync.n3=9ms');
     await page.request('seek-time', { at: 218_000 });
     await act(page, setFsync(2_000));
+    await runUntil(page, 'acknowledged 1');
+    expect(page.frame.frame.at).toBe(249_000);
     await runUntil(page, 'crashed n2');
-    expect((await lastWrite(page)).totalMicros).toBe(49_000);
     expect(page.frame.frame.at).toBe(515_000);
   });
 
@@ -107,7 +78,7 @@ describe.each([
     const page = await openWrite('run 1s');
     await page.request('seek-time', { at: 800_000 });
     expect((await act(page, setFsync(30_000))).keptBranch).toBeUndefined();
-    expect(await report(page)).toMatchObject(trials(41_000, 70_000));
+    expect(await report(page)).toMatchObject({ micros: 70_000 });
   });
 
   it('drops a message that has arrived', async () => {
@@ -130,12 +101,12 @@ describe.each([
   });
 });
 
-it('keeps the story on its fsync step, without a notice', { tags: ['slow'] }, async () => {
+it('explains a setting in the middle of the story’s write, without a notice', { tags: ['slow'] }, async () => {
   const page = await open(GUIDED_SCENARIO.text, GUIDED_SCENARIO.title);
   const { episode } = await nextUntil(page, 'vote');
   expect((await act(page, setFsync(100_000))).keptBranch).toBeUndefined();
-  expect(stepOf(page)).toMatchObject({ kind: 'vote', episode });
-  expect(await report(page)).toMatchObject(STORY_TRIALS);
+  expect(stepOf(page)).toMatchObject({ kind: 'input', episode });
+  expect(await report(page)).toMatchObject(SLOW_STORY_WRITE);
   await nextUntil(page, 'crash');
 });
 
@@ -156,7 +127,7 @@ describe.each([
     it,
     { slow: (first) => first === firstInCi },
     Array.from({ length: STRIDE }, (_, i) => i),
-  )(`can be finished after a replay at one step in ${STRIDE} from step %i`, async (first) => {
+  )(`can be finished after a dropped message and a setting at one step in ${STRIDE} from step %i`, async (first) => {
     const stepCount = await countStorySteps(id);
     for (let presses = first; presses < stepCount; presses += STRIDE) {
       const page = await openStory(id);
@@ -165,7 +136,7 @@ describe.each([
       if (arrived !== undefined) await act(page, { kind: 'drop', flight: arrived.id });
       const previewed = await preview(page, 100_000);
       await act(page, setFsync(100_000));
-      expect([previewed, await report(page)], `step ${presses}`).toMatchObject([STORY_TRIALS, STORY_TRIALS]);
+      expect([previewed, await report(page)], `step ${presses}`).toMatchObject([SLOW_STORY_WRITE, SLOW_STORY_WRITE]);
       await pressNextUntil(page);
       expect([presses, storyOf(page).status, page.frame.frame.config.syncMicros]).toEqual([presses, 'finished', 100_000]);
     }
