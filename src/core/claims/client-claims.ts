@@ -195,7 +195,7 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   }),
   'routine-write': ({ client, operation, leader, slot, micros }, t) => ({
     label: 'Write',
-    text: `${formatClientAndVerb(client, 'sends', 'send')} ${nameOperation(operation)} to n${leader}. It is ${t.choose.participle} ${inSlots([slot], t)}, and done after ${formatDuration(micros)}.`,
+    text: `${formatClientAndVerb(client, 'sent', 'sent')} ${nameOperation(operation)} to n${leader}. It is ${t.choose.participle} ${inSlots([slot], t)}, and done after ${formatDuration(micros)}.`,
     nodes: [leader],
     slots: [slot],
   }),

@@ -122,6 +122,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   propose: ({ leader, entries, messages }, t) =>
     at(leader, 'propose', { append: nameSlots(slotsOf(entries), t.terms), send: messages.length > 0 && nameEntries(entries) }),
   vote: ({ node, entry, waits }) => at(node, 'accept', { write: nameEntry(entry), fsync: waits && '' }),
+  'acknowledgment-sent': ({ message }) => at(message.from, 'accept', { fsync: '', reply: message.type === 'Accepted' && '' }),
   'accept-refused': ({ message, promised }) =>
     at(message.to, 'accept', { outdated: `${formatBallot(message.ballot!)} < ${formatBallot(promised)}` }),
   mismatch: ({ node, slot }) => at(node, 'accept', { mismatch: `index ${slot}` }),

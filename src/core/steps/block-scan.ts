@@ -7,6 +7,7 @@ import { insertStep, type Detector } from './detector.ts';
 import { makeLoadReminderStep } from './load/load-steps.ts';
 import { ONE_VALUE_STEPS } from './consensus/one-value-steps.ts';
 import { foldRoutineWrites, withoutUnfinishedWrite } from './consensus/routine-writes.ts';
+import { WriteDetails } from './consensus/write-details.ts';
 import { findSkippedRule } from './faults/skipped-rule.ts';
 import { staysIdle, waitsForUser } from './stays-idle.ts';
 import { BLOCK_EVENTS, StepDetector } from './step-detector.ts';
@@ -41,6 +42,8 @@ export class BlockScan {
   private readonly moment: Moment;
   /** Null if the run ends before the warm-up. */
   private readonly detector: Detector | null;
+  /** Null unless the nodes keep a log by the built-in rules. */
+  private readonly writeDetails: WriteDetails | null;
   private hasRunEnded = false;
   /** The time at which the block begins, once the scan has come that far. */
   private startAt: Micros = 0;
@@ -54,6 +57,7 @@ export class BlockScan {
     this.moment = source.momentAt(start);
     while (this.moment.event < start && !this.hasRunEnded) this.hasRunEnded = !tryToAdvance(this.moment, source.journal);
     this.detector = this.hasRunEnded ? null : makeDetector(this.moment, source.journal);
+    this.writeDetails = this.detector instanceof StepDetector ? new WriteDetails(this.moment.world) : null;
   }
 
   /** The number of events that the scan has passed. */
@@ -88,8 +92,10 @@ export class BlockScan {
     const end = (blockIndex + 1) * BLOCK_EVENTS;
     while (this.event < end) {
       const detected = detector.finalSteps();
-      if ((detected.at(-1)?.event ?? 0) > event && this.prefix.scanned !== this.event)
-        this.prefix = { scanned: this.event, steps: this.toBlockSteps(withoutUnfinishedWrite(this.narrate(detected, story)), detector) };
+      if ((detected.at(-1)?.event ?? 0) > event && this.prefix.scanned !== this.event) {
+        const steps = withoutUnfinishedWrite(this.narrate(detected, story));
+        this.prefix = { scanned: this.event, steps: this.toBlockSteps(steps, detector, steps.at(-1)?.event ?? 0) };
+      }
       if (this.prefix.steps.some((step) => step.event > event && step.foldedInto !== step.event)) return this.prefix.steps;
       if (!this.advanceTo(Math.min(end, this.event + EVENTS_PER_CHECK))) break;
     }
@@ -114,7 +120,7 @@ export class BlockScan {
     const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && story === undefined;
     if (hasBrokenRule) addSkippedRule(source, detector, moment, blockIndex);
     const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
-    const steps = this.toBlockSteps(this.narrate(detected, story), detector);
+    const steps = this.toBlockSteps(this.narrate(detected, story), detector, isSettled ? summary.event : Infinity);
     return { steps: steps.length === 0 && reminder !== null ? [reminder] : steps, isLast, isSettled, isFinal };
   }
 
@@ -124,17 +130,21 @@ export class BlockScan {
     return story === undefined || config.rules !== undefined ? steps : story.narrate(steps, this.source, config);
   }
 
-  private toBlockSteps(steps: readonly Step[], { vocabulary }: Detector): Step[] {
+  /** `end` is the event at which the list of steps stops being complete. */
+  private toBlockSteps(steps: readonly Step[], { vocabulary }: Detector, end: EventNumber): Step[] {
     const isInBlock = ({ event }: Step): boolean => blockIndexOfEvent(event) === this.blockIndex;
-    return foldRoutineWrites(steps, this.source.journal, vocabulary, isInBlock).filter(isInBlock);
+    const folded = foldRoutineWrites(steps, this.source.journal, vocabulary, isInBlock);
+    return (this.writeDetails?.addTo(folded, end, vocabulary) ?? folded).filter(isInBlock);
   }
 
   private advanceWhile(continues: () => boolean): void {
     const { source, moment, detector } = this;
     while (detector !== null && !this.hasRunEnded && continues()) {
       if (detector.summary !== null && staysIdle(moment, detector.summary.at)) return;
-      if (!waitsForUser(moment, source.journal) && tryToAdvance(moment, source.journal, detector)) detector.observe(moment.record!);
-      else this.hasRunEnded = true;
+      if (!waitsForUser(moment, source.journal) && tryToAdvance(moment, source.journal, detector)) {
+        detector.observe(moment.record!);
+        this.writeDetails?.observe(moment.record!, source.journal);
+      } else this.hasRunEnded = true;
       if (moment.event === this.blockIndex * BLOCK_EVENTS) this.startAt = moment.at;
     }
   }

@@ -29,9 +29,11 @@ export interface Detector {
 /** The steps that follow all others of their event. */
 const OUTCOMES: ReadonlySet<Claim['kind']> = new Set(['violation', 'missed-violation', 'write-lost', 'loss-unknown', 'summary']);
 
+export const isOutcome = ({ kind }: Step): boolean => OUTCOMES.has(kind);
+
 /** Adds a step for an event that has already been observed, after that event's actions and before their outcome. */
 export function insertStep({ steps, vocabulary }: Detector, headline: Claim, { event, at }: Pick<Step, 'event' | 'at'>): void {
-  const i = steps.findLastIndex((s) => s.event < event || (s.event === event && !OUTCOMES.has(s.kind))) + 1;
+  const i = steps.findLastIndex((s) => s.event < event || (s.event === event && !isOutcome(s))) + 1;
   const previous = steps[i - 1];
   const index = previous?.event === event ? previous.index + 1 : 0;
   for (let j = i; steps[j]?.event === event; j++) steps[j] = { ...steps[j]!, index: index + 1 + j - i };

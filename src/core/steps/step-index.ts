@@ -3,6 +3,7 @@
 import type { EventNumber } from '../../base/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
+import { isWriteStep } from '../view/board/sequence.ts';
 import { compareStepPositions, type Step, type StepPosition } from '../view/board/step.ts';
 import { BLOCK_EVENTS } from './step-detector.ts';
 import type { Story } from './story/stories.ts';
@@ -25,17 +26,17 @@ export interface StepSource {
   momentAt(event: EventNumber): Moment;
 }
 
-/** The `main` steps leave out the parts of routine writes. */
-export type StepDetail = 'main' | 'all';
+/** The `main` steps are those that are not folded. The `stepped` ones, at which Next and Back stop, also include every step of a write. */
+export type StepDetail = 'main' | 'stepped' | 'all';
 
 /** A list that ends before a routine write does shows the write's parts. */
-const isListed = ({ foldedInto }: Step, detail: StepDetail, end: EventNumber = Infinity): boolean =>
-  detail === 'all' || foldedInto === undefined || foldedInto > end;
+const isListed = (step: Step, detail: StepDetail, end: EventNumber = Infinity): boolean =>
+  detail === 'all' || step.foldedInto === undefined || step.foldedInto > end || (detail === 'stepped' && isWriteStep(step));
 
 /** Returns the reminder or update of a block, if a search for a main step that has found none within `distance` blocks ends there. */
 function findSearchEnd({ steps }: StepBlock, distance: number): Step | undefined {
   const last = steps.at(-1);
-  if (last === undefined || last.foldedInto !== last.event) return undefined;
+  if (last === undefined || last.foldedInto !== last.event || isWriteStep(last)) return undefined;
   return distance >= (last.kind === 'time-passes' ? UNREPORTED_BLOCKS : REMINDER_BLOCKS) ? last : undefined;
 }
 
@@ -163,7 +164,7 @@ export class StepIndex {
 
   // A settled run can idle for any number of blocks, none of which has a step.
   private previousBlock(n: number, detail: StepDetail): number {
-    const quietStart = detail === 'main' ? this.blocks.get(n)?.quietStart : undefined;
+    const quietStart = detail === 'all' ? undefined : this.blocks.get(n)?.quietStart;
     if (quietStart !== undefined) return Math.min(blockIndexOfEvent(quietStart), n - 1);
     if (this.isBetweenChapters(n)) {
       const { journal } = this.source;

@@ -63,7 +63,7 @@ const STORIES: Record<string, { tells: string[]; omits?: RegExp }> = {
   },
   'rejected-prepare': { tells: ['n2 rejects the Prepare of n5, because it has promised ballot 3.n1.', 'have now rejected this Prepare'] },
   'returning-node': { tells: ['n4 raised its ballot while it was cut off, and now deposes n3', 'Pre-vote is off'], omits: /deposes n1/ },
-  'routine-writes': { tells: ['n1 proposes a=1', 'You send b=2 to n1. It is chosen in slot 2'], omits: /proposes [bcd]=/ },
+  'routine-writes': { tells: ['n1 proposes a=1', 'You sent b=2 to n1. It is chosen in slot 2'], omits: /proposes [bcd]=/ },
   'several-adoptions': { tells: ['n5 reported c=3', 'reported d=4', 'd=4 in slot 4 is already chosen, and c=3 in slot 3 is not.'] },
   'flexible-quorums': {
     tells: ['a Phase 2 quorum (2 of the 6 members)', 'for a Phase 1 quorum (5 of the 6 members), so no leader'],

@@ -17,18 +17,18 @@ describe.each([
   const open = (...lines: string[]): SteppedRun =>
     openSteppedScenario([`cluster 3 exact protocol=${protocol}`, 'timeout n1', 'run 100ms', write('a=1'), ...lines].join('\n'));
 
-  it('takes one step, forward and back', { tags: ['slow'] }, () => {
+  it('takes one main step', { tags: ['slow'] }, () => {
     const run = open(write('b=2'));
     expect(kindsAbout('a', run)).toEqual(expect.arrayContaining(PARTS));
     const firstReply = stepsAbout('a', run.index.between(0, END)).at(-1)!;
     const [step] = run.index.after(firstReply, 1);
-    expect(step).toMatchObject({ label: 'Write', headline: `You send b=2 to n1. It is ${choice}, and done after 41 ms.`, sentences: [] });
+    expect(step).toMatchObject({ label: 'Write', headline: `You sent b=2 to n1. It is ${choice}, and done after 41 ms.`, sentences: [] });
     expect(run.index.upTo(step!, 2)).toEqual([firstReply, step]);
   });
 
   it('shows its parts at their own positions, and in a list that ends before the reply', { tags: ['slow'] }, () => {
     const { index, source } = open(write('b=2'));
-    const parts = stepsAbout('b', index.between(0, END, 'all'));
+    const parts = stepsAbout('b', index.between(0, END, 'all')).filter(({ kind }) => PARTS.includes(kind));
     expect(parts.map(({ kind }) => kind)).toEqual(PARTS);
     const { step, earlier, later } = buildBoardFrame(source.momentAt(parts[1]!.event), source, index, { view: 'both', stepIndex: 0 });
     expect([earlier.at(-1)!.label, step, later[0]!.label]).toEqual(['Reply', parts[1], 'Write']);

@@ -117,30 +117,18 @@ export class StepCursor {
     return buildMotion(this.steps().source, move.from, move.to, board);
   }
 
-  next(detail: StepDetail = 'main'): Step | undefined {
+  next(detail: StepDetail = 'stepped'): Step | undefined {
     return this.index.after(this.position, 1, Infinity, detail)[0];
   }
 
   previous(): Step | undefined {
-    const latest = this.index.upTo(this.position, 2);
+    const latest = this.index.upTo(this.position, 2, Infinity, 'stepped');
     const last = latest.at(-1);
     return last !== undefined && selectsStep(this.position, last) ? latest.at(-2) : last;
   }
 
   between(from: EventNumber, to: EventNumber): StepMarker[] {
     return [...this.index.between(from, Math.min(to, from + MAX_LISTED_EVENTS), 'all')].map(toMarker);
-  }
-
-  /** Returns the steps from event `from` through the displayed position. */
-  passedSince(from: EventNumber): Step[] {
-    const { position } = this;
-    return [...this.index.between(from, position.event, 'all')].filter(
-      (step) => step.event < position.event || step.index <= position.index,
-    );
-  }
-
-  upcoming(count: number): readonly Step[] {
-    return this.index.after(this.position, count, Infinity, 'all');
   }
 
   /** Whether no step other than a summary follows the displayed event, up to `end`. */

@@ -1,0 +1,123 @@
+// Gives each write of the user a step for its Accept, a follower's fsync and that follower's Accepted, wherever the other steps have none.
+// These details are found apart from the other steps and follow those of their event, so that they change no stored position.
+import { USER_CLIENT_ID, type EventNumber, type NodeId } from '../../../base/index.ts';
+import { clientOfSession, sameBallot, type Command, type CommandId } from '../../../consensus/index.ts';
+import type { Claim } from '../../claims/claim.ts';
+import type { MessageRef, SlotVote, Vocabulary } from '../../claims/parts.ts';
+import { countAppliedInputs } from '../../history/running-script.ts';
+import { isUnsafeConfig, nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry } from '../../sim/index.ts';
+import type { Step } from '../../view/board/step.ts';
+import { isOutcome } from '../detector.ts';
+import { NORMAL_OPERATION_EPISODE } from '../display/episodes.ts';
+import { renderStep } from '../display/render-step.ts';
+import { claim, commandsOf, deliveredMessages, isSameCommand, oneFlightPerLink, protocolStepsOf, toMessageRef } from '../step-context.ts';
+
+/** A proposed write that no follower has acknowledged yet. */
+interface OpenWrite extends SlotVote {
+  /** The leader. */
+  readonly node: NodeId;
+  isVoteShown: boolean;
+}
+
+interface Detail extends Pick<Step, 'event' | 'at'> {
+  readonly claim: Claim;
+}
+
+/** A demonstration sends writes in the user's name, and selects the steps that make its point. */
+const isDemonstration = ({ script }: InputJournalEntry): boolean =>
+  script !== undefined && script.name !== 'send' && script.role !== 'touch';
+
+export class WriteDetails {
+  /** The object on which the events are executed. */
+  private readonly world: AnyWorld;
+  private readonly details: Detail[] = [];
+  private readonly demonstrationCommands: CommandId[] = [];
+  private openWrites: OpenWrite[] = [];
+
+  constructor(world: AnyWorld) {
+    this.world = world;
+  }
+
+  observe(record: AnyEventRecord, journal: readonly InputJournalEntry[]): void {
+    const { happening, sent, noteActors } = record;
+    if (happening.kind === 'input' && isDemonstration(journal[countAppliedInputs(journal, record.number)]!))
+      for (const { message } of sent) if (message.type === 'Request') this.demonstrationCommands.push(message);
+    if (noteActors !== null || this.world.nodes[record.actor - 1]?.status !== 'up') return;
+    const claims = [...this.claimProposal(record), ...this.claimVote(record), ...this.claimAcknowledgment(record)];
+    for (const found of claims) this.details.push({ claim: found, event: this.world.events, at: record.at });
+  }
+
+  /** Returns the steps with the details that lie before the event `end`. */
+  addTo(steps: readonly Step[], end: EventNumber, vocabulary: Vocabulary): Step[] {
+    const merged = [...steps];
+    for (const { claim: headline, event, at } of this.details) {
+      const siblings = merged.filter((step) => step.event === event);
+      if (event >= end || siblings.some((step) => step.kind === headline.kind || isOutcome(step))) continue;
+      const position = merged.findLastIndex((step) => step.event <= event) + 1;
+      const episode = merged[position - 1]?.episode ?? NORMAL_OPERATION_EPISODE;
+      const index = (siblings.at(-1)?.index ?? -1) + 1;
+      merged.splice(position, 0, { ...renderStep([headline], vocabulary), episode, event, index, at, foldedInto: event });
+    }
+    return merged;
+  }
+
+  private isUsersWrite(command: Command): boolean {
+    if (clientOfSession(command.session) !== USER_CLIENT_ID || command.operation.op === 'get') return false;
+    return !this.demonstrationCommands.some((other) => isSameCommand(other, command));
+  }
+
+  /** Returns the event's requests or replies for these writes, one for each link. */
+  private listSent({ sent }: AnyEventRecord, writes: readonly OpenWrite[], role: 'request' | 'reply'): MessageRef[] {
+    const protocol = protocolStepsOf(this.world.config);
+    const flights = sent.filter(({ message }) => writes.some((write) => protocol.messageRoleIn(write, message) === role));
+    return oneFlightPerLink(flights).map(toMessageRef);
+  }
+
+  private claimProposal(record: AnyEventRecord): Claim[] {
+    const { world } = this;
+    const leader = record.actor;
+    const writes = nodeStateReaderOf(world)
+      .common(record)
+      .notes.flatMap((note): OpenWrite[] =>
+        note.kind === 'propose' && note.why === 'new' && commandsOf([note]).some((command) => this.isUsersWrite(command))
+          ? [{ node: leader, ballot: note.ballot, slot: note.slot, entry: note.entry, isVoteShown: false }]
+          : [],
+      );
+    if (writes.length === 0) return [];
+    this.openWrites.push(...writes);
+    const messages = this.listSent(record, writes, 'request');
+    const { isThrifty } = protocolStepsOf(world.config).modes(world.config);
+    const isPartial = isThrifty && messages.length < world.node(leader).node.settings.members.length - 1;
+    const entries = writes.map(({ slot, entry }) => ({ slot, entry }));
+    const fields = { leader, ballot: writes[0]!.ballot, entries, isRecovery: false, ...(isPartial && { isPartial }), messages };
+    return [claim({ record }, 'propose', fields)];
+  }
+
+  private claimVote(record: AnyEventRecord): Claim[] {
+    if (this.openWrites.length === 0) return [];
+    const { world } = this;
+    const messages = deliveredMessages({ record });
+    for (const row of record.written) {
+      const vote = nodeStateReaderOf(world).voteIn(row.record);
+      const write = this.openWrites.find(({ slot, ballot }) => slot === vote?.slot && sameBallot(ballot, vote.ballot));
+      if (write === undefined || write.isVoteShown || messages[0]?.from !== write.node) continue;
+      write.isVoteShown = true;
+      const { sync } = world.node(record.actor).disk;
+      const waits = record.held > 0;
+      const micros = waits && sync !== null && sync.upTo >= row.lsn ? sync.dueAt - world.now : null;
+      return [claim({ record }, 'vote', { ...vote!, node: record.actor, waits, micros, messages })];
+    }
+    return [];
+  }
+
+  private claimAcknowledgment(record: AnyEventRecord): Claim[] {
+    if (this.openWrites.length === 0) return [];
+    const [message] = this.listSent(record, this.openWrites, 'reply');
+    if (message === undefined) return [];
+    this.openWrites = this.openWrites.filter((write) => this.listSent(record, [write], 'reply').length === 0);
+    // A reply that waits for no sync leaves in the step of the vote. With an unsafe setting, a sync may not have stored the entry.
+    return record.happening.kind === 'sync' && !isUnsafeConfig(this.world.config)
+      ? [claim({ record }, 'acknowledgment-sent', { message })]
+      : [];
+  }
+}
