@@ -18,8 +18,6 @@ export interface BoardHighlight {
 export interface BoardTraffic {
   /** Draws one count per link direction instead of each message. */
   readonly showsCounts: boolean;
-  /** The hovered or selected message. The others are dimmed. */
-  readonly pointedFlight?: number | null;
   /** The command whose messages are emphasized, such as `c1#7`. */
   readonly command?: string;
   readonly isMotionReduced?: boolean;
@@ -33,6 +31,10 @@ export interface BoardScene {
   readonly highlight?: BoardHighlight | null;
   /** Set in All panels and What if, which have no steps. */
   readonly traffic?: BoardTraffic | undefined;
+  /** The hovered, focused or selected message, which gets a label if it has none. */
+  readonly pointedFlight?: number | null;
+  /** Set where the picture has buttons. It then offers Restart at each crashed node, and Heal at a fault of the network. */
+  readonly repairs?: { readonly canRestart: boolean; readonly canHeal: boolean } | undefined;
   /** Set if the user can ask "Why?". The board then says so. */
   readonly canAsk?: boolean;
   /** The first column of the log if the user has scrolled it, or `end` to follow the log's end. By default, the step decides. */

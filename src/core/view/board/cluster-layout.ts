@@ -33,6 +33,8 @@ export interface ClusterLayout {
   readonly nodes: ReadonlyMap<NodeId, CenteredBox>;
   /** All clients share one box in the top left corner. */
   readonly clients: CenteredBox;
+  /** The top right corner, which stays free for the page's View menu. */
+  readonly menu?: CenteredBox;
   /** Set if the nodes form two columns instead of a ring. Every token stays in this box between them. */
   readonly messageArea?: CenteredBox;
 }
@@ -44,9 +46,10 @@ export const OFFSCREEN_CLIENTS_BOX: CenteredBox = { x: -1000, y: -1000, w: 0, h:
 export const NOTE_HEIGHT = 1.5;
 export const CLIENT_ROW_HEIGHT = 1.28;
 const CLIENTS_SIZE = { full: { w: 8.8, h: 6.5 }, narrow: { w: 7.2, h: 6.8 }, compact: { w: 7.2, h: 4.2 } } as const;
+const MENU_SIZE = { w: 5, h: 2.2 } as const;
 const MAX_CLIENTS_HEIGHT = 7.7;
 const MIN_FULL_AREA = { width: 33, height: 20 } as const;
-/** From this height, there is room for a second line of notes and for more commands. */
+/** From this height, there is room for more commands. */
 const MIN_TALL_HEIGHT = 25;
 /** The text shrinks in an area that is smaller than this, and grows in one that is larger than `ROOMY_AREA`. */
 const MIN_AREA = { width: 31, height: 15.5 } as const;
@@ -98,17 +101,24 @@ function computeLayout(area: BoardArea, count: number): ClusterLayout {
 
   // The margins hold the notes. In a low area, the notes move beside their nodes.
   const top = radius + fontSize * (lines >= MIN_FULL_AREA.height ? NOTE_HEIGHT + 0.3 : 0.4);
-  const bottom =
-    radius + fontSize * (0.4 + NOTE_HEIGHT * (lines >= MIN_TALL_HEIGHT ? 2 : lines >= MIN_FULL_AREA.height || count <= 4 ? 1 : 0));
+  const bottom = radius + fontSize * (0.4 + (lines >= MIN_FULL_AREA.height || count <= 4 ? NOTE_HEIGHT : 0));
   const ringHeight = Math.max(1, Math.min(height - top - bottom, width * 0.8));
-  const side = Math.max(radius + fontSize * (isCompact ? 0.8 : count > 5 ? 2.8 : 1.6), (width - ringHeight * MAX_RING_ASPECT) / 2);
+  const side = Math.max(radius + fontSize * (isCompact ? 0.8 : 4.5), (width - ringHeight * MAX_RING_ASPECT) / 2);
   const ringTop = top + (height - top - bottom - ringHeight) / 2;
   const shares = listNormalizedRingPositions(count);
-  const placeFrom = (left: number): CenteredBox[] =>
-    shares.map(({ x, y }) => ({ x: left + x * (width - side - left), y: ringTop + y * ringHeight, w: 2 * radius, h: 2 * radius }));
-  let left = side;
-  while (left < width / 2 && placeFrom(left).some((node) => overlapArea(padBox(node, fontSize * 0.3), clients) > 0)) left += width / 100;
-  const boxes = placeFrom(left);
+  const menu = {
+    x: width - (MENU_SIZE.w * fontSize) / 2,
+    y: (MENU_SIZE.h * fontSize) / 2,
+    w: MENU_SIZE.w * fontSize,
+    h: MENU_SIZE.h * fontSize,
+  };
+  let [left, right] = [side, width - side];
+  const placeNodes = (): CenteredBox[] =>
+    shares.map(({ x, y }) => ({ x: left + x * (right - left), y: ringTop + y * ringHeight, w: 2 * radius, h: 2 * radius }));
+  const touches = (corner: CenteredBox): boolean => placeNodes().some((node) => overlapArea(padBox(node, fontSize * 0.3), corner) > 0);
+  while (left < width / 2 && touches(clients)) left += width / 100;
+  while (right > width * 0.8 && touches(menu)) right -= width / 100;
+  const boxes = placeNodes();
   const center = meanPoint(boxes);
   const nodes = new Map(boxes.map((box, i) => [i + 1, box]));
   return {
@@ -122,6 +132,7 @@ function computeLayout(area: BoardArea, count: number): ClusterLayout {
     radius,
     nodes,
     clients,
+    menu,
   };
 }
 
@@ -146,13 +157,13 @@ export const distanceBetween = (a: Point, b: Point): number => vectorLength(b.x 
 const containsBox = (outer: CenteredBox, inner: CenteredBox): boolean =>
   2 * Math.abs(outer.x - inner.x) <= outer.w - inner.w && 2 * Math.abs(outer.y - inner.y) <= outer.h - inner.h;
 
-export function coversNodeOrClients({ nodes, radius, clients, messageArea }: ClusterLayout, box: CenteredBox, gap = 0): boolean {
+export function coversNodeOrClients({ nodes, radius, clients, menu, messageArea }: ClusterLayout, box: CenteredBox, gap = 0): boolean {
   if (messageArea !== undefined) return !containsBox(messageArea, box);
   for (const node of nodes.values()) {
     if (distanceToBox(node, box) < radius + gap) return true;
     if (node.w > node.h && overlapArea({ ...node, h: radius }, box) > 0) return true;
   }
-  return overlapArea(box, clients) > 0;
+  return overlapArea(box, clients) > 0 || (menu !== undefined && overlapArea(box, menu) > 0);
 }
 
 export const boxesOf = (items: readonly { readonly box: CenteredBox }[]): CenteredBox[] => items.map(({ box }) => box);

@@ -10,7 +10,7 @@ import { drawCounts, drawCuts } from './draw-flows.ts';
 import { drawPartition, QUORUM_TINT } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawNode } from './draw-node.ts';
-import { drawNote } from './draw-notes.ts';
+import { drawStatusLine } from './draw-notes.ts';
 import type { MessageToken } from './message-tokens.ts';
 import { DOT_SIZE, HEARTBEAT_SIZE, trackThrough } from './message-track.ts';
 import type { NodeNote } from './node-notes.ts';
@@ -39,7 +39,7 @@ export function listNodeLegendEntries(scene: BoardScene, area: BoardArea): Legen
   ];
   const color = ballotColor(c, SAMPLE_BALLOT);
   const note = (wording: string, fields: Pick<NodeNote, 'kind' | 'dots'>): ImageShape[] =>
-    drawNote(c, layout, { node: box, note: { color, wordings: [], ...fields }, wording, box });
+    drawStatusLine(c, layout, { parts: [{ note: { color, wordings: [], ...fields }, wording }], box: { ...box, x: area.width * 0.85 } });
   const sides = (['reached', 'too-few-nodes'] as const).map((status, i) => ({
     nodes: [i + 1],
     size: '',
@@ -66,10 +66,9 @@ export function listNodeLegendEntries(scene: BoardScene, area: BoardArea): Legen
     [node({ status: 'paused' }), 'A paused node. Its messages wait in the network.'],
     [node({ status: 'crashed' }), 'A node that is down'],
     [[drawPerson((area.width - area.height) / 2, 0, area.height, c.ink2)], 'The clients and their latest commands'],
-    [note('fsync', { kind: 'waiting' }), 'A message that waits for fsync'],
     [
       drawPartition({ ...scene, frame: { ...frame, sides } }, pair),
-      'The sides of a partition: green with a quorum, and red without. The clients are on neither side.',
+      'The sides of a partition: gray with a quorum, and red without. The clients are on neither side.',
     ],
     [
       [boxShape(box, box.h / 2, { fill: mixColors(color, QUORUM_TINT, c.surface) })],

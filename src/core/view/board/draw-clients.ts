@@ -17,20 +17,27 @@ interface ClientsDrawing {
 }
 
 /** Sizes in multiples of the text size. */
-const TITLE_HEIGHT = { full: 2.4, compact: 1.5 } as const;
+const TITLE_HEIGHT = { full: 1.8, compact: 1.5 } as const;
 /** The smallest button that WCAG 2.2 allows. */
 const MIN_TARGET_PIXELS = 24;
 
 interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation' | 'since'> {
   /** Wordings of the status, longest first. The first one that fits is drawn. */
   readonly status: readonly string[];
-  readonly tone: 'ok' | 'bad' | 'ink' | 'ink2';
+  readonly tone: 'bad' | 'warn' | 'ink' | 'ink2';
+  /** Stands for the status in a row that has no room for words. */
+  readonly sign: string;
   /** Set for an unanswered command of the user. */
   readonly isAwaited?: boolean;
 }
 
-/** A read is neutral, because a reply alone does not show that its value is right. */
-const ANSWER_TONES = { done: 'ok', failed: 'bad', read: 'ink' } as const;
+const ANSWER_TONES = { done: 'ink2', failed: 'bad', read: 'ink' } as const;
+
+const PENDING_STATES = {
+  idle: ['answered', 'ink2', 'ok'],
+  waiting: ['waiting', 'warn', '···'],
+  unknown: ['no reply', 'bad', '!'],
+} as const;
 
 /** Returns true if the step shows that this answer misses an acknowledged write. */
 function missesWrite({ client, operation, since, micros }: AnswerViewModel, step: Step | null): boolean {
@@ -52,7 +59,7 @@ function listCommands(scene: BoardScene): CommandRow[] {
   // Frames of engine 3 have no answers, only each session's last command.
   const sessions = clients.filter((c) => c.state !== 'idle' || (answers === undefined && c.last !== ''));
   const pending = sessions.map((c): CommandRow => {
-    const [short, tone] = ({ idle: ['answered', 'ok'], waiting: ['waiting', 'ink2'], unknown: ['no reply', 'bad'] } as const)[c.state];
+    const [short, tone, sign] = PENDING_STATES[c.state];
     return {
       client: c.id,
       operation: c.operation,
@@ -60,6 +67,7 @@ function listCommands(scene: BoardScene): CommandRow[] {
       status: [c.state === 'waiting' ? `waits for n${c.to}` : formatClientStatus(c, timeMicros), short],
       isAwaited: isAwaited(scene, c),
       tone,
+      sign,
     };
   });
   const answered = (answers ?? []).map((answer): CommandRow => {
@@ -73,6 +81,7 @@ function listCommands(scene: BoardScene): CommandRow[] {
         isStale ? 'stale' : kind,
       ],
       tone: isStale ? 'bad' : ANSWER_TONES[kind],
+      sign: isStale || kind === 'failed' ? '!' : 'ok',
     };
   });
   return [pending, answered].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
@@ -109,13 +118,12 @@ function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox,
   const gap = size * 0.3;
   const nameWidth = Math.min(box.w - size - gap, estimateTextWidth(name, size) * BOLD_WIDTH_FACTOR + 1);
   const room = box.w - nameWidth - gap;
-  const sign = { ok: 'ok', bad: '!', ink: 'ok', ink2: '···' }[row.tone];
   const isHidden = hides(scene, 'outcomes');
-  const status = isHidden ? '?' : (row.status.find((wording) => estimateTextWidth(wording, size) <= room) ?? sign);
+  const status = isHidden ? '?' : (row.status.find((wording) => estimateTextWidth(wording, size) <= room) ?? row.sign);
   const left = box.x - box.w / 2;
   return [
     fittedText(layout, { ...box, x: left + nameWidth / 2, w: nameWidth }, name, size, c.ink, { weight: 600, anchor: 'start' }),
-    textShape(left + nameWidth + gap, box.y + size * 0.35, status, size, isHidden ? c.ink2 : c[row.tone], { weight: 500 }),
+    textShape(left + nameWidth + gap, box.y + size * 0.35, status, size, isHidden ? c.ink2 : c[row.tone], { weight: 400 }),
   ];
 }
 
@@ -181,12 +189,12 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
     titles.find((wording) => estimateTextWidth(wording, layout.minFontSize) * BOLD_WIDTH_FACTOR <= titleBox.w) ?? titles.at(-1)!;
   const shapes = [
     // The background hides the ends of lines.
-    boxShape(box, fontSize * 0.5, { fill: c.sunken }),
+    boxShape(box, 0, { fill: c.surface }),
     ...rows
       .filter(([client]) => highlight?.clients.includes(client))
-      .map(([, row]) => boxShape(row, fontSize * 0.4, { fill: c.highlight })),
+      .map(([, row]) => boxShape(row, fontSize * 0.4, { stroke: c.ink2, width: fontSize * 0.11 })),
     drawPerson(0, 0, titleHeight, c.ink2),
-    fittedText(layout, titleBox, title, fontSize * 1.08, c.ink, { weight: 700, anchor: 'start' }),
+    fittedText(layout, titleBox, title, fontSize, c.ink, { weight: 600, anchor: 'start' }),
     ...packed.map((line, i) => fittedText(layout, rowBox(i), line, layout.minFontSize, c.ink, { anchor: 'start' })),
     ...shown.flatMap((row, i) =>
       drawCommand(scene, layout, rowBox(i), isUserOnly ? row.operation : `${formatAddress(row.client)} ${row.operation}`, row),

@@ -3,15 +3,14 @@ import type { Address, NodeId } from '../../../base/index.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { boxesOf, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
+import { drawClusterTexts, listRepairTargets, placeClusterTexts, type RepairTarget } from './cluster-texts.ts';
 import { countExtraClientRows, drawClients } from './draw-clients.ts';
 import { drawClientLinks, drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
-import { drawGroupCaption, drawPartition, drawQuorums, listGroupNotes, placeGroupCaptions } from './draw-groups.ts';
+import { drawPartition, drawQuorums, listGroupNotes } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
-import { drawHalos, drawNode } from './draw-node.ts';
-import { drawNote, placeNotes, moveNotesClearOfTokens } from './draw-notes.ts';
-import { fadeHeartbeatsNear, placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
+import { drawHighlights, drawNode } from './draw-node.ts';
+import { placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
 import { listNodeNotes } from './node-notes.ts';
-import { isRoutineHeartbeat } from './visible-messages.ts';
 
 export interface BoardCluster {
   readonly shapes: readonly ImageShape[];
@@ -19,6 +18,7 @@ export interface BoardCluster {
   readonly cards: ReadonlyMap<Address, CenteredBox>;
   readonly layout: ClusterLayout;
   readonly tokens: readonly MessageToken[];
+  readonly repairs: readonly RepairTarget[];
   /** In Paxos for one value, the box of each acceptor's vote. The chosen value has a `node` of null. */
   readonly votes?: readonly { readonly node: NodeId | null; readonly box: CenteredBox }[];
 }
@@ -29,25 +29,18 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
   const layout = layOutCluster(area, frame.nodes.length, countExtraClientRows(scene, layOutCluster(area, frame.nodes.length)));
   const showsCounts = scene.traffic?.showsCounts ?? (frame.flightCount > MAX_TOKENS && scene.isPrinted !== true);
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
-  const tokens = placeTokens(scene, layout, showsCounts);
   const notes = frame.nodes.flatMap((node) => listNodeNotes(scene, node, isAlone).map((note) => [node.id, note] as const));
-  // Notes and captions are placed around stationary message tokens, so that they keep their position unless a moving token covers them.
-  const still = boxesOf(tokens.filter(({ flight }) => flight === undefined || scene.isPrinted === true));
-  const placed = placeNotes(layout, [...notes, ...listGroupNotes(scene)], still);
-  const passing = boxesOf(tokens.filter((token) => !isRoutineHeartbeat(token)));
-  const visibleNotes = moveNotesClearOfTokens(layout, placed, passing);
-  const captions = placeGroupCaptions(scene, layout, [...still, ...boxesOf([...placed, ...visibleNotes])], passing);
-  const visibleTokens = fadeHeartbeatsNear(layout, tokens, boxesOf([...visibleNotes, ...captions]));
-  const messages = drawMessages(scene, layout, visibleTokens);
+  const texts = placeClusterTexts(scene, layout, [...notes, ...listGroupNotes(scene)]);
+  const tokens = placeTokens(scene, layout, showsCounts, boxesOf([...texts.lines, ...texts.captions]));
+  const messages = drawMessages(scene, layout, tokens);
   const clients = drawClients(scene, layout);
   const layers = [
-    [...drawPartition(scene, layout), ...drawHalos(scene, layout), ...drawQuorums(scene, layout)],
+    [...drawPartition(scene, layout), ...drawHighlights(scene, layout), ...drawQuorums(scene, layout)],
     [...drawLinks(scene, layout), ...drawClientLinks(scene, layout), ...drawCuts(scene, layout)],
     [...counts.lines, ...messages.lines],
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     clients.shapes,
-    visibleNotes.flatMap((note) => drawNote(scene.colors, layout, note, frame.sides !== undefined)),
-    captions.flatMap((caption) => drawGroupCaption(scene.colors, layout, caption)),
+    drawClusterTexts(scene, layout, texts),
     [...counts.tokens, ...messages.tokens],
     drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,
   ];
@@ -55,6 +48,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
     shapes: layers.map((shapes) => makeGroupShape(0, 0, shapes)),
     cards: new Map([...layout.nodes, ...clients.rows]),
     layout,
-    tokens: visibleTokens,
+    tokens,
+    repairs: listRepairTargets(layout, texts.lines),
   };
 }

@@ -71,7 +71,7 @@ export function drawLinks({ frame, colors, traffic, isPrinted }: BoardScene, lay
   if (isPrinted === true || (traffic === undefined && layout.messageArea === undefined && frame.nodes.length > MAX_NODES_WITH_LINKS))
     return [];
   const paths = listLinks(frame, layout).flatMap(({ line, cutCount }) => (cutCount === 0 ? toPath(...line) : []));
-  return paths.length === 0 ? [] : [pathShape(paths.join(''), { stroke: colors.line, opacity: 0.75 })];
+  return paths.length === 0 ? [] : [pathShape(paths.join(''), { stroke: colors.line })];
 }
 
 /** During a partition, draws the links on which the user's client still reaches the nodes. */
@@ -79,13 +79,18 @@ export function drawClientLinks({ frame, colors, isPrinted }: BoardScene, layout
   // The client joins the network with its first command, and has no cuts until then.
   if (frame.sides === undefined || isPrinted === true || !frame.clients.some(({ id }) => id === USER_CLIENT_ID)) return [];
   const reached = frame.nodes.filter(({ id }) => !frame.cuts.some((cut) => cut.includes(id) && cut.includes(USER_CLIENT_ID)));
-  return reached.map(({ id }) =>
-    pathShape(toPath(...lineBetween(layout, USER_CLIENT_ID, id)), { stroke: colors.lineStrong, opacity: 0.5 }),
-  );
+  return reached.map(({ id }) => pathShape(toPath(...lineBetween(layout, USER_CLIENT_ID, id)), { stroke: colors.line }));
 }
 
-export function drawCuts({ frame, colors, isPrinted }: BoardScene, layout: ClusterLayout): ImageShape[] {
-  const { fontSize, nodes, clients } = layout;
+interface Cut {
+  readonly line: readonly [Point, Point];
+  readonly cross: Point;
+  readonly isBothWays: boolean;
+}
+
+/** Returns the cuts that are drawn. */
+export function listCuts({ frame, isPrinted }: BoardScene, layout: ClusterLayout): Cut[] {
+  const { nodes, clients } = layout;
   const isDrawn = (end: Address): boolean =>
     nodes.has(end) || (end === USER_CLIENT_ID && clients !== OFFSCREEN_CLIENTS_BOX && isPrinted !== true);
   const sideOf = (node: Address): number | undefined => frame.sides?.findIndex((side) => side.nodes.includes(node));
@@ -95,18 +100,24 @@ export function drawCuts({ frame, colors, isPrinted }: BoardScene, layout: Clust
     if (nodes.size > MAX_NODES_WITH_ALL_CUTS && isDiagonal && sideOf(from) !== sideOf(to)) return [];
     const isBothWays = frame.cuts.some(([a, b]) => a === to && b === from);
     if (isBothWays && from > to) return [];
-    const [start, end] = lineBetween(layout, from, to);
-    const style = { stroke: colors.bad, width: fontSize * 0.15, round: true };
-    const at = pointBetween(start, end, isBothWays ? 0.5 : 0.75);
+    const line = lineBetween(layout, from, to);
+    return { line, cross: pointBetween(...line, isBothWays ? 0.5 : 0.75), isBothWays };
+  });
+}
+
+export function drawCuts(scene: BoardScene, layout: ClusterLayout): ImageShape[] {
+  const { fontSize } = layout;
+  const style = { stroke: scene.colors.bad, width: fontSize * 0.13, round: true };
+  return listCuts(scene, layout).flatMap(({ line: [start, end], cross: at, isBothWays }) => {
     // On a one-way cut, an arrowhead runs into the cross.
     const d = directionOf(start, end);
     const behind = (back: number, side: number): Point => ({
       x: at.x - (d.x * back + d.y * side) * fontSize,
       y: at.y - (d.y * back - d.x * side) * fontSize,
     });
-    const marks = crossPath(at, fontSize * 0.42) + (isBothWays ? '' : toPath(behind(1.2, 0.4), behind(0.65, 0), behind(1.2, -0.4)));
+    const marks = crossPath(at, fontSize * 0.35) + (isBothWays ? '' : toPath(behind(1.2, 0.4), behind(0.65, 0), behind(1.2, -0.4)));
     return [
-      pathShape(toPath(start, end), { ...style, width: fontSize * 0.11, dash: [fontSize * 0.2, fontSize * 0.45], opacity: 0.5 }),
+      pathShape(toPath(start, end), { ...style, width: fontSize * 0.08, dash: [fontSize * 0.2, fontSize * 0.45], opacity: 0.5 }),
       pathShape(marks, style),
     ];
   });

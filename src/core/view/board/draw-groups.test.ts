@@ -14,7 +14,7 @@ function sceneOf(scenario: string): BoardScene {
 
 function captionsOf(scene: BoardScene): string[] {
   const layout = layOutCluster({ width: 575, height: 390, fontSize: 14 }, scene.frame.nodes.length);
-  return placeGroupCaptions(scene, layout, [], []).map(({ lines }) => lines.join(' / '));
+  return placeGroupCaptions(scene, layout, []).map(({ lines }) => lines.join(' / '));
 }
 
 eachByTier(it, { quick: 1, slow: 'all' }, [

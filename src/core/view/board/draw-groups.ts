@@ -14,7 +14,6 @@ import {
   distanceBetween,
   findFreeBox,
   meanPoint,
-  overlapsAny,
   pointBetween,
   toPath,
   type ClusterLayout,
@@ -29,7 +28,7 @@ const MAX_NAMED_SIDES = 3;
 const MAX_NOTED_OVERLAP = 2;
 const CAPTION_LINE_HEIGHT = 1.25;
 export const QUORUM_TINT = 0.2;
-const ISLAND_TINT = 0.15;
+const ISLAND_TINT = 0.08;
 /** In multiples of a node's radius. */
 const ISLAND_RADIUS = 1.55;
 
@@ -123,7 +122,7 @@ const listCorners = ({ x, y, w, h }: CenteredBox): Point[] => [
 const lacksQuorum = ({ quorums }: SideViewModel): boolean =>
   quorums !== null && (quorums.election !== 'reached' || quorums.write !== 'reached');
 
-const sideColor = (c: ThemeColors, side: SideViewModel): string => (side.quorums === null ? c.ink2 : lacksQuorum(side) ? c.bad : c.ok);
+const sideColor = (c: ThemeColors, side: SideViewModel): string => (lacksQuorum(side) ? c.bad : c.ink2);
 
 /** Draws an island under each run of neighbors on one side. A wall across the board would put the clients on a side too. */
 export function drawPartition({ frame, colors: c }: BoardScene, { nodes, radius, clients, fontSize }: ClusterLayout): ImageShape[] {
@@ -165,7 +164,7 @@ interface GroupCaption {
   readonly side?: SideViewModel;
 }
 
-interface PlacedCaption extends GroupCaption {
+export interface PlacedCaption extends GroupCaption {
   readonly box: CenteredBox;
 }
 
@@ -194,12 +193,7 @@ function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCapti
 }
 
 /** Places the captions of the groups and of the standing losses clear of `occupied`, and outside the ring if possible. */
-export function placeGroupCaptions(
-  scene: BoardScene,
-  layout: ClusterLayout,
-  occupied: readonly CenteredBox[],
-  tokens: readonly CenteredBox[],
-): PlacedCaption[] {
+export function placeGroupCaptions(scene: BoardScene, layout: ClusterLayout, occupied: readonly CenteredBox[]): PlacedCaption[] {
   const size = layout.smallFontSize;
   const interior = { ...layout.center, w: layout.width * 0.4, h: layout.height * 0.4 };
   const taken = [...occupied];
@@ -209,11 +203,9 @@ export function placeGroupCaptions(
     const wanted = { ...near, w, h: lines.length * size * CAPTION_LINE_HEIGHT };
     const isOnItsSide = (box: CenteredBox): boolean =>
       side === undefined || listCorners(box).every((corner) => side.nodes.some((id) => isInSector(layout, id, corner)));
-    const findPlace = (obstacles: readonly CenteredBox[]): CenteredBox | null =>
-      findFreeBox(layout, wanted, [...obstacles, interior], isOnItsSide) ??
-      (isOptional ? null : findFreeBox(layout, wanted, obstacles, isOnItsSide));
-    const usual = findPlace(taken);
-    const box = usual !== null && overlapsAny(usual, tokens) ? findPlace([...taken, ...tokens]) : usual;
+    const box =
+      findFreeBox(layout, wanted, [...taken, interior], isOnItsSide) ??
+      (isOptional ? null : findFreeBox(layout, wanted, taken, isOnItsSide));
     if (box === null) return [];
     taken.push(box);
     return { ...caption, box };
@@ -227,7 +219,7 @@ export const drawGroupCaption = (
 ): ImageShape[] =>
   lines.map((line, i) =>
     textShape(box.x, box.y - box.h / 2 + size * (1 + i * CAPTION_LINE_HEIGHT), line, size, color, {
-      weight: 600,
+      weight: 500,
       anchor: 'middle',
       halo: c.surface,
     }),

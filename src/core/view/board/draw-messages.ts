@@ -35,7 +35,7 @@ const ARROWHEAD_LENGTH = 0.7;
 
 export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): MessageDrawing {
   const opacityOf = (token: MessageToken): number =>
-    token.opacity * ((scene.traffic?.pointedFlight ?? null) === null || isEmphasized(scene, token) ? 1 : DIMMED);
+    token.opacity * ((scene.pointedFlight ?? null) === null || isEmphasized(scene, token) ? 1 : DIMMED);
   return {
     lines: tokens
       .filter((token) => !isRoutineHeartbeat(token))
@@ -49,10 +49,10 @@ export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: r
   };
 }
 
-const isEmphasized = ({ traffic }: BoardScene, { isSubject, members }: MessageToken): boolean =>
+const isEmphasized = ({ traffic, pointedFlight }: BoardScene, { isSubject, members }: MessageToken): boolean =>
   isSubject ||
   members.some(
-    ({ message, flight }) => message.id === traffic?.pointedFlight || (Boolean(traffic?.command) && flight?.command === traffic?.command),
+    ({ message, flight }) => message.id === pointedFlight || (Boolean(traffic?.command) && flight?.command === traffic?.command),
   );
 
 /** In Paxos for one value, a Reject is red. Only a Reject names a higher promise. */

@@ -9,9 +9,9 @@ import { circleShape, crossPath, fittedText, toPath, type ClusterLayout } from '
 
 const ORIGIN = { x: 0, y: 0 };
 /** Sizes in multiples of the node's radius. */
-const RING_WIDTH = 0.12;
+const RING_WIDTH = 0.09;
 const DISC_RADIUS = 0.8;
-const HALO_RADIUS = 1.2;
+const HIGHLIGHT_RADIUS = 1.15;
 const SYMBOL_Y = -0.48;
 const CROWN = [
   { x: -0.24, y: 0.15 },
@@ -25,11 +25,15 @@ const CROWN = [
 /** After a reset, the ring is thicker for this share of the heartbeat interval. */
 const PULSE_SHARE = 0.25;
 
-/** The ends of the pointed message get a halo without being part of `highlight`, which would move the label of a broadcast. */
-export function drawHalos({ colors, frame, step, highlight, traffic }: BoardScene, { nodes, radius }: ClusterLayout): ImageShape[] {
-  const pointed = frame.flights.find(({ id }) => id === traffic?.pointedFlight);
-  const highlighted = [...nodes].filter(([id]) => id === pointed?.from || id === pointed?.to || (highlight ?? step)?.nodes.includes(id));
-  return highlighted.map(([, node]) => circleShape(node, radius * HALO_RADIUS, { fill: colors.highlight }));
+/** Draws a ring around each node that a lesson or the user points at, and around the ends of the pointed message. */
+export function drawHighlights({ colors, frame, highlight, pointedFlight }: BoardScene, { nodes, radius }: ClusterLayout): ImageShape[] {
+  const pointed = frame.flights.find(({ id }) => id === pointedFlight);
+  return frame.nodes
+    .filter(({ id }) => id === pointed?.from || id === pointed?.to || highlight?.nodes.includes(id))
+    .map((node) => {
+      const stroke = isNodeDown(node) ? colors.bad : ballotColor(colors, node.ballot);
+      return circleShape(nodes.get(node.id)!, radius * HIGHLIGHT_RADIUS, { stroke, width: radius * 0.1, opacity: 0.5 });
+    });
 }
 
 export function drawNode(scene: BoardScene, layout: ClusterLayout, node: NodeViewModel): ImageShape {
@@ -56,7 +60,7 @@ export function drawNode(scene: BoardScene, layout: ClusterLayout, node: NodeVie
 
 function discStyle({ colors: c }: BoardScene, node: NodeViewModel, fontSize: number): ShapeStyle & { readonly fill: string } {
   const color = ballotColor(c, node.ballot);
-  if (isNodeDown(node)) return { fill: c.badSoft, stroke: c.bad, width: fontSize * 0.13, dash: [fontSize * 0.35, fontSize * 0.25] };
+  if (isNodeDown(node)) return { fill: c.surface, stroke: c.bad, width: fontSize * 0.11, dash: [fontSize * 0.3, fontSize * 0.3] };
   if (node.role === 'leader') return { fill: color };
   if (node.unaware === true || (node.membership ?? 'member') !== 'member')
     return { fill: c.surface, stroke: c.lineStrong, width: fontSize * 0.1, dash: [fontSize * 0.12, fontSize * 0.24] };

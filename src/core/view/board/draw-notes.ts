@@ -1,11 +1,9 @@
-// Places the notes around their nodes, outside the ring if possible, because the messages travel inside it.
-import type { NodeId } from '../../../base/index.ts';
+// Places one line of status beside each node, outside the ring if possible, because the messages travel inside it.
+import { groupBy, type NodeId } from '../../../base/index.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
-import { textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
-import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
+import { lineShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
+import { estimateTextWidth } from '../drawing/text-width.ts';
 import {
-  boxesOf,
-  boxShape,
   circleShape,
   coversNodeOrClients,
   distanceToBox,
@@ -17,81 +15,102 @@ import {
 } from './cluster-layout.ts';
 import { NOTE_KINDS, type NodeNote } from './node-notes.ts';
 
-export interface PlacedNote {
-  readonly node: Point;
+/** A note in one of its wordings. */
+interface StatusPart {
   readonly note: NodeNote;
   readonly wording: string;
+}
+
+export interface StatusLine {
+  /** One or two notes, such as `leader 1.n1 · isolated`. */
+  readonly parts: readonly StatusPart[];
   readonly box: CenteredBox;
 }
 
 /** Sizes in multiples of the text size. */
 const DOT_PITCH = 0.85;
-const MAX_WIDTH = { full: 14, compact: 11 } as const;
-/** How far the edge of the area may push a note away from the middle of its node. */
+const SEPARATOR_WIDTH = 0.8;
+const MAX_WIDTH = { full: 18, compact: 12 } as const;
+/** How far the edge of the area may push a line away from the middle of its node. */
 const MAX_OFFSET = 3.2;
+/** Inside a larger ring, a line would be in the way of most messages, so only one note goes there, in its shortest wording. */
+const MAX_NODES_WITH_ROOM_INSIDE = 5;
+const SEMIBOLD_WIDTH_FACTOR = 1.03;
 
-/** A larger ring has only the shortest wordings. */
-const MAX_NODES_WITH_WORDS = { outside: 9, inside: 5 } as const;
-
-/** Returns the places for a note of width `w`, best first. */
+/** Returns the places for a line of width `w`, best first. */
 function listPlaces(layout: ClusterLayout, node: Point, w: number, isOutside: boolean): CenteredBox[] {
   const { center, radius, fontSize } = layout;
-  const pitch = fontSize * NOTE_HEIGHT;
+  const h = fontSize * NOTE_HEIGHT;
   const sign = isOutside ? 1 : -1;
   const [dx, dy] = [node.x < center.x - 1 ? -1 : 1, node.y < center.y ? -1 : 1];
-  const at = (x: number, y: number): CenteredBox => keepInArea({ x: node.x + x, y: node.y + y, w, h: pitch * 0.96 }, layout);
-  const stacked = (row: number, x = 0): CenteredBox => at(x, sign * dy * (radius + fontSize * 0.25 + (row + 0.5) * pitch));
-  const beside = (row: number): CenteredBox => at(sign * dx * (radius + fontSize * 0.4 + w / 2), dy * row * pitch);
-  const centered = (box: CenteredBox): CenteredBox[] => (Math.abs(box.x - node.x) <= fontSize * MAX_OFFSET ? [box] : []);
-  return [
-    ...centered(stacked(0)),
-    ...centered(stacked(1)),
-    beside(0.5),
-    beside(-0.5),
-    ...centered(stacked(0, dx * fontSize * 2)),
-    beside(1),
-  ];
+  const at = (x: number, y: number): CenteredBox => keepInArea({ x: node.x + x, y: node.y + y, w, h: h * 0.9 }, layout);
+  const stacked = (x: number): CenteredBox => at(x, sign * dy * (radius + fontSize * 0.25 + h / 2));
+  const beside = (y: number): CenteredBox => at(sign * dx * (radius + fontSize * 0.5 + w / 2), y);
+  const centered = [0, dx * fontSize * 2].map(stacked).filter((box) => Math.abs(box.x - node.x) <= fontSize * MAX_OFFSET);
+  return [...centered, beside(0), beside((dy * h) / 2), beside((-dy * h) / 2)];
 }
 
-export function measureNote({ fontSize, smallFontSize }: ClusterLayout, { kind, dots }: NodeNote, wording: string): number {
-  const extra = fontSize * ((kind === 'waiting' ? 0.9 : 0.2) + DOT_PITCH * (dots?.count ?? 0));
-  return estimateTextWidth(wording, smallFontSize) * (kind === 'role' ? BOLD_WIDTH_FACTOR : 1) + extra;
+const measureWords = ({ smallFontSize }: ClusterLayout, wording: string): number =>
+  estimateTextWidth(wording, smallFontSize) * SEMIBOLD_WIDTH_FACTOR;
+
+const measurePart = (layout: ClusterLayout, { note, wording }: StatusPart): number =>
+  measureWords(layout, wording) + layout.fontSize * (note.dots === undefined ? 0 : DOT_PITCH * (note.dots.count + 0.3));
+
+export const measureStatus = (layout: ClusterLayout, parts: readonly StatusPart[]): number =>
+  parts.reduce((w, part) => w + measurePart(layout, part), (parts.length - 1) * layout.fontSize * SEPARATOR_WIDTH);
+
+/** Returns the ways to write a node's two most important notes, from the most complete to the shortest. */
+export function listStatusWordings(notes: readonly NodeNote[]): StatusPart[][] {
+  const [first, second] = notes.toSorted((a, b) => NOTE_KINDS.indexOf(a.kind) - NOTE_KINDS.indexOf(b.kind));
+  if (first === undefined) return [];
+  const partsOf = (note: NodeNote): StatusPart[] => note.wordings.map((wording) => ({ note, wording }));
+  const pairs = (second === undefined ? [] : partsOf(second))
+    .flatMap((b, j) => partsOf(first).map((a, i) => ({ parts: [a, b], shortened: i + j })))
+    .sort((a, b) => a.shortened - b.shortened);
+  // The node's own picture shows that it is down, but only the line can offer Restart.
+  const { dots, ...kept } = second?.kind === 'repair' ? second : first;
+  const singles = [...(dots === undefined ? [] : partsOf(first)), ...partsOf(kept)];
+  return [...pairs.map(({ parts }) => parts), ...singles.map((part) => [part])];
 }
 
-function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: readonly CenteredBox[]): PlacedNote | null {
+/** A line with a ballot or a button is never left out for another text. */
+export const isEssentialStatus = ({ parts }: Pick<StatusLine, 'parts'>): boolean =>
+  parts.some(({ note: { kind } }) => kind === 'role' || kind === 'repair' || kind === 'promise');
+
+function placeStatus(
+  layout: ClusterLayout,
+  node: Point,
+  wordings: readonly StatusPart[][],
+  taken: readonly CenteredBox[],
+): StatusLine | null {
   const { fontSize, smallFontSize, nodes } = layout;
   const isNearestNode = (box: CenteredBox): boolean =>
     [...nodes.values()].every((other) => distanceToBox(other, box) >= distanceToBox(node, box));
-  const widthOf = (wording: string): number => measureNote(layout, note, wording);
-  const mayBeInside = nodes.size <= 3 || (note.kind !== 'activity' && (note.kind !== 'state' || nodes.size <= 5));
-  for (const isOutside of mayBeInside ? [true, false] : [true])
-    for (const wording of nodes.size > MAX_NODES_WITH_WORDS[isOutside ? 'outside' : 'inside'] ? note.wordings.slice(-1) : note.wordings) {
-      const w = widthOf(wording);
-      if (w > fontSize * MAX_WIDTH[layout.isCompact ? 'compact' : 'full'] && wording !== note.wordings.at(-1)) continue;
+  const shortest = wordings.at(-1)!;
+  for (const isOutside of [true, false])
+    for (const parts of isOutside || nodes.size <= MAX_NODES_WITH_ROOM_INSIDE ? wordings : [shortest]) {
+      const w = measureStatus(layout, parts);
+      if (w > fontSize * MAX_WIDTH[layout.isCompact ? 'compact' : 'full'] && parts !== shortest) continue;
       const places = listPlaces(layout, node, w, isOutside);
       const box = places.find((place) => !overlapsAny(place, taken) && !coversNodeOrClients(layout, place) && isNearestNode(place));
-      if (box !== undefined) return { node, note, wording, box };
+      if (box !== undefined) return { parts, box };
     }
-  // A candidate's dots go before its ballot.
-  const { dots, ...withoutDots } = note;
-  if (dots !== undefined) return placeNote(layout, node, withoutDots, taken);
-  if (note.kind !== 'role') return null;
-  // A role has the ballot, so it takes any free place that is nearer to its node than to another.
-  const wording = note.wordings.at(-1)!;
-  const box = findFreeBox(layout, { ...node, w: widthOf(wording), h: smallFontSize }, taken, isNearestNode);
-  return box && { node, note, wording, box };
+  if (!isEssentialStatus({ parts: shortest })) return null;
+  const box = findFreeBox(layout, { ...node, w: measureStatus(layout, shortest), h: smallFontSize }, taken, isNearestNode);
+  return box && { parts: shortest, box };
 }
 
-/** No note covers `tokens`. A note without room is left out. */
-export function placeNotes(
+/** The places do not depend on the messages, so a line stays still while they pass. A line without room is left out. */
+export function placeStatusLines(
   layout: ClusterLayout,
   notes: readonly (readonly [NodeId, NodeNote])[],
-  tokens: readonly CenteredBox[],
-): PlacedNote[] {
-  const placed: PlacedNote[] = [];
-  const taken = [...tokens];
-  for (const [node, note] of notes.toSorted(([, a], [, b]) => NOTE_KINDS.indexOf(a.kind) - NOTE_KINDS.indexOf(b.kind))) {
-    const found = placeNote(layout, layout.nodes.get(node)!, note, taken);
+  occupied: readonly CenteredBox[],
+): StatusLine[] {
+  const placed: StatusLine[] = [];
+  const taken = [...occupied];
+  const byPriority = notes.toSorted(([, a], [, b]) => NOTE_KINDS.indexOf(a.kind) - NOTE_KINDS.indexOf(b.kind));
+  for (const [node, own] of groupBy(byPriority, ([id]) => id)) {
+    const found = placeStatus(layout, layout.nodes.get(node)!, listStatusWordings(own.map(([, note]) => note)), taken);
     if (found === null) continue;
     placed.push(found);
     taken.push(found.box);
@@ -99,47 +118,37 @@ export function placeNotes(
   return placed;
 }
 
-/** Takes the notes out from under passing tokens. A role or a promise finds another place meanwhile, and any other note is left out. */
-export function moveNotesClearOfTokens(layout: ClusterLayout, placed: readonly PlacedNote[], tokens: readonly CenteredBox[]): PlacedNote[] {
-  const isCovered = ({ box }: PlacedNote): boolean => overlapsAny({ ...box, h: layout.smallFontSize }, tokens);
-  const isEssential = ({ note }: PlacedNote): boolean => note.kind === 'role' || note.kind === 'promise';
-  const essential = placed.filter((item) => isEssential(item) && !isCovered(item));
-  for (const { node, note } of placed.filter((item) => isEssential(item) && isCovered(item))) {
-    const moved = placeNote(layout, node, note, [...tokens, ...boxesOf(essential)]);
-    if (moved !== null) essential.push(moved);
-  }
-  return [...essential, ...placed.filter((item) => !isEssential(item) && !isCovered(item) && !overlapsAny(item.box, boxesOf(essential)))];
+/** Returns the line's parts, each with its own box. */
+export function splitStatusLine(layout: ClusterLayout, { parts, box }: StatusLine): (StatusPart & Pick<StatusLine, 'box'>)[] {
+  return parts.map((part, i) => {
+    const w = measurePart(layout, part);
+    return { ...part, box: { ...box, x: box.x + ((i === 0 ? -1 : 1) * (box.w - w)) / 2, w } };
+  });
 }
 
-/** A halo keeps the text readable where a link or the edge of a partition's side crosses it. */
-export function drawNote(
-  c: ThemeColors,
-  { fontSize, smallFontSize }: ClusterLayout,
-  { note, wording, box }: PlacedNote,
-  hasHalo = false,
-): ImageShape[] {
-  const { kind, color, dots = { filled: 0, count: 0 } } = note;
-  const baseline = box.y + smallFontSize * 0.35;
-  if (kind === 'waiting')
+/** A halo keeps the text readable where a link, a dot or the edge of a partition's side crosses it. */
+export function drawStatusLine(c: ThemeColors, layout: ClusterLayout, line: StatusLine): ImageShape[] {
+  const { fontSize, smallFontSize: size } = layout;
+  const baseline = line.box.y + size * 0.35;
+  return splitStatusLine(layout, line).flatMap(({ note: { kind, color, dots }, wording, box }, i) => {
+    const left = box.x - box.w / 2;
+    const right = left + measureWords(layout, wording);
+    // Widths are estimates, so a text is anchored at the side on which it has a neighbor.
+    const anchor = i === 0 && (line.parts.length > 1 || dots !== undefined) ? 'end' : 'middle';
+    const style = { weight: kind === 'role' || kind === 'repair' ? 600 : 500, halo: c.surface } as const;
+    const drawDot = (_: unknown, k: number): ImageShape =>
+      circleShape({ x: right + (k + 0.8) * fontSize * DOT_PITCH, y: box.y }, fontSize * 0.3, {
+        fill: k < dots!.filled ? color : c.surface,
+        stroke: color,
+        width: fontSize * 0.1,
+      });
     return [
-      boxShape(box, box.h / 2, { fill: c.highlight, stroke: color, width: fontSize * 0.1, dash: [fontSize * 0.3, fontSize * 0.2] }),
-      textShape(box.x, baseline, wording, smallFontSize, c.ink, { weight: 500, anchor: 'middle' }),
+      ...(i === 0 ? [] : [textShape(left - (fontSize * SEPARATOR_WIDTH) / 2, baseline, '·', size, c.ink2, { anchor: 'middle' })]),
+      textShape(anchor === 'end' ? right : (left + right) / 2, baseline, wording, size, color, { ...style, anchor }),
+      ...(kind === 'repair'
+        ? [lineShape(left, baseline + size * 0.2, right, baseline + size * 0.2, { stroke: color, width: size * 0.08 })]
+        : []),
+      ...Array.from({ length: dots?.count ?? 0 }, drawDot),
     ];
-  const dotsWidth = dots.count * fontSize * DOT_PITCH;
-  const drawDot = (i: number): ImageShape => {
-    const x = box.x + box.w / 2 - dotsWidth + (i + 0.5) * fontSize * DOT_PITCH;
-    return circleShape({ x, y: box.y }, fontSize * 0.3, {
-      fill: i < dots.filled ? color : c.surface,
-      stroke: color,
-      width: fontSize * 0.1,
-    });
-  };
-  return [
-    textShape(box.x - dotsWidth / 2, baseline, wording, smallFontSize, color, {
-      weight: kind === 'role' ? 700 : 500,
-      anchor: 'middle',
-      ...(hasHalo && { halo: c.surface }),
-    }),
-    ...Array.from({ length: dots.count }, (_, i) => drawDot(i)),
-  ];
+  });
 }

@@ -8,7 +8,7 @@ import { distanceBetween, distanceToBox, layOutCluster } from './cluster-layout.
 import { listTexts, openFailover, sceneAtEnd, sceneAtPosition, scenesOfSteps } from './cluster-testing.ts';
 import { drawBoardCluster } from './draw-cluster.ts';
 import { drawCounts, explainMessageCounts } from './draw-flows.ts';
-import { drawHalos } from './draw-node.ts';
+import { drawHighlights } from './draw-node.ts';
 import { listMessageTargets, placeTooltip, type MessageToken } from './message-tokens.ts';
 
 const AREA = { width: 575, height: 390, fontSize: 14 };
@@ -134,17 +134,19 @@ describe('the traffic of nine nodes', () => {
 
   it.each([2, 3, 4, 5, 6])('marks the ends of the pointed message to node %i, and moves no token of its broadcast', (node) => {
     const flights = [2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' }));
-    const [resting, pointing] = [sceneWith(flights, 50), sceneWith(flights, 50, { pointedFlight: node })];
+    const [resting, pointing] = [sceneWith(flights, 50), { ...sceneWith(flights, 50), pointedFlight: node }];
     const layout = layOutCluster(AREA, 9);
     expect(tokensOf(pointing)).toEqual(tokensOf(resting));
-    expect(drawHalos(pointing, layout)).toEqual(drawHalos({ ...resting, highlight: { nodes: [1, node], slots: [], clients: [] } }, layout));
+    expect(drawHighlights(pointing, layout)).toEqual(
+      drawHighlights({ ...resting, highlight: { nodes: [1, node], slots: [], clients: [] } }, layout),
+    );
   });
 
   it('keeps the messages of a crowded link apart, and labels the dot that the user points at', () => {
     const flights = Array.from({ length: 10 }, (_, i) => accept(i + 1));
     const boxes = tokensOf(sceneWith(flights, 50)).map(({ box }) => box);
     for (const box of boxes) expect(boxes.filter((other) => distanceToBox(box, other) === 0)).toEqual([box]);
-    const pointing = sceneWith(flights, 50, { pointedFlight: 10 });
+    const pointing = { ...sceneWith(flights, 50), pointedFlight: 10 };
     expect(tokensOf(pointing).map(({ box }) => box)).toEqual(boxes);
     expect(placeTooltip(pointing, layOutCluster(AREA, 9), tokensOf(pointing))).toMatchObject([{ label: { lines: ['Accept 10'] } }]);
   });

@@ -208,21 +208,8 @@ function placeDot(layout: ClusterLayout, item: MessageGroup, taken: readonly Cen
   return { ...item, label: null, track, box: findPlaceNear(layout, box, taken, Infinity) ?? findFreeBox(layout, box, taken) ?? box };
 }
 
-/** A heartbeat fades while it passes a text. If the text made way instead, it would flicker with every beat. */
-export function fadeHeartbeatsNear(
-  { fontSize }: ClusterLayout,
-  tokens: readonly MessageToken[],
-  texts: readonly CenteredBox[],
-): MessageToken[] {
-  return tokens.map((token) => {
-    if (!isRoutineHeartbeat(token)) return token;
-    const gap = Math.min(...texts.map((box) => distanceToBox(token.box, box))) - token.box.w / 2;
-    return { ...token, opacity: token.opacity * Math.max(0, Math.min(1, gap / (fontSize * TOKEN_GAP))) };
-  });
-}
-
 /** Returns the tokens of the visible messages, in the order in which to draw them. `isCrowded` omits passing traffic. */
-export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded: boolean): MessageToken[] {
+export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded: boolean, texts: readonly CenteredBox[]): MessageToken[] {
   const visible = listVisibleMessages(scene);
   const isWaiting = ({ flight }: VisibleMessage): boolean => flight?.waits !== undefined && scene.isPrinted !== true;
   const waiting = placeWaitingTokens(scene, layout, visible.filter(isWaiting));
@@ -233,7 +220,7 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
       waiting.length > 0 && item.flight === undefined ? { ...item, opacity: item.opacity * UNCOUNTED_MESSAGE_OPACITY } : item,
     );
   const groups = groupMessages(others.filter((item) => !isRoutineHeartbeat(item)));
-  const occupied = waiting.map(({ box }) => padBox(box, layout.fontSize * TOKEN_GAP));
+  const occupied = [...texts, ...waiting.map(({ box }) => padBox(box, layout.fontSize * TOKEN_GAP))];
   const tokens = placeLabels(scene, layout, groups, occupied);
   const labeled = new Set(tokens.map(({ members }) => members));
   for (const group of groups)
@@ -267,7 +254,7 @@ export const listMessageTargets = (tokens: readonly MessageToken[]): MessageTarg
 /** Returns a full label beside the dot or the name that the user points at. It moves no token. */
 export function placeTooltip(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): MessageToken[] {
   const pointed = tokens.find(
-    ({ members, label }) => label?.style !== 'full' && members.some(({ message }) => message.id === scene.traffic?.pointedFlight),
+    ({ members, label }) => label?.style !== 'full' && members.some(({ message }) => message.id === scene.pointedFlight),
   );
   if (pointed === undefined) return [];
   const label = buildMessageLabel(scene, layout, pointed.members, 'full');

@@ -1,5 +1,5 @@
-// What the board says beside a node: its role and ballot, what it is doing, and its lasting properties.
-import { formatDuration } from '../../../base/index.ts';
+// What the board can say beside a node: its role and ballot, what it is doing, and its lasting properties. Two of these make its status line.
+import { formatDuration, type NodeId } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { isStaleLeader } from '../describe-cluster.ts';
 import { ballotColor } from '../drawing/colors.ts';
@@ -11,17 +11,24 @@ import { hasTimedOut } from './draw-node.ts';
 import { compareBallots } from '../../../consensus/ballot.ts';
 import { diskContentsOf, boardLogOf } from './log-content.ts';
 
+/** The command of a button in the picture. */
+export interface Repair {
+  readonly command: 'restart' | 'heal';
+  readonly node?: NodeId;
+}
+
 export interface NodeNote {
   /** From the most complete to the shortest. The first that fits is drawn. */
   readonly wordings: readonly string[];
   readonly color: string;
-  /** `role` is bold, and `waiting` is the tag of a message that waits for fsync. Room is given in the order of `NOTE_KINDS`. */
+  /** `role` is bold, and `repair` is underlined. Room is given in the order of `NOTE_KINDS`. */
   readonly kind: (typeof NOTE_KINDS)[number];
   /** A candidate's promises. */
   readonly dots?: { readonly filled: number; readonly count: number };
+  readonly repair?: Repair;
 }
 
-export const NOTE_KINDS = ['role', 'promise', 'waiting', 'property', 'activity', 'state'] as const;
+export const NOTE_KINDS = ['role', 'repair', 'promise', 'waiting', 'property', 'activity', 'state'] as const;
 
 /** `isAlone` is set if no log is drawn. The notes then include the promise and the state, which the log's rows would show. */
 export function listNodeNotes(scene: BoardScene, node: NodeViewModel, isAlone: boolean): NodeNote[] {
@@ -37,9 +44,16 @@ export function listNodeNotes(scene: BoardScene, node: NodeViewModel, isAlone: b
 const noteIf = (kind: NodeNote['kind'], color: string, text: string | false | undefined | null, ...shorter: string[]): NodeNote[] =>
   typeof text === 'string' ? [{ kind, color, wordings: [text, ...shorter] }] : [];
 
-function describeRole({ frame, colors: c, hidesBallots }: BoardScene, node: NodeViewModel): NodeNote[] {
+export function describeDownNode({ colors: { bad }, repairs }: BoardScene, node: NodeViewModel): NodeNote[] {
+  const status: NodeNote = { kind: 'role', color: bad, wordings: [nodeRoleLabel(node)] };
+  if (node.status !== 'crashed' || repairs?.canRestart !== true) return [{ ...status, wordings: [...status.wordings, 'down'] }];
+  return [status, { kind: 'repair', color: bad, wordings: ['Restart'], repair: { command: 'restart', node: node.id } }];
+}
+
+function describeRole(scene: BoardScene, node: NodeViewModel): NodeNote[] {
+  const { frame, colors: c, hidesBallots } = scene;
   const { role, ballot, promises } = node;
-  if (isNodeDown(node)) return noteIf('role', c.bad, nodeRoleLabel(node), 'down');
+  if (isNodeDown(node)) return describeDownNode(scene, node);
   if (role === 'follower') return [];
   const note = {
     kind: 'role',
@@ -94,7 +108,7 @@ function describeActivity(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   const [first] = held;
   if (first !== undefined) {
     const waits = held.every(({ type }) => type === first.type) ? `${first.type} waits` : 'messages wait';
-    return noteIf('waiting', ballotColor(c, first.ballot), `${waits} for fsync`, waits, 'fsync');
+    return noteIf('waiting', c.warn, `${waits} for fsync`, waits, 'fsync');
   }
   // A caption is true only at its own step.
   const caption = step?.event === frame.event ? step.captions?.[node.id] : undefined;
@@ -109,12 +123,12 @@ function describeProperties({ frame, colors: c, timeMicros }: BoardScene, node: 
   const lease = node.leases?.find(({ what, until }) => (what === 'leader' || what === 'follower') && until > timeMicros);
   const waiting = node.processor?.waiting ?? 0;
   return [
-    ...noteIf('property', c.ink2, node.region),
-    ...noteIf('property', c.ink, configuration === undefined ? standing !== 'member' && standing : `${configuration} member`),
     ...noteIf('property', c.bad, isUp && isStaleLeader(node, frame) && 'deposed, unaware', 'deposed'),
     ...noteIf('property', c.bad, isUp && describeIsolation(node, frame.nodes)),
-    ...noteIf('property', c.ok, lease && `lease ${formatDuration(Math.ceil((lease.until - timeMicros) / 1000) * 1000)}`, 'lease'),
+    ...noteIf('property', c.ink, configuration === undefined ? standing !== 'member' && standing : `${configuration} member`),
     ...noteIf('property', c.warn, isChanging && 'reconfiguring'),
+    ...noteIf('property', c.ink, lease && `lease ${formatDuration(Math.ceil((lease.until - timeMicros) / 1000) * 1000)}`, 'lease'),
+    ...noteIf('property', c.ink2, node.region),
     ...noteIf('activity', c.warn, isChanging && queued > 0 && `${queued} queued`),
     ...noteIf('activity', c.ink2, isUp && waiting > 0 && `CPU ${waiting}`),
   ];

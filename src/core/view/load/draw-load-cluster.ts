@@ -3,13 +3,13 @@ import { formatInteger, pluralize, type Micros, type NodeId } from '../../../bas
 import type { WorldConfig } from '../../sim/types.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
 import { boxesOf, boxShape, circleShape, coversNodeOrClients, layOutCluster, type ClusterLayout } from '../board/cluster-layout.ts';
+import { drawClusterTexts, listRepairTargets, placeClusterTexts } from '../board/cluster-texts.ts';
 import { drawLabel, type Label } from '../board/draw-cell.ts';
 import { drawPerson } from '../board/draw-clients.ts';
 import type { BoardCluster } from '../board/draw-cluster.ts';
 import { drawCuts, drawLinks } from '../board/draw-flows.ts';
-import { drawGroupCaption, drawPartition, listGroupNotes, placeGroupCaptions } from '../board/draw-groups.ts';
-import { drawHalos, drawNode } from '../board/draw-node.ts';
-import { drawNote, placeNotes } from '../board/draw-notes.ts';
+import { drawPartition, listGroupNotes } from '../board/draw-groups.ts';
+import { drawHighlights, drawNode } from '../board/draw-node.ts';
 import { listNodeNotes, type NodeNote } from '../board/node-notes.ts';
 import { makeGroupShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
@@ -28,6 +28,7 @@ function listLastingNotes(scene: BoardScene, { diagnosis }: LoadFrame, node: Nod
   const notes = listNodeNotes(scene, node, false).filter(
     ({ kind }) =>
       kind === 'role' ||
+      kind === 'repair' ||
       kind === 'property' ||
       (kind === 'waiting' && isLongBlocked) ||
       (kind === 'activity' && node.disk.replay !== undefined),
@@ -45,7 +46,7 @@ function drawClients({ frame: { config }, colors: c }: BoardScene, load: LoadFra
   const { waiting, unsent, isLosingCommands, diagnosis } = load;
   const isTall = box.h >= fontSize * 6;
   const hasRateRow = isTall && config.clients > 0 && config.load === 'open';
-  const titleHeight = fontSize * (isTall ? 2.1 : 1.5);
+  const titleHeight = fontSize * (isTall ? 1.8 : 1.5);
   const isQueued = diagnosis.limits.some((limit) => limit !== 'clients');
   const rate = formatSetLoad(config);
   const lost = [`${formatInteger(unsent)} not sent`, `${formatInteger(unsent)} unsent`, `${Math.round(unsent / 1000)}k unsent`];
@@ -63,7 +64,7 @@ function drawClients({ frame: { config }, colors: c }: BoardScene, load: LoadFra
     makeGroupShape(left, 0, drawLabel({ w: box.w - left, h: pitch, fontSize, minFontSize, colors: c }, y, size, label, 'start'));
   const titles = hasRateRow ? ['Clients', ''] : [rate, config.load === 'closed' ? `× ${config.clients}` : ''];
   return [
-    boxShape(box, fontSize * 0.5, diagnosis.limits.includes('clients') ? clientLimitStyle(c, fontSize) : { fill: c.sunken }),
+    boxShape(box, fontSize * 0.5, diagnosis.limits.includes('clients') ? clientLimitStyle(c, fontSize) : { fill: c.surface }),
     drawPerson(0, 0, titleHeight, c.ink2),
     draw(titleHeight + fontSize * 0.1, titleHeight * 0.58, fontSize * 1.08, { wordings: titles, color: c.ink, isBold: true }),
     ...rows.map((label, i) => draw(fontSize * 0.4, titleHeight + (i + 0.55) * pitch, fontSize, label)),
@@ -109,22 +110,29 @@ export function drawLoadCluster(given: BoardScene, load: LoadFrame, area: BoardA
   const showsRates = scene.showsRatesOnly === true || scene.isPrinted === true;
   const key = drawKey(scene, load, layout, showsRates);
   const nodeNotes = frame.nodes.flatMap((node) => listLastingNotes(scene, load, node).map((note): [NodeId, NodeNote] => [node.id, note]));
-  const notes = placeNotes(layout, [...nodeNotes, ...listGroupNotes(scene)], key.boxes);
-  const captions = placeGroupCaptions(scene, layout, [...key.boxes, ...boxesOf(notes)], []);
+  const texts = placeClusterTexts(scene, layout, [...nodeNotes, ...listGroupNotes(scene)], key.boxes);
   const timers = load.diagnosis.limits.includes('elections') ? [...layout.nodes.values()] : [];
   const below = [
-    [...drawPartition(scene, layout), ...drawHalos(scene, layout)],
+    [...drawPartition(scene, layout), ...drawHighlights(scene, layout)],
     timers.map((node) => circleShape(node, layout.radius * 1.17, limitStyle(c, layout.fontSize))),
     [...drawLinks(scene, layout), ...drawUsedLinks(scene, load, layout), ...drawCuts(scene, layout)],
   ];
-  const rates = showsRates ? drawRates(scene, load, layout, [...key.boxes, ...boxesOf([...notes, ...captions])]) : null;
+  const rates = showsRates ? drawRates(scene, load, layout, [...key.boxes, ...boxesOf([...texts.lines, ...texts.captions])]) : null;
   const above = [
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     drawClients(scene, load, layout),
-    [...key.shapes, ...notes.flatMap((note) => drawNote(c, layout, note, true))],
-    captions.flatMap((caption) => drawGroupCaption(c, layout, caption)),
+    [...key.shapes, ...drawClusterTexts(scene, layout, texts)],
   ];
   const shapesAt = (streamTime: Micros): ImageShape[] =>
     [...below, rates ?? drawStreams({ ...scene, streamTime }, load, layout), ...above].map((shapes) => makeGroupShape(0, 0, shapes));
-  return { cluster: { shapes: shapesAt(scene.timeMicros), cards: layout.nodes, layout, tokens: [] }, shapesAt };
+  return {
+    cluster: {
+      shapes: shapesAt(scene.timeMicros),
+      cards: layout.nodes,
+      layout,
+      tokens: [],
+      repairs: listRepairTargets(layout, texts.lines),
+    },
+    shapesAt,
+  };
 }

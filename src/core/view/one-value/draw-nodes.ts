@@ -3,19 +3,19 @@ import { phrase, pluralize, type NodeId } from '../../../base/index.ts';
 import { isPlaceholderValue } from '../../../consensus/index.ts';
 import { isNodeDown, type BoardArea, type BoardScene } from '../board/board-scene.ts';
 import { boxesOf, fittedText, type ClusterLayout } from '../board/cluster-layout.ts';
+import { drawClusterTexts, listRepairTargets, placeClusterTexts } from '../board/cluster-texts.ts';
 import type { BoardCluster } from '../board/draw-cluster.ts';
 import { drawCounts, drawCuts, drawLinks, hasLinkLine, MAX_TOKENS } from '../board/draw-flows.ts';
-import { drawGroupCaption, drawPartition, listGroupNotes, placeGroupCaptions } from '../board/draw-groups.ts';
+import { drawPartition, listGroupNotes } from '../board/draw-groups.ts';
 import { drawMessages } from '../board/draw-messages.ts';
-import { drawHalos, drawNode } from '../board/draw-node.ts';
-import { drawNote, measureNote, placeNotes, moveNotesClearOfTokens, type PlacedNote } from '../board/draw-notes.ts';
-import { placeTokens, placeTooltip, type MessageToken } from '../board/message-tokens.ts';
-import { type NodeNote, describeForgottenPromise } from '../board/node-notes.ts';
+import { drawHighlights, drawNode } from '../board/draw-node.ts';
+import { drawStatusLine, listStatusWordings, measureStatus, type StatusLine } from '../board/draw-notes.ts';
+import { placeTokens, placeTooltip } from '../board/message-tokens.ts';
+import { describeDownNode, describeForgottenPromise, type NodeNote } from '../board/node-notes.ts';
 import { nodeColor } from '../drawing/colors.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, truncateToWidth } from '../drawing/text-width.ts';
 import type { NodeViewModel } from '../frame.ts';
-import { nodeRoleLabel } from '../node-card.ts';
 import { cellBoxOf, drawTable } from './draw-table.ts';
 import { layOutOneValue, NOTE_PITCH, type OneValueLayout } from './layout.ts';
 
@@ -47,15 +47,15 @@ function describeReplies({ colors }: BoardScene, node: NodeViewModel): NodeNote[
 /** An acceptor's row of the table shows its disk and its decision, so its notes leave them out. */
 function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   const { colors: c } = scene;
-  if (isNodeDown(node)) return [{ kind: 'role', color: c.bad, wordings: [nodeRoleLabel(node), 'down'] }];
+  if (isNodeDown(node)) return describeDownNode(scene, node);
   const { role, wanted, wantedValue, proposed, decision } = node.oneValue!;
   const color = nodeColor(c, node.id);
   const notes = [...describeAttempt(scene, node), ...describeForgottenPromise(scene, node)];
   const shorterWordings = isPlaceholderValue(wantedValue) ? ['its own value', 'own value'] : [];
   if (wanted !== null) notes.unshift({ kind: 'role', color, wordings: [`wants ${wanted}`, ...shorterWordings] });
-  if (role !== 'acceptor' && decision !== null) notes.push({ kind: 'role', color: c.ok, wordings: [`learned ${decision}`] });
+  if (role !== 'acceptor' && decision !== null) notes.push({ kind: 'role', color: c.ink, wordings: [`learned ${decision}`] });
   else if (role !== 'acceptor' && node.disk.heldCount > 0)
-    notes.push({ kind: 'activity', color: c.ink2, wordings: ['waits for fsync', 'fsync'] });
+    notes.push({ kind: 'activity', color: c.warn, wordings: ['waits for fsync', 'fsync'] });
   else if (proposed !== null)
     notes.push({ kind: proposed === wanted ? 'property' : 'role', color: c.ink, wordings: [`proposes ${proposed}`] });
   return [...notes, ...describeReplies(scene, node)];
@@ -64,23 +64,40 @@ function listNotes(scene: BoardScene, node: NodeViewModel): NodeNote[] {
 /** Draws a note in one line of a column. If it is too wide, it shrinks. */
 function drawColumnNote({ colors }: BoardScene, layout: ClusterLayout, note: NodeNote, line: CenteredBox): ImageShape[] {
   const smallest = { ...layout, smallFontSize: layout.minFontSize };
-  const wording = note.wordings.find((candidate) => measureNote(smallest, note, candidate) <= line.w) ?? note.wordings.at(-1)!;
-  if (measureNote(layout, note, wording) <= line.w)
-    return drawNote(colors, layout, { node: line, note, wording, box: { ...line, w: measureNote(layout, note, wording) } }, true);
-  return [fittedText(layout, line, wording, layout.smallFontSize, note.color, { weight: note.kind === 'role' ? 700 : 500 })];
+  const wording = note.wordings.find((text) => measureStatus(smallest, [{ note, wording: text }]) <= line.w) ?? note.wordings.at(-1)!;
+  const parts = [{ note, wording }];
+  const w = measureStatus(layout, parts);
+  if (w <= line.w) return drawStatusLine(colors, layout, { parts, box: { ...line, w } });
+  return [fittedText(layout, line, wording, layout.smallFontSize, note.color, { weight: note.kind === 'role' ? 600 : 500 })];
 }
 
+/** A proposer has no row in the table, so the lines in its column take the place of one. */
 function drawColumnNotes(scene: BoardScene, { cluster, notes }: OneValueLayout): ImageShape[] {
   const h = cluster.fontSize * NOTE_PITCH;
-  return [...notes].flatMap(([id, room]) =>
-    listNotes(scene, scene.frame.nodes[id - 1]!)
+  return [...notes].flatMap(([id, room]) => {
+    const node = scene.frame.nodes[id - 1]!;
+    return (isNodeDown(node) ? [] : listNotes(scene, node))
       .filter((note, i) => note.kind !== 'activity' || i < Math.round(room.h / h))
-      .flatMap((note, i) => drawColumnNote(scene, cluster, note, { ...room, h, y: room.y - room.h / 2 + (i + 0.5) * h })),
-  );
+      .flatMap((note, i) => drawColumnNote(scene, cluster, note, { ...room, h, y: room.y - room.h / 2 + (i + 0.5) * h }));
+  });
+}
+
+/** An acceptor has no room for notes, so its Restart stands on the side of the messages. */
+function placeDownNodesInColumns(scene: BoardScene, { cluster, notes }: OneValueLayout): StatusLine[] {
+  const h = cluster.fontSize * NOTE_PITCH;
+  return scene.frame.nodes.filter(isNodeDown).flatMap((node): StatusLine[] => {
+    const [room, own] = [notes.get(node.id), describeDownNode(scene, node)];
+    const wordings = listStatusWordings(room === undefined ? own.filter(({ kind }) => kind === 'repair') : own);
+    const parts = wordings.find((candidate) => measureStatus(cluster, candidate) <= (room?.w ?? Infinity)) ?? wordings.at(-1);
+    if (parts === undefined) return [];
+    const [w, disc] = [measureStatus(cluster, parts), cluster.nodes.get(node.id)!];
+    if (room === undefined) return [{ parts, box: { x: disc.x - (disc.w + w + cluster.fontSize) / 2, y: disc.y, w, h } }];
+    return [{ parts, box: { x: room.x, y: cluster.isCompact ? room.y - (room.h - h) / 2 : disc.y, w, h } }];
+  });
 }
 
 /** A ring has no headings, so a node that is not an acceptor names its role until it has something else to say. */
-function placeRingNotes(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): PlacedNote[] {
+function listRingNotes(scene: BoardScene, layout: ClusterLayout): (readonly [NodeId, NodeNote])[] {
   const shorten = (wording: string): string =>
     truncateToWidth(wording, layout.smallFontSize * BOLD_WIDTH_FACTOR, layout.fontSize * MAX_RING_NOTE_WIDTH);
   const notes = scene.frame.nodes.flatMap((node) => {
@@ -92,8 +109,7 @@ function placeRingNotes(scene: BoardScene, layout: ClusterLayout, tokens: readon
       { ...note, wordings: [...note.wordings.slice(0, -1), shorten(note.wordings.at(-1)!)] },
     ]);
   });
-  const still = tokens.filter(({ flight }) => flight === undefined || flight.waits !== undefined || scene.isPrinted === true);
-  return moveNotesClearOfTokens(layout, placeNotes(layout, [...notes, ...listGroupNotes(scene)], boxesOf(still)), boxesOf(tokens));
+  return [...notes, ...listGroupNotes(scene)];
 }
 
 /** A proposer in Phase 2 is drawn without the leader's crown. A separate proposer always has its own color. */
@@ -114,21 +130,21 @@ export function drawOneValueCluster(scene: BoardScene, area: BoardArea): BoardCl
   const isRing = layout.messageArea === undefined;
   const showsCounts = scene.traffic?.showsCounts ?? (frame.flightCount > MAX_TOKENS && scene.isPrinted !== true);
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
-  const tokens = placeTokens(scene, layout, showsCounts);
-  const messages = drawMessages(scene, layout, tokens);
-  const ringNotes = isRing ? placeRingNotes(scene, layout, tokens) : [];
   // The captions of a partition's sides speak of writes and elections, and only a ring has sectors for them.
   const unsided = withoutSides(scene, layout);
-  const captions = placeGroupCaptions(unsided, layout, boxesOf(ringNotes), boxesOf(tokens));
+  const down = isRing ? [] : placeDownNodesInColumns(scene, parts);
+  const placed = placeClusterTexts(unsided, layout, isRing ? listRingNotes(scene, layout) : [], boxesOf(down));
+  const texts = { ...placed, lines: [...down, ...placed.lines] };
+  const tokens = placeTokens(scene, layout, showsCounts, boxesOf([...texts.lines, ...texts.captions]));
+  const messages = drawMessages(scene, layout, tokens);
   const layers = [
-    [...(isRing ? drawPartition(scene, layout) : []), ...drawHalos(scene, layout)],
+    [...(isRing ? drawPartition(scene, layout) : []), ...drawHighlights(scene, layout)],
     [...drawLinks(scene, layout), ...drawCuts(isRing ? scene : unsided, layout)],
     [...counts.lines, ...messages.lines],
     frame.nodes.map((node) => drawOneValueNode(scene, layout, node)),
     parts.headings.map((heading) => fittedText(layout, heading, heading.title, layout.fontSize, colors.ink, { weight: 700 })),
     drawTable(scene, table),
-    [...drawColumnNotes(scene, parts), ...ringNotes.flatMap((note) => drawNote(colors, layout, note, true))],
-    captions.flatMap((caption) => drawGroupCaption(colors, layout, caption)),
+    [...drawColumnNotes(scene, parts), ...drawClusterTexts(scene, layout, texts)],
     [...counts.tokens, ...messages.tokens],
     drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,
   ];
@@ -138,6 +154,7 @@ export function drawOneValueCluster(scene: BoardScene, area: BoardArea): BoardCl
     cards: layout.nodes,
     layout,
     tokens,
+    repairs: listRepairTargets(layout, texts.lines),
     votes: [...votes, { node: null, box: table.footer }],
   };
 }

@@ -16,6 +16,7 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { BoardPlaceholder } from '../guided/Board.tsx';
 import { BoardTargets } from '../guided/BoardTargets.tsx';
+import { useBoardControls } from '../guided/use-board-controls.ts';
 import { buildClusterContextMenu, findClusterClickTarget } from './cluster-menu.ts';
 import { TrafficBoard } from './TrafficBoard.tsx';
 import './cluster-panel.css';
@@ -56,6 +57,7 @@ function ClusterBody({ frame, hidden }: { readonly frame: Frame; readonly hidden
   const speed = useRunState((s) => s.speed);
   const lessonHighlight = useUiState((c) => (c.lessonHighlight?.panel === 'stage' ? c.lessonHighlight : null));
   const command = useUiState((c) => c.hoverCommand);
+  const { repairs } = useBoardControls();
   const hovered = useUiState((c) => c.hoverFlight);
   const selected = useUiState((c) => (c.selection?.kind === 'flight' ? c.selection.flight : null));
   const pointed = frame.flights.find((f) => f.id === hovered) ?? frame.flights.find((f) => f.id === selected);
@@ -77,7 +79,7 @@ function ClusterBody({ frame, hidden }: { readonly frame: Frame; readonly hidden
         onPointerLeave={() => setHoveredCommand('')}
       >
         <TrafficBoard
-          {...{ frame, playing, speed, highlight, command, hidden }}
+          {...{ frame, playing, speed, highlight, command, hidden, repairs }}
           source={frameSource}
           pointedFlight={pointed?.id ?? null}
           targets={(shown, cluster) => <BoardTargets frame={shown} cluster={cluster} selectsOnClick />}

@@ -1,6 +1,6 @@
 // The board without steps: a run's state at the playhead, with all its messages. All panels and What if show it.
 import { useMemo, useRef, type ReactNode } from 'react';
-import { type BoardHighlight, type BoardTraffic } from '../../../core/view/board/board-scene.ts';
+import { type BoardHighlight, type BoardScene, type BoardTraffic } from '../../../core/view/board/board-scene.ts';
 import { useBoardRenderer } from '../guided/use-board-renderer.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { explainMessageCounts } from '../../../core/view/board/draw-flows.ts';
@@ -16,7 +16,7 @@ import '../guided/board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import type { Conclusion } from '../../../core/history/question-conclusions.ts';
 
-interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'command'> {
+interface TrafficBoardProps extends Pick<BoardTraffic, 'command'>, Pick<BoardScene, 'pointedFlight' | 'repairs'> {
   readonly frame: Frame;
   readonly source: FrameSource;
   readonly playing: boolean;
@@ -31,15 +31,15 @@ interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'comman
 
 export function TrafficBoard(props: TrafficBoardProps) {
   const { frame: published, source, playing, speed, view = 'cluster', highlight = null } = props;
-  const { pointedFlight = null, command = '', hidden = null } = props;
+  const { pointedFlight = null, repairs, command = '', hidden = null } = props;
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
   const showsCounts = explainMessageCounts(published, playing, speed) !== '';
   // Counts and cells that changed on every animation frame would be unreadable.
   const { frame, timeMicros } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
-  const traffic = { showsCounts, pointedFlight, command, isMotionReduced: useReducedMotion() };
+  const traffic = { showsCounts, command, isMotionReduced: useReducedMotion() };
   const renderer = useBoardRenderer(view, { frame: published, traffic });
-  const scene = { frame, timeMicros, step: null, progress: 1, highlight, traffic, colors: CSS_THEME_COLORS };
+  const scene = { frame, timeMicros, step: null, progress: 1, highlight, traffic, pointedFlight, repairs, colors: CSS_THEME_COLORS };
   const drawing = size && renderer.draw(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
   const sentences = useMemo(() => {
     if (playing) return null;

@@ -1,4 +1,4 @@
-// Invisible buttons over the drawn nodes, clients, messages and links. They are rendered on every animation frame during playback.
+// Invisible buttons over the drawn nodes, repairs, clients, messages and links. They are rendered on every animation frame during playback.
 import { memo, Suspense, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
 import { CircleQuestionMark } from 'lucide-react';
 import { formatAddress, isClient, phrase } from '../../../base/index.ts';
@@ -18,6 +18,7 @@ import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { isPhoneLayout } from '../../kit/layout-mode.ts';
 import { openMenu, useMenu, type MenuItem } from '../../kit/Menu.tsx';
 import { selectItem } from '../../state/controls/actions.ts';
+import { runCommand } from '../../state/controls/commands.ts';
 import { latestSimFrame } from '../../state/engine/frame-source.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
@@ -103,6 +104,20 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
             />
           ),
         )}
+      {cluster.repairs.map(({ command, node, box }) => (
+        <button
+          key={`${command} ${node}`}
+          type="button"
+          className="board-target board-repair"
+          aria-label={node === undefined ? 'Heal' : `Restart n${node}`}
+          style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
+          onClick={({ currentTarget }) => {
+            // The button disappears with the fault, and the keyboard would lose its place.
+            currentTarget.parentElement!.querySelector<HTMLElement>(`[data-card="${node ?? 1}"]`)!.focus({ preventScroll: true });
+            runCommand(command, node);
+          }}
+        />
+      ))}
       {canAsk && <VoteTargets votes={cluster.votes} />}
       {listMessageTargets(cluster.tokens).map(({ message, flight, box, isDeferred, companions }) => {
         const { id, from, to, fate } = message;
