@@ -14,7 +14,7 @@ async function followLink(lab: LabPage, link: string): Promise<void> {
 
 test('one click compares leader placements, and the link and the CLI reproduce the result', async ({ lab, page }) => {
   await lab.openPaused();
-  await lab.choose('Analyze', 'Compare');
+  await lab.choose('Tools', 'Compare');
   await lab.button(/^Compare regions and protocols/).click();
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   const answer = dialog.getByRole('status');

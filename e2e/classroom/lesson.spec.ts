@@ -4,7 +4,7 @@ import '../../src/protocols/register/all.ts';
 import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
 import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../../src/addons/classroom/lessons/model/index.ts';
 import { simulateToLessonStop } from '../../src/addons/classroom/lessons/model/testing.ts';
-import { expect, test, findPageText, type LabPage } from '../support/lab.ts';
+import { expect, test, type LabPage } from '../support/lab.ts';
 import { beginLesson, answerLessonStop, stepUntilVisible } from '../support/lesson-steps.ts';
 import type { Locator } from '@playwright/test';
 
@@ -189,5 +189,5 @@ test('a lesson shows a violation, continues past it, and then replays with all r
     if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('This run has all protocol rules enabled.');
   }
   await expect(banners).not.toContainText('Broken on purpose');
-  await expect(findPageText(page, 'invariants hold')).toBeVisible();
+  await expect(await lab.openDrawer('Invariants')).toContainText('invariants hold');
 });

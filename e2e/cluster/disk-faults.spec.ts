@@ -7,7 +7,7 @@ import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from '../s
 test('a disk is filled, freed and stalled, and its node crashes at a write', { tag: ['@shared', '@ci'] }, async ({ lab }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
-  const drawer = await user.drawerFromMenu('Experiment', 'Disks');
+  const drawer = await user.drawerFromMenu('Tools', 'Disks');
   const faults = drawer.getByRole('list', { name: 'Disk faults for n2' });
   await user.choose(drawer.getByRole('radiogroup', { name: 'Node', exact: true }), 'n2');
 
@@ -55,7 +55,7 @@ test(
   async ({ lab }) => {
     const user = new KeyboardPageDriver(lab);
     await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 5'));
-    const drawer = await user.drawerFromMenu('Experiment', 'Disks');
+    const drawer = await user.drawerFromMenu('Tools', 'Disks');
     await user.choose(drawer.getByRole('radiogroup', { name: 'Node', exact: true }), 'n4');
     const faults = drawer.getByRole('list', { name: 'Disk faults for n4' });
     await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
@@ -89,7 +89,7 @@ test('restart truncates a torn tail, manual damage is detected, and I4 catches a
   await page.keyboard.press('Escape');
   await expect(lab.event(/torn/).first()).toBeVisible();
 
-  const drawer = await user.drawerFromMenu('Experiment', 'Disks');
+  const drawer = await user.drawerFromMenu('Tools', 'Disks');
   await user.choose(drawer.getByRole('radiogroup', { name: 'Node', exact: true }), 'n3');
   const faults = drawer.getByRole('list', { name: 'Disk faults for n3' });
   await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
@@ -100,7 +100,7 @@ test('restart truncates a torn tail, manual damage is detected, and I4 catches a
 
   await user.closeDrawer();
   await lab.world(findBuiltInScenario('disk-battery')!.text);
-  const disks = await user.drawerFromMenu('Experiment', 'Disks');
+  const disks = await user.drawerFromMenu('Tools', 'Disks');
   await user.choose(disks.getByRole('radiogroup', { name: 'Node', exact: true }), 'n2');
   await user.press(disks.getByRole('button', { name: 'Fail battery' }));
   await expect(lab.card(2)).toHaveAccessibleName(/write cache battery has failed/);

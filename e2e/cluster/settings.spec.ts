@@ -107,7 +107,7 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
   await expect(details).toContainText(/Lease as leader.*serves reads locally \(rule Q3\)/);
   await expect(page.getByRole('list', { name: 'The board in sentences' })).toContainText('It may serve reads locally for another');
 
-  const rules = await user.drawerFromMenu('Experiment', 'Break a rule');
+  const rules = await user.drawerFromMenu('Tools', 'Break a rule');
   await user.press(rules.getByRole('switch', { name: 'No drift bound' }), 'Space');
   await startNewWorld(user, lab);
   const question = page.getByRole('dialog', {
@@ -125,7 +125,7 @@ test(
   async ({ lab, page }) => {
     const user = new KeyboardPageDriver(lab);
     await lab.openWorld(HEALTHY_SCENARIO);
-    const network = await user.drawerFromMenu('Experiment', 'Network');
+    const network = await user.drawerFromMenu('Tools', 'Network');
     const link = network.getByRole('region', { name: 'One link or one message type' }).or(network);
     await user.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
     await expect(network.getByText('n1 → n2 is cut')).toBeVisible();

@@ -52,7 +52,7 @@ test('the cluster runs, with the same digest as in Node', async ({ visit }) => {
   const time = (): Promise<number> => visit.evaluate(() => window.synod.time());
   const first = await time();
   await pollIgnoringErrors(time).toBeGreaterThan(first);
-  await pollIgnoringErrors(() => visit.text('body')).toContain('Saved on this device');
+  await pollIgnoringErrors(() => visit.evaluate(() => window.synod.run()?.storage.kind)).toBe('indexeddb');
   await visit.openCalmScenario();
   const opened = loadAndSetUpScenario(HEALTHY_SCENARIO);
   if (!opened.ok) throw new Error(opened.error);

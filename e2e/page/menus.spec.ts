@@ -1,38 +1,39 @@
 // The header and its menus.
 import { HEALTHY_SCENARIO, expect, test } from '../support/lab.ts';
 
-const MAX_HEADER_CONTROLS = 12;
-
-test('on small laptops, every header control is labeled and visible, and no text is cut off', async ({ lab, page }) => {
+test('on small laptops, the title, every header control and the whole Tools menu are visible', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  const header = page.locator('.shell-header');
+  await lab.button('Guided view').click();
+  const buttons = page.getByRole('banner').getByRole('button');
+  await expect(buttons).toHaveText(['Multi-Paxos', 'Scenarios', 'Learn', 'Teach', 'Tools', '', '', 'Share']);
   for (const size of [
     { width: 1366, height: 650 },
-    { width: 1024, height: 768 },
+    { width: 1024, height: 650 },
   ]) {
     await page.setViewportSize(size);
-    await expect(lab.menuButton('Help')).toBeInViewport({ ratio: 1 });
-    const labels = await header.getByRole('button').allInnerTexts();
-    expect(labels).not.toContain('');
-    expect(labels.length).toBeLessThanOrEqual(MAX_HEADER_CONTROLS);
-    await expect.poll(() => header.getByText(/^Multi-Paxos and Raft/).evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
+    for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.shell-run-title')).toBeInViewport({ ratio: 1 });
+    await lab.menuButton('Tools').click();
+    await expect(page.getByRole('menuitem').last()).toHaveText(/^All panels/);
+    await expect(page.getByRole('menuitem').last()).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Escape');
   }
 });
 
 test('Compare leads to four comparisons, and focus returns to the menu', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  await lab.choose('Analyze', 'Compare');
+  await lab.choose('Tools', 'Compare');
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(4);
   await lab.button(/^All branches/).click();
   await expect(page.getByRole('dialog', { name: /branches/i }).and(page.locator(':focus-within'))).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(lab.menuButton('Analyze')).toBeFocused();
+  await expect(lab.menuButton('Tools')).toBeFocused();
 });
 
 test.describe('on a short phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('the menus stay on screen with a node selected or a lesson open', async ({ lab, page }) => {
+  test('the menu stays on screen with a node selected or a lesson open', async ({ lab, page }) => {
     await lab.openWorld(HEALTHY_SCENARIO);
     await lab.card(2).tap();
     await expect(page.locator('.inspector')).toBeVisible();

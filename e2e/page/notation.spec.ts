@@ -78,7 +78,7 @@ test('no panel or dialog shows the default notation, and the digest stays', asyn
   await lab.button('Show the rule').click();
   await expect(page.locator('.pseudocode')).toContainText('proposal number');
   await expectConverted(page, 'the guided view');
-  await lab.button('All panels').click();
+  await lab.showAllPanels();
   for (const name of DRAWERS) {
     await lab.openDrawer(name);
     await expectConverted(page, name);

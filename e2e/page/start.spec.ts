@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../../tools/benchmark/first-step.ts';
-import { expect, test, findPageText } from '../support/lab.ts';
+import { expect, test } from '../support/lab.ts';
 import { reportSize } from '../support/report-size.ts';
 
 // With reduced motion, nothing plays by itself.
@@ -22,8 +22,8 @@ test('the first screen shows a playing cluster, the action bar, and no modal dia
   await expect(page.locator('.kit-scrim')).toHaveCount(0);
   await expect(page.getByRole('group', { name: 'Try it' }).getByRole('button').first()).toBeVisible();
   await expect(page.locator('.now-sentence')).toHaveText(/\.$/);
-  await expect(findPageText(page, 'invariants hold')).toBeVisible();
-  await expect(findPageText(page, 'Saved on this device')).toBeVisible();
+  await expect(page.getByRole('banner')).not.toContainText(/invariant|saved/i);
+  expect((await lab.run()).storage.kind).toBe('indexeddb');
   const { event } = await lab.frame();
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(event);
 });

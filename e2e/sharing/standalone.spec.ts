@@ -116,7 +116,7 @@ async function goOffline(context: BrowserContext): Promise<string[]> {
 /** Plays to the end at top speed and checks the digest. */
 async function playToEnd(lab: LabPage, last: TraceDigest): Promise<void> {
   const endNotice = lab.notice('End of the recorded run');
-  await lab.button('All panels').click();
+  await lab.showAllPanels();
   await lab.page.locator('.step-play').click();
   // On a slow machine, a short run has already played to its end.
   await expect(lab.button('Pause').or(endNotice).first()).toBeVisible();
@@ -182,7 +182,7 @@ it('the page can be stepped and scrubbed by keyboard, and a fork saved from it r
   const event = Math.floor(recorded.last.event / 2);
   await page.goto(await files.page(recorded, { event }));
   await lab.ready();
-  await lab.button('All panels').click();
+  await lab.showAllPanels();
   await lab.waitUntilPaused();
   expect((await lab.digest()).event).toBe(event);
   for (let i = 0; i < 3; i++) {

@@ -77,8 +77,7 @@ run until acknowledged 2
 const DRAWERS_BY_MENU: Readonly<Record<string, readonly string[]>> = {
   Learn: ['Learning path'],
   Scenarios: ['Scenarios', 'My runs'],
-  Experiment: ['Cluster', 'Network', 'Disks', 'Clients', 'Break a rule'],
-  Analyze: ['Invariants', 'Metrics'],
+  Tools: ['Cluster', 'Network', 'Disks', 'Clients', 'Break a rule', 'Invariants', 'Metrics'],
   Teach: ['Lecture and notes', 'Write a lesson'],
 };
 
@@ -322,10 +321,10 @@ export class LabPage {
     return this.page.getByRole('complementary', { name });
   }
 
-  /** In the guided view, a phone has the entries of all menus under “Menu”. */
+  /** A phone has the entries of all menus under “Menu”. */
   menuButton(menu: string): Locator {
     return this.page
-      .locator('.shell-header, .task-menus')
+      .locator('.shell-heading, .shell-menus')
       .getByRole('button', { name: new RegExp(`^(${menu}|Menu$)`) })
       .first();
   }
@@ -336,9 +335,20 @@ export class LabPage {
     await this.page.getByRole('menuitem', { name: new RegExp(`^${entry}`) }).click();
   }
 
+  showAllPanels(): Promise<void> {
+    return this.choose('Tools', 'All panels');
+  }
+
+  /** Clicks Search or Help, which a phone has in its menu. */
+  private async clickHeaderButton(name: 'Search' | 'Help'): Promise<void> {
+    const button = this.menuButton(name);
+    if ((await button.getAttribute('aria-haspopup')) === 'menu') await this.choose(name, name);
+    else await button.click();
+  }
+
   /** Runs any command from the palette, by the title that the palette shows. */
   async command(title: string): Promise<void> {
-    await this.menuButton('Search').click();
+    await this.clickHeaderButton('Search');
     const palette = this.page.getByRole('dialog', { name: 'Command palette' });
     await palette.getByRole('combobox').fill(title);
     await palette.locator('[role=option][data-kind=Command] .palette-title').getByText(title, { exact: true }).click();
@@ -348,7 +358,7 @@ export class LabPage {
   /** Opens a drawer by its title. */
   async openDrawer(name: string): Promise<Locator> {
     const menu = Object.keys(DRAWERS_BY_MENU).find((key) => DRAWERS_BY_MENU[key]!.includes(name));
-    if (name === 'Help') await this.menuButton(name).click();
+    if (name === 'Help') await this.clickHeaderButton(name);
     else if (menu === undefined) await this.command(name);
     else await this.choose(menu, name === 'Scenarios' ? 'Browse scenarios' : name);
     await expect(this.drawer(name)).toBeVisible();

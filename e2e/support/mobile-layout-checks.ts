@@ -76,7 +76,7 @@ function inspectLayout(): string[] {
   const lesson = document.querySelector('.lesson-body');
   if (lesson !== null && isVisible(lesson) && lesson.clientHeight < MIN_LESSON_HEIGHT_PX)
     problems.add(`the lesson’s text has ${lesson.clientHeight} px`);
-  for (const e of root.querySelectorAll('.task-menu'))
+  for (const e of root.querySelectorAll('.shell-menus > button'))
     if (e.scrollWidth > e.clientWidth) problems.add(`${nameOf(e)} is wider than its button`);
 
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);

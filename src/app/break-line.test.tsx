@@ -67,7 +67,7 @@ it('breaks a line, opens the result at the break, and returns to the original ru
 
 it('offers the stored example if the run does not use the line', async () => {
   await openScenario(TAKEOVER);
-  const drawer = await openDrawer('Experiment', 'Break a rule');
+  const drawer = await openDrawer('Tools', 'Break a rule');
   fireEvent.click(drawer.getByRole('switch', { name: 'Overwrite lease' }));
   fireEvent.click(drawer.getByRole('button', { name: /^Find what/ }));
   await drawer.findByText('The line does not matter in this run: leases are off (lease=0).', {}, SEARCH_TIME);

@@ -65,7 +65,7 @@ describe('the Disks drawer', () => {
   it('slows down commits when the disks get slower', { tags: ['soak'] }, async () => {
     await openScenario(HEALTHY.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
     const fast = await commitLatency();
-    const drawer = await openDrawer('Experiment', 'Disks');
+    const drawer = await openDrawer('Tools', 'Disks');
     const event = await waitForFrame();
     fireEvent.click(drawer.getByRole('radio', { name: /^Spinning/ }));
     await waitFor(() => expect(currentFrame().config.syncMicros).toBeGreaterThan(5_000));
@@ -78,7 +78,7 @@ describe('the Disks drawer', () => {
   });
 
   it('changes one node’s latency by keyboard, and resets it', { tags: ['soak'] }, async () => {
-    const drawer = await openDrawer('Experiment', 'Disks');
+    const drawer = await openDrawer('Tools', 'Disks');
     fireEvent.click(drawer.getByRole('radio', { name: 'Each node' }));
     press(drawer.getByRole('slider', { name: 'n2' }), 'PageUp', 10);
     await waitFor(() => expect(node(2).disk.syncMicros).toBeGreaterThan(2_000));
@@ -91,7 +91,7 @@ describe('the Disks drawer', () => {
 
 describe('the other drawers', () => {
   it('partition the leader from the others, and heal the partition', async () => {
-    const drawer = await openDrawer('Experiment', 'Network');
+    const drawer = await openDrawer('Tools', 'Network');
     fireEvent.click(drawer.getByRole('button', { name: 'Leader alone' }));
     fireEvent.click(drawer.getByRole('button', { name: 'Partition the network' }));
     await waitFor(() => expect(currentFrame().cuts).toHaveLength(4));
@@ -103,7 +103,7 @@ describe('the other drawers', () => {
   });
 
   it('change and reset the loss rate during a run', async () => {
-    const drawer = await openDrawer('Experiment', 'Network');
+    const drawer = await openDrawer('Tools', 'Network');
     press(drawer.getByRole('slider', { name: 'Loss' }), 'PageUp', 3);
     await waitFor(() => expect(currentFrame().config.lossPpm).toBeGreaterThan(0));
     await settle();
@@ -112,7 +112,7 @@ describe('the other drawers', () => {
   });
 
   it('offer a new run for seven nodes', async () => {
-    const drawer = await openDrawer('Experiment', 'Cluster');
+    const drawer = await openDrawer('Tools', 'Cluster');
     press(drawer.getByRole('slider', { name: 'Nodes' }), 'ArrowRight', 4);
     const offer = await drawer.findByRole('region', { name: 'New run' });
     expect(offer.textContent).toContain('7');
@@ -124,7 +124,7 @@ describe('the other drawers', () => {
   });
 
   it('ask before a rule is disabled, and then show a warning', async () => {
-    const drawer = await openDrawer('Experiment', 'Break a rule');
+    const drawer = await openDrawer('Tools', 'Break a rule');
     fireEvent.click(drawer.getByRole('switch', { name: 'Own value' }));
     fireEvent.click(drawer.getByRole('button', { name: 'Start the unsafe run' }));
     fireEvent.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Start anyway' }));
@@ -133,7 +133,7 @@ describe('the other drawers', () => {
   });
 
   it('list every invariant, and a broken run stops at the one that fails', async () => {
-    const drawer = await openDrawer('Analyze', 'Invariants');
+    const drawer = await openDrawer('Tools', 'Invariants');
     for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9']) drawer.getByText(id);
     await openScenario(BUILT_IN_SCENARIOS.find(({ id }) => id === 'own-value')!.text);
     fireEvent.click(screen.getByLabelText('Play'));
@@ -156,7 +156,7 @@ describe('the command form', () => {
   const acknowledgedOwn = () => currentFrame().clients.reduce((sum, c) => sum + (c.name.startsWith('you') ? c.acknowledged : 0), 0);
 
   it('sends a command that is chosen, applied on every node, and answered', async () => {
-    const drawer = await openDrawer('Experiment', 'Clients');
+    const drawer = await openDrawer('Tools', 'Clients');
     type(drawer.getByRole('textbox', { name: 'Key' }), 'key');
     type(drawer.getByRole('textbox', { name: 'Value' }), '42');
     fireEvent.click(drawer.getByRole('button', { name: 'Send' }));
@@ -176,7 +176,7 @@ describe('the command form', () => {
   });
 
   it('also sends get, delete and compare-and-set through the log', { tags: ['soak'] }, async () => {
-    const drawer = await openDrawer('Experiment', 'Clients');
+    const drawer = await openDrawer('Tools', 'Clients');
     type(drawer.getByRole('textbox', { name: 'Key' }), 'mine');
     for (const [operation, text] of Object.entries({ put: 'mine=5', get: '5', 'compare-and-set': 'mine', delete: 'mine' })) {
       fireEvent.click(drawer.getByRole('radio', { name: operation }));
@@ -193,7 +193,7 @@ describe('the command form', () => {
 
   it('shows an error next to an invalid field, and sends nothing', async () => {
     const event = await waitForFrame();
-    const drawer = await openDrawer('Experiment', 'Clients');
+    const drawer = await openDrawer('Tools', 'Clients');
     type(drawer.getByRole('textbox', { name: 'Key' }), 'two words');
     fireEvent.click(drawer.getByRole('button', { name: 'Send' }));
     expect((await drawer.findByRole('alert')).textContent).toContain('Enter a key without spaces.');
@@ -203,7 +203,7 @@ describe('the command form', () => {
 
 describe('the menus', () => {
   it('crash, restart, isolate and heal', async () => {
-    const drawer = await openDrawer('Experiment', 'Cluster');
+    const drawer = await openDrawer('Tools', 'Cluster');
     expect(document.activeElement?.className).toContain('drawer-body');
     fireEvent.click(drawer.getByRole('button', { name: 'Crash n2' }));
     await waitFor(() => expect(card(2).dataset['status']).toBe('crashed'));
@@ -304,7 +304,7 @@ describe('an assignment’s allowed actions', () => {
     const branch = useRunState.getState().run!.branches[0]!.id;
     const text = 'Elect n2.\n\ngoal leader n2\nallow partitions sync';
     await act(() => engine.request('put-bookmark', { bookmark: { branch, event, title: 'A task', text } }));
-    const cluster = await openDrawer('Experiment', 'Cluster');
+    const cluster = await openDrawer('Tools', 'Cluster');
     const isLocked = (name: string) => cluster.getByRole('button', { name }).getAttribute('aria-disabled') === 'true';
     expect(['Crash n1', 'Power failure', 'Add a node', 'Isolate n1'].map(isLocked)).toEqual([true, true, true, false]);
     const crash = cluster.getByRole('button', { name: 'Crash n1' });

@@ -1,7 +1,7 @@
 // The size of the header's menus, and the menu paths that the docs and the built-in texts name.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { getCommand, listMenuSections, TASK_MENUS, type MenuName } from '../ui/state/controls/commands.ts';
+import { getCommand, listMenuSections, TASK_MENU_GROUPS, TASK_MENUS, type MenuName } from '../ui/state/controls/commands.ts';
 import './features.ts';
 
 const labelsOf = (menu: MenuName): readonly string[] =>
@@ -10,7 +10,7 @@ const labelsOf = (menu: MenuName): readonly string[] =>
     .map((id) => getCommand(id).label.replace('…', ''));
 
 it('has at most 25 entries in the task menus', () => {
-  expect(TASK_MENUS.flatMap(labelsOf).length).toBeLessThanOrEqual(25);
+  expect(TASK_MENU_GROUPS.flatMap(labelsOf).length).toBeLessThanOrEqual(25);
 });
 
 it('sorts the entries of all features into sections', () => {
@@ -23,11 +23,11 @@ it('sorts the entries of all features into sections', () => {
 
 const helpDrawer = readFileSync('src/app/shell/HelpDrawer.tsx', 'utf8');
 const ENTRIES: ReadonlyMap<string, readonly string[]> = new Map([
-  ...[...TASK_MENUS, 'Share' as const].map((menu) => [menu, labelsOf(menu)] as const),
+  ...Object.entries({ ...TASK_MENUS, Share: ['Share'] as const }).map(([menu, groups]) => [menu, groups.flatMap(labelsOf)] as const),
   ['Help', [...helpDrawer.matchAll(/command="(\w+)"/g)].map(([, id]) => getCommand(id as never).label.replace('…', ''))],
 ]);
 /** Includes the menus of earlier releases, which no text may name. */
-const MENU = `(${[...ENTRIES.keys(), 'Setup', 'Faults', 'File'].join('|')})`;
+const MENU = `(${[...ENTRIES.keys(), 'Setup', 'Faults', 'File', 'Experiment', 'Analyze'].join('|')})`;
 
 /** Returns the paths such as "Learn > Practice" and the phrases such as "the Teach menu" that lead nowhere. */
 function findWrongMenuPaths(source: string): readonly string[] {

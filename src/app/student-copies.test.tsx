@@ -99,7 +99,6 @@ interface ExpectedExport {
 }
 
 const EXPORTS: Readonly<Record<ExportFormatId, ExpectedExport>> = {
-  trace: { teacher: RUN_MARKERS, opensIn: null },
   page: { teacher: RUN_MARKERS, opensIn: 'Open it in a browser' },
   slides: { teacher: [], opensIn: 'slide program' },
   video: { opensIn: 'image viewer' },
@@ -119,7 +118,7 @@ const EXPORTS: Readonly<Record<ExportFormatId, ExpectedExport>> = {
 
 it('covers every entry of the Share menu and every export format', async () => {
   const { MAIN_FORMATS, OTHER_FORMATS } = await import('../features/export/ui/export-formats.ts');
-  expect(listMenuSections('Share')).toEqual([['link', 'save', 'exportPage', 'exportSlides'], ['export']]);
+  expect(listMenuSections('Share')).toEqual([['link', 'save', 'export']]);
   expect([...MAIN_FORMATS, ...OTHER_FORMATS].map(({ id }) => id).sort()).toEqual(Object.keys(EXPORTS).sort());
 });
 
@@ -131,7 +130,7 @@ it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student co
   expect(isSaved()).toBe(false);
   if (teacher === undefined) expect(screen.queryByRole('radio', { name: 'Teacher copy' })).toBeNull();
   else expect(await markersOf(await share(() => openExport(format), 'Teacher copy'))).toEqual(teacher);
-  expect(isSaved()).toBe(format === 'trace');
+  expect(isSaved()).toBe(false);
   act(closeDialog);
   expect(useExportState.getState().options.audience).toBe('students');
   if (opensIn === null) return;

@@ -54,7 +54,8 @@ export async function benchmarkApp(
 
 async function play(page: Page, rounds: number): Promise<BenchMetric[]> {
   await page.waitForFunction(() => window.synod?.ready());
-  await page.getByRole('button', { name: 'All panels' }).click();
+  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByRole('menuitem', { name: /^All panels/ }).click();
   await page.evaluate((text) => window.synod.openScenario('A busy cluster', text), SCENARIO);
   await page.evaluate((speed) => window.synod.play(speed), SPEED);
   await page.evaluate(samplePlayback, ROUND_MS); // warm-up

@@ -24,6 +24,13 @@ export const VIEW_COMMANDS = {
     label: 'Switch between the guided view and all panels',
     run: toggleGuidedView,
   },
+  allPanels: {
+    label: 'All panels',
+    tooltip: 'Adds the event list, the inspector and a timeline.',
+    menu: { name: 'Layout', order: 10 },
+    isChecked: () => useUiState.getState().view === 'panels',
+    run: showAllPanels,
+  },
   node: { label: 'Select node n1 to n9', shortcut: { key: '1-9', group: 'View' }, run: toggleNodeSelection },
   nextFlight: {
     label: 'Select the next message in flight',

@@ -1,31 +1,20 @@
-// Page header: the run's title and status, the task menus, the protocol choice, Search, Share and Help.
-import {
-  ChevronDown,
-  CircleQuestionMark,
-  Footprints,
-  LayoutDashboard,
-  Search,
-  Share2,
-  OctagonAlert,
-  ShieldCheck,
-  type LucideIcon,
-} from 'lucide-react';
+// Page header: the protocol, the run's title, notices and the menus.
+import { ArrowLeft, ChevronDown, CircleQuestionMark, OctagonAlert, Search, ShieldCheck } from 'lucide-react';
 import { verbatim } from '../../base/index.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';
 import { toggleDrawer, toggleGuidedView, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState, type RunState } from '../../ui/state/engine/run-state.ts';
-import { runCommand } from '../../ui/state/controls/commands.ts';
-import { Button, type ButtonProps } from '../../ui/kit/Button.tsx';
-import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
+import { runCommand, TASK_MENUS } from '../../ui/state/controls/commands.ts';
+import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { standalonePageData } from '../../ui/state/sharing/standalone.ts';
-import { CommandMenu, PhoneMenu, TaskMenus } from './CommandMenu.tsx';
+import { CommandMenu, PhoneMenu, TaskMenu } from './CommandMenu.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 import './header.css';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { announcedCourse } from '../../addons/classroom/learn/state/announced-course.ts';
-import { NoticeLine } from './PageNotices.tsx';
+import { PageNotices } from './PageNotices.tsx';
 import { StatusRow } from './StatusBanners.tsx';
 import { FRAME_STORAGE_WARNING, isInForeignFrame } from '../../ui/state/persistence/storage-persistence.ts';
 import { useTerms } from '../../ui/state/engine/run-mode.ts';
@@ -49,7 +38,7 @@ function Logo() {
   );
 }
 
-export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
+export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
   const title = useRunState((s) => s.run?.title ?? '');
   // The title of an assignment can name its nodes, like its question.
   const isAssignment = useRunState((s) => s.run?.bookmarks.some((b) => b.title === title && b.assignment !== undefined));
@@ -57,136 +46,122 @@ export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
   const isGuided = useUiState((c) => c.view === 'guided');
   return (
     <header className="shell-header" data-part="header">
-      <Logo />
       <div className="shell-heading">
-        <div className="shell-titles">
-          <h1 translate="no">Synod</h1>
-          <p className="shell-tagline">
-            {announcedCourse === null ? (
-              <>
-                Multi-Paxos and Raft<span>, step by step</span>
-              </>
-            ) : (
-              <a href="#course">{verbatim(announcedCourse.title)}</a>
-            )}
-          </p>
-          <p className="shell-run-title" title={shownTitle}>
-            {shownTitle}
-          </p>
-        </div>
-        <NoticeBoundary>{isGuided && <StatusRow place="header" />}</NoticeBoundary>
-        {isGuided && <NoticeLine />}
+        <Logo />
+        <h1 translate="no">Synod</h1>
+        {!isPhone && <ProtocolMenu />}
       </div>
-      <RunStatus />
-      {isGuided && mode === 'phone' ? <PhoneMenu /> : <HeaderMenus mode={mode} isGuided={isGuided} />}
+      <div className="shell-titles">
+        {announcedCourse !== null && !isPhone && <a href="#course">{verbatim(announcedCourse.title)}</a>}
+        <p className="shell-run-title" title={shownTitle}>
+          {shownTitle}
+        </p>
+      </div>
+      <NoticeBoundary>{isGuided && <StatusRow place="header" />}</NoticeBoundary>
+      <PageNotices />
+      <nav className="shell-menus" aria-label="Main">
+        <InvariantStatus />
+        <StorageWarning />
+        {!isGuided && (
+          <Button icon={ArrowLeft} onClick={toggleGuidedView}>
+            Guided view
+          </Button>
+        )}
+        {isPhone && isGuided && <TaskMenu name="Learn" />}
+        {isPhone ? <PhoneMenu /> : <HeaderMenus />}
+      </nav>
     </header>
   );
 }
 
-function HeaderMenus({ mode, isGuided }: { readonly mode: LayoutMode; readonly isGuided: boolean }) {
+function HeaderMenus() {
   const isHelpOpen = useUiState((c) => c.drawer === 'help');
   return (
     <>
-      {(mode === 'desk' || mode === 'wide') && <TaskMenus />}
-      <ProtocolMenu short={mode === 'phone'} />
-      <HeaderButton
+      {(Object.keys(TASK_MENUS) as (keyof typeof TASK_MENUS)[]).map((name) => (
+        <TaskMenu key={name} name={name} />
+      ))}
+      <IconButton
+        variant="quiet"
         icon={Search}
         label="Search"
         keys="palette"
         tooltip="Ask a question, or find a command."
+        tooltipSide="bottom"
         onClick={() => runCommand('palette')}
       />
-      <CommandMenu name="Share">
-        <HeaderButton icon={Share2} label="Share" />
-      </CommandMenu>
-      <HeaderButton
-        icon={isGuided ? LayoutDashboard : Footprints}
-        label={isGuided ? 'All panels' : 'Guided view'}
-        onClick={toggleGuidedView}
+      <IconButton
+        variant="quiet"
+        icon={CircleQuestionMark}
+        label="Help"
+        tooltipSide="bottom"
+        aria-expanded={isHelpOpen}
+        onClick={() => toggleDrawer('help')}
       />
-      <HeaderButton icon={CircleQuestionMark} label="Help" aria-expanded={isHelpOpen} onClick={() => toggleDrawer('help')} />
+      <CommandMenu groups={['Share']}>
+        <Button aria-label="Share">Share</Button>
+      </CommandMenu>
     </>
   );
 }
 
-/** Shows its label, or on phones its icon. */
-function HeaderButton({ label, ...rest }: ButtonProps & { readonly label: string; readonly icon: LucideIcon }) {
+function ProtocolMenu() {
+  const { shortTitle } = useTerms();
   return (
-    <Button className="shell-button" aria-label={label} tooltipSide="bottom" {...rest}>
-      <span>{label}</span>
-    </Button>
-  );
-}
-
-function ProtocolMenu({ short }: { readonly short: boolean }) {
-  const { shortTitle: title, family } = useTerms();
-  return (
-    <CommandMenu name="Protocol">
-      <Button className="shell-protocol" aria-label={`Protocol: ${title}`}>
-        <span translate="no">{short ? family : title}</span>
+    <CommandMenu groups={['Protocol']}>
+      <Button variant="quiet" className="shell-protocol" aria-label={`Protocol: ${shortTitle}`}>
+        <span translate="no">{shortTitle}</span>
         <ChevronDown className="kit-icon" aria-hidden />
       </Button>
     </CommandMenu>
   );
 }
 
-/** Header status: whether the invariants hold, and where the run is stored. While all is well, only an icon is visible. */
-function RunStatus() {
-  const invariants = useRunState((s) => s.frame?.checks.length ?? 0);
+/** Appears when an invariant is violated, or when a lesson says to look at the checks. */
+function InvariantStatus() {
+  const count = useRunState((s) => s.frame?.checks.length ?? 0);
   const violated = useRunState((s) => (isViolationAhead(s.frame) ? '' : violatedInvariantName(s.frame)));
-  const storage = useRunState(storageStatusOf);
+  const isHighlighted = useUiState((c) => c.lessonHighlight?.panel === 'checks');
   const isHidden = useIsHiddenByQuestion('checks');
+  const isViolated = violated !== '';
+  if (isHidden || !(isViolated || (isHighlighted && count > 0))) return null;
+  const text = isViolated ? 'Invariant violated' : `${count} invariants hold`;
   return (
-    <div className="shell-status" data-part="checks">
-      {isHidden ? null : violated !== '' ? (
-        <Chip
-          tone="bad"
-          icon={OctagonAlert}
-          aria-label={`Invariant violated: ${violated}. Open the invariants.`}
-          onClick={() => openDrawer('checks')}
-        >
-          <span className="shell-violated">Invariant violated</span>
-        </Chip>
-      ) : (
-        invariants > 0 && (
-          <p
-            className="shell-invariants"
-            title={`Synod checks ${invariants} invariants after every event. All of them hold. ${storage?.detail ?? ''}`}
-          >
-            <ShieldCheck className="kit-icon" aria-hidden />
-            <span className="unseen">{`${invariants} invariants hold`}</span>
-          </p>
-        )
-      )}
-      {storage !== null && (
-        <p className={storage.isWarning ? 'shell-storage-warning' : 'unseen'} title={storage.detail}>
-          {storage.text}
-        </p>
-      )}
+    <div className="shell-checks" data-part="checks">
+      <Chip
+        tone={isViolated ? 'bad' : 'plain'}
+        icon={isViolated ? OctagonAlert : ShieldCheck}
+        aria-label={`${text}${isViolated ? `: ${violated}` : ''}. Open the invariants.`}
+        onClick={() => openDrawer('checks')}
+      >
+        <span>{text}</span>
+      </Chip>
     </div>
   );
 }
 
-interface StorageStatus {
-  readonly text: string;
-  readonly detail: string;
-  readonly isWarning?: true;
+const STORAGE_WARNINGS = {
+  readOnly: { text: 'Read-only', detail: 'This run is open in another tab.' },
+  standalone: { text: 'Web page', detail: 'Changes are lost when this page closes. Save the run as a file to keep them.' },
+  memory: { text: 'Not saved', detail: 'This run is in memory only, and is lost when the tab closes.' },
+  framed: { text: 'Saved for this site', detail: FRAME_STORAGE_WARNING },
+} as const;
+
+function findStorageProblem({ run }: RunState): keyof typeof STORAGE_WARNINGS | null {
+  if (run === null) return null;
+  if (run.readOnly) return 'readOnly';
+  if (standalonePageData !== null) return 'standalone';
+  if (run.storage.kind === 'memory') return 'memory';
+  return isInForeignFrame() ? 'framed' : null;
 }
 
-const STORAGE_STATUSES = {
-  readOnly: { text: 'Read-only', detail: 'This run is open in another tab.', isWarning: true },
-  standalone: {
-    text: 'Web page',
-    detail: 'Changes are lost when this page closes. Save the run as a file to keep them.',
-    isWarning: true,
-  },
-  memory: { text: 'Not saved', detail: 'This run is in memory only, and is lost when the tab closes.', isWarning: true },
-  indexeddb: { text: 'Saved on this device', detail: 'This run is stored in the browser and survives a browser crash.' },
-  framed: { text: 'Saved for this site', detail: FRAME_STORAGE_WARNING, isWarning: true },
-} as const satisfies Record<string, StorageStatus>;
-
-function storageStatusOf({ run }: RunState): StorageStatus | null {
-  if (run === null) return null;
-  const storage = run.storage.kind === 'indexeddb' && isInForeignFrame() ? 'framed' : run.storage.kind;
-  return STORAGE_STATUSES[run.readOnly ? 'readOnly' : standalonePageData === null ? storage : 'standalone'];
+function StorageWarning() {
+  const problem = useRunState(findStorageProblem);
+  if (problem === null) return null;
+  const { text, detail } = STORAGE_WARNINGS[problem];
+  return (
+    <p className="shell-storage-warning" title={detail}>
+      {text}
+    </p>
+  );
 }

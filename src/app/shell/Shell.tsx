@@ -12,7 +12,6 @@ import { DropZone } from './DropZone.tsx';
 import { AppHeader } from './AppHeader.tsx';
 import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
-import { TaskMenus } from './CommandMenu.tsx';
 import '../features.ts';
 import './shell.css';
 import { StepBar } from '../../ui/panels/guided/StepBar.tsx';
@@ -20,7 +19,7 @@ import { GuidedMain } from './GuidedMain.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
 import { Popups } from './Popups.tsx';
 import { StatusBanners, StatusRow } from './StatusBanners.tsx';
-import { NoticeArea, NoticeLine } from './PageNotices.tsx';
+import { PageNotices } from './PageNotices.tsx';
 import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
 
 const LazyAudienceView = lazyComponent(async () => (await import('../../addons/classroom/lecture/ui/AudienceView.tsx')).AudienceView);
@@ -56,8 +55,8 @@ export function Shell() {
     );
   const phone = mode === 'phone' && !embed;
   const guided = embed || prefersGuided;
+  // In landscape, PhoneMain shows the banners beside the cluster.
   const landscapePhone = phone && shape === 'lying';
-  const hasBottomMenus = !embed && !landscapePhone && ((phone && !guided) || mode === 'tablet');
   return (
     <>
       <SkipLinks />
@@ -68,14 +67,10 @@ export function Shell() {
         data-embed={embed || undefined}
         data-guided={guided || undefined}
       >
-        {!embed && <AppHeader mode={mode} />}
-        {landscapePhone && !guided ? (
-          <TaskMenus bar />
-        ) : (
-          <div>
-            <NoticeBoundary>{guided ? <StatusRow place="row" /> : <StatusBanners />}</NoticeBoundary>
-          </div>
-        )}
+        {embed ? <PageNotices /> : <AppHeader isPhone={phone} />}
+        <div>
+          <NoticeBoundary>{guided ? <StatusRow place="row" /> : !landscapePhone && <StatusBanners />}</NoticeBoundary>
+        </div>
         <div className="shell-middle">
           {!phone && !embed && (
             <NoticeBoundary>
@@ -87,13 +82,10 @@ export function Shell() {
             <PanelBoundary key={notation}>
               {guided ? <GuidedMain mode={mode} /> : phone ? <PhoneMain /> : <Workspace mode={mode} />}
             </PanelBoundary>
-            {!guided && <NoticeArea />}
             <OpeningWatchdog />
           </main>
         </div>
         <PlaybackFooter key={notation} mode={mode} guided={guided} />
-        {embed && <NoticeLine />}
-        {hasBottomMenus && <TaskMenus bar />}
       </div>
       <NoticeBoundary>
         <LiveRegion />

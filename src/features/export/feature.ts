@@ -12,9 +12,9 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
     export: {
       label: 'Export…',
       icon: FileOutput,
-      tooltip: 'Video, pictures, figures for print, a lesson, or data for other tools.',
+      tooltip: 'A web page, slides, video, pictures, a lesson, or data for other tools.',
       keywords: 'image gif mp4 png svg csv shiviz perfetto mermaid edn itf',
-      menu: { name: 'Share', order: 20 },
+      menu: { name: 'Share', order: 12 },
       shortcut: { key: 'Shift+S', group: 'Page' },
       before: 'link',
       run: () => openDialogAfterTransitions('export'),
@@ -22,14 +22,12 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
     exportPage: {
       label: 'Save as a web page…',
       tooltip: 'One HTML file that plays this run offline.',
-      keywords: 'standalone',
-      menu: { name: 'Share', order: 12 },
+      keywords: 'standalone share',
       run: () => openExportDialog({ format: 'page' }),
     },
     exportSlides: {
       label: 'Export slides…',
       tooltip: 'One slide for each step of the lecture.',
-      menu: { name: 'Share', order: 13 },
       run: () => openExportDialog({ format: 'slides' }),
     },
     exportFigure: {

@@ -7,7 +7,7 @@ import './notices.css';
 
 interface NoticeListProps {
   readonly notices: readonly PageNotice[];
-  /** Shows only the newest notice and, unless it is an error, dismisses it after the estimated time needed to read it. */
+  /** Dismisses each notice that is neither a warning nor an error after the estimated time needed to read it. */
   readonly transient?: boolean;
   readonly onDismiss: (id: string) => void;
 }
@@ -25,7 +25,7 @@ export function NoticeList({ notices, transient = false, onDismiss }: NoticeList
         <NoticeCard
           key={notice.id}
           notice={notice}
-          autoDismiss={transient && notice.tone !== 'error' && notice === notices.at(-1)}
+          autoDismiss={transient && (notice.tone ?? 'info') === 'info'}
           onDismiss={() => onDismiss(notice.id)}
         />
       ))}
@@ -42,32 +42,36 @@ interface NoticeCardProps {
 function NoticeCard({ notice, autoDismiss, onDismiss }: NoticeCardProps) {
   const { tone = 'info', title, text, action, otherActions = [] } = notice;
   const actions = action === undefined ? otherActions : [action, ...otherActions];
-  const [expanded, setExpanded] = useState(false);
+  // A notice stays while the pointer or the focus is on it.
+  const [isHeld, setHeld] = useState(false);
   const dismiss = useEffectEvent(onDismiss);
-  // Allow extra time for a warning or an action button.
-  const timeoutMs = (BASE_READ_MS + text.length * READ_MS_PER_CHARACTER) * (tone === 'info' && actions.length === 0 ? 1 : 3);
+  // Allow extra time for an action button.
+  const timeoutMs = (BASE_READ_MS + text.length * READ_MS_PER_CHARACTER) * (actions.length === 0 ? 1 : 3);
   useEffect(() => {
-    if (!autoDismiss || expanded) return undefined;
+    if (!autoDismiss || isHeld) return undefined;
     const timer = setTimeout(() => dismiss(), timeoutMs);
     return () => clearTimeout(timer);
-  }, [autoDismiss, expanded, text, timeoutMs]);
+  }, [autoDismiss, isHeld, text, timeoutMs]);
   const Icon = ICONS[tone];
   return (
-    <article className="kit-notice" data-tone={tone} data-whole={expanded || undefined}>
+    <article
+      className="kit-notice"
+      data-tone={tone}
+      onPointerEnter={() => setHeld(true)}
+      onPointerLeave={() => setHeld(false)}
+      onFocus={() => setHeld(true)}
+      onBlur={() => setHeld(false)}
+    >
       <Icon className="kit-icon" aria-hidden />
-      <div className="kit-notice-text">
-        <h3>{title}</h3>
-        {/* Phones show only the first line. A tap expands the notice and cancels auto-dismiss. */}
-        <p onClick={() => setExpanded(!expanded)}>{text}</p>
-        {actions.length > 0 && (
-          <div className="kit-row-wrap">
-            {actions.map(({ label, run }) => (
-              <Button key={label} size="sm" onClick={() => (run(), onDismiss())}>
-                {label}
-              </Button>
-            ))}
-          </div>
-        )}
+      <div className="kit-notice-body">
+        <div className="kit-notice-text">
+          <h3>{title}</h3> <p>{text}</p>
+        </div>
+        {actions.map(({ label, run }) => (
+          <Button key={label} size="sm" onClick={() => (run(), onDismiss())}>
+            {label}
+          </Button>
+        ))}
       </div>
       <ToolButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" onClick={onDismiss} />
     </article>

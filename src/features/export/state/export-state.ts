@@ -7,21 +7,18 @@ import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import { downloadFile } from '../../../ui/state/sharing/download.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
 import { toStudentTrace, type Audience } from '../../../core/scenario/student-copy.ts';
-import { describeCopy, fileNameOfCopy, omitsContent, traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
-import { markRunSaved } from '../../../ui/state/runs/unsaved-changes.ts';
+import { describeCopy, fileNameOfCopy, traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { standalonePageData } from '../../../ui/state/sharing/standalone.ts';
 import { listPageFonts } from './page-fonts.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
-import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 
-export type ExportFormatId = 'trace' | 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
+export type ExportFormatId = 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
 
 export type ExportJobStatus =
   | { readonly stage: 'idle' }
@@ -70,7 +67,7 @@ export interface ExportDialogOptions {
 const DEFAULT_COPY = { audience: 'students', includesRest: false } as const;
 
 const DEFAULT_OPTIONS: ExportDialogOptions = {
-  format: 'trace',
+  format: 'page',
   ...DEFAULT_COPY,
   pictureFormat: 'svg',
   pictureView: 'both',
@@ -125,13 +122,6 @@ function selectJobTrace({ kind }: ExportJob, text: string, copy: SharedCopy): st
 /** Runs an export on the main thread, such as a standalone page. */
 export const startMainThreadExport = (createFile: () => Promise<ExportResult>, copy: SharedCopy): Promise<void> =>
   runExport('Building the page', copy, createFile);
-
-/** Only a complete copy counts as saving the run. */
-export const startTraceExport = ({ name, text }: EngineReplies['save'], copy: SharedCopy): Promise<void> =>
-  runExport('Reading the run', copy, () => {
-    if (!omitsContent(copy)) markRunSaved();
-    return Promise.resolve({ name, file: toOutputBlob(traceForAudience(copy, text), 'application/json'), note: '' });
-  });
 
 /** Cancels the export without writing a file. */
 export function cancelExport(): void {

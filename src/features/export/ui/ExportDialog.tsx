@@ -1,4 +1,4 @@
-// Dialog that exports the run as a trace, images, a video, a standalone page or text for other tools.
+// Dialog that exports the run as images, a video, a standalone page or text for other tools.
 import { RadioGroup } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
@@ -9,7 +9,6 @@ import {
   updateExportOptions,
   startExport,
   startMainThreadExport,
-  startTraceExport,
   resetExportAudience,
   useExportState,
   type ExportJobStatus,
@@ -130,7 +129,6 @@ const toDiagramSource = ({ text }: ExportedRun, { first, last }: StepRange): Dia
 function prepareExport(settings: ExportSettings, title: string): (() => Promise<void>) | null {
   const { options, exported } = settings;
   const copy = toSharedCopy(settings);
-  if (options.format === 'trace') return () => startTraceExport(exported, copy);
   if (options.format === 'page') return () => startMainThreadExport(() => buildStandaloneHtmlExport(settings, title), copy);
   const job = buildExportJob(settings);
   return job && (() => startExport(job, exported.text, copy));
@@ -157,7 +155,7 @@ function FormatOptions({ settings, exportImage, onRange }: FormatOptionsProps) {
         )}
       </FigureFields>
     );
-  if (options.format === 'trace' || options.format === 'lesson') return summary;
+  if (options.format === 'lesson') return summary;
   if (options.format === 'page')
     return (
       <>

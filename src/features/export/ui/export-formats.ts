@@ -9,7 +9,6 @@ interface FormatDescription {
 }
 
 export const MAIN_FORMATS: readonly FormatDescription[] = [
-  { id: 'trace', title: 'Run file', sentence: 'The run’s settings, actions and lecture. Open the file in Synod to replay the run.' },
   { id: 'page', title: 'Web page', sentence: 'One HTML file that contains Synod and this run, and works offline.' },
   { id: 'slides', title: 'Slides', sentence: 'One slide per step of the lecture, as a PDF or as images. Private notes are left out.' },
   { id: 'video', title: 'Video', sentence: 'The run as MP4, WebM or GIF. Private notes are left out.' },

@@ -76,7 +76,6 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
       const video = { kind: 'video', as: videoFormat, speed, fps, width, ...range, ...style } as const;
       return content === 'events' ? video : { ...video, source };
     }
-    case 'trace':
     case 'page':
       return null;
     case 'lesson':
@@ -112,7 +111,7 @@ const offersStudentCopy = (settings: ContentSettings): boolean =>
 export const effectiveSlidesAudience = (settings: ContentSettings): Audience =>
   offersStudentCopy(settings) && settings.options.audience === 'students' ? 'students' : 'teacher';
 
-const FORMATS_WITH_CODE: readonly ExportSettings['options']['format'][] = ['trace', 'page', 'lesson'];
+const FORMATS_WITH_CODE: readonly ExportSettings['options']['format'][] = ['page', 'lesson'];
 
 export const toSharedCopy = (settings: ExportSettings): SharedCopy => ({
   audience: settings.options.audience,
@@ -123,7 +122,7 @@ export const toSharedCopy = (settings: ExportSettings): SharedCopy => ({
 
 function listPrivateExportContent(settings: ExportSettings): readonly PrivateContent[] {
   const { format } = settings.options;
-  if (format === 'trace' || format === 'page') return settings.exported.privateContent;
+  if (format === 'page') return settings.exported.privateContent;
   if (format === 'lesson') return settings.bookmarks.some(hasPrivateNote) ? ['notes'] : [];
   return offersStudentCopy(settings) ? ['answers'] : [];
 }

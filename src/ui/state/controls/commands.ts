@@ -14,11 +14,18 @@ export type AppCommandText = string | ((terms: Terms) => string);
 
 export const resolveAppCommandText = (text: AppCommandText, terms: Terms): string => (typeof text === 'string' ? text : text(terms));
 
-/** The header's task menus, in order. */
-export const TASK_MENUS = ['Learn', 'Scenarios', 'Experiment', 'Analyze', 'Teach'] as const;
+/** The header's task menus, in order, and the groups of commands in each. A menu with several groups shows their names as headings. */
+export const TASK_MENUS = {
+  Scenarios: ['Scenarios'],
+  Learn: ['Learn'],
+  Teach: ['Teach'],
+  Tools: ['Experiment', 'Analyze', 'Layout'],
+} as const;
 
-/** `Protocol` and `Share` are the header's other menus. `Compare` is the list in the dialog that Analyze > Compare opens. */
-export type MenuName = (typeof TASK_MENUS)[number] | 'Protocol' | 'Share' | 'Compare';
+export const TASK_MENU_GROUPS = Object.values(TASK_MENUS).flat();
+
+/** `Protocol` and `Share` are the header's other menus. `Compare` is the list in the dialog that Tools > Compare opens. */
+export type MenuName = (typeof TASK_MENU_GROUPS)[number] | 'Protocol' | 'Share' | 'Compare';
 
 interface MenuPlacement {
   readonly name: MenuName;

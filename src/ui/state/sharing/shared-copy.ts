@@ -44,7 +44,7 @@ export const traceForAudience = ({ audience, includesRest }: CopyChoice, trace: 
 const listOmissions = ({ audience, privateContent, includesRest }: SharedCopy): readonly PrivateContent[] =>
   audience === 'teacher' ? [] : privateContent.filter((content) => !(includesRest && isOutsideLecture(content)));
 
-export const omitsContent = (copy: SharedCopy): boolean => listOmissions(copy).length > 0;
+const omitsContent = (copy: SharedCopy): boolean => listOmissions(copy).length > 0;
 
 /** Returns '' if the copies are equal and have no code. */
 export const describeCopy = (copy: SharedCopy): string =>

@@ -273,7 +273,7 @@ function AssignmentRules({ assignment, isReviewing }: { readonly assignment: Hom
       {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed, currentMode())}</p>}
       {!isReviewing && (
         <p className="kit-sentence">
-          Click a node or a message to act on it. The Experiment menu has the other actions. Then press Next or Play.
+          Click a node or a message to act on it. The Tools menu has the other actions. Then press Next or Play.
         </p>
       )}
       {solversUsed !== undefined ? (
