@@ -68,7 +68,7 @@ export function buildBoardFrame(
   const { world, checks, event } = moment;
   const position = { event, index: stepIndex };
   const searchEvents = world.config.clients > 0 || moment.load.isHeavy ? 0 : NEIGHBOR_SEARCH_EVENTS;
-  const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents) ?? [];
+  const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents, 'stepped') ?? [];
   const latest = steps?.upTo(position, 1, searchEvents, 'all')[0] ?? null;
   const selected = latest !== null && selectsStep(position, latest) ? latest : null;
   const isDetail = selected !== null && !isOverviewStep(selected);
@@ -77,10 +77,10 @@ export function buildBoardFrame(
   const keepsStep = !isZoomedOut || (selected !== null && zoom === undefined);
   const recentStep = keepsStep || steps === null ? latest : findOverviewStep(moment, source.journal, steps);
   const step = recentStep === selected ? selected : null;
-  if (step !== null && step.foldedInto === undefined) earlier.pop();
+  if (earlier.at(-1)?.event === event && earlier.at(-1)!.index === step?.index) earlier.pop();
   if (steps !== null && moment.load.isHeavy) earlier.unshift(...listLoadChanges(moment, earlier[0]?.event ?? event, LAST_STEP_INDEX));
-  const partial = allowsPartial === true ? steps?.partlyAfter(position)?.slice(0, MAX_NEIGHBORS) : undefined;
-  const later = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents) ?? [];
+  const partial = allowsPartial === true ? steps?.partlyAfter(position, 'stepped')?.slice(0, MAX_NEIGHBORS) : undefined;
+  const later = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents, 'stepped') ?? [];
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
   const lastLost = findLastLostSlot(world);
   const columns = keptColumns ?? {

@@ -81,7 +81,7 @@ export interface Step extends StepContent, StepPosition {
   readonly at: Micros;
   /** The name of the part of the run to which the step belongs, such as `Failover`. */
   readonly episode: string;
-  /** Set for a detail, such as a part of a routine write, to the event of the step that covers it. Next and Back pass over such a step. */
+  /** Set for a detail, to the event of the step that covers it, or to its own if none does. Play shows it briefly, and exports omit it. */
   readonly foldedInto?: EventNumber;
 }
 
