@@ -48,10 +48,20 @@ export function groupByEpisode(items: readonly SequenceItem[]): Episode[] {
     else episodes.push({ title: stop === null ? item.step!.episode : verbatim(stop.title), items: [item] });
     name = item.step?.episode ?? name;
   }
-  return episodes;
+  return episodes.map(nameUsersWrites);
 }
 
-/** Marks the episodes that are chapters of the story, and adds the chapters that have no nearby steps. */
+/** Names the user's writes by their command, which tells them apart from the chapter “A write”. */
+function nameUsersWrites(episode: Episode): Episode {
+  const [first, ...others] = episode.items.flatMap(({ step }) => (step?.kind === 'request' ? [step] : []));
+  if (episode.title !== 'Write' || first === undefined) return episode;
+  return { ...episode, title: others.length > 0 || first.command === undefined ? 'Your writes' : `You send ${first.command}` };
+}
+
+/**
+ * Marks the episodes that are chapters of the story, and adds the chapters that have no nearby steps. After an episode of the user's, the
+ * chapters that have not begun are not what happens next, so one episode stands for them.
+ */
 export function withChapters(nearby: readonly Episode[], chapters: readonly StoryChapter[]): Episode[] {
   const episodes = [...nearby];
   const earlierRuns: Episode[] = [];
@@ -70,7 +80,10 @@ export function withChapters(nearby: readonly Episode[], chapters: readonly Stor
     if (index < 0) episodes.push({ title, items: [], chapter });
     else episodes[index] = { ...episodes[index]!, chapter };
   }
-  return [...earlierRuns, ...episodes.sort((a, b) => compareStepPositions(episodeStartOf(a)!, episodeStartOf(b)!)), ...upcoming];
+  episodes.sort((a, b) => compareStepPositions(episodeStartOf(a)!, episodeStartOf(b)!));
+  const hasLeftStory = episodes.length > 0 && episodes.at(-1)!.chapter === undefined;
+  const rest = hasLeftStory ? upcoming.slice(0, 1).map((next) => ({ ...next, title: 'The rest of the story' })) : upcoming;
+  return [...earlierRuns, ...episodes, ...rest];
 }
 
 /** Replaces the chapters with one episode once the playhead has left the last of them. That episode leads back to the first. */
