@@ -11,8 +11,8 @@ import './kit.css';
 interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> {
   readonly icon?: LucideIcon | undefined;
   readonly type?: 'button' | 'submit';
-  /** Visual variant. 'primary' marks the main action, 'quiet' has no border, and 'danger' marks a destructive action. */
-  readonly variant?: 'plain' | 'primary' | 'quiet' | 'danger';
+  /** Visual variant. 'primary' marks the main action, 'quiet' has no border, 'link' is underlined text, and 'danger' marks a destructive action. */
+  readonly variant?: 'plain' | 'primary' | 'quiet' | 'link' | 'danger';
   readonly size?: 'sm' | 'md' | 'lg';
   /** Whether a toggle button is on. Undefined for an ordinary button. */
   readonly pressed?: boolean | undefined;

@@ -7,11 +7,10 @@ import { dismissNotice } from '../state/page/notices.ts';
 import { afterTransitions } from '../state/playback/transitions.ts';
 import { useUiState } from '../state/ui-state.ts';
 
-/** Shows `children` if the user is on no detour. */
-export function DetourButton({ children }: { readonly children?: ReactNode }): ReactNode {
+export function DetourButton({ variant = 'plain' }: { readonly variant?: 'plain' | 'link' }): ReactNode {
   const detour = useDetour();
-  if (detour === undefined) return children;
-  const { from, goBack, tooltip, isUnfinished = false } = detour;
+  if (detour === undefined) return null;
+  const { from, goBack, tooltip } = detour;
   const leaveDetour = (): void => {
     dismissNotice('forked');
     void afterTransitions(goBack);
@@ -19,7 +18,7 @@ export function DetourButton({ children }: { readonly children?: ReactNode }): R
   return (
     <div className="story-controls">
       <Button
-        variant={isUnfinished ? 'plain' : 'primary'}
+        variant={variant}
         {...(from === 'story' && { needs: 'commands' })}
         {...(tooltip && { tooltip })}
         onClick={leaveDetour}

@@ -20,7 +20,9 @@ export interface BoardDrawing {
 }
 
 /** The cluster's share of the width, or of the height on a narrow board. */
-const CLUSTER_SHARE = { beside: 0.44, above: 0.5, aboveManyRows: 0.46 } as const;
+const CLUSTER_SHARE = { beside: 0.472, above: 0.5, aboveManyRows: 0.46 } as const;
+/** The page draws the edges of two cards between the cluster and the log beside it. In multiples of the font size. */
+const GAP_BESIDE = 2.2;
 
 /** Returns the areas of the cluster and of the log, with the log's top left corner. */
 export function splitBoard(area: BoardArea, nodeCount: number): Readonly<Record<'cluster' | 'log', BoardArea>> & Point {
@@ -30,13 +32,9 @@ export function splitBoard(area: BoardArea, nodeCount: number): Readonly<Record<
     const y = split + fontSize * 0.2;
     return { cluster: { ...area, height: split - fontSize * 0.3 }, log: { ...area, height: height - split - fontSize * 0.2 }, x: 0, y };
   }
-  const split = width * CLUSTER_SHARE.beside;
-  return {
-    cluster: { ...area, width: split - fontSize * 0.7 },
-    log: { ...area, width: width - split - fontSize },
-    x: split + fontSize,
-    y: 0,
-  };
+  const clusterWidth = width * CLUSTER_SHARE.beside;
+  const x = clusterWidth + fontSize * GAP_BESIDE;
+  return { cluster: { ...area, width: clusterWidth }, log: { ...area, width: width - x }, x, y: 0 };
 }
 
 /** Draws both parts, unless `view` names one of them. `drawBoardView` also draws the diagram and the zoomed-out board. */

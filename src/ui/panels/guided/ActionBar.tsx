@@ -1,8 +1,7 @@
-// The row of actions below the board, in both views. A narrow bar collapses the settings, and then moves some actions into a menu.
+// The actions and the settings, in both views. A narrow bar moves some actions into a menu, and collapses the settings.
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject, Suspense } from 'react';
 import { X } from 'lucide-react';
 import { capitalize } from '../../../base/index.ts';
-import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
@@ -19,9 +18,8 @@ import { useMode } from '../../state/engine/run-mode.ts';
 const OneValueActions = lazyComponent(async () => (await import('./OneValueActions.tsx')).OneValueActions);
 const ClusterSettings = lazyComponent(async () => (await import('./ClusterSettings.tsx')).ClusterSettings);
 
-export type BarWidth = 'narrow' | 'medium' | 'wide';
-
-const MIN_WIDTH_REM = { medium: 48, wide: 68 } as const;
+/** The widths that the five actions need, and that the bar needs to show the settings beside two of them. */
+const MIN_WIDTH_REM = { allActions: 35, settings: 56 } as const;
 const ACTIONS_IN_NARROW_BAR = 2;
 
 export interface BarAction {
@@ -31,43 +29,41 @@ export interface BarAction {
 
 /** `extraItems` are added to the “More” menu. */
 export function ActionBar({ extraItems = [] }: { readonly extraItems?: readonly MenuItem[] }) {
-  const ref = useRef<HTMLDivElement>(null);
-  const width = useBarWidth(ref);
+  const bar = useRef<HTMLDivElement>(null);
+  const buttons = useRef<HTMLDivElement>(null);
+  const hasRoomForSettings = useWidthRem(bar) >= MIN_WIDTH_REM.settings;
+  const widthRem = useWidthRem(buttons);
   const isReady = useRunState((s) => s.frame !== null);
   const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
+  const { hasProposers } = useMode();
+  const ModeActions = hasProposers ? OneValueActions : ClusterActions;
+  const Actions = isAssignment && !hasProposers ? AssignmentActions : ModeActions;
   return (
-    <div ref={ref} className="action-bar" role="group" aria-label="Try it" data-width={width}>
-      {isAssignment ? (
-        <AssignmentActions width={width} extraItems={extraItems} />
-      ) : (
-        isReady && <ClusterActions width={width} extraItems={extraItems} />
-      )}
+    <div ref={bar} className="action-bar" role="group" aria-label="Try it">
+      <div ref={buttons} className="action-buttons">
+        <Suspense>{isReady && <Actions widthRem={widthRem} extraItems={extraItems} />}</Suspense>
+      </div>
+      {isReady && !isAssignment && (hasRoomForSettings ? <Settings /> : <CollapsedSettings />)}
     </div>
   );
 }
 
-/** Restart and Heal come last, so that they move no other button when they appear. */
-function ClusterActions({ width, extraItems }: { readonly width: BarWidth; readonly extraItems: readonly MenuItem[] }) {
-  const actions = useActions();
-  const repairs = useRepairs();
-  const settings = width === 'wide' ? <Settings /> : <CollapsedSettings />;
-  if (useMode().hasProposers) {
-    const menuItems = [...repairs.map((repair) => ({ ...repair, icon: undefined })), ...extraItems];
-    return (
-      <Suspense>
-        <OneValueActions width={width} menuItems={menuItems} settings={settings} />
-      </Suspense>
-    );
-  }
-  const [actionCount, repairCount] = width === 'narrow' ? [ACTIONS_IN_NARROW_BAR, 1] : [actions.length, repairs.length];
-  const inMenu = [...actions.slice(actionCount), ...repairs.slice(repairCount)].map((action) => ({ ...action, icon: undefined }));
+export interface ActionsProps {
+  /** The room for the buttons. */
+  readonly widthRem: number;
+  readonly extraItems: readonly MenuItem[];
+}
+
+/** The row does not depend on the cluster's state. Restart and Heal are on the board. */
+function ClusterActions({ widthRem, extraItems }: ActionsProps) {
+  const actions = useActions().map((action) => ({ ...action, icon: undefined }));
+  const count = widthRem >= MIN_WIDTH_REM.allActions ? actions.length : ACTIONS_IN_NARROW_BAR;
   return (
     <>
-      {[...actions.slice(0, actionCount), ...repairs.slice(0, repairCount)].map((action) => (
-        <CommandButton key={action.command} {...action} icon={undefined} />
+      {actions.slice(0, count).map((action) => (
+        <CommandButton key={action.command} {...action} />
       ))}
-      {settings}
-      <MoreMenu items={[...inMenu, ...extraItems]} />
+      <MoreMenu items={[...actions.slice(count), ...extraItems]} />
     </>
   );
 }
@@ -75,23 +71,17 @@ function ClusterActions({ width, extraItems }: { readonly width: BarWidth; reado
 function useActions(): readonly BarAction[] {
   const { terms, help } = useMode();
   return [
-    { command: 'sendWrite', label: 'Send' },
+    { command: 'sendWrite', label: 'Send a write' },
     { command: 'failover', label: 'Crash the leader' },
+    { command: 'partition', label: 'Partition' },
     { command: 'makeGap', label: help.gapAction },
     { command: 'transferCheckpoint', label: capitalize(terms.checkpoint.singular) },
-    { command: 'partition', label: 'Partition' },
   ];
 }
 
 /** A script, or even a crash of the leader, would solve some assignments. The student acts on the nodes and messages instead. */
-function AssignmentActions({ width, extraItems }: { readonly width: BarWidth; readonly extraItems: readonly MenuItem[] }) {
+function AssignmentActions({ extraItems }: ActionsProps) {
   const canSend = useRunState((s) => s.locks?.commands === undefined);
-  if (useMode().hasProposers)
-    return (
-      <Suspense>
-        <OneValueActions width={width} menuItems={extraItems} settings={null} />
-      </Suspense>
-    );
   return (
     <>
       {canSend && <CommandButton command="command" label="Send a command…" />}
@@ -99,18 +89,6 @@ function AssignmentActions({ width, extraItems }: { readonly width: BarWidth; re
       <MoreMenu items={extraItems} />
     </>
   );
-}
-
-function useRepairs(): readonly BarAction[] {
-  const restartLabel = useRunState(({ frame }) => {
-    const [first, second] = frame?.nodes.filter(({ status }) => status === 'crashed') ?? [];
-    return first && (second === undefined ? `Restart n${first.id}` : 'Restart all');
-  });
-  const canHeal = useRunState(({ frame }) => frame !== null && hasNetworkFault(frame));
-  const repairs: BarAction[] = [];
-  if (restartLabel !== undefined) repairs.push({ command: 'restartAll', label: restartLabel });
-  if (canHeal) repairs.push({ command: 'heal', label: 'Heal' });
-  return repairs;
 }
 
 /** The sliders load after the first picture, even if they are hidden. Their room is reserved, so nothing moves when they appear. */
@@ -162,17 +140,16 @@ function CollapsedSettings() {
   );
 }
 
-function useBarWidth(ref: RefObject<HTMLElement | null>): BarWidth {
-  const [width, setWidth] = useState<BarWidth>('wide');
+function useWidthRem(ref: RefObject<HTMLElement | null>): number {
+  const [widthRem, setWidthRem] = useState(Infinity);
   useLayoutEffect(() => {
-    const bar = ref.current!;
+    const element = ref.current!;
     const measure = (): void => {
-      const rem = bar.clientWidth / fontSizeOf(document.documentElement);
-      // A hidden bar has no width, and keeps its layout.
-      if (rem > 0) setWidth(rem >= MIN_WIDTH_REM.wide ? 'wide' : rem >= MIN_WIDTH_REM.medium ? 'medium' : 'narrow');
+      // A hidden element has no width, and keeps its layout.
+      if (element.clientWidth > 0) setWidthRem(element.clientWidth / fontSizeOf(document.documentElement));
     };
     measure();
-    return observeSize([bar], measure);
+    return observeSize([element], measure);
   }, [ref]);
-  return width;
+  return widthRem;
 }

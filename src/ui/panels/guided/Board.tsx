@@ -33,13 +33,23 @@ import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 const LogTargets = lazyComponent(async () => (await import('./LogTargets.tsx')).LogTargets);
 const DiskTargets = lazyComponent(async () => (await import('./DiskTargets.tsx')).DiskTargets);
 
-interface BoardProps {
+/** How a board with two parts is divided. */
+export interface BoardSplit {
+  /** Where the cluster is, relative to the other part. */
+  readonly side: 'beside' | 'above';
+  /** The cluster's width or height, in pixels. */
+  readonly clusterSize: number;
+}
+
+export interface BoardProps {
   /** The view to draw, such as the cluster or the log. Defaults to the view of the current frame. */
   readonly view?: BoardView;
   /** Draws the plain state even if the frame is at a step. */
   readonly ignoresStep?: boolean;
   /** Offers "Why?" on cells, nodes and clients. The explanation card must be shown too. */
   readonly canAsk?: boolean;
+  /** Receives null if the board has one part. */
+  readonly onSplit?: (split: BoardSplit | null) => void;
 }
 
 export function Board(props: BoardProps) {
@@ -110,7 +120,7 @@ function BoardPicture(props: BoardPictureProps) {
     size === null ? { shapes: [], cluster: null } : renderer.draw(conceal(shown), view, size);
   return (
     <>
-      <MovingPicture published={published} sceneAt={sceneAt} draw={draw} motion={motion} canAsk={canAsk} isHeld={isHeld} />
+      <MovingPicture {...{ published, sceneAt, draw, motion, canAsk, isHeld, view, size }} onSplit={props.onSplit} />
       <KeepLast>
         {hasPainted && !isHeld && (
           <BoardDescription
@@ -133,7 +143,20 @@ function useIsStarting(motion: PlayingMotion | null): boolean {
   return motion !== null && motion !== started;
 }
 
-interface MovingPictureProps {
+/** The split follows from the drawing, because each view divides the board in its own way. */
+function useSplitReport(drawing: BoardDrawing | null, { view, size, onSplit }: MovingPictureProps): void {
+  const { width, height } = drawing?.cluster?.layout ?? size ?? {};
+  // A view with a cluster lacks it only while its code loads.
+  const isDrawn = drawing !== null && (drawing.cluster !== null || view === 'log' || view === 'space-time');
+  useLayoutEffect(() => {
+    if (!isDrawn || size === null) return;
+    if (width! < size.width) onSplit?.({ side: 'beside', clusterSize: width! });
+    else onSplit?.(height! < size.height ? { side: 'above', clusterSize: height! } : null);
+  }, [isDrawn, width, height, size, onSplit]);
+}
+
+interface MovingPictureProps extends Pick<BoardPictureProps, 'view' | 'size'> {
+  readonly onSplit: BoardProps['onSplit'];
   readonly published: Frame;
   readonly sceneAt: (playhead: Playhead) => BoardScene;
   readonly draw: (scene: BoardScene) => BoardDrawing;
@@ -143,13 +166,15 @@ interface MovingPictureProps {
 }
 
 /** The part of the board that follows the playhead on every animation frame. */
-function MovingPicture({ published, sceneAt, draw, motion, canAsk, isHeld }: MovingPictureProps) {
+function MovingPicture(props: MovingPictureProps) {
+  const { published, sceneAt, draw, motion, canAsk, isHeld } = props;
   const isTooFast = useRunState((s) => s.playing && s.speed > 1);
   const isPlaying = useRunState((s) => s.playing);
   const atPlayhead = sceneAt(usePlayhead(published, isTooFast ? null : frameSource));
   const { frame, showsRatesOnly = false } = atPlayhead;
   const scene = { ...atPlayhead, streamTime: useStreamTime(isPlaying && !showsRatesOnly && frame.board?.load !== undefined) };
   const drawing = isHeld ? null : draw(scene);
+  useSplitReport(drawing, props);
   return (
     <>
       <svg className="board-picture notranslate" data-moving={motion !== null || undefined} aria-hidden>

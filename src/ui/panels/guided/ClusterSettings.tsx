@@ -1,4 +1,4 @@
-// The settings of the action bar: the number of nodes, the load, the fsync latency and group commit.
+// The settings of the action bar: the fsync latency, group commit under load, the load and the number of nodes.
 import { Suspense } from 'react';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { useMode } from '../../state/engine/run-mode.ts';
@@ -9,17 +9,12 @@ import { NodeCountControl } from './NodeCountControl.tsx';
 
 const GroupCommitSwitch = lazyComponent(async () => (await import('./GroupCommitSwitch.tsx')).GroupCommitSwitch);
 
-/** The Group commit switch is shown if there are clients or it is off. It narrows the “Last write” bar, so no slider moves. */
 export function ClusterSettings({ isHidden }: { readonly isHidden: boolean }) {
   const { hasClients } = useMode();
-  const policy = useRunState(({ frame }) =>
-    frame !== null && (frame.config.clients > 0 || frame.config.syncPolicy === 'each') ? frame.config.syncPolicy : null,
-  );
+  const policy = useRunState(({ frame }) => (frame !== null && frame.config.clients > 0 ? frame.config.syncPolicy : null));
   if (isHidden) return null;
   return (
-    <>
-      <NodeCountControl />
-      {hasClients && <LoadControl />}
+    <div className="cluster-settings">
       <FsyncControl />
       {hasClients && policy !== null && (
         <div className="group-commit">
@@ -28,6 +23,8 @@ export function ClusterSettings({ isHidden }: { readonly isHidden: boolean }) {
           </Suspense>
         </div>
       )}
-    </>
+      {hasClients && <LoadControl />}
+      <NodeCountControl />
+    </div>
   );
 }

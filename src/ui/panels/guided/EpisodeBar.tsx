@@ -52,6 +52,7 @@ export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: Episode
   const shown = dragged ?? fitEpisodes(foldFinishedStory(episodes, current), current, width / rem);
   const items = shown.flatMap((episode) => episode.items);
   const at = items.findIndex((item) => current !== undefined && itemKeyOf(item) === itemKeyOf(current));
+  const currentIndex = shown.findIndex((episode) => episode.items.includes(items[at]!));
   const drag = (event: PointerEvent<HTMLElement>): void => {
     if (pressedAt.current === null || event.buttons !== 1 || items.length === 0) return;
     if (dragged === null && Math.abs(event.clientX - pressedAt.current) < DRAG_THRESHOLD_PX) return;
@@ -86,12 +87,12 @@ export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: Episode
           style={{ flexGrow: episode.width }}
           title={episode.title}
           data-form={episode.form}
-          data-upcoming={episode.chapter?.first === null || undefined}
-          data-current={episode.items.includes(items[at]!) || undefined}
+          data-passed={shown.indexOf(episode) < currentIndex || undefined}
+          data-current={episode === shown[currentIndex] || undefined}
         >
           <span className={episode.form === 'sliver' ? 'unseen' : 'step-episode'}>{episode.title}</span>
           {episode.items.map((item) => renderCell(item, episode.form === 'full'))}
-          {episode.form === 'compact' && <EpisodeButton episode={episode} isCurrent={episode.items.includes(items[at]!)} />}
+          {episode.form === 'compact' && <EpisodeButton episode={episode} isCurrent={episode === shown[currentIndex]} />}
         </li>
       ))}
     </ol>
@@ -183,7 +184,7 @@ function Needle({ from = Infinity, to = 0, isAtEnd }: NeedleProps): ReactNode {
     () =>
       onPaint((_, t) => {
         const share = to > from ? Math.min(1, Math.max(0, (t - from) / (to - from))) : isAtEnd ? 1 : 0;
-        ref.current!.style.left = `${Math.round(100 * share)}%`;
+        ref.current!.style.width = `${Math.round(100 * share)}%`;
       }),
     [from, to, isAtEnd],
   );

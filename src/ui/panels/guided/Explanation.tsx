@@ -15,7 +15,6 @@ import { explainFrame } from './explain-frame.ts';
 import { GlossaryText } from './GlossaryText.tsx';
 import { StoryControls } from './StoryControls.tsx';
 import { useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture/lecture-mode.ts';
-import { SuggestionsSlot } from '../start/SuggestionsSlot.tsx';
 import { DetourButton } from '../DetourButton.tsx';
 import { useDetour } from '../../state/runs/detour.ts';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
@@ -25,8 +24,7 @@ const WaitingRunHint = lazyComponent(async () => (await import('./WaitingRunHint
 const LoadControls = lazyComponent(async () => (await import('./LoadControls.tsx')).LoadControls);
 const WhyCard = lazyComponent(async () => (await import('./WhyAnswer.tsx')).WhyCard);
 
-/** `children` are the buttons at the caption's end. */
-export function Explanation({ children }: { readonly children: ReactNode }) {
+export function Explanation() {
   const frame = useRunState((s) => s.frame);
   const playing = useRunState((s) => s.playing);
   const isHidden = useIsHiddenByQuestion('explanation');
@@ -35,6 +33,7 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
   const why = useWhyQuestion((s) => s.open);
   const isEditing = useIsEditingCaption();
   const isFollowing = useIsFollowingSelection();
+  const isOnDetour = useDetour() !== undefined;
   if (why?.isVisitingCause === false)
     return (
       <Suspense>
@@ -49,7 +48,7 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
     );
   const Caption = (embed ? undefined : panel?.Caption) ?? Fragment;
   const isAtEnd = !playing && !isHidden && !isFollowing && frame?.board?.later.every(({ kind }) => kind === 'summary') === true;
-  const hasLoad = frame?.board !== undefined && (frame.board.zoom !== undefined || frame.config.clients > 0);
+  const offersStory = why === null && !isHidden && !isOnDetour && panel === null && !isFollowing;
   return (
     <section className="explanation" aria-label="Explanation" data-part="now">
       <Suspense>
@@ -59,19 +58,37 @@ export function Explanation({ children }: { readonly children: ReactNode }) {
           </BookmarkSlot>
         </Caption>
       </Suspense>
-      <SuggestionsSlot />
-      <div className="explanation-next">
+      <div className="explanation-offers">
         <Suspense>{isAtEnd && <WaitingRunHint frame={frame} />}</Suspense>
-        <Suspense>{hasLoad && why === null && !isHidden && <LoadControls board={frame.board!} />}</Suspense>
-        {why !== null && (
-          <Button autoFocus onClick={() => void returnToQuestion(why)}>
-            Back to the question
-          </Button>
-        )}
-        {why === null && !isHidden && <DetourButton>{panel === null && !isFollowing && <StoryControls />}</DetourButton>}
+        {offersStory && <StoryControls />}
       </div>
-      {children}
     </section>
+  );
+}
+
+/** The links beside the caption, which lead back or to another level of detail. `children` come last. */
+export function CaptionLinks({ children }: { readonly children: ReactNode }) {
+  const boardUnderLoad = useRunState(({ frame }) => (frame?.board?.zoom !== undefined || frame?.config.clients ? frame.board : undefined));
+  const isHidden = useIsHiddenByQuestion('explanation');
+  const why = useWhyQuestion((s) => s.open);
+  const isEditing = useIsEditingCaption();
+  // The answer and the editor need the room.
+  if (why?.isVisitingCause === false || (isEditing && why === null)) return null;
+  return (
+    <div className="caption-links">
+      {why !== null && (
+        <Button variant="link" autoFocus onClick={() => void returnToQuestion(why)}>
+          Back to the question
+        </Button>
+      )}
+      {why === null && !isHidden && (
+        <>
+          <DetourButton variant="link" />
+          <Suspense>{boardUnderLoad !== undefined && <LoadControls board={boardUnderLoad} />}</Suspense>
+        </>
+      )}
+      {children}
+    </div>
   );
 }
 

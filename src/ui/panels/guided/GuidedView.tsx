@@ -1,4 +1,4 @@
-// The guided view: the board, the action bar and the caption. The parts below the board have a fixed height, so that the board never moves.
+// The guided view: the cards of the cluster and the disks, above the caption. The caption has a fixed height, so that the board never moves.
 import { Suspense } from 'react';
 import { ChevronDown, X } from 'lucide-react';
 import { Button, ToolButton } from '../../kit/Button.tsx';
@@ -11,17 +11,21 @@ import { togglePseudocode, usePseudocodeVisibility } from '../../state/playback/
 import { useUiState } from '../../state/ui-state.ts';
 import { useWhyQuestion } from '../../state/controls/why-question.ts';
 import { ActionBar } from './ActionBar.tsx';
-import { Board } from './Board.tsx';
+import { BoardCards } from './BoardCards.tsx';
 import { useBoardViews } from './board-view-labels.ts';
-import { Explanation } from './Explanation.tsx';
-import { useShowsSuggestions } from '../start/SuggestionsSlot.tsx';
+import { CaptionLinks, Explanation } from './Explanation.tsx';
+import { StepControls } from './StepBar.tsx';
+import { SuggestionsSlot, useShowsSuggestions } from '../start/SuggestionsSlot.tsx';
 import './guided.css';
 import { notifyEngineTooOld } from '../../state/engine/engine-limits.ts';
 import { useIsEditingCaption } from '../../state/lecture/lecture-mode.ts';
 
 const Pseudocode = lazyComponent(async () => (await import('./Pseudocode.tsx')).Pseudocode);
 
+const LEGEND_ITEM: MenuItem = { command: 'legend', icon: undefined };
+
 interface GuidedViewProps {
+  /** On a phone, the playback controls are in the page's footer, where they stay visible below a lesson or a drawer. */
   readonly isPhone: boolean;
   /** True while a lesson or an assignment takes the place of the action bar and the caption on a phone. */
   readonly isReading: boolean;
@@ -52,6 +56,15 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
       togglePseudocode();
     },
   };
+  const actions = !hidesBallots && <ActionBar extraItems={isPhone ? [ruleAction, LEGEND_ITEM] : []} />;
+  const rule = (
+    <>
+      <ToolButton icon={X} label="Close the rule" onClick={togglePseudocode} />
+      <Suspense>
+        <Pseudocode />
+      </Suspense>
+    </>
+  );
   return (
     <div
       className="guided"
@@ -60,30 +73,25 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
       data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}
     >
       <section className="guided-board" aria-label={boardLabel} data-part="board">
-        <Board canAsk={!hidesBallots && !isReading} ignoresStep={hasPlainBoard || isStepMissing} {...(showsRule && { view: 'both' })} />
-        {showsRule && (
-          <div className="guided-rule">
-            <ToolButton icon={X} label="Close the rule" onClick={togglePseudocode} />
-            <Suspense>
-              <Pseudocode />
-            </Suspense>
-          </div>
-        )}
+        <BoardCards canAsk={!hidesBallots && !isReading} ignoresStep={hasPlainBoard || isStepMissing} rule={showsRule ? rule : null}>
+          {!isPhone && <BoardViewMenu />}
+          {!isPhone && actions}
+        </BoardCards>
       </section>
       <div className="guided-below" hidden={isReading}>
-        {!hidesBallots && <ActionBar extraItems={isPhone ? [ruleAction, { command: 'legend', icon: undefined }] : []} />}
-        <Explanation>
-          {!isPhone && (
-            <div className="explanation-actions">
-              {!hidesBallots && (
-                <Button aria-expanded={showsRule} disabled={ruleAction.disabled} onClick={ruleAction.run}>
-                  {ruleAction.label}
-                </Button>
-              )}
-              <BoardViewMenu />
-            </div>
-          )}
-        </Explanation>
+        {isPhone && actions}
+        <div className="caption-zone">
+          <Explanation />
+          <SuggestionsSlot />
+          <CaptionLinks>
+            {!isPhone && !hidesBallots && (
+              <Button variant="link" aria-expanded={showsRule} disabled={ruleAction.disabled} onClick={ruleAction.run}>
+                {ruleAction.label}
+              </Button>
+            )}
+          </CaptionLinks>
+          {!isPhone && <StepControls />}
+        </div>
       </div>
     </div>
   );
@@ -97,9 +105,9 @@ function BoardViewMenu() {
     run: () => (runSupports('hasSteps') ? useUiState.setState({ boardView: view, lessonHighlight: null }) : notifyEngineTooOld()),
   }));
   return (
-    <Menu items={[{ command: 'legend', icon: undefined }, 'line', ...views]} align="end">
-      <Button className="board-view-menu" variant="quiet" size="sm" aria-label="Legend and views">
-        Legend and views
+    <Menu items={[LEGEND_ITEM, 'line', ...views]} align="end">
+      <Button className="board-view-menu" variant="quiet" size="sm" aria-label="View">
+        View
         <ChevronDown className="kit-icon" aria-hidden />
       </Button>
     </Menu>

@@ -1,4 +1,4 @@
-// The buttons beside a caption under load: zooming in on one write or out again, and the way past a limit that the run cannot change.
+// The links beside a caption under load: zooming in on one write or out again, and the way past a limit that the run cannot change.
 import { MAX_WINDOW } from '../../../core/sim/config/node-limits.ts';
 import type { BoardFrame, BoardZoom } from '../../../core/view/board/board-frame.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -31,9 +31,9 @@ export function LoadControls({ board }: { readonly board: BoardFrame }) {
   );
   return (
     <>
-      {hasSmallWindow === true && isUnguided() && <CommandButton command="enlargeWindow" icon={undefined} />}
+      {hasSmallWindow === true && isUnguided() && <CommandButton command="enlargeWindow" icon={undefined} variant="link" />}
       {board.zoom !== undefined && (
-        <Button onClick={() => void (isOut ? followOneWrite() : zoom('out'))}>{isOut ? 'Follow one write' : 'Zoom out'}</Button>
+        <Button variant="link" onClick={() => void (isOut ? followOneWrite() : zoom('out'))}>{isOut ? 'Follow one write' : 'Zoom out'}</Button>
       )}
     </>
   );

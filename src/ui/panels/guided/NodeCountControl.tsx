@@ -6,7 +6,6 @@ import { useDraftValue } from '../../kit/use-draft-value.ts';
 import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import './cluster-settings.css';
-import { capitalize } from '../../../base/index.ts';
 import { useMode } from '../../state/engine/run-mode.ts';
 
 const resize = async (nodes: number): Promise<void> => (await import('./resize-cluster.ts')).openResizedCluster(nodes);
@@ -22,7 +21,7 @@ export function NodeCountControl() {
   const common = { needs: 'editing', tooltip: 'Starts a new cluster of that size.' } as const;
   return (
     <div className="node-count" role="group" aria-label={`Number of ${noun}`}>
-      <span>{capitalize(noun)}</span>
+      <span>{noun}</span>
       <ToolButton
         {...common}
         icon={Minus}

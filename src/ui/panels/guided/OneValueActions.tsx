@@ -1,5 +1,4 @@
 // The action bar's buttons in Paxos for one value.
-import type { ReactNode } from 'react';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
@@ -7,7 +6,7 @@ import type { MenuAction, MenuItem } from '../../kit/Menu.tsx';
 import { restartNode } from '../../state/controls/actions.ts';
 import { sendProposerInput } from '../../state/controls/proposals.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
-import type { BarAction, BarWidth } from './ActionBar.tsx';
+import type { ActionsProps, BarAction } from './ActionBar.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { listProposerActions, listProposers } from './proposer-actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -15,6 +14,8 @@ import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 
 const PROPOSERS_IN_BAR = 2;
+/** The width that the proposers' buttons and the commands need together. */
+const MIN_WIDTH_FOR_COMMANDS_REM = 44;
 const BY_HAND: BarAction = { command: 'deliverByHand', label: 'Deliver by hand' };
 const ASSIGNMENT_COMMANDS: readonly BarAction[] = [BY_HAND, { command: 'singleEvent', label: 'Next event' }];
 const COMMANDS: readonly BarAction[] = [
@@ -23,18 +24,12 @@ const COMMANDS: readonly BarAction[] = [
   { command: 'pasteExample', label: 'Paste an example' },
 ];
 
-interface OneValueActionsProps {
-  readonly width: BarWidth;
-  readonly menuItems: readonly MenuItem[];
-  readonly settings: ReactNode;
-}
-
 function listNodeActions(frame: Frame, node: NodeViewModel): readonly MenuAction[] {
   if (node.status === 'crashed') return [{ label: `Restart n${node.id}`, needs: 'crashes', run: () => restartNode(node.id) }];
   return listProposerActions(frame, node).map(({ label, input }) => ({ label, needs: 'commands', run: () => sendProposerInput(input) }));
 }
 
-export function OneValueActions({ width, menuItems, settings }: OneValueActionsProps) {
+export function OneValueActions({ widthRem, extraItems }: ActionsProps) {
   const frame = useRunState((s) => s.frame);
   const isInLesson = useUiState(({ lesson }) => lesson !== '');
   const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
@@ -42,25 +37,24 @@ export function OneValueActions({ width, menuItems, settings }: OneValueActionsP
   if (frame === null || !modeOf(frame.config).hasProposers) return null;
   const byProposer = listProposers(frame).map((node) => listNodeActions(frame, node));
   const inBar = byProposer.slice(0, PROPOSERS_IN_BAR).map((actions) => actions[0]!);
-  const commandCount = width === 'narrow' || isInLesson ? 0 : commands.length;
+  const commandCount = widthRem < MIN_WIDTH_FOR_COMMANDS_REM || isInLesson ? 0 : commands.length;
   const inMenu: MenuItem[] = [
     { command: 'propose' },
     ...byProposer.flat().filter((action) => !inBar.includes(action)),
     ...commands.slice(commandCount),
-    ...menuItems,
+    ...extraItems,
   ];
   return (
     <>
       {inBar.map(({ label, needs, run }, i) => (
         <Button key={i} className="proposer-action" needs={needs} onClick={() => void run()}>
-          <span>{label}</span>
+          {label}
         </Button>
       ))}
       {commands.slice(0, commandCount).map((action) => (
         <CommandButton key={action.command} {...action} pressed={action.command === 'deliverByHand' ? frame.config.byHand : undefined} />
       ))}
       <MoreMenu items={inMenu} />
-      {settings}
     </>
   );
 }

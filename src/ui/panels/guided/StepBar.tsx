@@ -1,6 +1,6 @@
-// The footer of the guided view: the playback controls and the bar of episodes.
+// The playback controls and the bar of episodes.
 import { useLayoutEffect, type ReactNode } from 'react';
-import { Maximize2, SkipBack } from 'lucide-react';
+import { Maximize2 } from 'lucide-react';
 import { type NearbySequence, mayHaveNextStep, sequenceUpToQuestion } from '../../../core/view/board/sequence.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { KeepLast } from '../../kit/KeepLast.tsx';
@@ -8,7 +8,7 @@ import { findAdjacentBookmark, bookmarksOnBranchPath } from '../../state/lecture
 import { isUnanswered, useBookmarkResponses, useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useSequenceGuide } from '../../state/playback/sequence-guide.ts';
-import { showStep, useStepPlayback } from '../../state/playback/step-playback.ts';
+import { useStepPlayback } from '../../state/playback/step-playback.ts';
 import { setEmbedMode, useUiState } from '../../state/ui-state.ts';
 import { PlaybackControls } from '../transport/PlaybackControls.tsx';
 import { EpisodeBar } from './EpisodeBar.tsx';
@@ -16,11 +16,17 @@ import './step-bar.css';
 import { useLayoutMode } from '../../kit/layout-mode.ts';
 import { useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture/lecture-mode.ts';
 
+/** The page's footer has the controls only where the caption does not. */
 export function StepBar(): ReactNode {
+  const embed = useUiState((c) => c.embed);
+  const isGuided = useUiState((c) => c.view === 'guided') || embed;
+  return (useLayoutMode(embed) === 'phone' || !isGuided) && <StepControls />;
+}
+
+export function StepControls(): ReactNode {
   const frame = useRunState((s) => s.frame);
   const run = useRunState((s) => s.run);
   const { guide } = useSequenceGuide();
-  const isPhone = useLayoutMode() === 'phone';
   const embed = useUiState((c) => c.embed);
   const hidesStepsAhead = useIsHiddenByQuestion('explanation') || guide?.hidesStepsAhead === true;
   // The arrow keys must move by steps as soon as the bar is visible. A passive effect could run after a key press.
@@ -37,22 +43,14 @@ export function StepBar(): ReactNode {
   const hasPrevious = isFollowing
     ? findAdjacentBookmark(run!, frame!, -1) !== undefined
     : !frame?.board?.recentStep || sequence.earlier.length > 0;
-  const start = isFollowing ? bookmarks[0] : undefined;
   return (
     <div className="step-bar">
       <PlaybackControls
         hasPrevious={guide?.hasPrevious ?? hasPrevious}
         hasNext={guide?.hasNext ?? (sequence.later.length > 0 || mayHaveNextStep(frame?.board))}
-      />
-      {!isPhone && (
-        <IconButton
-          icon={SkipBack}
-          label="Go to the start"
-          keys="start"
-          variant="quiet"
-          onClick={() => void showStep({ event: start?.event ?? 0, index: start?.step ?? 0 })}
-        />
-      )}
+      >
+        {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
+      </PlaybackControls>
       {/* The bar waits for the complete list of steps, so that its cells move only once. */}
       <KeepLast>
         {frame?.board?.isPartial !== true && (
@@ -64,7 +62,6 @@ export function StepBar(): ReactNode {
           />
         )}
       </KeepLast>
-      {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
     </div>
   );
 }

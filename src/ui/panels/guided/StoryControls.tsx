@@ -1,10 +1,8 @@
-// The way on from the caption: the story's next chapter, or things to try at a summary.
+// The line below the caption: the story's next chapter, or things to try at a summary.
 import { Suspense } from 'react';
-import { Button } from '../../kit/Button.tsx';
 import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { selectOriginalRun, useRunState } from '../../state/engine/run-state.ts';
-import { continueStory } from '../../state/controls/scripts.ts';
 import { useSequenceGuide } from '../../state/playback/sequence-guide.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -22,13 +20,7 @@ export function StoryControls() {
   if (story?.status === 'playing') return null;
   // After “Break this line”, the story continues in the original run, to which the banner leads.
   if (story !== undefined && story.next !== null && !canReturnToOriginal)
-    return (
-      <div className="story-controls" role="group" aria-label="Story">
-        <Button variant="primary" needs="commands" onClick={() => void continueStory()}>
-          {`Chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`}
-        </Button>
-      </div>
-    );
+    return <p className="story-next">{`Next starts chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`}</p>;
   if (!hasScriptedStory)
     return (
       story?.status === 'finished' && (

@@ -23,7 +23,7 @@ export function WaitingRunHint({ frame }: { readonly frame: Frame }) {
     ? 'Playback has ended. You can still deliver the remaining messages.'
     : 'Click a message to deliver it. Right-click or hold it for more.';
   return (
-    <div className="kit-stack-tight explanation-hint">
+    <div className="explanation-hint">
       <p>{act.kind === 'campaign' ? 'No node acts until you click one and start an election.' : deliveryHint}</p>
       {/* In an assignment or a lesson, the choice of node or message is the student's task. */}
       {!hasPanel && (

@@ -1,7 +1,6 @@
-// Back, Play, Next and the speed. The guided view and All panels share these controls.
+// The speed, Back, Play and Next. The guided view and All panels share these controls.
 import type { KeyboardEvent, ReactNode } from 'react';
 import { Button } from '../../kit/Button.tsx';
-import { useLayoutMode } from '../../kit/layout-mode.ts';
 import { isRunReady } from '../../state/controls/commands.ts';
 import { useCurrentBookmark } from '../../state/lecture/open-question.ts';
 import { togglePlay } from '../../state/playback/playback.ts';
@@ -14,18 +13,20 @@ import './playback-controls.css';
 interface PlaybackControlsProps {
   readonly hasPrevious: boolean;
   readonly hasNext: boolean;
+  /** Further buttons, after Next. */
+  readonly children?: ReactNode;
 }
 
-export function PlaybackControls({ hasPrevious, hasNext }: PlaybackControlsProps): ReactNode {
+export function PlaybackControls({ hasPrevious, hasNext, children }: PlaybackControlsProps): ReactNode {
   // The first frame arrives just before the start is complete. A press in between waits for it.
   const ready = useRunState((s) => isRunReady(s) || (s.engine === 'starting' && s.frame !== null));
   const playing = useRunState((s) => s.playing);
   const nextLabel = useSequenceGuide(({ guide }) => guide?.nextLabel ?? 'Next');
   const hasArrowKeys = useStepPlayback((s) => s.hasControls);
   const isAsking = useCurrentBookmark()?.isOpen === true;
-  const mode = useLayoutMode();
   return (
     <div className="step-buttons" role="group" aria-label="Playback" onKeyDown={ignoreHeldEnter}>
+      <SpeedControl />
       <Button
         // A screen reader takes the arrow keys for itself, but passes on access keys. Orca also takes Alt+Shift with B and P.
         accessKey="z"
@@ -50,7 +51,7 @@ export function PlaybackControls({ hasPrevious, hasNext }: PlaybackControlsProps
       >
         {isAsking ? 'Reveal' : nextLabel}
       </Button>
-      <SpeedControl isCompact={mode === 'phone' || mode === 'tablet'} />
+      {children}
     </div>
   );
 }

@@ -10,7 +10,7 @@ import { startPresenting, toggleFullScreen } from '../state/projector-window.ts'
 import { useIsCaptionDimmed } from '../../../../ui/state/playback/step-motion.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { IconButton } from '../../../../ui/kit/Button.tsx';
-import { Board } from '../../../../ui/panels/guided/Board.tsx';
+import { BoardCards } from '../../../../ui/panels/guided/BoardCards.tsx';
 import { explainFrame } from '../../../../ui/panels/guided/explain-frame.ts';
 import { Pseudocode } from '../../../../ui/panels/guided/Pseudocode.tsx';
 import type { BookmarkQuestion } from '../../../../core/history/run-annotations.ts';
@@ -48,14 +48,7 @@ export function AudienceView() {
         {shown === null ? <p className="hall-sentence">The cluster is starting.</p> : <Caption frame={shown} slide={slide} />}
         {shown !== null && <SuggestionsSlot />}
       </div>
-      <div className="hall-board">
-        {shown !== null && <Board ignoresStep={plain} {...(showsRule && { view: 'both' })} />}
-        {showsRule && (
-          <div className="guided-rule">
-            <Pseudocode />
-          </div>
-        )}
-      </div>
+      <div className="hall-board">{shown !== null && <BoardCards ignoresStep={plain} rule={showsRule ? <Pseudocode /> : null} />}</div>
       {isProjector ? <FullScreenButton /> : <LectureControls />}
     </main>
   );
@@ -130,7 +123,7 @@ function LectureControls() {
       {hasBookmarks && (
         <IconButton icon={SkipForward} label="Skip to the next lecture step" variant="quiet" onClick={() => void skipToNextBookmark()} />
       )}
-      <SpeedControl isCompact />
+      <SpeedControl />
       <span className="kit-spacer" />
       <IconButton icon={Code} label={showsRule ? 'Hide the rule' : 'Show the rule'} variant="quiet" onClick={togglePseudocode} />
       <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
