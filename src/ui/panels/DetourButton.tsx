@@ -17,12 +17,7 @@ export function DetourButton({ variant = 'plain' }: { readonly variant?: 'plain'
   };
   return (
     <div className="story-controls">
-      <Button
-        variant={variant}
-        {...(from === 'story' && { needs: 'commands' })}
-        {...(tooltip && { tooltip })}
-        onClick={leaveDetour}
-      >
+      <Button variant={variant} {...(from === 'story' && { needs: 'commands' })} {...(tooltip && { tooltip })} onClick={leaveDetour}>
         {`Back to the ${from}`}
       </Button>
     </div>

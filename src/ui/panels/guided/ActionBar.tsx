@@ -75,7 +75,7 @@ function useActions(): readonly BarAction[] {
     { command: 'failover', label: 'Crash the leader' },
     { command: 'partition', label: 'Partition' },
     { command: 'makeGap', label: help.gapAction },
-    { command: 'transferCheckpoint', label: capitalize(terms.checkpoint.singular) },
+    { command: 'checkpointLeader', label: capitalize(terms.checkpoint.singular) },
   ];
 }
 

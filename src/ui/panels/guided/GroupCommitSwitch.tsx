@@ -6,7 +6,7 @@ import { changeSettingsAndPlay } from '../../state/controls/change-settings.ts';
 export function GroupCommitSwitch({ policy }: { readonly policy: WorldConfig['syncPolicy'] }) {
   return (
     <ToggleSwitch
-      label="group commit"
+      label="Group commit"
       note={policy === 'group' || policy === 'each' ? undefined : `unsafe: ${policy}`}
       checked={policy === 'group'}
       needs="syncPolicy"

@@ -33,7 +33,9 @@ export function LoadControls({ board }: { readonly board: BoardFrame }) {
     <>
       {hasSmallWindow === true && isUnguided() && <CommandButton command="enlargeWindow" icon={undefined} variant="link" />}
       {board.zoom !== undefined && (
-        <Button variant="link" onClick={() => void (isOut ? followOneWrite() : zoom('out'))}>{isOut ? 'Follow one write' : 'Zoom out'}</Button>
+        <Button variant="link" onClick={() => void (isOut ? followOneWrite() : zoom('out'))}>
+          {isOut ? 'Follow one write' : 'Zoom out'}
+        </Button>
       )}
     </>
   );

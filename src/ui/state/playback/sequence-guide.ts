@@ -12,8 +12,6 @@ export interface Detour {
   readonly from: 'story' | 'lesson' | 'assignment' | 'lecture' | 'recorded run';
   readonly goBack: () => Promise<unknown>;
   readonly tooltip?: string;
-  /** Going back would cut short what the user has started, so the button does not stand out yet. */
-  readonly isUnfinished?: boolean;
 }
 
 /** A lesson or a lecture that leads through the sequence. The step bar and the arrow keys call its `move`. */

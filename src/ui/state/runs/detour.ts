@@ -2,7 +2,6 @@
 import { branchPathOf } from '../../../core/history/lecture.ts';
 import type { BookmarkLocation, BranchPoint } from '../../../core/history/run-annotations.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
-import { isRoutineStep } from '../../../core/view/board/step.ts';
 import { MIN_STORY_NODES } from '../../../core/view/board/story-frame.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
@@ -68,6 +67,5 @@ function findStoryDetour(state: RunState, { board, config }: Frame): Detour | un
     return { from: 'story', goBack: () => restartStory(MIN_STORY_NODES) };
   // After “Break this line”, the story continues in the original run, to which the banner leads.
   if (board?.story?.status !== 'detour' || board.story.next === null || selectOriginalRun(state) !== undefined) return undefined;
-  const isUnfinished = config.clients > 0 || board.later.some((ahead) => ahead.kind !== 'summary' && !isRoutineStep(ahead));
-  return { from: 'story', goBack: continueStory, isUnfinished };
+  return { from: 'story', goBack: continueStory };
 }
