@@ -37,7 +37,7 @@ export function PhoneMain() {
   const drawer = useUiState((c) => c.drawer);
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const landscape = usePhoneLayout() === 'lying';
-  // The Experiment menu's drawers leave the cluster diagram visible to show their effect; other drawers cover it. In landscape, both fit.
+  // The drawers of the cluster's settings leave the cluster diagram visible to show their effect; other drawers cover it. In landscape, both fit.
   const covered = !landscape && drawer !== null && firstDrawerInGroup(drawer) !== 'cluster';
   return (
     <div

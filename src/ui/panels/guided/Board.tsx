@@ -23,6 +23,7 @@ import { useWhyQuestion, type OpenQuestion } from '../../state/controls/why-ques
 import { describeOpeningProgress } from '../start/describe-status.ts';
 import { BoardDescription } from './BoardDescription.tsx';
 import { BoardTargets } from './BoardTargets.tsx';
+import { useBoardControls } from './use-board-controls.ts';
 import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
 import { useStreamTime } from './use-stream-time.ts';
@@ -104,6 +105,7 @@ function BoardPicture(props: BoardPictureProps) {
   const hasPainted = useHasPainted();
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
   const options = {
+    ...useBoardControls(),
     progress: 1,
     hidesBallots,
     showsRatesOnly,
