@@ -142,6 +142,8 @@ export interface NodeViewModel {
   readonly checkpointRefusal?: string | undefined;
   /** All slots up to this slot are covered by the node's checkpoint and truncated from its log. */
   readonly logFloor?: Slot;
+  /** The last slot of the node's log. Absent in frames of engine 3. */
+  readonly logEnd?: Slot;
   readonly leases?: readonly LeaseViewModel[];
   /** When the node's processor becomes idle, and the length of its queue. While an fsync blocks the node, `blockedBySync` has the queue. */
   readonly processor?: { readonly busyUntil: Micros; readonly waiting: number };

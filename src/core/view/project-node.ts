@@ -47,6 +47,7 @@ export function buildNodeFrame(
     waitsFor: wordWait(n.id, findWait(world, n), termsOf(world.config)),
     values: projectValues(down ? [] : n.node.machine.contents(), userKeys),
     disk: projectDisk(world, n),
+    logEnd: n.node.log.last(),
     checkpointRefusal: nodeStateReaderOf(world).explainNoCheckpoint?.(n.node) ?? undefined,
     queued: down ? 0 : nodeStateReaderOf(world).queuedRequestCount(n.node),
     processor: { busyUntil: down ? 0 : n.busyUntil, waiting: isBlocked ? 0 : n.inbox.length },

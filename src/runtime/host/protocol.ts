@@ -66,8 +66,11 @@ interface ReplyValues {
   'run-until': { readonly reached: boolean; readonly event: EventNumber };
   /** `warnings` names the parts of the condition that can never hold in this run. Engine 3 omits it. */
   holds: { readonly holds: boolean; readonly warnings?: readonly string[] };
-  /** `forked` is the ID of the new branch, if the action forked. `keptBranch` names the old one, if it is worth a notice. */
-  input: { readonly forked: number | null; readonly keptBranch?: string | undefined };
+  /**
+   * `forked` is the ID of the new branch, if the action forked. `keptBranch` names the old one, if it is worth a notice. `wentBack` is
+   * set if the action applied before the displayed event.
+   */
+  input: { readonly forked: number | null; readonly keptBranch?: string | undefined; readonly wentBack?: boolean };
   events: readonly DescribedEvent[];
   'find-events': { readonly events: readonly DescribedEvent[]; readonly searchedBackTo: EventNumber; readonly done: boolean };
   why: WhyAnswer;

@@ -1,9 +1,10 @@
-// Touches both stories at every step. No fault may be undone without consent, each story must still reach its end, and the checker must
-// confirm every caption at the states under which it is shown.
+// Touches both stories at every step, and plays freely in both protocols. No touch may remove an executed event from the displayed history
+// unless it says so, no fault may be undone without consent, each story must still reach its end, and the checker must confirm every
+// caption at the states under which it is shown.
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../src/base/tier-testing.ts';
-import { assert, makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../src/base/index.ts';
+import { assert, formatDuration, makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../src/base/index.ts';
 import { propertySeeds } from '../../../src/base/seed-testing.ts';
 import { collectBranchInputs } from '../../../src/core/history/run.ts';
 import { SCRIPT_IDS, type ScriptId } from '../../../src/core/sim/script-mark.ts';
@@ -18,19 +19,18 @@ import {
   stepOf,
   storyOf,
 } from '../../../src/runtime/host/actions/story-testing.ts';
-import type { HostTestPage } from '../../../src/runtime/host/testing.ts';
+import { HostTestPage } from '../../../src/runtime/host/testing.ts';
 import { checkRun, type RunResult, listFalseCaptions } from './check-run.ts';
 
-function drawInput(stream: RandomStream, { nodes, flights }: Frame): SimulationInput {
+function drawInput(stream: RandomStream, { nodes, flights, cuts }: Frame): SimulationInput {
   const { id: node, status } = pickRandom(stream, nodes);
   const micros = pickRandom(stream, [100, 20_000, 100_000, 500_000]);
   const inputs: SimulationInput[] = [
-    { kind: 'set', field: 'syncMicros', value: micros },
-    { kind: 'set-node-sync', node, micros },
     { kind: status === 'crashed' ? 'restart' : 'crash', node },
     { kind: 'partition', groups: [[node], nodes.map(({ id }) => id).filter((id) => id !== node)] },
     { kind: 'power-failure' },
   ];
+  if (cuts.length > 0) inputs.push({ kind: 'heal' }, { kind: 'heal' });
   if (status === 'up') inputs.push({ kind: 'campaign', node }, { kind: 'pause', node }, { kind: 'checkpoint', node });
   if (flights.length > 0) {
     const flight = pickRandom(stream, flights).id;
@@ -39,13 +39,39 @@ function drawInput(stream: RandomStream, { nodes, flights }: Frame): SimulationI
   return pickRandom(stream, inputs);
 }
 
-/** Drops a message that has just arrived from another node, or moves the fsync slider. */
-async function touchWithRewind(page: HostTestPage, stream: RandomStream): Promise<void> {
-  const { board } = page.frame.frame;
-  const arrived = board?.step?.messages?.find(({ fate, from, to }) => fate === 'arrived' && from !== to);
-  const inputs: SimulationInput[] = [{ kind: 'set', field: 'syncMicros', value: pickRandom(stream, [100, 20_000, 100_000]) }];
-  if (arrived !== undefined) inputs.push({ kind: 'drop', flight: arrived.id });
-  await page.request('input', { input: pickRandom(stream, inputs), splices: true });
+/** Moves the fsync slider, or changes the speed of one disk. The caption and the figure beside the slider must give the same time. */
+async function changeDiskSpeed(page: HostTestPage, stream: RandomStream): Promise<void> {
+  const { event, nodes } = page.frame.frame;
+  const isAtTip = event === page.run.tipEvent;
+  const micros = pickRandom(stream, [100, 20_000, 100_000, 500_000]);
+  const input = pickRandom<SimulationInput>(stream, [
+    { kind: 'set', field: 'syncMicros', value: micros },
+    { kind: 'set-node-sync', node: pickRandom(stream, nodes).id, micros },
+  ]);
+  const { keptBranch } = await page.request('input', { input, splices: true });
+  if (isAtTip) expect(keptBranch, 'the notice at the tip').toBeUndefined();
+  const trial = stepOf(page).claims.find((claim) => claim.kind === 'write-trial');
+  assert(trial !== undefined, 'the caption says what follows from the setting', stepOf(page).headline);
+  const figure = await page.request('write-time', { preview: null });
+  if (trial.result.outcome === 'no-reply') expect(figure).toEqual(trial.result);
+  if (trial.result.outcome === 'timed')
+    expect(figure?.outcome === 'timed' && formatDuration(figure.micros)).toBe(formatDuration(trial.result.after));
+}
+
+/** Returns whether the reply says that the run went back. */
+async function dropArrivedMessage(page: HostTestPage): Promise<boolean> {
+  const arrived = page.frame.frame.board?.step?.messages?.find(({ fate, from, to }) => fate === 'arrived' && from !== to);
+  if (arrived === undefined) return false;
+  return (await page.request('input', { input: { kind: 'drop', flight: arrived.id }, splices: true })).wentBack === true;
+}
+
+/** Each event depends on all earlier ones, so the last few stand for the whole history. */
+const COMPARED_EVENTS = 20;
+
+async function readHistory(page: HostTestPage, end: number): Promise<string[]> {
+  const from = Math.max(0, end - COMPARED_EVENTS);
+  const events = end === 0 ? [] : await page.request('events', { from, count: end - from });
+  return events.filter(({ event }) => event < page.frame.frame.event).map(({ event, at, text }) => `${event} ${at} ${text}`);
 }
 
 const listFaults = ({ nodes, cuts, config }: Frame): string[] => [
@@ -72,9 +98,9 @@ class Student {
 
   touch(): Promise<void> {
     const { page, stream } = this;
-    const choice = randomBelow(stream, 16);
-    if (choice === 0) return this.act(() => page.request('undo'), { mayRepair: true });
-    if (choice === 1) return this.act(() => page.request('show-step', { to: 'previous' }), { mayRepair: true });
+    const choice = randomBelow(stream, 18);
+    if (choice === 0) return this.act(() => page.request('undo'), { goesBack: true });
+    if (choice === 1) return this.act(() => page.request('show-step', { to: 'previous' }), { goesBack: true });
     if (choice === 2)
       return this.act(() =>
         page.request('run-script', { script: pickRandom(stream, ['send', 'crash-leader', 'gap', 'checkpoint'] as const), asChapter: true }),
@@ -84,7 +110,8 @@ class Student {
       return this.act(() => page.request('run-script', { script: 'send', command }));
     }
     if (choice < 8) return this.pressButton(pickRandom(stream, SCRIPT_IDS));
-    if (choice < 10) return this.act(() => touchWithRewind(page, stream), { mayRepair: true });
+    if (choice === 8) return this.act(() => dropArrivedMessage(page), { mayRepair: true });
+    if (choice < 12) return this.act(() => changeDiskSpeed(page, stream), { mayRepair: true, causesFaults: true });
     const input = drawInput(stream, page.frame.frame);
     const apply = (): Promise<void> =>
       page.request('input', { input }).then(
@@ -108,11 +135,15 @@ class Student {
     if (script === 'crash-leader' && hasLeader) expect(stepOf(page).kind).toBe('crash');
   }
 
-  private async act(action: () => Promise<unknown>, { mayRepair = false, causesFaults = false } = {}): Promise<void> {
-    const before = listFaults(this.page.frame.frame);
-    await action();
-    const after = listFaults(this.page.frame.frame);
-    if (!mayRepair) expect(after, stepOf(this.page)?.headline).toEqual(expect.arrayContaining(this.faults));
+  /** An action that resolves to true has told the user that it went back. */
+  private async act(action: () => Promise<unknown>, { mayRepair = false, causesFaults = false, goesBack = false } = {}): Promise<void> {
+    const { page } = this;
+    const { event } = page.frame.frame;
+    const [before, history] = [listFaults(page.frame.frame), await readHistory(page, event)];
+    const wentBack = (await action()) === true || goesBack;
+    const after = listFaults(page.frame.frame);
+    if (!wentBack) expect(await readHistory(page, event), stepOf(page)?.headline).toEqual(history);
+    if (!wentBack && !mayRepair) expect(after, stepOf(page)?.headline).toEqual(expect.arrayContaining(this.faults));
     this.faults = after.filter((fault) => this.faults.includes(fault) || (causesFaults && !before.includes(fault)));
   }
 }
@@ -189,5 +220,24 @@ describe.each(['story', 'raft-story'])('random touches in %s', (id) => {
       await finishStory(page);
       expect.soft([storyOf(page).status, await listRejectedClaims(page)], `touched at step ${position}`).toEqual(['finished', []]);
     }
+  });
+});
+
+describe.each(['multi-paxos', 'raft'])('random touches in a cluster of %s', (protocol) => {
+  eachByTier(
+    it,
+    { slow: 1 },
+    propertySeeds(60),
+  )('keep the history, and leave only true captions: seed %i', async (seed) => {
+    const stream = makeRandomStream(seed, 'touches');
+    const scenario = `cluster ${pickRandom(stream, [3, 3, 5])} seed=${seed} clients=0 protocol=${protocol}\nrun until leader`;
+    const page = await HostTestPage.open(undefined, { fallback: { title: 'A cluster', scenario } });
+    await page.request('board', { view: 'both' });
+    const student = new Student(page, stream);
+    for (let touches = 0; touches < 12; touches++) {
+      await student.touch();
+      for (let presses = randomBelow(stream, 5); presses > 0; presses--) await student.pressNext();
+    }
+    expect(await listRejectedClaims(page)).toEqual([]);
   });
 });

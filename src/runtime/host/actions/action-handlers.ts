@@ -25,11 +25,11 @@ export const actionHandlers = {
       context.playbackLoop.resumeIfSuspended();
       if (splices) {
         const { spliceInput } = await import('./splice-input.ts');
-        const { forked, keptBranch, at } = spliceInput(run, input, playhead.at());
+        const { at, ...reply } = spliceInput(run, input, playhead.at());
         playhead.set(at);
         await retryProposers(run, at);
         await run.recorder.commitAtTip(run.timeline);
-        return { forked, keptBranch };
+        return reply;
       }
       if (settles && advanceToChapterProposal(run, input)) {
         playhead.set(run.timeline.shown.at);

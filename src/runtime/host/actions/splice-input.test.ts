@@ -74,6 +74,15 @@ describe.each([
     expect(page.frame.frame.at).toBe(515_000);
   });
 
+  it('names no branch at the tip, even if it carries pending inputs over', async () => {
+    const page = await openWrite('run 1s\ncrash n2');
+    await page.request('seek-time', { at: 800_000 });
+    expect((await act(page, setFsync(30_000))).keptBranch).toBe('First run');
+    expect((await act(page, setFsync(20_000))).keptBranch).toBeUndefined();
+    await runUntil(page, 'crashed n2');
+    expect(page.frame.frame.at).toBe(1_200_000);
+  });
+
   it('predicts the next write in an idle cluster, and does not mention idle time that it leaves behind', async () => {
     const page = await openWrite('run 1s');
     await page.request('seek-time', { at: 800_000 });
@@ -85,7 +94,7 @@ describe.each([
     const page = await openWrite('');
     const { id, to } = (await nextUntil(page, 'vote')).messages![0]!;
     const { written } = page.frame.frame.nodes[to - 1]!.disk;
-    await act(page, { kind: 'drop', flight: id });
+    expect(await act(page, { kind: 'drop', flight: id })).toMatchObject({ wentBack: true });
     expect([stepOf(page)!.kind, page.frame.frame.nodes[to - 1]!.disk.written]).toEqual(['dropped', written - 1]);
     await expect(act(page, { kind: 'drop', flight: id })).rejects.toThrow('was lost');
   });

@@ -8,16 +8,25 @@ import type { LiveRun } from '../live-run.ts';
 import { MAX_REPLAY_EVENTS, planReplay } from './plan-replay.ts';
 import { UserFacingError } from '../rejected-error.ts';
 
+interface SplicedAction extends AppliedAction {
+  readonly wentBack?: boolean;
+}
+
 function replayWith(run: LiveRun, start: Moment, input: SimulationInput, at: Micros): AppliedAction {
   const plan = planReplay(run, start, input, at).filter(({ event }) => event >= start.event);
   return applyInputs(run, [input], { at, event: start.event, plan });
 }
 
 /** Applies the input at the displayed state. Only an action on a message that has arrived goes back, to just before the arrival. */
-export const spliceInput = (run: LiveRun, input: SimulationInput, at: Micros): AppliedAction =>
-  'flight' in input ? actOnMessage(run, input, at) : replayWith(run, run.timeline.shown.clone(), input, at);
+export function spliceInput(run: LiveRun, input: SimulationInput, at: Micros): SplicedAction {
+  if ('flight' in input) return actOnMessage(run, input, at);
+  const { shown, atTip } = run.timeline;
+  const action = replayWith(run, shown.clone(), input, at);
+  // At the tip, a fork only carries the pending inputs over, so the old branch has nothing that the new one lacks.
+  return atTip ? { ...action, keptBranch: undefined } : action;
+}
 
-function actOnMessage(run: LiveRun, input: InFlightMessageAction, at: Micros): AppliedAction {
+function actOnMessage(run: LiveRun, input: InFlightMessageAction, at: Micros): SplicedAction {
   const { timeline } = run;
   const isInFlight = ({ world }: Moment): boolean => world.flights().some(({ id }) => id === input.flight);
   if (isInFlight(timeline.shown)) return applyInputs(run, [input], { at });
@@ -30,5 +39,5 @@ function actOnMessage(run: LiveRun, input: InFlightMessageAction, at: Micros): A
     if (arrival === null) throw new UserFacingError('This message was lost, or arrived too long ago. Go back to where it is in flight.');
     start = timeline.momentAt(arrival);
   }
-  return replayWith(run, start, input, start.world.nextAt()!);
+  return { ...replayWith(run, start, input, start.world.nextAt()!), wentBack: true };
 }

@@ -5,6 +5,7 @@ import type { Step } from '../../../core/view/board/step.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { suggestTransfer } from '../../../core/view/transfer-suggestion.ts';
 import { formatSimulationStatus } from '../start/describe-status.ts';
 
 interface ExplanationOptions {
@@ -65,7 +66,9 @@ export function explainFrame(
   const colors = findNameColors(step.claims, frame, CSS_THEME_COLORS);
   if (hidesBallots) return { headline: step.headlineWithoutBallots, sentences: [], colors };
   const { headline } = step;
-  const sentences = suggestsExperiment ? [...step.sentences, ...suggestWriteToEachSide(step, frame)] : step.sentences;
+  const sentences = suggestsExperiment
+    ? [...step.sentences, ...suggestWriteToEachSide(step, frame), ...suggestTransfer(step, frame)]
+    : step.sentences;
   return {
     headline,
     sentences,

@@ -120,19 +120,19 @@ async function requestInput(fields: Omit<Extract<EngineRequest, { type: 'input' 
   const reply = await requestOrShowError('The action was not applied', () => engine.request('input', fields));
   if (reply === null) return false;
   dismissNotice('waiting');
-  notifyForked(runSupports('hasInputOptions') || reply.forked === null ? reply.keptBranch : branchBefore);
+  if (reply.wentBack === true) showUndoNotice('The run went back', 'The message had arrived, so your action applies just before that.');
+  else notifyForked(runSupports('hasInputOptions') || reply.forked === null ? reply.keptBranch : branchBefore);
   return true;
 }
 
 export function notifyForked(keptBranch: string | undefined): void {
   // The Undo button of an earlier notice would now undo this action.
   if (keptBranch === undefined) return dismissNotice('forked');
-  showNotice({
-    id: 'forked',
-    title: `New branch created; “${keptBranch}” is kept`,
-    text: 'The branches are below the timeline in All panels.',
-    action: { label: 'Undo', run: () => void undoLastAction() },
-  });
+  showUndoNotice(`New branch created; “${keptBranch}” is kept`, 'The branches are below the timeline in All panels.');
+}
+
+function showUndoNotice(title: string, text: string): void {
+  showNotice({ id: 'forked', title, text, action: { label: 'Undo', run: () => void undoLastAction() } });
 }
 
 export const crashNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'crash', node });
