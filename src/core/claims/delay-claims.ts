@@ -1,7 +1,20 @@
 // Claims about why something is late or times out, and about messages that can still arrive.
-import { formatAddress, pluralize, type NodeId, type Slot } from '../../base/index.ts';
+import { formatAddress, formatDuration, phrase, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
-import { nameBallot, nameMessage, nameSlots, type ClientCommand, type MessageRef, type Wordings } from './parts.ts';
+import {
+  describeMissingGroup,
+  inSlots,
+  nameBallot,
+  nameEntries,
+  nameMessage,
+  nameSlots,
+  type ClientCommand,
+  type MessageRef,
+  type MissingReply,
+  type Round,
+  type SlotVote,
+  type Wordings,
+} from './parts.ts';
 
 export interface DelayClaims {
   /**
@@ -26,6 +39,25 @@ export interface DelayClaims {
   'election-unsent': { node: NodeId; ballot: Ballot };
   /** The node resumed in the claim's first event, when a leader had applied up to `slot`. It reaches that slot in this event. */
   'caught-up-after-pause': { node: NodeId; slot: Slot };
+  /** The event handles this reply, which completes the round's quorum. It has waited for its sender's fsync since the claim's first event. */
+  'awaited-fsync': Round & { reply: MessageRef; micros: Micros };
+  /**
+   * The event handles a reply that completes the round's quorum. `message` is that reply, or the first request that its sender has granted,
+   * and it has spent this long in the network.
+   */
+  'awaited-message': Round & { message: MessageRef; micros: Micros };
+  /**
+   * The event wins the election without the Promise of `missing.node`, which has granted the Prepare and had this vote.
+   * No counted promise reports that entry in the slot, or a vote there from a later ballot.
+   */
+  'promise-unheard': Round & { vote: SlotVote; missing: MissingReply };
+  /** This message has an entry for a slot that its receiver lacks. It is in flight, or held if `isHeld`. `isDelayed` if the user has delayed it. */
+  'entry-under-way': { message: MessageRef; slot: Slot; isHeld: boolean; isDelayed: boolean };
+}
+
+function describeWhereabouts({ isHeld, isDelayed }: DelayClaims['entry-under-way']): string {
+  if (isHeld) return 'is held';
+  return isDelayed ? 'was delayed, and has not arrived' : 'is still in flight';
 }
 
 export const DELAY_WORDINGS: Wordings<DelayClaims> = {
@@ -57,5 +89,17 @@ export const DELAY_WORDINGS: Wordings<DelayClaims> = {
     nodes: [node],
     slots: [slot],
     captions: { [node]: 'catches up' },
+  }),
+  'awaited-fsync': ({ node, reply: { from }, micros }) => ({
+    text: `n${node} had to wait ${formatDuration(micros)} for ${from === node ? 'its own fsync' : `the fsync of n${from}`}.`,
+  }),
+  'awaited-message': ({ node, message, micros }) => ({
+    text: `n${node} had to wait for ${nameMessage(message)}, which took ${formatDuration(micros)}.`,
+  }),
+  'promise-unheard': ({ vote, missing }, t) => ({
+    text: `n${missing.node} ${phrase('voted for')} ${nameEntries([vote])} ${inSlots([vote.slot], t)}, but ${missing.reason === 'cut-back' ? 'its Promise is lost on the cut link' : describeMissingGroup([missing])}.`,
+  }),
+  'entry-under-way': (claim, t) => ({
+    text: `The ${claim.message.type} for ${nameSlots([claim.slot], t)} to n${claim.message.to} ${describeWhereabouts(claim)}.`,
   }),
 };

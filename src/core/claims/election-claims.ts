@@ -9,6 +9,7 @@ import {
   describeShortfall,
   draw,
   nameBallot,
+  nameMessage,
   nameQuorumBriefly,
   nodesAndVerb,
   inBallot,
@@ -112,8 +113,8 @@ export interface ElectionClaims {
   'just-resumed': { node: NodeId };
   /** The node reaches the members of `tally` for a write, in the sense of `reach`, and they are a quorum. */
   reconnected: { node: NodeId; tally: Tally };
-  /** This request of the election that the event wins did not reach its receiver, whose reply to a later copy was counted. */
-  'asked-again': { message: MessageRef };
+  /** This request of the election that the event wins, or this reply if `isReply`, did not arrive. That member's reply to a later request was counted. */
+  'asked-again': { message: MessageRef; isReply?: true };
   /** A lease refused the node an election in the claim's first event, and the node now starts an election or a pre-vote. */
   'lease-over': { node: NodeId };
   /** The node gives up its ballot in Basic Paxos mode. */
@@ -309,7 +310,9 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     text: `n${node} sent and handled nothing during its pause, and its timer was overdue when it resumed.`,
   }),
   reconnected: ({ node }) => ({ text: `n${node} can reach enough nodes at this moment, but has not heard from them yet.` }),
-  'asked-again': ({ message: { from, type } }) => ({ text: `n${from} had to send its ${type} more than once.` }),
+  'asked-again': ({ message, isReply }) => ({
+    text: `n${isReply ? message.to : message.from} had to ask again, because ${nameMessage(message)} was lost.`,
+  }),
   'lease-over': ({ node }) => ({ text: `The lease that held n${node} back has ended.` }),
   abdicate: ({ node, ballot }, t) => ({
     label: 'Done',

@@ -86,11 +86,13 @@ export interface FaultClaims {
   /**
    * The receiver handles the message in this event, with this result. It is null if the receiver reports none of these.
    * `repeated` means that a request makes it write nothing. `action` is how the user had changed the delivery, if at all.
+   * `isKnown` if the receiver writes a vote for a slot that it already knew to be chosen.
    */
   handled: {
     message: MessageRef;
     action?: InFlightMessageAction['kind'];
     outcome: 'ignored' | 'repeated' | 'refused' | 'promised' | 'voted' | 'counted' | null;
+    isKnown?: true;
   };
 }
 
@@ -138,6 +140,8 @@ const OUTCOMES = {
   voted: ' and adds the entry to its log',
   counted: ' and counts it',
 } as const;
+
+const describeOutcome = (outcome: FaultClaims['handled']['outcome']): string => (outcome === null ? '' : OUTCOMES[outcome]);
 
 export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   start: ({ nodes, members, election, write, isBasic }, t) => ({
@@ -239,9 +243,9 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     text: sentenceCase(`${nameMessage(message)} ${LOSS_REASONS[why]}.`),
     messages: draw([message], 'lost'),
   }),
-  handled: ({ message, action = 'deliver', outcome }) => ({
+  handled: ({ message, action = 'deliver', outcome, isKnown }, t) => ({
     label: message.type,
-    text: `${formatClientAndVerb(message.to, 'receives', 'receive')} ${nameReceivedMessage(message, DELIVERIES[action])}${outcome === null ? '' : OUTCOMES[outcome]}.`,
+    text: `${formatClientAndVerb(message.to, 'receives', 'receive')} ${nameReceivedMessage(message, DELIVERIES[action])}${isKnown ? `, but already knows that ${nameSlots([message.slot], t)} is ${t.choose.participle}` : describeOutcome(outcome)}.`,
     nodes: isClient(message.to) ? [] : [message.to],
     slots: message.slot === 0 ? [] : [message.slot],
     messages: draw([message], 'arrived'),

@@ -36,6 +36,8 @@ export const IDEAS = {
     `${articleAOr('The')} restarted node does not know whether the last entries on its disk are ${t.choose.participle}, and must find that out.`,
   /** A node starts a pre-vote. */
   'pre-vote': () => 'It first asks the others, “Would you elect me?” If too few say yes, it starts no election.',
+  /** A node starts a pre-vote, and cannot reach a quorum. */
+  'futile-pre-vote': (t) => `Pre-vote keeps its ${t.ballot.singular} from rising: it starts no election until a quorum says yes.`,
   /** A node that timed out while it could not reach a quorum deposes a leader, in a run without pre-vote. */
   'no-pre-vote': (t) =>
     `Pre-vote is off in this run. With it, a node that times out raises its ${t.ballot.singular} only if a quorum would elect it.`,

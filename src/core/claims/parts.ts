@@ -307,7 +307,8 @@ const MESSAGE_STATES = {
   queued: ['has arrived, but is still queued', 'have arrived, but are still queued'],
 } as const;
 
-function describeMissingGroup(group: readonly MissingReply[]): string {
+/** Returns a clause for replies that are missing for the same reason, such as `n1 and n2 are down`. */
+export function describeMissingGroup(group: readonly MissingReply[]): string {
   const [missing, nodes] = [group[0]!, group.map((m) => m.node)];
   const names = formatNodeNames(nodes);
   if (missing.reason === 'standing-loss') return `the network drops every ${missing.type} of ${names}`;

@@ -14,7 +14,7 @@ export type Topic = Readonly<
   | { kind: 'recovery'; node: NodeId; ballot: Ballot }
   // Replication.
   | { kind: 'gap' | 'lease-wait' | 'queued-loss' }
-  | { kind: 'resend'; node: NodeId }
+  | { kind: 'resend' | 'awaited-fsync' | 'awaited-message'; node: NodeId }
   | { kind: 'absent-member'; node: NodeId; reason: MissingReply['reason'] }
   | { kind: 'replaced-vote' | 'accepted-without-vote'; node: NodeId; ballot: Ballot }
   // The repair of a log, and checkpoints.

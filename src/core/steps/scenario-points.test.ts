@@ -42,7 +42,7 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'ballot-takeover': 'ballot-raised',
   'flexible-quorums': 'quorum-sizes',
   witness: 'catch-up',
-  'slow-minority': 'quorum-fsync',
+  'slow-minority': 'awaited-fsync',
   'disk-full': 'not-awaited',
   'torn-write': 'entry-erased',
   'wiped-disk': 'not-awaited',

@@ -59,6 +59,7 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'still-chosen',
   'copies-under-way',
   'election-unsent',
+  'promise-unheard',
   'leader-unheard',
   'battery-outcome',
   'checkpoints-loaded',

@@ -1,6 +1,6 @@
 // The recent past that steps need and the state does not have: what became of each message, earlier roles, and what has been
 // explained.
-import type { Address, EventNumber, NodeId, Slot } from '../../base/index.ts';
+import type { Address, EventNumber, Micros, NodeId, Slot } from '../../base/index.ts';
 import type { Ballot, Configuration } from '../../consensus/index.ts';
 import type { LossReason, SlotEntry } from '../claims/parts.ts';
 import {
@@ -39,6 +39,13 @@ export interface FollowedProposal {
   isLearned: boolean;
   /** When the leader has counted a quorum for which slot, as far as no step has reported that. */
   readonly choices: { readonly slot: Slot; readonly event: EventNumber }[];
+}
+
+/** A message's wait for its sender's fsync. It begins in `event`. */
+interface SyncWait {
+  readonly event: EventNumber;
+  readonly from: Micros;
+  until: Micros | null;
 }
 
 interface IsolatedCampaign {
@@ -119,6 +126,8 @@ export class StepMemory<P extends AnyProtocol> {
   /** Each node's role before the current event, with the ballot of a candidate or leader. */
   private readonly roles = new Map<NodeId, { readonly role: 'candidate' | 'leader'; readonly ballot: Ballot }>();
   private readonly checkpointsInProgress = new Map<NodeId, Slot | undefined>();
+  /** For each node, the waits of its messages. A pause would lengthen the wait, so it clears the node's entry. */
+  private readonly syncWaits = new Map<NodeId, WeakMap<P['message'], SyncWait>>();
   private readonly elections = new Map<NodeId, ElectionRecord>();
   private readonly topics = new RecordMap<Topic, EventNumber>();
   private readonly milestones = new RecordMap<Milestone, true>();
@@ -143,6 +152,10 @@ export class StepMemory<P extends AnyProtocol> {
     if (events.some(({ kind }) => kind === 'recovered')) this.restarts.set(actor, event);
     if (happening.kind === 'input' && happening.input.kind === 'power-failure')
       for (const { id } of this.world.nodes) this.restarts.set(id, event);
+    if (happening.kind === 'input' && happening.input.kind === 'pause') this.syncWaits.delete(happening.input.node);
+    if (happening.kind === 'sync')
+      for (const wait of record.sent.flatMap((flight) => this.syncWaitOf(flight) ?? [])) wait.until = record.at;
+    if (record.held > 0 && record.noteActors === null) this.addSyncWaits(record);
     const stops = worldNotes.some((n) => n.kind === 'disk-full');
     const isIgnored = happening.kind === 'deliver' && this.isStopped(actor) && !stops;
     // A message to a stopped node has no effect, whatever else happens to it.
@@ -178,6 +191,10 @@ export class StepMemory<P extends AnyProtocol> {
   /** Returns the slot of the checkpoint that the node was taking before the current event. */
   checkpointInProgressBefore(node: NodeId): Slot | undefined {
     return this.checkpointsInProgress.get(node);
+  }
+
+  syncWaitOf({ from, message }: Flight<P>): SyncWait | undefined {
+    return this.syncWaits.get(from)?.get(message);
   }
 
   electionOf(node: NodeId): ElectionRecord {
@@ -225,6 +242,12 @@ export class StepMemory<P extends AnyProtocol> {
   private isStopped(address: Address): boolean {
     const status = this.world.nodes[address - 1]?.status;
     return status === 'crashed' || status === 'damaged';
+  }
+
+  private addSyncWaits({ actor, number: event, at }: EventRecord<P>): void {
+    const waits = this.syncWaits.get(actor) ?? new WeakMap<P['message'], SyncWait>();
+    this.syncWaits.set(actor, waits);
+    for (const { message } of this.world.node(actor).disk.held.at(-1)?.sends ?? []) waits.set(message, { event, from: at, until: null });
   }
 
   private addMessage(message: FinishedMessage<P>): void {

@@ -194,6 +194,67 @@ const CASES: Readonly<Record<string, Case>> = {
     tells: ['n3 is behind, and asks n1'],
     omits: /(n3 is behind, and asks n1[^]*){2}/,
   },
+  'a write that waits for a slow disk once the quorum needs it': {
+    script: `${withLeader('3 exact resend=200ms')}; command x=1; run 100ms; set sync.n2=60ms; command x=2; run 200ms; crash n3; command x=3`,
+    tells: ['n3 is down, but the leader has enough replies without n3. n1 had to wait 60 ms for the fsync of n2.'],
+    omits: /had to wait[^]*n3 crashes/,
+    falsified: ['awaited-fsync', { micros: 59_000 }],
+  },
+  'a Raft write that waits for the disk of its leader': {
+    script: `${withLeader('3 exact protocol=raft resend=200ms')}; set sync.n1=60ms; crash n3; command x=1`,
+    tells: ['n1 had to wait 60 ms for its own fsync.'],
+  },
+  'an election that waits for a slow disk': {
+    script: 'cluster 3 exact protocol=raft sync.n2=40ms; crash n3; timeout n1',
+    tells: ['n1 and n2 voted for n1 in term 1. n1 had to wait 40 ms for the fsync of n2.'],
+  },
+  'a pause during an fsync': {
+    script: `${withLeader('3 exact sync=5ms resend=1s')}; crash n3; command x=1 to n1; run 22ms; pause n2; run 100ms; resume n2`,
+    tells: ['n2 resumes', 'x=1 is done'],
+    omits: /for the fsync of n2/,
+  },
+  'a write that waits for a slow message': {
+    script: `${withLeader('3 exact resend=200ms')}; crash n3; command x=1 to n1; delay next Accept n1 -> n2 by 80ms`,
+    tells: ['n1 had to wait for the Accept from n1 to n2, which took 90 ms.'],
+    falsified: ['awaited-message', { micros: 80_000 }],
+  },
+  'a lost Promise that reports a vote': {
+    script: `${withLeader('3 exact')}; cut n1 -> n2; cut n1 -> n3; command x=1 to n1; run 20ms; timeout n2`,
+    tells: ['so n2 may propose anything. n1 voted for x=1 in slot 1, but its Promise is lost on the cut link.'],
+    falsified: ['promise-unheard', { missing: { node: 1, reason: 'down' } }],
+  },
+  'a Promise that a crash prevents': {
+    script: `${withLeader('3 exact')}; command x=1 to n1; run until proposal 1; drop all Accept 1; timeout n2; run 11500us; crash n1 keeping 0`,
+    tells: ['n1 voted for x=1 in slot 1, but n1 is down.'],
+  },
+  'a lost Raft vote that the candidate needs': {
+    script: 'cluster 3 exact protocol=raft; crash n3; timeout n1; drop next Vote n2 -> n1',
+    tells: ['n1 had to ask again, because the Vote from n2 to n1 was lost.'],
+    falsified: ['asked-again', { isReply: undefined }],
+  },
+  'a delayed Accept for an entry that its receiver has applied': {
+    script: `${withLeader('3 exact')}; command x=1 to n1; delay next Accept n1 -> n3 by 300ms`,
+    tells: [
+      'asks n1 for the chosen entry in slot 1. The Accept for slot 1 to n3 was delayed, and has not arrived.',
+      'n3 receives the delayed Accept from n1, but already knows that slot 1 is chosen.',
+    ],
+    omits: /delayed Accept from n1 and adds/,
+    falsified: ['handled', { isKnown: undefined }],
+  },
+  'a delayed AppendEntries that a later one overtakes': {
+    script: `${withLeader('3 exact protocol=raft resend=1s')}; command x=1 to n1; delay next AppendEntries n1 -> n3 by 300ms; command y=2 to n1`,
+    tells: ['The AppendEntries for index 2 to n3 was delayed, and has not arrived.'],
+    falsified: ['entry-under-way', { isHeld: true }],
+  },
+  'rejections of an election that is over': {
+    script: `${withLeader('3 exact sync=5ms')}; timeout n3; run 100ms; timeout n2; run 12ms; timeout n1`,
+    tells: ['n1 abandons its election'],
+    omits: /rejects the Prepare/,
+  },
+  'pre-votes without a majority': {
+    script: `${withLeader('3 exact protocol=raft pre-vote=yes')}; crash n1; crash n2`,
+    tells: ['Pre-vote keeps its term from rising'],
+  },
 };
 
 eachByTier(

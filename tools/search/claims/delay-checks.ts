@@ -1,16 +1,43 @@
 // Checks of the claims about timeouts, and about messages that can still arrive.
 import type { DelayClaims } from '../../../src/core/claims/delay-claims.ts';
+import type { Round } from '../../../src/core/claims/parts.ts';
 import type { AnyMessage } from '../../../src/core/sim/events.ts';
 import { ensure, ensureEqual, isEqual } from './ensure.ts';
-import { hasRole } from './nodes.ts';
-import { exchangeOf, restarts, startOf } from './rounds.ts';
-import { ballotOf, entriesIn, slotOf, typeOf, votesWrittenIn, type Checks } from './scene.ts';
+import { hasRole, isAbove, isQuorum, knowsChosen, voteOf } from './nodes.ts';
+import {
+  countedReplies,
+  electoratesOfRound,
+  ensureMissingReply,
+  exchangeOf,
+  handlingsOf,
+  refusesRequest,
+  restarts,
+  startOf,
+} from './rounds.ts';
+import type { Message } from './run-record.ts';
+import { ballotOf, entriesIn, slotOf, typeOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 
 const isPositiveReply = (m: AnyMessage): boolean =>
   m.type === 'Promise' || m.type === 'Accepted' || (m.type === 'Vote' && m.granted && !m.pre) || (m.type === 'AppendReply' && m.match > 0);
 
 /** Two positive replies have the same effect if they acknowledge the same thing. */
 const effectOf = (m: AnyMessage): unknown => (isPositiveReply(m) ? [m.type, ballotOf(m), slotOf(m)] : m);
+
+/** Returns the reply that the latest event handles, after checking that it completes the round's quorum. */
+function ensureDecidingReply(round: Round, scene: Scene): Message {
+  const reply = scene.ensureHandled();
+  const counted = countedReplies(round, scene);
+  ensure(counted.get(reply.from) === reply, 'the event counts no new reply of the round');
+  const nodes = [...counted.keys()];
+  const others = nodes.filter((node) => node !== reply.from);
+  ensure(
+    electoratesOfRound(round, scene).some((electorates) => isQuorum({ nodes, electorates }) && !isQuorum({ nodes: others, electorates })),
+    'the reply does not complete the quorum',
+  );
+  return reply;
+}
+
+const departureOf = ({ id, sentIn }: Message, { run }: Scene): number => run.events[sentIn]!.sent.find((f) => f.id === id)!.sentAt;
 
 export const DELAY_CHECKS: Checks<keyof DelayClaims> = {
   'copies-under-way'(claim, scene) {
@@ -91,5 +118,65 @@ export const DELAY_CHECKS: Checks<keyof DelayClaims> = {
       'no leader had that applied index',
     );
     ensure(scene.previous.node(node).appliedIndex < slot && scene.node(node).appliedIndex >= slot, 'the node does not reach the slot now');
+  },
+  'awaited-fsync'(claim, scene) {
+    ensure(claim.events.length === 2, 'the claim must cite the start of the wait and the reply');
+    const [then, now] = [scene.after(claim.events[0]!), scene.after(claim.events[1]!)];
+    const reply = ensureDecidingReply(claim, now);
+    ensure(now.message(claim.reply) === reply, 'the event handles another reply');
+    const { from, to, message } = reply;
+    const original = reply.copyOf === undefined ? reply : scene.run.messages.get(reply.copyOf)!;
+    const isHeld = then.event.actor === from && then.event.held > 0 && then.responsesTo(to).some((m) => isEqual(m, message));
+    ensure(isHeld, 'the reply does not begin to wait in the first event');
+    ensure(scene.run.events[original.sentIn]!.happening.kind === 'sync', 'no sync has released the reply');
+    const during = scene.run.events.slice(then.count, original.sentIn);
+    ensure(
+      during.every(({ after }) => after[from - 1]!.status === 'up'),
+      'the sender has not run all the time',
+    );
+    ensureEqual(claim.micros, scene.run.events[original.sentIn]!.at - then.event.at, 'wait');
+  },
+  'awaited-message'(claim, scene) {
+    const now = scene.eventOf(claim);
+    const reply = ensureDecidingReply(claim, now);
+    const slow = now.message(claim.message);
+    const granted = handlingsOf(claim, reply.from, now).filter((then) => !refusesRequest(then));
+    ensure(
+      slow === reply || slow.handledIn === Math.min(...granted.map(({ event }) => event.number)),
+      'the reply did not wait for the message',
+    );
+    ensureEqual(claim.micros, slow.schedules.at(-1)!.arrivesAt - departureOf(slow, scene), 'time in the network');
+  },
+  'promise-unheard'(claim, scene) {
+    const { missing, vote } = claim;
+    const now = scene.eventOf(claim, claim.node);
+    const isElected = hasRole(now.node(claim.node), 'leader', claim.ballot) && hasRole(now.previous.node(claim.node), 'candidate');
+    ensure(isElected && claim.slot === null, 'the event wins no election');
+    const counted = countedReplies(claim, now);
+    ensure(!counted.has(missing.node), 'the Promise was counted');
+    ensureMissingReply(missing, exchangeOf(claim, now), now);
+    const hadVote = (then: Scene): boolean =>
+      isEqual(voteOf(then.node(missing.node), vote.slot), { ballot: vote.ballot, entry: vote.entry });
+    ensure(
+      handlingsOf(claim, missing.node, now).some((then) => !refusesRequest(then) && hadVote(then)),
+      'the node has not promised with that vote',
+    );
+    const reports = [...counted.values()].flatMap(({ message }) => (message.type === 'Promise' ? message.votes : []));
+    ensure(
+      !reports.some(({ slot, ballot, entry }) => slot === vote.slot && (isEqual(entry, vote.entry) || isAbove(ballot, vote.ballot))),
+      'the vote would change nothing',
+    );
+  },
+  'entry-under-way'(claim, scene) {
+    const late = scene.message(claim.message);
+    const receiver = scene.node(late.to);
+    scene.ensureSupport(claim);
+    ensure(
+      entriesIn(late.message).some(({ slot }) => slot === claim.slot),
+      'the message has no entry for the slot',
+    );
+    ensure(voteOf(receiver, claim.slot) === undefined && !knowsChosen(receiver, claim.slot), 'the receiver has the entry');
+    ensureEqual(claim.isHeld ? 'held' : 'in-flight', scene.fateOf(late), 'fate');
+    ensure(!claim.isDelayed || scene.actionsOn(late).includes('delay'), 'the user has not delayed the message');
   },
 };

@@ -9,6 +9,7 @@ import {
   hasSwitch,
   isQuorum,
   isWitness,
+  knowsChosen,
   membersOf,
   quorumSizeOf,
   repliesBeforeSync,
@@ -289,5 +290,7 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
     ensure(claim.action === undefined || now.actionsOn(handled).includes(claim.action), 'the user did not do that to the message');
     ensure(to < USER_CLIENT_ID || claim.outcome === null, 'a client reports no outcome');
     ensure(hasOutcome(claim.outcome, now), `the outcome is not “${claim.outcome}”`);
+    const isKnown = claim.outcome === 'voted' && votesWrittenIn(now.event).every(({ slot }) => knowsChosen(now.previous.node(to), slot));
+    ensureEqual(claim.isKnown === true, isKnown, 'the receiver knew the slot to be chosen');
   },
 };

@@ -95,6 +95,10 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
         n.commitIndex < n.state.log.last(),
     ),
   'pre-vote': has('pre-vote'),
+  'futile-pre-vote': has(
+    'pre-vote',
+    ({ node }, scene) => scene.config.preVote && !reachesQuorum(node, electoratesOf(scene.node(node), 'election'), 'election', scene),
+  ),
   'no-pre-vote': has('disrupted', ({ node, events }, scene) => {
     const then = scene.after(events[0]!);
     const hadQuorum = reachesQuorum(node, electoratesOf(then.node(node), 'election'), 'election', then);

@@ -45,19 +45,20 @@ export const RECONNECTION_CHECKS: Checks<ReconnectionKind> = {
     ensure(message === scene.ensureHandled() && after === message.from && before !== after, 'the node does not begin to follow the sender');
   },
   'asked-again'(claim, scene) {
-    const request = scene.message(claim.message);
-    const { from, to, loss, handledIn } = request;
-    const leader = scene.node(from);
-    ensure(hasRole(leader, 'leader') && hasRole(scene.previous.node(from), 'candidate'), `n${from} wins no election in this event`);
-    const round = { node: from, ballot: leader.ballot, slot: null };
-    const { isRequest } = exchangeOf(round, scene);
+    const lost = scene.message(claim.message);
+    const { loss, handledIn } = lost;
+    const [node, member] = claim.isReply ? [lost.to, lost.from] : [lost.from, lost.to];
+    const leader = scene.node(node);
+    ensure(hasRole(leader, 'leader') && hasRole(scene.previous.node(node), 'candidate'), `n${node} wins no election in this event`);
+    const round = { node, ballot: leader.ballot, slot: null };
+    const { isRequest, isReply } = exchangeOf(round, scene);
     scene.ensureSupport(claim, ({ number }) => number === (loss?.event ?? handledIn));
-    const isIgnored = handledIn !== null && scene.after(handledIn).previous.node(to).status === 'damaged';
-    ensure(
-      isRequest(request.message) && (scene.fateOf(request) === 'lost' || isIgnored),
-      'the message is no lost request of that election',
-    );
-    const isResent = scene.sent(from, to).some((m) => isRequest(m.message) && m.sentIn > request.sentIn && scene.fateOf(m) === 'handled');
-    ensure(isResent && countedReplies(round, scene).has(to), `no reply of n${to} to a later request was counted`);
+    const isIgnored = handledIn !== null && scene.after(handledIn).previous.node(lost.to).status === 'damaged';
+    const isOwn = claim.isReply ? isReply(lost.message) : isRequest(lost.message);
+    ensure(isOwn && (scene.fateOf(lost) === 'lost' || isIgnored), 'the message is no lost message of that election');
+    const handled = scene.sent(node, member).filter((m) => isRequest(m.message) && scene.fateOf(m) === 'handled');
+    const counted = countedReplies(round, scene).get(member);
+    const isResent = claim.isReply ? handled.length > 1 : handled.some((m) => m.sentIn > lost.sentIn);
+    ensure(isResent && counted !== undefined && counted.sentIn > lost.sentIn, `no reply of n${member} to a later request was counted`);
   },
 };

@@ -4,7 +4,7 @@ import { NO_BALLOT, sameBallot, type Ballot } from '../../../consensus/index.ts'
 import type { ClaimFields } from '../../claims/claim.ts';
 import type { ElectionTrigger, ElectionEventCause, VoteRefusal } from '../../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../../claims/parts.ts';
-import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf, localTime } from '../../sim/index.ts';
+import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf, localTime, type AnyInFlightMessage } from '../../sim/index.ts';
 import { claimFenced, claimReach, claimUnawareOfRemoval, tallyReachableMembers, runningLeaders } from '../delays/connectivity.ts';
 import {
   claim,
@@ -20,6 +20,7 @@ import {
 import { claimMissingReplies, electoratesOf, findMissingReplies, findReplies, messageTypesOf } from '../delays/waits.ts';
 import { isCatchUpOf, isCommandTopic, isElectionTopic } from '../memory-keys.ts';
 import { explainDisruption, findRivals, forgetIsolatedCampaigns, rememberIsolatedCampaign } from './rivalry.ts';
+import { claimSlowReply } from '../delays/slow-reply.ts';
 import { claimUnheardLeader, claimUnsentElection } from '../delays/delay-steps.ts';
 
 function occasionOf({ record: { happening } }: StepContext): ElectionEventCause {
@@ -73,6 +74,7 @@ export function explainPreVote(c: StepContext): Claims {
   return [
     claim(c, 'pre-vote', { node, occasion: occasionOf(c), messages }),
     ...(situation.length > 0 ? situation : [...unheard, ...claimIdeaOnce(c, 'pre-vote', unheard.length === 0)]),
+    ...claimIdeaOnce(c, 'futile-pre-vote', situation[0]?.kind === 'reach'),
   ];
 }
 
@@ -169,12 +171,18 @@ const isAboutToBeOvertaken = ({ world, protocol }: StepContext, node: NodeId): b
     return round?.slot === null && round.node !== node && !protocol.wouldRefuse(world.node(node).node, round);
   });
 
+/** Whether the event delivers a message of an election that its candidate still runs. */
+export function isForOpenElection({ world, protocol, record: { happening } }: StepContext): boolean {
+  const round = happening.kind === 'deliver' ? protocol.roundOf(happening.flight) : null;
+  return round !== null && protocol.listCountedRepliers(world, round) !== null;
+}
+
 /** Only the first refusal that will reach a waiting candidate gets a step. */
 export function explainRefusal(c: StepContext, candidate: NodeId, isPreVote: boolean, refusal: VoteRefusal): Claims {
   const arrives = c.record.sent.some((f) => f.to === candidate && f.fate === 'arrive');
   const { node: asker, status } = c.world.node(candidate);
   const isWaiting =
-    status === 'up' && (isPreVote ? c.protocol.isPreVoting(asker) && !isAboutToBeOvertaken(c, candidate) : asker.role === 'candidate');
+    status === 'up' && (isPreVote ? c.protocol.isPreVoting(asker) && !isAboutToBeOvertaken(c, candidate) : isForOpenElection(c));
   const election = c.memory.electionOf(candidate);
   if (!arrives || !isWaiting || !election.showsRefusal) return [];
   election.showsRefusal = false;
@@ -215,21 +223,28 @@ export function explainElected(c: StepContext, ballot: Ballot, quorum: readonly 
   const countsOldPromise = hasCountedOldPromise(c, ballot);
   const quorumReplies = replies.filter((m) => quorum.includes(m.from));
   const fields = { leader, ballot, tally, countsOldPromise, replies: quorumReplies, late: late.map(toMessageRef) };
-  const resent = countsOldPromise ? [] : claimAskedAgain(c, round, quorum);
-  return [claim(c, 'elected', fields, countsOldPromise ? [] : [...events, c.record.number]), ...resent];
+  if (countsOldPromise) return [claim(c, 'elected', fields)];
+  const resent = claimAskedAgain(c, round, quorum);
+  const delay = resent.length === 0 && isQuorum(tally) ? claimSlowReply(c, round, tally) : resent;
+  return [claim(c, 'elected', fields, [...events, c.record.number]), ...delay];
 }
 
-/** Says so if a supporter has handled only a request that was sent after an earlier one to it had been lost. */
+/** Says so if the request to a supporter, or its reply, was lost before the request that has succeeded was sent. */
 function claimAskedAgain(c: StepContext, round: Round, quorum: readonly NodeId[]): Claims {
-  const requests = c.memory.messages.filter(
-    ({ flight: f }) => f.from === round.node && c.protocol.messageRoleIn(round, f.message) === 'request',
-  );
-  const firstHandled = (node: NodeId) => requests.find((m) => m.flight.to === node && m.fate !== 'lost')?.flight;
-  const missed = requests.find(({ flight: f, fate }) => {
-    const handled = firstHandled(f.to);
-    return fate === 'lost' && quorum.includes(f.to) && handled !== undefined && handled.copyOf === undefined && handled.sentBy > f.sentBy;
-  });
-  return missed === undefined ? [] : [claim(c, 'asked-again', { message: toMessageRef(missed.flight) }, [missed.event])];
+  const roleOf = ({ message }: AnyInFlightMessage): 'request' | 'reply' | null => c.protocol.messageRoleIn(round, message);
+  for (const node of quorum) {
+    const exchanged = c.memory.messages.filter(({ flight: f }) =>
+      roleOf(f) === 'request' ? f.from === round.node && f.to === node : roleOf(f) === 'reply' && f.from === node && f.to === round.node,
+    );
+    const missed = exchanged.find(({ flight, fate }) => {
+      const first = exchanged.find((m) => m.fate !== 'lost' && roleOf(m.flight) === roleOf(flight))?.flight;
+      return fate === 'lost' && first !== undefined && first.copyOf === undefined && first.sentBy > flight.sentBy;
+    });
+    if (missed === undefined) continue;
+    const isReply = roleOf(missed.flight) === 'reply';
+    return [claim(c, 'asked-again', { message: toMessageRef(missed.flight), ...(isReply && { isReply }) }, [missed.event])];
+  }
+  return [];
 }
 
 /** Explains that an earlier leader has not noticed the election of the acting node. */

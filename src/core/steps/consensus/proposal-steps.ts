@@ -31,6 +31,7 @@ import {
   listMessagesQueuedAt,
   tallyOpenRound,
 } from '../delays/waits.ts';
+import { claimSlowReply } from '../delays/slow-reply.ts';
 import { explainReplaced } from '../faults/erasure-steps.ts';
 import { findSyncDoubts } from '../faults/sync-doubts.ts';
 import type { FollowUp } from '../memory-keys.ts';
@@ -334,6 +335,7 @@ function explainQuorum(c: StepContext, round: Round, isBrief: boolean): Claims {
   return [
     isNew || absent.some(({ missing }) => missing.node === round.node) ? acknowledged : { ...acknowledged, isImplied: true },
     ...(overlap.length > 0 ? overlap : claimMissingReplies(c, 'not-awaited', round, absent)),
+    ...claimSlowReply(c, round, tally),
   ];
 }
 

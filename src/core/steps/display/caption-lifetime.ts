@@ -64,6 +64,7 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   'no-quorum': (_claim, m) => readLeaders(m),
   'leader-unheard': ({ message }, m) => [isInFlight(m, message.id), readRole(m, message.from)],
   'election-unsent': ({ node }, m) => readSynced(m, node),
+  'promise-unheard': ({ missing }, m) => readObstacle(m, missing),
   // Replication.
   'copies-under-way': ({ message }, m) => readMessagesOf(m, message.from),
   vote: ({ node }, m) => readSynced(m, node),
@@ -86,6 +87,7 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   restart: ({ node }, m) => m.world.node(node).disk.rows.length,
   'catch-up': ({ node, gap }, m) => gap !== undefined && knowsChosen(m, node, gap),
   'catch-up-request': ({ node }, m) => readApplied(m, node),
+  'entry-under-way': ({ message }, m) => [isInFlight(m, message.id), readApplied(m, message.to), readLogEnd(m, message.to)],
   'needs-checkpoint': ({ node }, m) => readApplied(m, node),
   'checkpoint-withheld': ({ to }, m) => readApplied(m, to),
   'unapplied-write': ({ node }, m) => readApplied(m, node),

@@ -1,4 +1,5 @@
 // Steps for the user's actions. Each says what the action changes, or that it changes nothing.
+import type { Slot } from '../../../base/index.ts';
 import { compareBallots } from '../../../consensus/index.ts';
 import type { ClaimKind } from '../../claims/claim.ts';
 import { membersOf } from '../../claims/parts.ts';
@@ -7,6 +8,7 @@ import {
   isHeartbeat,
   type AnyInFlightMessage,
   type AnyProtocol,
+  type NodeEvent,
   type SimulationInput,
   type WorldConfig,
 } from '../../sim/index.ts';
@@ -215,6 +217,14 @@ const isFirstQueuedLoss = ({ memory }: StepContext, { id, message }: AnyInFlight
   !isHeartbeat(message) &&
   memory.takeTopic({ kind: 'queued-loss' });
 
+/** Whether the acting node knew before the event that all slots in which it votes are chosen. `notes` are those of the event. */
+function knewAsChosen({ world, record }: StepContext, notes: readonly NodeEvent[]): boolean {
+  const { node } = world.node(record.actor);
+  const isKnown = (slot: Slot): boolean => slot <= node.commitIndex || nodeStateReaderOf(world).chosen(node, slot) !== undefined;
+  const isLearnedNow = (slot: Slot): boolean => notes.some((note) => note.kind === 'chosen' && note.slot === slot);
+  return notes.every((note) => note.kind !== 'vote' || (isKnown(note.slot) && !isLearnedNow(note.slot)));
+}
+
 /** Follows a message whose delivery the user has changed or that a step has shown, and the first victim of a standing loss. */
 export function explainWatchedMessage(c: StepContext, isExplained: boolean): Claims {
   const { record, memory, world } = c;
@@ -251,8 +261,10 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   const outcome = OUTCOMES.find(([kind]) => notes.some((n) => n.kind === kind) && isExcluded[kind] !== true)?.[1] ?? null;
   const isCurrent = round !== null && compareBallots(round.ballot, nodeStateReaderOf(world).promised(world.node(message.to).node)) >= 0;
   const isAccepted = outcome === 'voted' || outcome === 'promised' || (outcome === null && isRequestOf('replication') && isCurrent);
+  const isRepeated = isAccepted && record.written.length === 0;
+  const isKnown = outcome === 'voted' && !isRepeated && knewAsChosen(c, notes);
   return [
-    claim(c, 'handled', { message, action, outcome: isAccepted && record.written.length === 0 ? 'repeated' : outcome }),
+    claim(c, 'handled', { message, action, outcome: isRepeated ? 'repeated' : outcome, ...(isKnown && { isKnown }) }),
     ...claimUnneededReply(c, happening.flight),
   ];
 }

@@ -14,7 +14,7 @@ import {
 import { electoratesOf, findHandledRequests } from '../../../core/steps/delays/waits.ts';
 import { buildPromiseMessage } from '../algorithm/acceptor.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { runningLeaders } from '../../../core/steps/delays/connectivity.ts';
+import { isForOpenElection } from '../../../core/steps/consensus/election-steps.ts';
 
 type Context = StepContext<MultiPaxos>;
 
@@ -71,16 +71,14 @@ function claimRoundRejected(c: Context, round: Round): Claims {
   return isNews ? [claim(c, 'round-rejected', { ...round, tally })] : [];
 }
 
-/** A ballot's first rejection in each phase gets a step, and so does the decisive one, even if the proposer has stepped down by then. */
+/** A ballot's first rejection in each phase gets a step, and so does the decisive one. An Accept can still be chosen after its leader has stepped down. */
 export function explainRejection(c: Context, { what, ballot, promised, slot }: NoteOfKind<MultiPaxos, 'refuse'>): Claims {
   const [message] = deliveredMessages(c);
   if (message === undefined || (what !== 'Prepare' && what !== 'Accept') || compareBallots(promised, ballot) <= 0) return [];
   if (what === 'Prepare' && !isCampaignShown(c, ballot)) return [];
   const { from: candidate, to: node } = message;
-  // A candidate that already follows the winner learns nothing from a rejection.
-  const { role, leader } = c.world.node(candidate).node;
-  const isSettled = role === 'follower' && runningLeaders(c.world).includes(leader);
-  if (what === 'Prepare' && isSettled && !c.memory.changedDeliveries.has(message.id)) return [];
+  // A rejection changes nothing for an election that is over.
+  if (what === 'Prepare' && !isForOpenElection(c) && !c.memory.changedDeliveries.has(message.id)) return [];
   const isFirst = c.memory.takeTopic({ kind: 'rejection', request: what, ballot });
   const outcome = claimRoundRejected(c, { node: candidate, ballot, slot: slot ?? null });
   if (!isFirst && outcome.length === 0) return [];

@@ -37,6 +37,7 @@ import { toSlotEntry } from './takeover-steps.ts';
 import type { Topic } from '../../../core/steps/memory-keys.ts';
 import { claimErased, explainReplaced } from '../../../core/steps/faults/erasure-steps.ts';
 import { factsOf } from '../../../core/steps/commands/facts.ts';
+import { claimEntryUnderWay } from '../../../core/steps/delays/delay-steps.ts';
 import { runningLeaders } from '../../../core/steps/delays/connectivity.ts';
 import { claimErasedCheckpoint } from '../../../core/steps/faults/checkpoint-steps.ts';
 
@@ -198,6 +199,10 @@ function explainUnknownSlot(c: Context, slot: Slot): Claims {
   const [erased] = [...claimErasedCheckpoint(c, id, slot), ...claimErased(c, id, slot)];
   if (erased !== undefined) return [erased];
   const last = c.memory.messages.findLast(({ flight: { to, message: m } }) => to === id && m.type === 'Accept' && m.slot === slot);
+  const late = c.world
+    .flights()
+    .find(({ to, fate, message: m }) => to === id && fate === 'arrive' && m.type === 'Accept' && m.slot === slot);
+  if (last === undefined && late !== undefined) return claimEntryUnderWay(c, late, slot);
   const isMember = membersOf(c.protocol.electorates(c, id, 'phase2', slot)).includes(id);
   const isKnown = c.memory.configurations[0]!.from <= slot;
   if (last !== undefined || !isKnown) return claimMessageIfLost(c, last);

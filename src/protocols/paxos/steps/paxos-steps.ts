@@ -186,7 +186,8 @@ function explainOldPromise(c: Context, isCounted: boolean): Claims {
   const message = toMessageRef(happening.flight);
   if (message.type !== 'Promise' || compareBallots(message.ballot!, before.ballot) >= 0) return [];
   if (isCounted) c.memory.electionOf(c.record.actor).ballotWithOldPromise = before.ballot;
-  return message.from !== message.to && c.memory.takeTopic({ kind: 'old-promise' })
+  const isNotable = message.from !== message.to && (isCounted || c.memory.changedDeliveries.has(message.id));
+  return isNotable && c.memory.takeTopic({ kind: 'old-promise' })
     ? [claim(c, 'old-promise', { message, ballot: before.ballot, isCounted })]
     : [];
 }

@@ -1,6 +1,6 @@
 // Steps of a new leader: the promises that elect it, the values that it adopts, and the gaps that it fills (rules L1 to L3).
 import type { NodeId, EventNumber, Address, Slot } from '../../../base/index.ts';
-import { slotsOf, type MessageRef, type Phase1, type SlotEntry } from '../../../core/claims/parts.ts';
+import { makeTally, slotsOf, type MessageRef, type Phase1, type SlotEntry, type SlotVote } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig } from '../../../core/sim/config/config.ts';
 import { explainElected } from '../../../core/steps/consensus/election-steps.ts';
 import { explainProposal } from '../../../core/steps/consensus/proposal-steps.ts';
@@ -15,6 +15,8 @@ import {
 } from '../../../core/steps/step-context.ts';
 import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot, type Entry } from '../../../consensus/index.ts';
 import { claimSkippedGap } from '../../../core/steps/faults/skipped-gap.ts';
+import { electoratesOf, findHandledRequests, findMissingReplies } from '../../../core/steps/delays/waits.ts';
+import { buildPromiseMessage } from '../algorithm/acceptor.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { isOfKind } from '../../../core/steps/memory-keys.ts';
 
@@ -61,7 +63,29 @@ export function explainLead(c: Context, { ballot, quorum }: NoteOfKind<MultiPaxo
   if (found === null || elected.some((e) => e.kind === 'elected' && (e.countsOldPromise || e.tally.nodes.length === 0))) return elected;
   const { phase1, chosenUpTo, events } = found;
   const isAhead = chosenUpTo >= phase1.firstSlot;
-  return [...elected, claim(c, 'reports', { ...phase1, chosenUpTo: isAhead ? chosenUpTo : null }, events)];
+  return [
+    ...elected,
+    claim(c, 'reports', { ...phase1, chosenUpTo: isAhead ? chosenUpTo : null }, events),
+    ...claimUnheardPromise(c, found),
+  ];
+}
+
+/** Says why the leader lacks a Promise that has been made, if that Promise would have changed what the leader proposes. */
+function claimUnheardPromise(c: Context, { phase1, chosenUpTo }: FoundPhase1): Claims {
+  const round = { node: phase1.leader, ballot: phase1.ballot, slot: null };
+  const counted = makeTally(electoratesOf(c, round), (id) => phase1.promises.some(({ message }) => message.from === id));
+  const isDecisive = ({ slot, ballot, entry }: SlotVote): boolean =>
+    slot > chosenUpTo &&
+    compareBallots(ballot, round.ballot) < 0 &&
+    reportsIn(phase1, slot).every((report) => !sameEntry(report.entry, entry) && compareBallots(report.ballot, ballot) < 0);
+  for (const { missing } of findMissingReplies(c, round, counted)) {
+    const prepare = findHandledRequests(c, round, missing.node).find(({ fate }) => fate === 'handled')?.flight.message;
+    const vote =
+      prepare?.type === 'Prepare' ? buildPromiseMessage(c.world.node(missing.node).node, prepare).votes.find(isDecisive) : undefined;
+    if (vote !== undefined)
+      return [claim(c, 'promise-unheard', { ...round, vote: { ...toSlotEntry(vote), ballot: vote.ballot }, missing })];
+  }
+  return [];
 }
 
 /** Returns the promise that the event delivers to a node that leads already. */

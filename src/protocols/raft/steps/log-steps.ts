@@ -20,6 +20,7 @@ import {
   type NoteOfKind,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
+import { claimEntryUnderWay } from '../../../core/steps/delays/delay-steps.ts';
 import { claimMessageIfLost } from '../../../core/steps/delays/waits.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { Raft } from '../simulation/raft.ts';
@@ -124,7 +125,9 @@ function explainShortLog(c: Context): Claims | null {
   const slot = node.log.last() + 1;
   const carriesSlot = ({ to, message: m }: Flight<Raft>): boolean =>
     to === id && m.type === 'AppendEntries' && m.prevIndex < slot && slot <= m.prevIndex + m.entries.length;
-  if (c.world.flights().some((f) => f.fate === 'arrive' && f.waits !== true && carriesSlot(f))) return null;
+  const late = c.world.flights().filter((f) => f.fate === 'arrive' && carriesSlot(f));
+  const isPostponed = (f: Flight<Raft>): boolean => f.waits === true || c.memory.changedDeliveries.get(f.id) === 'delay';
+  if (late.length > 0) return late.every(isPostponed) ? claimEntryUnderWay(c, late[0]!, slot) : null;
   const erased = claimErased(c, id, slot);
   if (erased.length > 0) return erased;
   const copies = c.memory.messages.filter(({ flight }) => carriesSlot(flight));
