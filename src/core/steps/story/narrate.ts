@@ -91,11 +91,21 @@ class Narrator {
     const mark = findScriptAt(this.journal, step.event);
     if (mark === undefined) return step;
     if (mark.isChapter) {
-      const episode = nameChapters(this.config)[CHAPTER_SCRIPTS.indexOf(mark.name)]?.title ?? step.episode;
-      return this.narrateScriptStep({ ...step, episode }, mark);
+      const title = this.hasLeftChapter(step, mark) ? undefined : nameChapters(this.config)[CHAPTER_SCRIPTS.indexOf(mark.name)]?.title;
+      return this.narrateScriptStep({ ...step, episode: title ?? step.episode }, mark);
     }
     // Out of order, only the two long scripts need to be shortened.
     return mark.name === 'gap' || mark.name === 'checkpoint' ? this.narrateScriptStep(step, mark) : step;
+  }
+
+  /** Whether a new episode has begun since the user interfered. The chapter's title then no longer says what happens. */
+  private hasLeftChapter(step: Step, { start }: ScriptMark): boolean {
+    const touch = this.journal.find((entry) => entry.event >= start && isInterference(entry) && !isSettingInput(entry.input));
+    if (touch === undefined) return false;
+    return this.steps.some(
+      ({ event, kind, episode }, i) =>
+        event > touch.event && event <= step.event && kind !== 'summary' && episode !== this.steps[i - 1]?.episode,
+    );
   }
 
   private narrateScriptStep(step: Step, mark: ScriptMark): Step | null {
