@@ -218,7 +218,7 @@ const isFirstQueuedLoss = ({ memory }: StepContext, { id, message }: AnyInFlight
   memory.takeTopic({ kind: 'queued-loss' });
 
 /** Whether the acting node knew before the event that all slots in which it votes are chosen. `notes` are those of the event. */
-function knewAsChosen({ world, record }: StepContext, notes: readonly NodeEvent[]): boolean {
+export function knewAsChosen({ world, record }: StepContext, notes: readonly NodeEvent[]): boolean {
   const { node } = world.node(record.actor);
   const isKnown = (slot: Slot): boolean => slot <= node.commitIndex || nodeStateReaderOf(world).chosen(node, slot) !== undefined;
   const isLearnedNow = (slot: Slot): boolean => notes.some((note) => note.kind === 'chosen' && note.slot === slot);

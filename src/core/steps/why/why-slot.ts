@@ -30,6 +30,7 @@ import { findNodeStopCause, lastCauseIn, replay, type Cause, type Findings, type
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
 import { claimErased, isKnownAsNotChosen } from '../faults/erasure-steps.ts';
 import { findSyncDoubts } from '../faults/sync-doubts.ts';
+import { knewAsChosen } from '../faults/input-steps.ts';
 import { claimPassedOver } from '../faults/divergence.ts';
 
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
@@ -209,8 +210,12 @@ function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, nod
     if (actor !== node) continue;
     const [message] = deliveredMessages(c);
     const isRequest = happening.kind === 'deliver' && carriesSlot(c, happening.flight, slot, node);
-    if (isRequest && (e.kind === 'rejected' || (e.kind === 'vote' && e.slot === slot && written.length > 0)))
-      found.push([claim(c, 'handled', { message: message!, outcome: e.kind === 'vote' ? 'voted' : 'refused' })]);
+    if (isRequest && (e.kind === 'rejected' || (e.kind === 'vote' && e.slot === slot && written.length > 0))) {
+      const isKnown = e.kind === 'vote' && knewAsChosen(c, events);
+      found.push([
+        claim(c, 'handled', { message: message!, outcome: e.kind === 'vote' ? 'voted' : 'refused', ...(isKnown && { isKnown }) }),
+      ]);
+    }
     if (e.kind === 'chosen' && e.slot === slot) found.push(explainLearning(c, e));
     if (e.kind === 'installed' && e.index >= slot)
       found.push([
