@@ -170,8 +170,9 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   'chosen-unknown': ({ votes, isEarlier = false, isSyncDoubtful }, t) => ({
     label: isSyncDoubtful ? capitalize(t.choose.participle) : 'On disk',
+    // More of a crashed leader's entries can become chosen while the caption is shown, so the sentence names its moment.
     text: sentenceCase(
-      `${nameEntries(votes)} ${agree(votes, 'is', 'are')} ${isEarlier ? 'already' : 'now'} ${t.choose.participle} ${inSlots(slotsOf(votes), t)}, and no running node knows it yet.`,
+      `${isEarlier ? `At the crash, ${nameEntries(votes)} ${agree(votes, 'was', 'were')} already` : `${nameEntries(votes)} ${agree(votes, 'is', 'are')} now`} ${t.choose.participle} ${inSlots(slotsOf(votes), t)}, and no running node knows it yet.`,
     ),
     slots: slotsOf(votes),
   }),
