@@ -169,7 +169,7 @@ async function exportLecture(
 }
 
 function skipsSteps({ board }: Frame, destination: StepPosition): boolean {
-  const next = board?.later[0];
+  const next = board?.later.find(({ foldedInto }) => foldedInto === undefined);
   return next === undefined || compareStepPositions(next, destination) < 0;
 }
 
