@@ -1,5 +1,5 @@
 // Draws what a disk stores: an entry, a promise or a checkpoint. Each starts at the origin. The legend uses the same functions.
-import { pluralize } from '../../../base/index.ts';
+import { pluralize, verbatim } from '../../../base/index.ts';
 import type { DiskCell, StoredPromise } from '../disk-contents.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
@@ -26,13 +26,15 @@ export interface Label {
 /** The horizontal room that a cell keeps free of text, and the space between a value and its ballot, as multiples of the smallest text. */
 const PADDING = 0.5;
 const WORD_SPACE = 0.25;
-/** The ballot needs a contrast of 4.5:1 on this tint of its own color. */
-const SYNCED_TINT = 0.13;
+/** A color's share in a cell's fill. A ballot needs a contrast of 4.5:1 on the `synced` tint of its own color. */
+const TINTS = { faded: 0.06, synced: 0.13, strong: 0.2, ring: 0.5 } as const;
+/** The width of a check mark, as a multiple of the smallest text. */
+const CHECK_WIDTH = 0.95;
 
 export const hasTwoLines = ({ h, minFontSize }: Pick<CellBox, 'h' | 'minFontSize'>): boolean => h >= minFontSize * 2.4;
 export const detailSize = ({ fontSize, minFontSize }: Pick<CellBox, 'fontSize' | 'minFontSize'>): number =>
-  Math.max(minFontSize, fontSize * 0.8);
-export const cornerRadius = ({ fontSize, h }: CellBox): number => Math.min(fontSize * 0.45, h * 0.28);
+  Math.max(minFontSize, fontSize * 0.75);
+const cornerRadius = ({ fontSize, h }: CellBox): number => Math.min(fontSize * 0.45, h * 0.28);
 
 export const fitsBox = ({ w, minFontSize }: CellBox, content: string): boolean =>
   estimateTextWidth(content, minFontSize) <= w - minFontSize * PADDING;
@@ -43,9 +45,19 @@ const drawBox = (box: CellBox, style: ShapeStyle): ImageShape => rectShape(0, 0,
 const outlineStyle = ({ fontSize, colors }: CellBox, stroke: string, isDashed: boolean): ShapeStyle => ({
   fill: colors.surface,
   stroke,
-  width: fontSize * 0.115,
-  ...(isDashed && { dash: [fontSize * 0.32, fontSize * 0.22] }),
+  width: fontSize * 0.095,
+  ...(isDashed && { dash: [fontSize * 0.28, fontSize * 0.2] }),
 });
+
+export const tintOf = (c: ThemeColors, color: string, tint: keyof typeof TINTS): string => mixColors(color, TINTS[tint], c.surface);
+
+/** Marks what the step is about, with a ring just outside the box. */
+export function drawRing(box: CellBox, color: string, radius = cornerRadius(box)): ImageShape {
+  const width = box.minFontSize * 0.24;
+  const offset = width * 0.7;
+  const style = { stroke: tintOf(box.colors, color, 'ring'), width };
+  return rectShape(-offset, -offset, box.w + 2 * offset, box.h + 2 * offset, radius + offset, style);
+}
 
 /** Draws a line of text whose middle is at height `y`. It shrinks to fit the box, and is truncated only as a last resort. */
 export function drawLabel(box: CellBox, y: number, size: number, label: Label, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
@@ -56,7 +68,7 @@ export function drawLabel(box: CellBox, y: number, size: number, label: Label, a
     truncateToWidth(wordings.at(-1) ?? '', box.minFontSize, room);
   if (content === '') return [];
   const fitted = Math.max(box.minFontSize, Math.min(size, room / estimateTextWidth(content, 1)));
-  return [textShape(anchor === 'start' ? 0 : box.w / 2, y + fitted * 0.36, content, fitted, color, { weight: isBold ? 700 : 500, anchor })];
+  return [textShape(anchor === 'start' ? 0 : box.w / 2, y + fitted * 0.36, content, fitted, color, { weight: isBold ? 600 : 400, anchor })];
 }
 
 /** Draws `main` above `detail`, or only `main` if the box has room for one line. */
@@ -84,90 +96,111 @@ const isMembershipEntry = (cell: LogCellViewModel): boolean => cell.text.startsW
 
 export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntry(cell) ? 'members' : nameCellContent(cell));
 
-function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string, ink: string, ballotInk: string): ImageShape[] {
+interface CellInks {
+  readonly value: string;
+  readonly ballot: string;
+  /** A faded value is not bold, so that color is not the only difference. */
+  readonly isBold: boolean;
+}
+
+function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string, inks: CellInks): ImageShape[] {
   const { w, h, minFontSize } = box;
   // Short values in narrow cells all get the same size.
-  const fontSize = Math.min(box.fontSize, w / 3.9);
+  const fontSize = Math.min(box.fontSize, w / 3.6);
   const counts = cell.batchSize === undefined ? [] : [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
-  const main = { wordings: [cellValueOf(cell), ...(isMembershipEntry(cell) ? ['nodes'] : counts)], color: ink, isBold: true };
+  const main = { wordings: [cellValueOf(cell), ...(isMembershipEntry(cell) ? ['nodes'] : counts)], color: inks.value, isBold: inks.isBold };
   if (ballot === '' || hasTwoLines(box))
-    return drawLabels({ ...box, fontSize }, main, ballot === '' ? null : { wordings: [ballot], color: ballotInk });
+    return drawLabels({ ...box, fontSize }, main, ballot === '' ? null : { wordings: [ballot], color: inks.ballot });
   const ballotWidth = estimateTextWidth(ballot, minFontSize) + minFontSize * WORD_SPACE;
   return [
     ...drawLabel({ ...box, w: w - ballotWidth }, h / 2, Math.min(fontSize, h * 0.72), main),
-    textShape(w - minFontSize * 0.35, h / 2 + minFontSize * 0.38, ballot, minFontSize, ballotInk, { weight: 500, anchor: 'end' }),
+    textShape(w - minFontSize * 0.35, h / 2 + minFontSize * 0.38, ballot, minFontSize, inks.ballot, { anchor: 'end' }),
   ];
 }
 
-interface CellOptions {
+export interface CellOptions {
   readonly hidesBallot?: boolean;
   /** Set for a node that is down, which knows nothing. */
   readonly hidesKnowledge?: boolean;
-  /** Set for an entry that no promise reported to the new leader. */
+  /** Set for a cell that the step is not about. */
   readonly isFaded?: boolean;
+  readonly hasRing?: boolean;
 }
 
 /** An empty cell has no shapes. */
 export function drawCell(box: CellBox, cell: DiskCell, options: CellOptions = {}): ImageShape[] {
-  if (cell.isDamaged === true) return drawUnusableEntry(box, cell, 'damaged');
-  if (cell.replaced !== undefined) return drawReplacement(box, cell, cell.replaced, options);
-  if (cell.text !== '') return drawEntry(box, cell, options);
-  if (cell.lost !== undefined) return drawUnusableEntry(box, cell.lost, 'lost');
-  return cell.state === 'gap' ? drawPlaceholder(box, ['gap']) : [];
+  const { colors: c } = box;
+  const ringed = (color: string, shapes: ImageShape[]): ImageShape[] => (options.hasRing ? [drawRing(box, color), ...shapes] : shapes);
+  if (cell.isDamaged === true) return ringed(c.bad, drawUnusableEntry(box, cell, 'damaged'));
+  const color = ballotColor(c, cell.ballot ?? cell.replaced?.ballot ?? null);
+  if (cell.replaced !== undefined) return ringed(color, drawReplacement(box, cell, cell.replaced, options));
+  if (cell.text !== '') return ringed(color, drawEntry(box, cell, options));
+  if (cell.lost !== undefined) return ringed(c.bad, drawUnusableEntry(box, cell.lost, 'lost'));
+  return cell.state === 'gap' ? ringed(c.warn, drawPlaceholder(box, ['gap'], options.isFaded)) : [];
 }
 
 /** Marks a slot in which an entry is missing. */
-export function drawPlaceholder(box: CellBox, wordings: readonly string[]): ImageShape[] {
+export function drawPlaceholder(box: CellBox, wordings: readonly string[], isFaded = false): ImageShape[] {
   const { fontSize, colors: c } = box;
   return [
-    drawBox(box, { fill: c.surface, stroke: c.warn, width: fontSize * 0.09, dash: [fontSize * 0.1, fontSize * 0.22] }),
-    ...drawLabel(box, box.h / 2, fontSize * 0.88, { wordings, color: c.warn }),
+    drawBox(box, {
+      fill: isFaded ? c.surface : c.warnSoft,
+      stroke: c.warn,
+      width: fontSize * 0.08,
+      dash: [fontSize * 0.1, fontSize * 0.2],
+    }),
+    ...drawLabel(box, box.h / 2, fontSize * 0.875, { wordings, color: c.warn }),
   ];
 }
 
 /** Draws the check mark of an entry that its node knows to be chosen, around a point. */
-export const drawCheckMark = (c: ThemeColors, x: number, y: number, radius: number): ImageShape =>
-  makeGroupShape(
-    x,
-    y,
-    [
-      rectShape(-10, -10, 20, 20, 10, { fill: c.ink, stroke: c.surface, width: 2 }),
-      pathShape('M-4.5 0.5L-1.5 3.5L4.5 -3.5', { stroke: c.surface, width: 2.6, round: true }),
-    ],
-    { scale: radius / 10 },
-  );
+export function drawCheckMark(x: number, y: number, size: number, color: string, halo?: string): ImageShape {
+  const stroke = (ink: string, width: number): ImageShape => pathShape('M-4 0.2L-1.3 3L4 -3.2', { stroke: ink, width, round: true });
+  return makeGroupShape(x, y, [...(halo === undefined ? [] : [stroke(halo, 4.5)]), stroke(color, 2.1)], { scale: size / 10 });
+}
 
-export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean): ImageShape =>
-  drawBox(box, {
-    ...outlineStyle(box, color, isUnsynced),
-    ...(!isUnsynced && { fill: mixColors(color, SYNCED_TINT, box.colors.surface) }),
-  });
+/** The check mark follows the ballot, which moves left as far as it must. In a small cell, the mark is on the corner. */
+function addCheckMark(box: CellBox, labels: readonly ImageShape[], color: string): ImageShape[] {
+  const { w, minFontSize, colors: c } = box;
+  const [value, ballot] = labels;
+  const size = minFontSize * CHECK_WIDTH;
+  const onCorner = [...labels, drawCheckMark(w - size * 0.1, size * 0.1, size, color, c.surface)];
+  if (ballot?.kind !== 'text' || !hasTwoLines(box)) return onCorner;
+  const width = estimateTextWidth(verbatim(ballot.text), ballot.size);
+  const x = Math.min(ballot.x, w - size * 1.4 - width / 2);
+  if (x < width / 2) return onCorner;
+  return [value!, { ...ballot, x }, drawCheckMark(w - size * 0.8, ballot.y - ballot.size * 0.36, size, color)];
+}
 
-/** The box depends only on the disk. What the node knows is a separate mark on its corner. */
-function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot, hidesKnowledge, isFaded }: CellOptions): ImageShape[] {
-  const { w, h, fontSize, colors: c } = box;
+export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean, isFaded = false): ImageShape =>
+  drawBox(box, isUnsynced ? outlineStyle(box, color, true) : { fill: tintOf(box.colors, color, isFaded ? 'faded' : 'synced') });
+
+/** The box depends only on the disk. What the node knows is a separate mark. */
+function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot, hidesKnowledge, isFaded = false }: CellOptions): ImageShape[] {
+  const { colors: c } = box;
   const isUnsynced = cell.isUnsynced === true || cell.state === 'written';
   // A value that the node has learned from another node is not a vote, so it has no ballot.
   const origin = cell.ballot?.text ?? (hasTwoLines(box) && fitsBox(box, 'learned') ? 'learned' : '');
-  const color = isFaded ? c.ink3 : ballotColor(c, cell.ballot);
-  const radius = Math.min(fontSize * 0.5, Math.max(h * 0.2, box.minFontSize * 0.4));
+  const color = ballotColor(c, cell.ballot);
+  const inks = isFaded ? { value: c.ink3, ballot: c.ink3, isBold: false } : { value: c.ink, ballot: color, isBold: true };
+  const labels = drawValueAndBallot(box, cell, hidesBallot ? '' : origin, inks);
   return [
-    isFaded
-      ? drawBox(box, { ...outlineStyle(box, c.lineStrong, isUnsynced), fill: c.cell, width: fontSize * 0.05 })
-      : drawEntryBox(box, color, isUnsynced),
-    ...drawValueAndBallot(box, cell, hidesBallot ? '' : origin, isFaded ? color : c.ink, color),
-    ...(isKnownChosen(cell) && !hidesKnowledge ? [drawCheckMark(c, w - radius * 0.25, radius * 0.15, radius)] : []),
+    drawEntryBox(box, isFaded && isUnsynced ? c.lineStrong : color, isUnsynced, isFaded),
+    ...(isKnownChosen(cell) && !hidesKnowledge ? addCheckMark(box, labels, inks.value) : labels),
   ];
 }
 
 /** Draws a cell of the global view, in which a chosen value is filled. */
-export function drawGlobalCell(box: CellBox, cell: LogCellViewModel, hidesBallot = false): ImageShape[] {
-  if (!isKnownChosen(cell)) return drawCell(box, cell, { hidesBallot });
+export function drawGlobalCell(box: CellBox, cell: LogCellViewModel, options: CellOptions = {}): ImageShape[] {
+  if (!isKnownChosen(cell)) return drawCell(box, cell, options);
   const { colors: c } = box;
-  const fill = ballotColor(c, cell.ballot);
+  const color = ballotColor(c, cell.ballot);
+  const [fill, ink] = options.isFaded ? [tintOf(c, color, 'strong'), c.ink2] : [color, c.onNode];
+  const ballot = options.hidesBallot ? '' : (cell.ballot?.text ?? '');
   return [
-    drawBox(box, { ...outlineStyle(box, fill, false), fill }),
-    ...drawValueAndBallot(box, cell, hidesBallot ? '' : (cell.ballot?.text ?? ''), c.onNode, c.onNode),
+    ...(options.hasRing ? [drawRing(box, color)] : []),
+    drawBox(box, { fill }),
+    ...drawValueAndBallot(box, cell, ballot, { value: ink, ballot: ink, isBold: !options.isFaded }),
   ];
 }
 
@@ -181,7 +214,7 @@ function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewMode
   if (cell.state === 'folded') return drawEntry(box, replaced, options);
   if (cell.text === '') {
     const strike = lineShape(w * 0.08, h * 0.85, w * 0.92, h * 0.15, {
-      stroke: c.bad,
+      stroke: c.ink,
       width: fontSize * 0.1,
       dash: [fontSize * 0.32, fontSize * 0.22],
     });
@@ -189,8 +222,8 @@ function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewMode
   }
   const fitsInline = [cell, replaced].every((entry) => inlineWidth(cellValueOf(entry), entry.ballot?.text ?? '', minFontSize) <= w);
   if (h < minFontSize * MIN_STACKED_HEIGHT || !fitsInline) {
-    const edge = drawBox(box, outlineStyle(box, ballotColor(c, replaced.ballot), false));
-    return [makeGroupShape(fontSize * 0.18, fontSize * 0.18, [edge]), ...drawEntry(box, cell, options)];
+    const edge = drawBox(box, { fill: tintOf(c, ballotColor(c, replaced.ballot), 'ring') });
+    return [makeGroupShape(fontSize * 0.22, fontSize * 0.22, [edge]), ...drawEntry(box, cell, options)];
   }
   const space = fontSize * 0.15;
   const lowerHeight = Math.min((h - space) / 2, minFontSize * 1.7);
@@ -211,16 +244,17 @@ export const formatPromise = ({ ballot, votedFor = 0 }: StoredPromise): string =
   votedFor === 0 ? ballot.text : `${ballot.text}, n${votedFor}`;
 
 /** An unsynced promise is dashed. The synced one stays below it if there is room. */
-export function drawPromise(box: CellBox, synced: StoredPromise | null, unsynced: StoredPromise | null): ImageShape[] {
+export function drawPromise(box: CellBox, synced: StoredPromise | null, unsynced: StoredPromise | null, hasRing = false): ImageShape[] {
   const promises = [unsynced, synced].filter((promise) => promise !== null).slice(0, hasTwoLines(box) ? 2 : 1);
-  const space = box.fontSize * 0.15;
-  const pitch = Math.min(box.fontSize * 1.75, (box.h + space) / promises.length);
+  const space = box.fontSize * 0.25;
+  const pitch = Math.min(box.fontSize * 1.95, (box.h + space) / promises.length);
   const h = pitch - space;
   return promises.map((promise, i) => {
     const color = ballotColor(box.colors, promise.ballot);
     return makeGroupShape(0, (box.h + space - pitch * promises.length) / 2 + i * pitch, [
+      ...(hasRing && i === 0 ? [drawRing({ ...box, h }, color, h / 2)] : []),
       rectShape(0, 0, box.w, h, h / 2, outlineStyle(box, color, promise === unsynced)),
-      ...drawLabel(box, h / 2, Math.min(box.fontSize * 0.88, h * 0.75), { wordings: [formatPromise(promise)], color, isBold: true }),
+      ...drawLabel(box, h / 2, Math.min(box.fontSize * 0.875, h * 0.75), { wordings: [formatPromise(promise)], color, isBold: true }),
     ]);
   });
 }
@@ -234,23 +268,27 @@ export const listValueWordings = (values: readonly string[], keyCount: number): 
   });
 
 /** Marks the slots that an unsynced checkpoint covers. */
-export const drawCheckpointBand = (box: CellBox): ImageShape =>
-  drawBox(box, { fill: mixColors(box.colors.ink2, 0.35, box.colors.surface) });
+export const drawCheckpointBand = (box: CellBox): ImageShape => drawBox(box, { fill: box.colors.line });
 
 /** `titles` are ordered from long to short. The contents are left out before the title is. */
-export function drawCheckpointBlock(box: CellBox, titles: readonly string[], checkpoint: CheckpointContents | null): ImageShape[] {
+export function drawCheckpointBlock(
+  box: CellBox,
+  titles: readonly string[],
+  checkpoint: CheckpointContents | null,
+  hasRing = false,
+): ImageShape[] {
   const { colors: c } = box;
   const isUnsynced = checkpoint?.isUnsynced === true;
-  const color = isUnsynced ? c.ink : c.surface;
   const contents = checkpoint === null ? [] : listValueWordings(checkpoint.values, checkpoint.keyCount);
   const details = contents.length === 0 ? [] : [...contents, pluralize(checkpoint!.keyCount, 'key')];
   const wordings = hasTwoLines(box) ? titles : [...contents.map((values) => `${titles[0]}: ${values}`), ...titles];
   return [
-    drawBox(box, { ...outlineStyle(box, c.ink2, isUnsynced), ...(!isUnsynced && { fill: c.ink2 }) }),
+    ...(hasRing ? [drawRing(box, c.ink2)] : []),
+    drawEntryBox(box, c.ink2, isUnsynced),
     ...drawLabels(
-      { ...box, fontSize: box.fontSize * 0.9 },
-      { wordings, color, isBold: true },
-      details.some((detail) => fitsBox(box, detail)) ? { wordings: details, color } : null,
+      { ...box, fontSize: box.fontSize * 0.875 },
+      { wordings, color: c.ink, isBold: true },
+      details.some((detail) => fitsBox(box, detail)) ? { wordings: details, color: c.ink2 } : null,
     ),
   ];
 }

@@ -1,44 +1,52 @@
 // Draws the two columns at the end of a row: what the disk is doing, and the state in the node's memory.
-import { formatDuration, type Micros } from '../../../base/index.ts';
+import { formatDuration, type Micros, type Slot } from '../../../base/index.ts';
 import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/config/disk-fields.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { DiskContents } from '../disk-contents.ts';
-import { ballotColor } from '../drawing/colors.ts';
 import { rectShape, type ImageShape } from '../drawing/shapes.ts';
 import { elapsedFraction } from '../flight-motion.ts';
 import type { NodeViewModel } from '../frame.ts';
+import { isKnownChosen } from '../labels.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
-import { detailSize, drawLabel, drawLabels, fitsBox, hasTwoLines, listValueWordings, type CellBox, type Label } from './draw-cell.ts';
+import {
+  detailSize,
+  drawLabel,
+  drawLabels,
+  fitsBox,
+  hasTwoLines,
+  listValueWordings,
+  tintOf,
+  type CellBox,
+  type Label,
+} from './draw-cell.ts';
 
 /** A disk is slow if its latency is at least this multiple of the fastest disk's. */
 const SLOW_FACTOR = 2;
 /** A disk with at least this many unsynced records shows their number. */
 const MIN_BACKLOG = 3;
 
-/** Draws a bar that is filled to `share`, below its label. */
-export function drawProgress(box: CellBox, label: Label, share: number, fill: string): ImageShape[] {
+/** Draws a wait: a bar that is filled to `share`, below its label. */
+export function drawProgress(box: CellBox, wordings: readonly string[], share: number): ImageShape[] {
   const { w, h, fontSize, colors: c } = box;
   const size = detailSize(box);
-  const thickness = Math.min(fontSize * 0.55, h * 0.24);
-  const height = Math.min(h, size * 1.4 + thickness);
+  const thickness = Math.min(fontSize * 0.34, h * 0.2);
+  const height = Math.min(h, size * 1.5 + thickness);
   const barTop = (h + height) / 2 - thickness;
-  const [left, length] = [fontSize * 0.15, w - fontSize * 0.3];
+  const length = Math.min(w, fontSize * 3.6) - fontSize * 0.3;
+  const bar = (filled: number, fill: string): ImageShape =>
+    rectShape((w - length) / 2, barTop, length * filled, thickness, thickness / 2, { fill });
   return [
-    ...drawLabel(box, (h - thickness) / 2 - size * 0.08, size, label),
-    rectShape(left, barTop, length, thickness, thickness / 2, { fill: c.surface, stroke: c.lineStrong }),
-    rectShape(left, barTop, length * share, thickness, thickness / 2, { fill }),
+    ...drawLabel(box, (h - thickness) / 2 - size * 0.12, size, { wordings, color: c.warn, isBold: true }),
+    bar(1, tintOf(c, c.warn, 'strong')),
+    bar(share, c.warn),
   ];
 }
 
-/** Returns wordings such as `6 of 40 ms`. Both numbers have the same unit and few digits, because the first changes on every frame. */
-function wordSyncProgress(share: number, duration: Micros): string[] {
-  const [unit, micros] = duration < 1000 ? ['µs', 1] : duration < 1_000_000 ? ['ms', 1000] : ['s', 1_000_000];
-  const digits = duration / micros < 9.95 && micros > 1 ? 1 : 0;
-  const total = (duration / micros).toFixed(digits);
-  // Figure spaces keep the width constant, so the same wording fits throughout.
-  const elapsed = ((duration * share) / micros).toFixed(digits).padStart(total.length, '\u2007');
-  return [`${elapsed} of ${Number(total)} ${unit}`, `${Number(total)} ${unit}`, `${Number(total)}${unit}`];
+/** The first wording is the caption's. The others fit a narrow column. */
+function wordSyncDuration(duration: Micros): string[] {
+  const rounded = formatDuration(Number(duration.toPrecision(2)));
+  return [formatDuration(duration), rounded, rounded.replace(/\s/, '')];
 }
 
 /** Returns what is unusual about a disk, or null. */
@@ -57,46 +65,54 @@ export function findDiskCondition(
   if (disk.battery === 'failed') return condition(c.bad, 'battery failed', 'no battery', 'unsafe');
   if (disk.stallMicros !== undefined) return condition(c.warn, `stalls ${formatDuration(disk.stallMicros)}`, 'stalls');
   if (status === 'up' && step?.claims.some((claim) => claim.kind === 'restart' && claim.node === id))
-    return condition(c.ok, 'replayed', 'read');
+    return condition(c.ink2, 'replayed', 'read');
   return disk.battery === 'works' ? { wordings: ['battery'], color: c.ink2 } : null;
 }
 
 export function drawFsync(box: CellBox, scene: BoardScene, node: NodeViewModel, contents: DiskContents): ImageShape[] {
   const { frame, colors: c, timeMicros } = scene;
-  const { sync, replay, syncMicros, battery, records } = node.disk;
-  if (replay !== undefined) {
-    const label = { wordings: ['replaying', 'replay'], color: c.ok, isBold: true };
-    return drawProgress(box, label, elapsedFraction(replay.began, replay.dueAt, timeMicros), c.ok);
-  }
-  const latencies = frame.nodes.map(({ disk }) => disk.syncMicros);
-  const slowMicros = SLOW_FACTOR * Math.min(...latencies);
+  const { sync, replay, syncMicros, battery } = node.disk;
+  if (replay !== undefined) return drawProgress(box, ['replaying', 'replay'], elapsedFraction(replay.began, replay.dueAt, timeMicros));
   if (sync !== null) {
-    const [share, duration] = [elapsedFraction(sync.began, sync.dueAt, timeMicros), sync.dueAt - sync.began];
-    const label = { wordings: wordSyncProgress(share, duration), color: duration >= slowMicros ? c.warn : c.ink, isBold: true };
-    const fill = ballotColor(c, records?.unsynced[0]?.ballot ?? null);
+    const [share, wordings] = [elapsedFraction(sync.began, sync.dueAt, timeMicros), wordSyncDuration(sync.dueAt - sync.began)];
     const backlog = node.disk.written - node.disk.synced;
     const upper = { ...box, h: box.h - box.minFontSize * 1.3 };
-    if (backlog < MIN_BACKLOG || !hasTwoLines(upper)) return drawProgress(box, label, share, fill);
+    if (backlog < MIN_BACKLOG || !hasTwoLines(upper)) return drawProgress(box, wordings, share);
     const count = { wordings: [`${backlog} unsynced`, `${backlog} left`, String(backlog)], color: c.warn };
-    return [...drawProgress(upper, label, share, fill), ...drawLabel(box, (upper.h + box.h) / 2, box.minFontSize, count)];
+    return [...drawProgress(upper, wordings, share), ...drawLabel(box, (upper.h + box.h) / 2, box.minFontSize, count)];
   }
-  const small = { ...box, fontSize: detailSize(box) };
   const latency = formatDuration(battery === undefined ? syncMicros : BATTERY_CACHE_SYNC_MICROS);
-  const plain = { wordings: [latency], color: c.ink2 };
-  const condition = findDiskCondition(scene, node, contents);
-  if (condition !== null) return drawLabels(small, condition, plain);
+  const isSlow = syncMicros >= SLOW_FACTOR * Math.min(...frame.nodes.map(({ disk }) => disk.syncMicros)) && syncMicros > 0;
   const hasDashedRecord = contents.unsyncedPromise !== null || contents.cells.some((cell) => cell.isUnsynced);
-  const waiting = hasDashedRecord ? { wordings: ['syncs later', ''], color: c.ink2 } : null;
-  const slow = { wordings: [`slow: ${latency}`, latency], color: c.warn, isBold: true };
-  return drawLabels(small, syncMicros >= slowMicros ? slow : plain, waiting);
+  const condition = findDiskCondition(scene, node, contents);
+  // An idle disk that is like the others shows nothing.
+  const [first, second = null] = [
+    ...(condition === null ? [] : [condition]),
+    ...(isSlow ? [{ wordings: [`slow: ${latency}`, `slow ${latency}`, latency], color: c.warn, isBold: true }] : []),
+    ...(hasDashedRecord && condition === null ? [{ wordings: ['syncs later', 'later'], color: c.warn }] : []),
+  ];
+  return first === undefined ? [] : drawLabels({ ...box, fontSize: detailSize(box) }, first, second);
 }
 
-export function drawStateMachineValues(box: CellBox, scene: BoardScene, node: NodeViewModel): ImageShape[] {
+/** The applied index matters in the step that advances it, and while a chosen entry waits to be applied. */
+function isAppliedIndexShown({ step }: BoardScene, { id, appliedIndex }: NodeViewModel, { cells }: DiskContents, firstSlot: Slot): boolean {
+  const isApplying = step?.claims.some((claim) => claim.kind === 'applied' && claim.node === id) === true;
+  return appliedIndex > 0 && (isApplying || cells.some((cell, i) => firstSlot + i > appliedIndex && isKnownChosen(cell)));
+}
+
+/** `firstSlot` is the slot of the first cell of `contents`. */
+export function drawStateMachineValues(
+  box: CellBox,
+  scene: BoardScene,
+  node: NodeViewModel,
+  contents: DiskContents,
+  firstSlot: Slot,
+): ImageShape[] {
   const { colors: c } = scene;
   const { slot, checkpoint } = termsOf(scene.frame.config);
   const { values, appliedIndex } = node;
   const draw = (color: string, wordings: readonly string[], detail: Label | null = null): ImageShape[] =>
-    drawLabels({ ...box, fontSize: box.fontSize * 0.9 }, { wordings, color }, detail, 'start');
+    drawLabels({ ...box, fontSize: box.fontSize * 0.875 }, { wordings, color }, detail, 'start');
   if (isNodeDown(node)) return draw(c.bad, [node.status === 'crashed' ? 'lost' : 'stopped']);
   if (hides(scene, 'state')) return draw(c.ink3, ['?']);
   if (node.witness === true) return draw(c.ink3, ['no state', 'none']);
@@ -119,6 +135,6 @@ export function drawStateMachineValues(box: CellBox, scene: BoardScene, node: No
     };
     return drawLabels({ ...box, fontSize: box.minFontSize }, first, second, 'start');
   }
-  const detail = taking ?? (appliedIndex === 0 ? null : { wordings: applied, color: c.ink3 });
+  const detail = taking ?? (isAppliedIndexShown(scene, node, contents, firstSlot) ? { wordings: applied, color: c.ink3 } : null);
   return values.count === 0 ? draw(c.ink3, ['empty'], detail) : draw(c.ink, listValueWordings(values.first, values.count), detail);
 }

@@ -5,11 +5,9 @@ import type { DiskCell } from '../disk-contents.ts';
 import { ballotColor, nodeColor } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, rectShape, type ImageShape } from '../drawing/shapes.ts';
 import type { NodeViewModel } from '../frame.ts';
-import { focusOfStep } from './board-frame.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
 import {
-  cornerRadius,
   detailSize,
   drawCell,
   drawCheckpointBand,
@@ -19,12 +17,15 @@ import {
   drawLabels,
   drawPlaceholder,
   drawPromise,
+  drawRing,
   type CellBox,
+  type CellOptions,
 } from './draw-cell.ts';
 import { drawFsync, drawStateMachineValues } from './draw-disk-status.ts';
 import { chosenCellAt, shownCellAt } from './log-content.ts';
 import { slotColumn, type Column, type LogLayout } from './log-layout.ts';
-import { isRoutineStep, type Takeover } from './step.ts';
+import { findLogSubject, isFadedSlot, isRingedCell } from './log-subject.ts';
+import type { Takeover } from './step.ts';
 
 export const cellBoxOf = ({ colors }: BoardScene, { fontSize, minFontSize, cellHeight }: LogLayout, w: number): CellBox => ({
   w,
@@ -54,31 +55,19 @@ function drawCoveredSlots(scene: BoardScene, layout: LogLayout, index: Slot): Im
   return makeGroupShape(columns.checkpoint.left, 0, [drawCheckpointBand({ ...cellBoxOf(scene, layout, width), h: rowHeight })]);
 }
 
-function isRowHighlighted({ highlight, step, frame }: BoardScene, { id }: NodeViewModel): boolean {
-  if (highlight?.part === 'disk' && highlight.nodes.length === 0) return true;
-  if (highlight) return highlight.nodes.includes(id);
-  // Highlighting every row would point at nothing.
-  return step !== null && !isRoutineStep(step) && step.nodes.length < frame.nodes.length && step.nodes.includes(id);
-}
-
-export function drawRowBackground(scene: BoardScene, layout: LogLayout, node: NodeViewModel): ImageShape {
-  const { columns, rowHeight, cellGap } = layout;
-  const left = columns.promise.left - cellGap * 0.3;
-  const width = columns.memory.left - left;
-  const fill = isRowHighlighted(scene, node) ? scene.colors.highlight : scene.colors.cell;
-  return rectShape(left, rowHeight * 0.04, width, rowHeight * 0.92, cornerRadius(cellBoxOf(scene, layout, width)) * 1.3, {
-    fill,
-    opacity: 0.75,
-  });
+function drawDiskRing(scene: BoardScene, layout: LogLayout): ImageShape[] {
+  const { promise, memory } = layout.columns;
+  const disk = { left: promise.left - layout.cellGap * 0.2, width: memory.left - promise.left + layout.cellGap * 0.4 };
+  return inColumn(scene, layout, disk, (box) => [drawRing(box, scene.colors.ink2)]);
 }
 
 /** As in the cluster, a leader is filled. The name of a node that is down is struck through. */
 function drawNodeName(scene: BoardScene, layout: LogLayout, node: NodeViewModel): ImageShape[] {
   const { colors: c } = scene;
-  const box = cellBoxOf(scene, layout, Math.min(layout.columns.name.width, layout.minFontSize * 3.2) - layout.cellGap);
+  const box = cellBoxOf(scene, layout, Math.min(layout.columns.name.width, layout.minFontSize * 3.3) - layout.cellGap * 0.8);
   const [middle, height] = [layout.rowHeight / 2, Math.min(box.h, box.w)];
   const name = (color: string): ImageShape[] =>
-    drawLabel(box, middle, box.fontSize * 0.92, { wordings: [`n${node.id}`], color, isBold: true });
+    drawLabel(box, middle, box.fontSize * 0.875, { wordings: [`n${node.id}`], color, isBold: true });
   if (isNodeDown(node)) return [...name(c.bad), lineShape(box.w * 0.1, middle + 1, box.w * 0.9, middle + 1, { stroke: c.bad })];
   if (node.role !== 'leader') return name(c.ink);
   return [rectShape(0, middle - height / 2, box.w, height, height / 2, { fill: ballotColor(c, node.ballot) }), ...name(c.onNode)];
@@ -93,6 +82,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   const terms = termsOf(scene.frame.config);
   const [node, disk] = [scene.frame.nodes[row]!, layout.disks[row]!];
   const place = (column: Column, draw: (box: CellBox) => ImageShape[]): ImageShape[] => inColumn(scene, layout, column, draw);
+  const subject = findLogSubject(scene);
   const takeover = scene.step?.takeover;
   const hasReported = takeover?.reports.some((report) => report.node === node.id) === true;
   const cells = slots.map((slot) => shownCellAt(scene, log, node.id, slot));
@@ -102,8 +92,9 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
       const cell = cells[i]!;
       if (hasReported && cell.state === 'empty' && isInReportedRange(takeover, slot))
         return drawPlaceholder(box, [`no ${terms.vote.singular}`, 'none']);
-      const isFaded = takeover !== undefined && (!hasReported || slot < takeover.firstSlot);
-      return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, hidesKnowledge: isNodeDown(node), isFaded });
+      const isFaded = takeover === undefined ? isFadedSlot(subject, slot) : !hasReported || slot < takeover.firstSlot;
+      const hasRing = isRingedCell(subject, node.id, slot);
+      return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, hidesKnowledge: isNodeDown(node), isFaded, hasRing });
     }),
   );
   const endsEarlier = (disk.firstSlot ?? Infinity) < slots[0]! && entries.length === 0 && cells[0]!.state === 'empty';
@@ -115,14 +106,21 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
     `up to ${index}`,
     `≤${index}`,
   ];
-  const memory = { left: columns.memory.left + cellGap, width: columns.memory.width };
+  const hasNewPromise = subject.promises.includes(node.id) && disk.unsyncedPromise !== null;
   return [
     ...drawNodeName(scene, layout, node),
+    ...(subject.disks.includes(node.id) ? drawDiskRing(scene, layout) : []),
     ...(disk.checkpoint?.isUnsynced === true ? [drawCoveredSlots(scene, layout, index)] : []),
     makeGroupShape(0, 0, entries),
-    ...place(memory, (box) => drawStateMachineValues(box, scene, node)),
-    ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise)),
-    ...(index === 0 ? [] : place(checkpointSpan(layout, cells), (box) => drawCheckpointBlock(box, titles, disk.checkpoint))),
+    ...place({ ...columns.memory, width: columns.memory.width && columns.memory.width + cellGap }, (box) =>
+      drawStateMachineValues(box, scene, node, disk, log.first),
+    ),
+    ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise, hasNewPromise)),
+    ...(index === 0
+      ? []
+      : place(checkpointSpan(layout, cells), (box) =>
+          drawCheckpointBlock(box, titles, disk.checkpoint, subject.checkpoints.includes(node.id)),
+        )),
     ...(endsEarlier ? place(columns.slots, (box) => drawLabel(box, box.h / 2, detailSize(box), endLabel, 'start')) : []),
   ];
 }
@@ -132,8 +130,11 @@ export const drawRowFsync = (scene: BoardScene, layout: LogLayout, row: number):
   inColumn(scene, layout, layout.columns.fsync, (box) => drawFsync(box, scene, scene.frame.nodes[row]!, layout.disks[row]!));
 
 function drawLastRowTitle(scene: BoardScene, layout: LogLayout, wordings: readonly string[], color: string, detail?: string): ImageShape {
-  const box = cellBoxOf(scene, layout, layout.columns.checkpoint.left);
-  const subtitle = detail === undefined ? null : { wordings: [detail, ''], color: scene.colors.ink2 };
+  const box = {
+    ...cellBoxOf(scene, layout, layout.columns.checkpoint.left),
+    fontSize: Math.max(layout.minFontSize, layout.fontSize * 0.875),
+  };
+  const subtitle = detail === undefined ? null : { wordings: [detail, ''], color: scene.colors.ink3 };
   return makeGroupShape(0, (layout.rowHeight - box.h) / 2, drawLabels(box, { wordings, color, isBold: true }, subtitle, 'start'));
 }
 
@@ -154,33 +155,50 @@ export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[
     ...slots.filter((_, i) => cells.slice(0, i + 1).every(({ state }) => state === 'folded')),
   );
   const titles = [nameRange(terms.slot, 1, truncated), truncated === 1 ? '1' : `1–${truncated}`, `≤${truncated}`];
+  const subject = findLogSubject(scene);
+  const optionsOf = (slot: Slot): CellOptions => ({
+    hidesBallot: hidesBallots,
+    isFaded: isFadedSlot(subject, slot),
+    hasRing: isRingedCell(subject, null, slot),
+  });
   return [
     drawLastRowTitle(scene, layout, title, c.ink, 'global view'),
-    ...slots.flatMap((slot, i) => inColumn(scene, layout, slotColumn(layout, slot), (box) => drawGlobalCell(box, cells[i]!, hidesBallots))),
+    ...slots.flatMap((slot, i) =>
+      inColumn(scene, layout, slotColumn(layout, slot), (box) => drawGlobalCell(box, cells[i]!, optionsOf(slot))),
+    ),
     ...(truncated === 0 ? [] : inColumn(scene, layout, checkpointSpan(layout, cells), (box) => drawCheckpointBlock(box, titles, null))),
   ];
 }
 
 /** Takes the place of the global view. The reasons for the proposals take the place of the note. */
-export function drawProposalRow(scene: BoardScene, layout: LogLayout, { leader, proposals }: Takeover): ImageShape[] {
+export function drawProposalRow(scene: BoardScene, layout: LogLayout, { leader, proposals, reports, firstSlot }: Takeover): ImageShape[] {
   const { colors: c, progress, hidesBallots = false } = scene;
-  const { rowHeight, noteHeight, slotWidth, cellGap } = layout;
-  const focus = focusOfStep(scene.step);
+  const { rowHeight, cellHeight, noteHeight, slotWidth, cellGap, columns } = layout;
+  const subject = findLogSubject(scene);
+  const focus = subject.slots;
   const visible = proposals.filter(({ slot }) => layout.slots.includes(slot));
   const cells = visible.map(({ slot, cell }) => {
-    const shapes = inColumn(scene, layout, slotColumn(layout, slot), (box) => drawCell(box, cell, { hidesBallot: hidesBallots }));
+    const shapes = inColumn(scene, layout, slotColumn(layout, slot), (box) =>
+      drawCell(box, cell, { hidesBallot: hidesBallots, hasRing: isRingedCell(subject, null, slot) }),
+    );
     const share = focus.includes(slot) ? progress : 1;
     return makeGroupShape(0, (share - 1) * rowHeight * 0.6, shapes, { opacity: share });
   });
   const drawReason = (slot: Slot, reason: string, width: number): ImageShape[] => {
-    const label = { wordings: [reason, ''], color: focus.includes(slot) ? c.ink : c.ink2 };
+    const label = { wordings: [reason, ''], color: focus.includes(slot) ? c.ink : c.ink3 };
     const shapes = drawLabel(cellBoxOf(scene, layout, width), noteHeight / 2, detailSize(layout), label);
-    return shapes.map((shape) => makeGroupShape(slotColumn(layout, slot).left + (slotWidth - width) / 2, rowHeight, [shape]));
+    return shapes.map((shape) =>
+      makeGroupShape(slotColumn(layout, slot).left + (slotWidth - width) / 2, (rowHeight + cellHeight) / 2 + cellGap * 0.3, [shape]),
+    );
   };
   const reasons = visible.flatMap(({ slot, reason }) => drawReason(slot, reason, slotWidth + cellGap / 2));
   // If the reasons do not fit side by side, only the step's own is shown.
   const main = reasons.length === visible.length ? undefined : (visible.find(({ slot }) => focus.includes(slot)) ?? visible[0]);
+  const hasFadedCells = reports.length < layout.disks.length || firstSlot > 1;
+  const key = { wordings: hasFadedCells ? ['Faded: not reported', ''] : [], color: c.ink3 };
+  const keyColumn = { left: columns.fsync.left, width: layout.width - columns.fsync.left };
   return [
+    ...inColumn(scene, layout, keyColumn, (box) => drawLabel(box, box.h / 2, detailSize(box), key)),
     drawLastRowTitle(scene, layout, [`n${leader} proposes`, 'Proposes'], nodeColor(c, leader)),
     ...cells,
     ...(main === undefined ? reasons : drawReason(main.slot, main.reason, slotWidth + 2 * layout.columns.fsync.width)),

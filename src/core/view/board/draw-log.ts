@@ -1,31 +1,30 @@
 // Draws the board's log. A row is a node's disk, beside the state in its memory. At a takeover, the rows show what each promise reported,
 // and the last row shows what the new leader proposes.
-import { capitalize, currentNotation, nameRange, type Slot } from '../../../base/index.ts';
+import { capitalize, currentNotation, nameRange } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import {
   lineShape,
   makeGroupShape,
   pathShape,
   rectShape,
+  segmentShapes,
   textShape,
   type GroupShape,
   type ImageShape,
   type Point,
 } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
-import { focusOfStep } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { detailSize, drawLabel, type CellBox, type Label } from './draw-cell.ts';
-import { cellBoxOf, drawChosenRow, drawNodeRow, drawProposalRow, drawRowBackground, drawRowFsync } from './draw-log-rows.ts';
+import { cellBoxOf, drawChosenRow, drawNodeRow, drawProposalRow, drawRowFsync } from './draw-log-rows.ts';
 import { findSlotMarks, type SlotMark } from './log-content.ts';
 import { countHiddenSlots, layOutLog, rowTop, slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { drawLogKey, wordLogNote } from './log-note.ts';
+import { findLogSubject } from './log-subject.ts';
 import { lastSlotOfColumn } from './no-op-range.ts';
 
 /** The layout of a drawn log, and the position of its top left corner on the board. */
 export type PlacedLog = LogLayout & Point;
-
-const boardFocusOf = ({ highlight, step }: BoardScene): readonly Slot[] => (highlight?.slots.length ? highlight.slots : focusOfStep(step));
 
 interface CachedLogDrawing {
   /** Everything besides the frame on which the drawing depends. */
@@ -53,13 +52,12 @@ export function drawBoardLog(given: BoardScene, area: BoardArea, x = 0, y = 0): 
   let still = stillLogs.get(frame);
   if (still === undefined || still.inputs.some((input, i) => input !== inputs[i])) {
     const layout = layOutLog(scene, area);
-    const top = y + Math.max(0, (area.height - layout.height) / 2);
-    still = { inputs, layout: { ...layout, x, y: top }, shape: makeGroupShape(x, top, drawStillLayers(scene, layout)) };
+    still = { inputs, layout: { ...layout, x, y }, shape: makeGroupShape(x, y, drawStillLayers(scene, layout)) };
     stillLogs.set(frame, still);
   }
   const { layout, shape } = still;
   const fsyncs = frame.nodes.map((_, row) => makeGroupShape(0, rowTop(layout, row), drawRowFsync(scene, layout, row)));
-  return { shapes: [shape, makeGroupShape(x, layout.y, fsyncs)], log: layout };
+  return { shapes: [shape, makeGroupShape(x, y, fsyncs)], log: layout };
 }
 
 function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {
@@ -71,7 +69,10 @@ function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {
   const ruleY = (layout.headerHeight + frame.nodes.length * rowHeight + lastRowTop) / 2;
   const columnBox = { ...cellBoxOf(scene, layout, layout.slotWidth), h: lastRowTop + rowHeight - titleHeight };
   const layers = [
-    frame.nodes.map((node, row) => makeGroupShape(0, rowTop(layout, row), [drawRowBackground(scene, layout, node)])),
+    segmentShapes(
+      frame.nodes.map((_, row) => [0, rowTop(layout, row), layout.width, rowTop(layout, row)]),
+      { stroke: c.lineSoft },
+    ),
     marks
       .filter(({ slot }) => layout.slots.includes(slot))
       .map(({ slot, kind }) => makeGroupShape(slotColumn(layout, slot).left, titleHeight, drawColumnMark(columnBox, kind))),
@@ -88,13 +89,13 @@ function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {
 }
 
 /** Draws the background of a column that starts at the origin. */
-export function drawColumnMark({ w, h, fontSize, colors: c }: CellBox, kind: SlotMark['kind'] | 'focus'): ImageShape[] {
+export function drawColumnMark({ w, h, fontSize, colors: c }: CellBox, kind: SlotMark['kind']): ImageShape[] {
   if (kind === 'members')
     return [
       lineShape(0, 0, 0, h, { stroke: c.ink, width: fontSize * 0.14, dash: [fontSize * 0.14, fontSize * 0.2] }),
       pathShape(`M0 0l${Math.round(fontSize * 0.6)} ${Math.round(fontSize * 0.3)}L0 ${Math.round(fontSize * 0.6)}Z`, { fill: c.ink }),
     ];
-  return [rectShape(0, 0, w, h, fontSize * 0.5, kind === 'focus' ? { fill: c.highlight } : { fill: c.badSoft, stroke: c.bad, width: 2 })];
+  return [rectShape(0, 0, w, h, fontSize * 0.5, { fill: c.badSoft, stroke: c.bad, width: 1.5 })];
 }
 
 function wordTitle({ frame, step }: BoardScene): string[] {
@@ -105,8 +106,9 @@ function wordTitle({ frame, step }: BoardScene): string[] {
   if (!hasVotes && frame.log.last === 0) return ['On disk'];
   const reported = `${hasVotes ? capitalize(terms.vote.plural) : `No ${terms.vote.plural}`} reported to n${leader}`;
   const range = `from ${nameRange(terms.slot, firstSlot)}`;
-  const faded = reports.length < frame.nodes.length || firstSlot > 1 ? ' (faded: not reported)' : '';
-  return [`${reported}, ${range}${faded}`, `${reported}, ${range}`, `Reported to n${leader}, ${range}`, `Reported to n${leader}`];
+  return firstSlot > 1
+    ? [`${reported}, ${range}`, `Reported to n${leader}, ${range}`, `Reported to n${leader}`]
+    : [reported, `Reported to n${leader}`];
 }
 
 function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
@@ -117,11 +119,11 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
   const draw = (column: Column, y: number, size: number, label: Label, anchor?: 'start'): ImageShape[] =>
     column.width <= 0 ? [] : [makeGroupShape(column.left, 0, drawLabel(cellBoxOf(scene, layout, column.width), y, size, label, anchor))];
   const heading = (column: Column, wordings: readonly string[], anchor?: 'start'): ImageShape[] =>
-    draw(column, middle, detailSize(layout), { wordings, color: c.ink2 }, anchor);
+    draw(column, middle, detailSize(layout), { wordings, color: c.ink3 }, anchor);
   const title = (column: Column, wordings: readonly string[]): ImageShape[] =>
-    titleHeight === 0 ? [] : draw(column, titleHeight / 2, layout.fontSize * 0.95, { wordings, color: c.ink, isBold: true }, 'start');
+    titleHeight === 0 ? [] : draw(column, titleHeight / 2, layout.fontSize * 0.875, { wordings, color: c.ink, isBold: true }, 'start');
 
-  const focus = boardFocusOf(scene);
+  const focus = findLogSubject(scene).slots;
   const hidden = countHiddenSlots(layout);
   // In narrow columns, at most the first has the word.
   const hasWord =
@@ -137,15 +139,15 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
       `${before}${numbers}${after}`,
       numbers,
     ];
-    const box = { ...cellBoxOf(scene, layout, column.width - cellGap / 2), h: headerHeight - titleHeight - 2 };
+    const underline = [column.left + column.width * 0.25, headerHeight, column.left + column.width * 0.75, headerHeight];
     return [
-      makeGroupShape(column.left + cellGap / 4, titleHeight + 1, isFocused ? drawColumnMark(box, 'focus') : []),
-      ...draw(column, middle, detailSize(layout), { wordings, color: isFocused ? c.ink : c.ink2, isBold: isFocused }),
+      ...draw(column, middle, detailSize(layout), { wordings, color: isFocused ? c.ink : c.ink3, isBold: isFocused }),
+      ...segmentShapes(isFocused ? [underline] : [], { stroke: c.ink, width: 1.5 }),
     ];
   });
 
-  const disk = { left: columns.promise.left + cellGap / 2, width: columns.memory.left - columns.promise.left };
-  const memory = { left: columns.memory.left + cellGap * 1.5, width: columns.memory.width - cellGap };
+  const disk = { left: 0, width: columns.memory.left };
+  const memory = { left: columns.memory.left + cellGap / 2, width: columns.memory.width };
   const promised = termsOf(frame.config).promised.label;
   const promiseWordings = frame.nodes[0]!.votedFor === undefined ? [promised] : [`${promised}, ${terms.promise.singular}`, promised];
   // The heading of a narrow column of promises extends over the names.
@@ -170,8 +172,8 @@ function drawNote(scene: BoardScene, layout: LogLayout, mark: SlotMark | undefin
   if (mark === undefined) {
     const wordings = wordLogNote(scene, layout);
     if (wordings === null) return drawLogKey(scene, layout, middle);
-    const label = { wordings, color: c.ink2 };
-    return drawLabel(cellBoxOf(scene, layout, layout.width), middle, layout.fontSize * 0.85, label, 'start');
+    const label = { wordings, color: c.ink3 };
+    return drawLabel(cellBoxOf(scene, layout, layout.width), middle, detailSize(layout), label, 'start');
   }
   const size = Math.min(detailSize(layout), layout.width / estimateTextWidth(mark.text, BOLD_WIDTH_FACTOR));
   return [textShape(0, middle + size * 0.36, mark.text, size, mark.kind === 'conflict' ? c.bad : c.ink, { weight: 600 })];

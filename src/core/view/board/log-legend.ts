@@ -2,7 +2,6 @@
 import { capitalize } from '../../../base/index.ts';
 import { protocolHelpOf, protocolInfoOf, termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { DiskCell } from '../disk-contents.ts';
-import { ballotColor } from '../drawing/colors.ts';
 import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import { EMPTY_CELL, LOG_GAP_CELL, toBallotViewModel } from '../labels.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
@@ -18,6 +17,9 @@ export function listLogLegendEntries({ frame, colors }: BoardScene, { width, hei
   const hasTerms = frame.nodes[0]!.votedFor !== undefined;
   const [ballot, laterBallot] = [1, 2].map((round) => toBallotViewModel({ round, node: hasTerms ? 0 : round })!);
   const box = { w: width, h: height, fontSize, minFontSize: fontSize * 0.72, colors };
+  const ringSpace = fontSize * 0.2;
+  const inner = { ...box, w: width - 2 * ringSpace, h: height - 2 * ringSpace };
+  const half = { ...box, w: width / 2 - 1 };
   const vote: DiskCell = { ...EMPTY_CELL, state: 'voted', ballot: ballot!, text: 'x=4' };
   const checkpoint = { index: 2, values: ['x=4', 'y=2'], keyCount: 2, isUnsynced: false };
   const promise = hasTerms
@@ -25,15 +27,17 @@ export function listLogLegendEntries({ frame, colors }: BoardScene, { width, hei
     : `The highest ${terms.ballot.singular} that the node has promised`;
   const protocolMarks: LogMark[] = protocolInfoOf(frame.config).supportsLogGaps
     ? [
-        [drawCell(box, LOG_GAP_CELL), 'No entry, although the log continues'],
-        [drawCell(box, vote, { isFaded: true }), 'Faded: not reported to the new leader'],
+        [
+          [...drawCell(half, LOG_GAP_CELL), makeGroupShape(width - half.w, 0, drawCell(half, LOG_GAP_CELL, { isFaded: true }))],
+          'No entry, although the log continues',
+        ],
         [drawCell(box, { ...vote, ballot: null }), `A ${chosen} value that the node learned from another node`],
       ]
     : [];
   return [
     [drawPromise(box, { ballot: ballot!, ...(hasTerms && { votedFor: 1 }) }, null), promise],
     [drawCell(box, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
-    [drawCell(box, vote), `Solid outline: synced. ${protocolHelpOf(frame.config).colors}`],
+    [drawCell(box, vote), `Tinted: synced. ${protocolHelpOf(frame.config).colors}`],
     [drawCell(box, { ...vote, state: 'chosen' }), `Check mark: the running node knows that the value is ${chosen}`],
     [drawGlobalCell(box, { ...vote, state: 'chosen' }), `Filled, in the last row: ${chosen}, even if no node knows it yet`],
     [
@@ -45,11 +49,15 @@ export function listLogLegendEntries({ frame, colors }: BoardScene, { width, hei
     ...protocolMarks,
     [drawCheckpointBlock(box, ['up to 2'], checkpoint), `${capitalize(terms.checkpoint.withArticle)} with its keys and values`],
     [[drawCheckpointBand(box)], `The ${terms.slot.plural} that an unsynced ${terms.checkpoint.singular} covers`],
+    [drawProgress(box, ['10 ms'], 0.6), 'A running fsync, and how long it takes'],
+    [[makeGroupShape(ringSpace, ringSpace, drawCell(inner, vote, { hasRing: true }))], 'Ring: what the step is about'],
     [
-      drawProgress(box, { wordings: ['6 of 10 ms'], color: colors.ink }, 0.6, ballotColor(colors, ballot!)),
-      'A running fsync. An idle disk shows its latency.',
+      [
+        ...drawCell(half, vote, { isFaded: true }),
+        makeGroupShape(width - half.w, 0, drawGlobalCell(half, { ...vote, state: 'chosen' }, { isFaded: true })),
+      ],
+      hasTerms ? 'Faded: not part of the step' : 'Faded: not part of the step, or not reported to the new leader',
     ],
-    [drawColumnMark(box, 'focus'), 'What the step is about'],
     [[makeGroupShape(width / 2, 0, drawColumnMark(box, 'members'))], 'A membership change takes effect here'],
     [drawColumnMark(box, 'conflict'), `A violation, or different values that nodes take as ${chosen}`],
   ];

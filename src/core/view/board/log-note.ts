@@ -41,25 +41,24 @@ function wordCheckpoint({ frame, step }: BoardScene, { disks }: LogLayout): stri
 }
 
 /** Draws as much of the key as fits in one line, whose middle is at height `y`. */
-export function drawLogKey({ frame, colors, canAsk }: BoardScene, layout: LogLayout, y: number): ImageShape[] {
+export function drawLogKey({ frame, colors }: BoardScene, layout: LogLayout, y: number): ImageShape[] {
   const size = detailSize(layout);
   const chosen = termsOf(frame.config).choose.participle;
-  const box = { w: size * 1.1, h: size, fontSize: size * 0.8, minFontSize: size, colors };
+  const box = { w: size * 1.15, h: size * 1.15, fontSize: size * 0.8, minFontSize: size, colors };
   // Rule code can make a node learn a value that is not chosen.
   const knowledge = frame.config.rules === undefined ? `knows it is ${chosen}` : `treats it as ${chosen}`;
   const items: (readonly [sample: ImageShape[], meaning: string])[] = [
     [[drawEntryBox(box, colors.ink2, true)], 'not synced'],
     [[drawEntryBox(box, colors.ink2, false)], 'synced'],
-    [[drawCheckMark(colors, box.w / 2, box.h / 2, size * 0.6)], layout.width < size * 34 ? knowledge : `the node ${knowledge}`],
+    [[drawCheckMark(box.w / 2, box.h / 2, size * 0.95, colors.ink)], layout.width < size * 34 ? knowledge : `the node ${knowledge}`],
   ];
-  if (canAsk === true) items.push([[], 'Select a cell to ask why.']);
   const shapes: ImageShape[] = [];
   let left = 1;
   for (const [sample, meaning] of items) {
     const textLeft = left + box.w + size * 0.35;
     const right = textLeft + estimateTextWidth(meaning, size);
     if (right > layout.width) break;
-    shapes.push(makeGroupShape(left, y - box.h / 2, sample), textShape(textLeft, y + size * 0.36, meaning, size, colors.ink2));
+    shapes.push(makeGroupShape(left, y - box.h / 2, sample), textShape(textLeft, y + size * 0.36, meaning, size, colors.ink3));
     left = right + size;
   }
   return shapes;

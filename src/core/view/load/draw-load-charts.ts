@@ -53,8 +53,8 @@ export const formatPerSecond = (rate: number): string => formatInteger(Math.roun
 export const formatLatency = (micros: number): string => formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000);
 
 function defineRateChart({ points, recent }: LoadHistory, c: ThemeColors): TitledChart {
-  const offered = { values: points.map((point) => point.offered), color: c.ink2, isDashed: true };
-  const done = { values: points.map((point) => point.done), color: c.ok, isFilled: true };
+  const offered = { values: points.map((point) => point.offered), color: c.ink3, isDashed: true };
+  const done = { values: points.map((point) => point.done), color: c.ink, isFilled: true };
   // The replies catch up in a burst when a queue drains, so the offered load sets the scale.
   const typicalDone = done.values.toSorted((a, b) => b - a)[points.length >> 2] ?? 0;
   return {
@@ -63,8 +63,8 @@ function defineRateChart({ points, recent }: LoadHistory, c: ThemeColors): Title
       recent === null
         ? []
         : [
-            { content: `${formatPerSecond(recent.offered)} offered`, color: c.ink2, line: offered },
-            { content: `${formatPerSecond(recent.done)} done`, color: c.ok, line: done },
+            { content: `${formatPerSecond(recent.offered)} offered`, color: c.ink3, line: offered },
+            { content: `${formatPerSecond(recent.done)} done`, color: c.ink, line: done },
           ],
     binMicros: LOAD_BIN_MICROS,
     lines: [done, offered],
@@ -92,7 +92,7 @@ function drawTitle({ titles, readings }: TitledChart, { right, fontSize, colors:
   const widthOf = (content: string): number => estimateTextWidth(content, fontSize) * BOLD_WIDTH_FACTOR;
   let end = right;
   const shapes = readings.toReversed().flatMap(({ content, color, line }) => {
-    const label = textShape(end, y, content, fontSize, color, { weight: 700, anchor: 'end' });
+    const label = textShape(end, y, content, fontSize, color, { weight: 600, anchor: 'end' });
     const start = end - widthOf(content) - (line === undefined ? 0 : fontSize * SAMPLE_WIDTH);
     end = start - fontSize * 0.8;
     const style = {
@@ -106,7 +106,7 @@ function drawTitle({ titles, readings }: TitledChart, { right, fontSize, colors:
       : [label, lineShape(start, y - fontSize * 0.33, start + fontSize * 1.5, y - fontSize * 0.33, style)];
   });
   const title = titles.find((wording) => widthOf(wording) <= end);
-  return [...(title === undefined ? [] : [textShape(0, y, title, fontSize, c.ink, { weight: 700 })]), ...shapes];
+  return [...(title === undefined ? [] : [textShape(0, y, title, fontSize, c.ink, { weight: 600 })]), ...shapes];
 }
 
 /** Shades each outage. Only the longest one is labeled. */

@@ -3,12 +3,13 @@ import { capitalize, formatDuration, nameRange, type Slot } from '../../../base/
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
-import type { Label } from '../board/draw-cell.ts';
+import { tintOf, type Label } from '../board/draw-cell.ts';
 import { findDiskCondition } from '../board/draw-disk-status.ts';
 import { boardLogOf, diskContentsOf } from '../board/log-content.ts';
 import type { Column } from '../board/log-layout.ts';
-import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
-import { lineShape, makeGroupShape, type ImageShape, type Point } from '../drawing/shapes.ts';
+import { findLogSubject } from '../board/log-subject.ts';
+import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
+import { lineShape, makeGroupShape, type ImageShape, type Point, type ShapeStyle } from '../drawing/shapes.ts';
 import type { NodeViewModel } from '../frame.ts';
 import type { DiskLoad, LoadFrame, ResourceQueue } from './load-frame.ts';
 import type { QueueLayout, RowColumns } from './queue-layout.ts';
@@ -41,15 +42,15 @@ function drawSyncedSlots(
   const checkpoint = node.checkpoint?.index ?? 0;
   const color = ballotColor(c, node.ballot);
   if (Math.max(checkpoint, syncedSlot) === 0) return row.label(range, { wordings: ['empty'], color: c.ink3 });
-  const style = { fill: mixColors(color, 0.13, c.surface), stroke: color };
+  const style = { fill: tintOf(c, color, 'synced') };
   const checkpointWidth = range.width * 0.42;
   const titles = [`${termsOf(frame.config).checkpoint.singular} ${checkpoint}`, `1–${checkpoint}`, `≤${checkpoint}`];
-  const title = { wordings: titles, color: c.surface, isBold: true };
+  const title = { wordings: titles, color: c.ink };
   if (checkpoint === 0 || !row.fitsInBlock(checkpointWidth, title))
     return row.block(range, style, { wordings: wordRange(scene, 1, Math.max(checkpoint, syncedSlot)), color: c.ink });
   const entries = { left: range.left + checkpointWidth, width: syncedSlot > checkpoint ? range.width - checkpointWidth : 0 };
   return [
-    ...row.block({ ...range, width: checkpointWidth }, { fill: c.ink2 }, title),
+    ...row.block({ ...range, width: checkpointWidth }, { fill: tintOf(c, c.ink2, 'synced') }, title),
     ...row.block(entries, style, { wordings: wordRange(scene, checkpoint + 1, syncedSlot), color: c.ink }),
   ];
 }
@@ -62,7 +63,7 @@ export function wordSyncs({ records, micros }: NonNullable<DiskLoad['recentSync'
 
 function wordDiskNote(scene: BoardScene, node: NodeViewModel, { recentSync }: DiskLoad, isAlarming: boolean): Label {
   const { colors: c } = scene;
-  if (node.disk.replay !== undefined) return { wordings: ['replaying', 'replay'], color: c.ok, isBold: true };
+  if (node.disk.replay !== undefined) return { wordings: ['replaying', 'replay'], color: c.warn, isBold: true };
   const condition = findDiskCondition(scene, node, diskContentsOf(boardLogOf(scene), node));
   if (condition?.isBold === true) return condition;
   if (node.status !== 'up') return { wordings: [isNodeDown(node) ? 'down' : 'paused'], color: isNodeDown(node) ? c.bad : c.ink2 };
@@ -71,16 +72,17 @@ function wordDiskNote(scene: BoardScene, node: NodeViewModel, { recentSync }: Di
 }
 
 function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout: QueueLayout, node: NodeViewModel): ImageShape[] {
-  const { colors: c, highlight } = scene;
+  const { colors: c } = scene;
   const { diskColumns: columns, fontSize } = layout;
   const { written, synced, sync } = node.disk;
   const disk = load.disks[node.id - 1]!;
   const [isLimit, isLagging] = [load.diagnosis.limitingDisks.includes(node.id), load.diagnosis.lagging.includes(node.id)];
-  const isPointedAt = highlight?.nodes.includes(node.id) === true || (highlight?.part === 'disk' && highlight.nodes.length === 0);
-  const plain = { fill: isPointedAt ? c.highlight : c.cell, ...(isLagging && laggingStyle(c, fontSize)) };
+  const background = (style: ShapeStyle): ImageShape => row.background(columns.range.left, layout.diskWidth, style);
   const queue = { length: written - synced, active: sync === null ? 0 : sync.covers - synced };
   return [
-    row.background(columns.range.left, layout.diskWidth, isLimit ? limitStyle(c, fontSize) : plain),
+    row.rule(layout.diskWidth),
+    ...(isLimit || isLagging ? [background(isLimit ? limitStyle(c, fontSize) : laggingStyle(c, fontSize))] : []),
+    ...(findLogSubject(scene).disks.includes(node.id) ? [background({ stroke: tintOf(c, c.ink2, 'ring'), width: fontSize * 0.2 })] : []),
     ...drawNodeName(row, c, columns, node),
     ...drawSyncedSlots(row, scene, columns, node, disk),
     ...row.count(columns.count, queue.length, isLimit || isLagging),
@@ -97,8 +99,8 @@ function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
   const queue = { left: columns.queue.left + fontSize * 0.4, width: columns.queue.width + columns.count.width - fontSize * 0.4 };
   return [
     ...row.label({ left: 0, width: columns.queue.left }, { ...title, wordings: [...title.wordings, ''] }, 'start'),
-    ...row.label(queue, { wordings: ['records waiting for fsync', 'waiting for fsync', 'unsynced'], color: c.ink2 }, 'start'),
-    ...row.label(columns.note, { wordings: ['each fsync', 'fsync'], color: c.ink2 }),
+    ...row.label(queue, { wordings: ['records waiting for fsync', 'waiting for fsync', 'unsynced'], color: c.ink3 }, 'start'),
+    ...row.label(columns.note, { wordings: ['each fsync', 'fsync'], color: c.ink3 }),
   ];
 }
 
@@ -128,7 +130,7 @@ function drawLeaderRows(row: RowPainter, scene: BoardScene, load: LoadFrame, lay
   const title = (...wordings: string[]): ImageShape[] =>
     row.label({ ...titleColumn, left: fontSize * 0.2 }, { wordings, color: c.ink }, 'start');
   const drawQueue = (isLimit: boolean, length: number, wordings: readonly string[], capacity = 0): ImageShape[] => [
-    row.background(columns.queue.left, width, isLimit ? limitStyle(c, fontSize) : { fill: c.cell }),
+    ...(isLimit ? [row.background(columns.queue.left, width, limitStyle(c, fontSize))] : []),
     ...row.count(columns.count, length, isLimit),
     ...row.label(columns.note, { wordings, color: isLimit ? c.warn : c.ink2, isBold: isLimit }),
     ...row.bars(columns.queue, color, { length, capacity }),
@@ -173,6 +175,8 @@ export function drawQueues(scene: BoardScene, load: LoadFrame, layout: QueueLayo
       const { x, y } = placeDiskRow(layout, i);
       return makeGroupShape(x, y, drawDiskRow(row, scene, load, layout, node));
     }),
-    ...drawLeaderRows(row, scene, load, layout).map((shapes, i) => makeGroupShape(0, leaderTop + i * rowHeight, shapes)),
+    ...drawLeaderRows(row, scene, load, layout).map((shapes, i) =>
+      makeGroupShape(0, leaderTop + i * rowHeight, i === 0 ? shapes : [row.rule(width), ...shapes]),
+    ),
   ];
 }

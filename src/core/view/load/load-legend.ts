@@ -2,6 +2,7 @@
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
 import type { LegendEntry } from '../board/cluster-legend.ts';
+import { tintOf } from '../board/draw-cell.ts';
 import { nodeColor } from '../drawing/colors.ts';
 import { rectShape } from '../drawing/shapes.ts';
 import { drawDots } from './draw-streams.ts';
@@ -20,11 +21,14 @@ export function listLoadLegendEntries({ frame, colors: c }: BoardScene, { width,
       [...drawDots(dotsAt(height * 0.3), fontSize, color, null), ...drawDots(dotsAt(height * 0.7), fontSize, color, c.surface)],
       'Requests and replies. A dot stands for the number of messages named in the corner, and moves more slowly than they do.',
     ],
-    [queueRow.bars(whole, color, { length: 8, active: 3 }), 'A queue, with one bar for each item. The running fsync covers the wide bars.'],
+    [
+      queueRow.bars(whole, color, { length: 8, active: 3 }),
+      'A queue, with one bar for each item. The running fsync covers the wide amber bars.',
+    ],
     [queueRow.bars(whole, color, { length: Infinity }), 'A queue that is too long to draw. The number beside it is its length.'],
     [queueRow.bars(whole, color, { length: 4, capacity: 9 }), `The leader’s window. Thin bars are free ${slot.plural}.`],
     [
-      row.block(whole, { fill: c.ink2 }, { wordings: ['1–200'], color: c.surface, isBold: true }),
+      row.block(whole, { fill: tintOf(c, c.ink2, 'synced') }, { wordings: ['1–200'], color: c.ink }),
       `The ${slot.plural} in ${checkpoint.withArticle}`,
     ],
     [
@@ -32,7 +36,7 @@ export function listLoadLegendEntries({ frame, colors: c }: BoardScene, { width,
       'The resource that limits the throughput. Around the nodes, it means elections.',
     ],
     [[row.background(1, width - 1, clientLimitStyle(c, fontSize))], 'Around the clients: the cluster could do more than they ask for'],
-    [[row.background(1, width - 1, { fill: c.cell, ...laggingStyle(c, fontSize) })], 'The disk of a follower that is falling behind'],
+    [[row.background(1, width - 1, laggingStyle(c, fontSize))], 'The disk of a follower that is falling behind'],
     [
       [rectShape(width * 0.3, 0, width * 0.4, height, 0, { fill: c.badSoft })],
       'In a chart, an outage: commands wait, and reach no working leader',

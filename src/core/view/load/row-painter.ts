@@ -3,7 +3,7 @@ import { formatInteger } from '../../../base/index.ts';
 import { drawLabel, type CellBox, type Label } from '../board/draw-cell.ts';
 import type { Column } from '../board/log-layout.ts';
 import { mixColors, type ThemeColors } from '../drawing/colors.ts';
-import { makeGroupShape, pathShape, rectShape, roundCoordinate, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
+import { lineShape, makeGroupShape, pathShape, rectShape, roundCoordinate, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import type { QueueLayout } from './queue-layout.ts';
 
 /** A queue is drawn up to this length, unless its bars would be narrower than `MIN_BAR_PITCH` times the text size. */
@@ -11,12 +11,12 @@ const MAX_BARS = 64;
 const MIN_BAR_PITCH = 0.17;
 
 /** The outline still shows in forced colors, which have no fill. */
-export const limitStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({ fill: c.highlight, stroke: c.warn, width: fontSize * 0.09 });
+export const limitStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({ fill: c.warnSoft, stroke: c.warn, width: fontSize * 0.07 });
 
 /** Clients that ask for less than the cluster can do are no fault. */
 export const clientLimitStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({
   fill: c.sunken,
-  stroke: c.ok,
+  stroke: c.ink2,
   width: fontSize * 0.09,
 });
 
@@ -36,6 +36,11 @@ export class RowPainter {
     this.cellHeight = Math.min(sizes.rowHeight * 0.74, sizes.fontSize * 1.7);
   }
 
+  /** Draws the thin line above the row. */
+  rule(width: number): ImageShape {
+    return lineShape(0, 0, width, 0, { stroke: this.colors.lineSoft });
+  }
+
   background(left: number, right: number, style: ShapeStyle): ImageShape {
     const { rowHeight, fontSize } = this.sizes;
     return rectShape(left, rowHeight * 0.05, right - left, rowHeight * 0.9, fontSize * 0.4, style);
@@ -44,7 +49,7 @@ export class RowPainter {
   label({ left, width }: Column, label: Label, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
     const { fontSize, minFontSize, rowHeight } = this.sizes;
     const box: CellBox = { w: width, h: rowHeight, fontSize, minFontSize, colors: this.colors };
-    return width <= 0 ? [] : drawLabel(box, rowHeight / 2, fontSize * 0.94, label, anchor).map((shape) => shiftRight(shape, left));
+    return width <= 0 ? [] : drawLabel(box, rowHeight / 2, fontSize * 0.9, label, anchor).map((shape) => shiftRight(shape, left));
   }
 
   /** Draws a labeled block, such as a range of slots. */
@@ -90,8 +95,8 @@ export class RowPainter {
       ...(toBars(capacity) > length
         ? [draw(length, toBars(capacity), mixColors(this.colors.lineStrong, 0.45, this.colors.surface), 0.22)]
         : []),
-      ...(length > active ? [draw(active, length, mixColors(color, 0.62, this.colors.surface), 0.55)] : []),
-      ...(active > 0 ? [draw(0, active, this.colors.ink, 0.86)] : []),
+      ...(length > active ? [draw(active, length, mixColors(color, 0.7, this.colors.surface), 0.55)] : []),
+      ...(active > 0 ? [draw(0, active, this.colors.warn, 0.86)] : []),
       ...(capacity === 0 && queue.length > places ? [pathShape(arrow, { fill: color })] : []),
     ];
   }

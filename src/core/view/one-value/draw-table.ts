@@ -4,12 +4,13 @@ import { isPlaceholderValue } from '../../../consensus/index.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { boxShape, fittedText } from '../board/cluster-layout.ts';
 import { hides } from '../board/conclusions.ts';
-import { drawCell, drawLabels, drawPromise, fitsBox, hasTwoLines, type CellBox, type Label } from '../board/draw-cell.ts';
+import { drawCell, drawLabels, drawPromise, drawRing, fitsBox, hasTwoLines, tintOf, type CellBox, type Label } from '../board/draw-cell.ts';
 import { drawProgress, findDiskCondition } from '../board/draw-disk-status.ts';
 import { boardLogOf, diskContentsOf } from '../board/log-content.ts';
+import { findLogSubject } from '../board/log-subject.ts';
 import type { DiskCell } from '../disk-contents.ts';
-import { ballotColor, mixColors, nodeColor } from '../drawing/colors.ts';
-import { makeGroupShape, rectShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
+import { nodeColor } from '../drawing/colors.ts';
+import { lineShape, makeGroupShape, rectShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { elapsedFraction } from '../flight-motion.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { EMPTY_CELL, isKnownChosen } from '../labels.ts';
@@ -36,17 +37,11 @@ export function cellBoxOf({ columns, fontSize }: TableLayout, row: CenteredBox, 
 function drawStatus(box: CellBox, scene: BoardScene, node: NodeViewModel): ImageShape[] {
   const { colors: c, frame, timeMicros } = scene;
   const { sync, syncMicros } = node.disk;
-  if (sync !== null)
-    return drawProgress(
-      box,
-      { wordings: ['fsync'], color: c.ink },
-      elapsedFraction(sync.began, sync.dueAt, timeMicros),
-      ballotColor(c, node.promised),
-    );
+  if (sync !== null) return drawProgress(box, ['fsync'], elapsedFraction(sync.began, sync.dueAt, timeMicros));
   const { wanted, wantedValue, decision } = node.oneValue!;
   const facts = [
     isNodeDown(node) && { words: ['down'], color: c.bad },
-    decision !== null && { words: ['learned', decision], color: c.ok },
+    decision !== null && { words: ['learned', decision], color: c.ink },
     wanted !== null && { words: isPlaceholderValue(wantedValue) ? ['its own', 'value'] : ['wants', wanted], color: nodeColor(c, node.id) },
     syncMicros > frame.config.syncMicros && { words: ['slow', 'disk'], color: c.warn },
   ].filter((fact) => fact !== false);
@@ -60,16 +55,11 @@ function drawStatus(box: CellBox, scene: BoardScene, node: NodeViewModel): Image
 }
 
 /** Without a status column, a running fsync is a bar along the row's lower edge. */
-function drawFsyncEdge(
-  { colors, timeMicros }: BoardScene,
-  { disk, promised }: NodeViewModel,
-  row: CenteredBox,
-  thickness: number,
-): ImageShape[] {
+function drawFsyncEdge({ colors, timeMicros }: BoardScene, { disk }: NodeViewModel, row: CenteredBox, thickness: number): ImageShape[] {
   if (disk.sync === null) return [];
   const bar = (share: number, fill: string): ImageShape =>
     rectShape(row.x - row.w / 2, row.y + row.h / 2 - thickness / 2, row.w * share, thickness, thickness / 2, { fill });
-  return [bar(1, colors.line), bar(elapsedFraction(disk.sync.began, disk.sync.dueAt, timeMicros), ballotColor(colors, promised))];
+  return [bar(1, colors.line), bar(elapsedFraction(disk.sync.began, disk.sync.dueAt, timeMicros), colors.warn)];
 }
 
 function drawRow(scene: BoardScene, table: TableLayout, node: NodeViewModel, row: CenteredBox): ImageShape[] {
@@ -80,14 +70,21 @@ function drawRow(scene: BoardScene, table: TableLayout, node: NodeViewModel, row
     return w <= 0 ? [] : [makeGroupShape(x - w / 2, y - h / 2, draw({ w, h, fontSize: fontSize * 1.1, minFontSize, colors: c }))];
   };
   const { syncedPromise, unsyncedPromise } = diskContentsOf(boardLogOf(scene), node);
-  const isHighlighted = (scene.highlight ?? scene.step)?.nodes.includes(node.id) === true;
+  const { disks } = findLogSubject(scene);
+  const claims = scene.highlight ? [] : (scene.step?.claims ?? []);
+  const hasVoted = claims.some((claim) => claim.kind === 'votes-cast' && claim.nodes.includes(node.id));
+  const hasPromised = claims.some((claim) => claim.kind === 'promises-made' && claim.reports.some((report) => report.node === node.id));
+  const [left, top] = [row.x - row.w / 2, row.y - row.h / 2];
+  const whole = { w: row.w, h: row.h, fontSize, minFontSize, colors: c };
   return [
-    boxShape(row, Math.min(fontSize * 0.6, row.h / 4), {
-      fill: isNodeDown(node) ? c.badSoft : mixColors(isHighlighted ? c.highlight : c.cell, 0.7, c.surface),
-    }),
-    ...inColumn('name', (box) => drawLabels(box, { wordings: [`n${node.id}`], color: c.ink, isBold: true }, null)),
-    ...inColumn('promise', (box) => (hidesBallots ? [] : drawPromise(box, syncedPromise, unsyncedPromise))),
-    ...inColumn('vote', (box) => drawCell(box, shownVoteOf(scene, node), { hidesBallot: hidesBallots })),
+    disks.includes(node.id)
+      ? makeGroupShape(left, top, [drawRing(whole, c.ink2)])
+      : lineShape(left, top, left + row.w, top, { stroke: c.lineSoft }),
+    ...inColumn('name', (box) =>
+      drawLabels(box, { wordings: [`n${node.id}`], color: isNodeDown(node) ? c.bad : c.ink, isBold: true }, null),
+    ),
+    ...inColumn('promise', (box) => (hidesBallots ? [] : drawPromise(box, syncedPromise, unsyncedPromise, hasPromised))),
+    ...inColumn('vote', (box) => drawCell(box, shownVoteOf(scene, node), { hidesBallot: hidesBallots, hasRing: hasVoted })),
     ...inColumn('status', (box) => drawStatus(box, scene, node)),
     ...(columns.status.w === 0 ? drawFsyncEdge(scene, node, row, fontSize * 0.25) : []),
   ];
@@ -97,12 +94,10 @@ function drawChoice(scene: BoardScene, table: TableLayout): ImageShape[] {
   const { colors: c, frame } = scene;
   const { footer, fontSize } = table;
   const chosen = hides(scene, 'chosen') ? [] : frame.chosenValues!;
-  const color = chosen.length > 1 ? c.bad : chosen.length === 1 ? c.ok : c.ink2;
+  const color = chosen.length > 1 ? c.bad : chosen.length === 1 ? c.ink : c.ink3;
   return [
-    ...(chosen.length === 0
-      ? []
-      : [boxShape(footer, fontSize * 0.6, { fill: mixColors(color, 0.12, c.surface), stroke: color, width: fontSize * 0.1 })]),
-    fittedText(table, { ...footer, w: footer.w - fontSize }, describeShownChoice(scene), fontSize * 1.2, color, { weight: 700 }),
+    ...(chosen.length === 0 ? [] : [boxShape(footer, fontSize * 0.6, { fill: tintOf(c, color, 'faded'), stroke: color })]),
+    fittedText(table, { ...footer, w: footer.w - fontSize }, describeShownChoice(scene), fontSize * 1.14, color, { weight: 600 }),
   ];
 }
 
@@ -113,7 +108,7 @@ export function drawTable(scene: BoardScene, table: TableLayout): ImageShape[] {
       { ...table.columns[column], w: table.fontSize * 6, y: table.headingY },
       title,
       table.fontSize * 0.9,
-      scene.colors.ink2,
+      scene.colors.ink3,
     );
   return [
     ...(scene.hidesBallots === true ? [] : [heading('promise', 'promised')]),

@@ -4,7 +4,6 @@ import type { BoardArea, BoardScene } from '../board/board-scene.ts';
 import { layOutLegendSample, listMessageLegendEntries, type LegendEntry } from '../board/cluster-legend.ts';
 import { drawCell, drawPromise } from '../board/draw-cell.ts';
 import { drawProgress } from '../board/draw-disk-status.ts';
-import { ballotColor } from '../drawing/colors.ts';
 import type { ImageShape } from '../drawing/shapes.ts';
 import type { LogCellViewModel, NodeViewModel } from '../frame.ts';
 import { EMPTY_CELL, toBallotViewModel } from '../labels.ts';
@@ -16,7 +15,6 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
   const { frame, colors } = scene;
   const { width, height, fontSize } = area;
   const ballot = toBallotViewModel({ round: 1, node: nodesWithRole(frame.config, 'proposer')[0] ?? 1 })!;
-  const color = ballotColor(colors, ballot);
   const cell = { w: width, h: height, fontSize, minFontSize: fontSize * 0.72, colors };
   const vote: LogCellViewModel = { ...EMPTY_CELL, state: 'voted', ballot, text: 'tea' };
   const box = { x: width / 2, y: height / 2, w: height, h: height };
@@ -30,7 +28,7 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
       [drawCell(cell, vote), `Its latest ${phrase('vote')}, synced to its disk`],
       [drawCell(cell, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
       [drawCell(cell, { ...vote, state: 'chosen' }), 'Check mark: the acceptor has learned that this value is chosen'],
-      [drawProgress(cell, { wordings: ['fsync'], color: colors.ink }, 0.6, color), 'A running fsync'],
+      [drawProgress(cell, ['fsync'], 0.6), 'A running fsync'],
     ],
     Nodes: [
       [
