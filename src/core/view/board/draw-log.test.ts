@@ -11,7 +11,7 @@ import { firstBoardSlot, slotsToShow } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { openFailover, sceneAtEnd, scenesOfSteps } from './cluster-testing.ts';
 import { describeBoardLog } from './describe-disks.ts';
-import { cellValueOf, drawCell } from './draw-cell.ts';
+import { cellValueOf, drawCell, drawGlobalCell, tintOf } from './draw-cell.ts';
 import { drawBoardLog } from './draw-log.ts';
 import { findSlotMarks, foldedLogOf, shownCellAt } from './log-content.ts';
 import { countHiddenSlots } from './log-layout.ts';
@@ -98,8 +98,24 @@ describe('a row', () => {
 
   it('fills its fsync as time passes within one frame', () => {
     const scene = sceneOf('vote');
-    expect(textsOf(scene)).not.toContain('15 of 20 ms');
-    expect(textsOf({ ...scene, timeMicros: scene.timeMicros + 15_000 })).toContain('15 of 20 ms');
+    const filledAfter = (micros: number): number[] =>
+      flatten(drawBoardLog({ ...scene, timeMicros: scene.timeMicros + micros }, LAPTOP).shapes).flatMap((s) => (s.kind === 'rect' && s.fill === scene.colors.warn ? s.w : []));
+    expect(textsOf(scene)).toContain('20 ms');
+    expect(Math.max(...filledAfter(15_000))).toBeCloseTo(3 * Math.max(...filledAfter(5000)));
+  });
+
+  it('says nothing about an idle disk, and names the applied slot only in the step that applies it', () => {
+    expect(textsOf(sceneOf('answered')).filter((text) => /ms|up to/.test(text))).toEqual([]);
+    expect(textsOf(sceneOf('applied'))).toContain('up to slot 1');
+  });
+
+  it('has a ring only around the cell that the step is about, and fades the other slots', () => {
+    const scene = scenes.findLast(({ step }) => step!.kind === 'propose' && step!.nodes.includes(1))!;
+    const shapes = flatten(drawBoardLog(scene, LAPTOP).shapes);
+    const weightsOf = (value: string): unknown[] => shapes.flatMap((s) => (s.kind === 'text' && s.text === value ? s.weight : []));
+    expect(shapes.filter((s) => s.kind === 'rect' && s.fill === undefined)).toHaveLength(1);
+    expect(weightsOf('y=2')).toEqual([600]);
+    expect(new Set(weightsOf('x=1'))).toEqual(new Set([400]));
   });
 
   it('loses its memory in a crash', () => {
@@ -113,14 +129,12 @@ describe('a row', () => {
   });
 
   it('gives each cell the color of the ballot in it', () => {
-    const scene = scenes.at(-1)!;
+    const scene = { ...scenes.at(-1)!, step: null };
     const { shapes, log } = drawBoardLog(scene, LAPTOP);
-    const strokes = flatten(shapes).flatMap((s) =>
-      s.kind === 'rect' && s.h === log.cellHeight && s.fill !== s.stroke ? (s.stroke ?? []) : [],
-    );
+    const fills = flatten(shapes).flatMap((s) => (s.kind === 'rect' && s.h === log.cellHeight ? s.fill : []));
     const ballots = [1, 2, 3].flatMap((node) => [1, 2].flatMap((slot) => shownCellAt(scene, log.log, node, slot).ballot ?? []));
     expect(shownCellAt(scene, log.log, 2, 2)).toMatchObject({ state: 'applied', ballot: { round: 2 } });
-    expect(strokes).toEqual(ballots.map((ballot) => ballotColor(scene.colors, ballot)));
+    expect(fills.slice(0, ballots.length)).toEqual(ballots.map((ballot) => tintOf(scene.colors, ballotColor(scene.colors, ballot), 'synced')));
   });
 
   it.each<[Partial<DiskViewModel>, string]>([
@@ -128,7 +142,7 @@ describe('a row', () => {
     [{ stallMicros: 2_000_000 }, 'stalls 2 s'],
     [{ synced: 2, written: 55, sync: { covers: 3, began: 0, dueAt: 1 } }, '53 unsynced'],
     [{ full: true }, 'disk full'],
-    [{ battery: 'failed' }, 'battery failed'],
+    [{ battery: 'failed' }, 'no battery'],
     [{ replay: { began: 0, dueAt: 1 } }, 'replaying'],
   ])('marks a disk with %o', (change, text) => {
     const scene = scenes.at(-1)!;
@@ -147,7 +161,7 @@ it('returns from the table of promises to the disks once the new leader’s mess
 it.each(['multi-paxos', 'raft'] as const)('strikes out no entry that a checkpoint replaces in %s', { tags: ['slow'] }, (protocol) => {
   const scene = scenesOfSteps(openFailover(protocol, 3)).find(({ step }) => step!.kind === 'checkpoint-installed')!;
   expect(describeBoardLog(scene).join(' ')).toMatch(/the (checkpoint|snapshot) will replace z=3/);
-  expect(flatten(drawBoardLog(scene, LAPTOP).shapes).filter((s) => s.kind === 'path' && s.stroke === scene.colors.bad)).toEqual([]);
+  expect(flatten(drawBoardLog(scene, LAPTOP).shapes).filter((s) => s.kind === 'path' && s.dash !== undefined)).toEqual([]);
   expect(textsOf(scene)).toContainEqual(expect.stringMatching(/^(Checkpoint|Snapshot): the state after/));
 });
 
@@ -159,7 +173,7 @@ it.each(['', 'protocol=raft', 'checkpoint=2', 'checkpoint=4 protocol=raft'])(
       const scene = sceneAtEnd(scenario);
       const { shapes, log } = drawBoardLog(scene, LAPTOP);
       const boxes = flatten(shapes).filter((s) => s.kind === 'rect');
-      return { cells: boxes.filter(({ h }) => h === log.cellHeight), marks: boxes.filter(({ fill }) => fill === scene.colors.ink).length };
+      return { cells: boxes.filter(({ h }) => h === log.cellHeight), marks: flatten(shapes).filter((s) => s.kind === 'path' && s.round).length };
     });
     expect(after!.cells).toEqual(before!.cells);
     expect(after!.marks).toBeLessThan(before!.marks);
@@ -182,8 +196,7 @@ it.each(['light', 'dark'] as const)('gives the text of every cell a contrast of 
     }, 0);
   const box = { w: 70, h: 50, fontSize: 14, minFontSize: 11, colors: THEME_COLORS[theme] };
   for (let node = 1; node <= 9; node++)
-    for (const isFaded of [false, true]) {
-      const shapes = drawCell(box, { ...EMPTY_CELL, state: 'voted', text: 'x=1', ballot: { round: 1, node, text: '1' } }, { isFaded });
+    for (const shapes of [false, true].flatMap((isFaded) => [drawCell, drawGlobalCell].map((draw) => draw(box, { ...EMPTY_CELL, state: 'chosen', text: 'x=1', ballot: { round: 1, node, text: '1' } }, { isFaded })))) {
       const [background, ...texts] = shapes.flatMap((s) => (s.kind === 'group' ? [] : luminanceOf(s.fill!) + 0.05));
       expect(texts.map((fontSize) => Math.max(fontSize / background!, background! / fontSize) >= 4.5)).toEqual([true, true]);
     }
