@@ -91,7 +91,7 @@ test('a lesson highlights a node, asks a question and advances', async ({ visit 
   await pollIgnoringErrors(() => visit.text('.answers')).toContain('Now');
   await pollIgnoringErrors(() => visit.evaluate(() => document.querySelectorAll('[data-card]').length)).toBe(3);
   const countHalos = (): Promise<number> =>
-    visit.evaluate(() => document.querySelectorAll('.cluster-panel [fill="var(--highlight)"]').length);
+    visit.evaluate(() => document.querySelectorAll('.cluster-panel svg [opacity="0.5"][fill="none"]').length);
   await pollIgnoringErrors(countHalos).toBe(1);
   // The lesson text must not scroll horizontally, and the caption must be vertically centered.
   const misalignmentPx = (): Promise<number> =>

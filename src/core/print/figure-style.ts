@@ -40,9 +40,8 @@ export const PRINT_COLORS: ThemeColors = {
   ok: '#000000',
   warn: '#000000',
   bad: '#000000',
-  warnSoft: '#ffffff',
+  warnSoft: '#f2f2f2',
   badSoft: '#e6e6e6',
-  highlight: '#d9d9d9',
   nodes: Array.from({ length: NODE_COLOR_COUNT }, () => '#000000'),
   onNode: '#ffffff',
 };

@@ -32,7 +32,7 @@ export function messageShapePath(shape: MessageShape, r: number): string {
 export const circlePath = (r: number): string => `M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`;
 
 /** Name of a CSS color token. */
-type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
+type MarkerColorToken = 'bad' | 'ink-2';
 
 export interface TimelineMarkerIconShape {
   readonly d: string;
@@ -69,10 +69,10 @@ export const TIMELINE_MARKER_ICONS: Readonly<Record<TimelineMarkerKind, Timeline
     color: null,
     description: 'a checkpoint was installed',
   },
-  cut: { d: 'M1 7 H4.500 M9.500 7 H13 M9 2.500 L5 11.500', filled: false, color: 'warn', description: 'links were cut' },
-  healed: { d: 'M1.500 7 H12.500', filled: false, color: 'ok', description: 'links were healed' },
-  restart: { d: 'M7 12 V3 M2.800 6.800 L7 2.500 L11.200 6.800', filled: false, color: 'ok', description: 'a node restarted or resumed' },
-  lost: { d: 'M2 4 H12 L7 11.500 Z', filled: true, color: 'warn', description: 'a message was lost or dropped' },
+  cut: { d: 'M1 7 H4.500 M9.500 7 H13 M9 2.500 L5 11.500', filled: false, color: 'bad', description: 'links were cut' },
+  healed: { d: 'M1.500 7 H12.500', filled: false, color: 'ink-2', description: 'links were healed' },
+  restart: { d: 'M7 12 V3 M2.800 6.800 L7 2.500 L11.200 6.800', filled: false, color: 'ink-2', description: 'a node restarted or resumed' },
+  lost: { d: 'M2 4 H12 L7 11.500 Z', filled: true, color: 'bad', description: 'a message was lost or dropped' },
   input: { d: 'M3 2 L11.500 7 L3 12 Z', filled: false, color: 'ink-2', description: 'your action' },
 };
 

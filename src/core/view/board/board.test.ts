@@ -217,9 +217,9 @@ describe('the legend', () => {
     });
   const NETWORK_FAULTS = ['minority', 'one-way', 'slow-follower', 'disjoint-quorums'];
   const NOT_MARKS = [
-    /^cell \/ line-strong dashed$/, // Two marks combined: faded and unsynced.
-    /^(cell|ok) \/ none$/, // A row's background, and the labeled bar of a replay.
-    /^(none|surface|sunken) \/ (line|line-strong)$/, // Rules, links, and plain cards and disks.
+    /^surface \/ line-strong dashed$/, // Two marks combined: faded and unsynced.
+    /^none \/ (bad|warn) 50%/, // The ring around a lost entry or a gap.
+    /^(none|surface|sunken) \/ (line|line-soft|line-strong)$/, // Rules, links, and plain cards and disks.
     /^(sunken|surface) \/ none$|^none \/ on-node$/, // The clients' background and margin, and the pause sign on a leader.
   ];
 

@@ -29,7 +29,7 @@ const WORD_SPACE = 0.25;
 /** A color's share in a cell's fill. A ballot needs a contrast of 4.5:1 on the `synced` tint of its own color. */
 const TINTS = { faded: 0.06, synced: 0.13, strong: 0.2, ring: 0.5 } as const;
 /** The width of a check mark, as a multiple of the smallest text. */
-const CHECK_WIDTH = 0.95;
+const CHECK_WIDTH = 1;
 
 export const hasTwoLines = ({ h, minFontSize }: Pick<CellBox, 'h' | 'minFontSize'>): boolean => h >= minFontSize * 2.4;
 export const detailSize = ({ fontSize, minFontSize }: Pick<CellBox, 'fontSize' | 'minFontSize'>): number =>
@@ -222,7 +222,7 @@ function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewMode
   }
   const fitsInline = [cell, replaced].every((entry) => inlineWidth(cellValueOf(entry), entry.ballot?.text ?? '', minFontSize) <= w);
   if (h < minFontSize * MIN_STACKED_HEIGHT || !fitsInline) {
-    const edge = drawBox(box, { fill: tintOf(c, ballotColor(c, replaced.ballot), 'ring') });
+    const edge = drawBox(box, { fill: tintOf(c, ballotColor(c, replaced.ballot), 'strong') });
     return [makeGroupShape(fontSize * 0.22, fontSize * 0.22, [edge]), ...drawEntry(box, cell, options)];
   }
   const space = fontSize * 0.15;

@@ -48,15 +48,15 @@ export interface LogLayout extends RowLayout {
 
 /** Widths as multiples of the smallest text. The first layout that has room for `minSlots` and for the step's slots is used. */
 const COLUMN_LAYOUTS = [
-  { name: 3.4, promise: 6, checkpoint: 8.6, fsync: 7.8, memory: 9, minSlots: 8 },
-  { name: 3.2, promise: 5.6, checkpoint: 7.8, fsync: 6.4, memory: 6.4, minSlots: 6 },
+  { name: 3.5, promise: 6.4, checkpoint: 8.6, fsync: 8.2, memory: 9.2, minSlots: 8 },
+  { name: 3.4, promise: 6, checkpoint: 8.2, fsync: 6.8, memory: 7, minSlots: 6 },
   { name: 2.4, promise: 0, checkpoint: 6.1, fsync: 4.8, memory: 5.6, minSlots: 3 },
   { name: 2.4, promise: 0, checkpoint: 6.1, fsync: 4.8, memory: 0, minSlots: 3 },
   { name: 2.4, promise: 0, checkpoint: 3.2, fsync: 4.6, memory: 0, minSlots: 1 },
 ] as const;
 
 /** Slots become narrower than this multiple of the smallest text only to show `PREFERRED_SLOTS` of them. */
-const COMFORTABLE_SLOT_WIDTH = 5.6;
+const COMFORTABLE_SLOT_WIDTH = 6.2;
 const PREFERRED_SLOTS = 6;
 
 function layOutRows(nodeCount: number, { width, height, fontSize: preferred, minFontSize: limit = 0 }: BoardArea): RowLayout {
@@ -64,14 +64,14 @@ function layOutRows(nodeCount: number, { width, height, fontSize: preferred, min
   // The header and the note need about as much height as two crowded rows.
   const largestFitting = Math.min(height / (rowCount + 2) / 1.5, width / 24);
   // Many rows get smaller text, so that a cell keeps its ballot below its value.
-  const comfortable = Math.max(10, Math.min(width / 52, largestFitting / 2));
-  const minFontSize = Math.min(largestFitting, Math.max(limit, Math.min((preferred * 6) / 7, comfortable)));
+  const comfortable = Math.max(10, Math.min(width / 57, largestFitting / 2));
+  const minFontSize = Math.min(largestFitting, Math.max(limit, Math.min(preferred * 0.78, comfortable)));
   const hasTitle = height >= minFontSize * (rowCount * 2.1 + 6);
-  const lineHeight = minFontSize * (height >= minFontSize * (rowCount * 3.4 + 8) ? 2.1 : hasTitle ? 1.7 : 1.35);
+  const lineHeight = minFontSize * (height >= minFontSize * (rowCount * 3.4 + 8) ? 2.2 : hasTitle ? 1.7 : 1.35);
   const titleHeight = hasTitle ? lineHeight : 0;
   const headerHeight = titleHeight + lineHeight;
   const ruleSpace = lineHeight * 0.3;
-  const rowHeight = Math.min(minFontSize * 7.4, (height - headerHeight - ruleSpace - lineHeight) / rowCount);
+  const rowHeight = Math.min(minFontSize * 8, (height - headerHeight - ruleSpace - lineHeight) / rowCount);
   const lastRowTop = headerHeight + nodeCount * rowHeight + ruleSpace;
   return {
     fontSize: Math.max(minFontSize, Math.min((preferred * 8) / 7, minFontSize * 1.5, rowHeight * 0.46)),
@@ -79,7 +79,7 @@ function layOutRows(nodeCount: number, { width, height, fontSize: preferred, min
     titleHeight,
     headerHeight,
     rowHeight,
-    cellHeight: Math.min(rowHeight * 0.82, minFontSize * 4.2),
+    cellHeight: Math.min(rowHeight * 0.82, minFontSize * 4.6),
     cellGap: minFontSize * 0.6,
     lastRowTop,
     noteHeight: lineHeight,

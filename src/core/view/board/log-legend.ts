@@ -53,7 +53,7 @@ export function listLogLegendEntries({ frame, colors }: BoardScene, { width, hei
     [[makeGroupShape(ringSpace, ringSpace, drawCell(inner, vote, { hasRing: true }))], 'Ring: what the step is about'],
     [
       [
-        ...drawCell(half, vote, { isFaded: true }),
+        ...drawCell(half, { ...vote, state: 'chosen' }, { isFaded: true }),
         makeGroupShape(width - half.w, 0, drawGlobalCell(half, { ...vote, state: 'chosen' }, { isFaded: true })),
       ],
       hasTerms ? 'Faded: not part of the step' : 'Faded: not part of the step, or not reported to the new leader',

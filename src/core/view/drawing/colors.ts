@@ -25,8 +25,6 @@ export interface ThemeColors {
   readonly warnSoft: string;
   readonly bad: string;
   readonly badSoft: string;
-  /** For the nodes and slots involved in the current step. */
-  readonly highlight: string;
   readonly nodes: readonly string[];
   readonly onNode: string;
 }
@@ -49,7 +47,6 @@ export const themeColorsFromTokens = (read: (variable: string) => string): Theme
   warnSoft: read('--warn-soft'),
   bad: read('--bad'),
   badSoft: read('--bad-soft'),
-  highlight: read('--highlight'),
   nodes: Array.from({ length: NODE_COLOR_COUNT }, (_, i) => read(`--n${i + 1}`)),
   onNode: read('--on-node'),
 });
@@ -105,7 +102,6 @@ export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
     warnSoft: '#fdf1d6',
     bad: '#c0211c',
     badSoft: '#fdeae8',
-    highlight: '#ffeeb8',
     nodes: ['#165bf0', '#8525b6', '#0e6c64', '#6e145c', '#024282', '#3a4006', '#676096', '#7c4236', '#bb2480'],
     onNode: '#ffffff',
   },
@@ -126,7 +122,6 @@ export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
     warnSoft: '#2d2410',
     bad: '#ff8078',
     badSoft: '#361817',
-    highlight: '#42371a',
     nodes: ['#419dfe', '#ccaefd', '#36d8be', '#ec60e8', '#9ae6fe', '#c3e6a2', '#85b1ce', '#aea86f', '#c589a4'],
     onNode: '#0b0e12',
   },

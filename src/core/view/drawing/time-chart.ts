@@ -86,9 +86,9 @@ export function drawTimeChart(
     // A single value becomes a dot, because the line has round ends.
     const d = runs.map((run) => `M${joinPoints(run.length === 1 ? [run[0]!, { ...run[0]!, x: run[0]!.x + 0.1 }] : run)}`).join('');
     const area = runs.map((run) => `M${joinPoints([{ x: run[0]!.x, y: bottom }, ...run, { x: run.at(-1)!.x, y: bottom }])}Z`).join('');
-    const style = isDashed === true ? { width: fontSize * 0.13, dash: [fontSize * 0.3, fontSize * 0.3] } : { width: fontSize * 0.18 };
+    const style = isDashed === true ? { width: fontSize * 0.13, dash: [fontSize * 0.3, fontSize * 0.3] } : { width: fontSize * 0.14 };
     return [
-      ...(isFilled === true ? [pathShape(area, { fill: color, opacity: 0.11 })] : []),
+      ...(isFilled === true ? [pathShape(area, { fill: color, opacity: 0.07 })] : []),
       pathShape(d, { stroke: color, round: true, ...style }),
     ];
   });
@@ -103,7 +103,7 @@ export function drawTimeChart(
   const label = (value: string, y: number): ImageShape => textShape(left - fontSize * 0.45, y, value, fontSize, c.ink3, { anchor: 'end' });
   const grid = [top, (top + bottom) / 2].map((y) => [left, y, right, y]);
   return [
-    ...segmentShapes(grid, { stroke: c.line, opacity: 0.55 }),
+    ...segmentShapes(grid, { stroke: c.lineSoft }),
     lineShape(left, bottom, right, bottom, { stroke: c.lineStrong }),
     label('0', bottom),
     ...(largest === 0 ? [] : [label(format(scaleEnd), top + fontSize * 0.8)]),

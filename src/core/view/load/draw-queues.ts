@@ -45,7 +45,7 @@ function drawSyncedSlots(
   const style = { fill: tintOf(c, color, 'synced') };
   const checkpointWidth = range.width * 0.42;
   const titles = [`${termsOf(frame.config).checkpoint.singular} ${checkpoint}`, `1–${checkpoint}`, `≤${checkpoint}`];
-  const title = { wordings: titles, color: c.ink };
+  const title = { wordings: titles, color: c.ink, isBold: true };
   if (checkpoint === 0 || !row.fitsInBlock(checkpointWidth, title))
     return row.block(range, style, { wordings: wordRange(scene, 1, Math.max(checkpoint, syncedSlot)), color: c.ink });
   const entries = { left: range.left + checkpointWidth, width: syncedSlot > checkpoint ? range.width - checkpointWidth : 0 };
@@ -77,7 +77,7 @@ function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout
   const { written, synced, sync } = node.disk;
   const disk = load.disks[node.id - 1]!;
   const [isLimit, isLagging] = [load.diagnosis.limitingDisks.includes(node.id), load.diagnosis.lagging.includes(node.id)];
-  const background = (style: ShapeStyle): ImageShape => row.background(columns.range.left, layout.diskWidth, style);
+  const background = (style: ShapeStyle): ImageShape => row.background(columns.queue.left, layout.diskWidth, style);
   const queue = { length: written - synced, active: sync === null ? 0 : sync.covers - synced };
   return [
     row.rule(layout.diskWidth),
@@ -87,9 +87,12 @@ function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout
     ...drawSyncedSlots(row, scene, columns, node, disk),
     ...row.count(columns.count, queue.length, isLimit || isLagging),
     ...row.label(columns.note, wordDiskNote(scene, node, disk, isLimit || isLagging)),
-    ...row.bars(columns.queue, ballotColor(c, node.ballot), queue),
+    ...row.bars(columns.queue, queue),
   ];
 }
+
+/** The key to the wide bars follows the heading of the queues at this multiple of the text size. */
+const KEY_OFFSET = 13;
 
 function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
   const { colors: c } = scene;
@@ -97,7 +100,14 @@ function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
   const row = new RowPainter({ ...layout, rowHeight: headerHeight * 0.9 }, c);
   const title = { wordings: ['Synced on disk', 'On disk', 'Disk'], color: c.ink, isBold: true };
   const queue = { left: columns.queue.left + fontSize * 0.4, width: columns.queue.width + columns.count.width - fontSize * 0.4 };
+  const key = { left: queue.left + fontSize * KEY_OFFSET, width: queue.width - fontSize * KEY_OFFSET };
+  const keyLabel = row.label(
+    { left: key.left + fontSize, width: key.width - fontSize },
+    { wordings: ['being synced', ''], color: c.ink3 },
+    'start',
+  );
   return [
+    ...(keyLabel.length === 0 ? [] : [...row.bars({ left: key.left, width: fontSize * 20 }, { length: 1, active: 1 }), ...keyLabel]),
     ...row.label({ left: 0, width: columns.queue.left }, { ...title, wordings: [...title.wordings, ''] }, 'start'),
     ...row.label(queue, { wordings: ['records waiting for fsync', 'waiting for fsync', 'unsynced'], color: c.ink3 }, 'start'),
     ...row.label(columns.note, { wordings: ['each fsync', 'fsync'], color: c.ink3 }),
@@ -114,7 +124,7 @@ function drawChosenSlots(row: RowPainter, scene: BoardScene, { chosenSlot }: Loa
       'start',
     );
   const wordings = wordRange(scene, 1, chosenSlot).map((range) => `${title} ${range}`);
-  return row.block(column, { fill: color }, { wordings, color: c.onNode, isBold: true });
+  return row.block(column, { fill: tintOf(c, color, 'strong') }, { wordings, color: c.ink, isBold: true });
 }
 
 /** The window follows the chosen slots, as it does in the log. */
@@ -133,7 +143,7 @@ function drawLeaderRows(row: RowPainter, scene: BoardScene, load: LoadFrame, lay
     ...(isLimit ? [row.background(columns.queue.left, width, limitStyle(c, fontSize))] : []),
     ...row.count(columns.count, length, isLimit),
     ...row.label(columns.note, { wordings, color: isLimit ? c.warn : c.ink2, isBold: isLimit }),
-    ...row.bars(columns.queue, color, { length, capacity }),
+    ...row.bars(columns.queue, { length, capacity }),
   ];
   const isWindowLimit = limits.includes('window');
   const windowWordings = node === null ? ['no leader'] : [`in ${owner} window of ${window}`, `in window of ${window}`, `window ${window}`];

@@ -103,7 +103,7 @@ describe('an overload', () => {
 
   it('names the limit and the chosen slots, except during a question', () => {
     const reveals = (scene: BoardScene): boolean[] => [
-      JSON.stringify(drawBoardView(scene, 'both', LAPTOP).shapes).includes(THEME_COLORS.light.warn),
+      JSON.stringify(drawBoardView(scene, 'both', LAPTOP).shapes).includes(THEME_COLORS.light.warnSoft),
       describeBoardView(scene, 'both').includes('The throughput is limited by the disks.'),
       [...textsOf(scene), ...describeBoardView(scene, 'both')].some((text) => /^Chosen:? slots/.test(text)),
     ];

@@ -21,14 +21,11 @@ export function listLoadLegendEntries({ frame, colors: c }: BoardScene, { width,
       [...drawDots(dotsAt(height * 0.3), fontSize, color, null), ...drawDots(dotsAt(height * 0.7), fontSize, color, c.surface)],
       'Requests and replies. A dot stands for the number of messages named in the corner, and moves more slowly than they do.',
     ],
+    [queueRow.bars(whole, { length: 8, active: 3 }), 'A queue, with one bar for each item. The running fsync covers the wide bars.'],
+    [queueRow.bars(whole, { length: Infinity }), 'A queue that is too long to draw. The number beside it is its length.'],
+    [queueRow.bars(whole, { length: 4, capacity: 9 }), `The leader’s window. Thin bars are free ${slot.plural}.`],
     [
-      queueRow.bars(whole, color, { length: 8, active: 3 }),
-      'A queue, with one bar for each item. The running fsync covers the wide amber bars.',
-    ],
-    [queueRow.bars(whole, color, { length: Infinity }), 'A queue that is too long to draw. The number beside it is its length.'],
-    [queueRow.bars(whole, color, { length: 4, capacity: 9 }), `The leader’s window. Thin bars are free ${slot.plural}.`],
-    [
-      row.block(whole, { fill: tintOf(c, c.ink2, 'synced') }, { wordings: ['1–200'], color: c.ink }),
+      row.block(whole, { fill: tintOf(c, c.ink2, 'synced') }, { wordings: ['1–200'], color: c.ink, isBold: true }),
       `The ${slot.plural} in ${checkpoint.withArticle}`,
     ],
     [

@@ -1,6 +1,6 @@
 // The parts of which the rows of the zoomed-out board consist, and the styles that mark a row.
 import { formatInteger } from '../../../base/index.ts';
-import { drawLabel, type CellBox, type Label } from '../board/draw-cell.ts';
+import { drawLabel, tintOf, type CellBox, type Label } from '../board/draw-cell.ts';
 import type { Column } from '../board/log-layout.ts';
 import { mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, pathShape, rectShape, roundCoordinate, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
@@ -11,7 +11,11 @@ const MAX_BARS = 64;
 const MIN_BAR_PITCH = 0.17;
 
 /** The outline still shows in forced colors, which have no fill. */
-export const limitStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({ fill: c.warnSoft, stroke: c.warn, width: fontSize * 0.07 });
+export const limitStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({
+  fill: c.warnSoft,
+  stroke: tintOf(c, c.warn, 'ring'),
+  width: fontSize * 0.07,
+});
 
 /** Clients that ask for less than the cluster can do are no fault. */
 export const clientLimitStyle = (c: ThemeColors, fontSize: number): ShapeStyle => ({
@@ -70,11 +74,7 @@ export class RowPainter {
    * Draws one bar for each item. The first `active` bars are solid. An arrow ends a queue that is too long to draw. With a `capacity`, the
    * free places are drawn too, and a capacity that is too large is drawn to scale.
    */
-  bars(
-    column: Column,
-    color: string,
-    queue: { readonly length: number; readonly active?: number; readonly capacity?: number },
-  ): ImageShape[] {
+  bars(column: Column, queue: { readonly length: number; readonly active?: number; readonly capacity?: number }): ImageShape[] {
     const { fontSize, rowHeight } = this.sizes;
     const { capacity = 0 } = queue;
     const [left, width] = [column.left + fontSize * 0.4, column.width - fontSize * 1.1];
@@ -95,9 +95,9 @@ export class RowPainter {
       ...(toBars(capacity) > length
         ? [draw(length, toBars(capacity), mixColors(this.colors.lineStrong, 0.45, this.colors.surface), 0.22)]
         : []),
-      ...(length > active ? [draw(active, length, mixColors(color, 0.7, this.colors.surface), 0.55)] : []),
+      ...(length > active ? [draw(active, length, mixColors(this.colors.warn, 0.7, this.colors.surface), 0.55)] : []),
       ...(active > 0 ? [draw(0, active, this.colors.warn, 0.86)] : []),
-      ...(capacity === 0 && queue.length > places ? [pathShape(arrow, { fill: color })] : []),
+      ...(capacity === 0 && queue.length > places ? [pathShape(arrow, { fill: this.colors.warn })] : []),
     ];
   }
 

@@ -88,16 +88,15 @@ function drawMessageRow(layout: RowLayout, message: StepMessage, lines: readonly
 }
 
 function noteColor({ colors, frame }: BoardScene, row: DiagramRow): string {
-  if (row.kind === 'elected' || row.kind === 'fault') return colors.ink2;
   const isSecondValue = row.kind === 'chosen' && row.slot === null && row.value !== frame.chosenValues![0]?.value;
-  return row.kind === 'crash' || row.kind === 'violation' || isSecondValue ? colors.bad : colors.ok;
+  return row.kind === 'crash' || row.kind === 'violation' || isSecondValue ? colors.bad : colors.ink2;
 }
 
 /** A note about one node is on its lane. Any other spans the diagram. */
 function drawNoteRow(layout: RowLayout, row: DiagramRow, lines: readonly string[], top: number, bottom: number): ImageShape[] {
   const { scene, lanes, fontSize, width } = layout;
   const color = noteColor(scene, row);
-  const fill = mixColors(color, 0.12, scene.colors.surface);
+  const fill = mixColors(color, 0.08, scene.colors.surface);
   const lane = 'node' in row ? lanes.get(row.node) : undefined;
   const w = lane === undefined ? width : Math.max(...lines.map((line) => measure(layout, line))) + fontSize * 0.6;
   const x = Math.max(w / 2, Math.min(width - w / 2, lane ?? 0));

@@ -211,7 +211,7 @@ function drawMarker(scene: SceneWithAxis, e: DiagramEvent, kind: TimelineMarkerK
   if (kind === 'lost') return []; // A lost message needs no icon, because its line already shows the loss.
   const icon = TIMELINE_MARKER_ICONS[kind];
   const actorColor = e.actor === 0 || isClient(e.actor) ? colors.ink2 : nodeColor(colors, e.actor);
-  const color = icon.color === null ? actorColor : icon.color === 'ink-2' ? colors.ink2 : colors[icon.color];
+  const color = icon.color === null ? actorColor : { bad: colors.bad, 'ink-2': colors.ink2 }[icon.color];
   const lane = layout.laneOf.get(e.actor);
   const onLane = lane === undefined || isClient(e.actor) ? [] : drawIcon(scene, e, lane.y, icon, color);
   if (!isClusterMarker(layout, e, kind)) return onLane;

@@ -177,7 +177,7 @@ function drawFlightIcons(scene: SceneWithAxis, flights: readonly VisibleFlight[]
   return flights.flatMap(({ flight: f, segment, isHighlighted, opacity }) => {
     if (f.sentAt <= now !== sent) return [];
     if (isMessageLost(f)) {
-      const style = { fill: colors.warn, opacity: highlightOpacity(highlight, isHighlighted) };
+      const style = { fill: colors.bad, opacity: highlightOpacity(highlight, isHighlighted) };
       return drawSymbol(TIMELINE_MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, style, scale);
     }
     if (!isHighlighted && count > MAX_FLIGHTS_WITH_ICONS) return [];

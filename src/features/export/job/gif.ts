@@ -13,7 +13,7 @@ const TRANSPARENT_INDEX = MAX_COLORS;
 export function buildGifPalette(theme: ImageTheme): Rgb[] {
   const c = THEME_COLORS[theme];
   const foregrounds = [c.ink, c.ink2, c.ink3, c.lineStrong, ...c.nodes, c.warn, c.bad, c.ok];
-  const colors = new Set([c.surface, c.raised, c.sunken, c.line, c.lineSoft, c.cell, c.badSoft, c.highlight, c.onNode]);
+  const colors = new Set([c.bg, c.surface, c.raised, c.sunken, c.line, c.lineSoft, c.cell, c.badSoft, c.warnSoft, c.onNode]);
   for (const step of BLEND_STEPS)
     for (const foreground of foregrounds) if (colors.size < MAX_COLORS) colors.add(mixColors(foreground, step, c.surface));
   for (const node of c.nodes) for (const step of [0.5, 0.25]) if (colors.size < MAX_COLORS) colors.add(mixColors(c.onNode, step, node));

@@ -152,7 +152,7 @@ function GapChip({ frame, window }: LogToolProps) {
   const gapCountLabel = gaps.length === 1 ? '1 gap' : `${gaps.length} gaps`;
   return (
     <Chip
-      tone="bad"
+      tone="warn"
       onClick={show}
       aria-label={`${gapCountLabel} in the log: select ${termsOf(frame.config).slot.singular} ${nextLogGapSlot(gaps, selected)}`}
     >
