@@ -52,7 +52,8 @@ const GAP = 3;
 const NAME_GAP = 12;
 const MAX_TEXT_WIDTH = 76;
 const MAX_CELL_LINES = 4;
-const { ink, ink3, line, highlight, surface } = PRINT_COLORS;
+const { ink, ink3, line, surface } = PRINT_COLORS;
+const HIGHLIGHT_FILL = '#d9d9d9';
 
 interface GridLayout {
   readonly size: number;
@@ -157,7 +158,7 @@ function drawLabels({ labels, note = '' }: GridRow, { size, labelXs, cellHeight 
 
 function cellStyle(cell: GridCell | null): ShapeStyle {
   if (cell === null) return { stroke: line, width: 0.4, dash: [1, 2] };
-  if (cell.marked) return { stroke: ink, width: 1.5, fill: highlight };
+  if (cell.marked) return { stroke: ink, width: 1.5, fill: HIGHLIGHT_FILL };
   return { stroke: ink, width: 0.6, fill: surface, ...(cell.dashed === true && { dash: [3, 2] }) };
 }
 
