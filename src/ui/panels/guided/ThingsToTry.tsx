@@ -4,9 +4,10 @@ import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts'
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol/protocol-registry.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { findTransferAction } from '../../../core/view/transfer-suggestion.ts';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
-import { restartNode, sendSimInput, setNodeSyncLatency } from '../../state/controls/actions.ts';
+import { crashNode, restartNode, sendSimInput, setNodeSyncLatency, takeCheckpoint } from '../../state/controls/actions.ts';
 import { openBuiltInScenario } from '../../state/runs/open-run.ts';
 import { useRunState, type Permissions } from '../../state/engine/run-state.ts';
 import { runScript } from '../../state/controls/scripts.ts';
@@ -26,9 +27,26 @@ async function writeWithSlowDisk(node: number): Promise<void> {
   await runScript('send');
 }
 
+/** Applies while only the leader has a checkpoint. The restart that ends the sequence is a suggestion anyway. */
+function listTransferSuggestions(frame: Frame): Suggestion[] {
+  const [holder, other] = frame.nodes.filter(({ checkpoint }) => (checkpoint?.index ?? 0) > 0);
+  const action = holder !== undefined && holder.id === frame.leader?.node && other === undefined ? findTransferAction(frame) : null;
+  switch (action?.kind) {
+    case 'crash':
+      return [{ label: `Crash n${action.node}`, needs: 'crashes', run: () => crashNode(action.node) }];
+    case 'write':
+      return [{ label: `Write without n${action.node}`, needs: 'commands', run: () => runScript('send') }];
+    case 'checkpoint':
+      return [{ label: `Take ${termsOf(frame.config).checkpoint.withArticle}`, needs: 'checkpoints', run: () => takeCheckpoint(holder!.id) }];
+    case 'restart':
+    case undefined:
+      return [];
+  }
+}
+
 function listSuggestions(frame: Frame): Suggestion[] {
   const { nodes, config } = frame;
-  const suggestions: Suggestion[] = [];
+  const suggestions = listTransferSuggestions(frame);
   const crashed = nodes.find(({ status }) => status === 'crashed');
   if (crashed !== undefined) suggestions.push({ label: `Bring n${crashed.id} back`, needs: 'crashes', run: () => restartNode(crashed.id) });
   if (hasNetworkFault(frame)) suggestions.push({ label: 'Reconnect all', needs: 'partitions', run: () => sendSimInput({ kind: 'heal' }) });
