@@ -23,7 +23,7 @@ for (const world of ['story', 'raft-story']) {
       { tag: world === 'story' ? '@ci' : [] },
       async ({ lab, page }) => {
         for (const node of [2, 3]) await chooseOnNode(lab, node, 'Crash', `n${node} crashes`);
-        await lab.button('Send').click();
+        await lab.button('Send a write').click();
         await expect(captionOf(lab)).toContainText(/You send x=1 to n1.*cannot complete a write/);
         await lab.nextUntil('has settled');
         await expect(captionOf(lab)).toContainText('x=1 still has no reply');
@@ -57,8 +57,28 @@ for (const world of ['story', 'raft-story']) {
       await lab.nextUntil('y is 2');
     });
 
+    test('Checkpoint acts while a follower is down, and its restart leads to a transfer', async ({ lab }) => {
+      const name = world === 'story' ? 'checkpoint' : 'snapshot';
+      const button = lab.button(world === 'story' ? 'Checkpoint' : 'Snapshot');
+      await chooseOnNode(lab, 2, 'Crash', 'n2 crashes');
+      await lab.button('Send a write').click();
+      await lab.nextUntil('x=1 is done');
+      await button.click();
+      await expect(captionOf(lab)).toContainText(`To see a transfer, restart n2 after the ${name} is saved.`);
+      await lab.nextUntil(`n1 saves a ${name}`);
+      await expect(lab.card(2)).toHaveAttribute('data-status', 'crashed');
+      await button.click();
+      await expect(lab.notice('n1 has nothing new to save')).toContainText('Send a write');
+
+      await lab.button('Restart n2').click();
+      await lab.nextUntil(`n2 installs the ${name}`);
+      await chooseOnNode(lab, 1, 'Crash', 'n1 crashes');
+      await button.click();
+      await expect(lab.notice('There is no leader')).toContainText('wait for an election');
+    });
+
     test('a crash between a write and its fsync loses that copy, and the write still completes', async ({ lab }) => {
-      await lab.button('Send').click();
+      await lab.button('Send a write').click();
       await lab.nextUntil('for fsync');
       await chooseOnNode(lab, 2, 'Crash', 'n2 crashes');
       await expect(captionOf(lab)).toContainText(/loses x=1/);
@@ -68,6 +88,19 @@ for (const world of ['story', 'raft-story']) {
     });
   });
 }
+
+test('the suggestions after a checkpoint lead to its transfer', async ({ lab, page }) => {
+  await lab.openWorld('cluster 3 clients=0\ntimeout n1\nrun 200ms\ncommand x=1 to n1\nrun 200ms');
+  await lab.button('Checkpoint').click();
+  for (const name of ['Crash n3', 'Write without n3', 'Take a checkpoint', 'Bring n3 back']) {
+    await expect(lab.headline()).not.toContainText('has settled');
+    await lab.nextUntil('has settled');
+    const suggestion = page.getByRole('group', { name: 'What to try next' }).getByRole('button').first();
+    await expect(suggestion).toHaveText(name);
+    await suggestion.click();
+  }
+  await lab.nextUntil('n3 installs the checkpoint');
+});
 
 test('after Next, the caption is dimmed until the picture has arrived', async ({ lab, page }) => {
   await lab.open('#world=story&event=0');

@@ -13,27 +13,52 @@ for (const story of ['story', 'raft-story'])
         await page.getByRole('menuitem', { name: /^Slow down its disk/ }).click();
       };
       const effect = page.locator('.fsync-effect');
-      const measureBarRatio = (): Promise<number> =>
-        effect.locator('.write-bar').evaluateAll(([before, now]) => before!.clientWidth / now!.clientWidth);
       await lab.open(`#world=${story}`);
       await lab.nextUntil('waits for commands');
 
       await slowDown(2);
-      await expect(lab.headline()).toHaveText('With n2’s fsync at 40 ms, a trial write still takes 41 ms.');
+      await expect(lab.headline()).toHaveText('n2’s fsync now takes 40 ms, but a write still takes about 41 ms.');
       await expect(page.getByRole('region', { name: 'Explanation' })).toContainText('n1 and n3 sync within 1 ms');
-      await expect(effect).toContainText('Trial before 41 ms Trial now 41 ms');
-      expect(await measureBarRatio()).toBe(1);
+      await expect(effect).toHaveText('a write takes 41 ms');
 
       await slowDown(3);
-      await expect(lab.headline()).toHaveText('With n3’s fsync at 40 ms, a trial write takes 80 ms instead of 41 ms.');
-      await expect(effect).toContainText('Trial before 41 ms Trial now 80 ms');
-      expect(await measureBarRatio()).toBeCloseTo(41 / 80, 1);
+      await expect(lab.headline()).toHaveText('n3’s fsync now takes 40 ms, so a new write takes about 80 ms instead of 41 ms.');
+      await expect(effect).toHaveText('a write takes 80 ms');
 
-      await lab.button('Send').click();
-      await lab.until('acknowledged 1');
-      await expect(effect).toContainText(/Last write [6-9]\d(\.\d)? ms/);
+      for (const node of [2, 3]) await page.evaluate((id) => window.synod.input({ kind: 'crash', node: id }), node);
+      await expect(effect).toHaveText('a write gets no reply');
     },
   );
+
+for (const story of ['story', 'raft-story'])
+  test(`in ${story}, a drag of fsync in the middle of a write keeps the chosen value`, async ({ lab, page }) => {
+    const readChosen = async (): Promise<unknown[]> => (await lab.frame()).board!.log.truth.map((cell) => cell?.text);
+    await lab.open(`#world=${story}&event=0`);
+    await lab.nextUntil('You send');
+    while (!(await readChosen()).includes('x=1')) await lab.next();
+    const { event } = await lab.frame();
+    const effect = page.locator('.fsync-effect');
+    await expect(effect).toHaveText('a write takes 41 ms');
+
+    const track = (await page.locator('.fsync .kit-slider-root').boundingBox())!;
+    await page.getByRole('slider', { name: 'fsync' }).hover();
+    await page.mouse.down();
+    await page.mouse.move(track.x + track.width + 20, track.y, { steps: 5 });
+    await expect(effect).toHaveText('a write takes 140 ms');
+    await page.mouse.up();
+
+    await expect(lab.headline()).toHaveText('An fsync now takes 100 ms, so a new write takes about 140 ms instead of 41 ms.');
+    expect(await readChosen()).toContain('x=1');
+    expect((await lab.frame()).event).toBe(event + 1);
+    await expect(lab.notice('New branch created')).toHaveCount(0);
+    await lab.nextUntil('x=1 is done');
+  });
+
+test('a chapter of one value says that fsync has reopened it', async ({ lab, page }) => {
+  await lab.open('#world=one-phase');
+  await page.getByRole('slider', { name: 'fsync' }).press('End');
+  await expect(lab.notice('The chapter was reopened')).toContainText('100 ms');
+});
 
 test('load is a detour from the story, which asks to stop it', async ({ lab, page }) => {
   await lab.open();
@@ -56,7 +81,7 @@ test('switching the protocol of a story keeps the nodes and the fsync latency', 
   await lab.button('More nodes').click();
   await expect(lab.notice('New cluster of 4 nodes')).toBeVisible();
   await page.getByRole('slider', { name: 'fsync' }).press('End');
-  await expect(lab.headline()).toContainText('With fsync at 100 ms');
+  await expect(lab.headline()).toContainText('An fsync now takes 100 ms');
   for (const [entry, mode] of [
     ['Raft', { protocol: 'raft' }],
     ['Paxos for one value', { oneValue: true }],
@@ -71,7 +96,7 @@ test('a failover that needs a slow disk shows a warning, whose offer ends the st
   await lab.open('#world=raft-story');
   await lab.nextUntil('waits for commands');
   await page.getByRole('slider', { name: 'fsync' }).press('End');
-  await expect(lab.headline()).toContainText('With fsync at 100 ms');
+  await expect(lab.headline()).toContainText('An fsync now takes 100 ms');
   await page.evaluate(() => window.synod.input({ kind: 'set-node-sync', node: 3, micros: 400_000 }));
   await expect(lab.button('Increase timeouts')).toHaveCount(0);
   await page.evaluate(() => window.synod.input({ kind: 'crash', node: 1 }));

@@ -45,6 +45,8 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'too-few-copies',
   'disrupted',
   'asked-again',
+  'pre-vote-before',
+  'pre-vote-granted',
   'leader-unheard',
   'caught-up-after-pause',
   'just-resumed',

@@ -101,7 +101,7 @@ class Student {
     const choice = randomBelow(stream, 18);
     if (choice === 0) return this.act(() => page.request('undo'), { goesBack: true });
     if (choice === 1) return this.act(() => page.request('show-step', { to: 'previous' }), { goesBack: true });
-    if (choice === 2)
+    if (choice === 2 && page.frame.frame.board!.story !== undefined)
       return this.act(() =>
         page.request('run-script', { script: pickRandom(stream, ['send', 'crash-leader', 'gap', 'checkpoint'] as const), asChapter: true }),
       );

@@ -63,6 +63,8 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   fenced: ({ old }, m) => [readRole(m, old), readAll(m, readPromise)],
   'no-quorum': (_claim, m) => readLeaders(m),
   'leader-unheard': ({ message }, m) => [isInFlight(m, message.id), readRole(m, message.from)],
+  // A server writes a record whenever it votes.
+  'split-vote': (_claim, m) => m.world.nodes.map(({ disk }) => disk.rows.length),
   'election-unsent': ({ node }, m) => readSynced(m, node),
   'promise-unheard': ({ missing }, m) => readObstacle(m, missing),
   // Replication.

@@ -37,7 +37,9 @@ function listTransferSuggestions(frame: Frame): Suggestion[] {
     case 'write':
       return [{ label: `Write without n${action.node}`, needs: 'commands', run: () => runScript('send') }];
     case 'checkpoint':
-      return [{ label: `Take ${termsOf(frame.config).checkpoint.withArticle}`, needs: 'checkpoints', run: () => takeCheckpoint(holder!.id) }];
+      return [
+        { label: `Take ${termsOf(frame.config).checkpoint.withArticle}`, needs: 'checkpoints', run: () => takeCheckpoint(holder!.id) },
+      ];
     case 'restart':
     case undefined:
       return [];
