@@ -83,44 +83,28 @@ describe('a stop whose step is missing', () => {
   });
 });
 
-/** Lists the pairs of steps that one event has in both versions. A step may be added, removed, merged or moved to another event. */
-function listSurvivingPairs(released: readonly RecordedStep[], current: readonly RecordedStep[]): { name: string; isInOrder: boolean }[] {
-  const indexesOf = ({ event, claim }: RecordedStep): number[] =>
-    current.filter((step) => step.event === event && step.claim === claim).map(({ index }) => index);
-  const surviving = released.filter((step) => indexesOf(step).length > 0);
-  return surviving.flatMap((first) =>
-    surviving
-      .filter(({ event, index }) => event === first.event && index > first.index)
-      .map((second) => ({
-        name: `${first.claim} before ${second.claim} at event ${first.event}`,
-        isInOrder: indexesOf(first)[0]! <= indexesOf(second).at(-1)!,
-      })),
-  );
+/** Lists the released positions that now have another step. A position may lose its step, because its stop then stands by itself. */
+function listDisplacedSteps(released: readonly RecordedStep[], current: readonly RecordedStep[]): string[] {
+  return released.flatMap(({ event, index, claim }) => {
+    const now = current.find((step) => step.event === event && step.index === index);
+    return now === undefined || now.claim === claim ? [] : [`step ${index} of event ${event} was ${claim}, and is ${now.claim}`];
+  });
 }
 
-describe('the order of the steps within an event', () => {
-  it('is that of each release', () => {
-    const pairs = RELEASED_LECTURES.flatMap(({ name, trace, steps }) => {
-      const current = [...makeRunCursor({ name, text: trace }).steps!(0, Infinity)].map((step) => ({
-        ...step,
-        claim: step.claims[0]!.kind,
-      }));
-      return listSurvivingPairs(steps, current).map((pair) => ({ ...pair, lecture: name }));
-    });
-    expect(pairs).not.toEqual([]);
-    expect(
-      pairs.filter(({ isInOrder }) => !isInOrder),
-      'See docs/development/releasing.md#changing-steps.',
-    ).toEqual([]);
+describe('the step under a stored stop', () => {
+  it.each(RELEASED_LECTURES)('is the released one in $name', ({ name, trace, steps }) => {
+    const current = [...makeRunCursor({ name, text: trace }).steps!(0, Infinity)].map((step) => ({ ...step, claim: step.claims[0]!.kind }));
+    expect(listDisplacedSteps(steps, current), 'See docs/development/releasing.md#changing-steps.').toEqual([]);
   });
 
   it.each([
-    ['a c', true],
-    ['a b new c', true],
+    ['a b', true],
+    ['a b c new', true],
+    ['a c', false],
+    ['a b new c', false],
     ['a c b', false],
-    ['c a', false],
   ])('“a b c” may become “%s”: %s', (changed, isAllowed) => {
     const stepsOf = (claims: string): RecordedStep[] => claims.split(' ').map((claim, index) => ({ event: 1, index, claim }));
-    expect(listSurvivingPairs(stepsOf('a b c'), stepsOf(changed)).every(({ isInOrder }) => isInOrder)).toBe(isAllowed);
+    expect(listDisplacedSteps(stepsOf('a b c'), stepsOf(changed)).length === 0).toBe(isAllowed);
   });
 });

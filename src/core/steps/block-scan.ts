@@ -143,7 +143,7 @@ export class BlockScan {
       if (detector.summary !== null && staysIdle(moment, detector.summary.at)) return;
       if (!waitsForUser(moment, source.journal) && tryToAdvance(moment, source.journal, detector)) {
         detector.observe(moment.record!);
-        this.writeDetails?.observe(moment.record!, source.journal);
+        this.writeDetails?.observe(moment.record!, source);
       } else this.hasRunEnded = true;
       if (moment.event === this.blockIndex * BLOCK_EVENTS) this.startAt = moment.at;
     }

@@ -3,7 +3,6 @@
 import type { EventNumber } from '../../base/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
-import { isWriteStep } from '../view/board/sequence.ts';
 import { compareStepPositions, type Step, type StepPosition } from '../view/board/step.ts';
 import { BLOCK_EVENTS } from './step-detector.ts';
 import type { Story } from './story/stories.ts';
@@ -22,12 +21,18 @@ const UNREPORTED_BLOCKS = 32;
 
 export interface StepSource {
   readonly journal: readonly InputJournalEntry[];
+  /** How many leading inputs of the journal are a scenario's and not the user's. The default is the count in the run's header. */
+  readonly scenarioInputCount?: number;
   /** Returns a private copy of the state after `event` events, or of the last executed state if the run has not come that far. */
   momentAt(event: EventNumber): Moment;
 }
 
 /** The `main` steps are those that are not folded. The `stepped` ones, at which Next and Back stop, also include every step of a write. */
 export type StepDetail = 'main' | 'stepped' | 'all';
+
+const WRITE_KINDS: readonly Step['kind'][] = ['request', 'propose', 'vote', 'acknowledgment-sent', 'learned'];
+
+const isWriteStep = ({ kind }: Step): boolean => WRITE_KINDS.includes(kind);
 
 /** A list that ends before a routine write does shows the write's parts. */
 const isListed = (step: Step, detail: StepDetail, end: EventNumber = Infinity): boolean =>

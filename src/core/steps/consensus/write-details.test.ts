@@ -43,14 +43,27 @@ async function stepThroughWrite(page: HostTestPage): Promise<Step[]> {
   return [stepOf(page), ...(await pressNextUntil(page, ({ kind }) => kind === 'answered'))];
 }
 
+it('gives details to a write of the user in the middle of a scenario, and to none of the scenario’s', async () => {
+  const page = await openStory('failover');
+  const markers = await page.request('steps-between', { from: 0, to: END });
+  expect(markers.filter(({ foldedInto, event }) => foldedInto === event)).toEqual([]);
+  const { event, index } = markers.find(({ kind }) => kind === 'answered')!;
+  await page.request('show-step', { to: { event, index } });
+  expect(kindsOf(await stepThroughWrite(page))).toEqual(expect.arrayContaining(WRITE));
+});
+
 const endsChapter = ({ kind }: Step): boolean => kind === 'summary';
 
-eachByTier(describe, { slow: 'all' }, ['five-chapters', 'raft-five-chapters'])('Next and Back in %s', (id) => {
-  it('stop at each part of ten writes after the chapter about a write', async () => {
+describe.each(['five-chapters', 'raft-five-chapters'])('Next and Back in %s', (id) => {
+  eachByTier(
+    it,
+    { slow: 1 },
+    [2, 10],
+  )('stop at each part of %i writes after the chapter about a write', async (writes) => {
     const page = await openStory(id);
     await pressNextUntil(page, endsChapter);
     await pressNextUntil(page, endsChapter);
-    for (let i = 0; i < 10; i++) {
+    for (let i = 0; i < writes; i++) {
       const steps = await stepThroughWrite(page);
       expect(kindsOf(steps)).toEqual(WRITE);
       for (const { event, index } of steps.slice(0, -1).reverse()) {

@@ -1,16 +1,17 @@
-// Gives each write of the user a step for its Accept, a follower's fsync and that follower's Accepted, wherever the other steps have none.
-// These details are found apart from the other steps and follow those of their event, so that they change no stored position.
+// Gives each write that the user sends by hand a step for its Accept, a follower's fsync and its Accepted, wherever the other steps have
+// none. These details are found apart from the other steps and follow those of their event, so that they change no stored position.
 import { USER_CLIENT_ID, type EventNumber, type NodeId } from '../../../base/index.ts';
 import { clientOfSession, sameBallot, type Command, type CommandId } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import type { MessageRef, SlotVote, Vocabulary } from '../../claims/parts.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
-import { isUnsafeConfig, nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry } from '../../sim/index.ts';
+import { isUnsafeConfig, nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../../sim/index.ts';
 import type { Step } from '../../view/board/step.ts';
 import { isOutcome } from '../detector.ts';
 import { NORMAL_OPERATION_EPISODE } from '../display/episodes.ts';
 import { renderStep } from '../display/render-step.ts';
 import { claim, commandsOf, deliveredMessages, isSameCommand, oneFlightPerLink, protocolStepsOf, toMessageRef } from '../step-context.ts';
+import type { StepSource } from '../step-index.ts';
 
 /** A proposed write that no follower has acknowledged yet. */
 interface OpenWrite extends SlotVote {
@@ -23,25 +24,22 @@ interface Detail extends Pick<Step, 'event' | 'at'> {
   readonly claim: Claim;
 }
 
-/** A demonstration sends writes in the user's name, and selects the steps that make its point. */
-const isDemonstration = ({ script }: InputJournalEntry): boolean =>
-  script !== undefined && script.name !== 'send' && script.role !== 'touch';
-
 export class WriteDetails {
   /** The object on which the events are executed. */
   private readonly world: AnyWorld;
   private readonly details: Detail[] = [];
-  private readonly demonstrationCommands: CommandId[] = [];
+  /** The commands that a scenario or a demonstration has sent in the user's name. */
+  private readonly scriptedCommands: CommandId[] = [];
   private openWrites: OpenWrite[] = [];
 
   constructor(world: AnyWorld) {
     this.world = world;
   }
 
-  observe(record: AnyEventRecord, journal: readonly InputJournalEntry[]): void {
+  observe(record: AnyEventRecord, source: StepSource): void {
     const { happening, sent, noteActors } = record;
-    if (happening.kind === 'input' && isDemonstration(journal[countAppliedInputs(journal, record.number)]!))
-      for (const { message } of sent) if (message.type === 'Request') this.demonstrationCommands.push(message);
+    if (happening.kind === 'input' && !this.isByHand(source, record.number))
+      for (const { message } of sent) if (message.type === 'Request') this.scriptedCommands.push(message);
     if (noteActors !== null || this.world.nodes[record.actor - 1]?.status !== 'up') return;
     const claims = [...this.claimProposal(record), ...this.claimVote(record), ...this.claimAcknowledgment(record)];
     for (const found of claims) this.details.push({ claim: found, event: this.world.events, at: record.at });
@@ -61,9 +59,15 @@ export class WriteDetails {
     return merged;
   }
 
+  private isByHand({ journal, scenarioInputCount = this.world.header.scripted ?? 0 }: StepSource, event: EventNumber): boolean {
+    const position = countAppliedInputs(journal, event);
+    const { script } = journal[position]!;
+    return position >= scenarioInputCount && (script === undefined || script.name === 'send' || script.role === 'touch');
+  }
+
   private isUsersWrite(command: Command): boolean {
     if (clientOfSession(command.session) !== USER_CLIENT_ID || command.operation.op === 'get') return false;
-    return !this.demonstrationCommands.some((other) => isSameCommand(other, command));
+    return !this.scriptedCommands.some((other) => isSameCommand(other, command));
   }
 
   /** Returns the event's requests or replies for these writes, one for each link. */

@@ -12,11 +12,6 @@ export interface Stop {
   readonly generatedTitle?: true | undefined;
 }
 
-const WRITE_KINDS: readonly StepMarker['kind'][] = ['request', 'propose', 'vote', 'acknowledgment-sent', 'learned'];
-
-/** Whether the step is a part of a write. Next and Back stop there even if it is folded, so that the user can interfere. */
-export const isWriteStep = ({ kind }: Pick<StepMarker, 'kind'>): boolean => WRITE_KINDS.includes(kind);
-
 /** Returns the teacher's caption, or else the step's headline. */
 export function captionOf(step: Pick<StepMarker, 'headline'> | null, stop: Pick<Stop, 'title' | 'generatedTitle'> | null): string {
   return step !== null && (stop === null || stop.generatedTitle) ? step.headline : verbatim(stop?.title ?? '');

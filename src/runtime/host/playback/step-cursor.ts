@@ -195,12 +195,17 @@ export class StepCursor {
     return (this.otherBranchCache = this.refresh(this.otherBranchCache, branch));
   }
 
+  /** A branch that forks within the scenario has only the scenario's inputs before the fork. */
+  private countScenarioInputs({ parent, inherited }: Branch): number {
+    return parent === null ? (this.timeline.header.scripted ?? 0) : Math.min(inherited, this.countScenarioInputs(parent));
+  }
+
   private refresh(cached: BranchSteps | null, branch: Branch): BranchSteps {
     const { timeline } = this;
     const notation = printNotation(currentNotation());
     if (cached?.branch === branch && cached.notation === notation && cached.lastInput === branch.journal.at(-1)) return cached;
     const momentAt = (event: EventNumber): Moment => timeline.momentOf(branch, Math.min(event, branch.tipEvent));
-    const source = { journal: branch.journal, momentAt };
+    const source = { journal: branch.journal, scenarioInputCount: this.countScenarioInputs(branch), momentAt };
     const story = findBranchStory(timeline.header, branch.journal);
     const index = new StepIndex(source, story);
     return { branch, lastInput: branch.journal.at(-1), notation, story, source, index, overview: new PlayingOverview(source, index) };

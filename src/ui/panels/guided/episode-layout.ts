@@ -53,9 +53,11 @@ export function groupByEpisode(items: readonly SequenceItem[]): Episode[] {
 
 /** Names the user's writes by their command, which tells them apart from the chapter “A write”. */
 function nameUsersWrites(episode: Episode): Episode {
-  const [first, ...others] = episode.items.flatMap(({ step }) => (step?.kind === 'request' ? [step] : []));
-  if (episode.title !== 'Write' || first === undefined) return episode;
-  return { ...episode, title: others.length > 0 || first.command === undefined ? 'Your writes' : `You send ${first.command}` };
+  const steps = episode.items.flatMap(({ step }) => step ?? []);
+  const requests = steps.filter(({ kind }) => kind === 'request').length;
+  if (episode.title !== 'Write' || requests === 0) return episode;
+  const [command, ...others] = new Set(steps.flatMap((step) => step.command ?? []));
+  return { ...episode, title: requests > 1 || command === undefined || others.length > 0 ? 'Your writes' : `You send ${command}` };
 }
 
 /**
@@ -81,8 +83,12 @@ export function withChapters(nearby: readonly Episode[], chapters: readonly Stor
     else episodes[index] = { ...episodes[index]!, chapter };
   }
   episodes.sort((a, b) => compareStepPositions(episodeStartOf(a)!, episodeStartOf(b)!));
-  const hasLeftStory = episodes.length > 0 && episodes.at(-1)!.chapter === undefined;
-  const rest = hasLeftStory ? upcoming.slice(0, 1).map((next) => ({ ...next, title: 'The rest of the story' })) : upcoming;
+  // An episode that a teacher's stop begins can be a part of a chapter.
+  const last = episodes.findLast(({ chapter, items }) => chapter !== undefined || items[0]!.stop === null);
+  const rest =
+    last !== undefined && last.chapter === undefined
+      ? upcoming.slice(0, 1).map((next) => ({ ...next, title: 'The rest of the story' }))
+      : upcoming;
   return [...earlierRuns, ...episodes, ...rest];
 }
 

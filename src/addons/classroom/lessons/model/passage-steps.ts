@@ -1,7 +1,6 @@
 // Chooses the steps that a lesson shows between two stops. A run has many more steps than a lesson can afford.
 import type { ClaimKind } from '../../../../core/claims/claim.ts';
 import type { StepMarker } from '../../../../core/view/board/board-frame.ts';
-import { isWriteStep } from '../../../../core/view/board/sequence.ts';
 import { isRoutineStep } from '../../../../core/view/board/step.ts';
 
 /** The steps of an ordinary command or election, the most telling first. They only fill the room that the other steps leave. */
@@ -43,9 +42,7 @@ const isFaultStep = ({ kind, changesSetting }: StepMarker): boolean =>
   kind === 'crash' || kind === 'restart' || kind === 'dropped' || (kind === 'input' && changesSetting !== true);
 
 /** Returns the first step of each kind of fault and of each of the most telling other kinds, in the order of the run. */
-export function choosePassageSteps(allSteps: readonly StepMarker[], isForBeginners: boolean): StepMarker[] {
-  // These details of a write exist only so that the user can interfere.
-  const steps = allSteps.filter((step) => !isWriteStep(step) || step.foldedInto !== step.event);
+export function choosePassageSteps(steps: readonly StepMarker[], isForBeginners: boolean): StepMarker[] {
   const candidates = steps.filter(
     (step) =>
       step === steps.find(({ kind, label }) => kind === step.kind && (kind !== 'input' || label === step.label)) &&
