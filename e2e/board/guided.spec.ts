@@ -18,9 +18,10 @@ test('pressing only Next shows Prepare, Promise, the gap, the no-op and Accept',
   await lab.open('#world=failover');
   await expect(lab.headline()).toHaveText('A leader failover, step by step');
   await expect(page.getByRole('banner')).toContainText('Multi-Paxos');
-  const controls = page.locator('button, a[href], input, select, [role=slider]').filter({ visible: true });
+  await expect(page.getByRole('slider')).toHaveCount(2);
+  const controls = page.locator('button, a[href], input:not([type=file]), select, [role=slider]').filter({ visible: true });
   const counted = await controls.evaluateAll((all) => all.filter((e) => e.closest('.board, .step-markers, .shell-skips') === null).length);
-  expect(counted).toBeLessThanOrEqual(29);
+  expect(counted).toBeLessThanOrEqual(25);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(lab.button('Next'), 'the first skip link leads to Next').toBeFocused();
@@ -73,7 +74,7 @@ test('a scenario opens at its mark with its description, and keeps its suggestio
   const suggestions = page.getByRole('group', { name: 'Things to try' });
   await suggestions.getByRole('button', { name: /^Suggestion/ }).click();
   await expect(suggestions).toContainText('heal the partition');
-  await lab.button('All panels').click();
+  await lab.showAllPanels();
   await expect(suggestions).toContainText('compare slot 1');
 });
 
@@ -102,7 +103,7 @@ test('the choice of all panels is remembered, and so is the guided view', async 
   await next(lab, 'now chosen');
   await page.reload();
   await lab.ready();
-  await lab.button('All panels').click();
+  await lab.showAllPanels();
   await expect(page.locator('.log-cell').first()).toBeVisible();
   await page.reload();
   await lab.ready();

@@ -16,14 +16,11 @@ for (const viewport of [
   test.describe(`at a width of ${viewport.width}`, () => {
     test.use({ viewport, hasTouch: isPhone, isMobile: isPhone });
 
-    test('the board stays in place for a notice, every step of the story and the rule', async ({ lab, page }) => {
-      await lab.open('#world=no-such-run');
+    test('the board stays in place for every step of the story and the rule', async ({ lab, page }) => {
+      await lab.open('#world=story&event=0');
       const board = page.locator('.board');
       const box = (await board.boundingBox())!;
       expect(box.height).toBeGreaterThan(370);
-      const notice = (await page.getByRole('region', { name: 'Notices' }).boundingBox())!;
-      expect(notice.y + notice.height).toBeLessThanOrEqual(box.y);
-      await lab.button(/^Dismiss: /).click();
 
       while ((await lab.frame()).board?.story?.next !== null || (await lab.frame()).board?.step?.kind !== 'summary') {
         await lab.next();
@@ -33,6 +30,11 @@ for (const viewport of [
       }
       await expect(page.locator('.story-controls')).toBeInViewport({ ratio: 1 });
 
+      while ((await lab.frame()).board?.step?.kind !== 'checkpoint') {
+        const before = (await lab.frame()).board?.step;
+        await lab.button('Back').click();
+        await expect.poll(async () => (await lab.frame()).board?.step).not.toEqual(before);
+      }
       if (isPhone) await lab.button('More actions').click();
       await page.getByRole(isPhone ? 'menuitem' : 'button', { name: 'Show the rule' }).click();
       await lab
@@ -41,11 +43,8 @@ for (const viewport of [
         .click();
       await expect(lab.button(/^Show (me how|the example)$/)).toBeInViewport();
       expect(await board.boundingBox()).toEqual(box);
-      // A trial click fails if the rule covers the cell.
-      await lab.page
-        .getByRole('gridcell', { name: /^n1, slot/ })
-        .first()
-        .click({ trial: true });
+      // A trial click fails if the rule covers the node.
+      for (const node of [1, 2, 3]) await lab.card(node).click({ trial: true });
     });
 
     test('the fsync slider and a new banner neither move nor cover the board and the caption', async ({ lab, page }) => {

@@ -1,19 +1,29 @@
 // The story for a visitor who never presses Next.
 import { expect, test } from '../support/new-user.ts';
 
-test('the chapters play from their buttons, and the story survives a detour and a reload', async ({ lab, page }) => {
+test('Play pauses after each chapter and starts the next, and the story survives a detour and a reload', async ({ lab, page }) => {
+  const waitForChapter = async (chapter: string): Promise<void> => {
+    await expect(page.locator('.story-next')).toHaveText(`Next starts chapter ${chapter}`);
+    await lab.waitUntilPaused();
+    await expect(page.locator('[data-look=primary]')).toHaveText(['Next']);
+  };
   await lab.open();
   await expect(lab.button('Pause')).toBeVisible();
-  for (const key of [']', ']']) await page.keyboard.press(key);
-  await lab.button('Chapter 2: Send a command').click();
-  await lab.button('Chapter 3: Crash the leader').click();
-  await expect(lab.button('Chapter 4: Make a gap')).toBeVisible();
+  await lab.button('auto speed').click();
+  await page.getByRole('menuitem', { name: 'auto ×4' }).click();
+  for (const chapter of ['2: Send a command', '3: Crash the leader']) {
+    await waitForChapter(chapter);
+    await lab.playButton().click();
+  }
+  await waitForChapter('4: Make a gap');
   await lab.button('Partition').click();
+  await lab.playButton().click();
   await lab.button('Back to the story').click();
   await lab.waitUntilPaused();
   await lab.button('Repair and continue').click();
   await expect(lab.headline()).toHaveText('The no-op has unblocked the log.');
-  await lab.button('Chapter 5: Take a checkpoint').click();
+  await waitForChapter('5: Take a checkpoint');
+  await lab.playButton().click();
   await expect(lab.button('See it in Raft')).toBeVisible();
   await expect(lab.button('See it under load')).toBeVisible();
   expect((await lab.run()).branches).toHaveLength(1);

@@ -113,6 +113,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   elected: ({ leader, ballot, tally }) => at(leader, 'elect', { wait: formatNodeNames(tally.nodes), lead: formatBallot(ballot) }),
   'step-down': ({ node, why, ballot, seen }) =>
     at(node, 'step-down', { [why]: seen === null ? '' : `${formatBallot(seen)} > ${formatBallot(ballot)}` }),
+  summary: ({ leader }) => (leader === null ? undefined : at(leader.node, 'heartbeat')),
   abdicate: ({ node }) => at(node, 'step-down'),
   'two-leaders': ({ leader, old }) => general('accept', `The rule at n${leader}, if an entry from n${old} arrived now`),
   adopt: ({ leader, entries }, t) => at(leader, 'take-over', { highest: '', adopt: nameSlots(slotsOf(entries), t.terms) }),
@@ -194,24 +195,14 @@ function listUses(claims: readonly Claim[], config: WorldConfig, catalog: Partia
   return claims.flatMap((claim) => findUse(claim, protocol) ?? []).filter((use) => use.rule in catalog);
 }
 
-/** The first claim that has a rule selects it. Later claims about the same rule at the same node add their lines. */
-export const ruleOfStep = (claims: readonly Claim[], config: WorldConfig, catalog: Partial<RuleCatalog>): StepRule =>
-  toStepRule(listUses(claims, config, catalog), config, catalog);
-
-const ELECTION_RULES: readonly RuleName[] = ['pre-vote', 'campaign', 'elect', 'step-down', 'transfer'];
-
-/** Returns the breakable lines of `vote` for an election step, or else of `accept`. Returns null if the step's own rule has such a line. */
-export function relatedRuleOfStep(claims: readonly Claim[], config: WorldConfig, catalog: Partial<RuleCatalog>): StepRule | null {
+/**
+ * The first claim that has a rule selects it. Later claims about the same rule at the same node add their lines. Returns null if no claim
+ * has a rule.
+ */
+export function ruleOfStep(claims: readonly Claim[], config: WorldConfig, catalog: Partial<RuleCatalog>): StepRule | null {
   const uses = listUses(claims, config, catalog);
-  const canBreak = ({ ruleSwitch }: RuleLine): boolean => ruleSwitch !== null;
-  if (toStepRule(uses, config, catalog).lines.some(canBreak)) return null;
-  const name = uses.some(({ rule }) => ELECTION_RULES.includes(rule)) ? 'vote' : 'accept';
-  const related = toStepRule([general(name, 'Lines of another rule that safety depends on')], config, catalog);
-  return { ...related, lines: related.lines.filter(canBreak) };
-}
-
-function toStepRule(uses: readonly RuleUse[], config: WorldConfig, catalog: Partial<RuleCatalog>): StepRule {
-  const { rule, title } = uses[0] ?? fault();
+  if (uses.length === 0) return null;
+  const { rule, title } = uses[0]!;
   const executed = new Map(uses.flatMap((use) => (use.rule === rule && use.title === title ? Object.entries(use.executed) : [])));
   const { codes, heading, lines } = catalog[rule]!;
   const shown = Object.entries(lines).flatMap(([name, line]): RuleLine[] => {

@@ -29,7 +29,7 @@ export interface RuleUse {
   readonly executed: Readonly<Record<string, string | false>>;
 }
 
-/** The rules of the simulated world, which do not depend on the protocol. */
+/** The rules that do not depend on the protocol. */
 export const SHARED_RULES = {
   faults: {
     codes: [],
@@ -47,6 +47,15 @@ export const SHARED_RULES = {
       send: 'send it with the session’s next sequence number',
       retry: 'on timeout: send it again, with the same number',
       reply: 'on Reply: the command is done',
+    },
+  },
+  heartbeat: {
+    codes: [],
+    heading: 'as the leader, at a fixed interval:',
+    lines: {
+      send: 'send a heartbeat to the other members',
+      reset: 'a follower that hears its leader resets its election timer',
+      timeout: 'a follower whose timer expires tries to become the leader',
     },
   },
   check: { codes: [], heading: 'after every event:', lines: { check: 'check the invariants', stop: 'if one is violated: stop the run' } },

@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { relatedRuleOfStep, ruleOfStep } from '../rules/rule-of-step.ts';
+import { ruleOfStep } from '../rules/rule-of-step.ts';
 import { openSteppedScenario } from './testing.ts';
 import { ruleCatalogOf } from '../../protocols/rules.ts';
 
 function rulesOf(scenario: string) {
   const { index, source, start } = openSteppedScenario(scenario);
   const { config } = source.momentAt(0).world;
-  return [...index.between(0, start + 600)].map(({ kind, claims }) => ({ kind, ...ruleOfStep(claims, config, ruleCatalogOf(config)) }));
+  return [...index.between(0, start + 600)].flatMap(({ kind, claims }) => {
+    const rule = ruleOfStep(claims, config, ruleCatalogOf(config));
+    return rule === null ? [] : { kind, ...rule };
+  });
 }
 
 describe('the rule of a step', () => {
@@ -36,18 +39,11 @@ describe('the rule of a step', () => {
     expect(lines.filter((l) => l.isRemoved).map((l) => l.code)).toEqual(['wait for fsync']);
   });
 
-  it.each(['failover', 'raft-figure-7'])(
-    'offers lines to break from exactly one rule, at every step of %s and without a step',
-    { tags: ['slow'] },
-    (scenario) => {
-      const { index, source, start } = openSteppedScenario(scenario);
-      const { config } = source.momentAt(0).world;
-      for (const { claims } of [{ claims: [] }, ...index.between(0, start + 600)]) {
-        const rules = [ruleOfStep, relatedRuleOfStep].map((find) => find(claims, config, ruleCatalogOf(config)));
-        expect(rules.filter((rule) => rule?.lines.some(({ ruleSwitch }) => ruleSwitch !== null))).toHaveLength(1);
-      }
-    },
-  );
+  it('has none at the start, and shows the heartbeats once a leader has settled', () => {
+    const rules = rulesOf('cluster 3 clients=0\ntimeout n1\nrun 100ms');
+    expect(rules.map(({ kind }) => kind)).not.toContain('start');
+    expect(rules.at(-1)).toMatchObject({ kind: 'summary', title: 'The rule at n1', heading: 'as the leader, at a fixed interval:' });
+  });
 
   it('uses no Paxos terms in a Raft run', { tags: ['slow'] }, () => {
     const text = rulesOf('raft-figure-7').flatMap((r) => [r.title, r.heading, ...r.lines.flatMap((l) => [l.code, l.values])]);

@@ -32,7 +32,7 @@ export function collectTexts(text: string): string[] {
   const kinds = new Set<string>();
   for (const step of cursor.steps!(0, MAX_EVENTS)) {
     while (cursor.event < step.event && cursor.on() !== null) prose.push(cursor.said()!.text);
-    const { title, heading, lines } = ruleOfStep(step.claims, config, ruleCatalogOf(config));
+    const { title = '', heading = '', lines = [] } = ruleOfStep(step.claims, config, ruleCatalogOf(config)) ?? {};
     prose.push(step.episode, step.label, step.headline, ...step.sentences, title, heading);
     prose.push(...lines.flatMap(({ code, values }) => [code, values ?? '']));
     if (kinds.has(step.kind)) continue;

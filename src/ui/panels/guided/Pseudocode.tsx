@@ -1,6 +1,6 @@
 // The rule of a step as pseudocode, with the executed lines and their actual values. A line that safety depends on can be broken.
 import { Suspense, useState } from 'react';
-import { relatedRuleOfStep, ruleOfStep, type StepRule } from '../../../core/rules/rule-of-step.ts';
+import { ruleOfStep, type StepRule } from '../../../core/rules/rule-of-step.ts';
 import { Button } from '../../kit/Button.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
@@ -28,12 +28,12 @@ export function Pseudocode() {
         <CodeRule source={config.rules.source} step={board?.recentStep ?? null} isReadOnly={isReadOnly} />
       </Suspense>
     );
-  const claims = board?.recentStep?.claims ?? [];
-  const related = isReadOnly ? null : relatedRuleOfStep(claims, config, ruleCatalogOf(config));
+  const rule = ruleOfStep(board?.recentStep?.claims ?? [], config, ruleCatalogOf(config));
+  const canBreak = rule?.lines.some(({ ruleSwitch }) => ruleSwitch !== null) === true;
   return (
     <div key={captionKeyOf(frame)} className="pseudocode" role="group" aria-label="Rule">
-      <RuleLines rule={ruleOfStep(claims, config, ruleCatalogOf(config))} isReadOnly={isReadOnly} />
-      {related !== null && <RuleLines rule={related} isReadOnly={false} />}
+      {rule === null ? <p>No rule belongs to this step.</p> : <RuleLines rule={rule} isReadOnly={isReadOnly} />}
+      {!canBreak && !isReadOnly && <p className="pseudocode-note">To break a line, go to a step such as a wait for fsync.</p>}
     </div>
   );
 }

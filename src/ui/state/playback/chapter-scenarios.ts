@@ -1,4 +1,5 @@
 // Moves through a story whose chapters are separate runs.
+import type { Frame } from '../../../core/view/frame.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
 import type { ChapterOptions } from '../runs/one-value-runs.ts';
 import { useRunState } from '../engine/run-state.ts';
@@ -13,11 +14,13 @@ export function findChapterScenario(which: 'current' | 'next'): string | undefin
 export const openChapterScenario = (scenario: string, options?: ChapterOptions): Promise<boolean> =>
   runTransition(async () => (await import('../runs/one-value-runs.ts')).openChapter(scenario, options));
 
-/** Returns the chapter that Next or Play opens at the end of this run. A lecture, an assignment or a waiting message keeps the run open. */
-export function findFollowingChapter(): string | undefined {
-  const frame = latestSimFrame();
+/** Whether only another chapter can follow. A lecture, an assignment or a waiting message keeps the run going. */
+export function isAtChapterEnd(frame: Frame | null): boolean {
   const isAtEnd =
     frame?.board?.later.length === 0 && frame.board.story?.status !== 'playing' && frame.flights.every(({ waits }) => waits === undefined);
   const isLed = useSequenceGuide.getState().guide !== null || useRunState.getState().run?.bookmarks.length !== 0;
-  return isAtEnd && !isLed ? findChapterScenario('next') : undefined;
+  return isAtEnd && !isLed;
 }
+
+/** Returns the chapter that Next or Play opens at the end of this run. */
+export const findFollowingChapter = (): string | undefined => (isAtChapterEnd(latestSimFrame()) ? findChapterScenario('next') : undefined);

@@ -5,14 +5,15 @@ import { findAdjacentBookmark } from '../lecture/bookmark-queries.ts';
 import { engine } from '../engine/engine-client.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
 import { revealAnswer } from '../lecture/open-question.ts';
-import { useRunState } from '../engine/run-state.ts';
+import { useRunState, type RunState } from '../engine/run-state.ts';
 import { isViewingSavedRun } from '../runs/saved-run.ts';
 import { useSequenceGuide } from './sequence-guide.ts';
 import { selectedSpeed, type SpeedChoice } from './speed.ts';
 import { standalonePageData } from '../sharing/standalone.ts';
 import { afterTransitions } from './transitions.ts';
 import { showsCaptions, useUiState } from '../ui-state.ts';
-import { findFollowingChapter, openChapterScenario } from './chapter-scenarios.ts';
+import { findFollowingChapter, isAtChapterEnd, openChapterScenario } from './chapter-scenarios.ts';
+import { continueStory } from '../controls/scripts.ts';
 
 let isForProgram = false;
 engine.requestListeners.add((type) => {
@@ -55,12 +56,22 @@ export async function pausePlayback(): Promise<void> {
   await requestOrShowError('Could not pause', () => engine.request('pause'));
 }
 
-/** Does what the Play button does. At an open question, it reveals the answer instead. */
+/** The automatic speed plays steps, and none follows until the next chapter starts. A fixed speed goes on with the heartbeats. */
+const waitsForChapter = ({ frame, tempo }: Pick<RunState, 'frame' | 'tempo'>): boolean =>
+  tempo !== null && frame?.board?.story?.status === 'waiting' && isAtChapterEnd(frame);
+
+useRunState.subscribe((state, before) => {
+  if (state.playing && state.frame !== before.frame && waitsForChapter(state)) void pausePlayback();
+});
+
+/** Does what the Play button does. At an open question, it reveals the answer instead. At the end of a chapter, it plays the next one. */
 export function togglePlay(): Promise<void> {
   if (useRunState.getState().playing) return pausePlayback();
   return afterTransitions(async () => {
-    const chapter = latestSimFrame()?.board?.story?.status === 'waiting' ? findFollowingChapter() : undefined;
-    if (chapter !== undefined) await openChapterScenario(chapter, { paused: false });
-    else if (!revealAnswer()) await (useSequenceGuide.getState().guide?.play ?? startPlayback)();
+    const frame = latestSimFrame();
+    const scenario = frame?.board?.story?.status === 'waiting' ? findFollowingChapter() : undefined;
+    if (scenario !== undefined) return void (await openChapterScenario(scenario, { paused: false }));
+    if (waitsForChapter({ frame, tempo: useRunState.getState().tempo })) await continueStory();
+    if (!revealAnswer()) await (useSequenceGuide.getState().guide?.play ?? startPlayback)();
   });
 }

@@ -80,7 +80,7 @@ eachByTier(
   expect(example.steps).toBeLessThanOrEqual(25);
   expect(steps.flatMap(({ claims }) => claims).findLast((claim) => claim.kind === 'decisions-known')!.decisions).toHaveLength(2);
   const config = { ...unwrapOrReject(readTrace(example.trace)).run.header.config, switches: [ruleSwitch] };
-  const { lines } = ruleOfStep(steps.find(({ kind }) => kind === 'rule-skipped')!.claims, config, ruleCatalogOf(config));
+  const { lines } = ruleOfStep(steps.find(({ kind }) => kind === 'rule-skipped')!.claims, config, ruleCatalogOf(config))!;
   expect(lines.filter(({ isRemoved }) => isRemoved)).toMatchObject([{ ruleSwitch }]);
 });
 
@@ -108,7 +108,7 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
     const { index, source, start } = openSteppedScenario(scenario);
     const { config } = source.momentAt(0).world;
     return [...index.between(0, start)].flatMap(({ claims }) =>
-      ruleOfStep(claims, config, ruleCatalogOf(config)).lines.map((line) => line.ruleSwitch),
+      ruleOfStep(claims, config, ruleCatalogOf(config))?.lines.map((line) => line.ruleSwitch),
     );
   });
   expect(ruleSwitchesOf(protocol).filter((name) => !shown.includes(name))).toEqual([]);
