@@ -3,7 +3,7 @@ import { withNotation } from '../../../base/index.ts';
 import { ballotColor } from '../drawing/colors.ts';
 import { splitByColor, type VectorImage } from '../drawing/shapes.ts';
 import { toSvg } from '../drawing/to-svg.ts';
-import { openFailover, scenesOfSteps } from './cluster-testing.ts';
+import { openFailover, sceneAtEnd, scenesOfSteps } from './cluster-testing.ts';
 import { composeSlide, drawLectureSlide, type LectureSlideContent } from './draw-slide.ts';
 
 describe('the caption of a slide', () => {
@@ -49,4 +49,15 @@ describe('the caption of a slide', () => {
       ['x=1'],
     ]);
   });
+});
+
+it.each([
+  ['both', 2],
+  ['log', 1],
+  ['cluster', 1],
+] as const)('puts the view %s on %i cards', (view, count) => {
+  const { frame, colors } = sceneAtEnd('cluster 3\ntimeout n1\nrun 100ms');
+  const { shapes } = drawLectureSlide(frame, composeSlide(null, null, false), { theme: 'light', view });
+  const parts = shapes.flatMap((shape) => (shape.kind === 'group' ? shape.shapes : []));
+  expect(parts.filter((shape) => shape.kind === 'rect' && shape.fill === colors.surface)).toHaveLength(count);
 });

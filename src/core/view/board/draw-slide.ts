@@ -19,7 +19,8 @@ import {
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import type { Frame } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';
-import { type BoardScene } from './board-scene.ts';
+import type { BoardArea, BoardScene } from './board-scene.ts';
+import { splitBoard, type BoardDrawing } from './draw-board.ts';
 import { describeBoardView, drawBoardView } from './draw-view.ts';
 import { findColoredRanges, findNameColors, type NameColors } from './caption-colors.ts';
 import type { Step } from './step.ts';
@@ -47,6 +48,8 @@ export interface LectureSlideOptions {
   readonly captionFrame?: Frame;
   /** The run's title and the slide's number, for a slide in a deck. */
   readonly footer?: { readonly title: string; readonly page: string };
+  /** How much of the deck or video has been shown, from 0 to 1. It is a thin bar below the caption. */
+  readonly progress?: number;
   /** Leaves out all text around the board, for a deck that has its own titles. The image is then shorter than a slide. */
   readonly isBoardOnly?: boolean;
 }
@@ -103,11 +106,14 @@ export const SLIDE_SIZE = { width: 1280, height: 720 } as const;
 const { width, height } = SLIDE_SIZE;
 /** The smallest text size: 24 px at a width of 1920 px. */
 const SMALL_TEXT = width / 80;
-const MARGIN = SMALL_TEXT * 1.2;
+/** The space above and below a card, and between its edge and its contents. */
+const CARD_SPACE = SMALL_TEXT * 0.75;
+const MARGIN = SMALL_TEXT + CARD_SPACE;
 const TEXT_WIDTH = width - 2 * MARGIN;
 /** All slides have the same header, so that the board stays still from one to the next. */
 const HEADER_HEIGHT = SMALL_TEXT * 9.6;
-const FOOTER_HEIGHT = SMALL_TEXT * 0.8;
+const FOOTER_HEIGHT = SMALL_TEXT * 1.2;
+const BAR_HEIGHT = SMALL_TEXT / 4;
 /** The rest of a slide's height is for the title and footer of the deck. */
 const BOARD_ONLY_HEIGHT = height * 0.8;
 
@@ -116,7 +122,7 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff]/;
 export function drawLectureSlide(
   frame: Frame,
   shown: LectureSlideContent,
-  { theme, view, timeMicros = frame.at, animate, captionFrame = frame, footer, isBoardOnly = false }: LectureSlideOptions,
+  { theme, view, timeMicros = frame.at, animate, captionFrame = frame, footer, progress, isBoardOnly = false }: LectureSlideOptions,
 ): VectorImage {
   const c = imageColorsOf(theme, frame.config);
   const { question, revealed } = shown;
@@ -141,27 +147,43 @@ export function drawLectureSlide(
     ? new Map()
     : findNameColors(captionFrame.board?.step?.claims ?? [], captionFrame, c);
   const side = panel?.width ?? 0;
-  const board = drawBoardView(scene, view, {
-    width: width - side - 2 * MARGIN,
-    height: bodyHeight - 2 * MARGIN,
+  const cardHeight = bodyHeight - 2 * CARD_SPACE;
+  const area = {
+    width: TEXT_WIDTH - side,
+    height: cardHeight - 2 * CARD_SPACE,
     fontSize: SMALL_TEXT * 1.15,
     ...(panel === null && textLimit),
-  });
+  };
+  const board = drawBoardView(scene, view, area);
   const shapes: ImageShape[] = [
-    background(height),
+    rectShape(0, 0, width, height, 0, { fill: c.bg }),
+    background(HEADER_HEIGHT),
     ...(inHeader ?? drawCaption({ headline: sentence, reason }, nameColors, c)),
-    lineShape(0, HEADER_HEIGHT, width, HEADER_HEIGHT, { stroke: c.line, width: 1.25 }),
-    makeGroupShape(MARGIN, HEADER_HEIGHT + MARGIN, board.shapes),
+    lineShape(0, HEADER_HEIGHT, width, HEADER_HEIGHT, { stroke: c.line }),
+    ...(progress === undefined ? [] : [rectShape(0, HEADER_HEIGHT - BAR_HEIGHT / 2, width * progress, BAR_HEIGHT, 0, { fill: c.ink3 })]),
+    makeGroupShape(MARGIN, HEADER_HEIGHT + 2 * CARD_SPACE, [...drawBoardCards(board, area, frame.nodes.length, c), ...board.shapes]),
   ];
-  if (panel !== null)
-    shapes.push(
-      makeGroupShape(width - side, HEADER_HEIGHT, [rectShape(0, 0, side, height - HEADER_HEIGHT, 0, { fill: c.sunken }), ...panel.shapes]),
-    );
+  if (panel !== null) {
+    const card = drawCard(0, CARD_SPACE, side - CARD_SPACE / 2, cardHeight, c);
+    shapes.push(makeGroupShape(width - side, HEADER_HEIGHT, [card, ...panel.shapes]));
+  }
   if (footer !== undefined) shapes.push(...drawFooter(footer, c));
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
   const altText = [sentence, reason, ...questionTexts, ...answer, ...boardText].filter(Boolean).join(' ');
   return { width, height, title: notate(sentence), description: notate(altText), shapes };
+}
+
+const drawCard = (x: number, y: number, w: number, h: number, c: ThemeColors): ImageShape =>
+  rectShape(x, y, w, h, CARD_SPACE, { fill: c.surface, stroke: c.line });
+
+/** The cluster and the disks get a card each if they stand side by side. Any other picture has one card. */
+function drawBoardCards({ cluster, log, disks }: BoardDrawing, area: BoardArea, nodeCount: number, c: ThemeColors): ImageShape[] {
+  const around = (x: number, part: BoardArea): ImageShape =>
+    drawCard(x - CARD_SPACE, -CARD_SPACE, part.width + 2 * CARD_SPACE, area.height + 2 * CARD_SPACE, c);
+  const parts = splitBoard(area, nodeCount);
+  const isSplit = cluster !== null && (log ?? disks) !== undefined && parts.x > 0;
+  return isSplit ? [around(0, parts.cluster), around(parts.x, parts.log)] : [around(0, area)];
 }
 
 /** A title shorter than this is not taken for the start of a caption. */
@@ -181,8 +203,14 @@ function isGeneratedCaption(title: string, { board, sentence }: Frame): boolean 
 }
 
 const drawFooter = ({ title, page }: NonNullable<LectureSlideOptions['footer']>, c: ThemeColors): ImageShape[] => [
-  textShape(MARGIN, height - FOOTER_HEIGHT, truncateToWidth(verbatim(title), SMALL_TEXT, TEXT_WIDTH - SMALL_TEXT * 8), SMALL_TEXT, c.ink3),
-  textShape(width - MARGIN, height - FOOTER_HEIGHT, page, SMALL_TEXT, c.ink3, { anchor: 'end' }),
+  textShape(
+    MARGIN,
+    height - SMALL_TEXT * 0.65,
+    truncateToWidth(verbatim(title), SMALL_TEXT, TEXT_WIDTH - SMALL_TEXT * 8),
+    SMALL_TEXT,
+    c.ink3,
+  ),
+  textShape(width - MARGIN, height - SMALL_TEXT * 0.65, page, SMALL_TEXT, c.ink3, { anchor: 'end' }),
 ];
 
 function drawCaption({ headline, reason }: SlideTexts, names: NameColors, c: ThemeColors): TextShape[] {
@@ -221,7 +249,7 @@ function drawSentence(sentence: string, c: ThemeColors): TextShape[] {
 function drawHeadline(headline: string, c: ThemeColors): TextShape {
   const size = Math.max(SMALL_TEXT * 1.1, Math.min(SMALL_TEXT * 2.1, TEXT_WIDTH / estimateTextWidth(headline, BOLD_WIDTH_FACTOR)));
   return textShape(MARGIN, SMALL_TEXT * 3.9, truncateToWidth(headline, size * BOLD_WIDTH_FACTOR, TEXT_WIDTH + 1), size, c.ink, {
-    weight: 700,
+    weight: 600,
   });
 }
 

@@ -8,12 +8,12 @@ import type { BoardScene } from './board-scene.ts';
 import { detailSize, drawCheckMark, drawEntryBox, listValueWordings } from './draw-cell.ts';
 import type { LogLayout } from './log-layout.ts';
 
-/** Returns the note's wordings from long to short, or null if there is no note. A note could answer a question, so a question has none. */
+/** Returns the note's wordings from long to short, or null if there is no note. */
 export function wordLogNote(scene: BoardScene, layout: LogLayout): readonly string[] | null {
   const { step, hidden } = scene;
-  if (hidden !== undefined) return null;
   if (step?.takeover !== undefined && layout.log.last > 0) return [`Faded: not reported to n${step.takeover.leader} in a promise.`];
-  return wordLostRecords(scene) ?? wordCheckpoint(scene, layout);
+  // These notes could answer a question.
+  return hidden === undefined ? (wordLostRecords(scene) ?? wordCheckpoint(scene, layout)) : null;
 }
 
 /** An older record of the same value may still be on the disk, so the note names the record and not just its value. */

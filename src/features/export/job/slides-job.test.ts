@@ -63,7 +63,7 @@ describe('a question slide', () => {
 
   it('says why the row of a running node is faded', async () => {
     const [asked] = await exportSlides([{ ...AT_ELECTION, view: 'log' }]);
-    expect(asked).toContain('faded: not reported');
+    expect(asked).toContain('Faded: not reported');
   });
 
   it('keeps the nodes where the other slides have them', () => {

@@ -23,7 +23,13 @@ export async function exportLectureSlides(
     for (const pause of pauses)
       for (const { shown } of pause.stills) {
         const footer = { title, page: `${drawn + 1} / ${count}` };
-        yield drawLectureSlide(seekToPause(cursor, pause, shown, report), shown, { theme, view: pause.view, footer, isBoardOnly });
+        yield drawLectureSlide(seekToPause(cursor, pause, shown, report), shown, {
+          theme,
+          view: pause.view,
+          footer,
+          progress: (drawn + 1) / count,
+          isBoardOnly,
+        });
         report('Drawing', ++drawn, count);
       }
   }

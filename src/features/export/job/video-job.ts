@@ -26,7 +26,7 @@ import { compareStepPositions, type StepPosition } from '../../../core/view/boar
 export const exportVideo = (job: VideoExportJob, cursor: RunCursor, report: ProgressCallback): Promise<ExportedFile> =>
   job.source === undefined ? exportAtFixedSpeed(job, cursor, report) : exportLecture(job, job.source, cursor, report);
 
-type BoardOptions = Pick<LectureSlideOptions, 'view' | 'timeMicros' | 'animate' | 'captionFrame'>;
+type BoardOptions = Pick<LectureSlideOptions, 'view' | 'timeMicros' | 'animate' | 'captionFrame' | 'progress'>;
 
 interface VideoWriter {
   readonly add: (frame: Frame, shown: LectureSlideContent, options: BoardOptions, seconds: number) => Promise<void>;
@@ -126,13 +126,15 @@ async function exportLecture(
     );
   const video = await startVideo(job);
   let done = 0;
+  let progress = 0;
   const add = async (frame: Frame, shown: LectureSlideContent, options: BoardOptions, duration = 1 / fps): Promise<void> => {
-    await video.add(frame, shown, options, duration);
+    await video.add(frame, shown, { ...options, progress }, duration);
     report('Drawing and encoding', ++done, count);
   };
   let previous: { readonly frame: Frame; readonly shown: LectureSlideContent } | undefined;
   for (const [i, pause] of pauses.entries()) {
     const { view } = pause;
+    progress = (i + 1) / pauses.length;
     for (const { shown, seconds: duration } of pause.stills) {
       const start = cursor.fork();
       const frame = seekToPause(cursor, pause, shown, report);

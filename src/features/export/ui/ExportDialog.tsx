@@ -34,7 +34,7 @@ import { ContentField, SlideFields, SlidePreview } from './LectureFields.tsx';
 import { MomentPreview } from './ImagePreview.tsx';
 import { useSlideSlots } from '../state/slide-draft.ts';
 import { VideoFields, nearestVideoSpeed } from './VideoFields.tsx';
-import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
+import { usePageTheme } from '../../../ui/kit/page-theme.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
@@ -79,7 +79,8 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const rangeKey = `${exported?.scope} ${rangeKindOf(content)}`;
   const steps = exported && (chosenRanges[rangeKey] ?? findDefaultRange(exported, rangeKindOf(content)));
   const setRange = (range: StepRange): void => setChosenRanges({ ...chosenRanges, [rangeKey]: range });
-  const theme = options.theme ?? resolvedPageTheme();
+  const pageTheme = usePageTheme();
+  const theme = options.theme ?? pageTheme;
   const still = useExportImage(frame, title, theme, exported && steps && hasSteps ? toDiagramSource(exported, steps) : undefined);
   const slots = useSlideSlots();
   const speed = options.speed ?? nearestVideoSpeed(playbackSpeed);

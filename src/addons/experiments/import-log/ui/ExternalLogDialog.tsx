@@ -12,7 +12,7 @@ import { Button } from '../../../../ui/kit/Button.tsx';
 import { Select } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
-import { resolvedPageTheme } from '../../../../ui/kit/page-theme.ts';
+import { usePageTheme } from '../../../../ui/kit/page-theme.ts';
 import { Status, ErrorMessage } from '../../../../ui/kit/Status.tsx';
 import type { VectorImage } from '../../../../core/view/drawing/shapes.ts';
 import './other-log.css';
@@ -23,7 +23,8 @@ export function ExternalLogDialog() {
   const { name, openCount, request, reading, isReading } = useExternalLog();
   const log = reading?.log.ok === true ? reading.log.value : null;
   const error = reading?.log.ok === false ? reading.log.error : null;
-  const picture = useMemo(() => (log === null ? null : drawExternalLogImage(log, name, resolvedPageTheme())), [log, name]);
+  const theme = usePageTheme();
+  const picture = useMemo(() => (log === null ? null : drawExternalLogImage(log, name, theme)), [log, name, theme]);
   if (openCount === 0) return null;
   const save = (): void => downloadText(`${name.replace(/\.\w+$/, '')}.svg`, toSvg(picture!), 'image/svg+xml');
   return (
