@@ -18,7 +18,10 @@ import {
   drawPlaceholder,
   drawPromise,
   drawRing,
+  fitsBox,
+  hasTwoLines,
   type CellBox,
+  type Label,
   type CellOptions,
 } from './draw-cell.ts';
 import { drawFsync, drawStateMachineValues } from './draw-disk-status.ts';
@@ -170,6 +173,13 @@ export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[
   ];
 }
 
+function drawFadedKey(box: CellBox): ImageShape[] {
+  const label = (text: string): Label => ({ wordings: [text], color: box.colors.ink3 });
+  const small = { ...box, fontSize: detailSize(box) };
+  if (fitsBox(box, 'Faded: not reported')) return drawLabels(small, label('Faded: not reported'), null);
+  return hasTwoLines(box) && fitsBox(box, 'not reported') ? drawLabels(small, label('Faded:'), label('not reported')) : [];
+}
+
 /** Takes the place of the global view. The reasons for the proposals take the place of the note. */
 export function drawProposalRow(scene: BoardScene, layout: LogLayout, { leader, proposals, reports, firstSlot }: Takeover): ImageShape[] {
   const { colors: c, progress, hidesBallots = false } = scene;
@@ -195,10 +205,9 @@ export function drawProposalRow(scene: BoardScene, layout: LogLayout, { leader, 
   // If the reasons do not fit side by side, only the step's own is shown.
   const main = reasons.length === visible.length ? undefined : (visible.find(({ slot }) => focus.includes(slot)) ?? visible[0]);
   const hasFadedCells = reports.length < layout.disks.length || firstSlot > 1;
-  const key = { wordings: hasFadedCells ? ['Faded: not reported', ''] : [], color: c.ink3 };
   const keyColumn = { left: columns.fsync.left, width: layout.width - columns.fsync.left };
   return [
-    ...inColumn(scene, layout, keyColumn, (box) => drawLabel(box, box.h / 2, detailSize(box), key)),
+    ...(hasFadedCells ? inColumn(scene, layout, keyColumn, drawFadedKey) : []),
     drawLastRowTitle(scene, layout, [`n${leader} proposes`, 'Proposes'], nodeColor(c, leader)),
     ...cells,
     ...(main === undefined ? reasons : drawReason(main.slot, main.reason, slotWidth + 2 * layout.columns.fsync.width)),
