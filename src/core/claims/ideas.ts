@@ -1,11 +1,17 @@
 // General statements. Each is a claim too: it may appear only where its condition holds, and only once in a stretch of a run.
 // The story's captions use the same sentences, so they need the story's plain words.
 // A "safe run" has no rule switch, replies only after syncs, and quorums that intersect.
+import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import type { Vocabulary } from './parts.ts';
 import { phrase, byVocabulary, articleAOr, explainSingleNumberBallots } from '../../base/index.ts';
 
 const describeBallotParts = (): string =>
   explainSingleNumberBallots() ?? `${articleAOr('Each')} ${phrase('ballot')} is a round and a node.`;
+
+/** Says how to read this ballot. */
+export const explainBallot = (ballot: Ballot): string =>
+  explainSingleNumberBallots() ??
+  `${articleAOr('Each')} ${phrase('ballot:attempt')} is one attempt: ${formatBallot(ballot)} is round ${ballot.round}, by n${ballot.node}.`;
 
 const nameProposer = (t: Vocabulary): string => (t.oneValue ? 'proposer' : 'leader');
 

@@ -2,6 +2,8 @@
 import { phrase } from '../../../base/index.ts';
 import { nodesWithRole, ONE_VALUE_SLOT, valueOfEntry } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
+import { nameEntry } from '../../claims/entry-names.ts';
+import { explainBallot } from '../../claims/ideas.ts';
 import type { Moment } from '../../history/moment.ts';
 import { isUnsafeConfig, nodeStateReaderOf } from '../../sim/index.ts';
 import type { Step } from '../../view/board/step.ts';
@@ -38,7 +40,8 @@ function readProposers({ world }: Moment): ProposerState[] {
   });
 }
 
-const countSteps = (steps: readonly Step[], kind: Step['kind']): number => steps.filter((step) => step.kind === kind).length;
+const countSteps = (steps: readonly Step[], kind: Step['kind']): number =>
+  steps.filter((step) => step.kind === kind && step.foldedInto === undefined).length;
 
 /** Returns the claims that precede the choice of a value. */
 const beforeChoice = (claims: readonly Claim[]): Claim[] =>
@@ -61,6 +64,44 @@ function hasBackoffHelped(claims: readonly Claim[]): boolean {
   return !hasFault && before.findLast((claim) => claim.kind === 'attempt-ended')?.retry?.isBackoff === true;
 }
 
+/** The first chapter explains each term at the first step that has it. */
+function captionOnePhase({ kind, claims, sentences }: Step, earlier: readonly Step[]): Partial<ChapterText> | null {
+  const claim = claims[0]!;
+  if (claim.kind === 'violation' && claim.violation.invariant === 'I5')
+    return {
+      headline: 'One value is chosen, but a later attempt proposes another.',
+      sentences: ['Paxos must never allow this, so Synod reports a violation.'],
+    };
+  if (countSteps(earlier, kind) > 0) return null;
+  switch (claim.kind) {
+    case 'attempt':
+      return { sentences: [explainBallot(claim.ballot), `Accept asks each acceptor to ${phrase('vote for')} the value.`] };
+    case 'value-selected':
+      return claim.reports.length > 0
+        ? null
+        : { headline: `n${claim.node} proposes its own value, ${nameEntry(claim.entry)}, without asking first.` };
+    case 'votes-cast':
+      return {
+        sentences: [
+          `Each ${phrase('vote:counted')} also counts as a promise to reject lower ${phrase('ballots')}.`,
+          ...(claims.some((c) => c.kind === 'reply-sync' && c.waits)
+            ? ['The reply, Accepted, waits until fsync makes it safe on disk.']
+            : []),
+        ],
+      };
+    case 'value-chosen':
+      return claims.some((c) => c.kind === 'decisions-known' && c.decisions.length === 0)
+        ? { sentences: [sentences[0]!, 'No running node knows it yet.'] }
+        : null;
+    case 'conflicting-choice':
+      return { sentences: [`Each has been ${phrase('voted for')} by a quorum, which means enough acceptors to choose a value.`] };
+    case 'decision-learned':
+      return claims.some((c) => c.kind === 'broadcast') ? { sentences: [sentences[0]!, 'Its Decided message tells the others.'] } : null;
+    default:
+      return null;
+  }
+}
+
 export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   {
     scenario: 'one-phase',
@@ -70,20 +111,10 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
       headline: 'Tea or milk? The acceptors must choose exactly one value.',
       sentences: [
         `A value is chosen when a majority has ${phrase('voted for')} it in one attempt.`,
-        'First try a shortcut: each proposer sends its value without asking anything.',
+        'As a shortcut, the proposers offer values without asking first.',
       ],
     }),
-    caption: ({ kind, claims: [claim] }, earlier) => {
-      if (kind === 'attempt' && countSteps(earlier, kind) === 0)
-        return { sentences: [`Each attempt has its own ${phrase('ballot')}, which consists of a round and the proposer.`] };
-      if (kind === 'votes-cast' && countSteps(earlier, kind) === 0)
-        return { sentences: [`Each ${phrase('vote:counted')} also counts as a promise to reject lower ${phrase('ballots')}.`] };
-      if (claim?.kind !== 'violation' || claim.violation.invariant !== 'I5') return null;
-      return {
-        headline: 'One value is chosen, but a later attempt proposes another.',
-        sentences: ['Paxos must never allow this, so Synod reports a violation.'],
-      };
-    },
+    caption: captionOnePhase,
     hasReachedGoal: (moment) => {
       const first = moment.checks.chosen(ONE_VALUE_SLOT);
       return first !== undefined && valueOfEntry(first.entry) === 'tea' && readProposers(moment)[1]?.decision === 'milk';
@@ -91,7 +122,7 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
     conclude: () => ({
       asserts: 'two-values-chosen',
       headline: 'Two values were chosen, so one phase is not enough.',
-      sentences: ['The second proposer could not know of the first value.', 'A proposer must first ask the acceptors. That is Phase 1.'],
+      sentences: ['The second proposer could not know of the first value.', 'It must first ask the acceptors, which is called Phase 1.'],
     }),
   },
   {
@@ -102,10 +133,16 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
       headline: 'The same proposers start again, now with both phases.',
       sentences: [`In Phase 1, a proposer asks a majority what they have ${phrase('voted for')}.`, 'Only in Phase 2 does it send a value.'],
     }),
-    caption: ({ kind, sentences }, earlier) =>
-      kind === 'promises-made' && countSteps(earlier, kind) === 0
+    caption: ({ kind, sentences }, earlier) => {
+      if (countSteps(earlier, kind) > 0) return null;
+      if (kind === 'attempt')
+        return {
+          sentences: [`Prepare asks each acceptor for a promise to reject lower ${phrase('ballots')}, and for its ${phrase('vote')}.`],
+        };
+      return kind === 'promises-made'
         ? { sentences: [sentences[0]!, 'The promise keeps an older attempt from changing that answer later.'] }
-        : null,
+        : null;
+    },
     hasReachedGoal: (moment) =>
       !isUnsafeConfig(moment.world.config) && readProposers(moment).some(({ wanted, decision }) => wanted === 'milk' && decision === 'tea'),
     conclude: (earlier) =>
@@ -123,7 +160,10 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
     action: 'Let both compete',
     introduce: () => ({
       headline: 'Paxos never chooses two values. Does it always choose one?',
-      sentences: [`Here the network delays Accepts, and a rejected proposer tries again at once with a higher ${phrase('ballot')}.`],
+      sentences: [
+        'Here the network delays Accepts.',
+        `A rejected proposer tries a higher ${phrase('ballot')} at once, without the random wait called backoff.`,
+      ],
     }),
     caption: ({ claims: [claim] }, earlier) => {
       const enablesBackoff =

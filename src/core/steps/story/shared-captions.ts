@@ -2,6 +2,7 @@
 import { IDEAS } from '../../claims/ideas.ts';
 import { nameEntries } from '../../claims/parts.ts';
 import { defineCaption, findClaim, hasClaim, DEFAULT_STEP_CAPTION, type Caption } from './caption.ts';
+import type { AnyMessageType } from '../../sim/index.ts';
 import { commandsOf, isSameCommand } from '../step-context.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { WriteComparison } from './slow-write.ts';
@@ -10,7 +11,8 @@ import { BARE_VALUE_KEY } from '../../../consensus/index.ts';
 
 export const START_CAPTION = defineCaption(
   'start',
-  () => `${articleAOr('Each')} node is a server. The nodes must agree on one log, a numbered list of commands.`,
+  (_claim, { terms }) =>
+    `${articleAOr('Each')} node is a server. The nodes must agree on one log, a numbered list with one command per ${terms.slot.singular}.`,
 );
 
 export const ELECTION_END_CAPTION = defineCaption('summary', ({ leader }, context) =>
@@ -18,7 +20,7 @@ export const ELECTION_END_CAPTION = defineCaption('summary', ({ leader }, contex
     ? null
     : {
         headline: `n${leader.node} leads, and waits for commands.`,
-        text: 'It sends heartbeats, small messages that reset the other nodes’ timers, so that they start no election.',
+        text: 'It sends heartbeats, small messages that reset each node’s timer, the ring. If a timer runs out, its node starts an election.',
         asserts: 'all-follow',
       },
 );
@@ -29,7 +31,10 @@ export const REQUEST_CAPTION = defineCaption('request', (_claim, context) =>
     : 'You are the client, the program that uses these nodes. Your command sets a variable.',
 );
 
-export const FSYNC_CAPTION = defineCaption('vote', ({ waits }) => (waits ? IDEAS.fsync() : DEFAULT_STEP_CAPTION));
+export const captionFsync = (reply: AnyMessageType): Caption =>
+  defineCaption('vote', ({ waits }) =>
+    waits ? `Until fsync ends, a crash could erase the write. So the reply, ${reply}, must wait.` : DEFAULT_STEP_CAPTION,
+  );
 
 export const ACKNOWLEDGMENT_CAPTION = defineCaption(
   'acknowledgment-sent',
@@ -50,8 +55,7 @@ export const CLIENT_REPLY_CAPTION = defineCaption('answered', ({ message, operat
 function describeSlowDisks(comparison: WriteComparison | null): string {
   if (comparison === null) return 'The slowest disk of that majority decides when your reply can leave.';
   const { actual, slow } = comparison;
-  const change = `every fsync took ${formatDuration(slow.syncMicros)} instead of ${formatDuration(actual.syncMicros)}`;
-  return `Such a write takes about ${formatDuration(actual.totalMicros)}. If ${change}, it would take ${formatDuration(slow.totalMicros)}.`;
+  return `Such a write takes about ${formatDuration(actual.totalMicros)}, and would take ${formatDuration(slow.totalMicros)} if every fsync took ${formatDuration(slow.syncMicros)}.`;
 }
 
 export const WRITE_END_CAPTION = defineCaption('summary', (_claim, { compareWrite }) => ({
@@ -82,7 +86,7 @@ const SETUP_RESTART = defineCaption('restart', ({ node, isDamaged }) =>
     ? null
     : {
         headline: `First, n${node} restarts.`,
-        text: `It recovers from its disk. The next steps need n${node} to be running.`,
+        text: `To recover, it reads the log from its disk, which is called a replay. The next steps need n${node} to be running.`,
       },
 );
 

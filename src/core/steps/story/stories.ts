@@ -33,7 +33,7 @@ function makeOneValueStory(id: StoryId): Story {
   const chapter = ONE_VALUE_CHAPTERS.find(({ scenario }) => scenario === id)!;
   return {
     usesScripts: false,
-    narrate: (steps, source) => narrateOneValueChapter(chapter, steps, source),
+    narrate: (steps, source, config) => narrateOneValueChapter(chapter, steps, source, config),
     buildFrame: (moment, position, source, index) => buildOneValueStoryFrame(chapter, moment, position, { source, index }),
   };
 }

@@ -1,6 +1,6 @@
 // The story's captions for Multi-Paxos.
 import { formatBallot } from '../../../consensus/index.ts';
-import { explainAccept, explainPrepare, IDEAS } from '../../../core/claims/ideas.ts';
+import { explainAccept, explainBallot, explainPrepare, IDEAS } from '../../../core/claims/ideas.ts';
 import { defineCaption, DEFAULT_STEP_CAPTION, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {
   CLIENT_REPLY_CAPTION,
@@ -11,7 +11,7 @@ import {
   DOOMED_PROPOSAL_CAPTION,
   ELECTION_END_CAPTION,
   FAILOVER_END_CAPTION,
-  FSYNC_CAPTION,
+  captionFsync,
   INTRO_RETRY_CAPTIONS,
   LEADER_CRASH_CAPTION,
   REQUEST_CAPTION,
@@ -19,13 +19,13 @@ import {
   TIMEOUT_CAPTION,
   WRITE_END_CAPTION,
 } from '../../../core/steps/story/shared-captions.ts';
-import { phrase, articleAOr, explainSingleNumberBallots } from '../../../base/index.ts';
+import { phrase, articleAOr } from '../../../base/index.ts';
 
 const ELECTION: readonly Caption[] = [
   START_CAPTION,
   defineCaption('campaign', ({ node, ballot }, { terms }) => ({
     headline: `n${node} starts an election ${terms.ballotPreposition} ${terms.ballot.singular} ${formatBallot(ballot)}.`,
-    text: `${articleAOr('Each')} node tries to lead when its timer, the ring, runs out. ${explainSingleNumberBallots() ?? `The timer then restarts. ${articleAOr('Each')} ${phrase('ballot:attempt')} is one numbered attempt.`}`,
+    text: `${explainBallot(ballot)} Before Prepare asks for support, fsync makes the ${phrase('ballot')} safe on disk.`,
   })),
   defineCaption('election-request', ({ node }, { terms }) => ({
     headline: `n${node} sends Prepare.`,
@@ -41,17 +41,16 @@ const ELECTION: readonly Caption[] = [
   ),
   defineCaption(
     'elected',
-    ({ leader, tally }, { terms }) =>
-      `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}${IDEAS['leader-orders']()} ${articleAOr('Each')} Promise also lists ${terms.vote.plural}: commands that its node stores.`,
+    ({ leader, tally }) => `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}${IDEAS['leader-orders']()}`,
   ),
 ];
 
 const WRITE: readonly Caption[] = [
   REQUEST_CAPTION,
   defineCaption('propose', ({ isRecovery }, { terms }) =>
-    isRecovery ? null : `${articleAOr('Each')} ${terms.slot.singular} is one position in the log. ${explainAccept(terms)}`,
+    isRecovery ? null : `${explainAccept(terms)} To do so, a node stores the command on its disk.`,
   ),
-  FSYNC_CAPTION,
+  captionFsync('Accepted'),
   ACKNOWLEDGMENT_CAPTION,
   defineCaption(
     'learned',

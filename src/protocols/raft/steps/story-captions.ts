@@ -1,6 +1,7 @@
 // The story's captions for Raft.
 import { nameEntry } from '../../../core/claims/entry-names.ts';
 import { IDEAS } from '../../../core/claims/ideas.ts';
+import { agree, inSlots, nameEntries, slotsOf } from '../../../core/claims/parts.ts';
 import { defineCaption, DEFAULT_STEP_CAPTION, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {
   CLIENT_REPLY_CAPTION,
@@ -11,7 +12,7 @@ import {
   DOOMED_PROPOSAL_CAPTION,
   ELECTION_END_CAPTION,
   FAILOVER_END_CAPTION,
-  FSYNC_CAPTION,
+  captionFsync,
   INTRO_RETRY_CAPTIONS,
   LEADER_CRASH_CAPTION,
   REQUEST_CAPTION,
@@ -20,12 +21,13 @@ import {
   WRITE_END_CAPTION,
 } from '../../../core/steps/story/shared-captions.ts';
 import { articleAOr } from '../../../base/index.ts';
+import { formatBallot } from '../../../consensus/index.ts';
 
 const ELECTION: readonly Caption[] = [
   START_CAPTION,
   defineCaption('campaign', ({ node, ballot }) => ({
     headline: `n${node} starts an election in term ${ballot.round}.`,
-    text: `${articleAOr('Each')} node does that when its timer, the ring, runs out. ${articleAOr('Each')} term is a numbered period with at most one leader.`,
+    text: `${articleAOr('Each')} term is a period with at most one leader: ${formatBallot(ballot)} is term ${ballot.round}. Before RequestVote asks for votes, fsync makes the term safe on disk.`,
   })),
   defineCaption('election-request', ({ node }) => ({
     headline: `n${node} sends RequestVote.`,
@@ -39,19 +41,25 @@ const ELECTION: readonly Caption[] = [
         }
       : null,
   ),
-  defineCaption('elected', () => `${IDEAS['leader-orders']()} It begins its term with a no-op, a log entry that does nothing.`),
+  defineCaption(
+    'elected',
+    () => `${IDEAS['leader-orders']()} Its first AppendEntries asks each node to store a no-op, a log entry that does nothing.`,
+  ),
 ];
 
 const WRITE: readonly Caption[] = [
   REQUEST_CAPTION,
   defineCaption('propose', ({ isRecovery }) =>
-    isRecovery ? null : 'An index is one position in the log. AppendEntries asks each node to store the command there.',
+    isRecovery ? null : 'AppendEntries asks each node to store the command at the same index.',
   ),
-  FSYNC_CAPTION,
+  captionFsync('AppendReply'),
   ACKNOWLEDGMENT_CAPTION,
-  defineCaption('learned', ({ entries }) =>
+  defineCaption('learned', ({ leader, entries }, { terms }) =>
     entries.some(({ entry }) => entry.type === 'commands')
-      ? 'An entry of the leader’s term is committed, which means final, once a majority has stored it.'
+      ? {
+          headline: `n${leader} learns that ${nameEntries(entries)} ${inSlots(slotsOf(entries), terms)} ${agree(entries, 'is', 'are')} committed.`,
+          text: 'An entry of the leader’s term is committed, which means final, once a majority has stored it.',
+        }
       : null,
   ),
   CLIENT_REPLY_CAPTION,
