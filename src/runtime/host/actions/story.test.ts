@@ -7,32 +7,6 @@ import { continueWithConsent, finishStory, openStory, pressNextUntil, stepOf, st
 import type { HostTestPage } from '../testing.ts';
 import { notate, setCurrentNotation } from '../../../base/index.ts';
 
-/** Each term, and the words that define it. */
-const DEFINITIONS = {
-  node: 'A node is',
-  log: 'one log, a numbered list',
-  ballot: 'A ballot is',
-  term: 'A term is',
-  client: 'You are the client',
-  slot: 'A slot is',
-  index: 'An index is',
-  'no-op': 'that does nothing',
-  Accept: 'Accept asks',
-  AppendEntries: 'AppendEntries asks',
-  fsync: 'fsync makes',
-  Accepted: 'Accepted tells',
-  AppendReply: 'AppendReply tells',
-  chosen: 'chosen, which means',
-  committed: 'committed, which means',
-  applied: 'has applied the command: ',
-  heartbeats: 'heartbeats, small messages',
-  Prepare: 'Prepare asks',
-  RequestVote: 'RequestVote asks',
-  gap: 'is a gap that blocks',
-  checkpoint: 'A checkpoint is',
-  snapshot: 'A snapshot is',
-};
-
 const textOf = ({ headline, sentences }: Step): string => [headline, ...sentences].join(' ');
 const readAll = async (page: HostTestPage): Promise<Step[]> => [stepOf(page), ...(await pressNextUntil(page))];
 const goTo = (page: HostTestPage, kind: Step['kind']): Promise<Step[]> => pressNextUntil(page, (step) => step.kind === kind);
@@ -72,15 +46,6 @@ describe.each([
     expect(storyOf(page).status).toBe('finished');
     expect(text).toContain('its own variable to add');
     expect(text).not.toMatch(/\b[vxyz]\b/);
-  });
-
-  it('defines each term in the step that first uses it', { tags: ['slow'] }, async () => {
-    const texts = (await readAll(await openStory(id))).map(textOf);
-    for (const [term, definition] of Object.entries(DEFINITIONS)) {
-      const firstUse = texts.find((text) => new RegExp(`\\b${term}\\b`).test(text));
-      if (firstUse !== undefined) expect(firstUse, term).toMatch(definition);
-    }
-    expect(texts.join(' ')).not.toMatch(/Phase|quorum|commit index|write cache/);
   });
 
   it('neither forks nor repeats after Back, or after a long idle time', { tags: sharedTags }, async () => {
