@@ -17,5 +17,7 @@ eachByTier(
 
 it('finds the caption about fsync false if it is never dimmed', () => {
   const { header, journal } = scenarioToRun('cluster 5 clients=0\ntimeout n1\nrun 100ms\ncommand x=1 to n1');
-  expect(listFalseCaptions(new RunRecord(header, journal, EVENTS), () => true).join()).toContain('vote: the node has replied');
+  // A write that is sent by hand has a step at the end of the fsync, which would replace the caption.
+  const record = new RunRecord({ ...header, scripted: journal.length }, journal, EVENTS);
+  expect(listFalseCaptions(record, () => true).join()).toContain('vote: the node has replied');
 });
