@@ -59,7 +59,7 @@ for (const world of ['story', 'raft-story']) {
 
     test('Checkpoint acts while a follower is down, and its restart leads to a transfer', async ({ lab }) => {
       const name = world === 'story' ? 'checkpoint' : 'snapshot';
-      const button = lab.button(world === 'story' ? 'Checkpoint' : 'Snapshot');
+      const button = lab.page.getByRole('group', { name: 'Try it' }).getByRole('button', { name });
       await chooseOnNode(lab, 2, 'Crash', 'n2 crashes');
       await lab.button('Send a write').click();
       await lab.nextUntil('x=1 is done');
@@ -90,7 +90,7 @@ for (const world of ['story', 'raft-story']) {
 }
 
 test('the suggestions after a checkpoint lead to its transfer', async ({ lab, page }) => {
-  await lab.openWorld('cluster 3 clients=0\ntimeout n1\nrun 200ms\ncommand x=1 to n1\nrun 200ms');
+  await lab.openWorld('title One write\ncluster 3 clients=0\ntimeout n1\nrun 200ms\ncommand x=1 to n1\nrun 200ms');
   await lab.button('Checkpoint').click();
   for (const name of ['Crash n3', 'Write without n3', 'Take a checkpoint', 'Bring n3 back']) {
     await expect(lab.headline()).not.toContainText('has settled');
