@@ -19,14 +19,13 @@ async function watchUntil({ page }: LabPage, kind: Step['kind'], after = 0): Pro
   );
 }
 
-test('the first chapter plays by itself, and the cluster keeps beating until one button starts the next', async ({ lab }) => {
+test('the first chapter plays by itself, pauses at its end, and Play starts the next', async ({ lab, page }) => {
   await openAndHurry(lab);
-  await expect(lab.button(/^Chapter 2/)).toBeVisible();
-  const { event } = await lab.frame();
-  await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(event + 10);
+  await expect(page.locator('.story-next')).toContainText('Next starts chapter 2');
+  await lab.waitUntilPaused();
   await expect(lab.headline()).toContainText('waits for commands');
-  await lab.button(/^Chapter 2/).click();
-  await expect(lab.button(/^Chapter 3/)).toBeVisible();
+  await lab.button('Play').click();
+  await expect(page.locator('.story-next')).toContainText('Next starts chapter 3');
   await lab.button('Back').click();
   await lab.waitUntilPaused();
 });
@@ -39,9 +38,9 @@ test('reduced motion and a link to a position start paused', async ({ lab, page,
   expect([(await lab.frame()).event, (await linked.frame()).event]).toEqual([0, 5]);
 });
 
-test('one click causes a checkpoint and its transfer', { tag: '@ci' }, async ({ lab }) => {
+test('a command in Search demonstrates a checkpoint and its transfer', { tag: '@ci' }, async ({ lab }) => {
   await openAndHurry(lab);
-  await lab.button('Checkpoint').click();
+  await lab.command('Take a checkpoint and transfer it');
   await watchUntil(lab, 'checkpoint');
   await watchUntil(lab, 'checkpoint-installed');
 });
@@ -66,16 +65,19 @@ const THINGS_TO_TRY: Record<string, (lab: LabPage) => Promise<void>> = {
   },
   'Slow the disks': async (lab) => {
     const { event } = await lab.frame();
-    await lab.button('Send').click();
+    await lab.button('Send a write').click();
     await lab.page.getByRole('slider', { name: 'fsync' }).hover();
     await lab.page.mouse.down();
     await lab.page.mouse.move(1360, 400, { steps: 4 });
     await lab.page.mouse.up();
     await expect.poll(async () => (await lab.frame()).config.syncMicros).toBe(100_000);
     await watchUntil(lab, 'answered', event);
-    await expect(lab.page.locator('.fsync-effect')).toContainText(/network \d+.*fsync \d{2,}/);
+    await expect(lab.page.locator('.fsync-effect')).toContainText(/a write takes 1\d\d ms/);
   },
   'Remove a rule': async (lab) => {
+    await lab.button('Send a write').click();
+    await lab.pause();
+    await lab.nextUntil('fsync');
     await lab.button('Show the rule').click();
     await lab
       .button(/^Break this line/)

@@ -6,7 +6,7 @@ test(
   async ({ lab, page, openInNewProfile }) => {
     const dialog = page.getByRole('dialog');
     const openTool = async (name: RegExp): Promise<void> => {
-      await lab.choose('Analyze', 'Compare');
+      await lab.choose('Tools', 'Compare');
       await lab.button(name).click();
     };
     await lab.open('#world=failover');

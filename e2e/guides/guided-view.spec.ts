@@ -9,9 +9,10 @@ test(
   async ({ lab, page }) => {
     await lab.open();
 
-    await test.step('the first chapter plays by itself, and a button starts the next', async () => {
+    await test.step('the first chapter plays by itself, and Play starts the next', async () => {
       await expect(lab.button('Pause')).toBeVisible();
-      await lab.button(/^Chapter 2/).click();
+      await expect(page.locator('.story-next')).toContainText('Next starts chapter 2');
+      await lab.button('Play').click();
       await expect(page.locator('.board-picture')).toContainText('x=1');
       await lab.pause();
       await lab.nextUntil('Every write waits');

@@ -6,7 +6,7 @@ test('Next alone leads through the story of one value, and on to Multi-Paxos', {
   await expect(lab.button('Protocol: One value')).toBeVisible();
   await lab.pause();
   await lab.nextUntil('one phase is not enough');
-  await expect(lab.button(/^Chapter 2/)).toBeVisible();
+  await expect(page.locator('.story-next')).toContainText('Next starts chapter 2');
   await lab.nextUntil('now with both phases');
 
   await test.step('a detour has a way back', async () => {

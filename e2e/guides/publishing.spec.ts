@@ -79,7 +79,6 @@ test(
       const offline = await page.context().newPage();
       await offline.goto(`${server.address}#course=homework-1`);
       await expect(offline.locator('.assignment')).toContainText('Make the fifth server the leader.');
-      await offline.getByRole('button', { name: /^Notice details/ }).click();
       await expect(findPageText(offline, 'The course may be out of date')).toBeVisible();
     });
   },

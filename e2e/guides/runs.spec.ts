@@ -49,7 +49,6 @@ test(
     await test.step('a link, and the web page that its notice offers', async () => {
       await lab.menuButton('Share').click();
       const link = await lab.copyLink(page.getByRole('menuitem', { name: /^Copy a link/ }));
-      await lab.button(/^Notice details/).click();
       const webPage = await lab.download(() => lab.button('Save as a web page').click());
       await writeFile(info.outputPath(webPage.name), webPage.bytes);
       await expectSameRun(await openInNewProfile(link));

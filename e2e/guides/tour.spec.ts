@@ -5,7 +5,7 @@ test(
   { tag: '@ci' },
   async ({ lab, page }) => {
     await lab.open();
-    await lab.button('All panels').click();
+    await lab.showAllPanels();
 
     await test.step('Search opens a scenario, and the keys step through it', async () => {
       await page.keyboard.press('Control+k');

@@ -33,7 +33,7 @@ const contentByRunId = ({ runs }: BackupJson): Record<string, object> =>
 async function expectLecture(lab: LabPage, { title, bookmarks }: RunAnnotations): Promise<void> {
   await (await lab.openDrawer('My runs')).getByText(title, { exact: true }).click();
   await expect.poll(async () => (await lab.run()).title).toBe(title);
-  await lab.button('Go to the start').click();
+  await lab.command('Go to the start');
   const shown = lab.page.getByRole('region', { name: 'Lecture step', exact: true });
   for (const [i, { event, title: caption, generatedTitle, question }] of bookmarks.entries()) {
     if (i > 0) await lab.button('Next').click();

@@ -39,7 +39,7 @@ test('a second tab shows the run read-only and says that it is open elsewhere', 
   await page.goto('');
   await page.waitForFunction(() => window.synod?.ready());
   await expect(findPageText(page, 'Open in another tab.', { exact: true })).toBeVisible();
-  await expect(second.button('Send')).toBeDisabled();
+  await expect(second.button('Send a write')).toBeDisabled();
   expect((await second.digest()).digest).toBe(before.digest);
   await page.keyboard.press('2');
   await page.keyboard.press('i');

@@ -95,7 +95,7 @@ export async function buildFailoverLecture(lab: LabPage): Promise<void> {
   await lab.choose('Scenarios', 'New run');
   await expect(lab.card(5)).toBeVisible();
   const steps = (await lab.openDrawer('Lecture and notes')).getByRole('list', { name: 'Steps of the lecture' });
-  await lab.button('Send').click();
+  await lab.button('Send a write').click();
   await expect(steps).toContainText('x=1');
   await steps.getByRole('button').last().click();
   await expect(steps.getByRole('button').last()).toHaveAttribute('aria-current', 'true');

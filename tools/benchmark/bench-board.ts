@@ -10,7 +10,8 @@ const RESPONSE_TARGET_MS = 100;
 /** A user looks at the result before the next click. */
 const PAUSE_MS = 250;
 const STORY_PRESSES = 24;
-const ACTIONS = ['Send', 'Crash the leader', 'Make a gap', 'Checkpoint', 'Partition'];
+/** Patterns of the buttons' labels, which also match those of a baseline. */
+const ACTIONS = ['Send( a write)?', 'Crash the leader', 'Make a gap', 'Checkpoint', 'Partition'];
 
 /** The milliseconds until the first new text and the first new picture are painted. A refusal moves nothing. */
 interface Response {
@@ -77,6 +78,7 @@ export async function benchmarkBoard(page: Page, params: BenchParams, baseline?:
   };
   const inStory = [
     ...(await measure('Next in the story', click(['Next']), STORY_PRESSES, finishMotion)),
+    ...(await measure('the fsync slider in the story', moveSlider, 10, finishMotion)),
     ...(await measure('an action in the story', click(ACTIONS), 40, seekBefore(await page.evaluate(() => window.synod.run()!.tipEvent)))),
   ];
   const [tip] = await Promise.all(pages.map((each) => openLongRun(each, 10 * params.events)));
@@ -88,7 +90,6 @@ export async function benchmarkBoard(page: Page, params: BenchParams, baseline?:
     ...inStory,
     ...(await measure(`Next in ${length}`, click(['Next']), 60, seek)),
     ...(await measure(`an action in ${length}`, click(ACTIONS), 40, seek)),
-    ...(await measure(`the fsync slider in ${length}`, moveSlider, 20, seek)),
   ];
 }
 

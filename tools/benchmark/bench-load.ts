@@ -50,8 +50,9 @@ async function measureTabMegabytes(page: Page): Promise<number> {
 export async function benchmarkLoad(page: Page, options: BenchOptions): Promise<BenchMetric[]> {
   await page.waitForFunction(() => window.synod?.ready());
   await page.evaluate((text) => window.synod.openScenario('Under load', text), SCENARIO);
-  // The console plays at a fixed speed. The second position of the slider is the automatic one.
-  for (const key of ['Home', 'ArrowRight']) await page.getByRole('slider', { name: 'speed' }).press(key);
+  // The console plays at a fixed speed.
+  await page.locator('.speed').click();
+  await page.getByRole('menu').getByText('auto', { exact: true }).click();
   await page.waitForFunction(() => window.synod.frame()!.at > 500_000);
   const keepingUp = await measurePlay(page, 'keeping up', options);
   await page.getByRole('switch', { name: 'Group commit' }).click();

@@ -31,7 +31,6 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
     await t.context.grantPermissions(['clipboard-write']);
     await stepThrough(t);
     await t.key('Shift+L');
-    await t.lab.button(/^Notice details/).click();
     await expect(t.lab.button('Set the course address…')).toBeVisible();
   },
   'dialog-export-diagram': async (t) => {

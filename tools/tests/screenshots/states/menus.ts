@@ -9,7 +9,7 @@ async function rightClickCenter(t: PageDriver, target: Locator): Promise<void> {
   await expect(t.page.getByRole('menu')).toBeVisible();
 }
 
-const HEADER_MENUS = ['Learn', 'Scenarios', 'Experiment', 'Analyze', 'Teach', 'Protocol', 'Share'];
+const HEADER_MENUS = ['Scenarios', 'Learn', 'Teach', 'Tools', 'Protocol', 'Share'];
 
 const headerMenu =
   (name: string): ScreenshotSetup =>
@@ -43,7 +43,7 @@ export const MENU_SCREENSHOTS: ScreenshotSetups = {
   ...Object.fromEntries(HEADER_MENUS.map((name) => [`menu-${name.toLowerCase()}`, headerMenu(name)])),
   'menu-compare': async (t) => {
     await t.open();
-    await t.lab.choose('Analyze', 'Compare');
+    await t.lab.choose('Tools', 'Compare');
     await expect(t.page.getByRole('dialog')).toBeVisible();
   },
   'menu-appearance': async (t) => {
