@@ -76,7 +76,7 @@ function drawSync({ layout, colors, highlight, axis }: SceneWithAxis, s: Diagram
   const bandBottom = layout.laneOf.get(s.node)!.y + layout.stateBarHalfHeight;
   const [y, h] = [bandBottom + layout.unit * 0.24, layout.unit * 0.34];
   const [written, began, end] = [axis.x(s.writtenAt), axis.x(s.began ?? s.endsAt), axis.x(s.endsAt)];
-  const tone = s.end === 'lost' ? colors.bad : colors.ink3;
+  const tone = s.end === 'lost' ? colors.bad : colors.warn;
   const solid = { fill: tone, opacity: opacity * (s.end === 'under way' ? 0.55 : 0.85) };
   const diagonal = (y0: number, y1: number): number[] => [end - h, y0, end + h, y1];
   return [
