@@ -11,6 +11,7 @@ import type { StepDetail, StepIndex, StepSource } from '../step-index.ts';
 import { StepMemory } from '../step-memory.ts';
 import { CommandHistory } from '../commands/command-history.ts';
 
+/** Bounds the replay behind an answer, so that it takes the same time in a run of any length. */
 const LOOK_BACK_EVENTS = 4096;
 /** The replay around an earlier event covers this many events on each side. */
 const ANCHOR_EVENTS = 1024;
