@@ -6,12 +6,16 @@ import './fitted-text.css';
 const FONT_SCALES = [1, 0.93, 0.86, 0.8, 0.74, 0.66];
 
 function fitText(box: HTMLElement): void {
+  box.removeAttribute('data-overflows');
   for (const scale of FONT_SCALES) {
     box.style.setProperty('--font-scale', String(scale));
     if (box.scrollHeight <= box.clientHeight) return box.removeAttribute('tabindex');
   }
   // The keyboard can scroll only what it can focus.
   box.tabIndex = 0;
+  box.toggleAttribute('data-overflows', true);
+  const { height, lineHeight } = getComputedStyle(box);
+  box.style.setProperty('--partial-line', `${parseFloat(height) % parseFloat(lineHeight)}px`);
 }
 
 interface FittedTextProps {
