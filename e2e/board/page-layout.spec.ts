@@ -66,6 +66,21 @@ for (const viewport of [
       expect(await board.boundingBox()).toEqual(box);
     });
 
+    test('no control moves when a load, a fault and their controls appear', async ({ lab, page }) => {
+      await lab.open('#world=story&event=0');
+      await lab.nextUntil('waits for commands');
+      if (isPhone) await lab.button('load, fsync and nodes').tap();
+      await expect(page.getByRole('slider')).toHaveCount(2);
+      const controls = page.locator('.action-buttons > button, .kit-slider-track, .node-count, .step-buttons > button');
+      const listBoxes = (): Promise<unknown> => controls.evaluateAll((all) => all.map((e) => JSON.stringify(e.getBoundingClientRect())));
+      const boxes = await listBoxes();
+      await page.evaluate(() => window.synod.input({ kind: 'crash', node: 2 }));
+      await page.getByRole('slider', { name: 'load' }).press('End');
+      await expect(page.getByRole('switch', { name: 'Group commit' })).toBeVisible();
+      await expect(lab.button('Pause')).toBeVisible();
+      expect(await listBoxes()).toEqual(boxes);
+    });
+
     test('a lesson’s question takes the caption’s place, and moves nothing', async ({ lab, page }) => {
       await lab.open('#lesson=one-log');
       await expect(lab.lessonHeading('Three replicas')).toBeVisible();

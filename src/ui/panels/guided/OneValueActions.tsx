@@ -3,7 +3,6 @@ import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import type { MenuAction, MenuItem } from '../../kit/Menu.tsx';
-import { restartNode } from '../../state/controls/actions.ts';
 import { sendProposerInput } from '../../state/controls/proposals.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import type { ActionsProps, BarAction } from './ActionBar.tsx';
@@ -24,10 +23,14 @@ const COMMANDS: readonly BarAction[] = [
   { command: 'pasteExample', label: 'Paste an example' },
 ];
 
-function listNodeActions(frame: Frame, node: NodeViewModel): readonly MenuAction[] {
-  if (node.status === 'crashed') return [{ label: `Restart n${node.id}`, needs: 'crashes', run: () => restartNode(node.id) }];
-  return listProposerActions(frame, node).map(({ label, input }) => ({ label, needs: 'commands', run: () => sendProposerInput(input) }));
-}
+/** A crashed proposer keeps its button, so that the row does not change. Its Restart is on the board. */
+const listNodeActions = (frame: Frame, node: NodeViewModel): readonly MenuAction[] =>
+  listProposerActions(frame, node).map(({ label, input }) => ({
+    label,
+    needs: 'commands',
+    disabled: node.status === 'crashed',
+    run: () => sendProposerInput(input),
+  }));
 
 export function OneValueActions({ widthRem, extraItems }: ActionsProps) {
   const frame = useRunState((s) => s.frame);
@@ -46,8 +49,8 @@ export function OneValueActions({ widthRem, extraItems }: ActionsProps) {
   ];
   return (
     <>
-      {inBar.map(({ label, needs, run }, i) => (
-        <Button key={i} className="proposer-action" needs={needs} onClick={() => void run()}>
+      {inBar.map(({ label, needs, disabled, run }, i) => (
+        <Button key={i} className="proposer-action" needs={needs} disabled={disabled} onClick={() => void run()}>
           {label}
         </Button>
       ))}

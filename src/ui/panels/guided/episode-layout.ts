@@ -7,10 +7,11 @@ import { estimateTextWidth } from '../../../core/view/drawing/text-width.ts';
 
 /** The smallest target for a pointer. */
 const ITEM_WIDTH = 1.5;
-const TITLE_SIZE = 0.8125;
+const TITLE_SIZE = 0.75;
 const MAX_TITLE_WIDTH = 16;
-const GAP = 0.125;
-const SLIVER_WIDTH = 0.3125 + GAP;
+const GAP = 0.375;
+/** Slivers stand closer together than other episodes. */
+const SLIVER_WIDTH = 0.4375;
 /** Enough for the five chapters, and for one more episode on each side. */
 const MAX_SLIVERS = 7;
 /** This many of the user's episodes get their titles before the chapters do. */

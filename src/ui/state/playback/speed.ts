@@ -17,7 +17,7 @@ const AUTOMATIC_SPEED: SpeedChoice = { speed: DEFAULT_PLAYBACK_SPEED, tempo: 1 }
 const FIXED_CHOICES = PLAYBACK_SPEEDS.map((speed): SpeedChoice => ({ speed, tempo: null }));
 const ALL_CHOICES = [...[0.5, 1, 2, 4].map((tempo): SpeedChoice => ({ ...AUTOMATIC_SPEED, tempo })), ...FIXED_CHOICES];
 
-/** The positions of the slider and of the [ and ] keys. */
+/** The speeds of the menu and of the [ and ] keys. */
 export const listSpeedChoices = (state: RunState): readonly SpeedChoice[] => (runSupports('hasSteps', state) ? ALL_CHOICES : FIXED_CHOICES);
 
 function nearestSpeedIndex(speed: number): number {
