@@ -207,12 +207,12 @@ describe('the menus', () => {
     expect(document.activeElement?.className).toContain('drawer-body');
     fireEvent.click(drawer.getByRole('button', { name: 'Crash n2' }));
     await waitFor(() => expect(card(2).dataset['status']).toBe('crashed'));
-    const bar = within(screen.getByRole('group', { name: 'Try it' }));
-    fireEvent.click(bar.getByRole('button', { name: 'Restart n2' }));
+    const board = within(screen.getAllByRole('group', { name: 'Board' })[0]!);
+    fireEvent.click(await board.findByRole('button', { name: 'Restart n2' }));
     await waitFor(() => expect(card(2).dataset['status']).toBe('up'));
     act(() => runCommand('isolateLeader'));
     await waitFor(() => expect(currentFrame().cuts).toContainEqual([1, 2]));
-    fireEvent.click(await bar.findByRole('button', { name: 'Heal' }));
+    fireEvent.click(await board.findByRole('button', { name: 'Heal' }));
     await waitFor(() => expect(currentFrame().cuts).toEqual([]));
   });
 

@@ -12,7 +12,6 @@ it('offers to apply the latency to all disks if each has its own', async () => {
   await renderPage('cluster 3');
   act(() => useUiState.setState({ view: 'guided' }));
   await act(() => sendSimInputs([1, 2, 3].map((node) => ({ kind: 'set-node-sync', node, micros: 30_000 }))));
-  fireEvent.click(await screen.findByRole('button', { name: 'load, fsync and nodes' }));
   const slider = await screen.findByRole('slider', { name: 'fsync' });
   fireEvent.keyDown(slider, { key: 'End' });
   fireEvent.keyUp(slider, { key: 'End' });

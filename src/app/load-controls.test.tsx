@@ -14,7 +14,6 @@ afterAll(closePage);
 it('raises the load, switches group commit, and starts the cluster again with a larger window', async () => {
   await renderPage('cluster 3 clients=0');
   act(() => useUiState.setState({ view: 'guided' }));
-  fireEvent.click(await screen.findByRole('button', { name: 'load, fsync and nodes' }));
   const slider = await screen.findByRole('slider', { name: 'load' });
   expect(screen.queryByRole('switch')).toBeNull();
   fireEvent.keyDown(slider, { key: 'End' });

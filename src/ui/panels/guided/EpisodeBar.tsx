@@ -76,6 +76,7 @@ export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: Episode
       ref={ref}
       className="step-markers"
       aria-label="Steps"
+      data-title={shown[currentIndex]?.title}
       onPointerDown={({ clientX }) => (pressedAt.current = clientX)}
       onPointerMove={drag}
       onPointerUp={endDrag}
