@@ -197,6 +197,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
       messages.length === 1
         ? sentenceCase(`${nameMessage(messages[0]!)} was blocked before this repair, and will not arrive.`)
         : `The ${formatWordList([...new Set(messages.map(({ type }) => type))])} messages that were blocked before this repair will not arrive.`,
+    messages: draw(messages, 'sent'),
   }),
   'leader-paused': ({ node }) => ({ text: `n${node} is the leader, so its heartbeats stop.` }),
   'node-added': ({ node }) => ({

@@ -331,9 +331,8 @@ export function wordMissingReplies(missing: readonly MissingReply[], ending = ''
   );
   return {
     text: clauses.length === 0 ? [] : [sentenceCase(`${joinClauses(clauses)}${ending}.`)],
-    messages: missing.flatMap((m) =>
-      'message' in m ? draw([m.message], m.reason === 'lost' || m.reason === 'was-down' ? 'lost' : 'late') : [],
-    ),
+    // A lost message has ended before this step, so only the sentence names it.
+    messages: missing.flatMap((m) => (m.reason === 'in-flight' || m.reason === 'held' ? draw([m.message], 'late') : [])),
     captions: Object.fromEntries(captions.filter(([, caption]) => caption !== '')),
   };
 }

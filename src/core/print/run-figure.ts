@@ -174,7 +174,7 @@ function drawClusterFigure(scene: BoardScene, drawCluster = drawBoardCluster): F
   );
   const unlabeled = tokens
     .filter(({ label }) => label === null)
-    .map(({ message, members }) => ({ ...message, name: buildMessageLabel(scene, layout, members, 'full').lines.join(', ') }));
+    .map((token) => ({ ...token.message, name: buildMessageLabel(scene, layout, [token], 'full').lines.join(', ') }));
   const note = drawFigureNote(listUnlabeledArrows(unlabeled), height, FIGURE_WIDTH);
   return {
     width: FIGURE_WIDTH,

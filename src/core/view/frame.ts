@@ -180,6 +180,8 @@ export interface MessageViewModel {
   readonly arrivesAt: Micros;
   /** Time at which the message is lost; absent if it is not lost. The message symbol fades out until then. */
   readonly lostAt?: Micros;
+  /** Set if a cut or a standing loss has blocked the message when it was sent. A later repair does not save it. */
+  readonly isBlocked?: true;
   /** Set if the message is waiting at its receiver for delivery: the number of messages ahead of it on the same link. */
   readonly waits?: number;
   readonly duplicate: boolean;

@@ -29,6 +29,7 @@ export const toMessageFrame = (world: AnyWorld, f: AnyInFlightMessage): MessageV
   ...toMessageAppearance(world, f),
   sentBy: f.sentBy,
   ...(f.fate === 'arrive' ? {} : { lostAt: f.endsAt }),
+  ...((f.fate === 'cut' || f.fate === 'standing-loss') && { isBlocked: true }),
   fields: messageSpecOf(f.message).fields(f.message),
 });
 
@@ -60,7 +61,7 @@ const shapeOf = (world: AnyWorld, f: AnyInFlightMessage): MessageShape =>
   frameBuilderOf(world).flightShape?.(world, f) ?? SHAPE_BY_KIND[messageKindOf(f.message)];
 
 /** Display fields common to in-flight and past messages. */
-export type MessageAppearance = Omit<MessageViewModel, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
+export type MessageAppearance = Omit<MessageViewModel, 'sentBy' | 'lostAt' | 'isBlocked' | 'waits' | 'fields'>;
 
 export function toMessageAppearance(world: AnyWorld, f: AnyInFlightMessage): MessageAppearance {
   const m = f.message;

@@ -54,7 +54,7 @@ describe('the board', () => {
       for (const step of [...busy.index.between(0, busy.start)].filter(({ kind }) => kind === 'propose' || kind === 'answered'))
         for (const scene of [sceneAt(busy, step), withoutAnswers(sceneAt(busy, step))]) {
           const texts = textsOf(drawClients(scene, drawBoard(scene, 'both', area).cluster!.layout).shapes);
-          expect(texts[0]).toMatch(scene.hidden === undefined ? /^You: 5 sent$|^[3-5] waiting$/ : /^You: 5 sent$/);
+          expect(texts[0]).toMatch(scene.hidden === undefined ? /^You: 5 sent$|^(You: )?[3-5] waiting$/ : /^You: 5 sent$/);
         }
     },
   );

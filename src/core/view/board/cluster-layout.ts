@@ -1,5 +1,5 @@
 // The positions of the nodes and the clients, and the geometry that the parts of the board share.
-import type { Address, NodeId } from '../../../base/units.ts';
+import { memoizeByObject, type Address, type NodeId } from '../../../base/index.ts';
 import {
   rectShape,
   roundCoordinate,
@@ -46,6 +46,8 @@ export const OFFSCREEN_CLIENTS_BOX: CenteredBox = { x: -1000, y: -1000, w: 0, h:
 export const NOTE_HEIGHT = 1.5;
 export const CLIENT_ROW_HEIGHT = 1.28;
 const CLIENTS_SIZE = { full: { w: 8.8, h: 6.5 }, narrow: { w: 7.2, h: 6.8 }, compact: { w: 7.2, h: 4.2 } } as const;
+/** In a large ring, status lines stand beside their nodes. */
+const SIDE_MARGINS = { small: 4.5, large: 6 } as const;
 const MENU_SIZE = { w: 5, h: 2.2 } as const;
 const MAX_CLIENTS_HEIGHT = 7.7;
 const MIN_FULL_AREA = { width: 33, height: 20 } as const;
@@ -85,6 +87,15 @@ function growClients(layout: ClusterLayout, rows: number): ClusterLayout {
   return rows > 0 && fits ? growClients({ ...layout, clients }, rows - 1) : layout;
 }
 
+const fittedLayoutsOf = memoizeByObject((_: ClusterLayout) => new Map<number, ClusterLayout>());
+
+/** The clients' list has no frame, so its box ends with its last row, and the clients' arrows reach the text. */
+export function fitClients(layout: ClusterLayout, h: number): ClusterLayout {
+  const fitted = fittedLayoutsOf(layout);
+  if (!fitted.has(h)) fitted.set(h, { ...layout, clients: { ...layout.clients, y: h / 2, h } });
+  return fitted.get(h)!;
+}
+
 function computeLayout(area: BoardArea, count: number): ClusterLayout {
   const { width, height } = area;
   const textFor = (size: Pick<BoardArea, 'width' | 'height'>): number => Math.min(width / size.width, height / size.height);
@@ -103,7 +114,10 @@ function computeLayout(area: BoardArea, count: number): ClusterLayout {
   const top = radius + fontSize * (lines >= MIN_FULL_AREA.height ? NOTE_HEIGHT + 0.3 : 0.4);
   const bottom = radius + fontSize * (0.4 + (lines >= MIN_FULL_AREA.height || count <= 4 ? NOTE_HEIGHT : 0));
   const ringHeight = Math.max(1, Math.min(height - top - bottom, width * 0.8));
-  const side = Math.max(radius + fontSize * (isCompact ? 0.8 : 4.5), (width - ringHeight * MAX_RING_ASPECT) / 2);
+  const side = Math.max(
+    radius + fontSize * (isCompact ? 0.8 : SIDE_MARGINS[count > 5 ? 'large' : 'small']),
+    (width - ringHeight * MAX_RING_ASPECT) / 2,
+  );
   const ringTop = top + (height - top - bottom - ringHeight) / 2;
   const shares = listNormalizedRingPositions(count);
   const menu = {

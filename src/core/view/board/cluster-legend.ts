@@ -11,9 +11,10 @@ import { drawPartition, QUORUM_TINT } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawNode } from './draw-node.ts';
 import { drawStatusLine } from './draw-notes.ts';
-import type { MessageToken } from './message-tokens.ts';
-import { DOT_SIZE, HEARTBEAT_SIZE, trackThrough } from './message-track.ts';
+import { MARK_SIZES, type MessageToken } from './message-tokens.ts';
+import { pointOnTrack, trackBetween } from './message-track.ts';
 import type { NodeNote } from './node-notes.ts';
+import type { StepMessage } from './step.ts';
 
 export type LegendEntry = readonly [sample: readonly ImageShape[], meaning: string];
 
@@ -82,32 +83,25 @@ export function listMessageLegendEntries(scene: BoardScene, area: BoardArea): Le
   const route = { id: 1, from: 1, to: 2, sentAt: 0, arrivesAt: 1, duplicate: false };
   const content = { type: '', label: '', command: '', slot: 0, fields: [], ballot: SAMPLE_BALLOT };
   const request: MessageViewModel = { ...route, ...content, shape: 'phase2', answer: false };
-  const track = trackThrough(layout.nodes.get(1)!, layout.center, layout.nodes.get(2)!);
-  const token = (flight: MessageViewModel, changes: Partial<MessageToken> = {}): ImageShape[] => {
-    const size = area.fontSize * (flight.shape === 'heartbeat' ? HEARTBEAT_SIZE : DOT_SIZE);
-    const place = { track, box: { ...layout.center, w: size, h: size }, progress: 0, opacity: 1 };
-    const sample = { ...place, message: toStepMessage(flight), flight, isSubject: false, label: null, members: [], ...changes };
-    const { lines, tokens } = drawMessages(scene, layout, [sample]);
+  const track = trackBetween(layout, 1, 2, false);
+  const token = (mark: MessageToken['mark'], changes: Partial<StepMessage> = {}, share = 0.55): ImageShape[] => {
+    const size = area.fontSize * MARK_SIZES[mark === 'dot' ? 'dot' : 'arrow'];
+    const place = { mark, track, share, box: { ...pointOnTrack(track, share), w: size, h: size }, progress: 0, opacity: 1, label: null };
+    const message = { ...toStepMessage(request), ...changes };
+    const { lines, tokens } = drawMessages(scene, layout, [
+      { ...place, message, flight: request, isSubject: true, role: 'named', isDoomed: false },
+    ]);
     return [...lines, ...tokens];
   };
   const withFrame = (changes: Partial<Frame>): BoardScene => ({ ...scene, frame: { ...scene.frame, ...changes } });
-  const heartbeat: LegendEntry = [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'];
-  const shared = { lines: ['×2'], memberLines: [0, 0], style: 'name', w: area.fontSize * 2.2, h: area.fontSize * 1.5 } as const;
   const counts = drawCounts(withFrame({ flights: [request, request, request] }), layout);
+  const traffic = modeOf(scene.frame.config).hasLeader ? 'Other traffic, such as heartbeats' : 'Other traffic';
   return [
-    [token(request), 'A request, with a dashed line ahead of it. In a crowd, it has only its name or is a dot.'],
-    [
-      token(request, { label: shared, box: { ...layout.center, w: shared.w, h: shared.h } }),
-      'Messages that travel together share a label. ×2 counts two of them.',
-    ],
-    [token({ ...request, answer: true }), 'A reply'],
-    [
-      token({ ...request, answer: true }, { opacity: 0.5 }),
-      'Faded: a message that the step did not wait for, or that has arrived while others wait',
-    ],
-    ...(modeOf(scene.frame.config).hasLeader ? [heartbeat] : []),
-    [token(request, { message: { ...toStepMessage(request), fate: 'lost' } }), 'A lost message'],
-    [token({ ...request, waits: 0 }), 'A waiting message. Click to deliver it; right-click or hold to drop or duplicate it.'],
+    [token('arrow'), 'A request, with a dashed line ahead of it. The arrows of a broadcast share one label.'],
+    [token('arrow', { isReply: true }), 'A reply'],
+    [[...token('dot', {}, 0.35), ...token('dot', { isReply: true }, 0.65)], `${traffic}. Point at a dot, or tap it, for its label.`],
+    [token('arrow', { fate: 'lost' }), 'A lost message'],
+    [token('waiting'), 'A waiting message. Click to deliver it; right-click or hold to drop or duplicate it.'],
     [
       drawCuts(withFrame({ cuts: [[1, 2]] }), layout),
       'A link that is cut in one direction. Without the arrowhead, both directions are cut, as in a partition.',

@@ -14,6 +14,8 @@ interface ClientsDrawing {
   readonly shapes: readonly ImageShape[];
   /** The box of each listed client. */
   readonly rows: readonly (readonly [ClientId, CenteredBox])[];
+  /** The height of the title and the rows. */
+  readonly height: number;
 }
 
 /** Sizes in multiples of the text size. */
@@ -168,10 +170,13 @@ function packCommands({ minFontSize }: ClusterLayout, commands: readonly Command
 export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDrawing {
   const { colors: c, frame, highlight, isPrinted } = scene;
   const { fontSize, clients: box } = layout;
-  const commands = listCommands(scene);
-  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [] };
+  const all = listCommands(scene);
+  // Under load, the other clients' commands change too fast to read, and would bury the write that the user follows.
+  const isFollowing = frame.board?.zoom === 'in' && scene.traffic === undefined && all.some(({ client }) => client === USER_CLIENT_ID);
+  const commands = isFollowing ? all.filter(({ client }) => client === USER_CLIENT_ID) : all;
+  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [], height: box.h };
   const others = new Set(frame.clients.map(({ id }) => id).filter((id) => id !== USER_CLIENT_ID));
-  const isUserOnly = others.size === 0;
+  const isUserOnly = others.size === 0 || isFollowing;
   const { titleHeight, pitch, capacity } = measureRows(scene, layout);
   const awaited = commands.filter((row) => row.isAwaited).reverse();
   const isPacked = awaited.length > capacity;
@@ -183,13 +188,26 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   const titles = isPacked ? [`You: ${awaited.length} waiting`, `${awaited.length} waiting`] : isUserOnly ? ownTitles : sharedTitles;
   const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - fontSize * 0.7, h: pitch });
   const packed = isPacked ? packCommands(layout, awaited, rowBox(0).w, capacity) : [];
-  const rows = isUserOnly || isPacked ? [[USER_CLIENT_ID, box] as const] : shown.map(({ client }, i) => [client, rowBox(i)] as const);
+  const hasFooter = isFollowing && !isPacked && shown.length < capacity;
+  const footer = hasFooter
+    ? [
+        fittedText(layout, rowBox(shown.length), `and ${pluralize(others.size, 'other client')}`, layout.minFontSize, c.ink2, {
+          weight: 400,
+          anchor: 'start',
+        }),
+      ]
+    : [];
+  const height = titleHeight + pitch * (packed.length + shown.length + footer.length) + fontSize * 0.2;
+  const rows =
+    isUserOnly || isPacked
+      ? [[USER_CLIENT_ID, { ...box, y: height / 2, h: height }] as const]
+      : shown.map(({ client }, i) => [client, rowBox(i)] as const);
   const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - fontSize * 0.2 };
   const title =
     titles.find((wording) => estimateTextWidth(wording, layout.minFontSize) * BOLD_WIDTH_FACTOR <= titleBox.w) ?? titles.at(-1)!;
   const shapes = [
     // The background hides the ends of lines.
-    boxShape(box, 0, { fill: c.surface }),
+    boxShape({ ...box, y: height / 2, h: height }, 0, { fill: c.surface }),
     ...rows
       .filter(([client]) => highlight?.clients.includes(client))
       .map(([, row]) => boxShape(row, fontSize * 0.4, { stroke: c.ink2, width: fontSize * 0.11 })),
@@ -199,6 +217,7 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
     ...shown.flatMap((row, i) =>
       drawCommand(scene, layout, rowBox(i), isUserOnly ? row.operation : `${formatAddress(row.client)} ${row.operation}`, row),
     ),
+    ...footer,
   ];
-  return { shapes, rows };
+  return { shapes, rows, height };
 }

@@ -2,14 +2,14 @@
 import type { Address, NodeId } from '../../../base/index.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { boxesOf, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
+import { fitClients, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
 import { drawClusterTexts, listRepairTargets, placeClusterTexts, type RepairTarget } from './cluster-texts.ts';
 import { countExtraClientRows, drawClients } from './draw-clients.ts';
 import { drawClientLinks, drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
 import { drawPartition, drawQuorums, listGroupNotes } from './draw-groups.ts';
-import { drawMessages } from './draw-messages.ts';
+import { drawLabels, drawMessages } from './draw-messages.ts';
 import { drawHighlights, drawNode } from './draw-node.ts';
-import { placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
+import { placeTokens, placeTooltip, withoutCoveredLines, type MessageToken } from './message-tokens.ts';
 import { listNodeNotes } from './node-notes.ts';
 
 export interface BoardCluster {
@@ -26,23 +26,24 @@ export interface BoardCluster {
 /** `isAlone` is set if no log is drawn beside the cluster. */
 export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = false): BoardCluster {
   const { frame } = scene;
-  const layout = layOutCluster(area, frame.nodes.length, countExtraClientRows(scene, layOutCluster(area, frame.nodes.length)));
+  const roomy = layOutCluster(area, frame.nodes.length, countExtraClientRows(scene, layOutCluster(area, frame.nodes.length)));
+  const clients = drawClients(scene, roomy);
+  const layout = fitClients(roomy, clients.height);
   const showsCounts = scene.traffic?.showsCounts ?? (frame.flightCount > MAX_TOKENS && scene.isPrinted !== true);
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
   const notes = frame.nodes.flatMap((node) => listNodeNotes(scene, node, isAlone).map((note) => [node.id, note] as const));
-  const texts = placeClusterTexts(scene, layout, [...notes, ...listGroupNotes(scene)]);
-  const tokens = placeTokens(scene, layout, showsCounts, boxesOf([...texts.lines, ...texts.captions]));
+  const texts = placeClusterTexts(scene, roomy, [...notes, ...listGroupNotes(scene)]);
+  const tokens = placeTokens(scene, layout, showsCounts, texts);
   const messages = drawMessages(scene, layout, tokens);
-  const clients = drawClients(scene, layout);
   const layers = [
     [...drawPartition(scene, layout), ...drawHighlights(scene, layout), ...drawQuorums(scene, layout)],
     [...drawLinks(scene, layout), ...drawClientLinks(scene, layout), ...drawCuts(scene, layout)],
     [...counts.lines, ...messages.lines],
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     clients.shapes,
-    drawClusterTexts(scene, layout, texts),
+    drawClusterTexts(scene, layout, withoutCoveredLines(texts, tokens)),
     [...counts.tokens, ...messages.tokens],
-    drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,
+    drawLabels(scene, layout, placeTooltip(scene, layout, tokens)),
   ];
   return {
     shapes: layers.map((shapes) => makeGroupShape(0, 0, shapes)),

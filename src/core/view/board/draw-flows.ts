@@ -25,7 +25,7 @@ const MIN_CROSSING_MS = 60;
 /** More messages than this are too dense to tell apart. */
 export const MAX_TOKENS = 60;
 /** The links of a larger cluster would be a gray mesh. */
-const MAX_NODES_WITH_LINKS = 7;
+const MAX_NODES_WITH_LINKS = 5;
 /** Between the sides of a larger cluster, only the cut links of neighbors are drawn. */
 const MAX_NODES_WITH_ALL_CUTS = 5;
 
@@ -78,6 +78,7 @@ export function drawLinks({ frame, colors, traffic, isPrinted }: BoardScene, lay
 export function drawClientLinks({ frame, colors, isPrinted }: BoardScene, layout: ClusterLayout): ImageShape[] {
   // The client joins the network with its first command, and has no cuts until then.
   if (frame.sides === undefined || isPrinted === true || !frame.clients.some(({ id }) => id === USER_CLIENT_ID)) return [];
+  if (frame.nodes.length > MAX_NODES_WITH_LINKS) return [];
   const reached = frame.nodes.filter(({ id }) => !frame.cuts.some((cut) => cut.includes(id) && cut.includes(USER_CLIENT_ID)));
   return reached.map(({ id }) => pathShape(toPath(...lineBetween(layout, USER_CLIENT_ID, id)), { stroke: colors.line }));
 }

@@ -25,7 +25,11 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   ['cluster 3 quorum1=3 quorum2=2\nisolate n1', '2 of 3 nodes / enough for writes / too few for elections'],
   ['cluster 3 quorum1=2 quorum2=3\nisolate n1', '2 of 3 nodes / too few for writes / enough for elections'],
 ])('says what each side of %j can do', (scenario, caption) => {
-  expect(captionsOf(sceneOf(scenario))).toEqual(['1 of 3 nodes / too few for writes', caption]);
+  expect(captionsOf(sceneOf(scenario))).toEqual([caption]);
+});
+
+it('says that a minority is too few', () => {
+  expect(captionsOf(sceneOf('cluster 5\npartition n1 n2 | n3 n4 n5'))).toContain('2 of 5 nodes / too few for writes');
 });
 
 it('only counts the nodes of each side during a question', { tags: ['slow'] }, () => {

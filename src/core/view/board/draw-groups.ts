@@ -178,6 +178,8 @@ function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCapti
   const corner = { x: width, y: 0 };
   const ofSides = sides.flatMap((side, i): GroupCaption[] => {
     if (sides.length > MAX_NAMED_SIDES && (side.quorums === null || lacksQuorum(side))) return [];
+    // The status line of a node that is alone says that it is isolated.
+    if (side.nodes.length === 1 && lacksQuorum(side)) return [];
     const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...describeSideQuorums(side).flatMap(wrapInSector)];
     // Between the nodes, the caption would have to make way for every message.
     const middle = meanPoint(side.nodes.map((id) => nodes.get(id)!));

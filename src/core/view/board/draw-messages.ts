@@ -1,144 +1,153 @@
-// Draws each token on a line from its sender to its receiver. A request is filled, and a reply is outlined. The line is
-// solid behind the token, and dashed where the message has yet to travel.
+// Draws the messages. An arrow is solid as far as its message has come, and dashed from there to the receiver. A request is filled, and a
+// reply is outlined.
 import { ballotColor } from '../drawing/colors.ts';
-import { makeGroupShape, pathShape, textShape, type ImageShape, type Point } from '../drawing/shapes.ts';
+import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape, type Point, type ShapeStyle } from '../drawing/shapes.ts';
 import type { BoardScene } from './board-scene.ts';
-import {
-  boxOfAddress,
-  boxShape,
-  crossPath,
-  directionOf,
-  distanceBetween,
-  distanceToBox,
-  padBox,
-  pointBetween,
-  toPath,
-  type ClusterLayout,
-} from './cluster-layout.ts';
+import { boxShape, circleShape, crossPath, directionOf, distanceToBox, padBox, toPath, type ClusterLayout } from './cluster-layout.ts';
 import { LABEL_LINE_HEIGHT } from './message-label.ts';
-import type { MessageToken } from './message-tokens.ts';
-import { boxOnTrack, trackPointIndexAt } from './message-track.ts';
+import { listLabels, MARK_SIZES, type MessageToken, type PlacedLabel } from './message-tokens.ts';
+import { pointOnTrack, sliceTrack, trackPointIndexAt } from './message-track.ts';
 import type { StepMessage } from './step.ts';
-import { isRoutineHeartbeat } from './visible-messages.ts';
-import { modeOf } from '../../sim/protocol/protocol-catalog.ts';
 
 export interface MessageDrawing {
-  /** Drawn under the nodes. */
+  /** Drawn under the nodes and the texts. */
   readonly lines: readonly ImageShape[];
-  /** Drawn over the nodes. */
+  /** Drawn over them. */
   readonly tokens: readonly ImageShape[];
 }
 
 const DIMMED = 0.22;
-/** In multiples of the text size. */
-const ARROWHEAD_LENGTH = 0.7;
+/** Sizes in multiples of the text size. */
+const STROKES = { arrow: 0.15, outline: 0.11, ahead: 0.07 } as const;
+const LABEL_CORNER = 0.55;
+
+/** In All panels, a pointed message dims all others but those of its command. */
+function opacityOf({ traffic, pointedFlight = null }: BoardScene, { message, flight, opacity }: MessageToken): number {
+  if (traffic === undefined || pointedFlight === null || message.id === pointedFlight) return opacity;
+  return opacity * (Boolean(traffic.command) && flight?.command === traffic.command ? 1 : DIMMED);
+}
 
 export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): MessageDrawing {
-  const opacityOf = (token: MessageToken): number =>
-    token.opacity * ((scene.pointedFlight ?? null) === null || isEmphasized(scene, token) ? 1 : DIMMED);
-  return {
-    lines: tokens
-      .filter((token) => !isRoutineHeartbeat(token))
-      .map((token) =>
-        makeGroupShape(0, 0, [...drawLine(scene, layout, token), ...drawStem(scene, layout, token)], { opacity: opacityOf(token) }),
-      ),
-    // On paper, a message without a label is only an arrow, which the figure's note names.
-    tokens: tokens
-      .filter(({ label }) => label !== null || scene.isPrinted !== true)
-      .map((token) => makeGroupShape(token.box.x, token.box.y, drawToken(scene, layout, token), { opacity: opacityOf(token) })),
-  };
+  const fade = (token: MessageToken, shapes: readonly ImageShape[]): ImageShape =>
+    makeGroupShape(0, 0, shapes, { opacity: opacityOf(scene, token) });
+  const [lines, above]: [ImageShape[], ImageShape[]] = [[], []];
+  for (const token of tokens) {
+    if (token.mark === 'dot') lines.push(drawDot(scene, layout, token));
+    else if (token.mark === 'arrow') lines.push(fade(token, drawArrow(scene, layout, token)));
+    else {
+      lines.push(fade(token, drawWaitingLine(scene, layout, token)));
+      above.push(fade(token, drawWaitingMark(scene, layout, token)));
+    }
+  }
+  const ties = listLabels(tokens).flatMap((label) => (label.ties.length === 0 ? [] : drawTies(scene, layout, label, tokens)));
+  return { lines: [...ties, ...lines], tokens: [...above, ...drawLabels(scene, layout, tokens)] };
 }
 
-const isEmphasized = ({ traffic, pointedFlight }: BoardScene, { isSubject, members }: MessageToken): boolean =>
-  isSubject ||
-  members.some(
-    ({ message, flight }) => message.id === pointedFlight || (Boolean(traffic?.command) && flight?.command === traffic?.command),
-  );
+export const messageColor = ({ colors }: BoardScene, { ballot }: StepMessage): string => ballotColor(colors, ballot);
 
-/** In Paxos for one value, a Reject is red. Only a Reject names a higher promise. */
-export const messageColor = ({ colors, frame }: BoardScene, { detail, ballot }: StepMessage): string =>
-  modeOf(frame.config).board === 'roles' && detail?.kind === 'promised' ? colors.bad : ballotColor(colors, ballot);
-
-const colorOf = (scene: BoardScene, { message }: MessageToken): string =>
+const colorOf = (scene: BoardScene, message: StepMessage): string =>
   message.fate === 'lost' ? scene.colors.bad : messageColor(scene, message);
 
-/** Draws an arrowhead whose tip is where `measure` first reaches 0 along the points. */
-function drawArrowhead(points: readonly Point[], measure: (point: Point) => number, length: number, fill: string): ImageShape[] {
-  const index = points.findIndex((point) => measure(point) >= 0);
-  if (index < 1) return [];
-  const [before, after] = [points[index - 1]!, points[index]!];
-  const tip = pointBetween(before, after, measure(before) / (measure(before) - measure(after)));
-  const d = directionOf(before, after);
-  const wing = (side: number): Point => ({ x: tip.x - (d.x + d.y * side) * length, y: tip.y - (d.y - d.x * side) * length });
-  return [pathShape(`${toPath(tip, wing(0.55), wing(-0.55))}Z`, { fill })];
+const isFilled = ({ isReply, fate }: StepMessage): boolean => !isReply && fate !== 'lost';
+
+function styleOf(scene: BoardScene, { fontSize }: ClusterLayout, message: StepMessage, color = colorOf(scene, message)): ShapeStyle {
+  const style = { fill: isFilled(message) ? color : scene.colors.surface, stroke: color, width: fontSize * STROKES.outline };
+  return message.fate === 'lost' ? { ...style, dash: [fontSize * 0.3, fontSize * 0.2] } : style;
 }
 
-/** Ties a token that has left its line to the message's place on that line. */
-function drawStem(scene: BoardScene, layout: ClusterLayout, token: MessageToken): ImageShape[] {
-  const anchor = boxOnTrack(layout, token.track, { w: 0, h: 0 }, token.progress);
-  if (distanceToBox(anchor, token.box) === 0 || (token.label === null && scene.isPrinted === true)) return [];
-  const color = colorOf(scene, token);
-  return [pathShape(toPath(anchor, token.box), { stroke: color, width: layout.fontSize * 0.11, round: true })];
+const drawCross = ({ colors }: BoardScene, { fontSize }: ClusterLayout, box: CenteredBox): ImageShape =>
+  pathShape(crossPath(box, box.w * 0.38), { stroke: colors.bad, width: fontSize * STROKES.arrow, round: true });
+
+/** A dot is gray, unless the user points at it or at its command. */
+function drawDot(scene: BoardScene, layout: ClusterLayout, token: MessageToken): ImageShape {
+  const { message, flight, box } = token;
+  const command = scene.traffic?.command;
+  const isPointed = message.id === scene.pointedFlight || (Boolean(command) && flight?.command === command);
+  const color = isPointed ? colorOf(scene, message) : scene.colors.lineStrong;
+  const dot =
+    message.fate === 'lost' ? drawCross(scene, layout, box) : circleShape(box, box.w * 0.4, styleOf(scene, layout, message, color));
+  return { ...dot, opacity: opacityOf(scene, token) } as ImageShape;
 }
 
-function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken): ImageShape[] {
-  const { fontSize, radius, clients } = layout;
-  const { track, box, flight, message, label } = token;
-  const color = colorOf(scene, token);
-  const next = Math.floor(trackPointIndexAt(track, token.progress)) + 1;
-  const [behind, ahead] = [track.points.slice(0, next), track.points.slice(next - 1)];
-  // Every fourth point is enough for a smooth curve.
-  const pathOf = (points: readonly Point[]): string => toPath(...points.filter((_, i) => i % 4 === 0 || i === points.length - 1));
-  const solid = { stroke: color, width: fontSize * (isEmphasized(scene, token) ? 0.2 : 0.11), opacity: 0.45, round: true };
-  const length = fontSize * ARROWHEAD_LENGTH;
-  if (message.fate === 'lost') {
-    const end = ahead.find((point) => distanceToBox(point, box) >= length * 0.8) ?? box;
-    return [
-      pathShape(pathOf(behind), solid),
-      pathShape(crossPath(end, fontSize * 0.35), { stroke: color, width: fontSize * 0.18, round: true }),
-    ];
-  }
-  const receiver = boxOfAddress(layout, message.to);
-  const pastReceiver = (point: Point): number =>
-    receiver === clients ? 1 - distanceToBox(point, clients) : radius - distanceBetween(point, receiver);
-  const pastToken = (point: Point): number =>
-    Math.max(Math.min(distanceToBox(point, box), distanceBetween(point, ahead[0]!)) - length * 1.1, pastReceiver(point));
-  const isWaiting = flight?.waits !== undefined && scene.isPrinted !== true;
-  const hasArrowhead = label !== null || isWaiting || scene.isPrinted === true;
-  const arrowhead = hasArrowhead
-    ? drawArrowhead(ahead, flight === undefined || (label === null && !isWaiting) ? pastReceiver : pastToken, length, color)
-    : [];
-  if (flight === undefined) return [pathShape(pathOf(track.points), solid), ...arrowhead];
-  // The dashes start at the receiver, so that they stay still while the token moves.
-  const dashed = pathShape(pathOf(ahead.toReversed()), {
-    stroke: color,
-    width: fontSize * 0.08,
-    opacity: 0.7,
-    dash: [fontSize * 0.25, fontSize * 0.3],
+function drawArrowhead(center: Point, d: Point, size: number, style: ShapeStyle): ImageShape {
+  const at = (forward: number, side: number): Point => ({
+    x: center.x + (d.x * forward - d.y * side) * size,
+    y: center.y + (d.y * forward + d.x * side) * size,
   });
-  return [pathShape(pathOf(behind), solid), dashed, ...arrowhead];
+  return pathShape(`${toPath(at(0.45, 0), at(-0.4, 0.4), at(-0.4, -0.4))}Z`, { ...style, round: true });
 }
 
-/** Draws a token around the origin. */
-function drawToken(scene: BoardScene, { fontSize, smallFontSize: size }: ClusterLayout, token: MessageToken): ImageShape[] {
-  const { colors: c } = scene;
-  const { message, label, flight } = token;
-  const box = { ...token.box, x: 0, y: 0 };
-  const color = colorOf(scene, token);
-  const isLost = message.fate === 'lost';
-  const isFilled = !message.isReply && !isLost;
-  const corner = label === null ? box.h / 2 : fontSize * 0.55;
-  const dash = [fontSize * 0.3, fontSize * 0.2];
-  const shapes: ImageShape[] = [
-    boxShape(box, corner, { fill: isFilled ? color : c.surface, stroke: color, width: fontSize * 0.11, ...(isLost && { dash }) }),
+/** The dashes start at the receiver, so that they stay still while the message moves. */
+const drawWayAhead = ({ fontSize }: ClusterLayout, points: readonly Point[], stroke: string): ImageShape =>
+  pathShape(toPath(...points.toReversed()), {
+    stroke,
+    width: fontSize * STROKES.ahead,
+    opacity: 0.6,
+    dash: [fontSize * 0.2, fontSize * 0.3],
+  });
+
+function drawArrow(scene: BoardScene, layout: ClusterLayout, { message, flight, track, share, box }: MessageToken): ImageShape[] {
+  const color = colorOf(scene, message);
+  const shaft = pathShape(toPath(...sliceTrack(track, 0, share)), { stroke: color, width: layout.fontSize * STROKES.arrow, round: true });
+  if (message.fate === 'lost') return [shaft, drawCross(scene, layout, box)];
+  const direction = directionOf(pointOnTrack(track, share - 0.02), pointOnTrack(track, share + 0.02));
+  const ahead = flight === undefined ? [] : [drawWayAhead(layout, sliceTrack(track, share, 1), color)];
+  return [...ahead, shaft, drawArrowhead(box, direction, box.w, styleOf(scene, layout, message))];
+}
+
+/** A waiting message lies on a thin line, with an arrowhead just ahead of it. */
+function drawWaitingLine(scene: BoardScene, layout: ClusterLayout, { message, track, share, box }: MessageToken): ImageShape[] {
+  const color = colorOf(scene, message);
+  const size = layout.fontSize * MARK_SIZES.arrow * 0.7;
+  const index = Math.floor(trackPointIndexAt(track, share));
+  const ahead = track.points.slice(index);
+  const past = ahead.findIndex((point) => distanceToBox(point, box) >= size);
+  return [
+    pathShape(toPath(...track.points.slice(0, index + 1)), { stroke: color, width: layout.fontSize * STROKES.ahead }),
+    drawWayAhead(layout, ahead, color),
+    ...(past < 1 ? [] : [drawArrowhead(ahead[past]!, directionOf(ahead[past - 1]!, ahead[past]!), size, { fill: color })]),
   ];
-  if (flight?.waits !== undefined)
-    shapes.push(boxShape(padBox(box, fontSize * 0.25), corner + fontSize * 0.25, { stroke: c.warn, width: fontSize * 0.11, dash }));
-  const lines = label?.lines ?? [];
-  for (const [row, line] of lines.entries()) {
-    const y = (row - (lines.length - 1) / 2) * fontSize * LABEL_LINE_HEIGHT + size * 0.35;
-    const fill = isFilled ? c.onNode : row === 0 ? color : c.ink;
-    shapes.push(textShape(0, y, line, size, fill, { weight: row === 0 ? 700 : 500, anchor: 'middle' }));
-  }
-  return shapes;
+}
+
+function drawWaitingMark(scene: BoardScene, layout: ClusterLayout, { message, box, label }: MessageToken): ImageShape[] {
+  const { fontSize } = layout;
+  const corner = label === null ? box.h / 2 : fontSize * LABEL_CORNER;
+  const outline = { stroke: scene.colors.warn, width: fontSize * STROKES.outline, dash: [fontSize * 0.3, fontSize * 0.2] };
+  return [
+    boxShape(padBox(box, fontSize * 0.25), corner + fontSize * 0.25, outline),
+    ...(label === null ? [boxShape(box, corner, styleOf(scene, layout, message))] : []),
+  ];
+}
+
+const opacityOfLabel = (scene: BoardScene, label: PlacedLabel, tokens: readonly MessageToken[]): number =>
+  Math.max(...tokens.filter((token) => token.label === label).map((token) => opacityOf(scene, token)));
+
+/** Each tie is a pointer from the label's nearest edge to an arrow. */
+function drawTies(scene: BoardScene, { fontSize }: ClusterLayout, label: PlacedLabel, tokens: readonly MessageToken[]): ImageShape {
+  const { box, ties, members } = label;
+  const clamp = (value: number, middle: number, size: number): number => {
+    const reach = Math.max(0, size / 2 - fontSize * LABEL_CORNER);
+    return Math.max(middle - reach, Math.min(middle + reach, value));
+  };
+  const paths = ties.map((point) => toPath({ x: clamp(point.x, box.x, box.w), y: clamp(point.y, box.y, box.h) }, point));
+  const stroke = colorOf(scene, members[0]!.message);
+  return pathShape(paths.join(''), { stroke, width: fontSize * STROKES.ahead, opacity: opacityOfLabel(scene, label, tokens) });
+}
+
+export function drawLabels(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): ImageShape[] {
+  const { fontSize, smallFontSize: size } = layout;
+  return listLabels(tokens).map((label) => {
+    const { box, lines, members } = label;
+    const { message } = members[0]!;
+    const texts = lines.map((line, row) => {
+      const y = (row - (lines.length - 1) / 2) * fontSize * LABEL_LINE_HEIGHT + size * 0.35;
+      const ink = row === 0 ? colorOf(scene, message) : scene.colors.ink;
+      return textShape(0, y, line, size, isFilled(message) ? scene.colors.onNode : ink, {
+        weight: row === 0 ? 700 : 500,
+        anchor: 'middle',
+      });
+    });
+    const background = boxShape({ ...box, x: 0, y: 0 }, fontSize * LABEL_CORNER, styleOf(scene, layout, message));
+    return makeGroupShape(box.x, box.y, [background, ...texts], { opacity: opacityOfLabel(scene, label, tokens) });
+  });
 }

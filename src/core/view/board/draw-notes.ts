@@ -1,11 +1,12 @@
 // Places one line of status beside each node, outside the ring if possible, because the messages travel inside it.
 import { groupBy, type NodeId } from '../../../base/index.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
-import { lineShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
-import { estimateTextWidth } from '../drawing/text-width.ts';
+import { lineShape, textShape, type CenteredBox, type ImageShape, type Point, type TextShape } from '../drawing/shapes.ts';
+import { ANCHOR_SHARES, BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import {
   circleShape,
   coversNodeOrClients,
+  directionOf,
   distanceToBox,
   findFreeBox,
   keepInArea,
@@ -30,12 +31,11 @@ export interface StatusLine {
 /** Sizes in multiples of the text size. */
 const DOT_PITCH = 0.85;
 const SEPARATOR_WIDTH = 0.8;
-const MAX_WIDTH = { full: 18, compact: 12 } as const;
+const MAX_WIDTH = { full: 21, compact: 13 } as const;
 /** How far the edge of the area may push a line away from the middle of its node. */
 const MAX_OFFSET = 3.2;
 /** Inside a larger ring, a line would be in the way of most messages, so only one note goes there, in its shortest wording. */
 const MAX_NODES_WITH_ROOM_INSIDE = 5;
-const SEMIBOLD_WIDTH_FACTOR = 1.03;
 
 /** Returns the places for a line of width `w`, best first. */
 function listPlaces(layout: ClusterLayout, node: Point, w: number, isOutside: boolean): CenteredBox[] {
@@ -50,11 +50,13 @@ function listPlaces(layout: ClusterLayout, node: Point, w: number, isOutside: bo
   return [...centered, beside(0), beside((dy * h) / 2), beside((-dy * h) / 2)];
 }
 
-const measureWords = ({ smallFontSize }: ClusterLayout, wording: string): number =>
-  estimateTextWidth(wording, smallFontSize) * SEMIBOLD_WIDTH_FACTOR;
+const isBold = ({ kind }: NodeNote): boolean => kind === 'role' || kind === 'repair';
+
+const measureWords = ({ smallFontSize }: ClusterLayout, note: NodeNote, wording: string): number =>
+  estimateTextWidth(wording, smallFontSize) * (isBold(note) ? BOLD_WIDTH_FACTOR : 1);
 
 const measurePart = (layout: ClusterLayout, { note, wording }: StatusPart): number =>
-  measureWords(layout, wording) + layout.fontSize * (note.dots === undefined ? 0 : DOT_PITCH * (note.dots.count + 0.3));
+  measureWords(layout, note, wording) + layout.fontSize * (note.dots === undefined ? 0 : DOT_PITCH * (note.dots.count + 0.3));
 
 export const measureStatus = (layout: ClusterLayout, parts: readonly StatusPart[]): number =>
   parts.reduce((w, part) => w + measurePart(layout, part), (parts.length - 1) * layout.fontSize * SEPARATOR_WIDTH);
@@ -64,8 +66,10 @@ export function listStatusWordings(notes: readonly NodeNote[]): StatusPart[][] {
   const [first, second] = notes.toSorted((a, b) => NOTE_KINDS.indexOf(a.kind) - NOTE_KINDS.indexOf(b.kind));
   if (first === undefined) return [];
   const partsOf = (note: NodeNote): StatusPart[] => note.wordings.map((wording) => ({ note, wording }));
+  // The shortest wording of a role is the bare ballot, which would not be understood beside another note.
+  const leading = partsOf(first).slice(0, first.kind === 'role' && first.wordings.length > 1 ? -1 : undefined);
   const pairs = (second === undefined ? [] : partsOf(second))
-    .flatMap((b, j) => partsOf(first).map((a, i) => ({ parts: [a, b], shortened: i + j })))
+    .flatMap((b, j) => leading.map((a, i) => ({ parts: [a, b], shortened: i + j })))
     .sort((a, b) => a.shortened - b.shortened);
   // The node's own picture shows that it is down, but only the line can offer Restart.
   const { dots, ...kept } = second?.kind === 'repair' ? second : first;
@@ -83,16 +87,28 @@ function placeStatus(
   wordings: readonly StatusPart[][],
   taken: readonly CenteredBox[],
 ): StatusLine | null {
-  const { fontSize, smallFontSize, nodes } = layout;
+  const { fontSize, smallFontSize, nodes, radius } = layout;
   const isNearestNode = (box: CenteredBox): boolean =>
     [...nodes.values()].every((other) => distanceToBox(other, box) >= distanceToBox(node, box));
   const shortest = wordings.at(-1)!;
-  for (const isOutside of [true, false])
+  // In a large ring, the place above or below a node can lie on the way to its neighbor.
+  const ways = nodes.size <= MAX_NODES_WITH_ROOM_INSIDE ? [] : [...nodes.values()].map((other) => directionOf(node, other));
+  const arrows = ways.map(({ x, y }) => ({
+    x: node.x + x * (radius + fontSize),
+    y: node.y + y * (radius + fontSize),
+    w: fontSize,
+    h: fontSize,
+  }));
+  for (const { isOutside, obstacles } of [
+    { isOutside: true, obstacles: [...taken, ...arrows] },
+    { isOutside: true, obstacles: taken },
+    { isOutside: false, obstacles: taken },
+  ])
     for (const parts of isOutside || nodes.size <= MAX_NODES_WITH_ROOM_INSIDE ? wordings : [shortest]) {
       const w = measureStatus(layout, parts);
       if (w > fontSize * MAX_WIDTH[layout.isCompact ? 'compact' : 'full'] && parts !== shortest) continue;
       const places = listPlaces(layout, node, w, isOutside);
-      const box = places.find((place) => !overlapsAny(place, taken) && !coversNodeOrClients(layout, place) && isNearestNode(place));
+      const box = places.find((place) => !overlapsAny(place, obstacles) && !coversNodeOrClients(layout, place) && isNearestNode(place));
       if (box !== undefined) return { parts, box };
     }
   if (!isEssentialStatus({ parts: shortest })) return null;
@@ -130,12 +146,14 @@ export function splitStatusLine(layout: ClusterLayout, { parts, box }: StatusLin
 export function drawStatusLine(c: ThemeColors, layout: ClusterLayout, line: StatusLine): ImageShape[] {
   const { fontSize, smallFontSize: size } = layout;
   const baseline = line.box.y + size * 0.35;
-  return splitStatusLine(layout, line).flatMap(({ note: { kind, color, dots }, wording, box }, i) => {
+  return splitStatusLine(layout, line).flatMap(({ note, wording, box }, i) => {
+    const { kind, color, dots } = note;
     const left = box.x - box.w / 2;
-    const right = left + measureWords(layout, wording);
+    const right = left + measureWords(layout, note, wording);
     // Widths are estimates, so a text is anchored at the side on which it has a neighbor.
-    const anchor = i === 0 && (line.parts.length > 1 || dots !== undefined) ? 'end' : 'middle';
-    const style = { weight: kind === 'role' || kind === 'repair' ? 600 : 500, halo: c.surface } as const;
+    let anchor: TextShape['anchor'] = i === 0 ? 'end' : 'start';
+    if (kind === 'repair' || (line.parts.length === 1 && dots === undefined)) anchor = 'middle';
+    const style = { weight: isBold(note) ? 600 : 500, halo: c.surface } as const;
     const drawDot = (_: unknown, k: number): ImageShape =>
       circleShape({ x: right + (k + 0.8) * fontSize * DOT_PITCH, y: box.y }, fontSize * 0.3, {
         fill: k < dots!.filled ? color : c.surface,
@@ -144,9 +162,14 @@ export function drawStatusLine(c: ThemeColors, layout: ClusterLayout, line: Stat
       });
     return [
       ...(i === 0 ? [] : [textShape(left - (fontSize * SEPARATOR_WIDTH) / 2, baseline, '·', size, c.ink2, { anchor: 'middle' })]),
-      textShape(anchor === 'end' ? right : (left + right) / 2, baseline, wording, size, color, { ...style, anchor }),
+      textShape(left + (right - left) * ANCHOR_SHARES[anchor], baseline, wording, size, color, { ...style, anchor }),
       ...(kind === 'repair'
-        ? [lineShape(left, baseline + size * 0.2, right, baseline + size * 0.2, { stroke: color, width: size * 0.08 })]
+        ? [
+            lineShape(left + size * 0.1, baseline + size * 0.2, right - size * 0.1, baseline + size * 0.2, {
+              stroke: color,
+              width: size * 0.08,
+            }),
+          ]
         : []),
       ...Array.from({ length: dots?.count ?? 0 }, drawDot),
     ];

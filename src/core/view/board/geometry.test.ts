@@ -9,6 +9,7 @@ import type { BoardArea, BoardScene } from './board-scene.ts';
 import { coversNodeOrClients, distanceToBox, overlapArea } from './cluster-layout.ts';
 import { listTexts, openFailover, scenesOfSteps, SCREENS, type DrawnText } from './cluster-testing.ts';
 import { drawBoard } from './draw-board.ts';
+import { listLabels } from './message-tokens.ts';
 import type { Step, StepMessage } from './step.ts';
 
 /** The second has the longest words, and the longest names that still appear in a ballot. */
@@ -40,10 +41,10 @@ const hasFact = (texts: readonly DrawnText[], fact: string): boolean =>
   texts.some(({ text }) => text.split(/[\s:,()–]/).includes(notate(fact)));
 
 function findProblems(scene: BoardScene, area: BoardArea): string[] {
-  const { shapes, cluster } = drawBoard(scene, 'both', area);
+  const { shapes, cluster } = drawBoard({ ...scene, repairs: { canRestart: true, canHeal: true } }, 'both', area);
   const { layout, tokens } = cluster!;
   const texts = listTexts(cluster!.shapes);
-  const labels = tokens.filter(({ label }) => label !== null);
+  const labels = listLabels(tokens);
   const problems: string[] = [];
   const boardTexts = listTexts(shapes);
   for (const fact of factsOfStep(scene.step!)) if (!hasFact(boardTexts, fact)) problems.push(`${fact} is missing`);
@@ -52,19 +53,17 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
     if (role !== 'follower' && !hasFact(notes, ballot!.text) && !notes.some(({ text }) => text.endsWith(`term ${ballot!.round}`)))
       problems.push(`the ballot of n${id} is missing`);
   const subjects = tokens.filter(({ isSubject }) => isSubject);
-  const isComplete = subjects.some(({ message, box }) => {
-    const inside = texts.filter((text) => distanceToBox(text, box) === 0 && text.w <= box.w);
+  const isComplete = subjects.some(({ message, label }) => {
+    const inside = texts.filter((text) => label !== null && distanceToBox(text, label.box) === 0 && text.w <= label.box.w);
     return factsOfMessage(message).every((fact) => hasFact(inside, fact));
   });
   const hasMessages = scene.step!.messages?.some(({ from, to, fate }) => from !== to && fate !== 'late') === true;
   if (hasMessages && !isComplete) problems.push('no message of the step has a complete label');
-  for (const { message, box } of labels) {
-    if (labels.some((other) => other.box !== box && overlapArea(other.box, box) > 0)) problems.push(`${message.name} covers a label`);
-  }
-  for (const { message, box, label } of tokens.filter(({ opacity }) => opacity > 0)) {
-    if (coversNodeOrClients(layout, box)) problems.push(`${message.name} covers a node or the clients`);
-    const isCovered = (note: DrawnText): boolean => (label === null ? distanceToBox(box, note) < box.w / 2 : overlapArea(box, note) > 0);
-    for (const note of notes) if (note.text.length > 1 && isCovered(note)) problems.push(`${message.name} covers ${note.text}`);
+  for (const { lines, box } of labels) {
+    if (labels.some((other) => other.box !== box && overlapArea(other.box, box) > 0)) problems.push(`${lines[0]} covers a label`);
+    if (coversNodeOrClients(layout, box)) problems.push(`${lines[0]} covers a node or the clients`);
+    if (tokens.some((token) => token.mark === 'arrow' && overlapArea(token.box, box) > 0)) problems.push(`${lines[0]} covers an arrowhead`);
+    for (const note of notes) if (note.text.length > 1 && overlapArea(box, note) > 0) problems.push(`${lines[0]} covers ${note.text}`);
   }
   const words = texts.filter(({ text }) => text.length > 1);
   for (const drawn of words) {
@@ -78,7 +77,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   return problems.map((problem) => `${scene.step!.kind} at ${scene.frame.event}: ${problem}`);
 }
 
-const FAILOVERS = (['multi-paxos', 'raft'] as const).flatMap((protocol) => [9, 5, 3].map((nodes) => ({ protocol, nodes })));
+const FAILOVERS = (['multi-paxos', 'raft'] as const).flatMap((protocol) => [9, 7, 5, 3].map((nodes) => ({ protocol, nodes })));
 
 // CI draws the most crowded cluster and a Raft cluster, both on the narrowest screen. The latter is also drawn with the largest text.
 eachByTier(
@@ -108,7 +107,7 @@ eachByTier(
 eachByTier(
   it,
   { slow: 1 },
-  [3, 5, 9],
+  [3, 5, 7, 9],
 )('keeps a partition of %i nodes readable', (nodes) => {
   const run = openSteppedScenario(
     `cluster ${nodes} clients=0 pre-vote=no\ntimeout n1\nrun 100ms\nisolate n1\ntimeout n2\nrun until leader n2\ncommand x=1 to n2\nrun 50ms`,

@@ -22,7 +22,7 @@ export interface MessageLabel {
 
 /** Sizes in multiples of the text size. */
 export const LABEL_LINE_HEIGHT = 1.15;
-const PADDING = { x: 0.45, y: 0.28 } as const;
+const PADDING = { x: 0.55, y: 0.35 } as const;
 const NAME_PADDING = { x: 0.3, y: 0.12 } as const;
 const ROOM = { full: { width: 12.5, lines: 3 }, compact: { width: 9.5, lines: 2 } } as const;
 /** The shortest wording may exceed the room by this factor before a long value is truncated. */
@@ -90,11 +90,13 @@ export function buildMessageLabel(
   layout: ClusterLayout,
   members: readonly VisibleMessage[],
   style: LabelStyle,
+  lastLine?: string,
 ): MessageLabel {
   const { fontSize } = layout;
   const { isDeferred, message } = members[0]!;
   const { lines: content, memberLines } = wordLabel(scene, layout, members, style);
-  const lines = isDeferred === true && style === 'full' ? [...content, `waits for n${message.to}`] : content;
+  const last = isDeferred === true && style === 'full' ? `waits for n${message.to}` : lastLine;
+  const lines = last === undefined ? content : [...content, last];
   const padding = style === 'name' ? NAME_PADDING : PADDING;
   return {
     lines,

@@ -4,17 +4,16 @@ import { withNotation } from '../../../base/index.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
 import type { MessageViewModel } from '../frame.ts';
 import type { BoardScene, BoardTraffic } from './board-scene.ts';
-import { distanceBetween, distanceToBox, layOutCluster } from './cluster-layout.ts';
+import { boxesOf, distanceBetween, distanceToBox, layOutCluster } from './cluster-layout.ts';
 import { listTexts, openFailover, sceneAtEnd, sceneAtPosition, scenesOfSteps } from './cluster-testing.ts';
 import { drawBoardCluster } from './draw-cluster.ts';
 import { drawCounts, explainMessageCounts } from './draw-flows.ts';
 import { drawHighlights } from './draw-node.ts';
-import { listMessageTargets, placeTooltip, type MessageToken } from './message-tokens.ts';
+import { findLabelPart, listLabels, placeTooltip, type MessageToken } from './message-tokens.ts';
 
 const AREA = { width: 575, height: 390, fontSize: 14 };
 const tokensOf = (scene: BoardScene): readonly MessageToken[] => drawBoardCluster(scene, AREA).tokens;
-const labelsOf = (scene: BoardScene): string[] =>
-  tokensOf(scene).flatMap(({ label }) => (label?.style === 'full' ? label.lines.join(' / ') : []));
+const labelsOf = (scene: BoardScene): string[] => listLabels(tokensOf(scene)).map(({ lines }) => lines.join(' / '));
 
 describe('the token of a message', () => {
   const run = openFailover('multi-paxos', 3);
@@ -57,18 +56,20 @@ const afterElection = (script: string): BoardScene => sceneAtEnd(`cluster 3 exac
 
 it('stops a message at a cut that was made during its flight', () => {
   const tokens = tokensOf(afterElection('command x=1 to n1\nrun 12ms\ncut n1 -> n2\nrun 7ms\ncut n2 -> n1'));
-  const progressTo = (node: number) => tokens.find(({ message }) => message.name === 'Accept' && message.to === node)!.progress;
-  expect(progressTo(2)).toBe(0.5);
-  expect(progressTo(3)).toBeGreaterThan(0.8);
+  const shareTo = (node: number) => tokens.find(({ message }) => message.name === 'Accept' && message.to === node)!.share;
+  expect(shareTo(2)).toBeLessThan(0.5);
+  expect(shareTo(3)).toBeGreaterThan(0.8);
 });
 
 describe('messages that travel together', () => {
-  it('share a label, in which each has its line as a target', () => {
+  it('share one label, in which each message of the nearest link has its line as a target', () => {
     const scene = afterElection('command x=1 to n1\ncommand y=2 to n1\nrun 15ms');
-    expect(labelsOf(scene)).toEqual(Array(2).fill('Accept 1.n1 / slot 1: x=1 / slot 2: y=2'));
+    expect(labelsOf(scene)).toEqual(['Accept 1.n1 / slot 1: x=1 / slot 2: y=2']);
     const texts = listTexts(drawBoardCluster(scene, AREA).shapes);
-    const targets = listMessageTargets(tokensOf(scene)).filter(({ message }) => message.name === 'Accept' && message.to === 2);
-    const contents = targets.map(({ flight, box }) => [flight!.slot, texts.findLast((text) => distanceToBox(text, box) === 0)?.text]);
+    const contents = tokensOf(scene)
+      .filter((token) => findLabelPart(token) !== null)
+      .sort((a, b) => a.message.id - b.message.id)
+      .map((token) => [token.flight!.slot, texts.findLast((text) => distanceToBox(text, findLabelPart(token)!) === 0)?.text]);
     expect(contents).toEqual([
       [1, 'slot 1: x=1'],
       [2, 'slot 2: y=2'],
@@ -84,7 +85,7 @@ describe('messages that travel together', () => {
 it('keeps a message for a paused node in the network, before the place where a partition cuts its link', () => {
   const paused = 'pause n3\ncommand x=1 to n1\nrun 2s';
   expect(labelsOf(afterElection(paused))).toEqual(['Accept 1.n1 / slot 1: x=1 / waits for n3']);
-  expect(tokensOf(afterElection(paused)).find(({ label }) => label !== null)!.progress).toBeLessThan(0.5);
+  expect(tokensOf(afterElection(paused)).find(({ label }) => label !== null)!.share).toBeLessThan(0.5);
   expect(labelsOf(afterElection(`${paused}\npartition n1 n2 | n3\nresume n3\nrun 5ms`))).toEqual([]);
 });
 
@@ -126,10 +127,15 @@ describe('the traffic of nine nodes', () => {
     ).toEqual([2, 3, 4, 5, 6, 7]);
   });
 
-  it.each([3, 6])('gives the label of a broadcast to the message for the highlighted node %i', (node) => {
-    const flights = [2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' }));
-    const tokens = tokensOf({ ...sceneWith(flights, 50), highlight: { nodes: [node], slots: [], clients: [] } });
-    expect(tokens.filter(({ label }) => label?.style === 'full')).toMatchObject([{ message: { to: node } }]);
+  it('keeps the label of a broadcast still while its arrows grow', () => {
+    const flights = [2, 3, 4, 5, 6, 7, 8, 9].map((to) => accept(to, { to, label: 'Accept 1' }));
+    const labels = [10, 50, 90].flatMap((t) => boxesOf(listLabels(tokensOf(sceneWith(flights, t)))));
+    expect(labels).toEqual(Array(3).fill(labels[0]));
+  });
+
+  it('names the receivers of a label if other arrows look the same', () => {
+    const flights = [2, 3, 4, 5].map((to) => accept(to, { to, label: to < 5 ? 'Accept 1' : 'Accept 2' }));
+    expect(labelsOf(sceneWith(flights, 50))).toEqual(['Accept 1 / to n2 n3 n4', 'Accept 2']);
   });
 
   it.each([2, 3, 4, 5, 6])('marks the ends of the pointed message to node %i, and moves no token of its broadcast', (node) => {
@@ -145,7 +151,7 @@ describe('the traffic of nine nodes', () => {
   it('keeps the messages of a crowded link apart, and labels the dot that the user points at', () => {
     const flights = Array.from({ length: 10 }, (_, i) => accept(i + 1));
     const boxes = tokensOf(sceneWith(flights, 50)).map(({ box }) => box);
-    for (const box of boxes) expect(boxes.filter((other) => distanceToBox(box, other) === 0)).toEqual([box]);
+    for (const box of boxes) expect(boxes.filter((other) => distanceBetween(box, other) < AREA.fontSize / 2)).toEqual([box]);
     const pointing = { ...sceneWith(flights, 50), pointedFlight: 10 };
     expect(tokensOf(pointing).map(({ box }) => box)).toEqual(boxes);
     expect(placeTooltip(pointing, layOutCluster(AREA, 9), tokensOf(pointing))).toMatchObject([{ label: { lines: ['Accept 10'] } }]);
@@ -175,10 +181,23 @@ eachByTier(it, { quick: 1, slow: 'all' }, ['multi-paxos', 'raft'] as const)(
   (protocol) => {
     const tokens = tokensOf(scenesOfSteps(openFailover(protocol, 5)).find(({ step }) => step!.kind === 'elected')!);
     const replies = tokens.filter(({ message }) => message.fate === 'arrived');
-    const labels = tokens.filter(({ label }) => label !== null);
-    expect(replies.map((reply) => labels.filter((other) => other !== reply && distanceToBox(reply.box, other.box) === 0))).toEqual([
-      [],
-      [],
-    ]);
+    expect(replies.map(({ mark }) => mark)).toEqual(['arrow', 'arrow']);
+    expect(listLabels(tokens)).toEqual([replies[0]!.label]);
+    expect(replies.filter(({ box, label }) => distanceToBox(box, label!.box) === 0)).toEqual([]);
+  },
+);
+
+eachByTier(it, { quick: 1, slow: 'all' }, ['multi-paxos', 'raft'] as const)(
+  'labels only the followed write under load in %s',
+  (protocol) => {
+    const run = openSteppedScenario(`cluster 3 protocol=${protocol} clients=12\ntimeout n1\nrun 400ms\ncommand q=1 to n1\nrun 60ms`);
+    const scenes = scenesOfSteps(run).filter(
+      ({ frame, step }) => frame.at >= 400_000 && (step!.kind === 'propose' || step!.kind === 'vote'),
+    );
+    expect(scenes.length).toBeGreaterThan(1);
+    for (const scene of scenes) {
+      expect(labelsOf(scene)).toEqual([expect.stringMatching(new RegExp(`^\\w+ \\S+ / \\w+ ${scene.step!.slots![0]}: q=1$`))]);
+      expect(tokensOf(scene).filter(({ mark }) => mark === 'dot').length).toBeGreaterThan(3);
+    }
   },
 );

@@ -1,264 +1,208 @@
-// Places a token for each group of messages: a label or, in a crowd, a dot.
-import { memoizeByObject } from '../../../base/index.ts';
-import type { CenteredBox } from '../drawing/shapes.ts';
-import { isNodeDown, type BoardScene } from './board-scene.ts';
-import {
-  boxesOf,
-  boxOfAddress,
-  coversNodeOrClients,
-  directionOf,
-  distanceBetween,
-  distanceToBox,
-  findFreeBox,
-  keepInArea,
-  overlapsAny,
-  padBox,
-  type ClusterLayout,
-} from './cluster-layout.ts';
-import { buildMessageLabel, type LabelStyle, type MessageLabel } from './message-label.ts';
-import { boxOnTrack, DOT_SIZE, HEARTBEAT_SIZE, trackPointIndexAt, LANE_OFFSET, trackBetween, type Track } from './message-track.ts';
-import {
-  groupMessages,
-  hasMessageFaded,
-  isStationaryMessage,
-  isRoutineHeartbeat,
-  listVisibleMessages,
-  toMessageGroup,
-  UNCOUNTED_MESSAGE_OPACITY,
-  type MessageGroup,
-  type VisibleMessage,
-} from './visible-messages.ts';
+// Gives each visible message a token. The step's subject is an arrow, and the arrows of a broadcast share one label. Other traffic is dots.
+import { formatAddress, groupBy, isClient } from '../../../base/index.ts';
+import type { CenteredBox, Point } from '../drawing/shapes.ts';
+import type { BoardScene } from './board-scene.ts';
+import { boxesOf, distanceToBox, keepInArea, overlapsAny, padBox, type ClusterLayout } from './cluster-layout.ts';
+import type { ClusterTexts } from './cluster-texts.ts';
+import { isEssentialStatus } from './draw-notes.ts';
+import { findLabelPlace, findNearestPoint } from './message-label-places.ts';
+import { buildMessageLabel, type MessageLabel } from './message-label.ts';
+import { measureTrack, pointOnTrack, trackBetween, type Track } from './message-track.ts';
+import { listVisibleMessages, UNCOUNTED_MESSAGE_OPACITY, type VisibleMessage } from './visible-messages.ts';
 import { placeWaitingTokens } from './waiting-tokens.ts';
 
-export interface MessageToken extends MessageGroup {
-  readonly track: Track;
-  /** On the track, unless the token makes way for another. */
+export interface PlacedLabel extends MessageLabel {
   readonly box: CenteredBox;
-  /** Null for a dot. */
-  readonly label: MessageLabel | null;
+  /** The messages that its lines select: those on the nearest of its links. */
+  readonly members: readonly VisibleMessage[];
+  /** The points at which it is tied to its arrows. */
+  readonly ties: readonly Point[];
 }
 
-type LabeledToken = MessageToken & { readonly label: MessageLabel };
+export interface MessageToken extends VisibleMessage {
+  /** A message that waits for the user is a button, with a label of its own. */
+  readonly mark: 'arrow' | 'dot' | 'waiting';
+  readonly track: Track;
+  /** Its place on the track, from 0 to 1. */
+  readonly share: number;
+  /** The arrowhead, the dot or the button. */
+  readonly box: CenteredBox;
+  /** The arrows of a broadcast have the same object. */
+  readonly label: PlacedLabel | null;
+}
 
-/** With fewer tokens, each has the same claim to a label as the step's own. */
-const MIN_CROWD = 5;
-/** With this many labels, the messages that the step is not about become dots. On paper, the limit applies to all. */
-const MAX_LABELS = { full: 8, compact: 5 } as const;
-/** In a larger cluster, a label that repeats another has only the message's name. */
-const MAX_NODES_WITH_REPEATED_LABELS = { promises: 5, others: 3, columns: 6 } as const;
-/** In a larger cluster, the names of a broadcast would hide its sender. A copy without room on its own line is a dot. */
-const MAX_NODES_WITH_NAMED_COPIES = 5;
 /** Sizes in multiples of the text size. */
-const TOKEN_GAP = 0.2;
-const MAX_DETOUR = { main: 6, other: 3.5, copy: 1 } as const;
-/** Oncoming labels start to move apart at this distance. */
-const PASSING_DISTANCE = 2;
-/** Limits the search for a free place, which runs on every animation frame. */
-const MAX_OBSTACLES = 5;
+export const MARK_SIZES = { arrow: 1.05, dot: 0.55 } as const;
+const MARK_GAP = 0.2;
+/** A message that has just been sent is drawn this far along its link, so that it is an arrow and apart from its broadcast. */
+const START_SHARE = 0.4;
+/** A message that will be lost stops just before the middle of its link, where a cut has its cross. */
+const DOOMED_SHARE = 0.46;
+/** With more labels than this, the picture has no subject. Paper has no hover, so a figure labels more. */
+const MAX_LABELS = { full: 4, compact: 3, printed: 8 } as const;
+/** A label of more links is tied only to the nearest, because the ties would cross the other arrows. */
+const MAX_TIED_LINKS = 2;
+/** In multiples of the text size. A longer tie would look like a link. */
+const MAX_TIE_LENGTH = 3.5;
 
-function toLabeledToken(scene: BoardScene, layout: ClusterLayout, group: MessageGroup, style: LabelStyle): LabeledToken {
-  const label = buildMessageLabel(scene, layout, group.members, style);
-  const track = trackBetween(layout, group.message.from, group.message.to, label);
-  return { ...group, label, track, box: boxOnTrack(layout, track, label, group.progress) };
+/** All clients share their links. */
+const linkOf = ({ message: { from, to } }: VisibleMessage): string => `${isClient(from) || from} ${isClient(to) || to}`;
+
+/** Messages that say the same, from one sender or to one receiver. Each link has a list of messages, in the order of their sending. */
+interface Broadcast {
+  readonly links: readonly (readonly VisibleMessage[])[];
+  readonly label: MessageLabel;
 }
 
-/**
- * Sorts the tokens by their claim to a label: those that the step sends, those that rest, those about its slots, and the others. Of a
- * broadcast, the label goes to the message of a highlighted node, then to one with room to travel, and then to the first to arrive, which
- * the next step is usually about.
- */
-function sortByPriority({ frame, step, traffic, highlight }: BoardScene, tokens: readonly LabeledToken[]): LabeledToken[] {
-  const keysOf = memoizeByObject((token: LabeledToken): number[] => {
-    const { flight, message, isSubject, track } = token;
-    const isFutile = flight?.lostAt !== undefined || frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
-    // The reply that has just arrived keeps its place.
-    if (isStationaryMessage(token)) return [1, -message.arrivesAt, 0, 0, 0, 0];
-    // Without steps, no token rests. The last to arrive then keeps the label for the whole flight.
-    const arrival = message.arrivesAt * (traffic === undefined ? 1 : -1);
-    const isInFocus = flight !== undefined && step?.slots?.includes(flight.slot) === true;
-    const highlightedEnds = highlight?.nodes.filter((node) => node === message.from || node === message.to).length ?? 0;
-    return [
-      isSubject ? 0 : isInFocus ? 2 : 3,
-      -highlightedEnds,
-      isSubject ? 0 : (flight?.sentAt ?? 0),
-      Number(isFutile),
-      Number(!track.isDirect),
-      arrival,
-    ];
+/** Returns the step's own broadcasts first, and then the oldest. */
+function listBroadcasts(scene: BoardScene, layout: ClusterLayout, named: readonly VisibleMessage[]): Broadcast[] {
+  const kindOf = (item: VisibleMessage): string => {
+    const { name, ballot, detail, fate } = item.message;
+    return [linkOf(item), name, ballot?.text, detail?.kind, fate === 'lost', item.isDeferred === true].join();
+  };
+  const ordered = named.toSorted((a, b) => a.message.id - b.message.id);
+  const links = [...groupBy(ordered, kindOf).values()].map((items) => ({ items, label: buildMessageLabel(scene, layout, items, 'full') }));
+  const alike = groupBy(links, ({ items: [first], label }) => {
+    const { from, to, isReply, ballot } = first!.message;
+    return [isReply ? to : from, ballot?.text, ...label.lines].join();
   });
-  const compare = (a: LabeledToken, b: LabeledToken): number => keysOf(a).reduce((order, key, i) => order || key - keysOf(b)[i]!, 0);
-  return tokens.toSorted((a, b) => compare(a, b) || a.message.id - b.message.id);
+  const isSubject = ({ links: own }: Broadcast): number => Number(own.flat().some((item) => item.isSubject));
+  return [...alike.values()]
+    .map((own) => ({ links: own.map(({ items }) => items), label: own[0]!.label }))
+    .sort((a, b) => isSubject(b) - isSubject(a));
 }
 
-/** Finds a free place for a token that does not travel. It stays on its own line, because on another it would seem to have another sender. */
-function findPlaceOnLine(layout: ClusterLayout, token: MessageToken, taken: readonly CenteredBox[]): MessageToken {
-  const wanted = trackPointIndexAt(token.track, token.progress);
-  const indexes = [wanted, ...token.track.points.keys()].sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
-  for (const index of indexes) {
-    const track = { ...token.track, first: index, last: index };
-    const box = boxOnTrack(layout, track, token.box, 0);
-    if (!overlapsAny(padBox(box, layout.fontSize * TOKEN_GAP), taken) && !coversNodeOrClients(layout, box)) return { ...token, track, box };
-  }
-  return token;
+function shareOf({ progress, isDoomed, role }: VisibleMessage): number {
+  const start = role === 'routine' ? 0 : START_SHARE;
+  return Math.min(isDoomed ? DOOMED_SHARE : 1, start + (1 - start) * progress);
 }
 
-/** Moves a label to the right of its lane while it passes an oncoming label, which does the same. */
-function keepRight(layout: ClusterLayout, { message, box }: MessageToken, others: readonly MessageToken[]): CenteredBox {
-  const gaps = others
-    .filter((other) => other.message.from === message.to && other.message.to === message.from && message.from !== message.to)
-    .map((other) => distanceToBox(box, { ...other.box, w: other.box.w + box.w, h: other.box.h + box.h }));
-  const share = 1 - Math.min(...gaps) / (layout.fontSize * PASSING_DISTANCE);
-  if (share <= 0) return box;
-  const { x, y } = directionOf(boxOfAddress(layout, message.from), boxOfAddress(layout, message.to));
-  const shift = share * ((Math.abs(y) * box.w + Math.abs(x) * box.h) / 2 + layout.fontSize * (TOKEN_GAP - LANE_OFFSET));
-  return keepInArea({ ...box, x: box.x - y * shift, y: box.y + x * shift }, layout);
+/** Places the messages of one lane behind each other, so that each can be counted and selected. */
+function placeInLane({ fontSize }: ClusterLayout, items: readonly VisibleMessage[], mark: 'arrow' | 'dot', track: Track): MessageToken[] {
+  const size = fontSize * MARK_SIZES[mark];
+  const length = measureTrack(track) || 1;
+  const pitch = Math.min((size + fontSize * MARK_GAP) / length, 1 / items.length);
+  // An arrow ends at its tip, and a dot stays outside both nodes.
+  const margin = Math.min(0.5, size / 2 / length);
+  let limit = 1;
+  return items
+    .toSorted((a, b) => shareOf(b) - shareOf(a) || a.message.id - b.message.id)
+    .map((item, i) => {
+      const share = Math.max((items.length - 1 - i) * pitch, Math.min(limit, shareOf(item)));
+      limit = share - pitch;
+      const center = pointOnTrack(track, margin + share * (1 - 2 * margin));
+      return { ...item, mark, track, share: margin + share * (1 - 2 * margin), box: { ...center, w: size, h: size }, label: null };
+    });
 }
 
-/** Returns the nearest free place within `reach`, or null. The place touches an obstacle, so a token slides around it without jitter. */
-function findPlaceNear(layout: ClusterLayout, wanted: CenteredBox, taken: readonly CenteredBox[], reach: number): CenteredBox | null {
-  const gap = layout.fontSize * TOKEN_GAP;
-  const isFree = (box: CenteredBox): boolean => !overlapsAny(padBox(box, gap * 0.9), taken) && !coversNodeOrClients(layout, box);
-  if (isFree(wanted)) return wanted;
-  const obstacles = [...taken, ...layout.nodes.values(), layout.clients]
-    .map((box) => ({ box, distance: distanceToBox(wanted, box) }))
-    .sort((a, b) => a.distance - b.distance)
-    .slice(0, MAX_OBSTACLES);
-  const listStops = (axis: 'x' | 'y', size: 'w' | 'h'): number[] => [
-    wanted[axis],
-    ...obstacles.flatMap(({ box }) => [-1, 1].map((side) => box[axis] + side * ((box[size] + wanted[size]) / 2 + gap))),
-  ];
-  const ys = listStops('y', 'h');
-  let best: CenteredBox | null = null;
-  let bestDistance = reach * layout.fontSize;
-  for (const x of listStops('x', 'w'))
-    for (const y of ys) {
-      const box = keepInArea({ x, y, w: wanted.w, h: wanted.h }, layout);
-      const distance = distanceBetween(box, wanted);
-      if (distance < bestDistance && isFree(box)) [best, bestDistance] = [box, distance];
-    }
-  return best;
-}
-
-interface LabelRequest {
-  readonly token: LabeledToken;
-  /** Whether an earlier label has the same text. */
-  readonly isRepeated: boolean;
-}
-
-/** Orders the labels by priority: the step's messages first. Within each priority, labels that repeat another's text come last. */
-function listLabelRequests(scene: BoardScene, layout: ClusterLayout, groups: readonly MessageGroup[]): LabelRequest[] {
-  const texts = new Set<string>();
-  const requests = sortByPriority(
-    scene,
-    groups.map((group) => toLabeledToken(scene, layout, group, 'full')),
-  ).map((token) => {
-    const text = token.label.lines.join('\n');
-    const isRepeated = texts.has(text);
-    // A label that has faded does not pass to another message of its broadcast.
-    texts.add(text);
-    const kind = layout.messageArea !== undefined ? 'columns' : token.message.detail?.kind === 'votes' ? 'promises' : 'others';
-    const isShortened = isRepeated && layout.nodes.size > MAX_NODES_WITH_REPEATED_LABELS[kind];
-    return { token: isShortened ? toLabeledToken(scene, layout, token, 'name') : token, isRepeated };
+/** An arrow runs on its link, unless another comes the other way. Dots always keep to the right. */
+const placeMarks = (layout: ClusterLayout, items: readonly VisibleMessage[], mark: 'arrow' | 'dot'): MessageToken[] =>
+  [...groupBy(items, linkOf).values()].flatMap((lane) => {
+    const { from, to } = lane[0]!.message;
+    const isInLane = mark === 'dot' || items.some(({ message }) => message.from === to && message.to === from);
+    return placeInLane(layout, lane, mark, trackBetween(layout, from, to, isInLane));
   });
-  const rankOf = ({ token, isRepeated }: LabelRequest): number => (token.isSubject ? 0 : 2) + Number(isRepeated);
-  return requests.filter(({ token }) => !hasMessageFaded(token)).sort((a, b) => rankOf(a) - rankOf(b));
+
+/** If the arrows of another label look the same, a label that is not tied to all of its own names their ends. */
+function nameEnds(scene: BoardScene, layout: ClusterLayout, broadcast: Broadcast, all: readonly Broadcast[]): MessageLabel {
+  const lookOf = ({ links }: Broadcast): string => {
+    const { isReply, ballot, fate } = links[0]![0]!.message;
+    return fate === 'lost' ? fate : [isReply, ballot?.node].join();
+  };
+  const { links, label } = broadcast;
+  if (links.length <= MAX_TIED_LINKS || !all.some((other) => other !== broadcast && lookOf(other) === lookOf(broadcast))) return label;
+  const { isReply } = links[0]![0]!.message;
+  const ends = links.map(([first]) => first!.message[isReply ? 'from' : 'to']).sort((a, b) => a - b);
+  return buildMessageLabel(scene, layout, links[0]!, 'full', `${isReply ? 'from' : 'to'} ${ends.map(formatAddress).join(' ')}`);
 }
 
+/** Returns the label of each message that has one, by the message's ID. */
 function placeLabels(
   scene: BoardScene,
   layout: ClusterLayout,
-  groups: readonly MessageGroup[],
-  occupied: readonly CenteredBox[],
-): MessageToken[] {
-  const requests = listLabelRequests(scene, layout, groups);
-  const moving = requests.map(({ token }) => token).filter((token) => !isStationaryMessage(token));
-  const placed: MessageToken[] = [];
-  const taken = [...occupied];
-  const place = (token: LabeledToken, reach: number, isEssential: boolean): MessageToken | null => {
-    const isStill = isStationaryMessage(token) || scene.isPrinted === true;
-    // A resting label chooses its place on the line among the resting ones, so that passing traffic only nudges it.
-    const wanted = isStill
-      ? findPlaceOnLine(layout, token, scene.isPrinted === true ? taken : boxesOf(placed.filter(isStationaryMessage)))
-      : { ...token, box: keepRight(layout, token, moving) };
-    const near = findPlaceNear(layout, wanted.box, taken, reach);
-    const box = near ?? (isEssential ? findFreeBox(layout, wanted.box, taken) : null);
-    return box && { ...wanted, box };
-  };
-  for (const { token, isRepeated } of requests) {
-    if ((!token.isSubject || scene.isPrinted === true) && placed.length >= MAX_LABELS[layout.isCompact ? 'compact' : 'full']) break;
-    const isCopy = isRepeated && layout.nodes.size > MAX_NODES_WITH_NAMED_COPIES;
-    const role = isCopy ? 'copy' : token.isSubject || requests.length < MIN_CROWD ? 'main' : 'other';
-    const found =
-      place(token, MAX_DETOUR[role], role === 'main' && !isRepeated) ??
-      place(toLabeledToken(scene, layout, token, 'name'), MAX_DETOUR[role], role === 'main');
+  broadcasts: readonly Broadcast[],
+  marks: readonly MessageToken[],
+  texts: ClusterTexts,
+): Map<number, PlacedLabel> {
+  const arrows = marks.filter(({ mark }) => mark === 'arrow');
+  const still = marks.filter(({ mark }) => mark === 'waiting' || scene.timeMicros === scene.frame.at);
+  const taken = boxesOf([...texts.lines.filter(isEssentialStatus), ...texts.captions, ...still.filter(({ mark }) => mark !== 'dot')]);
+  const surroundings = { taken, avoided: boxesOf([...texts.lines, ...still]), tracks: [...new Set(arrows.map(({ track }) => track))] };
+  const labels = new Map<number, PlacedLabel>();
+  for (const broadcast of broadcasts) {
+    const { links } = broadcast;
+    const own = links.map(([first]) => arrows.find(({ message }) => message.id === first!.message.id)!.track);
+    const isEssential = links.flat().some(({ isSubject }) => isSubject) || labels.size === 0;
+    let label = nameEnds(scene, layout, broadcast, broadcasts);
+    let box = findLabelPlace(layout, label, own, surroundings, isEssential);
     // On paper, the figure's note has the full text of each arrow without a label.
-    if (found === null || (scene.isPrinted === true && found.label?.style === 'name')) continue;
-    placed.push(found);
-    taken.push(found.box);
+    if (box === null && scene.isPrinted !== true) {
+      label = buildMessageLabel(scene, layout, links[0]!, 'name');
+      box = findLabelPlace(layout, label, own, surroundings, isEssential);
+    }
+    if (box === null) continue;
+    const points = own.map((track) => findNearestPoint(track, box));
+    const distances = points.map((point) => distanceToBox(point, box));
+    const nearest = distances.indexOf(Math.min(...distances));
+    const isTied = (i: number): boolean =>
+      i === nearest || (links.length <= MAX_TIED_LINKS && distances[i]! < layout.fontSize * MAX_TIE_LENGTH);
+    const placed = { ...label, box, members: links[nearest]!, ties: points.filter((_, i) => isTied(i)) };
+    for (const { message } of links.flat()) labels.set(message.id, placed);
+    taken.push(box);
   }
-  return placed;
-}
-
-/** The dot goes around `taken`, so that it can be selected. */
-function placeDot(layout: ClusterLayout, item: MessageGroup, taken: readonly CenteredBox[]): MessageToken {
-  const diameter = layout.fontSize * (isRoutineHeartbeat(item) ? HEARTBEAT_SIZE : DOT_SIZE);
-  const size = { w: diameter, h: diameter };
-  const track = trackBetween(layout, item.message.from, item.message.to, size);
-  const box = boxOnTrack(layout, track, size, item.progress);
-  return { ...item, label: null, track, box: findPlaceNear(layout, box, taken, Infinity) ?? findFreeBox(layout, box, taken) ?? box };
+  return labels;
 }
 
 /** Returns the tokens of the visible messages, in the order in which to draw them. `isCrowded` omits passing traffic. */
-export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded: boolean, texts: readonly CenteredBox[]): MessageToken[] {
+export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded: boolean, texts: ClusterTexts): MessageToken[] {
+  const { isPrinted = false } = scene;
   const visible = listVisibleMessages(scene);
-  const isWaiting = ({ flight }: VisibleMessage): boolean => flight?.waits !== undefined && scene.isPrinted !== true;
-  const waiting = placeWaitingTokens(scene, layout, visible.filter(isWaiting));
+  const isWaiting = ({ flight }: VisibleMessage): boolean => flight?.waits !== undefined && !isPrinted;
+  const waiting = placeWaitingTokens(scene, layout, visible.filter(isWaiting), boxesOf(texts.lines.filter(isEssentialStatus)));
   const others = visible
     .filter((item) => !isWaiting(item) && (item.isSubject || !isCrowded))
     // Among messages that wait for a click, one that has ended fades, so that it does not look undelivered.
     .map((item) =>
       waiting.length > 0 && item.flight === undefined ? { ...item, opacity: item.opacity * UNCOUNTED_MESSAGE_OPACITY } : item,
     );
-  const groups = groupMessages(others.filter((item) => !isRoutineHeartbeat(item)));
-  const occupied = [...texts, ...waiting.map(({ box }) => padBox(box, layout.fontSize * TOKEN_GAP))];
-  const tokens = placeLabels(scene, layout, groups, occupied);
-  const labeled = new Set(tokens.map(({ members }) => members));
-  for (const group of groups)
-    if (!labeled.has(group.members) && !hasMessageFaded(group)) tokens.unshift(placeDot(layout, group, [...occupied, ...boxesOf(tokens)]));
-  return [...others.filter(isRoutineHeartbeat).map((item) => placeDot(layout, toMessageGroup([item]), [])), ...tokens, ...waiting];
+  const named = others.filter(({ role, message }) => role === 'named' && message.from !== message.to);
+  const maxLabels = isPrinted ? MAX_LABELS.printed : MAX_LABELS[layout.isCompact ? 'compact' : 'full'];
+  const broadcasts = listBroadcasts(scene, layout, named).slice(0, maxLabels);
+  const labeled = new Set(broadcasts.flatMap(({ links }) => links.flat()));
+  const marks = groupBy(others, (item) => (labeled.has(item) || item.isSubject || isPrinted ? 'arrow' : 'dot'));
+  const tokens = [...(['dot', 'arrow'] as const).flatMap((mark) => placeMarks(layout, marks.get(mark) ?? [], mark)), ...waiting];
+  const labels = placeLabels(scene, layout, broadcasts, tokens, texts);
+  return tokens.map((token) => (labels.has(token.message.id) ? { ...token, label: labels.get(token.message.id)! } : token));
 }
 
-/** The part of a token that selects one message. */
-export interface MessageTarget extends VisibleMessage {
-  readonly box: CenteredBox;
-  /** The other messages of the token. */
-  readonly companions: readonly VisibleMessage[];
+export const listLabels = (tokens: readonly MessageToken[]): PlacedLabel[] => [...new Set(tokens.flatMap(({ label }) => label ?? []))];
+
+/** Leaves out the status lines that a label had to cover. */
+export function withoutCoveredLines(texts: ClusterTexts, tokens: readonly MessageToken[]): ClusterTexts {
+  const labels = boxesOf(listLabels(tokens));
+  const lines = texts.lines.filter((line) => line.parts.some(({ note }) => note.repair) || !overlapsAny(line.box, labels));
+  return { ...texts, lines };
 }
 
-/** Each message of a shared label gets its line, and the first also the title. Messages in one line divide its width. */
-export const listMessageTargets = (tokens: readonly MessageToken[]): MessageTarget[] =>
-  tokens.flatMap(({ members, box, label }) => {
-    const lines = label?.memberLines ?? members.map(() => 0);
-    const pitch = box.h / (label?.lines.length ?? 1);
-    return members.map((member, i) => {
-      const line = lines[i]!;
-      const top = line === Math.min(...lines) ? 0 : line * pitch;
-      const bottom = line === Math.max(...lines) ? box.h : (line + 1) * pitch;
-      const inLine = members.filter((_, other) => lines[other] === line);
-      const w = box.w / inLine.length;
-      const part = { x: box.x - box.w / 2 + (inLine.indexOf(member) + 0.5) * w, y: box.y + (top + bottom - box.h) / 2, w, h: bottom - top };
-      return { ...member, box: part, companions: members.filter((other) => other !== member) };
-    });
-  });
+/** Returns the part of its label that selects a message. Each has its line, the first also the title, and those of one line divide it. */
+export function findLabelPart({ label, message }: MessageToken): CenteredBox | null {
+  const index = label?.members.findIndex((member) => member.message.id === message.id) ?? -1;
+  if (label === null || index < 0) return null;
+  const { box, memberLines: lines } = label;
+  const [line, pitch] = [lines[index]!, box.h / label.lines.length];
+  const top = line === Math.min(...lines) ? 0 : line * pitch;
+  const bottom = line === Math.max(...lines) ? box.h : (line + 1) * pitch;
+  const w = box.w / lines.filter((other) => other === line).length;
+  const column = lines.slice(0, index).filter((other) => other === line).length;
+  return { x: box.x - box.w / 2 + (column + 0.5) * w, y: box.y + (top + bottom - box.h) / 2, w, h: bottom - top };
+}
 
-/** Returns a full label beside the dot or the name that the user points at. It moves no token. */
+/** Returns the message that the user points at, with a full label beside it, unless it has one. No other token moves. */
 export function placeTooltip(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): MessageToken[] {
-  const pointed = tokens.find(
-    ({ members, label }) => label?.style !== 'full' && members.some(({ message }) => message.id === scene.pointedFlight),
-  );
+  const pointed = tokens.find(({ message, label }) => message.id === scene.pointedFlight && label?.style !== 'full');
   if (pointed === undefined) return [];
-  const label = buildMessageLabel(scene, layout, pointed.members, 'full');
-  const { x, y, h } = padBox(pointed.box, layout.fontSize * 0.2);
-  const offset = ((y < layout.center.y ? 1 : -1) * (h + label.h)) / 2;
-  return [{ ...pointed, label, box: keepInArea({ x, y: y + offset, w: label.w, h: label.h }, layout) }];
+  const label = buildMessageLabel(scene, layout, [pointed], 'full');
+  const { x, y, h } = padBox(pointed.box, layout.fontSize * 0.5);
+  const box = keepInArea({ x, y: y + ((y < layout.center.y ? 1 : -1) * (h + label.h)) / 2, w: label.w, h: label.h }, layout);
+  return [{ ...pointed, opacity: 1, label: { ...label, box, members: [pointed], ties: [] } }];
 }

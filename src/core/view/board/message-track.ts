@@ -1,56 +1,32 @@
-// The way that a token takes from its sender to its receiver. It depends only on the layout and the token's size, so a token moves
-// smoothly, and it is clear of the nodes at both ends.
+// The way that a message takes from its sender to its receiver. It depends only on the layout, so a message moves smoothly.
 import { memoizeByObject, type Address } from '../../../base/index.ts';
 import type { CenteredBox, Point } from '../drawing/shapes.ts';
-import {
-  boxOfAddress,
-  coversNodeOrClients,
-  directionOf,
-  distanceBetween,
-  distanceToBox,
-  findFreeBox,
-  keepInArea,
-  NOTE_HEIGHT,
-  overlapsAny,
-  pointBetween,
-  type ClusterLayout,
-} from './cluster-layout.ts';
+import { boxOfAddress, directionOf, distanceBetween, distanceToBox, pointBetween, type ClusterLayout } from './cluster-layout.ts';
 
 export interface Track {
   /** Points of a curve that starts inside the sender and ends inside the receiver. */
   readonly points: readonly Point[];
-  /** The indexes of the points at which the token starts and ends. */
+  /** The fractional indexes of the points at which a message starts and ends. */
   readonly first: number;
   readonly last: number;
-  /** Whether the token has room to travel along the straight link. */
-  readonly isDirect: boolean;
 }
 
-type TokenSize = Pick<CenteredBox, 'w' | 'h'>;
-
 const SEGMENTS = 48;
-/** How far the middle of a curve moves toward the center of the ring. */
+/** How far the middle of a curve moves toward the center of the ring, if the straight link is short or touches another node. */
 const BENDS = [0, 0.12, 0.25, 0.4, 0.55, 0.7, 0.85, 1, 1.2];
-/** Sizes in multiples of the text size. */
-export const DOT_SIZE = 1.1;
-export const HEARTBEAT_SIZE = 0.7;
-/** Each direction of a link has its own lane, this far to the right of the link. */
-export const LANE_OFFSET = 0.5;
-const ARROWHEAD_ROOM = 0.9;
-const MIN_CLEARANCE = 0.3;
-const MIN_HEIGHT_FOR_NOTES = 20;
-const MAX_FAN = 2;
-const MIN_TRAVEL = 1.5;
-
-/** The cost of a track is its bend plus these penalties. */
-const PENALTIES = { lessClearance: 0.12, shortTravel: 0.25, crossesNode: 2 } as const;
+/** Sizes in multiples of the text size. Each direction of a link has a lane, this far to its right. */
+const LANE_OFFSET = 0.55;
+const MIN_LENGTH = 2.6;
+const NODE_CLEARANCE = 0.45;
+/** In a large ring, arrows end farther from their receiver, so that their heads fit side by side. */
+const END_GAP = { min: 0.15, max: 1.2 } as const;
 
 const tracksOf = memoizeByObject((_: ClusterLayout) => new Map<string, Track>());
 
-export function trackBetween(layout: ClusterLayout, from: Address, to: Address, { w, h }: TokenSize): Track {
+export function trackBetween(layout: ClusterLayout, from: Address, to: Address, isInLane: boolean): Track {
   const tracks = tracksOf(layout);
-  const key = `${layout.nodes.has(from) ? from : 0} ${layout.nodes.has(to) ? to : 0} ${w} ${h}`;
-  if (!tracks.has(key)) tracks.set(key, findTrack(layout, boxOfAddress(layout, from), boxOfAddress(layout, to), { w, h }));
+  const key = `${layout.nodes.has(from) ? from : 0} ${layout.nodes.has(to) ? to : 0} ${isInLane}`;
+  if (!tracks.has(key)) tracks.set(key, findTrack(layout, boxOfAddress(layout, from), boxOfAddress(layout, to), isInLane));
   return tracks.get(key)!;
 }
 
@@ -63,80 +39,62 @@ function curveThrough(from: Point, via: Point, to: Point): Point[] {
   });
 }
 
-/** Returns the places that a label avoids: the first note of each node, and the middle of a triangle, so that two labels fit side by side. */
-function listReservedBoxes({ nodes, center, radius, fontSize, height }: ClusterLayout, ends: readonly Point[]): CenteredBox[] {
-  const top = nodes.get(1)!;
-  if (nodes.size === 3 && ends.length === 2 && ends.includes(top)) return [{ ...center, w: fontSize * 0.3, h: 2 * (center.y - top.y) }];
-  if (height < fontSize * MIN_HEIGHT_FOR_NOTES || nodes.size > 5 || nodes.size <= 3) return [];
-  const [h, upper] = [fontSize * NOTE_HEIGHT, [...nodes.values()].filter(({ y }) => y < center.y)];
-  return upper.map(({ x, y }) => ({ x, y: y - radius - h / 2, w: fontSize * 9, h }));
+/** Returns the fractional index at which the points first are `gap` away from a node or the clients. */
+function findExit({ clients, radius }: ClusterLayout, points: readonly Point[], end: CenteredBox, gap: number): number {
+  const beyond = (point: Point): number => (end === clients ? distanceToBox(point, end) : distanceBetween(point, end) - radius) - gap;
+  const index = points.findIndex((point) => beyond(point) > 0);
+  if (index < 1) return 0;
+  const [before, after] = [beyond(points[index - 1]!), beyond(points[index]!)];
+  return index - after / (after - before);
 }
 
-/** Returns the distances that a token tries to keep from its ends, best first. A label leaves room for its arrowhead and for dots. */
-function listClearances({ nodes, radius, fontSize, messageArea }: ClusterLayout, isLabel: boolean, hasClient: boolean): number[] {
-  if (messageArea !== undefined) return [isLabel ? MAX_FAN : ARROWHEAD_ROOM, ARROWHEAD_ROOM, MIN_CLEARANCE];
-  if (hasClient || nodes.size <= 3) return isLabel ? [ARROWHEAD_ROOM, MIN_CLEARANCE] : [0];
-  // At this distance, the dots of a broadcast fit side by side.
-  const fan = Math.max(0, Math.min(MAX_FAN, (DOT_SIZE * nodes.size) / Math.PI - radius / fontSize - DOT_SIZE / 2));
-  return isLabel ? [fan + DOT_SIZE + MIN_CLEARANCE, ARROWHEAD_ROOM, MIN_CLEARANCE] : [fan, 0];
-}
-
-function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, size: TokenSize): Track {
-  const { fontSize, radius, center } = layout;
+function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, isInLane: boolean): Track {
+  const { fontSize, radius, center, nodes } = layout;
   // A node's message to itself stays at its edge.
-  if (from === to) return { points: [{ x: from.x + radius, y: from.y - radius * 0.7 }], first: 0, last: 0, isDirect: false };
-  const isLabel = size.w > fontSize * DOT_SIZE;
-  const ends = [from, to].filter((end) => end !== layout.clients);
-  const reserved = isLabel && layout.messageArea === undefined ? listReservedBoxes(layout, ends) : [];
-  const middle = pointBetween(from, to, 0.5);
-  const clearances = size.w < fontSize * DOT_SIZE ? [0] : listClearances(layout, isLabel, ends.length < 2);
+  if (from === to) return { points: [{ x: from.x + radius, y: from.y - radius * 0.7 }], first: 0, last: 0 };
   const ahead = directionOf(from, to);
-  const toLane = ({ x, y }: Point): Point => ({ x: x - ahead.y * fontSize * LANE_OFFSET, y: y + ahead.x * fontSize * LANE_OFFSET });
+  const shift = isInLane ? fontSize * LANE_OFFSET : 0;
+  const toLane = ({ x, y }: Point): Point => ({ x: x - ahead.y * shift, y: y + ahead.x * shift });
+  const others = [...nodes.values()].filter((node) => node !== from && node !== to);
+  const fan = to === layout.clients ? 0 : nodes.size / Math.PI - radius / fontSize;
+  const endGap = fontSize * Math.max(END_GAP.min, Math.min(END_GAP.max, fan));
   let best: { readonly track: Track; readonly cost: number } | null = null;
-  for (const [rank, clearance] of clearances.entries())
-    for (const bend of BENDS) {
-      const baseCost = rank * PENALTIES.lessClearance + bend;
-      if (best !== null && best.cost <= baseCost) break;
-      const points = curveThrough(toLane(from), toLane(pointBetween(middle, center, bend)), toLane(to));
-      const free = points.map((point) => {
-        const box = keepInArea({ ...point, ...size }, layout);
-        const isNearEnd = ends.some((end) => distanceToBox(end, box) < radius + fontSize * clearance);
-        return !isNearEnd && !coversNodeOrClients(layout, box, fontSize * 0.1) && !overlapsAny(box, reserved);
-      });
-      const [first, last] = [free.indexOf(true), free.lastIndexOf(true)];
-      if (first < 0) continue;
-      const isBlocked = free.slice(first, last).includes(false);
-      const isShort =
-        layout.messageArea === undefined &&
-        (isLabel || clearance > 0) &&
-        distanceBetween(points[first]!, points[last]!) < fontSize * MIN_TRAVEL;
-      const cost = baseCost + (isBlocked ? PENALTIES.crossesNode : 0) + (isShort ? PENALTIES.shortTravel : 0);
-      if (best === null || cost < best.cost) best = { track: { points, first, last, isDirect: cost === 0 }, cost };
-    }
-  return best?.track ?? trackThrough(from, findFreeBox(layout, { ...middle, ...size }, []) ?? center, to);
+  for (const bend of BENDS) {
+    if (best !== null && best.cost <= bend) break;
+    const points = curveThrough(toLane(from), toLane(pointBetween(pointBetween(from, to, 0.5), center, bend)), toLane(to));
+    const first = findExit(layout, points, from, fontSize * END_GAP.min);
+    const track = { points, first, last: Math.max(first, SEGMENTS - findExit(layout, points.toReversed(), to, endGap)) };
+    const touchesNode = others.some((node) => points.some((point) => distanceBetween(point, node) < radius + fontSize * NODE_CLEARANCE));
+    const cost = bend + (touchesNode ? 2 : 0) + Math.max(0, 1 - measureTrack(track) / (fontSize * MIN_LENGTH));
+    if (best === null || cost < best.cost) best = { track, cost };
+  }
+  return best!.track;
 }
 
-/** Returns a track whose token stays at `via`. */
-export const trackThrough = (from: Point, via: Point, to: Point): Track => ({
-  points: curveThrough(from, via, to),
-  first: SEGMENTS / 2,
-  last: SEGMENTS / 2,
-  isDirect: false,
-});
-
-/** Like `trackThrough`, but with two straight lines, which never overshoot an end that is close to `via`. */
+/** Returns a track of two straight lines, whose message stays at `via`. */
 export function trackWithCorner(from: Point, via: Point, to: Point): Track {
   const half = SEGMENTS / 2;
   const points = Array.from({ length: SEGMENTS + 1 }, (_, i) =>
     i < half ? pointBetween(from, via, i / half) : pointBetween(via, to, i / half - 1),
   );
-  return { points, first: half, last: half, isDirect: false };
+  return { points, first: half, last: half };
 }
 
-/** Returns the fractional index of the point that a token has reached. `progress` runs from 0 to 1. */
-export const trackPointIndexAt = ({ first, last }: Track, progress: number): number => first + (last - first) * progress;
+/** Returns the fractional index of a point. `share` runs from 0 at the track's first point to 1 at its last. */
+export const trackPointIndexAt = ({ first, last }: Track, share: number): number => first + (last - first) * share;
 
-export function boxOnTrack(layout: ClusterLayout, track: Track, { w, h }: TokenSize, progress: number): CenteredBox {
-  const index = trackPointIndexAt(track, progress);
-  return keepInArea({ ...pointBetween(track.points[Math.floor(index)]!, track.points[Math.ceil(index)]!, index % 1), w, h }, layout);
+export function pointOnTrack(track: Track, share: number): Point {
+  const index = Math.max(0, Math.min(track.points.length - 1, trackPointIndexAt(track, share)));
+  return pointBetween(track.points[Math.floor(index)]!, track.points[Math.ceil(index)]!, index % 1);
+}
+
+/** Returns the points of the part between two shares. Every fourth point is enough for a smooth curve. */
+export function sliceTrack(track: Track, from: number, to: number): Point[] {
+  const [start, end] = [trackPointIndexAt(track, from), trackPointIndexAt(track, to)];
+  return [pointOnTrack(track, from), ...track.points.filter((_, i) => i % 4 === 0 && i > start && i < end), pointOnTrack(track, to)];
+}
+
+export function measureTrack(track: Track): number {
+  const middle = pointOnTrack(track, 0.5);
+  return distanceBetween(pointOnTrack(track, 0), middle) + distanceBetween(middle, pointOnTrack(track, 1));
 }

@@ -7,6 +7,7 @@ import {
   coversNodeOrClients,
   distanceBetween,
   findFreeBox,
+  keepInArea,
   overlapsAny,
   padBox,
   type ClusterLayout,
@@ -14,8 +15,8 @@ import {
 import { MAX_TOKENS } from './draw-flows.ts';
 import { buildMessageLabel, type LabelStyle, type MessageLabel } from './message-label.ts';
 import type { MessageToken } from './message-tokens.ts';
-import { boxOnTrack, trackPointIndexAt, trackBetween, trackWithCorner } from './message-track.ts';
-import { toMessageGroup, type VisibleMessage } from './visible-messages.ts';
+import { pointOnTrack, trackPointIndexAt, trackBetween, trackWithCorner, type Track } from './message-track.ts';
+import type { VisibleMessage } from './visible-messages.ts';
 
 /** Sizes in multiples of the text size. The gap has room for two dashed outlines. */
 const GAP = 0.55;
@@ -25,7 +26,10 @@ const WAITING_DOT_SIZE = 1.35;
 const PREFERRED_PROGRESS = { request: 0.9, reply: 0.1 } as const;
 
 type TokenStyle = LabelStyle | 'dot';
-type Place = Pick<MessageToken, 'track' | 'box' | 'label'>;
+type Place = Pick<MessageToken, 'track' | 'box'> & { readonly label: MessageLabel | null };
+
+const boxOnTrack = (layout: ClusterLayout, track: Track, { w, h }: Pick<CenteredBox, 'w' | 'h'>, share: number): CenteredBox =>
+  keepInArea({ ...pointOnTrack(track, share), w, h }, layout);
 
 function labelOf(scene: BoardScene, layout: ClusterLayout, item: VisibleMessage, style: TokenStyle): MessageLabel | null {
   if (style === 'dot') return null;
@@ -74,12 +78,12 @@ function findPlace(
   if (free !== undefined) return { track: trackWithCorner(sender, free, receiver), box: free, label };
   const mayBeAnywhere = style === 'name' || style === 'dot';
   if (beside !== null && !mayBeAnywhere) return null;
-  const line = trackBetween(layout, from, to, size);
+  const line = trackBetween(layout, from, to, true);
   const progress = PREFERRED_PROGRESS[isReply ? 'reply' : 'request'];
   const preferred = trackPointIndexAt(line, progress);
   const indexes = [...line.points.keys()];
   for (const first of indexes.sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred))) {
-    const track = { ...line, first };
+    const track = { ...line, first, last: first };
     const box = boxOnTrack(layout, track, size, 0);
     if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box, from === to ? 0 : layout.fontSize * GAP))
       return { track, box, label };
@@ -104,13 +108,13 @@ function listStyles(items: readonly VisibleMessage[]): TokenStyle[][] {
 }
 
 /** If even dots do not all fit, returns the places of the oldest messages. */
-function findPlaces(scene: BoardScene, layout: ClusterLayout, items: readonly VisibleMessage[]): Place[] {
+function findPlaces(scene: BoardScene, layout: ClusterLayout, items: readonly VisibleMessage[], texts: readonly CenteredBox[]): Place[] {
   let places: Place[] = [];
   for (const styles of listStyles(items)) {
     places = [];
     for (const [i, item] of items.entries()) {
       const taken = places.map(({ box }) => padBox(box, layout.fontSize * GAP));
-      const place = findPlace(scene, layout, item, styles[i]!, taken);
+      const place = findPlace(scene, layout, item, styles[i]!, [...taken, ...texts]);
       if (place === null) break;
       places.push(place);
     }
@@ -122,18 +126,24 @@ function findPlaces(scene: BoardScene, layout: ClusterLayout, items: readonly Vi
 /** An animation asks for the same places on every frame. */
 const lastPlacesOf = memoizeByObject((_: ClusterLayout): { key: string; places: readonly Place[] } => ({ key: '', places: [] }));
 
-export function placeWaitingTokens(scene: BoardScene, layout: ClusterLayout, waiting: readonly VisibleMessage[]): MessageToken[] {
+export function placeWaitingTokens(
+  scene: BoardScene,
+  layout: ClusterLayout,
+  waiting: readonly VisibleMessage[],
+  texts: readonly CenteredBox[],
+): MessageToken[] {
+  if (waiting.length === 0) return [];
   const items = waiting.slice(0, MAX_TOKENS);
   const last = lastPlacesOf(layout);
-  const key = JSON.stringify(
-    items.map((item) => [item.message.from, item.message.to, item.message.isReply, labelOf(scene, layout, item, 'full')]),
-  );
-  if (last.key !== key) Object.assign(last, { key, places: findPlaces(scene, layout, items) });
+  const contents = items.map((item) => [item.message.from, item.message.to, item.message.isReply, labelOf(scene, layout, item, 'full')]);
+  const key = JSON.stringify([contents, texts]);
+  if (last.key !== key) Object.assign(last, { key, places: findPlaces(scene, layout, items, texts) });
   return last.places.map((place, i) => {
-    const token = { ...toMessageGroup([items[i]!]), ...place, progress: 0, opacity: 1 };
-    if (scene.delivery?.flight !== token.message.id) return token;
-    const { share } = scene.delivery;
+    const item = items[i]!;
+    const share = scene.delivery?.flight === item.message.id ? scene.delivery.share : 0;
     const track = { ...place.track, last: place.track.points.length - 1 };
-    return { ...token, track, progress: share, opacity: 1 - share * share, box: boxOnTrack(layout, track, place.box, share) };
+    const box = share === 0 ? place.box : boxOnTrack(layout, track, place.box, share);
+    const label = place.label && { ...place.label, box, members: [item], ties: [] };
+    return { ...item, mark: 'waiting', track, share, box, label, opacity: 1 - share * share };
   });
 }

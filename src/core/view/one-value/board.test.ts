@@ -10,6 +10,7 @@ import { coversNodeOrClients, overlapArea } from '../board/cluster-layout.ts';
 import { listTexts, sceneAtEnd, scenesOfSteps, SCREENS } from '../board/cluster-testing.ts';
 import { describeBoardView, drawBoardView } from '../board/draw-view.ts';
 import { buildLegend } from '../board/legend.ts';
+import { listLabels } from '../board/message-tokens.ts';
 import { withoutAnswers } from '../board/without-answers.ts';
 import { describeNodeFrame } from '../describe-cluster.ts';
 import { describeDiagramRow, findOvertakingRow, listDiagramRows } from '../row-diagram/rows.ts';
@@ -46,8 +47,8 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
     if (size < (area.minFontSize ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
     if (texts.some((other) => other !== drawn && overlapArea(other, drawn) > 0)) problems.push(`${text} overlaps other text`);
   }
-  for (const { box, message } of cluster!.tokens)
-    if (coversNodeOrClients(cluster!.layout, box)) problems.push(`${message.name} covers a node`);
+  for (const { box, lines } of listLabels(cluster!.tokens))
+    if (coversNodeOrClients(cluster!.layout, box)) problems.push(`${lines[0]} covers a node`);
   const ofCluster = listTexts(cluster!.shapes)
     .map(({ text }) => text)
     .join(' ');

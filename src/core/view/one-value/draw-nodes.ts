@@ -7,10 +7,10 @@ import { drawClusterTexts, listRepairTargets, placeClusterTexts } from '../board
 import type { BoardCluster } from '../board/draw-cluster.ts';
 import { drawCounts, drawCuts, drawLinks, hasLinkLine, MAX_TOKENS } from '../board/draw-flows.ts';
 import { drawPartition, listGroupNotes } from '../board/draw-groups.ts';
-import { drawMessages } from '../board/draw-messages.ts';
+import { drawLabels, drawMessages } from '../board/draw-messages.ts';
 import { drawHighlights, drawNode } from '../board/draw-node.ts';
 import { drawStatusLine, listStatusWordings, measureStatus, type StatusLine } from '../board/draw-notes.ts';
-import { placeTokens, placeTooltip } from '../board/message-tokens.ts';
+import { placeTokens, placeTooltip, withoutCoveredLines } from '../board/message-tokens.ts';
 import { describeDownNode, describeForgottenPromise, type NodeNote } from '../board/node-notes.ts';
 import { nodeColor } from '../drawing/colors.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
@@ -135,7 +135,7 @@ export function drawOneValueCluster(scene: BoardScene, area: BoardArea): BoardCl
   const down = isRing ? [] : placeDownNodesInColumns(scene, parts);
   const placed = placeClusterTexts(unsided, layout, isRing ? listRingNotes(scene, layout) : [], boxesOf(down));
   const texts = { ...placed, lines: [...down, ...placed.lines] };
-  const tokens = placeTokens(scene, layout, showsCounts, boxesOf([...texts.lines, ...texts.captions]));
+  const tokens = placeTokens(scene, layout, showsCounts, texts);
   const messages = drawMessages(scene, layout, tokens);
   const layers = [
     [...(isRing ? drawPartition(scene, layout) : []), ...drawHighlights(scene, layout)],
@@ -144,9 +144,9 @@ export function drawOneValueCluster(scene: BoardScene, area: BoardArea): BoardCl
     frame.nodes.map((node) => drawOneValueNode(scene, layout, node)),
     parts.headings.map((heading) => fittedText(layout, heading, heading.title, layout.fontSize, colors.ink, { weight: 700 })),
     drawTable(scene, table),
-    [...drawColumnNotes(scene, parts), ...drawClusterTexts(scene, layout, texts)],
+    [...drawColumnNotes(scene, parts), ...drawClusterTexts(scene, layout, withoutCoveredLines(texts, tokens))],
     [...counts.tokens, ...messages.tokens],
-    drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,
+    drawLabels(scene, layout, placeTooltip(scene, layout, tokens)),
   ];
   const votes = [...table.rows].map(([node, row]) => ({ node, box: cellBoxOf(table, row, 'vote') }));
   return {

@@ -12,9 +12,9 @@ import { listTexts, SCREENS } from '../../../core/view/board/cluster-testing.ts'
 import { MAX_TOKENS } from '../../../core/view/board/draw-flows.ts';
 import { drawMessages } from '../../../core/view/board/draw-messages.ts';
 import { drawBoardView } from '../../../core/view/board/draw-view.ts';
-import { listMessageTargets } from '../../../core/view/board/message-tokens.ts';
+import { listLabels } from '../../../core/view/board/message-tokens.ts';
 import { sceneDuringMotion, scheduleMotion } from '../../../core/view/board/motion.ts';
-import { hasMessageFaded, isRoutineHeartbeat, listVisibleMessages } from '../../../core/view/board/visible-messages.ts';
+import { listVisibleMessages } from '../../../core/view/board/visible-messages.ts';
 import { THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { HostTestPage } from '../testing.ts';
@@ -24,19 +24,23 @@ const TOUCHES = 12;
 
 function findProblems(scene: BoardScene, screen: string): string[] {
   const { tokens, layout } = drawBoardView(scene, 'both', SCREENS[screen]!).cluster!;
-  const named = tokens.filter((token) => !isRoutineHeartbeat(token));
+  const labels = listLabels(tokens);
   const problems: string[] = [];
-  for (const [i, { message, box, label, isSubject }] of named.entries()) {
-    if (overlapsAny(box, boxesOf(named.slice(0, i)))) problems.push(`${message.name} covers another message`);
-    if (coversNodeOrClients(layout, box)) problems.push(`${message.name} covers a node or the clients`);
-    const isCopy = layout.nodes.size > 5 && named.some((other) => other.label !== null && other.message.name === message.name);
-    if (label === null && !isCopy && (isSubject || named.length <= 3)) problems.push(`${message.name} is a dot`);
+  for (const [i, { lines, box }] of labels.entries()) {
+    if (overlapsAny(box, boxesOf(labels.slice(0, i)))) problems.push(`${lines[0]} covers another label`);
+    if (coversNodeOrClients(layout, box)) problems.push(`${lines[0]} covers a node or the clients`);
   }
+  for (const { message, box, mark, isSubject } of tokens) {
+    if (isSubject && mark === 'dot') problems.push(`${message.name} is a dot`);
+    const isStill = scene.timeMicros === scene.frame.at;
+    if (isStill && mark === 'arrow' && overlapsAny(box, boxesOf(labels))) problems.push(`a label covers ${message.name}`);
+  }
+  if (labels.length === 0 && tokens.some(({ mark }) => mark === 'arrow')) problems.push('no arrow has a label');
   if (listTexts(drawMessages(scene, layout, tokens).tokens).some(({ text }) => /^[A-Z]$/.test(text)))
     problems.push('a message is a letter');
-  const targets = new Set(listMessageTargets(tokens).map(({ message }) => message.id));
+  const targets = new Set(tokens.map(({ message }) => message.id));
   for (const item of scene.frame.flightCount > MAX_TOKENS ? [] : listVisibleMessages(scene))
-    if (!hasMessageFaded(item) && !targets.has(item.message.id)) problems.push(`${item.message.name} has no target`);
+    if (!targets.has(item.message.id)) problems.push(`${item.message.name} has no target`);
   return problems.map((problem) => `${screen}, event ${scene.frame.event}: ${problem}`);
 }
 

@@ -8,7 +8,7 @@ import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { toPath } from '../../../core/view/board/cluster-layout.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { listLinks } from '../../../core/view/board/draw-flows.ts';
-import { listMessageTargets } from '../../../core/view/board/message-tokens.ts';
+import { findLabelPart } from '../../../core/view/board/message-tokens.ts';
 import type { StepMessage } from '../../../core/view/board/step.ts';
 import type { VisibleMessage } from '../../../core/view/board/visible-messages.ts';
 import { describeClientFrame, describeInFlightMessage, describeNodeFrame, summarizeNode } from '../../../core/view/describe-cluster.ts';
@@ -17,7 +17,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { isPhoneLayout } from '../../kit/layout-mode.ts';
 import { openMenu, useMenu, type MenuItem } from '../../kit/Menu.tsx';
-import { selectItem } from '../../state/controls/actions.ts';
+import { selectItem, setHoveredCommand } from '../../state/controls/actions.ts';
 import { runCommand } from '../../state/controls/commands.ts';
 import { latestSimFrame } from '../../state/engine/frame-source.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
@@ -119,22 +119,28 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
         />
       ))}
       {canAsk && <VoteTargets votes={cluster.votes} />}
-      {listMessageTargets(cluster.tokens).map(({ message, flight, box, isDeferred, companions }) => {
-        const { id, from, to, fate } = message;
+      {cluster.tokens.map((token) => {
+        const { message, flight, box, isDeferred } = token;
+        const { id, to, fate } = message;
         if (flight === undefined && fate === 'lost') return null;
         const isSelected = selection?.kind === 'flight' && selection.flight === id;
         if (flight?.waits !== undefined) {
           const onOpenMenu = (button: HTMLElement): void => openItemMenu(button, { kind: 'flight', flight: id }, false);
           return (
             <Suspense key={id}>
-              <WaitingMessageTarget flight={flight} isSelected={isSelected} style={positionOf(box)} onOpenMenu={onOpenMenu} />
+              <WaitingMessageTarget
+                flight={flight}
+                isSelected={isSelected}
+                style={positionOf(box)}
+                onOpenMenu={onOpenMenu}
+                {...(!selectsOnClick && labelingHandlers(id))}
+              />
             </Suspense>
           );
         }
-        const label =
-          flight === undefined
-            ? `${companions.length > 0 ? nameMessage(message, frame) : message.name} from ${formatAddress(from)} to ${formatAddress(to)}, arrived`
-            : describeInFlightMessage(flight);
+        const label = flight === undefined ? `${nameMessage(message, frame)}, arrived` : describeInFlightMessage(flight);
+        const companions = cluster.tokens.filter((other) => token.label !== null && other.label === token.label && other !== token);
+        const part = findLabelPart(token);
         return (
           <Target
             key={id}
@@ -144,19 +150,27 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
             isSelected={isSelected}
             isMoving={isPlaying}
             data-flight={id}
-            data-shared={companions.length > 0 || undefined}
             companions={companions}
             aria-label={isDeferred ? `${label}, waiting for n${to} to resume` : label}
             // Messages that come and go would flood a screen reader with events.
             aria-hidden={isPlaying && !isSelected}
             // A shortcut moves between the messages if they are many, or if they would vanish while they have the focus.
             tabIndex={(selectsOnClick || isPlaying) && !isSelected ? -1 : 0}
-          />
+            {...(!selectsOnClick && labelingHandlers(id))}
+          >
+            {part && <span style={positionOf({ ...part, x: part.x - box.x + box.w / 2, y: part.y - box.y + box.h / 2 })} />}
+          </Target>
         );
       })}
     </>
   );
 });
+
+/** Shows the full label of a message while the user points at it or it has the focus. All panels has its own handlers. */
+function labelingHandlers(flight: number): Pick<ComponentProps<'button'>, 'onPointerMove' | 'onMouseLeave' | 'onFocus' | 'onBlur'> {
+  const [show, hide] = [(): void => setHoveredCommand('', flight), (): void => setHoveredCommand('')];
+  return { onPointerMove: show, onMouseLeave: hide, onFocus: show, onBlur: hide };
+}
 
 function VoteTargets({ votes = [] }: { readonly votes: BoardCluster['votes'] }) {
   return votes.map(({ node, box }) => (
@@ -210,10 +224,17 @@ function describeSessions({ clients, at }: Frame, client: number, isBrief: boole
   return sessions.map((c) => describeClientFrame(c, isBrief ? null : at)).join(' ') || formatAddress(client);
 }
 
-const nameMessage = ({ name, detail }: StepMessage, { config }: Frame): string =>
-  [name, ...listWordings(detail, termsOf(config), { state: true, outcomes: true })[0]!].join(' ');
+const nameMessage = ({ name, detail, from, to }: StepMessage, { config }: Frame): string =>
+  [
+    name,
+    ...listWordings(detail, termsOf(config), { state: true, outcomes: true })[0]!,
+    'from',
+    formatAddress(from),
+    'to',
+    formatAddress(to),
+  ].join(' ');
 
-/** A line of a shared label is a small target for a finger, so the menu of each message can also drop the others. */
+/** An arrowhead or a line of a shared label is a small target for a finger, so the menu of each message can also drop the others. */
 function listCompanionItems(companions: readonly VisibleMessage[], frame: Frame | null): MenuItem[] {
   if (companions.length === 0 || frame === null) return [];
   const items = companions.map(({ message }) => {
@@ -221,7 +242,7 @@ function listCompanionItems(companions: readonly VisibleMessage[], frame: Frame 
     return { ...drop, label: `Drop ${nameMessage(message, frame)}` };
   });
   // Identical messages need only one item.
-  return [{ heading: 'Traveling with it' }, ...new Map(items.map((item) => [item.label, item])).values()];
+  return [{ heading: 'With the same label' }, ...new Map(items.map((item) => [item.label, item])).values()];
 }
 
 function openItemMenu(opener: HTMLElement, target: Item, canAsk: boolean, companions: readonly VisibleMessage[] = []): void {

@@ -1,5 +1,5 @@
 // The button over a message that waits for the user. A click delivers the message, and a right click or a long press opens its menu.
-import { useEffect, useRef, type CSSProperties, type MouseEvent, type PointerEvent } from 'react';
+import { useEffect, useRef, type ComponentProps, type CSSProperties, type MouseEvent, type PointerEvent } from 'react';
 import { describeInFlightMessage } from '../../../core/view/describe-cluster.ts';
 import type { MessageViewModel } from '../../../core/view/frame.ts';
 import { sendInputAndSettle } from '../../state/controls/actions.ts';
@@ -7,14 +7,14 @@ import { sendInputAndSettle } from '../../state/controls/actions.ts';
 /** Safari on iOS sends no `contextmenu` event for a long press. */
 const LONG_PRESS_MS = 500;
 
-interface WaitingMessageTargetProps {
+interface WaitingMessageTargetProps extends Pick<ComponentProps<'button'>, 'onPointerMove' | 'onMouseLeave' | 'onFocus' | 'onBlur'> {
   readonly flight: MessageViewModel;
   readonly isSelected: boolean;
   readonly style: CSSProperties;
   readonly onOpenMenu: (button: HTMLElement) => void;
 }
 
-export function WaitingMessageTarget({ flight, isSelected, style, onOpenMenu }: WaitingMessageTargetProps) {
+export function WaitingMessageTarget({ flight, isSelected, style, onOpenMenu, ...handlers }: WaitingMessageTargetProps) {
   const press = useRef({ timer: 0, isLong: false, isDelivering: false });
   const endPress = (): void => clearTimeout(press.current.timer);
   useEffect(() => endPress, []);
@@ -45,6 +45,7 @@ export function WaitingMessageTarget({ flight, isSelected, style, onOpenMenu }: 
       className="board-target"
       style={style}
       data-flight={flight.id}
+      {...handlers}
       data-waiting
       data-selected={isSelected || undefined}
       aria-label={description}

@@ -1,0 +1,87 @@
+// Finds the place of a label beside its arrows. The place does not follow the arrowheads, so the label stays still while they move.
+import { memoizeByObject } from '../../../base/index.ts';
+import type { CenteredBox, Point } from '../drawing/shapes.ts';
+import {
+  coversNodeOrClients,
+  directionOf,
+  distanceBetween,
+  distanceToBox,
+  findFreeBox,
+  keepInArea,
+  meanPoint,
+  overlapsAny,
+  padBox,
+  type ClusterLayout,
+} from './cluster-layout.ts';
+import { pointOnTrack, type Track } from './message-track.ts';
+
+export interface LabelSurroundings {
+  /** What a label never covers: other labels, buttons and, in a picture that stands still, arrowheads. */
+  readonly taken: readonly CenteredBox[];
+  /** What it covers only for lack of room: the other texts and, in a picture that stands still, dots. */
+  readonly avoided: readonly CenteredBox[];
+  /** The tracks of all arrows. */
+  readonly tracks: readonly Track[];
+}
+
+/** Sizes in multiples of the text size. The gap to an arrow has room for a lane of dots. */
+const ARROW_GAP = 1;
+const CLEARANCE = 0.25;
+/** The places along an arrow that a label tries. The first is beside the solid part of an arrow that has just been sent. */
+const SHARES = [0.4, 0.55, 0.25, 0.7, 0.85];
+/** A place costs its distance from the middle of its arrows, in text sizes, plus these penalties. */
+const PENALTIES = { coveredTrack: 9, nearOtherTrack: 4, coveredText: 14 } as const;
+/** The distance from the center of the ring counts this much. Outside, a label would seem to be a node's status. */
+const CENTER_WEIGHT = 0.6;
+const SAMPLE_COUNT = 16;
+
+const samplesOf = memoizeByObject((track: Track) =>
+  Array.from({ length: SAMPLE_COUNT + 1 }, (_, i) => pointOnTrack(track, i / SAMPLE_COUNT)),
+);
+
+/** Returns the point of a track that is nearest to a box. Along a parallel edge, that is the one nearest to its middle. */
+export function findNearestPoint(track: Track, box: CenteredBox): Point {
+  const costOf = (point: Point): number => distanceToBox(point, box) + distanceBetween(point, box) / 10;
+  return samplesOf(track).reduce((best, point) => (costOf(point) < costOf(best) ? point : best));
+}
+
+function listPlaces(layout: ClusterLayout, track: Track, { w, h }: CenteredBox): CenteredBox[] {
+  return SHARES.flatMap((share) => {
+    const { x, y } = pointOnTrack(track, share);
+    const d = directionOf(pointOnTrack(track, share - 0.05), pointOnTrack(track, share + 0.05));
+    const reach = (Math.abs(d.y) * w + Math.abs(d.x) * h) / 2 + layout.fontSize * ARROW_GAP;
+    return [1, -1, 0].map((side) => keepInArea({ x: x - d.y * side * reach, y: y + d.x * side * reach, w, h }, layout));
+  });
+}
+
+/** `own` has the tracks of the label's arrows. Returns null if the label has no room beside them, unless it `mayBeAnywhere`. */
+export function findLabelPlace(
+  layout: ClusterLayout,
+  { w, h }: Pick<CenteredBox, 'w' | 'h'>,
+  own: readonly Track[],
+  { taken, avoided, tracks }: LabelSurroundings,
+  mayBeAnywhere: boolean,
+): CenteredBox | null {
+  const { fontSize } = layout;
+  const gap = fontSize * CLEARANCE;
+  const middle = keepInArea({ ...meanPoint(own.map((track) => pointOnTrack(track, SHARES[0]!))), w, h }, layout);
+  const between = keepInArea({ ...meanPoint(own.map((track) => pointOnTrack(track, SHARES[1]!))), w, h }, layout);
+  const isWithin = (distance: number, box: CenteredBox, track: Track): boolean =>
+    samplesOf(track).some((point) => distanceToBox(point, box) <= distance);
+  const penaltyOf = (box: CenteredBox, track: Track): number =>
+    (isWithin(gap, box, track) ? PENALTIES.coveredTrack / (own.includes(track) ? own.length : 1) : 0) +
+    (!own.includes(track) && isWithin(fontSize * ARROW_GAP, box, track) ? PENALTIES.nearOtherTrack : 0);
+  let best: CenteredBox | null = null;
+  let bestCost = Infinity;
+  for (const box of [middle, between, ...own.flatMap((track) => listPlaces(layout, track, middle))]) {
+    const distance = (distanceBetween(box, middle) + CENTER_WEIGHT * distanceBetween(box, layout.center)) / fontSize;
+    if (distance >= bestCost || coversNodeOrClients(layout, box, gap) || overlapsAny(padBox(box, gap), taken)) continue;
+    const cost = tracks.reduce(
+      (sum, track) => sum + penaltyOf(box, track),
+      distance + (overlapsAny(box, avoided) ? PENALTIES.coveredText : 0),
+    );
+    if (cost < bestCost) [best, bestCost] = [box, cost];
+  }
+  if (best !== null || !mayBeAnywhere) return best;
+  return findFreeBox(layout, middle, [...taken, ...avoided]) ?? findFreeBox(layout, middle, taken);
+}
