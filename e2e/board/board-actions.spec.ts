@@ -62,7 +62,7 @@ class BoardUser {
   async tryMenus(): Promise<void> {
     const { nodes } = await this.lab.frame();
     const follower = this.lab.card(nodes.find(({ role, status }) => role === 'follower' && status === 'up')!.id);
-    await this.press('Send');
+    await this.press('Send a write');
     for (const path of MESSAGE_ACTIONS) {
       const request = (await this.lab.frame()).flights.findLast(({ type }) => type === 'Request')!;
       await this.choose(this.lab.page.locator(`[data-flight="${request.id}"]`), path);

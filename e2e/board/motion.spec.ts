@@ -62,7 +62,7 @@ test('the notice about a new branch ends with the next step', async ({ lab }) =>
   await expect(lab.headline()).toHaveText('A leader failover, step by step');
   await lab.button('Back').click();
   await expect(lab.headline()).not.toHaveText('A leader failover, step by step');
-  await lab.button('Send').click();
+  await lab.button('Send a write').click();
   await expect(lab.notice('New branch created')).toBeVisible();
   await lab.button('Next').click();
   await expect(lab.notice('New branch created')).toBeHidden();

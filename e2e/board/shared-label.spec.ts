@@ -17,10 +17,23 @@ test('the mouse, a finger and the keyboard each drop one message of a shared lab
   await expect.poll(readSlots).toEqual([1, 3, 4]);
 
   await accept(1).tap();
-  await page.getByRole('menuitem', { name: /^Drop Accept slot 3/ }).tap();
+  await page.getByRole('menuitem', { name: /^Drop Accept slot 3: c=1 from n1 to n2/ }).tap();
   await expect.poll(readSlots).toEqual([1, 4]);
 
   await accept(4).press('Enter');
   await drop.press('Enter');
   await expect.poll(readSlots).toEqual([1]);
+
+  await test.step('a dot gets its label on hover and on focus', async () => {
+    const board = page.locator('.board-picture');
+    const dot = lab.button(/^Accept .*slot 3: .*from n1 to n3/);
+    await page.mouse.move(0, 0);
+    await expect(board).not.toContainText('slot 3: c=1');
+    await dot.hover();
+    await expect(board).toContainText('slot 3: c=1');
+    await page.mouse.move(0, 0);
+    await expect(board).not.toContainText('slot 3: c=1');
+    await dot.focus();
+    await expect(board).toContainText('slot 3: c=1');
+  });
 });

@@ -1,4 +1,4 @@
-// Acting on the board itself: the fsync slider, messages, nodes, the partition line and the number of nodes.
+// Acting on the board itself: messages, nodes, repairs, the partition line and the number of nodes.
 import type { Page } from '@playwright/test';
 import { expect, test } from '../support/new-user.ts';
 
@@ -6,21 +6,11 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, hasTouch: true });
 
 const choose = (page: Page, name: RegExp): Promise<void> => page.getByRole('menuitem', { name }).click();
 
-test('one drag of the slider replays the write, and a message that has arrived can be dropped', { tag: '@ci' }, async ({ lab, page }) => {
+test('a message that has arrived can be dropped, and a node has its menu', { tag: '@ci' }, async ({ lab, page }) => {
   await lab.open();
   await lab.nextUntil('becomes the leader');
   const readStepKind = async (): Promise<string | undefined> => (await lab.frame()).board?.step?.kind;
   while ((await readStepKind()) !== 'vote') await lab.next();
-  const effect = page.locator('.fsync-effect');
-  const track = (await page.locator('.fsync .kit-slider-root').boundingBox())!;
-  await page.getByRole('slider', { name: 'fsync' }).hover();
-  await page.mouse.down();
-  await page.mouse.move(track.x + track.width + 20, track.y, { steps: 5 });
-  await expect(effect).toContainText('Trial before 41 ms Trial now 140 ms');
-  await page.mouse.up();
-  await expect.poll(async () => (await lab.frame()).config.syncMicros).toBe(100_000);
-  expect(await readStepKind()).toBe('vote');
-  expect((await lab.run()).branches).toHaveLength(2);
 
   await lab
     .button(/^Accept .*arrived/)
@@ -29,7 +19,6 @@ test('one drag of the slider replays the write, and a message that has arrived c
   await choose(page, /^Drop it instead/);
   await expect(lab.headline()).toContainText('the Accept from n1');
   await lab.until('acknowledged 1');
-  await expect(effect).toContainText('Last write');
 
   await lab.card(1).press('Enter');
   await page.getByRole('menuitem', { name: 'More', exact: true }).press('Enter');
@@ -54,9 +43,26 @@ test('the story goes on with five nodes, and a finger partitions them', { tag: '
   await expect(page.getByText('Release to cut off n3 and n4')).toBeVisible();
   await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await expect.poll(async () => (await lab.frame()).cuts).toHaveLength(12);
-  await lab.card(3).click();
-  await choose(page, /^Heal all links/);
+  await lab.button('Heal').tap();
   await expect.poll(async () => (await lab.frame()).cuts).toEqual([]);
+});
+
+test('Restart and Heal stand in the picture of a phone, with full-size targets, and the keyboard reaches them', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await lab.open();
+  await lab.world('title Faults\ncluster 5 clients=0\ntimeout n1\nrun 100ms\ncrash n2\ncrash n3\nisolate n5');
+  for (const name of ['Restart n2', 'Restart n3', 'Heal']) {
+    const { width, height } = (await lab.button(name).boundingBox())!;
+    expect(Math.min(width, height), name).toBeGreaterThanOrEqual(40);
+  }
+  await lab.button('Restart n2').tap();
+  await expect(lab.card(2)).toHaveAttribute('data-status', 'up');
+  await lab.button('Restart n3').press('Enter');
+  await expect(lab.card(3)).toHaveAttribute('data-status', 'up');
+  await expect(lab.card(3)).toBeFocused();
+  await lab.button('Heal').press('Enter');
+  await expect.poll(async () => (await lab.frame()).cuts).toEqual([]);
+  await expect(lab.button('Heal')).toBeHidden();
 });
 
 for (const gesture of ['click', 'tap'] as const) {

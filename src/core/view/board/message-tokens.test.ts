@@ -191,9 +191,8 @@ eachByTier(it, { quick: 1, slow: 'all' }, ['multi-paxos', 'raft'] as const)(
   'labels only the followed write under load in %s',
   (protocol) => {
     const run = openSteppedScenario(`cluster 3 protocol=${protocol} clients=12\ntimeout n1\nrun 400ms\ncommand q=1 to n1\nrun 60ms`);
-    const scenes = scenesOfSteps(run).filter(
-      ({ frame, step }) => frame.at >= 400_000 && (step!.kind === 'propose' || step!.kind === 'vote'),
-    );
+    const steps = [...run.index.between(0, run.start, 'all')].filter(({ at, kind }) => at > 400_000 && ['propose', 'vote'].includes(kind));
+    const scenes = steps.map((step) => sceneAtPosition(run, step));
     expect(scenes.length).toBeGreaterThan(1);
     for (const scene of scenes) {
       expect(labelsOf(scene)).toEqual([expect.stringMatching(new RegExp(`^\\w+ \\S+ / \\w+ ${scene.step!.slots![0]}: q=1$`))]);
