@@ -43,7 +43,9 @@ export function placeClusterTexts(
   occupied: readonly CenteredBox[] = [],
 ): ClusterTexts {
   const lines = placeStatusLines(layout, notes, occupied);
-  const captions = placeGroupCaptions(scene, layout, [...occupied, ...boxesOf(lines)]);
+  // A caption right beside a line would seem to continue it.
+  const margins = lines.map(({ box }) => ({ ...box, w: box.w + 2 * layout.fontSize }));
+  const captions = placeGroupCaptions(scene, layout, [...occupied, ...margins]);
   return { lines: [...lines, ...placeHeal(scene, layout, { lines, captions }, occupied)], captions };
 }
 

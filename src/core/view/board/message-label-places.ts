@@ -30,9 +30,11 @@ const CLEARANCE = 0.25;
 /** The places along an arrow that a label tries. The first is beside the solid part of an arrow that has just been sent. */
 const SHARES = [0.4, 0.55, 0.25, 0.7, 0.85];
 /** A place costs its distance from the middle of its arrows, in text sizes, plus these penalties. */
-const PENALTIES = { coveredTrack: 9, nearOtherTrack: 4, coveredText: 14 } as const;
+const PENALTIES = { coveredTrack: 9, coveredStart: 6, nearOtherTrack: 4, coveredText: 14 } as const;
 /** The distance from the center of the ring counts this much. Outside, a label would seem to be a node's status. */
 const CENTER_WEIGHT = 0.6;
+/** An arrow that has just been sent is short, and a label over this part of its track would hide it. */
+const START_OF_SHAFT = 0.25;
 const SAMPLE_COUNT = 16;
 
 const samplesOf = memoizeByObject((track: Track) =>
@@ -70,6 +72,7 @@ export function findLabelPlace(
     samplesOf(track).some((point) => distanceToBox(point, box) <= distance);
   const penaltyOf = (box: CenteredBox, track: Track): number =>
     (isWithin(gap, box, track) ? PENALTIES.coveredTrack / (own.includes(track) ? own.length : 1) : 0) +
+    (distanceToBox(pointOnTrack(track, START_OF_SHAFT), box) <= gap ? PENALTIES.coveredStart : 0) +
     (!own.includes(track) && isWithin(fontSize * ARROW_GAP, box, track) ? PENALTIES.nearOtherTrack : 0);
   let best: CenteredBox | null = null;
   let bestCost = Infinity;
