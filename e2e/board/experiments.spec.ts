@@ -91,6 +91,7 @@ for (const world of ['story', 'raft-story']) {
 
 test('the suggestions after a checkpoint lead to its transfer', async ({ lab, page }) => {
   await lab.openWorld('title One write\ncluster 3 clients=0\ntimeout n1\nrun 200ms\ncommand x=1 to n1\nrun 200ms');
+  await lab.button('Guided view').click();
   await lab.button('Checkpoint').click();
   for (const name of ['Crash n3', 'Write without n3', 'Take a checkpoint', 'Bring n3 back']) {
     await expect(lab.headline()).not.toContainText('has settled');
