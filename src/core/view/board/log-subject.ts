@@ -4,7 +4,7 @@ import { focusOfStep } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { isRoutineStep } from './step.ts';
 
-export interface LogSubject {
+interface LogSubject {
   readonly slots: readonly Slot[];
   /** The rows whose cells in `slots` get a ring. Null is the global view. */
   readonly rows: readonly (NodeId | null)[];

@@ -92,7 +92,7 @@ function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout
 }
 
 /** The key to the wide bars follows the heading of the queues at this multiple of the text size. */
-const KEY_OFFSET = 13;
+const KEY_OFFSET = 12.4;
 
 function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
   const { colors: c } = scene;

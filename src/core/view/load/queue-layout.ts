@@ -36,6 +36,7 @@ const COMFORTABLE_CHARTS_HEIGHT = 15.5;
 /** The first entry whose `from` the row's width reaches is used. */
 const COLUMN_WIDTHS = [
   { from: 50, name: 2.9, range: 12.6, count: 3.2, note: 10.6 },
+  { from: 44, name: 2.6, range: 10.6, count: 2.9, note: 10.6 },
   { from: 32, name: 2.6, range: 8.4, count: 2.9, note: 7.4 },
   { from: 24, name: 2.6, range: 5.6, count: 2.7, note: 6 },
   { from: 16, name: 2.6, range: 5.6, count: 2.7, note: 0 },
