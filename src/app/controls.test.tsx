@@ -207,7 +207,7 @@ describe('the menus', () => {
     expect(document.activeElement?.className).toContain('drawer-body');
     fireEvent.click(drawer.getByRole('button', { name: 'Crash n2' }));
     await waitFor(() => expect(card(2).dataset['status']).toBe('crashed'));
-    const board = within(screen.getAllByRole('group', { name: 'Board' })[0]!);
+    const board = within(card(2).parentElement!);
     fireEvent.click(await board.findByRole('button', { name: 'Restart n2' }));
     await waitFor(() => expect(card(2).dataset['status']).toBe('up'));
     act(() => runCommand('isolateLeader'));

@@ -15,12 +15,17 @@ export function StoryControls() {
   const hasGuide = useSequenceGuide((state) => state.guide !== null);
   const canReturnToOriginal = useRunState((state) => selectOriginalRun(state) !== undefined);
   if (frame?.board === undefined || isAssignment || hasGuide) return null;
-  const { story, step, recentStep } = frame.board;
+  const { story, step, recentStep, later, omitsLaterSteps } = frame.board;
   const { hasScriptedStory } = modeOf(frame.config);
   if (story?.status === 'playing') return null;
   // After “Break this line”, the story continues in the original run, to which the banner leads.
   if (story !== undefined && story.next !== null && !canReturnToOriginal)
-    return <p className="story-next">{`Next starts chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`}</p>;
+    return (
+      later.length === 0 &&
+      omitsLaterSteps !== true && (
+        <p className="story-next">{`Next starts chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`}</p>
+      )
+    );
   if (!hasScriptedStory)
     return (
       story?.status === 'finished' && (
