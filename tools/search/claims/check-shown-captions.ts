@@ -20,6 +20,11 @@ const CONTINUING_CHECKS: Partial<Checks<ClaimKind>> = {
     ensure(scene.node(node).role === scene.after(events.at(-1)!).node(node).role, 'the election is over'),
   elected: ({ leader, events }, scene) =>
     ensure(scene.node(leader).role === scene.after(events.at(-1)!).node(leader).role, 'the node no longer leads'),
+  'no-leader-now': (_claim, { nodes }) =>
+    ensure(
+      nodes.every(({ status, role }) => status !== 'up' || role === 'follower'),
+      'a node leads or is a candidate',
+    ),
   crash: ({ node }, scene) => ensure(scene.node(node).status !== 'up', 'the node is running'),
   summary: ({ leader }, scene) =>
     ensure(leader === null || hasRole(scene.node(leader.node), 'leader', leader.ballot), 'the node no longer leads'),
@@ -47,6 +52,7 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'asked-again',
   'pre-vote-before',
   'pre-vote-granted',
+  'no-leader-now',
   'leader-unheard',
   'caught-up-after-pause',
   'just-resumed',
