@@ -58,6 +58,7 @@ export type Milestone = Readonly<
   | { kind: 'quorum'; electorates: readonly Electorate[] }
   | { kind: 'configuration-chosen' | 'configuration-applied' | 'configuration-in-effect'; slot: Slot }
   | { kind: 'round-rejected'; ballot: Ballot }
+  | { kind: 'decisive-loss'; node: NodeId; ballot: Ballot }
   | { kind: 'prepare-new-members'; ballot: Ballot; slot: Slot }
   | { kind: 'write-lost'; command: CommandId }
   | { kind: 'too-few-copies'; slot: Slot; ballot: Ballot }

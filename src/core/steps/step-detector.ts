@@ -17,6 +17,7 @@ import type { Step, StepContent } from '../view/board/step.ts';
 import { explainRetryArrival, findClientSteps, withMissingQuorum } from './consensus/client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './delays/connectivity.ts';
 import { explainFirstPromise, explainFollowing } from './consensus/election-steps.ts';
+import { explainDecisiveLoss } from './consensus/rivalry.ts';
 import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './faults/input-steps.ts';
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './consensus/proposal-steps.ts';
 import { renderStep, vocabularyOf } from './display/render-step.ts';
@@ -235,7 +236,7 @@ export class StepDetector implements Detector {
     if (first >= 0) steps[first] = [...steps[first]!, ...claimQueued(c)];
     const watched = explainWatchedMessage(c, first >= 0);
     if (first >= 0 && watched.length === 0) steps.unshift(explainRetryArrival(c));
-    return [watched.length > 0 ? watched : explainFirstPromise(c), ...steps];
+    return [watched.length > 0 ? watched : [...explainFirstPromise(c), ...explainDecisiveLoss(c)], ...steps];
   }
 
   private findChapterSteps(c: StepContext, events: readonly NodeEvent[]): Claims[] {

@@ -79,7 +79,7 @@ const STORIES: Record<string, { tells: string[]; omits?: RegExp }> = {
   'raft-deleted-suffix': { tells: ['n2 also deletes the entry after it', 'n1 also deletes the entry after it'] },
   duel: { tells: ['n1 is told to start an election in ballot 2.n1.', 'n1 abandons its election'], omits: /2\.n1\.[^]*n1 sends Prepare/ },
   'gap-from-slow-disks': {
-    tells: ['takes 140 ms instead of 41 ms', 'cannot apply it before slot 4', 'n1 and n3 are waiting for fsync, and n5 is down.'],
+    tells: ['takes about 140 ms instead of 41 ms', 'cannot apply it before slot 4', 'n1 and n3 are waiting for fsync, and n5 is down.'],
     omits: /was lost/,
   },
   'lease-wait': {

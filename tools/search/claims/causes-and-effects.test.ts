@@ -232,6 +232,15 @@ const CASES: Readonly<Record<string, Case>> = {
     tells: ['n1 had to ask again, because the Vote from n2 to n1 was lost.'],
     falsified: ['asked-again', { isReply: undefined }],
   },
+  'a Raft vote whose loss on a cut link decides the election': {
+    script: 'cluster 3 exact protocol=raft; cut n2 -> n1; timeout n1; run 1ms; timeout n3',
+    tells: ['The Vote from n2 to n1 is lost on the cut link. For the election, n1 has or can expect only 1 of the 2 votes that it needs.'],
+  },
+  'a Raft vote whose loss changes nothing': {
+    script: 'cluster 3 exact protocol=raft; cut n2 -> n1; timeout n1',
+    tells: ['n1 and n3 voted for n1'],
+    omits: /is lost/,
+  },
   'a delayed Accept for an entry that its receiver has applied': {
     script: `${withLeader('3 exact')}; command x=1 to n1; delay next Accept n1 -> n3 by 300ms`,
     tells: [
@@ -239,7 +248,7 @@ const CASES: Readonly<Record<string, Case>> = {
       'n3 receives the delayed Accept from n1, but already knows that slot 1 is chosen.',
     ],
     omits: /delayed Accept from n1 and adds/,
-    falsified: ['handled', { isKnown: undefined }],
+    falsified: ['entry-under-way', { slot: 2 }],
   },
   'a delayed AppendEntries that a later one overtakes': {
     script: `${withLeader('3 exact protocol=raft resend=1s')}; command x=1 to n1; delay next AppendEntries n1 -> n3 by 300ms; command y=2 to n1`,

@@ -4,8 +4,8 @@ import { compareBallots, sameBallot, type Ballot } from '../../../consensus/inde
 import type { ClaimFields } from '../../claims/claim.ts';
 import { isQuorum, makeTally, isReplyStillExpected, type Round } from '../../claims/parts.ts';
 import { canExchangeMessages, tallyReachableMembers } from '../delays/connectivity.ts';
-import { ballotOf, claim, claimIdeaOnce, type Claims, type StepContext } from '../step-context.ts';
-import { findHandledRequests, findMissingReplies, tallyOpenRound } from '../delays/waits.ts';
+import { ballotOf, claim, claimIdeaOnce, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
+import { findHandledRequests, findMissingReplies, tallyOpenRound, withExpectedReplies } from '../delays/waits.ts';
 
 /** Whether the members that have supported the election, or still could, are a quorum. */
 function canStillWin(c: StepContext, round: Round): boolean {
@@ -27,6 +27,24 @@ export const findRivals = (c: StepContext): ClaimFields['rival']['rivals'] =>
     .filter((n) => n.id !== c.record.actor && n.status === 'up' && n.node.role === 'candidate')
     .map((n) => ({ node: n.id, ballot: ballotOf(c.world, n.id) }))
     .filter((rival) => canStillWin(c, { ...rival, slot: null }));
+
+/**
+ * Explains that a cut link loses a reply, and thereby an election that had a step. A candidate without a quorum in reach needs no such
+ * step, because the step of its campaign has said that it cannot win.
+ */
+export function explainDecisiveLoss(c: StepContext): Claims {
+  const { happening } = c.record;
+  if (happening.kind !== 'lose' || happening.why !== 'cut') return [];
+  const round = c.protocol.roundOf(happening.flight);
+  if (round?.slot !== null || round.node !== happening.flight.to || !c.memory.electionOf(round.node).showsOutcome) return [];
+  const counted = tallyOpenRound(c, round);
+  if (counted === null || !isQuorum(tallyReachableMembers(c, round.node))) return [];
+  const tally = withExpectedReplies(c, round, counted);
+  const isDecisive = !isQuorum(tally) && isQuorum({ ...tally, nodes: [...tally.nodes, happening.flight.from] });
+  return isDecisive && c.memory.takeMilestone({ kind: 'decisive-loss', node: round.node, ballot: round.ballot })
+    ? [claim(c, 'message-lost', { message: toMessageRef(happening.flight), why: 'cut' }), claim(c, 'prospect', { ...round, tally })]
+    : [];
+}
 
 /** Call when the acting node starts an election without a quorum in reach. */
 export function rememberIsolatedCampaign({ world, record, memory }: StepContext, ballot: Ballot): void {
