@@ -12,7 +12,7 @@ import { useUiState } from '../ui/state/ui-state.ts';
 /** How long the clock runs without input. A busy cluster has a limit too, because one without a quorum can produce steps forever. */
 const UNATTENDED_MINUTES = { idle: 3, busy: 9 } as const;
 const CHECK_INTERVAL_MS = 10_000;
-const ACTION_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set(['input', 'run-script', 'continue-story']);
+const ACTION_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set(['input', 'run-script', 'continue-story', 'speed']);
 
 export function installAutoPause(): void {
   pauseForMenus();
