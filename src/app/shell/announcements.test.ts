@@ -32,14 +32,17 @@ function updateState(next: Partial<AnnouncedRunState>): void {
   now = { ...now, ...next };
   announceRunChange(now, before);
 }
-const announcements = (): readonly string[] => useAnnouncements.getState().said.map((s) => s.text);
+/** The live region keeps only the latest announcements. */
+const spoken: string[] = [];
+useAnnouncements.subscribe(({ said }) => spoken.push(said.at(-1)!.text));
+const announcements = (): readonly string[] => spoken;
 
 beforeAll(() => void vi.useFakeTimers());
 beforeEach(() => {
   now = { frame: null, run: run(), playing: false, speed: 1, tempo: null };
   updateState({ frame: frame(10, 1, 2) });
   vi.advanceTimersByTime(60_000);
-  useAnnouncements.setState({ said: [] });
+  spoken.length = 0;
 });
 
 it('while stepping, announces each event without repeating what its description says', () => {
@@ -121,11 +124,16 @@ it.each([50, 1_000, 3_000, 6_000, 9_000])('speaks each headline once and in orde
   expect(announcements().at(-1), 'the caption that stays is completed').toContain(SENTENCE);
 });
 
-it('speaks the remaining headlines when playback pauses', () => {
+it('announces each headline while its step is shown, although earlier sentences are still being spoken', () => {
   playSteps(3, 1_000);
+  expect(announcements()).toEqual([`Playing. Headline 1. ${SENTENCE}`, 'Headline 2.', 'Headline 3.']);
+});
+
+it('speaks the remaining headlines when playback pauses', () => {
+  playSteps(3, 1);
   updateState({ playing: false });
   vi.advanceTimersByTime(30_000);
-  expect(announcements()).toEqual([`Playing. Headline 1. ${SENTENCE}`, `Paused. Headline 2. Headline 3. ${SENTENCE}`]);
+  expect(announcements()).toEqual([`Paused. Headline 1. Headline 2. Headline 3. ${SENTENCE}`]);
 });
 
 it('counts the headlines that a very high speed leaves no time for', () => {
@@ -135,7 +143,8 @@ it('counts the headlines that a very high speed leaves no time for', () => {
 });
 
 it('drops the headlines of a run that was closed', () => {
-  playSteps(3, 1_000);
+  playSteps(1, 1_000);
+  playSteps(3, 1);
   updateState({ run: { ...run(), session: 'other' }, frame: frame(0, 1, 0), playing: false });
   vi.advanceTimersByTime(30_000);
   expect(spokenHeadlines()).toEqual(['Headline 1.']);

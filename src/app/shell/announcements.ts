@@ -1,11 +1,11 @@
 // Screen reader announcements for a run. Each step is announced once, and between steps a paused run announces its last event. Speech is
-// slower than playback, so it catches up by reading only headlines. Playback without steps announces only chosen slots, inputs, faults and
-// leader changes.
+// slower than playback, so a headline is announced when its step appears, and the sentences only if speech has caught up. Playback without
+// steps announces only chosen slots, inputs, faults and leader changes.
 import { findCurrentBookmark, getCurrentBookmark, isHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
 import { isUnguided, useSequenceGuide } from '../../ui/state/playback/sequence-guide.ts';
 import { useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
 import type { RunState } from '../../ui/state/engine/run-state.ts';
-import { postponeSpeech, queueAnnouncement } from '../../ui/state/page/announcements.ts';
+import { isSpeaking, postponeSpeech, queueAnnouncement } from '../../ui/state/page/announcements.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { sortByArrival } from '../../core/view/flight-motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -24,6 +24,8 @@ const CHOSEN_THROTTLE_MS = 8_000;
 const MAX_MARKERS_ANNOUNCED = 3;
 /** At a high speed, even headlines appear faster than they can be spoken. Those before this many are only counted. */
 const MAX_HEADLINES_ANNOUNCED = 12;
+/** Longer than the speech of any one caption, so that headlines wait only at a high speed. */
+const MAX_HEADLINE_BACKLOG_MS = 25_000;
 
 /**
  * State last announced to screen readers: run and branch, leader, highest chosen slot, and last timeline marker's event. `headline` is the
@@ -56,7 +58,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
     if (playing && captionKeyOf(frame) !== announced.headline && !isHiddenByQuestion('explanation')) {
       Object.assign(announced, { headline: captionKeyOf(frame), step: '' });
       pendingHeadlines.set(announced.headline, currentCaption().headline);
-      queuePlaybackAnnouncement();
+      queueAnnouncement('moment', playbackAnnouncement, { key: 'step', maxBacklogMs: MAX_HEADLINE_BACKLOG_MS });
     }
     // The captions already announce leaders, chosen slots and faults.
     Object.assign(announced, { leader: describeLeader(frame), chosen: frame.log.commitIndex, mark: frame.event - 1 });
@@ -120,13 +122,11 @@ function takePendingHeadlines(): string {
   return `${omitted > 0 ? `${pluralize(omitted, 'other step')}, then: ` : ''}${headlines.slice(-MAX_HEADLINES_ANNOUNCED).join(' ')}`;
 }
 
-const queuePlaybackAnnouncement = (): void => queueAnnouncement('moment', playbackAnnouncement, { key: 'step' });
-
 function playbackAnnouncement(): string {
   if (!latest.state!.playing) return '';
-  if (pendingHeadlines.size <= 1) return `${takePendingHeadlines()} ${stepAnnouncement()}`;
+  if (pendingHeadlines.size <= 1 && !isSpeaking()) return `${takePendingHeadlines()} ${stepAnnouncement()}`;
   // The sentences follow if their step is still shown after the headlines.
-  queuePlaybackAnnouncement();
+  queueAnnouncement('moment', playbackAnnouncement, { key: 'step' });
   return takePendingHeadlines();
 }
 

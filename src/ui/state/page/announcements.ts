@@ -26,6 +26,8 @@ const MAX_HISTORY = 12;
 interface QueuedAnnouncement {
   readonly topic: AnnouncementTopic;
   readonly getText: () => string;
+  readonly minGapMs: number;
+  readonly maxBacklogMs: number;
 }
 
 const queue = new Map<string, QueuedAnnouncement>();
@@ -38,46 +40,56 @@ interface SpeechState {
   spokenAtMs: number;
   /** The estimated end of the latest announcement. */
   speechEndsAtMs: number;
+  /** Nothing is announced before this time. */
+  settledAtMs: number;
   lastId: number;
 }
 
-const speech: SpeechState = { dueAtMs: Infinity, spokenAtMs: -Infinity, speechEndsAtMs: -Infinity, lastId: 0 };
+const speech: SpeechState = { dueAtMs: Infinity, spokenAtMs: -Infinity, speechEndsAtMs: -Infinity, settledAtMs: -Infinity, lastId: 0 };
 
 /**
  * Queues an announcement. `content` is a text or a function called at speaking time; '' is skipped. It replaces a queued announcement with
- * the same `key`. `minGapMs` is the delay after the previous announcement, unless another one is spoken sooner.
+ * the same `key`. `minGapMs` is the delay after the previous announcement, unless another one is spoken sooner. `maxBacklogMs`
+ * is how much earlier speech may still be unfinished. The screen reader then speaks the announcement after it.
  */
 export function queueAnnouncement(
   topic: AnnouncementTopic,
   content: string | (() => string),
-  { key = topic as string, minGapMs = 0 } = {},
+  { key = topic as string, minGapMs = 0, maxBacklogMs = 0 } = {},
 ): void {
-  queue.set(key, { topic, getText: typeof content === 'string' ? () => content : content });
-  scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, speech.speechEndsAtMs, speech.spokenAtMs + minGapMs));
+  const announcement = { topic, getText: typeof content === 'string' ? () => content : content, minGapMs, maxBacklogMs };
+  queue.set(key, announcement);
+  scheduleSpeech(announcement);
 }
 
 export function cancelAnnouncement(key: string): void {
   queue.delete(key);
 }
 
+/** Whether, by estimate, the screen reader has not finished the earlier announcements. */
+export const isSpeaking = (): boolean => performance.now() < speech.speechEndsAtMs - DEBOUNCE_MS;
+
 /** Call on a key press. Any key interrupts a screen reader, so the queue need not wait for the previous announcement. */
 export function markSpeechInterrupted(): void {
-  setSpeechFreeAt(-Infinity);
+  Object.assign(speech, { speechEndsAtMs: -Infinity, settledAtMs: -Infinity });
+  rescheduleSpeech();
 }
 
 /** Call when most of the page changes. Orca discards an announcement that arrives among many other changes. */
 export function postponeSpeech(): void {
-  setSpeechFreeAt(Math.max(speech.speechEndsAtMs, performance.now() + SETTLE_MS));
+  speech.settledAtMs = performance.now() + SETTLE_MS;
+  rescheduleSpeech();
 }
 
-function setSpeechFreeAt(freeAt: number): void {
-  speech.speechEndsAtMs = freeAt;
-  if (speech.dueAtMs === Infinity) return;
+function rescheduleSpeech(): void {
+  clearTimeout(speech.timer);
   speech.dueAtMs = Infinity;
-  scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, freeAt));
+  for (const announcement of queue.values()) scheduleSpeech(announcement);
 }
 
-function scheduleSpeech(due: number): void {
+function scheduleSpeech({ minGapMs, maxBacklogMs }: QueuedAnnouncement): void {
+  const { settledAtMs, speechEndsAtMs, spokenAtMs } = speech;
+  const due = Math.max(performance.now() + DEBOUNCE_MS, settledAtMs, speechEndsAtMs - maxBacklogMs, spokenAtMs + minGapMs);
   if (due >= speech.dueAtMs) return;
   clearTimeout(speech.timer);
   speech.dueAtMs = due;
@@ -94,7 +106,8 @@ function speak(): void {
     .join(' ');
   if (text === '') return;
   speech.spokenAtMs = performance.now();
-  setSpeechFreeAt(speech.spokenAtMs + PAUSE_MS + MS_PER_CHARACTER * text.length);
+  speech.speechEndsAtMs = Math.max(speech.speechEndsAtMs, speech.spokenAtMs) + PAUSE_MS + MS_PER_CHARACTER * text.length;
+  rescheduleSpeech();
   const announcement = { id: ++speech.lastId, text };
   useAnnouncements.setState(({ said }) => ({ said: [...said, announcement].slice(-MAX_HISTORY) }));
 }
