@@ -1,5 +1,8 @@
-// The user guide: a list of pages next to the selected page.
+// The user guide: the selected page, next to a list of the pages or, on a phone, below a menu of them.
 import { createElement, Fragment, useEffect, useRef, type MouseEvent, type ReactNode } from 'react';
+import { truncateText, verbatim } from '../../../base/index.ts';
+import { Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Markup } from '../../../ui/kit/Markup.tsx';
 import { resolveGuideAddress } from '../model/guide-address.ts';
@@ -9,19 +12,36 @@ import './user-guide.css';
 
 /** The dialog's title is an h2, so the page's headings start at h3. */
 const HEADING_LEVEL_OFFSET = 2;
+const MAX_QUOTED_PATH_LENGTH = 60;
 
 export function UserGuideDialog(): ReactNode {
-  const { page, section } = resolveGuideAddress(useGuideLocation((location) => location.path));
+  const path = useGuideLocation((location) => location.path);
+  const { page, section, isKnown } = resolveGuideAddress(path);
+  const isStacked = useLayoutMode() === 'phone';
   const listed = guidePages().includes(page) ? guidePages() : [...guidePages(), { ...page, title: `Reference: ${page.title}` }];
   return (
     <Dialog title="User guide" width="full">
-      <div className="user-guide" onClick={followGuideLink}>
+      <div className="user-guide" data-stacked={isStacked || undefined} onClick={followGuideLink}>
+        {!isKnown && path !== '' && (
+          <p className="user-guide-missing" role="alert">
+            {`“${verbatim(truncateText(path, MAX_QUOTED_PATH_LENGTH))}” was not found in the guide. This is the page “${page.title}”.`}
+          </p>
+        )}
         <nav aria-label="Pages of the user guide">
-          {listed.map(({ id, title }) => (
-            <a key={id} href={GUIDE_LINK_PREFIX + id} aria-current={id === page.id ? 'page' : undefined}>
-              {title}
-            </a>
-          ))}
+          {isStacked ? (
+            <Select
+              label="Page"
+              value={page.id}
+              options={listed.map(({ id, title }) => ({ value: id, label: title }))}
+              onChange={openUserGuide}
+            />
+          ) : (
+            listed.map(({ id, title }) => (
+              <a key={id} href={GUIDE_LINK_PREFIX + id} aria-current={id === page.id ? 'page' : undefined}>
+                {title}
+              </a>
+            ))
+          )}
         </nav>
         <GuideArticle key={page.id} page={page} target={section} />
       </div>
