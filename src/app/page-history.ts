@@ -1,6 +1,5 @@
 // Records the page's place in the browser's history, and reports Back, Forward and edits of the address to the router. Opening a run, a
 // lesson, a dialog or a phone sheet adds an entry. Playing and stepping only update the current entry.
-import { usePendingLesson } from '../addons/classroom/lessons/state/pending-lesson.ts';
 import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
 import { useOpenDialogs } from '../ui/state/page/open-dialogs.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
@@ -8,7 +7,8 @@ import { useRunState } from '../ui/state/engine/run-state.ts';
 import { makeThrottle } from '../ui/state/page/throttle.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/sharing/url-params.ts';
 import { nextHistoryEntry, parseHistoryEntry, shouldSkipHistoryEntry, type HistoryEntry, type PagePlace } from './history-entry.ts';
-import { formatPageAddress, formatPageHash, updatePageTitle } from './url-sync.ts';
+import { useOpeningLink } from './opening-link.ts';
+import { formatPageAddress, formatPageHash, OPENING_PAGE_TITLE, updatePageTitle } from './url-sync.ts';
 import { useEditorNavigation } from '../addons/build-paxos/state/editor-navigation.ts';
 import { useOpenCourseItem } from '../addons/classroom/learn/state/open-item.ts';
 import { displayedStepIndex } from '../core/view/board/sequence.ts';
@@ -94,7 +94,10 @@ class PageHistory {
   #record({ keepsAddress = false } = {}): void {
     // A timer can fire after the browser has changed its entry and before the event that reports the change.
     if (this.handleNavigation()) return;
-    const isOpening = useRunState.getState().pendingOpens > 0 || usePendingLesson.getState().lesson !== null;
+    const opensLink = useOpeningLink.getState().isOpening;
+    // A pasted link gets its entry later, and the current entry must keep its title.
+    if (opensLink && this.#isArriving) document.title = OPENING_PAGE_TITLE;
+    const isOpening = useRunState.getState().pendingOpens > 0 || opensLink;
     const position = formatPageHash();
     if (this.#pendingNavigations > 0 || isOpening || position === null) return;
     const { embed, lecture } = useUiState.getState();
@@ -120,7 +123,7 @@ export function startPageHistory(handlers: NavigationHandlers): Promise<boolean>
   const pageHistory = new PageHistory(handlers, stored ?? adoptLink(0));
   const { recordSoon, recordLater, recordPlayback } = pageHistory;
   for (const event of ['popstate', 'hashchange']) window.addEventListener(event, () => pageHistory.handleNavigation());
-  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, usePendingLesson, useOpenCourseItem, useEditorNavigation])
+  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, useOpeningLink, useOpenCourseItem, useEditorNavigation])
     store.subscribe(recordSoon);
   useUiState.subscribe((now, before) => {
     const fields = ['lesson', 'lessonAt', 'dialog', 'drawer', 'embed', 'lecture'] as const;

@@ -19,6 +19,7 @@ import { wasTabReloaded } from '../ui/state/runs/tab-state.ts';
 import { leaveLesson, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
 import './features.ts';
 import { isSameRunOrLesson, type HistoryEntry } from './history-entry.ts';
+import { hideRunDuring } from './opening-link.ts';
 import { currentPlace, startPageHistory, wasWrittenByThisPage } from './page-history.ts';
 import { findDrawer, listFeatureHooks, featureRegistry } from '../ui/state/feature-registry.ts';
 import type { BuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
@@ -68,7 +69,7 @@ async function restore(to: HistoryEntry, from: HistoryEntry): Promise<void> {
   if (to.place.dialog === 'course') return void (await followLink(location.hash));
   const position = parseFragment(to.position);
   setEmbedMode(position.has('embed'));
-  if (!isSameRunOrLesson(currentPlace(), to.place)) await runTransition(() => restoreRunOrLesson(to));
+  if (!isSameRunOrLesson(currentPlace(), to.place)) await runTransition(() => hideRunDuring(() => restoreRunOrLesson(to)));
   // A link may have changed only the playhead. Otherwise the playhead stays, so that closing a dialog does not rewind the run.
   else if ((to.index > from.index ? to : from).openedBy === 'link') await openPosition(position, true);
   const address = parseFragment(location.hash);
@@ -103,13 +104,26 @@ export const isSelfContainedLink = (params: FragmentParams): boolean =>
 const opensOwnRun = (params: FragmentParams): boolean =>
   listFeatureHooks('routesWithOwnRun').some((names) => names.some((n) => params.has(n)));
 
+/** Whether a link names a run other than the open one. Before the engine has started, no run is open. */
+function namesOtherRun(params: FragmentParams): boolean {
+  const slug = titleToUrlSlug(params.get('world') ?? '');
+  return params.has('trace') || opensOwnRun(params) || (slug !== '' && slug !== titleToUrlSlug(useRunState.getState().run?.title ?? ''));
+}
+
+/** Runs `open`, and hides the run meanwhile if the link names another one. */
+export const whileOpeningLink = <T>(params: FragmentParams, open: () => Promise<T>): Promise<T> =>
+  namesOtherRun(params) ? hideRunDuring(open) : open();
+
 /**
  * Opens the run, then calls each parameter's route. Returns true if the fragment selected a different run or event.
  *
  * With `keepsOpenRun`, a `world` parameter that names another run is ignored. After a reload, that parameter may be stale, because the URL
  * is updated with a delay. After "Start a new run", it names the run that failed to open.
  */
-export async function navigate(params: FragmentParams, keepsOpenRun = false): Promise<boolean> {
+export const navigate = (params: FragmentParams, keepsOpenRun = false): Promise<boolean> =>
+  whileOpeningLink(params, () => openRunAndRoutes(params, keepsOpenRun));
+
+async function openRunAndRoutes(params: FragmentParams, keepsOpenRun: boolean): Promise<boolean> {
   let navigated = false;
   if (!opensOwnRun(params)) {
     const packed = params.get('trace');

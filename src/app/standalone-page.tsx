@@ -18,7 +18,7 @@ import type { FallbackRun } from '../runtime/host/protocol.ts';
 import { describeUnsavedChanges, markRunSaved, useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
-import { isSelfContainedLink, navigate, startRouter } from './router.ts';
+import { isSelfContainedLink, navigate, startRouter, whileOpeningLink } from './router.ts';
 import { startFeatures } from './features.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
 import { setViewedRun } from '../ui/state/runs/saved-run.ts';
@@ -94,7 +94,8 @@ function warnOnUnsavedChanges(): void {
   });
 }
 
-const start = (lecture: string | null = null): Promise<void> => runTransition(() => startEngine(lecture));
+const start = (lecture: string | null = null): Promise<void> =>
+  runTransition(() => whileOpeningLink(new Map([...parseFragment(fragment), ...parseFragment(location.hash)]), () => startEngine(lecture)));
 
 setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME));
 renderApp(createRoot(document.getElementById('root')!));

@@ -1,5 +1,6 @@
 // Renders the page and starts the engine, which resumes the stored run or plays the default scenario.
 import type { Root } from 'react-dom/client';
+import { parseFragment } from '../base/index.ts';
 import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../core/scenario/first-visit-scenarios.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
@@ -16,7 +17,7 @@ import { useUiState } from '../ui/state/ui-state.ts';
 import { markStartupComplete } from './console.ts';
 import { startFeatures } from './features.ts';
 import { renderApp } from './render-app.tsx';
-import { startRouter } from './router.ts';
+import { startRouter, whileOpeningLink } from './router.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
@@ -43,7 +44,9 @@ async function startEngine(makeWorker: () => Worker, trace: string | null): Prom
 
 export function startPage(root: Root, makeEngineWorker: () => Worker, makeWorker: (name: string) => Worker): void {
   const start = (trace: string | null = null): Promise<void> =>
-    runTransition(() => startEngine(makeEngineWorker, trace)).then(enableOfflineCache);
+    runTransition(() => whileOpeningLink(parseFragment(location.hash), () => startEngine(makeEngineWorker, trace))).then(
+      enableOfflineCache,
+    );
   // Vite fires this event for every dynamic import that fails in the page.
   window.addEventListener('vite:preloadError', ({ payload }) => reportLoadError(payload));
   setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME), reportLoadError);

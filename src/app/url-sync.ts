@@ -14,6 +14,8 @@ import { displayedStepIndex } from '../core/view/board/sequence.ts';
 /** Page title in the audience view, where the run's title could reveal the outcome. */
 export const AUDIENCE_PAGE_TITLE = 'Synod, for the class';
 
+export const OPENING_PAGE_TITLE = 'Opening… · Synod';
+
 const PRODUCT_TITLE = 'Synod: a Multi-Paxos and Raft simulator';
 
 /** Example: `The leader dies · 412.386 ms, event 1,204 · Synod: a Multi-Paxos and Raft simulator`. Playback omits the position. */

@@ -11,6 +11,7 @@ import { standalonePageData } from '../../ui/state/sharing/standalone.ts';
 import { CommandMenu, PhoneMenu, TaskMenu } from './CommandMenu.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
+import { useOpeningLink } from '../opening-link.ts';
 import './header.css';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { announcedCourse } from '../../addons/classroom/learn/state/announced-course.ts';
@@ -39,7 +40,8 @@ function Logo() {
 }
 
 export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
-  const title = useRunState((s) => s.run?.title ?? '');
+  const isOpening = useOpeningLink((s) => s.isOpening);
+  const title = useRunState((s) => (isOpening ? '' : (s.run?.title ?? '')));
   // The title of an assignment can name its nodes, like its question.
   const isAssignment = useRunState((s) => s.run?.bookmarks.some((b) => b.title === title && b.assignment !== undefined));
   const shownTitle = isAssignment === true ? title : verbatim(title);

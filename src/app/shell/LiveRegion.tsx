@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { queueAnnouncement, markSpeechInterrupted, useAnnouncements } from '../../ui/state/page/announcements.ts';
+import { useOpeningLink } from '../opening-link.ts';
 import { announceRunChange, announceSelection } from './announcements.ts';
 
 export function LiveRegion() {
@@ -25,9 +26,18 @@ export function LiveRegion() {
 const SELF_ANNOUNCING_SELECTOR = '[data-card], [data-flight], [data-client], [role=grid], .event';
 
 function listen(): () => void {
+  // The states on the way to a link's run are not announced.
+  let announced = useRunState.getState();
+  const announceRun = (): void => {
+    if (useOpeningLink.getState().isOpening) return;
+    const before = announced;
+    announced = useRunState.getState();
+    announceRunChange(announced, before);
+  };
   const unsubscribers = [
+    useOpeningLink.subscribe(announceRun),
     useRunState.subscribe((now, before) => {
-      announceRunChange(now, before);
+      announceRun();
       for (const { id, title, text } of now.notices)
         if (!before.notices.some((n) => n.id === id && n.title === title && n.text === text))
           queueAnnouncement('notice', `${title}. ${text}`, { key: `notice ${id}` });

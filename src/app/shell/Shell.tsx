@@ -13,6 +13,7 @@ import { AppHeader } from './AppHeader.tsx';
 import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
 import '../features.ts';
+import { useOpeningLink } from '../opening-link.ts';
 import './shell.css';
 import { StepBar } from '../../ui/panels/guided/StepBar.tsx';
 import { GuidedMain } from './GuidedMain.tsx';
@@ -39,7 +40,10 @@ export function Shell() {
   const ownWindow = useUiState((c) => c.lecture !== 'projector');
   const isAudienceView = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
   const prefersGuided = useUiState((c) => c.view === 'guided');
-  const title = useRunState((s) => s.run?.title ?? '');
+  const isOpening = useOpeningLink((s) => s.isOpening);
+  const title = useRunState((s) => (isOpening ? '' : (s.run?.title ?? '')));
+  // The run stays mounted below this cover, so that its code loads meanwhile and it can take the focus.
+  const cover = isOpening && <p className="shell-opening">Opening…</p>;
   // A new notation renders everything again. The views that memoize text or shapes are also keyed by it.
   const notation = useNotation((s) => s.displayed);
   if (isAudienceView)
@@ -48,6 +52,7 @@ export function Shell() {
         <PanelBoundary>
           <LazyAudienceView key={notation} />
         </PanelBoundary>
+        {cover}
         <NoticeBoundary>{ownWindow && <LiveRegion />}</NoticeBoundary>
         <ReplaceRunPrompt />
         <Popups />
@@ -66,6 +71,7 @@ export function Shell() {
         data-shape={phone ? shape : undefined}
         data-embed={embed || undefined}
         data-guided={guided || undefined}
+        data-opening={isOpening || undefined}
       >
         {embed ? <PageNotices /> : <AppHeader isPhone={phone} />}
         <div>
@@ -77,7 +83,7 @@ export function Shell() {
               <Drawer />
             </NoticeBoundary>
           )}
-          <main id="main" className="shell-main" tabIndex={-1}>
+          <main id="main" className="shell-main" tabIndex={-1} aria-busy={isOpening}>
             {embed && <h1 className="unseen">{title === '' ? 'Synod' : verbatim(title)}</h1>}
             <PanelBoundary key={notation}>
               {guided ? <GuidedMain mode={mode} /> : phone ? <PhoneMain /> : <Workspace mode={mode} />}
@@ -85,7 +91,8 @@ export function Shell() {
             <OpeningWatchdog />
           </main>
         </div>
-        <PlaybackFooter key={notation} mode={mode} guided={guided} />
+        {(!guided || mode === 'phone') && <PlaybackFooter key={notation} mode={mode} guided={guided} />}
+        {cover}
       </div>
       <NoticeBoundary>
         <LiveRegion />
@@ -145,7 +152,7 @@ function ReplaceRunPrompt() {
 function SkipLinks() {
   return (
     <div className="shell-skips">
-      <a href="#time" onClick={(e) => focusInstead(e, '.step-next:enabled', '#time')}>
+      <a href="#time" onClick={(e) => focusInstead(e, '.step-next:enabled', '.step-buttons button:enabled', '#time')}>
         Skip to the playback controls
       </a>
       <a href="#main" onClick={(e) => focusInstead(e, '#main')}>
