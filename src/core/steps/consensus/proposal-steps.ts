@@ -6,6 +6,7 @@ import type { Claim } from '../../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../../sim/index.ts';
 import { claimOutranked, canExchangeMessages } from '../delays/connectivity.ts';
+import { claimQuorumReplies } from './quorum-replies.ts';
 import {
   claim,
   deliveredMessages,
@@ -248,6 +249,7 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
     claim(c, 'learned', { leader, entries, isChosen, replies: isMerged ? sentReplies(c) : null }, events),
     ...claimPassedOver(c, leader, entries),
     ...claimConflict(c, entries),
+    ...claimQuorumReplies(c, leader, ballot, isChosen ? slotsOf(entries).filter((slot) => slot !== round.slot) : []),
     ...(isChosen ? explainQuorum(c, round, isBrief) : explainFalseQuorum(c, round)),
     ...claimIdeaOnce(
       c,

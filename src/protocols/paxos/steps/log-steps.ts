@@ -11,6 +11,7 @@ import {
   isReallyChosen,
   sentRequests,
 } from '../../../core/steps/consensus/proposal-steps.ts';
+import { claimQuorumReplies } from '../../../core/steps/consensus/quorum-replies.ts';
 import {
   claim,
   deliveredMessages,
@@ -92,6 +93,7 @@ function explainGap(c: Context, { slot: chosen, ballot, entry }: Note<'chosen'>)
   followOpenRound(c, round);
   return [
     claim(c, 'gap', { leader, chosen, open: round.slot, isChosen: isReallyChosen(c, { slot: chosen, entry, ballot }) }),
+    ...claimQuorumReplies(c, leader, ballot, [chosen]),
     ...explainWait(c, round, tally),
   ];
 }
