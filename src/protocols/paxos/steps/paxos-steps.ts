@@ -333,7 +333,7 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
     if (status === 'crashed' || status === 'damaged' || !sameBallot(node.ballot, ballot)) return null;
     if (slot === null) return node.candidacy === null ? null : [...node.candidacy.promises.keys()];
     const proposal = node.leadership?.proposals.get(slot);
-    return proposal === undefined ? null : nodesInBitmask(proposal.votes);
+    return proposal === undefined || slot <= node.log.floor ? null : nodesInBitmask(proposal.votes);
   },
   captions: PAXOS_CAPTIONS,
   choosesPrefix: false,
