@@ -30,9 +30,11 @@ test('dragging the bar of episodes pauses the clock and moves through time', asy
   await lab.nextUntil('waits for commands');
   await lab.playButton().click();
   const cells = page.locator('.step-cell');
-  const { x, y, width } = (await cells.nth(2).boundingBox())!;
   await cells.last().hover();
   await page.mouse.down();
+  // The cells keep their places only once the drag has begun.
+  await cells.nth(3).hover({ force: true });
+  const { x, y, width } = (await cells.nth(2).boundingBox())!;
   await page.mouse.move(x + 1, y, { steps: 5 });
   await expect(lab.headline()).toContainText('sends Prepare');
   await expect.poll(async () => (await lab.frame()).board!.step).not.toBeNull();

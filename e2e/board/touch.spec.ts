@@ -62,7 +62,7 @@ test('Restart and Heal stand in the picture of a phone, with full-size targets, 
   await expect(lab.card(3)).toBeFocused();
   await lab.button('Heal').press('Enter');
   await expect.poll(async () => (await lab.frame()).cuts).toEqual([]);
-  await expect(lab.button('Heal')).toBeHidden();
+  await expect(page.locator('.board-repair')).toHaveCount(0);
 });
 
 for (const gesture of ['click', 'tap'] as const) {

@@ -15,7 +15,7 @@ import {
 } from './cluster-layout.ts';
 import { pointOnTrack, type Track } from './message-track.ts';
 
-export interface LabelSurroundings {
+interface LabelSurroundings {
   /** What a label never covers: other labels, buttons and, in a picture that stands still, arrowheads. */
   readonly taken: readonly CenteredBox[];
   /** What it covers only for lack of room: the other texts and, in a picture that stands still, dots. */
@@ -44,7 +44,8 @@ const samplesOf = memoizeByObject((track: Track) =>
 /** Returns the point of a track that is nearest to a box. Along a parallel edge, that is the one nearest to its middle. */
 export function findNearestPoint(track: Track, box: CenteredBox): Point {
   const costOf = (point: Point): number => distanceToBox(point, box) + distanceBetween(point, box) / 10;
-  return samplesOf(track).reduce((best, point) => (costOf(point) < costOf(best) ? point : best));
+  const costs = samplesOf(track).map(costOf);
+  return samplesOf(track)[costs.indexOf(Math.min(...costs))]!;
 }
 
 function listPlaces(layout: ClusterLayout, track: Track, { w, h }: CenteredBox): CenteredBox[] {
@@ -69,7 +70,7 @@ export function findLabelPlace(
   const middle = keepInArea({ ...meanPoint(own.map((track) => pointOnTrack(track, SHARES[0]!))), w, h }, layout);
   const between = keepInArea({ ...meanPoint(own.map((track) => pointOnTrack(track, SHARES[1]!))), w, h }, layout);
   const isWithin = (distance: number, box: CenteredBox, track: Track): boolean =>
-    samplesOf(track).some((point) => distanceToBox(point, box) <= distance);
+    samplesOf(track).some(({ x, y }) => Math.abs(x - box.x) <= box.w / 2 + distance && Math.abs(y - box.y) <= box.h / 2 + distance);
   const penaltyOf = (box: CenteredBox, track: Track): number =>
     (isWithin(gap, box, track) ? PENALTIES.coveredTrack / (own.includes(track) ? own.length : 1) : 0) +
     (distanceToBox(pointOnTrack(track, START_OF_SHAFT), box) <= gap ? PENALTIES.coveredStart : 0) +

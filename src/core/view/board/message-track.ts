@@ -9,6 +9,7 @@ export interface Track {
   /** The fractional indexes of the points at which a message starts and ends. */
   readonly first: number;
   readonly last: number;
+  readonly isStraight?: boolean;
 }
 
 const SEGMENTS = 48;
@@ -63,7 +64,12 @@ function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, is
     if (best !== null && best.cost <= bend) break;
     const points = curveThrough(toLane(from), toLane(pointBetween(pointBetween(from, to, 0.5), center, bend)), toLane(to));
     const first = findExit(layout, points, from, fontSize * END_GAP.min);
-    const track = { points, first, last: Math.max(first, SEGMENTS - findExit(layout, points.toReversed(), to, endGap)) };
+    const track = {
+      points,
+      isStraight: bend === 0,
+      first,
+      last: Math.max(first, SEGMENTS - findExit(layout, points.toReversed(), to, endGap)),
+    };
     const touchesNode = others.some((node) => points.some((point) => distanceBetween(point, node) < radius + fontSize * NODE_CLEARANCE));
     const cost = bend + (touchesNode ? 2 : 0) + Math.max(0, 1 - measureTrack(track) / (fontSize * MIN_LENGTH));
     if (best === null || cost < best.cost) best = { track, cost };
@@ -90,6 +96,7 @@ export function pointOnTrack(track: Track, share: number): Point {
 
 /** Returns the points of the part between two shares. Every fourth point is enough for a smooth curve. */
 export function sliceTrack(track: Track, from: number, to: number): Point[] {
+  if (track.isStraight === true) return [pointOnTrack(track, from), pointOnTrack(track, to)];
   const [start, end] = [trackPointIndexAt(track, from), trackPointIndexAt(track, to)];
   return [pointOnTrack(track, from), ...track.points.filter((_, i) => i % 4 === 0 && i > start && i < end), pointOnTrack(track, to)];
 }

@@ -5,10 +5,10 @@ import { formatAddress, isClient, phrase } from '../../../base/index.ts';
 import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
 import { listWordings } from '../../../core/sim/messages/label.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
-import { toPath } from '../../../core/view/board/cluster-layout.ts';
+import { distanceBetween, toPath } from '../../../core/view/board/cluster-layout.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { listLinks } from '../../../core/view/board/draw-flows.ts';
-import { findLabelPart } from '../../../core/view/board/message-tokens.ts';
+import { findLabelPart, type MessageToken } from '../../../core/view/board/message-tokens.ts';
 import type { StepMessage } from '../../../core/view/board/step.ts';
 import type { VisibleMessage } from '../../../core/view/board/visible-messages.ts';
 import { describeClientFrame, describeInFlightMessage, describeNodeFrame, summarizeNode } from '../../../core/view/describe-cluster.ts';
@@ -111,60 +111,82 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
           className="board-target board-repair"
           aria-label={node === undefined ? 'Heal' : `Restart n${node}`}
           style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
-          onClick={({ currentTarget }) => {
+          onClick={({ currentTarget, detail }) => {
             // The button disappears with the fault, and the keyboard would lose its place.
-            currentTarget.parentElement!.querySelector<HTMLElement>(`[data-card="${node ?? 1}"]`)!.focus({ preventScroll: true });
+            if (detail === 0) currentTarget.parentElement!.querySelector<HTMLElement>(`[data-card="${node ?? 1}"]`)!.focus();
             runCommand(command, node);
           }}
         />
       ))}
       {canAsk && <VoteTargets votes={cluster.votes} />}
-      {cluster.tokens.map((token) => {
-        const { message, flight, box, isDeferred } = token;
-        const { id, to, fate } = message;
-        if (flight === undefined && fate === 'lost') return null;
-        const isSelected = selection?.kind === 'flight' && selection.flight === id;
-        if (flight?.waits !== undefined) {
-          const onOpenMenu = (button: HTMLElement): void => openItemMenu(button, { kind: 'flight', flight: id }, false);
-          return (
-            <Suspense key={id}>
-              <WaitingMessageTarget
-                flight={flight}
-                isSelected={isSelected}
-                style={positionOf(box)}
-                onOpenMenu={onOpenMenu}
-                {...(!selectsOnClick && labelingHandlers(id))}
-              />
-            </Suspense>
-          );
-        }
-        const label = flight === undefined ? `${nameMessage(message, frame)}, arrived` : describeInFlightMessage(flight);
-        const companions = cluster.tokens.filter((other) => token.label !== null && other.label === token.label && other !== token);
-        const part = findLabelPart(token);
-        return (
-          <Target
-            key={id}
-            {...mode}
-            item={{ kind: 'flight', flight: id }}
-            box={box}
-            isSelected={isSelected}
-            isMoving={isPlaying}
-            data-flight={id}
-            companions={companions}
-            aria-label={isDeferred ? `${label}, waiting for n${to} to resume` : label}
-            // Messages that come and go would flood a screen reader with events.
-            aria-hidden={isPlaying && !isSelected}
-            // A shortcut moves between the messages if they are many, or if they would vanish while they have the focus.
-            tabIndex={(selectsOnClick || isPlaying) && !isSelected ? -1 : 0}
-            {...(!selectsOnClick && labelingHandlers(id))}
-          >
-            {part && <span style={positionOf({ ...part, x: part.x - box.x + box.w / 2, y: part.y - box.y + box.h / 2 })} />}
-          </Target>
-        );
-      })}
+      {cluster.tokens.map((token) => (
+        <MessageTarget
+          key={token.message.id}
+          {...mode}
+          {...{ frame, cluster, token, isPlaying }}
+          isSelected={selection?.kind === 'flight' && selection.flight === token.message.id}
+        />
+      ))}
     </>
   );
 });
+
+interface MessageTargetProps extends Required<BoardTargetsProps> {
+  readonly token: MessageToken;
+  readonly isSelected: boolean;
+  readonly isPlaying: boolean;
+}
+
+function MessageTarget({ frame, cluster, token, isSelected, isPlaying, ...mode }: MessageTargetProps) {
+  const { message, flight, box, isDeferred } = token;
+  const { id, to, fate } = message;
+  if (flight === undefined && fate === 'lost') return null;
+  const item = { kind: 'flight', flight: id } as const;
+  const handlers = mode.selectsOnClick ? {} : labelingHandlers(id);
+  if (flight?.waits !== undefined) {
+    const onOpenMenu = (button: HTMLElement): void => openItemMenu(button, item, false);
+    return (
+      <Suspense>
+        <WaitingMessageTarget flight={flight} isSelected={isSelected} style={positionOf(box)} onOpenMenu={onOpenMenu} {...handlers} />
+      </Suspense>
+    );
+  }
+  const label = flight === undefined ? `${nameMessage(message, frame)}, arrived` : describeInFlightMessage(flight);
+  const part = findLabelPart(token);
+  return (
+    <Target
+      {...mode}
+      {...handlers}
+      item={item}
+      box={box}
+      isSelected={isSelected}
+      isMoving={isPlaying}
+      data-flight={id}
+      listCompanions={() => listCompanions(cluster.tokens, token)}
+      aria-label={isDeferred ? `${label}, waiting for n${to} to resume` : label}
+      // Messages that come and go would flood a screen reader with events.
+      aria-hidden={isPlaying && !isSelected}
+      // A shortcut moves between the messages if they are many, or if they would vanish while they have the focus.
+      tabIndex={(mode.selectsOnClick || isPlaying) && !isSelected ? -1 : 0}
+    >
+      {part && <span style={positionOf({ ...part, x: part.x - box.x + box.w / 2, y: part.y - box.y + box.h / 2 })} />}
+    </Target>
+  );
+}
+
+/** A finger covers the arrowheads and dots within this distance. */
+const FINGER_PIXELS = 40;
+const MAX_COMPANIONS = 8;
+
+/** Returns the nearest other messages that the user may have meant: those under the finger, and those with the same label. */
+function listCompanions(tokens: readonly MessageToken[], token: MessageToken): MessageToken[] {
+  const distanceTo = ({ box }: MessageToken): number => distanceBetween(box, token.box);
+  return tokens
+    .filter((other) => other !== token && other.message.fate !== 'lost')
+    .filter((other) => distanceTo(other) < FINGER_PIXELS || (token.label !== null && other.label === token.label))
+    .sort((a, b) => distanceTo(a) - distanceTo(b))
+    .slice(0, MAX_COMPANIONS);
+}
 
 /** Shows the full label of a message while the user points at it or it has the focus. All panels has its own handlers. */
 function labelingHandlers(flight: number): Pick<ComponentProps<'button'>, 'onPointerMove' | 'onMouseLeave' | 'onFocus' | 'onBlur'> {
@@ -191,14 +213,14 @@ interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTarge
   readonly isSelected: boolean;
   /** A moving target reacts to the press, because it has left the pointer before the click is complete. */
   readonly isMoving?: boolean;
-  readonly companions?: readonly VisibleMessage[];
+  readonly listCompanions?: () => readonly VisibleMessage[];
 }
 
-function Target({ item, box, isSelected, isMoving = false, companions, canAsk, selectsOnClick, ...rest }: TargetProps) {
+function Target({ item, box, isSelected, isMoving = false, listCompanions: list, canAsk, selectsOnClick, ...rest }: TargetProps) {
   const activate = (event: MouseEvent<HTMLElement>): void => {
     if (selectsOnClick) return selectItem(item);
     event.preventDefault();
-    openItemMenu(event.currentTarget, item, canAsk, companions);
+    openItemMenu(event.currentTarget, item, canAsk, list?.());
   };
   return (
     <button
@@ -234,7 +256,7 @@ const nameMessage = ({ name, detail, from, to }: StepMessage, { config }: Frame)
     formatAddress(to),
   ].join(' ');
 
-/** An arrowhead or a line of a shared label is a small target for a finger, so the menu of each message can also drop the others. */
+/** An arrowhead, a dot or a line of a label is a small target for a finger, so the menu of each message can also drop the others. */
 function listCompanionItems(companions: readonly VisibleMessage[], frame: Frame | null): MenuItem[] {
   if (companions.length === 0 || frame === null) return [];
   const items = companions.map(({ message }) => {
@@ -242,7 +264,7 @@ function listCompanionItems(companions: readonly VisibleMessage[], frame: Frame 
     return { ...drop, label: `Drop ${nameMessage(message, frame)}` };
   });
   // Identical messages need only one item.
-  return [{ heading: 'With the same label' }, ...new Map(items.map((item) => [item.label, item])).values()];
+  return [{ heading: 'Nearby' }, ...new Map(items.map((item) => [item.label, item])).values()];
 }
 
 function openItemMenu(opener: HTMLElement, target: Item, canAsk: boolean, companions: readonly VisibleMessage[] = []): void {
