@@ -14,7 +14,7 @@ import { ActionBar } from './ActionBar.tsx';
 import { BoardCards } from './BoardCards.tsx';
 import { useBoardViews } from './board-view-labels.ts';
 import { CaptionLinks, Explanation } from './Explanation.tsx';
-import { StepControls } from './StepBar.tsx';
+import { StepBar } from './StepBar.tsx';
 import { SuggestionsSlot, useShowsSuggestions } from '../start/SuggestionsSlot.tsx';
 import './guided.css';
 import { notifyEngineTooOld } from '../../state/engine/engine-limits.ts';
@@ -90,7 +90,11 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
               </Button>
             )}
           </CaptionLinks>
-          {!isPhone && <StepControls />}
+          {!isPhone && (
+            <div id="time" data-part="time">
+              <StepBar />
+            </div>
+          )}
         </div>
       </div>
     </div>

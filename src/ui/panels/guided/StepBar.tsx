@@ -13,17 +13,9 @@ import { setEmbedMode, useUiState } from '../../state/ui-state.ts';
 import { PlaybackControls } from '../transport/PlaybackControls.tsx';
 import { EpisodeBar } from './EpisodeBar.tsx';
 import './step-bar.css';
-import { useLayoutMode } from '../../kit/layout-mode.ts';
 import { useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture/lecture-mode.ts';
 
-/** The page's footer has the controls only where the caption does not. */
 export function StepBar(): ReactNode {
-  const embed = useUiState((c) => c.embed);
-  const isGuided = useUiState((c) => c.view === 'guided') || embed;
-  return (useLayoutMode(embed) === 'phone' || !isGuided) && <StepControls />;
-}
-
-export function StepControls(): ReactNode {
   const frame = useRunState((s) => s.frame);
   const run = useRunState((s) => s.run);
   const { guide } = useSequenceGuide();
