@@ -45,9 +45,11 @@ export function groupByEpisode(items: readonly SequenceItem[]): Episode[] {
   for (const item of items) {
     const last = episodes.at(-1);
     const stop = item.step !== null && item.stop?.generatedTitle ? null : item.stop;
-    if (last !== undefined && stop === null && item.step!.episode === name) last.items.push(item);
+    // A summary closes the episode before it.
+    const isSummary = item.step?.kind === 'summary';
+    if (last !== undefined && stop === null && (isSummary || item.step!.episode === name)) last.items.push(item);
     else episodes.push({ title: stop === null ? item.step!.episode : verbatim(stop.title), items: [item] });
-    name = item.step?.episode ?? name;
+    if (!isSummary) name = item.step?.episode ?? name;
   }
   return episodes.map(nameUsersWrites);
 }

@@ -7,9 +7,7 @@ import { groupByEpisode, withChapters } from './episode-layout.ts';
 
 function listTitles(page: HostTestPage): string[] {
   const { earlier, current, later } = sequenceAround(page.frame.frame, []);
-  return withChapters(groupByEpisode([...earlier, current!, ...later]), storyOf(page).chapters)
-    .map(({ title }) => title)
-    .filter((title) => title !== 'Summary');
+  return withChapters(groupByEpisode([...earlier, current!, ...later]), storyOf(page).chapters).map(({ title }) => title);
 }
 
 describe.each(['five-chapters', 'raft-five-chapters'])('the episodes of %s', (id) => {
