@@ -68,7 +68,8 @@ test.describe('on a phone', () => {
     await lab.open('#guide=glossary/livelock');
     await expect(page.getByRole('heading', { name: 'livelock' })).toBeInViewport();
     await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
-    await page.getByRole('button', { name: /^Search/ }).tap();
+    await lab.button('Menu').tap();
+    await page.getByRole('menuitem', { name: /^Search/ }).tap();
     await page.getByRole('dialog').getByRole('combobox').fill('split brain');
     await expectAccessibleDialog(lab);
     await page.getByRole('option', { name: /^Split brain.*minority partition/ }).tap();

@@ -82,7 +82,7 @@ test.describe('in the guided view', () => {
   test('the board loads its zoomed-out picture on first use', async ({ page }) => {
     await page.goto('.');
     await page.getByRole('button', { name: 'Next', exact: true }).click();
-    await page.getByRole('button', { name: 'Legend and views' }).click();
+    await page.getByRole('button', { name: 'View', exact: true }).click();
     await page.getByRole('menu').getByText('Load', { exact: true }).click();
     await expect(page.locator('.board-picture')).toContainText('No load');
   });
