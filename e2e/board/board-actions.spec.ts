@@ -91,7 +91,9 @@ for (const engine of [3, 4, 5]) {
       await pressEnter(lab.button('Make a gap'));
       await user.press('Repair and continue');
     }
-    for (const name of engine > 3 ? ['Checkpoint'] : ['Checkpoint', 'Make a gap', 'Show the rule']) {
+    await lab.command('Take a checkpoint and transfer it');
+    await pressEnter(lab.button(`Dismiss: This run’s engine ${engine} cannot do that`));
+    for (const name of engine > 3 ? [] : ['Make a gap', 'Show the rule']) {
       // An episode of the step bar can have the same name.
       await pressEnter(lab.button(name).and(page.locator('.kit-button')));
       await pressEnter(lab.button(`Dismiss: This run’s engine ${engine} cannot do that`));
@@ -104,7 +106,7 @@ for (const engine of [3, 4, 5]) {
 test('an action says why it starts with another event, until it comes to its point', async ({ lab }) => {
   await lab.open('#world=story&event=0');
   await lab.nextUntil('waits for commands');
-  await lab.button('Checkpoint').click();
+  await lab.command('Take a checkpoint and transfer it');
   await expect(lab.notice('A follower crashes first')).toBeVisible();
   await lab.nextUntil('asked to take a checkpoint');
   expect((await lab.frame()).board!.step!.episode).toBe('Checkpoint');
@@ -144,7 +146,7 @@ test.describe('on a phone', () => {
     const user = new BoardUser(lab, tap);
     await user.choose(lab.card(1), 'Take a checkpoint');
     await user.tryMenus();
-    for (const name of ['Make a gap', 'Checkpoint', 'Partition']) await user.choose(lab.button('More actions'), name);
+    for (const name of ['Make a gap', 'Partition']) await user.choose(lab.button('More actions'), name);
     await user.press('Crash the leader');
     await tap(lab.button('load, fsync and nodes'));
     await user.apply('fsync', () => tap(page.locator('.fsync .kit-slider-root')));

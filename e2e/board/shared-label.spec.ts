@@ -26,14 +26,14 @@ test('the mouse, a finger and the keyboard each drop one message of a shared lab
 
   await test.step('a dot gets its label on hover and on focus', async () => {
     const board = page.locator('.board-picture');
-    const dot = lab.button(/^Accept .*slot 3: .*from n1 to n3/);
+    const dot = lab.button(/^Accept .*slot 1: .*from n1 to n3/);
     await page.mouse.move(0, 0);
-    await expect(board).not.toContainText('slot 3: c=1');
+    await expect(board).not.toContainText('slot 1: a=1');
     await dot.hover();
-    await expect(board).toContainText('slot 3: c=1');
+    await expect(board).toContainText('slot 1: a=1');
     await page.mouse.move(0, 0);
-    await expect(board).not.toContainText('slot 3: c=1');
+    await expect(board).not.toContainText('slot 1: a=1');
     await dot.focus();
-    await expect(board).toContainText('slot 3: c=1');
+    await expect(board).toContainText('slot 1: a=1');
   });
 });

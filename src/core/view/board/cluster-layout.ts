@@ -196,11 +196,12 @@ export function findFreeBox(
   const [pitch, gap] = [layout.fontSize * 0.6, layout.fontSize * 0.3];
   let best: CenteredBox | null = null;
   let bestDistance = Infinity;
-  for (let y = h / 2; y <= layout.height - h / 2; y += pitch)
+  for (let y = h / 2; y <= layout.height - h / 2 && y - wanted.y < bestDistance; y += pitch)
     for (let x = w / 2; x <= layout.width - w / 2; x += pitch) {
+      const distance = vectorLength(x - wanted.x, y - wanted.y);
+      if (distance >= bestDistance) continue;
       const box = { x, y, w, h };
-      const distance = distanceBetween(box, wanted);
-      if (distance >= bestDistance || coversNodeOrClients(layout, box, gap) || overlapsAny(box, taken) || !isAllowed(box)) continue;
+      if (coversNodeOrClients(layout, box, gap) || overlapsAny(box, taken) || !isAllowed(box)) continue;
       best = box;
       bestDistance = distance;
     }
