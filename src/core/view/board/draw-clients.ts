@@ -191,7 +191,7 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   const hasFooter = isFollowing && !isPacked && shown.length < capacity;
   const footer = hasFooter
     ? [
-        fittedText(layout, rowBox(shown.length), `and ${pluralize(others.size, 'other client')}`, layout.minFontSize, c.ink2, {
+        fittedText(layout, rowBox(shown.length), `and ${pluralize(others.size, 'client')}`, layout.minFontSize, c.ink2, {
           weight: 400,
           anchor: 'start',
         }),

@@ -25,6 +25,9 @@ const WAITING_DOT_SIZE = 1.35;
 /** A request waits near its receiver and a reply near its sender, where the lines of a broadcast are far apart. */
 const PREFERRED_PROGRESS = { request: 0.9, reply: 0.1 } as const;
 
+/** In a larger ring, the labels of one broadcast would fill the picture, so its other copies are dots. */
+const MAX_NODES_WITH_LABELED_COPIES = 5;
+
 type TokenStyle = LabelStyle | 'dot';
 type Place = Pick<MessageToken, 'track' | 'box'> & { readonly label: MessageLabel | null };
 
@@ -95,7 +98,7 @@ function findPlace(
 }
 
 /** Returns ever smaller styles for the messages. In a crowd, only the first message of each name and ballot keeps its label. */
-function listStyles(items: readonly VisibleMessage[]): TokenStyle[][] {
+function listStyles(scene: BoardScene, layout: ClusterLayout, items: readonly VisibleMessage[]): TokenStyle[][] {
   const titles = items.map(({ message }) => `${message.name} ${message.ballot?.text}`);
   const pairs = [
     ['full', 'full'],
@@ -104,13 +107,21 @@ function listStyles(items: readonly VisibleMessage[]): TokenStyle[][] {
     ['name', 'dot'],
     ['dot', 'dot'],
   ] as const;
-  return pairs.map(([first, repeated]) => titles.map((title, i) => (titles.indexOf(title) === i ? first : repeated)));
+  const texts = items.map((item) => labelOf(scene, layout, item, 'full')!.lines.join());
+  const isLargeRing = layout.messageArea === undefined && layout.nodes.size > MAX_NODES_WITH_LABELED_COPIES;
+  const isCopy = (i: number): boolean => isLargeRing && texts.indexOf(texts[i]!) < i;
+  return pairs.map(([first, repeated]) =>
+    titles.map((title, i) => {
+      if (isCopy(i)) return 'dot';
+      return titles.indexOf(title) === i ? first : repeated;
+    }),
+  );
 }
 
 /** If even dots do not all fit, returns the places of the oldest messages. */
 function findPlaces(scene: BoardScene, layout: ClusterLayout, items: readonly VisibleMessage[], texts: readonly CenteredBox[]): Place[] {
   let places: Place[] = [];
-  for (const styles of listStyles(items)) {
+  for (const styles of listStyles(scene, layout, items)) {
     places = [];
     for (const [i, item] of items.entries()) {
       const taken = places.map(({ box }) => padBox(box, layout.fontSize * GAP));
