@@ -165,11 +165,15 @@ function addCheckMark(box: CellBox, labels: readonly ImageShape[], color: string
   const [value, ballot] = labels;
   const size = minFontSize * CHECK_WIDTH;
   const onCorner = [...labels, drawCheckMark(w - size * 0.1, size * 0.1, size, color, c.surface)];
-  if (ballot?.kind !== 'text' || !hasTwoLines(box)) return onCorner;
+  if (value?.kind !== 'text' || ballot?.kind !== 'text') return onCorner;
   const width = estimateTextWidth(verbatim(ballot.text), ballot.size);
-  const x = Math.min(ballot.x, w - size * 1.4 - width / 2);
-  if (x < width / 2) return onCorner;
-  return [value!, { ...ballot, x }, drawCheckMark(w - size * 0.8, ballot.y - ballot.size * 0.36, size, color)];
+  const right = w - size * 1.4;
+  const mark = drawCheckMark(w - size * 0.8, ballot.y - ballot.size * 0.36, size, color);
+  if (hasTwoLines(box)) return right < width ? onCorner : [value, { ...ballot, x: Math.min(ballot.x, right - width / 2) }, mark];
+  // On one line, the value makes room for the ballot.
+  const valueWidth = boldWidth(verbatim(value.text), value.size);
+  const valueX = Math.min(value.x, right - width - (minFontSize * WORD_SPACE) / 2 - valueWidth / 2);
+  return valueX < valueWidth / 2 ? onCorner : [{ ...value, x: valueX }, { ...ballot, x: right }, mark];
 }
 
 export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean, isFaded = false): ImageShape =>

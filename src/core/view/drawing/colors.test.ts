@@ -62,6 +62,12 @@ describe.each(Object.entries(THEME_COLORS))('the %s theme', (_, c) => {
     expect(minDistance(c.nodes, vision)).toBeGreaterThan(5);
   });
 
+  it('gives each of the first five nodes a hue of its own', () => {
+    const first = c.nodes.slice(0, 5);
+    for (const [i, a] of first.entries())
+      for (const b of first.slice(0, i)) expect(hueDegreesBetween(a, b), `${a}, ${b}`).toBeGreaterThan(25);
+  });
+
   it('keeps the nodes away from red and amber, and the first five in other hues', () => {
     for (const reserved of [c.bad, c.warn]) {
       for (const node of c.nodes) expect(distance(node, reserved), node).toBeGreaterThan(10);

@@ -102,7 +102,7 @@ export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
     warnSoft: '#fdf1d6',
     bad: '#c0211c',
     badSoft: '#fdeae8',
-    nodes: ['#165bf0', '#8525b6', '#0e6c64', '#024282', '#6e145c', '#3a4006', '#676096', '#7c4236', '#bb2480'],
+    nodes: ['#165bf0', '#8525b6', '#0e6c64', '#284400', '#6e145c', '#024282', '#676096', '#7c4236', '#bb2480'],
     onNode: '#ffffff',
   },
   dark: {
@@ -122,7 +122,7 @@ export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
     warnSoft: '#2d2410',
     bad: '#ff8078',
     badSoft: '#361817',
-    nodes: ['#419dfe', '#ccaefd', '#36d8be', '#9ae6fe', '#ec60e8', '#c3e6a2', '#85b1ce', '#aea86f', '#c589a4'],
+    nodes: ['#419dfe', '#ccaefd', '#36d8be', '#8cd80a', '#ec60e8', '#9ae6fe', '#85b1ce', '#aea86f', '#c589a4'],
     onNode: '#0b0e12',
   },
 };
