@@ -19,7 +19,7 @@ const OneValueActions = lazyComponent(async () => (await import('./OneValueActio
 const ClusterSettings = lazyComponent(async () => (await import('./ClusterSettings.tsx')).ClusterSettings);
 
 /** The widths that the five actions need, and that the bar needs to show the settings beside two of them. */
-const MIN_WIDTH_REM = { allActions: 35, settings: 56 } as const;
+const MIN_WIDTH_REM = { allActions: 35, settings: 52 } as const;
 const ACTIONS_IN_NARROW_BAR = 2;
 
 export interface BarAction {
