@@ -9,6 +9,7 @@ async function loadPopups(): Promise<ReactNode> {
   const [{ MenuPopup }, { TooltipPopup }] = await Promise.all([
     import('../../ui/kit/MenuPopup.tsx'),
     import('../../ui/kit/TooltipPopup.tsx'),
+    import('../../ui/panels/guided/board-menu.ts'),
   ]);
   return (
     <NoticeBoundary>

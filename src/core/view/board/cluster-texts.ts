@@ -29,7 +29,7 @@ function placeHeal(
   const { fontSize } = layout;
   const crosses = listCuts(scene, layout).map(({ cross }) => ({ ...cross, w: fontSize * 1.4, h: fontSize * 1.4 }));
   const near = frame.sides !== undefined && crosses.length > 0 ? meanPoint(crosses) : (crosses[0] ?? captions[0]?.box ?? layout.center);
-  const note: NodeNote = { kind: 'repair', color: colors.bad, wordings: [], repair: { command: 'heal' } };
+  const note: NodeNote = { kind: 'repair', color: colors.ink, wordings: [], repair: { command: 'heal' } };
   const parts = [{ note, wording: 'Heal' }];
   const wanted = { ...near, w: measureStatus(layout, parts), h: fontSize * NOTE_HEIGHT };
   const texts = [...occupied, ...boxesOf([...lines, ...captions])];

@@ -168,19 +168,25 @@ export interface PlacedCaption extends GroupCaption {
   readonly box: CenteredBox;
 }
 
+function shortQuorumLines({ quorums }: SideViewModel): string[] {
+  if (quorums === null) return [];
+  if (quorums.write !== 'reached') return ['no writes'];
+  return quorums.election === 'reached' ? [] : ['no elections'];
+}
+
 function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCaption[] {
   const { frame, colors: c } = scene;
   const { width, smallFontSize, nodes } = layout;
   const { sides = [] } = frame;
   const wrap = (content: string): string[] => wrapToWidth(content, smallFontSize, width * (layout.isCompact ? 0.28 : 0.3), 5);
-  const wrapInSector = (content: string): string[] =>
-    layout.isCompact ? wrapToWidth(content, smallFontSize, smallFontSize * 7, 3) : [content];
   const corner = { x: width, y: 0 };
   const ofSides = sides.flatMap((side, i): GroupCaption[] => {
     if (sides.length > MAX_NAMED_SIDES && (side.quorums === null || lacksQuorum(side))) return [];
     // The status line of a node that is alone says that it is isolated.
     if (side.nodes.length === 1 && lacksQuorum(side)) return [];
-    const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...describeSideQuorums(side).flatMap(wrapInSector)];
+    // A small board has no room beside the arrows for more than a few words.
+    const quorumLines = layout.isCompact ? shortQuorumLines(side) : describeSideQuorums(side);
+    const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...quorumLines];
     // Between the nodes, the caption would have to make way for every message.
     const middle = meanPoint(side.nodes.map((id) => nodes.get(id)!));
     return [{ lines, color: sideColor(c, side), side, near: pointBetween(middle, projectToEdge(layout, middle), 0.7) }];

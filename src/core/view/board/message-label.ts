@@ -1,10 +1,13 @@
 // Fits a message's label to the board. When room is short, words go first, and ballots, slots and values last.
+import { formatAddress } from '../../../base/index.ts';
 import { listWordings, type Wording } from '../../sim/messages/label.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
+import type { Frame } from '../frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { ClusterLayout } from './cluster-layout.ts';
 import { hides } from './conclusions.ts';
+import type { StepMessage } from './step.ts';
 import type { VisibleMessage } from './visible-messages.ts';
 
 /** A `title` has the message's name and its ballot. */
@@ -106,3 +109,14 @@ export function buildMessageLabel(
     h: Math.ceil(fontSize * (LABEL_LINE_HEIGHT * lines.length + 2 * padding.y)),
   };
 }
+
+/** Names a message in one line, for a menu or a screen reader. */
+export const nameMessage = ({ name, detail, from, to }: StepMessage, { config }: Frame): string =>
+  [
+    name,
+    ...listWordings(detail, termsOf(config), { state: true, outcomes: true })[0]!,
+    'from',
+    formatAddress(from),
+    'to',
+    formatAddress(to),
+  ].join(' ');

@@ -44,10 +44,10 @@ export function listNodeNotes(scene: BoardScene, node: NodeViewModel, isAlone: b
 const noteIf = (kind: NodeNote['kind'], color: string, text: string | false | undefined | null, ...shorter: string[]): NodeNote[] =>
   typeof text === 'string' ? [{ kind, color, wordings: [text, ...shorter] }] : [];
 
-export function describeDownNode({ colors: { bad }, repairs }: BoardScene, node: NodeViewModel): NodeNote[] {
+export function describeDownNode({ colors: { bad, ink }, repairs }: BoardScene, node: NodeViewModel): NodeNote[] {
   const status: NodeNote = { kind: 'role', color: bad, wordings: [nodeRoleLabel(node)] };
   if (node.status !== 'crashed' || repairs?.canRestart !== true) return [{ ...status, wordings: [...status.wordings, 'down'] }];
-  return [status, { kind: 'repair', color: bad, wordings: ['Restart'], repair: { command: 'restart', node: node.id } }];
+  return [status, { kind: 'repair', color: ink, wordings: ['Restart'], repair: { command: 'restart', node: node.id } }];
 }
 
 function describeRole(scene: BoardScene, node: NodeViewModel): NodeNote[] {

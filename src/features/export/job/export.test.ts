@@ -143,8 +143,7 @@ describe('GIF palette', () => {
       expect(palette.length).toBe(256);
       const has = new Set(palette.slice(0, 255).map((c) => c.join()));
       const { surface, ink, bg, nodes } = THEME_COLORS[theme];
-      for (const hex of [surface, ink, bg, ...nodes])
-        expect(has).toContain([1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)).join());
+      for (const hex of [surface, ink, bg, ...nodes]) expect(has).toContain([1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)).join());
     }
   });
 });

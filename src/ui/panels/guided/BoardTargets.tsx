@@ -1,38 +1,29 @@
 // Invisible buttons over the drawn nodes, repairs, clients, messages and links. They are rendered on every animation frame during playback.
 import { memo, Suspense, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
-import { CircleQuestionMark } from 'lucide-react';
 import { formatAddress, isClient, phrase } from '../../../base/index.ts';
 import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
-import { listWordings } from '../../../core/sim/messages/label.ts';
-import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { distanceBetween, toPath } from '../../../core/view/board/cluster-layout.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { listLinks } from '../../../core/view/board/draw-flows.ts';
+import { nameMessage } from '../../../core/view/board/message-label.ts';
 import { findLabelPart, type MessageToken } from '../../../core/view/board/message-tokens.ts';
-import type { StepMessage } from '../../../core/view/board/step.ts';
 import type { VisibleMessage } from '../../../core/view/board/visible-messages.ts';
 import { describeClientFrame, describeInFlightMessage, describeNodeFrame, summarizeNode } from '../../../core/view/describe-cluster.ts';
 import type { CenteredBox } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
-import { isPhoneLayout } from '../../kit/layout-mode.ts';
-import { openMenu, useMenu, type MenuItem } from '../../kit/Menu.tsx';
 import { selectItem, setHoveredCommand } from '../../state/controls/actions.ts';
 import { runCommand } from '../../state/controls/commands.ts';
-import { latestSimFrame } from '../../state/engine/frame-source.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
 import { pointingHandlers, usePointedNode } from '../../state/page/pointed-node.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { askWhy } from '../../state/controls/why-question.ts';
-import { clusterActionForCommand } from '../cluster/cluster-actions.ts';
-import { buildClusterContextMenu, type ClusterClickTarget } from '../cluster/cluster-menu.ts';
+import type { BoardItem, openBoardMenu } from './board-menu.ts';
 
 const PartitionSurface = lazyComponent(async () => (await import('./PartitionSurface.tsx')).PartitionSurface);
 const WaitingMessageTarget = lazyComponent(async () => (await import('./WaitingMessageTarget.tsx')).WaitingMessageTarget);
-
-type Item = Extract<ClusterClickTarget, { readonly kind: 'node' | 'flight' | 'client' }>;
 
 interface BoardTargetsProps {
   readonly frame: Frame;
@@ -144,7 +135,7 @@ function MessageTarget({ frame, cluster, token, isSelected, isPlaying, ...mode }
   const item = { kind: 'flight', flight: id } as const;
   const handlers = mode.selectsOnClick ? {} : labelingHandlers(id);
   if (flight?.waits !== undefined) {
-    const onOpenMenu = (button: HTMLElement): void => openItemMenu(button, item, false);
+    const onOpenMenu = (button: HTMLElement): void => void openItemMenu(button, item, false);
     return (
       <Suspense>
         <WaitingMessageTarget flight={flight} isSelected={isSelected} style={positionOf(box)} onOpenMenu={onOpenMenu} {...handlers} />
@@ -208,7 +199,7 @@ function VoteTargets({ votes = [] }: { readonly votes: BoardCluster['votes'] }) 
 }
 
 interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTargetsProps, 'canAsk' | 'selectsOnClick'>> {
-  readonly item: Item;
+  readonly item: BoardItem;
   readonly box: CenteredBox;
   readonly isSelected: boolean;
   /** A moving target reacts to the press, because it has left the pointer before the click is complete. */
@@ -220,7 +211,7 @@ function Target({ item, box, isSelected, isMoving = false, listCompanions: list,
   const activate = (event: MouseEvent<HTMLElement>): void => {
     if (selectsOnClick) return selectItem(item);
     event.preventDefault();
-    openItemMenu(event.currentTarget, item, canAsk, list?.());
+    void openItemMenu(event.currentTarget, item, canAsk, list?.());
   };
   return (
     <button
@@ -246,36 +237,7 @@ function describeSessions({ clients, at }: Frame, client: number, isBrief: boole
   return sessions.map((c) => describeClientFrame(c, isBrief ? null : at)).join(' ') || formatAddress(client);
 }
 
-const nameMessage = ({ name, detail, from, to }: StepMessage, { config }: Frame): string =>
-  [
-    name,
-    ...listWordings(detail, termsOf(config), { state: true, outcomes: true })[0]!,
-    'from',
-    formatAddress(from),
-    'to',
-    formatAddress(to),
-  ].join(' ');
-
-/** An arrowhead, a dot or a line of a label is a small target for a finger, so the menu of each message can also drop the others. */
-function listCompanionItems(companions: readonly VisibleMessage[], frame: Frame | null): MenuItem[] {
-  if (companions.length === 0 || frame === null) return [];
-  const items = companions.map(({ message }) => {
-    const { keys: _, ...drop } = clusterActionForCommand('drop', message.id, 'danger');
-    return { ...drop, label: `Drop ${nameMessage(message, frame)}` };
-  });
-  // Identical messages need only one item.
-  return [{ heading: 'Nearby' }, ...new Map(items.map((item) => [item.label, item])).values()];
-}
-
-function openItemMenu(opener: HTMLElement, target: Item, canAsk: boolean, companions: readonly VisibleMessage[] = []): void {
-  const { open, menu } = useMenu.getState();
-  if (open && menu?.opener === opener) return;
-  const { left, top, width, height } = opener.getBoundingClientRect();
-  const frame = latestSimFrame();
-  const items = [...buildClusterContextMenu(target, frame), ...listCompanionItems(companions, frame)];
-  const sentence = 'Explains its state, and what it is waiting for.';
-  const why =
-    canAsk && target.kind === 'node' ? [{ label: 'Why?', sentence, icon: CircleQuestionMark, run: () => void askWhy(target, null) }] : [];
-  const side = target.kind === 'node' && !isPhoneLayout() && window.innerWidth > window.innerHeight ? 'right' : 'bottom';
-  openMenu({ items: items.toSpliced(-1, 0, ...why), align: 'start', side, opener, anchorRect: { left, top, width, height } });
+/** Like all menus, those of the board load when the user approaches one (`Popups.tsx`). */
+async function openItemMenu(...args: Parameters<typeof openBoardMenu>): Promise<void> {
+  (await import('./board-menu.ts')).openBoardMenu(...args);
 }
