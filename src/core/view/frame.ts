@@ -1,8 +1,6 @@
 // `Frame` is the small, plain view data of the simulation after one event. The worker builds it; renderers and panels read it. It is valid
 // from `at` until `nextAt`, and rendering in that interval depends only on it and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
-import type { RecentMetrics } from '../metrics/counters.ts';
-import type { ComparisonStats } from '../metrics/protocol-stats.ts';
 import type { ReadMode } from '../../consensus/index.ts';
 import type { WorldConfig, Violation, FollowerIndexes } from '../sim/types.ts';
 import type { PowerFailureLoss } from '../metrics/crash-cost.ts';
@@ -10,6 +8,7 @@ import type { BoardFrame } from './board/board-frame.ts';
 import type { StandingLoss } from '../sim/cluster/standing-loss.ts';
 import type { ProtocolName } from '../sim/protocol/protocol-registry.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
+import type { CountersViewModel } from './counters-view-model.ts';
 import type { DiskContents } from './disk-contents.ts';
 import type { ChosenValue, OneValueNodeViewModel } from './one-value/model.ts';
 import type { ClientReply } from '../narration/client-reply.ts';
@@ -321,28 +320,6 @@ export interface InvariantCheckViewModel {
   readonly title: string;
   /** Number of times the invariant was checked. */
   readonly tried: number;
-}
-
-export interface CountersViewModel {
-  readonly messages: number;
-  readonly phase1: number;
-  readonly phase2: number;
-  readonly acknowledged: number;
-  readonly elections: number;
-  /** Round trips so far: elections started (Phase 1) and slots chosen by a quorum of votes (Phase 2). */
-  readonly phase1Rounds?: number;
-  readonly phase2Rounds?: number;
-  /** Number of commands in the chosen slots. Divisor for messages and round trips per command. */
-  readonly commands?: number;
-  readonly noops: number;
-  /** Rule M2: how long the last membership change paused commands. Null or absent if there was no change. */
-  readonly pauseMicros?: Micros | null;
-  /** Statistics for the most recent responses since the last settings change. Null if there are too few. */
-  readonly recent?: RecentMetrics | null;
-  /** Statistics for the period before the settings change at `changedAt`, or null if there are none. */
-  readonly before?: RecentMetrics | null;
-  readonly changedAt?: Micros;
-  readonly beside?: ComparisonStats;
 }
 
 export interface Frame {

@@ -5,15 +5,8 @@ import { formatOperation, formatSession, type Operation, type OperationResult } 
 import { MAX_KEPT_ANSWERS, type ClientAnswer, type SimClientSession } from '../sim/cluster/clients.ts';
 import { networkMessageTypesOf, type AnyWorld, type ChosenValueLookup, type Violation } from '../sim/index.ts';
 import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';
-import type {
-  AnswerViewModel,
-  InvariantCheckViewModel,
-  ClientViewModel,
-  CountersViewModel,
-  Frame,
-  NodeViewModel,
-  LogViewModel,
-} from './frame.ts';
+import type { AnswerViewModel, InvariantCheckViewModel, ClientViewModel, Frame, NodeViewModel, LogViewModel } from './frame.ts';
+import type { CountersViewModel } from './counters-view-model.ts';
 import { toMessageFrames } from './project-flight.ts';
 import { buildLogFrame, type LogViewport, buildLogStrip } from './project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';

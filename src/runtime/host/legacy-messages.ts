@@ -1,7 +1,8 @@
 // Earlier engine versions use older field names, and send text where the page expects typed data. Only this module converts them.
 import { formatEventNumber } from '../../base/index.ts';
 import { completeFrozenConfig } from '../../core/trace/upgrade.ts';
-import type { CountersViewModel, Frame, ClientViewModel } from '../../core/view/frame.ts';
+import type { CountersViewModel } from '../../core/view/counters-view-model.ts';
+import type { Frame, ClientViewModel } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage, EngineReplies } from './protocol.ts';
 import { describeViolationCause } from '../../core/trace/describe-engine-faults.ts';
 import { isUnsafeConfig } from '../../core/sim/config/config.ts';

@@ -20,6 +20,12 @@ describe('the token of a message', () => {
   const scenes = scenesOfSteps(run);
   const sceneOf = (kind: string): BoardScene => scenes.find(({ step }) => step!.kind === kind)!;
 
+  it('labels the proposals of a new leader if no later step of the event shows them, as in the story', () => {
+    const fill = sceneOf('fill');
+    const frame = { ...fill.frame, board: { ...fill.frame.board!, later: [] } };
+    expect(labelsOf({ ...fill, frame })).toEqual([expect.stringMatching(/^Accept .*no-op/)]);
+  });
+
   it('keeps its label, only moves forward, and stays where it arrives', () => {
     const [sent, arrived] = [sceneOf('propose'), sceneOf('vote')];
     const { id, to } = arrived.step!.messages![0]!;
