@@ -129,9 +129,9 @@ it('partitions along a drawn line, unless it crosses no link, is canceled or is 
   expect(inputs).toEqual([{ kind: 'partition', groups: [[1], [2, 3]] }]);
 });
 
-it('shows the range of the disks, and the time of a write', async () => {
+it('shows the slider’s own value beside a slow disk, and the time of a write', async () => {
   show({ nodeSyncMicros: [null, 40_000] });
-  expect(screen.getByRole('slider').getAttribute('aria-valuetext')).toBe('1–40 ms');
+  expect(screen.getByRole('slider').getAttribute('aria-valuetext')).toBe('1 ms');
   await screen.findByText('137 ms');
   expect(document.querySelector('.fsync-effect')!.textContent).toBe('a write takes 137 ms');
 });

@@ -1,6 +1,5 @@
 // The slider for the fsync latency, and its effect on a write. Dragging previews the effect, and releasing applies it.
 import { Suspense, useRef, useState } from 'react';
-import { useShallow } from 'zustand/react/shallow';
 import { formatDuration } from '../../../base/format.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { SimulationInput } from '../../../core/sim/index.ts';
@@ -41,14 +40,8 @@ async function applyDraft(syncMicros: Micros): Promise<void> {
   });
 }
 
-function formatRange(latencies: readonly Micros[]): string {
-  const [low, high] = [Math.min(...latencies), Math.max(...latencies)];
-  return low === high ? formatDuration(low) : `${low / 1000}–${high / 1000} ms`;
-}
-
 export function FsyncControl() {
   const syncMicros = useRunState((s) => s.frame?.config.syncMicros);
-  const ownLatencies = useRunState(useShallow(({ frame }) => (frame === null ? [] : ownLatenciesOf(frame))));
   const { hasClients } = useMode();
   const canTimeWrites = useRunSupports('hasHistoryQueries');
   const { draft: committed, commitSoon, flush } = useDraftValue(applyDraft);
@@ -73,7 +66,7 @@ export function FsyncControl() {
         value={committed ?? syncMicros}
         {...FSYNC_RANGE_MICROS}
         scale="log"
-        format={(micros) => formatRange(ownLatencies.map((own) => own ?? micros))}
+        format={formatDuration}
         needs="syncMicros"
         onChange={(micros) => isPointerDown.current && setDragged(micros)}
         onCommit={commitSoon}
