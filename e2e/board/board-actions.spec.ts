@@ -127,7 +127,7 @@ test('the clock waits while a disk is open', async ({ lab, page }) => {
 test('an early action says that it waits for a leader, and the key that a node’s menu shows acts on that node', async ({ lab, page }) => {
   await lab.open();
   await lab.button('Crash the leader').click();
-  await expect(lab.notice('There is no leader yet')).toBeVisible();
+  await expect(lab.notice('An election comes first')).toBeVisible();
   await expect(lab.button('Back to the story')).toHaveAttribute('data-look', 'plain');
   await lab.card(2).click();
   await page.locator('[role=menuitem][data-command=crash]').click();

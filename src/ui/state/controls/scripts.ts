@@ -57,8 +57,9 @@ export function showScriptReply(
   if (preparation !== undefined) notifyPreparation(preparation);
 }
 
+/** A notice stays until the action begins, so it must be true at every step of the preparation. */
 const PREPARATION_NOTICES = {
-  election: { title: 'There is no leader yet', text: 'Your action waits for the election.' },
+  election: { title: 'An election comes first', text: 'Your action needs a leader.' },
   'crash-follower': { title: 'A follower crashes first', text: 'Only a node that is behind needs a transfer.' },
   'repeated-chapter': { title: 'The chapter starts again', text: 'Your experiment ended it before its result.' },
 } as const;
