@@ -80,6 +80,20 @@ describe.each(['five-chapters', 'raft-five-chapters'])('Next and Back in %s', (i
     expect(kindsOf(await stepThroughWrite(page)).filter((kind) => WRITE.includes(kind))).toEqual(WRITE);
   });
 
+  it('stop at the recovery of a write whose leader crashes', async () => {
+    const page = await openStory(id);
+    await pressNextUntil(page, endsChapter);
+    await pressNextUntil(page, endsChapter);
+    await page.request('run-script', { script: 'send' });
+    await pressNextUntil(page, ({ kind }) => kind === 'propose');
+    await page.request('run-script', { script: 'crash-leader' });
+    await pressNextUntil(page, ({ kind }) => kind === 'elected');
+    const steps = await pressNextUntil(page, endsChapter);
+    // A new Raft leader commits the write through a no-op, and does not send it again.
+    expect(kindsOf(steps)).toEqual([...(id === 'five-chapters' ? STAGES : ['propose']), 'learned', 'retry', 'summary']);
+    expect(steps.at(-1)).toMatchObject({ episode: 'The leader crashes', asserts: 'nothing-lost', index: 0 });
+  });
+
   it('stop at no detail of the undisturbed story, and at each part of a write after it', async () => {
     const page = await openStory(id);
     expect((await pressNextUntil(page)).filter(({ foldedInto }) => foldedInto !== undefined)).toEqual([]);

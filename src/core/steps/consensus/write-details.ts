@@ -70,6 +70,11 @@ export class WriteDetails {
     return !this.scriptedCommands.some((other) => isSameCommand(other, command));
   }
 
+  private isUnanswered({ session, sequence }: Command): boolean {
+    const client = this.world.session(session);
+    return client?.sequence === sequence && client.state !== 'idle';
+  }
+
   /** Returns the event's requests or replies for these writes, one for each link. */
   private listSent({ sent }: AnyEventRecord, writes: readonly OpenWrite[], role: 'request' | 'reply'): MessageRef[] {
     const protocol = protocolStepsOf(this.world.config);
@@ -80,15 +85,15 @@ export class WriteDetails {
   private claimProposal(record: AnyEventRecord): Claim[] {
     const { world } = this;
     const leader = record.actor;
-    const writes = nodeStateReaderOf(world)
+    const proposals = nodeStateReaderOf(world)
       .common(record)
-      .notes.flatMap((note): OpenWrite[] =>
-        note.kind === 'propose' && note.why === 'new' && commandsOf([note]).some((command) => this.isUsersWrite(command))
-          ? [{ node: leader, ballot: note.ballot, slot: note.slot, entry: note.entry, isVoteShown: false }]
-          : [],
-      );
+      .notes.filter((note) => note.kind === 'propose')
+      .filter((note) => commandsOf([note]).some((c) => this.isUsersWrite(c) && (note.why === 'new' || this.isUnanswered(c))));
+    const toWrite = ({ ballot, slot, entry }: SlotVote): OpenWrite => ({ node: leader, ballot, slot, entry, isVoteShown: false });
+    this.openWrites.push(...proposals.map(toWrite));
+    // The detector has a step for the entries that a new leader proposes again.
+    const writes = proposals.filter(({ why }) => why === 'new').map(toWrite);
     if (writes.length === 0) return [];
-    this.openWrites.push(...writes);
     const messages = this.listSent(record, writes, 'request');
     const { isThrifty } = protocolStepsOf(world.config).modes(world.config);
     const isPartial = isThrifty && messages.length < world.node(leader).node.settings.members.length - 1;

@@ -6,7 +6,7 @@ import { vocabularyOf } from '../display/render-step.ts';
 import type { ScriptMark } from '../../sim/script-mark.ts';
 import type { InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/types.ts';
 import type { Step } from '../../view/board/step.ts';
-import { protocolStepsOf } from '../step-context.ts';
+import { isSameCommand, protocolStepsOf } from '../step-context.ts';
 import type { Caption, CaptionContext } from './caption.ts';
 import { CHAPTER_SCRIPTS, isSettingInput, nameChapters } from './chapters.ts';
 import { SETUP_CAPTIONS } from './shared-captions.ts';
@@ -51,6 +51,15 @@ function leavesStorySettings(inputs: readonly InputJournalEntry[]): boolean {
 /** A touch at a script's start is the press that has opened it. */
 const isInterference = ({ event, script }: InputJournalEntry): boolean =>
   script?.role === 'touch' && (event > script.start || script.name === 'election');
+
+/** After the user has interfered, “You send” alone would pass a script's command off as another action of the user's. */
+function attributeCommand(step: Step, inputs: readonly InputJournalEntry[]): Step {
+  const headline = step.claims[0]!;
+  const mark = inputs.at(-1)?.script;
+  if (headline.kind !== 'request' || headline.commands.length > 1 || mark?.role !== 'main' || !inputs.some(isInterference)) return step;
+  const sentence = `The ${mark.isChapter ? 'story' : 'demonstration'} continues, and sends this command for you.`;
+  return { ...step, sentences: [sentence, ...step.sentences] };
+}
 
 type ScriptContext = Pick<CaptionContext, 'compareWrite' | 'endsStory'>;
 
@@ -120,7 +129,7 @@ class Narrator {
       leavesStorySettings(journal.slice(0, countAppliedInputs(journal, step.event)));
     // A command that is in the log twice would look as if it had run twice.
     const explainsDuplicate = step.claims.some(({ kind }) => kind === 'proposed-again' || kind === 'duplicate-skipped');
-    if (isDisturbed) return explainsDuplicate || !MINOR_KINDS.has(step.kind) ? step : null;
+    if (isDisturbed) return explainsDuplicate || !MINOR_KINDS.has(step.kind) ? attributeCommand(step, inputs) : null;
     const isSetup = step.event <= mark.stageEnds[0]! && step.kind !== 'start' && step.kind !== 'summary';
     const captions = mark.name === 'partition' ? [] : (protocolStepsOf(this.config).captions?.[mark.name] ?? []);
     const endsStory = step.kind === 'summary' && listUnfinishedChapters(journal, step.event).length === 0;
@@ -128,7 +137,20 @@ class Narrator {
       ...this.describeCommand(inputs, mark),
       endsStory,
     });
-    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || explainsDuplicate ? step : null);
+    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || explainsDuplicate || this.followsOpenCommand(step, mark) ? step : null);
+  }
+
+  /**
+   * Whether a command from before the script still has no reply. The captions do not cover what happens to it. Only the last step of an
+   * event qualifies, because an earlier one would shift stored positions.
+   */
+  private followsOpenCommand(step: Step, { start }: ScriptMark): boolean {
+    const { steps } = this;
+    if (MINOR_KINDS.has(step.kind) || steps.some(({ event, index }) => event === step.event && index > step.index)) return false;
+    const replies = steps.flatMap(({ event, claims }) => (event < step.event ? claims.filter((claim) => claim.kind === 'answered') : []));
+    return steps
+      .flatMap(({ event, claims: [claim] }) => (event <= start && claim!.kind === 'request' ? claim!.commands : []))
+      .some((command) => !replies.some((reply) => isSameCommand(reply, command)));
   }
 
   private describeCommand(inputs: readonly InputJournalEntry[], { stageEnds }: ScriptMark): ScriptContext {

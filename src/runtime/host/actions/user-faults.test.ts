@@ -49,6 +49,17 @@ describe.each(['story', 'raft-story'])('in %s', (id) => {
     expect(listDown(page)).toHaveLength(2);
   });
 
+  it('a chapter that continues after a fault says which command it sends itself', async () => {
+    const page = await openStory(id);
+    await page.request('run-script', { script: 'send', asChapter: true });
+    await page.request('input', { input: crash(3) });
+    await page.request('run-script', { script: 'send' });
+    const sentences = [stepOf(page), ...(await pressNextUntil(page, ({ kind }) => kind === 'summary'))]
+      .filter(({ kind }) => kind === 'request')
+      .map((step) => step.sentences.includes('The story continues, and sends this command for you.'));
+    expect(sentences).toEqual([false, true]);
+  });
+
   it.each(['gap', 'checkpoint'] as const)('the demonstration %s changes nothing until the user agrees', async (script) => {
     const page = await openWith(id, crash(3));
     const before = await page.request('digest');
