@@ -257,6 +257,8 @@ export interface LogCellViewModel {
   readonly noop: boolean;
   /** The number of commands, if the entry has several. */
   readonly batchSize?: number;
+  /** The key, if the entry starts with a compare-and-set. */
+  readonly casKey?: string;
   /** Related command, in the same format as `MessageViewModel.command`. */
   readonly command: string;
 }

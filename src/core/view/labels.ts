@@ -61,6 +61,7 @@ export const makeLogCell = (state: LogCellViewModel['state'], entry: Entry, ball
   text: formatEntry(entry),
   noop: entry.type === 'noop',
   ...(entry.type === 'commands' && entry.commands.length > 1 && { batchSize: entry.commands.length }),
+  ...(entry.type === 'commands' && entry.commands[0]?.operation.op === 'cas' && { casKey: entry.commands[0].operation.key }),
   command: entryCommandName(entry),
 });
 

@@ -180,6 +180,17 @@ export function coversNodeOrClients({ nodes, radius, clients, menu, messageArea 
   return overlapArea(box, clients) > 0 || (menu !== undefined && overlapArea(box, menu) > 0);
 }
 
+/** Whether a box keeps `gap` from the polygon of the nodes' centers, inside which the messages between nodes travel. */
+export function isOutsideRing({ nodes }: ClusterLayout, box: CenteredBox, gap: number): boolean {
+  const corners = [...nodes.values()];
+  const edges = corners.map((corner, i) => directionOf(corner, corners[(i + 1) % corners.length]!));
+  // Two convex shapes are apart if an edge of one of them separates them.
+  return [...edges, { x: 1, y: 0 }, { x: -1, y: 0 }, { x: 0, y: 1 }, { x: 0, y: -1 }].some((d) => {
+    const reach = (Math.abs(d.y) * box.w + Math.abs(d.x) * box.h) / 2 + gap;
+    return corners.every(({ x, y }) => (box.x - x) * d.y - (box.y - y) * d.x >= reach);
+  });
+}
+
 export const boxesOf = (items: readonly { readonly box: CenteredBox }[]): CenteredBox[] => items.map(({ box }) => box);
 
 export const overlapsAny = (box: CenteredBox, others: readonly CenteredBox[]): boolean =>

@@ -96,6 +96,13 @@ const isMembershipEntry = (cell: LogCellViewModel): boolean => cell.text.startsW
 
 export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntry(cell) ? 'members' : nameCellContent(cell));
 
+/** Returns what a cell says if its value does not fit. */
+function listShortValues(cell: LogCellViewModel): string[] {
+  if (isMembershipEntry(cell)) return ['nodes'];
+  if (cell.batchSize !== undefined) return [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
+  return cell.casKey === undefined ? [] : [`cas ${verbatim(cell.casKey)}`, 'cas'];
+}
+
 interface CellInks {
   readonly value: string;
   readonly ballot: string;
@@ -107,8 +114,7 @@ function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string
   const { w, h, minFontSize } = box;
   // Short values in narrow cells all get the same size.
   const fontSize = Math.min(box.fontSize, w / 3.6);
-  const counts = cell.batchSize === undefined ? [] : [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
-  const main = { wordings: [cellValueOf(cell), ...(isMembershipEntry(cell) ? ['nodes'] : counts)], color: inks.value, isBold: inks.isBold };
+  const main = { wordings: [cellValueOf(cell), ...listShortValues(cell)], color: inks.value, isBold: inks.isBold };
   if (ballot === '' || hasTwoLines(box))
     return drawLabels({ ...box, fontSize }, main, ballot === '' ? null : { wordings: [ballot], color: inks.ballot });
   const ballotWidth = estimateTextWidth(ballot, minFontSize) + minFontSize * WORD_SPACE;
@@ -208,8 +214,8 @@ export function drawGlobalCell(box: CellBox, cell: LogCellViewModel, options: Ce
   ];
 }
 
-/** The height that two entries need, in multiples of the smallest text. */
-const MIN_STACKED_HEIGHT = 3;
+/** Two records above each other need more height than two lines of text, because each has a border. */
+const fitsTwoRecords = ({ h, minFontSize }: CellBox): boolean => h >= minFontSize * 3;
 
 /** Draws an unsynced record above the synced entry that it replaces. In a small cell, one covers all but the edge of the other. */
 function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewModel, options: CellOptions): ImageShape[] {
@@ -225,16 +231,14 @@ function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewMode
     return [...drawEntry(box, replaced, options), strike];
   }
   const fitsInline = [cell, replaced].every((entry) => inlineWidth(cellValueOf(entry), entry.ballot?.text ?? '', minFontSize) <= w);
-  if (h < minFontSize * MIN_STACKED_HEIGHT || !fitsInline) {
+  if (!fitsTwoRecords(box) || !fitsInline) {
     const edge = drawBox(box, { fill: tintOf(c, ballotColor(c, replaced.ballot), 'strong') });
     return [makeGroupShape(fontSize * 0.22, fontSize * 0.22, [edge]), ...drawEntry(box, cell, options)];
   }
-  const space = fontSize * 0.15;
-  const lowerHeight = Math.min((h - space) / 2, minFontSize * 1.7);
-  return [
-    ...drawEntry({ ...box, h: h - lowerHeight - space }, cell, options),
-    makeGroupShape(0, h - lowerHeight, drawEntry({ ...box, h: lowerHeight }, replaced, options)),
-  ];
+  // Each record has one line. The old one is faded, and has no check mark of its own.
+  const half = { ...box, h: (h - fontSize * 0.25) / 2, fontSize: detailSize(box) };
+  const old = drawEntry(half, replaced, { ...options, isFaded: true, hidesKnowledge: true });
+  return [makeGroupShape(0, h - half.h, old), ...drawEntry(half, cell, options)];
 }
 
 function drawUnusableEntry(box: CellBox, cell: LogCellViewModel, reason: 'lost' | 'damaged'): ImageShape[] {
@@ -249,7 +253,7 @@ export const formatPromise = ({ ballot, votedFor = 0 }: StoredPromise): string =
 
 /** An unsynced promise is dashed. The synced one stays below it if there is room. */
 export function drawPromise(box: CellBox, synced: StoredPromise | null, unsynced: StoredPromise | null, hasRing = false): ImageShape[] {
-  const promises = [unsynced, synced].filter((promise) => promise !== null).slice(0, hasTwoLines(box) ? 2 : 1);
+  const promises = [unsynced, synced].filter((promise) => promise !== null).slice(0, fitsTwoRecords(box) ? 2 : 1);
   const space = box.fontSize * 0.25;
   const pitch = Math.min(box.fontSize * 1.95, (box.h + space) / promises.length);
   const h = pitch - space;

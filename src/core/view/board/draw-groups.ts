@@ -13,6 +13,7 @@ import {
   directionOf,
   distanceBetween,
   findFreeBox,
+  isOutsideRing,
   meanPoint,
   pointBetween,
   toPath,
@@ -27,6 +28,8 @@ const MAX_NAMED_SIDES = 3;
 /** A larger overlap has no notes, which would crowd the board. */
 const MAX_NOTED_OVERLAP = 2;
 const CAPTION_LINE_HEIGHT = 1.25;
+/** Half the width of an arrowhead, in multiples of the text size. */
+const ARROW_GAP = 0.5;
 export const QUORUM_TINT = 0.2;
 const ISLAND_TINT = 0.08;
 /** In multiples of a node's radius. */
@@ -35,7 +38,11 @@ const ISLAND_RADIUS = 1.55;
 const listNodes = (nodes: readonly NodeId[]): string => nodes.map((id) => `n${id}`).join(' ');
 
 interface QuorumOverlap {
-  readonly quorums: readonly { readonly nodes: readonly NodeId[]; readonly ballot: BallotViewModel | null; readonly text: string }[];
+  readonly quorums: readonly {
+    readonly nodes: readonly NodeId[];
+    readonly ballot: BallotViewModel | null;
+    readonly words: readonly [nodes: string, action: string];
+  }[];
   /** The nodes that are in both quorums. */
   readonly sharedNodes: readonly NodeId[];
 }
@@ -50,9 +57,9 @@ function findQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>)
   const voters = elected.tally.nodes;
   // The overlap explains nothing if every voter has stored the value.
   if (voters.every((node) => earlier.nodes.includes(node))) return null;
-  const quorums = [
-    { ...earlier, text: `${listNodes(earlier.nodes)} stored ${termsOf(frame.config).slot.singular} ${earlier.slot}` },
-    { nodes: voters, ballot: leader.ballot, text: `${listNodes(voters)} elected n${leader.id}` },
+  const quorums: QuorumOverlap['quorums'] = [
+    { ...earlier, words: [listNodes(earlier.nodes), `stored ${termsOf(frame.config).slot.singular} ${earlier.slot}`] },
+    { nodes: voters, ballot: leader.ballot, words: [listNodes(voters), `elected n${leader.id}`] },
   ];
   return { quorums, sharedNodes: voters.filter((node) => earlier.nodes.includes(node)) };
 }
@@ -62,7 +69,7 @@ export function describeQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step'>)
   if (overlap === null) return [];
   const { quorums, sharedNodes } = overlap;
   return [
-    ...quorums.map(({ text }) => `${text}.`),
+    ...quorums.map(({ words }) => `${words.join(' ')}.`),
     `In both quorums: ${sharedNodes.length > 0 ? formatNodeList(sharedNodes) : 'no node'}.`,
   ];
 }
@@ -155,6 +162,8 @@ export function listGroupNotes(scene: BoardScene): (readonly [NodeId, NodeNote])
 
 interface GroupCaption {
   readonly lines: readonly string[];
+  /** Shown if `lines` has no room. */
+  readonly shortLines?: readonly string[];
   readonly color: string;
   /** The caption takes the nearest free place. */
   readonly near: Point;
@@ -189,34 +198,43 @@ function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCapti
     const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...quorumLines];
     // Between the nodes, the caption would have to make way for every message.
     const middle = meanPoint(side.nodes.map((id) => nodes.get(id)!));
-    return [{ lines, color: sideColor(c, side), side, near: pointBetween(middle, projectToEdge(layout, middle), 0.7) }];
+    const near = pointBetween(middle, projectToEdge(layout, middle), 0.7);
+    return [{ lines, shortLines: quorumLines, color: sideColor(c, side), side, near, isOptional: layout.isCompact }];
   });
-  const quorums = findQuorumOverlap(scene)?.quorums ?? [];
+  // A small board has no room to name both the sides and the quorums.
+  const quorums = layout.isCompact && sides.length > 0 ? [] : (findQuorumOverlap(scene)?.quorums ?? []);
   const losses = describeStandingLosses(frame);
   return [
     ...(losses === '' ? [] : [{ lines: wrap(losses), color: c.bad, near: corner }]),
     ...ofSides,
-    ...quorums.map(({ text, ballot }) => ({ lines: wrap(text), color: ballotColor(c, ballot), near: corner, isOptional: true })),
+    ...quorums.map(({ words, ballot }) => ({
+      lines: wrap(words.join(' ')).length === 1 ? [words.join(' ')] : words,
+      color: ballotColor(c, ballot),
+      near: corner,
+      isOptional: true,
+    })),
   ];
 }
 
 /** Places the captions of the groups and of the standing losses clear of `occupied`, and outside the ring if possible. */
 export function placeGroupCaptions(scene: BoardScene, layout: ClusterLayout, occupied: readonly CenteredBox[]): PlacedCaption[] {
   const size = layout.smallFontSize;
-  const interior = { ...layout.center, w: layout.width * 0.4, h: layout.height * 0.4 };
   const taken = [...occupied];
   return listGroupCaptions(scene, layout).flatMap((caption) => {
-    const { lines, near, side, isOptional = false } = caption;
-    const w = Math.max(...lines.map((line) => estimateTextWidth(line, size))) * BOLD_WIDTH_FACTOR;
-    const wanted = { ...near, w, h: lines.length * size * CAPTION_LINE_HEIGHT };
+    const { near, side, shortLines, isOptional = false } = caption;
     const isOnItsSide = (box: CenteredBox): boolean =>
       side === undefined || listCorners(box).every((corner) => side.nodes.some((id) => isInSector(layout, id, corner)));
-    const box =
-      findFreeBox(layout, wanted, [...taken, interior], isOnItsSide) ??
-      (isOptional ? null : findFreeBox(layout, wanted, taken, isOnItsSide));
-    if (box === null) return [];
-    taken.push(box);
-    return { ...caption, box };
+    for (const lines of shortLines?.length ? [caption.lines, shortLines] : [caption.lines]) {
+      const w = Math.max(...lines.map((line) => estimateTextWidth(line, size))) * BOLD_WIDTH_FACTOR;
+      const wanted = { ...near, w, h: lines.length * size * CAPTION_LINE_HEIGHT };
+      const box =
+        findFreeBox(layout, wanted, taken, (place) => isOutsideRing(layout, place, size * ARROW_GAP) && isOnItsSide(place)) ??
+        (isOptional ? null : findFreeBox(layout, wanted, taken, isOnItsSide));
+      if (box === null) continue;
+      taken.push(box);
+      return { ...caption, lines, box };
+    }
+    return [];
   });
 }
 

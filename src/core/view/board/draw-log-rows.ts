@@ -151,10 +151,9 @@ export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[
     return [drawLastRowTitle(scene, layout, title, c.ink3, ''), ...mark];
   }
   const cells = slots.map((slot) => chosenCellAt(scene, log, slot));
-  // A node that is behind keeps `startSlot` low, although the checkpoints of the others reach much further.
-  const checkpointed = Math.min(log.commitIndex, Math.max(...layout.disks.map(({ checkpoint }) => checkpoint?.index ?? 0)));
+  // The block under the checkpoints stands for all chosen slots before the first column.
   const truncated = Math.max(
-    Math.min(Math.max(startSlot - 1, checkpointed), slots[0]! - 1),
+    Math.min(Math.max(startSlot - 1, log.commitIndex), slots[0]! - 1),
     ...slots.filter((_, i) => cells.slice(0, i + 1).every(({ state }) => state === 'folded')),
   );
   const titles = [nameRange(terms.slot, 1, truncated), truncated === 1 ? '1' : `1–${truncated}`, `≤${truncated}`];

@@ -6,12 +6,12 @@ import { openSteppedScenario } from '../../steps/testing.ts';
 import { ballotColor, THEME_COLORS } from '../drawing/colors.ts';
 import type { ImageShape } from '../drawing/shapes.ts';
 import type { DiskViewModel } from '../frame.ts';
-import { EMPTY_CELL } from '../labels.ts';
+import { EMPTY_CELL, makeLogCell } from '../labels.ts';
 import { firstBoardSlot, slotsToShow } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { openFailover, sceneAtEnd, scenesOfSteps } from './cluster-testing.ts';
+import { listTexts, openFailover, sceneAtEnd, scenesOfSteps } from './cluster-testing.ts';
 import { describeBoardLog } from './describe-disks.ts';
-import { cellValueOf, drawCell, drawGlobalCell, tintOf } from './draw-cell.ts';
+import { cellValueOf, drawCell, drawGlobalCell, drawPromise, tintOf } from './draw-cell.ts';
 import { drawBoardLog } from './draw-log.ts';
 import { findSlotMarks, foldedLogOf, shownCellAt } from './log-content.ts';
 import { countHiddenSlots } from './log-layout.ts';
@@ -264,5 +264,43 @@ it('shows the slots of the newest checkpoint as chosen, although a crashed node 
   expect(checkpoints[2]).toBeLessThan(checkpoints[0]! - 30);
   const chosen = textsOf(scene).flatMap((text) => /^(?:slots )?1–(\d+)$/.exec(text)?.[1] ?? []);
   expect(chosen).toHaveLength(1);
+  const { slots, log } = drawBoardLog(scene, LAPTOP).log;
+  expect(Number(chosen[0])).toBe(Math.min(slots[0]! - 1, log.commitIndex));
   expect(Number(chosen[0])).toBeGreaterThan(checkpoints[0]! - 12);
+});
+
+it('counts the chosen slots between the checkpoint and the first column', () => {
+  const scene = sceneAtEnd('cluster 3 clients=8 think=0 checkpoint=30\ntimeout n1\nrun 500ms');
+  const [first] = drawBoardLog(scene, LAPTOP).log.slots;
+  expect(Math.max(...scene.frame.nodes.map(({ checkpoint }) => checkpoint!.index))).toBeLessThan(first! - 1);
+  expect(textsOf(scene).filter((text) => text.startsWith('slots 1–'))).toEqual([`slots 1–${first! - 1}`]);
+});
+
+describe('a small cell', () => {
+  const box = { w: 46, h: 52, fontSize: 16, minFontSize: 11, colors: THEME_COLORS.light };
+  const ballotOf = (round: number) => ({ round, node: round, text: `t${round}` });
+  const textsIn = (shapes: readonly ImageShape[]): string[] => listTexts(shapes).map(({ text }) => text);
+
+  it('names a compare-and-set that does not fit', () => {
+    const commands = [{ session: 1, sequence: 1, operation: { op: 'cas', key: 'z', value: '4', expect: 3 } }] as const;
+    const cell = makeLogCell('voted', { type: 'commands', commands }, null);
+    expect([46, 90].map((w) => textsIn(drawCell({ ...box, w }, cell))[0])).toEqual(['cas z', 'z=4 if v3']);
+  });
+
+  it('gives an entry and the one that it replaces one line each', () => {
+    const replaced = { ...EMPTY_CELL, state: 'voted', text: 'y=2', ballot: ballotOf(1) } as const;
+    const cell = { ...makeLogCell('chosen', { type: 'noop' }, ballotOf(3)), isUnsynced: true, replaced } as const;
+    const texts = listTexts(drawCell({ ...box, w: 60 }, cell));
+    const lineOf = (isUpper: boolean): string[] => texts.filter(({ y }) => y < box.h / 2 === isUpper).map(({ text }) => text);
+    expect([lineOf(true), lineOf(false)]).toEqual([
+      ['no-op', 't3'],
+      ['y=2', 't1'],
+    ]);
+    expect(texts.filter(({ y }) => Math.abs(Math.abs(y - box.h / 2) - box.h / 4) > 3)).toEqual([]);
+  });
+
+  it('shows only the new promise if two borders do not fit', () => {
+    const textsAt = (h: number): string[] => textsIn(drawPromise({ ...box, h }, { ballot: ballotOf(1) }, { ballot: ballotOf(2) }));
+    expect([27, 40].map(textsAt)).toEqual([['t2'], ['t2', 't1']]);
+  });
 });

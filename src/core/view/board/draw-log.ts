@@ -153,7 +153,8 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
   // The heading of a narrow column of promises extends over the names.
   const promiseWidth = Math.max(columns.promise.width, layout.minFontSize * 5.6);
   const sharesCheckpoint = layout.disks.every(({ checkpoint }) => checkpoint === null || checkpoint.index === startSlot - 1);
-  const checkpointRange = sharesCheckpoint ? [nameRange(terms.slot, 1, startSlot - 1)] : [];
+  // The global view's block below also counts the chosen slots that are out of view.
+  const checkpointRange = sharesCheckpoint && hidden.earlier === 0 ? [nameRange(terms.slot, 1, startSlot - 1)] : [];
   return [
     ...title(disk, wordTitle(scene)),
     ...title(memory, ['In memory', 'Memory']),

@@ -6,9 +6,9 @@ import { ANCHOR_SHARES, BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/
 import {
   circleShape,
   coversNodeOrClients,
-  directionOf,
   distanceToBox,
   findFreeBox,
+  isOutsideRing,
   keepInArea,
   NOTE_HEIGHT,
   overlapsAny,
@@ -31,6 +31,7 @@ export interface StatusLine {
 /** Sizes in multiples of the text size. */
 const DOT_PITCH = 0.85;
 const SEPARATOR_WIDTH = 0.8;
+const LINK_GAP = 0.2;
 const MAX_WIDTH = { full: 21, compact: 13 } as const;
 /** How far the edge of the area may push a line away from the middle of its node. */
 const MAX_OFFSET = 3.2;
@@ -87,28 +88,23 @@ function placeStatus(
   wordings: readonly StatusPart[][],
   taken: readonly CenteredBox[],
 ): StatusLine | null {
-  const { fontSize, smallFontSize, nodes, radius } = layout;
+  const { fontSize, smallFontSize, nodes } = layout;
   const isNearestNode = (box: CenteredBox): boolean =>
     [...nodes.values()].every((other) => distanceToBox(other, box) >= distanceToBox(node, box));
   const shortest = wordings.at(-1)!;
-  // In a large ring, the place above or below a node can lie on the way to its neighbor.
-  const ways = nodes.size <= MAX_NODES_WITH_ROOM_INSIDE ? [] : [...nodes.values()].map((other) => directionOf(node, other));
-  const arrows = ways.map(({ x, y }) => ({
-    x: node.x + x * (radius + fontSize),
-    y: node.y + y * (radius + fontSize),
-    w: fontSize,
-    h: fontSize,
-  }));
-  for (const { isOutside, obstacles } of [
-    { isOutside: true, obstacles: [...taken, ...arrows] },
-    { isOutside: true, obstacles: taken },
-    { isOutside: false, obstacles: taken },
+  // The place above or below a node can lie on the way to its neighbor.
+  const isClearOfLinks = (box: CenteredBox): boolean => isNearestNode(box) && isOutsideRing(layout, box, fontSize * LINK_GAP);
+  for (const { isOutside, isAllowed } of [
+    { isOutside: true, isAllowed: isClearOfLinks },
+    { isOutside: false, isAllowed: isClearOfLinks },
+    { isOutside: true, isAllowed: isNearestNode },
+    { isOutside: false, isAllowed: isNearestNode },
   ])
     for (const parts of isOutside || nodes.size <= MAX_NODES_WITH_ROOM_INSIDE ? wordings : [shortest]) {
       const w = measureStatus(layout, parts);
       if (w > fontSize * MAX_WIDTH[layout.isCompact ? 'compact' : 'full'] && parts !== shortest) continue;
       const places = listPlaces(layout, node, w, isOutside);
-      const box = places.find((place) => !overlapsAny(place, obstacles) && !coversNodeOrClients(layout, place) && isNearestNode(place));
+      const box = places.find((place) => !overlapsAny(place, taken) && !coversNodeOrClients(layout, place) && isAllowed(place));
       if (box !== undefined) return { parts, box };
     }
   if (!isEssentialStatus({ parts: shortest })) return null;

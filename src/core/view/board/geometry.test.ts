@@ -118,8 +118,10 @@ eachByTier(
       scenes.flatMap((scene) => findProblems(scene, area)),
       screen,
     ).toEqual([]);
-    const texts = listTexts(drawBoard(scenes[0]!, 'both', area).shapes).map(({ text }) => text);
-    expect(texts.join(' '), screen).toContain('enough for writes');
+    const { shapes, layout } = drawBoard(scenes[0]!, 'both', area).cluster!;
+    const texts = listTexts(shapes).map(({ text }) => text);
+    // A small board leaves out a caption that has no room outside the ring.
+    expect(texts.join(' '), screen).toContain(layout.isCompact ? 'isolated' : 'enough for writes');
   }
 });
 

@@ -30,7 +30,7 @@ const CLEARANCE = 0.25;
 /** The places along an arrow that a label tries. The first is beside the solid part of an arrow that has just been sent. */
 const SHARES = [0.4, 0.55, 0.25, 0.7, 0.85];
 /** A place costs its distance from the middle of its arrows, in text sizes, plus these penalties. */
-const PENALTIES = { coveredTrack: 9, coveredStart: 6, nearOtherTrack: 4, coveredText: 14 } as const;
+const PENALTIES = { coveredTrack: 9, coveredStart: 6, nearOtherTrack: 4, coveredText: 14, besideNode: 8 } as const;
 /** The distance from the center of the ring counts this much. Outside, a label would seem to be a node's status. */
 const CENTER_WEIGHT = 0.6;
 /** An arrow that has just been sent is short, and a label over this part of its track would hide it. */
@@ -75,6 +75,9 @@ export function findLabelPlace(
     (isWithin(gap, box, track) ? PENALTIES.coveredTrack / (own.includes(track) ? own.length : 1) : 0) +
     (distanceToBox(pointOnTrack(track, START_OF_SHAFT), box) <= gap ? PENALTIES.coveredStart : 0) +
     (!own.includes(track) && isWithin(fontSize * ARROW_GAP, box, track) ? PENALTIES.nearOtherTrack : 0);
+  // A node right beside a label looks like the sender.
+  const isBesideNode = (box: CenteredBox): boolean =>
+    [...layout.nodes.values()].some((node) => distanceToBox(node, box) < layout.radius + fontSize * ARROW_GAP);
   let best: CenteredBox | null = null;
   let bestCost = Infinity;
   for (const box of [middle, between, ...own.flatMap((track) => listPlaces(layout, track, middle))]) {
@@ -82,7 +85,7 @@ export function findLabelPlace(
     if (distance >= bestCost || coversNodeOrClients(layout, box, gap) || overlapsAny(padBox(box, gap), taken)) continue;
     const cost = tracks.reduce(
       (sum, track) => sum + penaltyOf(box, track),
-      distance + (overlapsAny(box, avoided) ? PENALTIES.coveredText : 0),
+      distance + (overlapsAny(box, avoided) ? PENALTIES.coveredText : 0) + (isBesideNode(box) ? PENALTIES.besideNode : 0),
     );
     if (cost < bestCost) [best, bestCost] = [box, cost];
   }

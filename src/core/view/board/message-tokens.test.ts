@@ -82,6 +82,15 @@ describe('messages that travel together', () => {
     ]);
   });
 
+  it('are all named if the step resends them', () => {
+    const run = openSteppedScenario(
+      'cluster 3 exact clients=0\ntimeout n1\nrun 100ms\ncommand x=1 to n1\ncommand y=2 to n1\nrun 12ms\ndrop all Accept 1\ndrop all Accept 2\nrun 100ms',
+    );
+    const scene = scenesOfSteps(run).find(({ step }) => step!.kind === 'resend')!;
+    expect(scene.step!.slots).toEqual([1, 2]);
+    expect(labelsOf(scene)).toEqual(['Accept 1.n1 / slot 1: x=1 / slot 2: y=2']);
+  });
+
   it('are counted if they are identical', () => {
     const scene = sceneAtEnd('cluster 3 exact sync=100ms\ncrash n1\ntimeout n2\nrun until sent Promise n3 -> n2');
     expect(labelsOf(scene)).toContain('Promise 1.n2 ×2 / nothing to report');

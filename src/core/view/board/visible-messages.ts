@@ -60,8 +60,8 @@ function narrowToStep({ frame, step }: BoardScene, message: StepMessage): StepMe
 const isOfUser = ({ from, to }: Pick<StepMessage, 'from' | 'to'>): boolean => from === USER_CLIENT_ID || to === USER_CLIENT_ID;
 
 /**
- * The role of a message that the step does not list. At the step, only the other copies of its requests and a new leader's
- * proposals are named. Between steps and without a step, everything is, except routine traffic.
+ * The role of a message that the step does not list. A claim lists one request for each receiver, so the step also names the other copies
+ * and the requests for its other slots, and a new leader's proposals. Between steps, everything is named, except routine traffic.
  */
 function roleOfFlight({ frame, step }: BoardScene, flight: MessageViewModel): VisibleMessage['role'] {
   const { shape, from, slot, content, ballot } = flight;
@@ -70,12 +70,13 @@ function roleOfFlight({ frame, step }: BoardScene, flight: MessageViewModel): Vi
   const isOfStep = shape === 'client' ? isOfUser(flight) : step.slots?.includes(slot) === true;
   if (frame.config.clients > 0 && (shape === 'client' || shape === 'phase2') && !isOfStep) return 'routine';
   if (step.event !== frame.event) return 'named';
-  if (shape === 'phase2' && from === step.takeover?.leader && flight.sentBy === frame.event - 1) return 'named';
+  const isNew = shape === 'phase2' && flight.sentBy === frame.event - 1;
+  if (isNew && from === step.takeover?.leader) return 'named';
   const isCopyOf = (other: StepMessage): boolean =>
     other.from === from &&
     other.name === content?.name &&
     other.ballot?.text === ballot?.text &&
-    JSON.stringify(other.detail) === JSON.stringify(content.detail);
+    ((isNew && isOfStep) || JSON.stringify(other.detail) === JSON.stringify(content.detail));
   return step.messages?.some((other) => !other.isReply && other.fate !== 'lost' && isCopyOf(other)) === true ? 'named' : 'other';
 }
 
