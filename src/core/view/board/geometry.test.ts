@@ -120,8 +120,7 @@ eachByTier(
     ).toEqual([]);
     const { shapes, layout } = drawBoard(scenes[0]!, 'both', area).cluster!;
     const texts = listTexts(shapes).map(({ text }) => text);
-    // A small board leaves out a caption that has no room outside the ring.
-    expect(texts.join(' '), screen).toContain(layout.isCompact ? 'isolated' : 'enough for writes');
+    expect(texts.join(' '), screen).toContain(layout.isCompact ? `${nodes - 1} of ${nodes} nodes` : 'enough for writes');
   }
 });
 
