@@ -63,7 +63,7 @@ test(
     });
 
     await test.step('the crashed node restarts and catches up', async () => {
-      await page.getByRole('group', { name: 'Try it' }).getByRole('button', { name: 'Restart n5' }).click();
+      await lab.button('Restart n5').click();
       await lab.until('applied 9 on n5');
       await expect(lab.cell(5, 8)).toHaveText('no-op');
       await expect(lab.card(5)).toHaveAttribute('data-status', 'up');
