@@ -36,7 +36,7 @@ async function expectLecture(lab: LabPage, { title, bookmarks }: RunAnnotations)
   await lab.command('Go to the start');
   const shown = lab.page.getByRole('region', { name: 'Lecture step', exact: true });
   for (const [i, { event, title: caption, generatedTitle, question }] of bookmarks.entries()) {
-    if (i > 0) await lab.button('Next').click();
+    if (i > 0 || event > 0) await lab.button('Next').click();
     await expect.poll(async () => (await lab.frame()).event).toBe(event);
     await expect(shown).toContainText(generatedTitle ? /\w/ : caption);
     if (question === undefined) continue;

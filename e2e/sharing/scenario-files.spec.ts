@@ -107,10 +107,8 @@ test('a pasted Multi-Paxos failover is judged, and plays up to its last arrow', 
   await expect(dialog).toContainText('Chosen: slot 1 (no-op) and slot 2 (blue).');
   await dialog.getByRole('button', { name: 'Play the messages' }).click();
   await expect(dialog).toBeHidden();
-  await page
-    .getByRole('button', { name: /Summary/ })
-    .last()
-    .click();
+  await lab.pause();
+  while (!(await page.locator('.explanation').textContent())!.includes('Playback has ended.')) await lab.next();
   await expect(page.locator('.explanation')).toContainText(/S3 .*slot 2/);
   await expect(page.locator('.explanation')).toContainText('Playback has ended.');
   expect((await lab.frame()).event).toBeLessThan(60);
