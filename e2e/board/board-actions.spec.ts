@@ -47,7 +47,8 @@ class BoardUser {
   }
 
   press(name: string): Promise<void> {
-    return this.apply(name, () => this.activate(this.lab.button(name)));
+    // An episode of the step bar can have the same name.
+    return this.apply(name, () => this.activate(this.lab.button(name).and(this.lab.page.locator('.kit-button'))));
   }
 
   choose(target: Locator, path: string): Promise<void> {
@@ -128,7 +129,7 @@ test('an early action says that it waits for a leader, and the key that a nodeâ€
   await lab.open();
   await lab.button('Crash the leader').click();
   await expect(lab.notice('An election comes first')).toBeVisible();
-  await expect(lab.button('Back to the story')).toHaveAttribute('data-look', 'plain');
+  await expect(lab.button('Back to the story')).toHaveAttribute('data-look', 'link');
   await lab.card(2).click();
   await page.locator('[role=menuitem][data-command=crash]').click();
   await expect(lab.card(2)).toHaveAttribute('data-status', 'crashed');

@@ -19,6 +19,7 @@ import { engine } from '../ui/state/engine/engine-client.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
 import { openScenarioPaused } from '../ui/state/runs/open-run.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
+import { showStep } from '../ui/state/playback/step-playback.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { WORKER_JOB_LOADERS } from './jobs.ts';
 import { closePage, currentFrame, renderPage, settle } from './page-testing.tsx';
@@ -45,6 +46,13 @@ async function check(source: string) {
   await screen.findByRole('button', { name: 'Check' });
 }
 
+async function showRuleOfVote(cluster: string) {
+  await act(() => openScenarioPaused('The original', `${cluster} clients=0\ntimeout n1\nrun until leader n1\ncommand x=1 to n1`));
+  await settle();
+  await act(() => showStep(currentFrame().board!.later.find(({ kind }) => kind === 'vote')!));
+  await click('Show the rule');
+}
+
 beforeAll(async () => {
   // Unlike a browser, happy-dom fires this event synchronously, in the middle of CodeMirror's update.
   document.addEventListener('selectionchange', (event) => event.stopImmediatePropagation());
@@ -64,8 +72,8 @@ beforeEach(async () => {
 afterAll(closePage);
 
 it('edits a built-in rule, shows the finding on the board, and stores only the latest run', async () => {
+  await showRuleOfVote(CLUSTER);
   const storedRuns = (await engine.request('runs')).length;
-  await click('Show the rule');
   fireEvent.click((await screen.findAllByRole('button', { name: 'Edit onAccept' }))[0]!);
   expect(await shownCode()).toBe(`${REFERENCE_FUNCTIONS.onAccept}\n`);
   await check(`${FORGETFUL}\n`);
@@ -100,8 +108,7 @@ it.each([CLUSTER, `${CLUSTER} one-value=yes proposers=2`])(
 );
 
 it('offers no Edit in Raft', { tags: ['soak'] }, async () => {
-  await act(() => openScenarioPaused('Raft', 'cluster 3 protocol=raft'));
-  await click('Show the rule');
+  await showRuleOfVote('cluster 3 protocol=raft');
   await screen.findAllByRole('button', { name: /^Break this line/ });
   await settle();
   expect(screen.queryByRole('button', { name: /^Edit / })).toBeNull();

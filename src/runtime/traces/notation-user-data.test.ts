@@ -17,7 +17,7 @@ const toNeutral = (text: string): string =>
     .replaceAll('ballot', 'bxllot');
 const fromNeutral = (text: string): string =>
   text
-    .replace(/\bo(?=\d)/g, 'n')
+    .replace(/\bo(?=\d)|(?<==)o(?=…)/g, 'n')
     .replaceAll('vx', 'vo')
     .replaceAll('bx', 'ba');
 
