@@ -54,8 +54,10 @@ export async function benchmarkApp(
 
 async function play(page: Page, rounds: number): Promise<BenchMetric[]> {
   await page.waitForFunction(() => window.synod?.ready());
-  await page.getByRole('button', { name: 'Tools' }).click();
-  await page.getByRole('menuitem', { name: /^All panels/ }).click();
+  // The stored preference selects All panels in a baseline too, whose header differs.
+  await page.evaluate(() => localStorage.setItem('synod.choices', JSON.stringify({ state: { view: 'panels' }, version: 0 })));
+  await page.reload();
+  await page.waitForFunction(() => window.synod?.ready());
   await page.evaluate((text) => window.synod.openScenario('A busy cluster', text), SCENARIO);
   await page.evaluate((speed) => window.synod.play(speed), SPEED);
   await page.evaluate(samplePlayback, ROUND_MS); // warm-up

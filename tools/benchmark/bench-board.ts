@@ -64,10 +64,16 @@ export async function benchmarkBoard(page: Page, params: BenchParams, baseline?:
   await baseline?.evaluate(() => window.synod.seek(0));
   const { frames, changed } = await page.evaluate(sampleFrames, params.rounds * ROUND_MS);
   await page.evaluate(() => window.synod.seek(0));
-  const measure = async (name: string, respond: Gesture<Response>, count: number, prepare: Gesture<void>): Promise<BenchMetric[]> => {
-    const responses = pages.map((): Response[] => []);
+  const measure = async (
+    name: string,
+    respond: Gesture<Response>,
+    count: number,
+    prepare: Gesture<void>,
+    measured = pages,
+  ): Promise<BenchMetric[]> => {
+    const responses = measured.map((): Response[] => []);
     for (let i = 0; i < limitSamples(count, params); i++) {
-      for (const [n, each] of pages.entries()) {
+      for (const [n, each] of measured.entries()) {
         await prepare(each, i);
         await sleep(PAUSE_MS);
         responses[n]!.push(await respond(each, i));
@@ -78,7 +84,8 @@ export async function benchmarkBoard(page: Page, params: BenchParams, baseline?:
   };
   const inStory = [
     ...(await measure('Next in the story', click(['Next']), STORY_PRESSES, finishMotion)),
-    ...(await measure('the fsync slider in the story', moveSlider, 10, finishMotion)),
+    // A released page has no figure that follows the slider at this step.
+    ...(await measure('the fsync slider in the story', moveSlider, 10, finishMotion, [page])),
     ...(await measure('an action in the story', click(ACTIONS), 40, seekBefore(await page.evaluate(() => window.synod.run()!.tipEvent)))),
   ];
   const [tip] = await Promise.all(pages.map((each) => openLongRun(each, 10 * params.events)));
