@@ -6,7 +6,7 @@ import { useDraftValue } from '../../kit/use-draft-value.ts';
 import { changeSettingsAndPlay } from '../../state/controls/change-settings.ts';
 import { useRunState, type RunState } from '../../state/engine/run-state.ts';
 import './cluster-settings.css';
-import { describeLoad, formatLoad, listLoadStops, loadValueOf } from './load-scale.ts';
+import { describeLoad, formatLoad, isClosedLoop, listLoadStops, loadValueOf } from './load-scale.ts';
 
 function selectLoad({ frame }: RunState): LoadSettings | null {
   if (frame === null) return null;
@@ -29,7 +29,7 @@ export function LoadControl() {
   // The run can change its load, and with it the stops, during a drag.
   const stopAt = (index: number): LoadSettings => stops[index] ?? stops.at(-1)!;
   return (
-    <div className="load" onPointerUp={flush} onBlur={flush}>
+    <div className="load" data-closed-loop={isClosedLoop(current) || undefined} onPointerUp={flush} onBlur={flush}>
       <Slider
         label="load"
         value={position}

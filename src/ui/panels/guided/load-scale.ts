@@ -20,7 +20,7 @@ export function listLoadStops(current: LoadSettings): LoadSettings[] {
   return [...byValue.values()].sort((a, b) => loadValueOf(a) - loadValueOf(b));
 }
 
-const isClosedLoop = ({ clients, load }: LoadSettings): boolean => clients > 0 && load === 'closed';
+export const isClosedLoop = ({ clients, load }: LoadSettings): boolean => clients > 0 && load === 'closed';
 
 export const formatLoad = (settings: LoadSettings): string =>
   isClosedLoop(settings) ? pluralize(settings.clients, 'client') : `${loadValueOf(settings)}/s`;
