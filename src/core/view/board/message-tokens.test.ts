@@ -67,6 +67,15 @@ it('stops a message at a cut that was made during its flight', () => {
   expect(shareTo(3)).toBeGreaterThan(0.8);
 });
 
+it('ties the label of a broadcast to a link that delivers, and labels the messages on cut links too', () => {
+  const scene = sceneAtEnd('cluster 5 exact clients=0 pre-vote=no\npartition n1 n2 | n3 n4 n5\ntimeout n4\nrun 5ms');
+  for (const area of [AREA, { width: 374, height: 190, fontSize: 12 }]) {
+    const prepares = drawBoardCluster(scene, area).tokens.filter(({ message }) => message.name === 'Prepare');
+    expect(prepares.filter(({ label }) => label !== null)).toHaveLength(4);
+    expect(listLabels(prepares).map(({ members }) => members[0]!.isDoomed)).toEqual([false]);
+  }
+});
+
 describe('messages that travel together', () => {
   it('share one label, in which each message of the nearest link has its line as a target', () => {
     const scene = afterElection('command x=1 to n1\ncommand y=2 to n1\nrun 15ms');

@@ -130,9 +130,11 @@ function placeLabels(
   const surroundings = { taken, avoided: boxesOf([...texts.lines, ...still]), tracks: [...new Set(arrows.map(({ track }) => track))] };
   const labels = new Map<number, PlacedLabel>();
   for (const broadcast of broadcasts) {
-    const { links } = broadcast;
+    // The part of a link behind a cut is far from the arrows, so the label stands at the links that deliver.
+    const delivering = broadcast.links.filter(([first]) => !first!.isDoomed);
+    const links = delivering.length > 0 ? delivering : broadcast.links;
     const own = links.map(([first]) => arrows.find(({ message }) => message.id === first!.message.id)!.track);
-    const isEssential = links.flat().some(({ isSubject }) => isSubject) || labels.size === 0;
+    const isEssential = broadcast.links.flat().some(({ isSubject }) => isSubject) || labels.size === 0;
     let label = nameEnds(scene, layout, broadcast, broadcasts);
     let box = findLabelPlace(layout, label, own, surroundings, isEssential);
     // On paper, the figure's note has the full text of each arrow without a label.
@@ -145,9 +147,9 @@ function placeLabels(
     const distances = points.map((point) => distanceToBox(point, box));
     const nearest = distances.indexOf(Math.min(...distances));
     const isTied = (i: number): boolean =>
-      i === nearest || (links.length <= MAX_TIED_LINKS && distances[i]! < layout.fontSize * MAX_TIE_LENGTH);
+      i === nearest || (broadcast.links.length <= MAX_TIED_LINKS && distances[i]! < layout.fontSize * MAX_TIE_LENGTH);
     const placed = { ...label, box, members: links[nearest]!, ties: points.filter((_, i) => isTied(i)) };
-    for (const { message } of links.flat()) labels.set(message.id, placed);
+    for (const { message } of broadcast.links.flat()) labels.set(message.id, placed);
     taken.push(box);
   }
   return labels;
