@@ -25,6 +25,8 @@ const click =
   (buttons: readonly string[]): Gesture<Response> =>
   async (page, i) => {
     const button = page.getByRole('button').filter({ hasText: new RegExp(`^${buttons[i % buttons.length]}$`) });
+    // A repeated notice would not count as a new text.
+    await page.getByLabel(/^Dismiss: /).evaluateAll((closers: HTMLElement[]) => closers.forEach((closer) => closer.click()));
     const response = await button.first().evaluate(timeClick);
     if (await page.getByRole('dialog').isVisible()) await page.keyboard.press('Escape');
     return response;
@@ -125,7 +127,8 @@ export async function sampleFrames(millis: number): Promise<Record<'frames' | 'c
 
 /** Runs in the browser. The text is a caption, a notice or a question. */
 async function timeClick(button: HTMLElement): Promise<Response> {
-  const texts = new Set<string>();
+  const parts = '[aria-label=Explanation] h2, [aria-label=Notices] article, [role=dialog] h2';
+  const oldTexts = new Set([...document.querySelectorAll(parts)].map((part) => part.textContent));
   const painted: Partial<Record<keyof Response, Promise<number>>> = {};
   const changed = { text: false, picture: false };
   const observer = new MutationObserver(() => (changed.picture = true));
@@ -133,10 +136,8 @@ async function timeClick(button: HTMLElement): Promise<Response> {
     observer.observe(shape, { attributes: true, characterData: true, childList: true, subtree: true });
   const startedAt = performance.now();
   button.click();
-  await Promise.resolve(); // A click may dismiss an old notice, which is not its result.
   while (!(painted.text && painted.picture) && performance.now() - startedAt < (painted.text ? 1_000 : 10_000)) {
-    const shown = document.querySelectorAll('[aria-label=Explanation] h2, [aria-label=Notices] article, [role=dialog] h2');
-    changed.text = texts.add([...shown].map((part) => part.textContent).join()).size > 1;
+    changed.text = [...document.querySelectorAll(parts)].some((part) => !oldTexts.has(part.textContent));
     for (const part of ['text', 'picture'] as const)
       if (changed[part]) painted[part] ??= new Promise((resolve) => setTimeout(() => resolve(performance.now() - startedAt)));
     await new Promise(requestAnimationFrame);
