@@ -54,6 +54,10 @@ function pauseForDialogs(): void {
   useRepairPrompt.subscribe(
     ({ prompt }, before) => (prompt === null) !== (before.prompt === null) && update(prompt === null, prompt !== null),
   );
+  // The engine can ask for consent before it reports that an earlier press of Play has started the clock.
+  useRunState.subscribe(({ playing }, before) => {
+    if (playing && !before.playing && useRepairPrompt.getState().prompt !== null && !isPlayingForProgram()) update(false, true);
+  });
 }
 
 /** A workload at a high speed is a deliberate long run, and so is one that the console started. Both continue unattended. */

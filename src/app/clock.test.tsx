@@ -6,6 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vite
 import { findLessonById, openLessonStop, playInLesson, useLesson } from '../addons/classroom/lessons/state/player.ts';
 import { closeMenu, openMenu } from '../ui/kit/Menu.tsx';
 import { crashNode, seekToEvent } from '../ui/state/controls/actions.ts';
+import { closeRepairPrompt, useRepairPrompt } from '../ui/state/controls/scripts.ts';
 import { startBoardRequests } from '../ui/state/engine/board-request.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { pausePlayback, playAtFixedSpeed, startPlayback } from '../ui/state/playback/playback.ts';
@@ -56,6 +57,15 @@ it.each([
   await act(() => crashNode(2));
   await act(() => engine.request('digest'));
   await expectPlaying(isChosenInMenu);
+});
+
+it('pauses for a request for consent that arrives before the clock is known to run, and continues after it', async () => {
+  act(() => useRepairPrompt.setState({ prompt: { repairs: [{ kind: 'rewind' }], approve: async () => {} } }));
+  await act(startPlayback);
+  await act(() => engine.request('digest'));
+  await expectPlaying(false);
+  act(closeRepairPrompt);
+  await expectPlaying(true);
 });
 
 it('pauses while the tab is hidden, unless the console started it', async () => {
