@@ -64,7 +64,11 @@ function drawClients({ frame: { config }, colors: c }: BoardScene, load: LoadFra
     makeGroupShape(left, 0, drawLabel({ w: box.w - left, h: pitch, fontSize, minFontSize, colors: c }, y, size, label, 'start'));
   const titles = hasRateRow ? ['Clients', ''] : [rate, config.load === 'closed' ? `× ${config.clients}` : ''];
   return [
-    boxShape(box, fontSize * 0.5, diagnosis.limits.includes('clients') ? clientLimitStyle(c, fontSize) : { fill: c.surface }),
+    boxShape(
+      box,
+      fontSize * 0.5,
+      diagnosis.limits.includes('clients') ? clientLimitStyle(c, fontSize) : { fill: c.surface, stroke: c.line },
+    ),
     drawPerson(0, 0, titleHeight, c.ink2),
     draw(titleHeight + fontSize * 0.1, titleHeight * 0.58, fontSize * 1.08, { wordings: titles, color: c.ink, isBold: true }),
     ...rows.map((label, i) => draw(fontSize * 0.4, titleHeight + (i + 0.55) * pitch, fontSize, label)),

@@ -98,7 +98,8 @@ function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
   const { colors: c } = scene;
   const { diskColumns: columns, headerHeight, fontSize } = layout;
   const row = new RowPainter({ ...layout, rowHeight: headerHeight * 0.9 }, c);
-  const title = { wordings: ['Synced on disk', 'On disk', 'Disk'], color: c.ink, isBold: true };
+  const slots = capitalize(termsOf(scene.frame.config).slot.plural);
+  const title = { wordings: [`${slots} synced on disk`, `${slots} on disk`, 'On disk', 'Disk'], color: c.ink, isBold: true };
   const queue = { left: columns.queue.left + fontSize * 0.4, width: columns.queue.width + columns.count.width - fontSize * 0.4 };
   const key = { left: queue.left + fontSize * KEY_OFFSET, width: queue.width - fontSize * KEY_OFFSET };
   const keyLabel = row.label(
