@@ -163,7 +163,7 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
           return [e.textContent, Math.round(x), Math.round(y), Math.round(width)];
         }),
       );
-    const dimmed = lab.clusterPicture().locator('g[opacity="0.22"]').first();
+    const dimmed = lab.clusterPicture().locator('[opacity="0.22"]').first();
     for (const panels of [[], ['Close Log'], ['Close Events']]) {
       for (const name of panels) await lab.button(name).click();
       await expect(dimmed).toHaveCount(0);
