@@ -64,12 +64,16 @@ function RuleLines({ rule: { title, codes, heading, lines }, isReadOnly }: { rea
             {values !== null && <span className="unseen"> (executed) </span>}
             {values !== null && values !== '' && <b translate="no">{values}</b>}
             {isRemoved && <i>removed in this run</i>}
-            {ruleSwitch !== null && !isReadOnly && <FeatureSlot slot="EditRuleButton" ruleSwitch={ruleSwitch} />}
-            {ruleSwitch !== null && !isRemoved && !isReadOnly && (
-              <Button size="sm" aria-expanded={ruleSwitch === broken} onClick={() => void toggleLine(ruleSwitch)}>
-                {ruleSwitch === broken ? 'Cancel' : 'Break this line'}
-                <span className="unseen">: {code}</span>
-              </Button>
+            {ruleSwitch !== null && !isReadOnly && (
+              <span className="pseudocode-actions">
+                <FeatureSlot slot="EditRuleButton" ruleSwitch={ruleSwitch} />
+                {!isRemoved && (
+                  <Button size="sm" aria-expanded={ruleSwitch === broken} onClick={() => void toggleLine(ruleSwitch)}>
+                    {ruleSwitch === broken ? 'Cancel' : 'Break this line'}
+                    <span className="unseen">: {code}</span>
+                  </Button>
+                )}
+              </span>
             )}
           </li>
         ))}

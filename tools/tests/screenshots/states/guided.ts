@@ -49,7 +49,7 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
   'guided-one-value': async (t) => {
     await stepThrough(t);
     await t.lab.choose('Protocol', 'Paxos for one value');
-    await expect(t.lab.button('Protocol: One value')).toBeVisible();
+    await expect.poll(async () => (await t.lab.frame()).config.oneValue).toBe(true);
     await t.lab.nextUntil('must give up');
   },
   'guided-build-paxos': async (t) => {
@@ -57,9 +57,17 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
     await t.lab.button('Wrong call').click();
     await expect(t.lab.headline()).toContainText('onAccept');
   },
+  'guided-assignment': async (t) => {
+    await t.open('#world=fill-a-slot-with-a-no-op&assignment', { view: 'guided' });
+    await t.lab.button('Practice without an ID').click();
+    await expect(t.page.locator('.assignment-goal').first()).toBeVisible();
+  },
   'guided-rule': async (t) => {
     await stepThrough(t, ...TO_THE_GAP);
-    await t.lab.button('Show the rule').click();
+    if (t.phone) {
+      await t.lab.button('More actions').click();
+      await t.page.getByRole('menuitem', { name: 'Show the rule' }).click();
+    } else await t.lab.button('Show the rule').click();
     await expect(t.page.locator('.pseudocode').first()).toBeVisible();
   },
 };
