@@ -58,9 +58,9 @@ test.describe('on a phone', () => {
     await fsync.press('End');
     await expect(lab.headline()).toContainText('the disks are the limit');
     expect((await fsync.boundingBox())!.y).toBe(y);
-    // The end of the longest caption needs scrolling.
+    // The length depends on when the gestures arrive. The longest caption has six lines, and its end needs scrolling.
     const reason = page.locator('.explanation-text p').first();
-    await expect(reason).toBeInViewport({ ratio: 0.8 });
+    await expect(reason).toBeInViewport({ ratio: 0.75 });
     await settings.click();
     await expect(lab.button('Follow one write')).toBeVisible();
     await expect(reason).toBeInViewport({ ratio: 0.6 });
