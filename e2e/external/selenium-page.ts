@@ -33,7 +33,8 @@ export class SeleniumPage {
   /** Opens the page and switches from the guided view of a first visit to the panels. */
   async openPanels(url = ''): Promise<void> {
     await this.open(url);
-    await this.click('header [aria-label="All panels"]');
+    await this.click('header [aria-label="Tools"]');
+    await this.click('[data-command="allPanels"]');
     await pollIgnoringErrors(() => this.text('.track'), 'the panels are shown').not.toBeNull();
   }
 
