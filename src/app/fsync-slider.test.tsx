@@ -16,7 +16,8 @@ it('offers to apply the latency to all disks if each has its own', async () => {
   fireEvent.keyDown(slider, { key: 'End' });
   fireEvent.keyUp(slider, { key: 'End' });
   const apply = await screen.findByRole('button', { name: 'Apply to all disks' });
-  expect(slider.getAttribute('aria-valuetext')).toBe('30 ms');
+  expect(slider.getAttribute('aria-valuetext')).toBe('100 ms');
+  expect(currentFrame().config.nodeSyncMicros.slice(0, 3)).toEqual([30_000, 30_000, 30_000]);
   fireEvent.click(apply);
   await waitFor(() => expect(currentFrame().config.nodeSyncMicros.filter((micros) => micros !== null)).toEqual([]));
   expect(currentFrame().config.syncMicros).toBe(100_000);

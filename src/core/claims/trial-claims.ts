@@ -45,8 +45,10 @@ export const TRIAL_WORDINGS: Wordings<TrialClaims> = {
   'write-trial'({ node, micros, result, omitted, unchanged, syncing }) {
     const setting = `${node === null ? 'An' : `n${node}’s`} fsync now takes ${formatExactDuration(micros)}`;
     const text = [`${setting}, ${describeResult(result)}.`];
-    if (unchanged.length > 0) text.push(`${nodesAndVerb(unchanged, 'keeps its', 'keep their')} own fsync setting.`);
-    if (syncing.length > 0) text.push(`${nodesAndVerb(syncing, 'finishes its', 'finish their')} current fsync at the old speed.`);
+    const exceptions: string[] = [];
+    if (unchanged.length > 0) exceptions.push(`${nodesAndVerb(unchanged, 'keeps its', 'keep their')} own fsync setting`);
+    if (syncing.length > 0) exceptions.push(`${nodesAndVerb(syncing, 'finishes its', 'finish their')} current fsync at the old speed`);
+    if (exceptions.length > 0) text.push(`${exceptions.join(', and ')}.`);
     if (result.outcome === 'timed' && omitted.length > 0)
       text.push(`The estimate leaves out ${formatWordList(omitted.map((name) => OMISSIONS[name]))}.`);
     return { label: 'Setting', text };
