@@ -59,12 +59,16 @@ function show(config: Partial<WorldConfig> = {}, ...earlier: readonly Simulation
   return cluster;
 }
 
-const clickNode = (node: number): boolean => fireEvent.click(document.querySelector(`[data-card="${node}"]`)!);
+async function clickNode(node: number): Promise<void> {
+  fireEvent.click(document.querySelector(`[data-card="${node}"]`)!);
+  await screen.findByRole('menu');
+}
+
 const choose = (name: RegExp): boolean => fireEvent.click(screen.getByRole('menuitem', { name }));
 
 it('slows down one disk in two clicks from a short menu, and names the branch that is kept', async () => {
   show();
-  clickNode(2);
+  await clickNode(2);
   expect(screen.getAllByRole('menuitem')).toHaveLength(8);
   choose(/^Slow down its disk/);
   expect(inputs).toEqual([{ kind: 'set-node-sync', node: 2, micros: 40_000 }]);
@@ -75,21 +79,21 @@ it.each([
   [{}, /Take a checkpoint.*not applied an entry/],
   [{ protocol: 'raft' }, /Take a snapshot/],
   [{ engine: 5 }, /needs engine 6/],
-] as const)('says why a node cannot take a checkpoint with %o', (config, name) => {
+] as const)('says why a node cannot take a checkpoint with %o', async (config, name) => {
   show(config);
-  clickNode(1);
+  await clickNode(1);
   expect(screen.getByRole('menuitem', { name }).getAttribute('aria-disabled')).toBe('true');
 });
 
-it('describes a node’s actions without terms that the story never introduces', () => {
+it('describes a node’s actions without terms that the story never introduces', async () => {
   show({}, { kind: 'isolate', node: 1 });
-  clickNode(2);
+  await clickNode(2);
   expect(screen.getByRole('menu').textContent).not.toMatch(/pre-vote|standing loss|lease|learner/i);
 });
 
-it('moves a node across a partition from its menu', () => {
+it('moves a node across a partition from its menu', async () => {
   show({ nodes: 5 }, { kind: 'partition', groups: [[1], [2, 3, 4, 5]] });
-  clickNode(4);
+  await clickNode(4);
   choose(/^More/);
   choose(/^Move it to the other side/);
   expect(inputs).toEqual([
@@ -103,10 +107,11 @@ it('moves a node across a partition from its menu', () => {
   ]);
 });
 
-it('catches a moving message when the pointer goes down', () => {
+it('catches a moving message when the pointer goes down', async () => {
   useRunState.setState({ playing: true });
   show({}, { kind: 'command', operation: { op: 'put', key: 'x', value: '1' } });
   fireEvent.pointerDown(document.querySelector('[data-flight]')!);
+  await screen.findByRole('menu');
   choose(/^Duplicate/);
   expect(inputs).toEqual([{ kind: 'duplicate', flight: 1 }]);
 });
