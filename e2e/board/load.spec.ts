@@ -58,7 +58,7 @@ test.describe('on a phone', () => {
     await fsync.press('End');
     await expect(lab.headline()).toContainText('the disks are the limit');
     expect((await fsync.boundingBox())!.y).toBe(y);
-    // The length depends on when the gestures arrive. The longest caption has six lines, and its end needs scrolling.
+    // The run is playing, so the caption varies with the timing of the clicks. The longest has six lines, and needs scrolling.
     const reason = page.locator('.explanation-text p').first();
     await expect(reason).toBeInViewport({ ratio: 0.75 });
     await settings.click();

@@ -54,7 +54,7 @@ function pauseForDialogs(): void {
   useRepairPrompt.subscribe(
     ({ prompt }, before) => (prompt === null) !== (before.prompt === null) && update(prompt === null, prompt !== null),
   );
-  // The engine can ask for consent before it reports that an earlier press of Play has started the clock.
+  // The repair prompt can open after Play was pressed, but before the worker reports that playback has started.
   useRunState.subscribe(({ playing }, before) => {
     if (playing && !before.playing && useRepairPrompt.getState().prompt !== null && !isPlayingForProgram()) update(false, true);
   });

@@ -59,7 +59,7 @@ it.each([
   await expectPlaying(isChosenInMenu);
 });
 
-it('pauses for a request for consent that arrives before the clock is known to run, and continues after it', async () => {
+it('pauses if playback starts while the repair prompt is open, and continues when the prompt closes', async () => {
   act(() => useRepairPrompt.setState({ prompt: { repairs: [{ kind: 'rewind' }], approve: async () => {} } }));
   await act(startPlayback);
   await act(() => engine.request('digest'));

@@ -54,7 +54,7 @@ export async function benchmarkApp(
 
 async function play(page: Page, rounds: number): Promise<BenchMetric[]> {
   await page.waitForFunction(() => window.synod?.ready());
-  // The stored preference selects All panels in a baseline too, whose header differs.
+  // The baseline has no Tools menu, so both pages open All panels through the stored preference.
   await page.evaluate(() => localStorage.setItem('synod.choices', JSON.stringify({ state: { view: 'panels' }, version: 0 })));
   await page.reload();
   await page.waitForFunction(() => window.synod?.ready());

@@ -25,7 +25,7 @@ const click =
   (buttons: readonly string[]): Gesture<Response> =>
   async (page, i) => {
     const button = page.getByRole('button').filter({ hasText: new RegExp(`^${buttons[i % buttons.length]}$`) });
-    // A repeated notice would not count as a new text.
+    // `timeClick` waits for new text, so it would miss a notice that repeats one that is still open.
     await page.getByLabel(/^Dismiss: /).evaluateAll((closers: HTMLElement[]) => closers.forEach((closer) => closer.click()));
     const response = await button.first().evaluate(timeClick);
     if (await page.getByRole('dialog').isVisible()) await page.keyboard.press('Escape');
@@ -86,7 +86,7 @@ export async function benchmarkBoard(page: Page, params: BenchParams, baseline?:
   };
   const inStory = [
     ...(await measure('Next in the story', click(['Next']), STORY_PRESSES, finishMotion)),
-    // A released page has no figure that follows the slider at this step.
+    // This gesture waits for the write time beside the slider, which the baseline does not show.
     ...(await measure('the fsync slider in the story', moveSlider, 10, finishMotion, [page])),
     ...(await measure('an action in the story', click(ACTIONS), 40, seekBefore(await page.evaluate(() => window.synod.run()!.tipEvent)))),
   ];

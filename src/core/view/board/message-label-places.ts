@@ -29,8 +29,8 @@ const ARROW_GAP = 1;
 const CLEARANCE = 0.25;
 /** The places along an arrow that a label tries. The first is beside the solid part of an arrow that has just been sent. */
 const SHARES = [0.4, 0.55, 0.25, 0.7, 0.85];
-/** The places across an arrow: on each side, on the arrow, and farther out, which clears the node at the end of a short link. */
-const OFFSETS = [1, -1, 0, 1.3, -1.3];
+/** A label's sideways offsets from an arrow: 0 is on it, and ±1 is beside it. On a short link, ±1.3 keeps the label away from the nodes. */
+const SIDE_OFFSETS = [1, -1, 0, 1.3, -1.3];
 /** A place costs its distance from the middle of its arrows, in text sizes, plus these penalties. */
 const PENALTIES = { coveredTrack: 9, coveredStart: 6, nearOtherTrack: 4, coveredText: 14, besideNode: 8 } as const;
 /** The distance from the center of the ring counts this much. Outside, a label would seem to be a node's status. */
@@ -55,7 +55,7 @@ function listPlaces(layout: ClusterLayout, track: Track, { w, h }: CenteredBox):
     const { x, y } = pointOnTrack(track, share);
     const d = directionOf(pointOnTrack(track, share - 0.05), pointOnTrack(track, share + 0.05));
     const reach = (Math.abs(d.y) * w + Math.abs(d.x) * h) / 2 + layout.fontSize * ARROW_GAP;
-    return OFFSETS.map((side) => keepInArea({ x: x - d.y * side * reach, y: y + d.x * side * reach, w, h }, layout));
+    return SIDE_OFFSETS.map((side) => keepInArea({ x: x - d.y * side * reach, y: y + d.x * side * reach, w, h }, layout));
   });
 }
 

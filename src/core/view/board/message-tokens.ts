@@ -130,7 +130,7 @@ function placeLabels(
   const surroundings = { taken, avoided: boxesOf([...texts.lines, ...still]), tracks: [...new Set(arrows.map(({ track }) => track))] };
   const labels = new Map<number, PlacedLabel>();
   for (const broadcast of broadcasts) {
-    // The part of a link behind a cut is far from the arrows, so the label stands at the links that deliver.
+    // An arrow stops at a cut, so a label beside a cut link could be far from every arrow. Prefer the links that deliver.
     const delivering = broadcast.links.filter(([first]) => !first!.isDoomed);
     const links = delivering.length > 0 ? delivering : broadcast.links;
     const own = links.map(([first]) => arrows.find(({ message }) => message.id === first!.message.id)!.track);
