@@ -29,6 +29,13 @@ function keyframeOf(moment: Moment): Keyframe {
   return { event: copy.event, at: copy.at, moment: () => copy };
 }
 
+/** Returns a branch's state after `event` events if a keyframe has it. All callers share the state, so do not mutate it. */
+export function findKeyframeState(branch: Branch, event: EventNumber): Moment | undefined {
+  const { keyframes } = findForkParent(branch, event);
+  const keyframe = keyframes[partitionPoint(keyframes.length, (i) => keyframes[i]!.event < event)];
+  return keyframe?.event === event ? keyframe.moment() : undefined;
+}
+
 /** Maintains the keyframes of all branches. Owned by the timeline. */
 export class KeyframeIndex {
   interval = INITIAL_INTERVAL;

@@ -25,6 +25,8 @@ export interface StepSource {
   readonly scenarioInputCount?: number;
   /** Returns a private copy of the state after `event` events, or of the last executed state if the run has not come that far. */
   momentAt(event: EventNumber): Moment;
+  /** Returns the state after `event` events if it needs no replay. The state is shared, so do not mutate it. */
+  keyframeStateAt?(event: EventNumber): Moment | undefined;
 }
 
 /** The `main` steps are those that are not folded. The `stepped` ones, at which Next and Back stop, also include every step of a write. */
@@ -55,7 +57,7 @@ export class StepIndex {
   /** Scans that are paused at the displayed event. If the user acts there, the new index continues them. */
   private forkScans = new Map<number, BlockScan>();
 
-  /** The blocks that have turned out not to be quiet, and the state at the end of the last one that was. */
+  /** The blocks that have turned out not to be quiet, and the state at which the last quiet scan has stopped. */
   private readonly busyBlocks = new Set<number>();
   private quietEnd: Moment | null = null;
   /** False if the run never has heavy load. Undefined until a block asks. */
@@ -201,7 +203,7 @@ export class StepIndex {
     if (!this.mayHaveLoad || countAppliedInputs(journal, start) < countAppliedInputs(journal, start + BLOCK_EVENTS)) return false;
     const moment = quietEnd?.event === start ? quietEnd : source.momentAt(start);
     while (moment.event < start) if (!tryToAdvance(moment, journal)) break;
-    const block = moment.event === start ? scanQuietBlock(moment, journal) : null;
+    const block = moment.event === start ? scanQuietBlock(moment, journal, source.keyframeStateAt?.(start + BLOCK_EVENTS)) : null;
     this.quietEnd = block && moment;
     if (block === null) this.busyBlocks.add(n);
     else this.blocks.set(n, block);

@@ -1,5 +1,5 @@
 // Finds the steps of a block of heavy, undisturbed load. Only the load's own steps can occur there, so the block needs neither a detector
-// nor a warm-up, and costs little more than its events.
+// nor a warm-up. If a keyframe at its end shows that the load has no new report, the block needs no replay either.
 import type { Moment } from '../../history/moment.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { Step } from '../../view/board/step.ts';
@@ -7,23 +7,30 @@ import { tryToAdvance, type StepBlock } from '../block-scan.ts';
 import { findLoadStep, findQuietStart, areStepsHiddenByLoad, makeLoadReminderStep } from './load-steps.ts';
 import { BLOCK_EVENTS } from '../step-detector.ts';
 
-/** Advances `moment` through the block that follows it, which must have no input. Returns null as soon as the block turns out to need a `BlockScan`. */
-export function scanQuietBlock(moment: Moment, journal: readonly InputJournalEntry[]): StepBlock | null {
+/**
+ * Scans the block that follows `moment`, which must have no input. `endKeyframe` is the state at the block's end, if it is known. Advances
+ * `moment` as far as the scan has to replay. Returns null as soon as the block turns out to need a `BlockScan`.
+ */
+export function scanQuietBlock(moment: Moment, journal: readonly InputJournalEntry[], endKeyframe?: Moment): StepBlock | null {
+  const { config } = moment.world;
+  if (!areStepsHiddenByLoad(moment, journal) || config.switches.length > 0 || config.rules) return null;
   const start = { event: moment.event, at: moment.at };
-  const end = start.event + BLOCK_EVENTS;
-  const { load, checks, world } = moment;
-  const [{ violation }, { missed }] = [moment, checks];
-  if (!areStepsHiddenByLoad(moment, journal) || world.config.switches.length > 0 || world.config.rules) return null;
   const quietStart = findQuietStart(moment, journal);
+  const violationEvent = moment.violation?.event;
+  const missedEvent = moment.checks.missed?.event;
+  // Without an input, none of these conditions can become true again, so a later state speaks for all events since the start.
+  const isQuietUpTo = ({ load, violation, checks }: Moment): boolean =>
+    load.isHeavy && load.disturbedAt < start.event && violation?.event === violationEvent && checks.missed?.event === missedEvent;
+  if (endKeyframe !== undefined && !isQuietUpTo(endKeyframe)) return null;
+  const needsReplay = endKeyframe === undefined || (endKeyframe.load.latest?.event ?? 0) > start.event;
   const steps: Step[] = [];
-  while (moment.event < end) {
-    if (!tryToAdvance(moment, journal) || !load.isHeavy || load.disturbedAt >= start.event) return null;
-    if (moment.violation !== violation || checks.missed !== missed) return null;
+  while (needsReplay && moment.event < start.event + BLOCK_EVENTS) {
+    if (!tryToAdvance(moment, journal) || !isQuietUpTo(moment)) return null;
     const step = findLoadStep(moment, 0);
     if (step !== null) steps.push(step);
   }
   return {
-    steps: steps.length > 0 ? steps : [makeLoadReminderStep(moment, start)!],
+    steps: steps.length > 0 ? steps : [makeLoadReminderStep(endKeyframe ?? moment, start)!],
     isLast: false,
     isSettled: false,
     isFinal: true,

@@ -1,6 +1,7 @@
 // The steps of the open run's current branch, and which of the displayed event's steps is selected.
 import { currentNotation, printNotation, type EventNumber } from '../../../base/index.ts';
 import type { Branch } from '../../../core/history/branch.ts';
+import { findKeyframeState } from '../../../core/history/keyframes.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import { tryToAdvance } from '../../../core/steps/block-scan.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
@@ -205,7 +206,12 @@ export class StepCursor {
     const notation = printNotation(currentNotation());
     if (cached?.branch === branch && cached.notation === notation && cached.lastInput === branch.journal.at(-1)) return cached;
     const momentAt = (event: EventNumber): Moment => timeline.momentOf(branch, Math.min(event, branch.tipEvent));
-    const source = { journal: branch.journal, scenarioInputCount: this.countScenarioInputs(branch), momentAt };
+    const source: StepSource = {
+      journal: branch.journal,
+      scenarioInputCount: this.countScenarioInputs(branch),
+      momentAt,
+      keyframeStateAt: (event) => findKeyframeState(branch, event),
+    };
     const story = findBranchStory(timeline.header, branch.journal);
     const index = new StepIndex(source, story);
     return { branch, lastInput: branch.journal.at(-1), notation, story, source, index, overview: new PlayingOverview(source, index) };
