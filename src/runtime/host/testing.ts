@@ -166,7 +166,8 @@ export class HostTestPage {
     return this.messages.flatMap((m) => (m.type === 'notice' ? [m.notice.id] : []));
   }
 
-  private after(millis: number): Promise<void> {
+  /** Resolves when the fake clock has advanced by `millis`. */
+  after(millis: number): Promise<void> {
     return new Promise((wake) => this.timers.push({ at: this.clock + millis, wake }));
   }
 

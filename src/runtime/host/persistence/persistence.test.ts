@@ -1,11 +1,12 @@
 // Tests persistence: saving before the UI updates, resuming a killed tab, power failure, storage failures and multiple tabs.
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { propertySeed } from '../../../base/seed-testing.ts';
 import { makeRandomStream, randomBelow } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { RunDatabase } from '../../storage/run-database.ts';
 import { StorageFailure } from '../../storage/failure.ts';
-import { testConfig, FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS } from '../testing.ts';
+import { testConfig, FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS, TEST_SCENARIO } from '../testing.ts';
+import { LiveRun } from '../live-run.ts';
 
 const LOADED = `title Loaded
 about Five nodes, six clients without think time.
@@ -63,6 +64,22 @@ describe('the commit barrier', () => {
     expect(tipEvent).toBeGreaterThan(10_000);
     expect(storage.commits).toBeLessThan(tipEvent / 100);
     expect((await page.request('digest')).disksMatchStore).toBe(true);
+  });
+
+  it('does not make playback wait for a commit that a frame has just started', async () => {
+    const device = new FakeBrowserStorage();
+    const page = new HostTestPage(device);
+    device.wrap = (d) => ({ ...d, commit: (c, p) => page.after(90).then(() => d.commit(c, p)) });
+    await page.request('start', { fallback: { title: 'A cluster', scenario: TEST_SCENARIO }, powerFailure: false });
+    const step = vi.spyOn(LiveRun.prototype, 'forward');
+    void page.request('play', { speed: 1 });
+    await page.advance(500);
+    for (let i = 0; i < 10; i++) {
+      step.mockClear();
+      await page.advance(60);
+      expect(step).toHaveBeenCalled();
+    }
+    step.mockRestore();
   });
 
   it('holds back frames during a commit but still answers the page', { tags: ['slow'] }, async () => {

@@ -23,6 +23,7 @@ export class RunPersister {
   /** The store's session ID for this run. */
   session = '';
   private readonly notify: (notice: Notice) => void;
+  private readonly now: () => number;
   private readonly mirror = new PersistedDiskTracker();
   private cut = NO_CUT;
   /** Simulation inputs not yet written to storage. */
@@ -34,11 +35,13 @@ export class RunPersister {
   private aboutChanged = false;
   /** The storage transaction in progress, or null. */
   private writing: Promise<void> | null = null;
+  private writeStartedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(store: RunStore, notify: (notice: Notice) => void, id = '') {
+  constructor(store: RunStore, id: string, notify: (notice: Notice) => void, now: () => number) {
     this.store = store;
     this.id = id;
     this.notify = notify;
+    this.now = now;
   }
 
   get readOnly(): boolean {
@@ -126,7 +129,18 @@ export class RunPersister {
     return this.writing !== null;
   }
 
+  /** The real time since the latest storage transaction started. */
+  get millisSinceWriteStart(): number {
+    return this.now() - this.writeStartedAtMs;
+  }
+
+  /** Resolves once the storage transaction in progress has ended. Starts no further one. */
+  async waitForWrite(): Promise<void> {
+    await this.writing;
+  }
+
   private write(t: Timeline): Promise<void> {
+    this.writeStartedAtMs = this.now();
     const commit = this.next(t);
     this.writing = this.store
       .commit(commit)

@@ -40,7 +40,6 @@ export class PlaybackLoop {
   private isSuspended = false;
   /** Identifies the state, or the zoomed-out rate, through which the playhead glides at the automatic speed. */
   private pacedStateKey = '';
-  private committedAtMs = Number.NEGATIVE_INFINITY;
   private frameDueAtMs = Number.NEGATIVE_INFINITY;
   private wake: () => void = () => undefined;
 
@@ -213,13 +212,9 @@ export class PlaybackLoop {
 
   // Saves the run to browser storage periodically, and waits for a save that is taking too long.
   private async commitIfDue({ recorder, timeline }: LiveRun): Promise<void> {
-    const { now } = this.deps;
     if (recorder.busy) {
-      if (now() - this.committedAtMs > MAX_COMMIT_LAG_MS) await recorder.commit(timeline);
-    } else if (!recorder.isSafe && now() - this.committedAtMs > COMMIT_INTERVAL_MS) {
-      this.committedAtMs = now();
-      recorder.commit(timeline).catch(this.deps.failed);
-    }
+      if (recorder.millisSinceWriteStart > MAX_COMMIT_LAG_MS) await recorder.waitForWrite();
+    } else if (!recorder.isSafe && recorder.millisSinceWriteStart > COMMIT_INTERVAL_MS) recorder.commit(timeline).catch(this.deps.failed);
   }
 
   private async finishRunUntil(run: LiveRun, reached: boolean): Promise<void> {

@@ -106,7 +106,7 @@ export async function storeAndActivateRun(
   const { store, id } = opened ?? (await library.create({ ...commonRunStoreOptions(context), replay: noReplay }));
   const before = context.run;
   if (before !== null) await updateRunListEntry(context);
-  const recorder = new RunPersister(store, (notice) => context.sender.sendNotice(notice), id);
+  const recorder = makeRecorder(context, store, id);
   await recorder.begin(timeline);
   const run = new LiveRun(timeline, observer, recorder);
   resumeScript(run);
@@ -116,6 +116,9 @@ export async function storeAndActivateRun(
   await updateRunListEntry(context);
   await library.tidy(id);
 }
+
+const makeRecorder = ({ sender, deps }: HandlerContext, store: OpenedStore['store'], id: string): RunPersister =>
+  new RunPersister(store, id, (notice) => sender.sendNotice(notice), deps.now);
 
 const noReplay: OpenStoreOptions['replay'] = () => Promise.resolve({ ok: false, why: 'A new store is empty.' });
 
@@ -226,7 +229,7 @@ export function resumeStoredRun(
   powerFailure: boolean,
   shown: LastViewedPosition | null,
 ): void {
-  const recorder = new RunPersister(opened.store, (notice) => context.sender.sendNotice(notice), opened.id);
+  const recorder = makeRecorder(context, opened.store, opened.id);
   const run = new LiveRun(timeline, observer, recorder);
   recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
   // Apply any input that was persisted but not yet executed. A script's inputs wait for playback.

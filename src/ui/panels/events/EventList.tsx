@@ -14,7 +14,7 @@ import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { useRunState, type RunState } from '../../state/engine/run-state.ts';
+import { currentBranchKey, useRunState, type RunState } from '../../state/engine/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import type { EventFeedProps } from './EventListItem.tsx';
 import { isHiddenByFilter, useEventScrollTarget, useSelectedEvent, VirtualEventRows, type EventScrollTarget } from './VirtualEventRows.tsx';
@@ -41,8 +41,9 @@ export function EventList() {
   const follow = useFollowPlayhead();
   const { feed, range } = useEventFeed(follow.follows);
   const scrollTarget = useEventScrollTarget();
+  const note = useRunState(isEventListFrozen) ? 'updates when you pause' : 'newest first';
   return (
-    <Panel className="events-panel" title="Events" note="newest first" actions={<EventSearchField />} flush>
+    <Panel className="events-panel" title="Events" note={note} actions={<EventSearchField />} flush>
       <HiddenByQuestion source="events">
         <div className="events">
           <EventFilterBar actors={useActors()} />
@@ -255,9 +256,11 @@ const EventFilterBar = memo(function EventFilterBar({ actors }: { readonly actor
 
 /** Refresh interval during playback. */
 const REFRESH_MS = 300;
-/** At very high speed each refresh replaces every row, so refresh less often to keep the rows readable. */
-const VERY_FAST_REFRESH_MS = 1000;
 const FILTER_DEBOUNCE_MS = 120;
+
+/** At very high speed, each refresh would replace every row, and its replay would slow the playback down. */
+const isEventListFrozen = ({ playing, tempo, speed }: Pick<RunState, 'playing' | 'tempo' | 'speed'>): boolean =>
+  playing && tempo === null && speed >= ANIMATION_CUTOFF_SPEED;
 
 function useEventFeed(follows: boolean): EventFeedProps {
   const [feed] = useState(() => new EventFeed((filter, before, limit) => engine.request('find-events', { filter, before, limit })));
@@ -276,8 +279,8 @@ function useEventFeed(follows: boolean): EventFeedProps {
     const unsubscribeRun = useRunState.subscribe((now, before) => {
       if (now.frame === before.frame && now.run === before.run && now.engine === before.engine) return;
       if (before.playing && !now.playing) cancel();
-      const intervalMs = now.speed >= ANIMATION_CUTOFF_SPEED ? VERY_FAST_REFRESH_MS : REFRESH_MS;
-      scheduleIn(now.playing ? Math.max(0, intervalMs - (performance.now() - sentAt)) : 0);
+      if (isEventListFrozen(now) && currentBranchKey(now.run) === currentBranchKey(before.run)) return;
+      scheduleIn(now.playing ? Math.max(0, REFRESH_MS - (performance.now() - sentAt)) : 0);
     });
     const unsubscribeFilter = useUiState.subscribe((now, before) => {
       if (now.eventFilter === before.eventFilter) return;
