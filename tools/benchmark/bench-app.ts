@@ -1,5 +1,6 @@
 // Whole-page benchmarks: the built app loads for the first time, and plays a busy cluster at 100× with its storage on a real disk.
 import type { Page } from '@playwright/test';
+import { mean } from 'd3-array';
 import type {} from '../../src/app/console.ts';
 import type { BrowserBenchResult } from './bench-browser.ts';
 import { benchmarkFirstStep } from './bench-first-step.ts';
@@ -15,6 +16,8 @@ import { benchmarkLoad } from './bench-load.ts';
 const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
 const SPEED = 100;
 const ROUND_MS = 3_000;
+/** After Play, execution may fall behind the playhead by half a second before the speed drops. This time is not measured. */
+const LEAD_IN_MS = 1_000;
 
 /** Benchmarks the page, or returns the reason that it cannot. */
 export async function benchmarkApp(
@@ -22,8 +25,6 @@ export async function benchmarkApp(
 ): Promise<Partial<Record<'firstStep' | 'board' | 'load' | 'page', BrowserBenchResult>>> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { page: { why: 'No Chromium or Chrome was found: the page was not measured.' } };
-  const benchmarkPlayback = (folder: string): Promise<BenchMetric[]> =>
-    withServedPage(executablePath, serveFolder(folder), (page) => play(page, options.rounds));
   return withProductionBuild(async (folder) => {
     const measureLoad = async (): Promise<BrowserBenchResult> => ({
       name: 'Five nodes and 600 writes per second',
@@ -33,16 +34,13 @@ export async function benchmarkApp(
     const name = `A first visit on a slow phone, best of ${options.rounds} rounds`;
     const firstStep = { name, figures: await benchmarkFirstStep(executablePath, folder, options) };
     if (!selectBenchParts(options).includes('playback')) return { firstStep };
-    const figures = await benchmarkPlayback(folder);
-    if (options.baseline !== null) {
-      const baseline = await benchmarkPlayback(options.baseline);
-      figures.push(...baseline.map(({ name, value, unit }) => ({ name: `baseline: ${name}`, value, unit })));
-    }
-    const benchmarkBoardBeside = (baseline?: Page): Promise<BenchMetric[]> =>
-      withServedPage(executablePath, serveFolder(folder), (page) => benchmarkBoard(page, options, baseline));
-    const board = await (options.baseline === null
-      ? benchmarkBoardBeside()
-      : withServedPage(executablePath, serveFolder(options.baseline), benchmarkBoardBeside));
+    const withBothPages = (measure: (page: Page, baseline?: Page) => Promise<BenchMetric[]>): Promise<BenchMetric[]> => {
+      const measureBeside = (baseline?: Page): Promise<BenchMetric[]> =>
+        withServedPage(executablePath, serveFolder(folder), (page) => measure(page, baseline));
+      return options.baseline === null ? measureBeside() : withServedPage(executablePath, serveFolder(options.baseline), measureBeside);
+    };
+    const figures = await withBothPages((page, baseline) => benchmarkPlayback(page, options.rounds, baseline));
+    const board = await withBothPages((page, baseline) => benchmarkBoard(page, options, baseline));
     return {
       firstStep,
       board: { name: 'The guided view', figures: board },
@@ -52,27 +50,56 @@ export async function benchmarkApp(
   });
 }
 
-async function play(page: Page, rounds: number): Promise<BenchMetric[]> {
+type PlaybackSample = Record<'speed' | 'events' | 'frames' | 'changed', number>;
+
+async function openBusyCluster(page: Page): Promise<void> {
   await page.waitForFunction(() => window.synod?.ready());
   // The baseline has no Tools menu, so both pages open All panels through the stored preference.
   await page.evaluate(() => localStorage.setItem('synod.choices', JSON.stringify({ state: { view: 'panels' }, version: 0 })));
   await page.reload();
   await page.waitForFunction(() => window.synod?.ready());
   await page.evaluate((text) => window.synod.openScenario('A busy cluster', text), SCENARIO);
+  await page.evaluate(() => window.synod.pause());
+}
+
+async function playRound(page: Page): Promise<PlaybackSample> {
   await page.evaluate((speed) => window.synod.play(speed), SPEED);
-  await page.evaluate(samplePlayback, ROUND_MS); // warm-up
-  const millis = rounds * ROUND_MS;
-  const { speed, events, frames, changed } = await page.evaluate(samplePlayback, millis);
+  await page.evaluate(samplePlayback, LEAD_IN_MS);
+  const sample = await page.evaluate(samplePlayback, ROUND_MS);
+  await page.evaluate(() => window.synod.pause());
+  return sample;
+}
+
+function summarizePlayback(samples: readonly PlaybackSample[]): BenchMetric[] {
+  const meanOf = (field: keyof PlaybackSample): number => mean(samples, (sample) => sample[field])!;
+  const speed = meanOf('speed');
+  const frames = meanOf('frames');
   return [
     { name: 'virtual time : real time', value: speed, unit: '×', aim: `${SPEED}`, holds: Math.round(speed) >= SPEED },
-    { name: 'events', value: events, unit: 'a second' },
+    { name: 'events', value: meanOf('events'), unit: 'a second' },
     { name: 'animation frames', value: frames, unit: 'a second', aim: 'at least 55', holds: frames >= 55 },
-    { name: 'frames that show a new time', value: changed, unit: 'a second' },
+    { name: 'frames that show a new time', value: meanOf('changed'), unit: 'a second' },
+  ];
+}
+
+/** The pages take turns, so that a slow stretch of the machine affects both. */
+async function benchmarkPlayback(page: Page, rounds: number, baseline?: Page): Promise<BenchMetric[]> {
+  const pages = baseline === undefined ? [page] : [page, baseline];
+  for (const each of pages) await openBusyCluster(each);
+  for (const each of pages) await playRound(each); // warm-up
+  const samples = pages.map((): PlaybackSample[] => []);
+  for (let round = 0; round < rounds; round++) for (const [n, each] of pages.entries()) samples[n]!.push(await playRound(each));
+  const [figures, before] = samples.map(summarizePlayback);
+  if (before === undefined) return figures!;
+  return [
+    ...figures!,
+    ...before.map(({ name, value, unit }) => ({ name: `baseline: ${name}`, value, unit })),
+    { name: 'speed : baseline', value: figures![0]!.value / before[0]!.value, unit: '×' },
   ];
 }
 
 /** Runs in the browser through `page.evaluate`. All results are per second of wall-clock time. */
-async function samplePlayback(millis: number): Promise<Record<'speed' | 'events' | 'frames' | 'changed', number>> {
+async function samplePlayback(millis: number): Promise<PlaybackSample> {
   const clock = document.querySelector('[data-testid="time"]')!;
   const [first, startedAt] = [window.synod.frame()!, performance.now()];
   let [frames, changed, shown] = [0, 0, clock.textContent];

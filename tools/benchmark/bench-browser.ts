@@ -2,13 +2,13 @@
 // IndexedDB. A second worker runs the engine alone for comparison.
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { least } from 'd3-array';
 import { build } from 'vite';
 import { serveFolder } from '../../src/cli/static-server.mjs';
 import { BROWSER_TARGETS } from '../build/browser-support.ts';
 import { findBrowser } from '../setup/browser.mjs';
+import { countTurns, engineNanosOf, OWN_CHECKOUT, pairWithBaseline } from './bench-baseline.ts';
 import type { BenchPage, EngineBenchResult, ReopenBenchResult } from './bench-page.ts';
 import {
   metricWithUpperLimit,
@@ -18,7 +18,7 @@ import {
   type BenchMetric,
   type BenchParams,
 } from './bench-sections.ts';
-import { withProductionBuild, withServedPage } from './bench-site.ts';
+import { withCopyOfBuild, withProductionBuild, withServedPage } from './bench-site.ts';
 
 export type BrowserBenchResult = { readonly name: string; readonly figures: readonly BenchMetric[] } | { readonly why: string };
 
@@ -36,19 +36,29 @@ const MEMORY_WORKER = 'worker-in-memory.js';
 const HIDE_STORAGE = `Object.defineProperty(globalThis, 'indexedDB', { value: undefined });
 Object.defineProperty(navigator, 'storage', { value: undefined });`;
 
-/** Runs the benchmark in a browser worker, or returns the reason that it cannot. */
-export async function benchmarkInBrowser(params: BrowserBenchParams): Promise<BrowserBenchResult> {
+/** The benchmark's page for one checkout, and the relative URL of that checkout's production worker. */
+interface BenchSite {
+  readonly page: Page;
+  readonly worker: string;
+}
+
+/** Runs the benchmark in a browser worker, or returns the reason that it cannot. `baseline` is another checkout with a built page. */
+export async function benchmarkInBrowser(params: BrowserBenchParams, baseline: string | null): Promise<BrowserBenchResult> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { why: 'No Chromium or Chrome was found: the worker and IndexedDB were not measured.' };
-  return withProductionBuild(async (folder) => {
+  const withSite = async <T>(checkout: string, folder: string, work: (site: BenchSite) => Promise<T>): Promise<T> => {
     const worker = await findProductionWorker(folder);
-    await writeBenchPage(folder, worker);
+    await writeBenchPage(checkout, folder, worker);
     // Cross-origin isolation gives the page a higher-resolution clock.
     const server = serveFolder(folder).prependListener('request', (_request, response) => {
       response.setHeader('cross-origin-opener-policy', 'same-origin').setHeader('cross-origin-embedder-policy', 'require-corp');
     });
-    return withServedPage(executablePath, server, (page) => measureWorkers(page, worker, params));
-  });
+    return withServedPage(executablePath, server, (page) => work({ page, worker }));
+  };
+  const measureBeside = (baselineSite?: BenchSite): Promise<BrowserBenchResult> =>
+    withProductionBuild((folder) => withSite(OWN_CHECKOUT, folder, (site) => measureWorkers(site, params, baselineSite)));
+  if (baseline === null) return measureBeside();
+  return withCopyOfBuild(join(baseline, 'dist'), (folder) => withSite(baseline, folder, measureBeside));
 }
 
 /** Returns the relative URL of the worker's entry point, which vite.config.ts names. */
@@ -58,12 +68,11 @@ async function findProductionWorker(folder: string): Promise<string> {
   return `./assets/${names[0]}`;
 }
 
-/** Replaces the app's page in `folder` with the benchmark's page. */
-async function writeBenchPage(folder: string, worker: string): Promise<void> {
-  const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+/** Replaces the app's page in `folder` with the checkout's benchmark page. */
+async function writeBenchPage(checkout: string, folder: string, worker: string): Promise<void> {
   await build({
     configFile: false,
-    root: resolvePath('../..'),
+    root: checkout,
     publicDir: false,
     logLevel: 'error',
     worker: { format: 'es' },
@@ -72,7 +81,7 @@ async function writeBenchPage(folder: string, worker: string): Promise<void> {
       assetsDir: 'bench',
       emptyOutDir: false,
       target: BROWSER_TARGETS,
-      rolldownOptions: { input: resolvePath('./bench-page.ts'), output: { entryFileNames: 'bench-page.js' } },
+      rolldownOptions: { input: join(checkout, 'tools/benchmark/bench-page.ts'), output: { entryFileNames: 'bench-page.js' } },
     },
   });
   await writeFile(join(folder, 'index.html'), '<title>bench</title><script type="module" src="bench-page.js"></script>');
@@ -80,44 +89,56 @@ async function writeBenchPage(folder: string, worker: string): Promise<void> {
   await writeFile(join(folder, MEMORY_WORKER), `import './hide-storage.js'; import '${worker}';`);
 }
 
-async function measureWorkers(page: Page, worker: string, params: BrowserBenchParams): Promise<BrowserBenchResult> {
+/** One measurement of each variant: the engine alone, and the production worker without and with IndexedDB. */
+interface Turn {
+  readonly standalone: readonly BenchMetric[];
+  readonly inMemory: EngineBenchResult;
+  readonly inStore: EngineBenchResult;
+}
+
+async function measureTurn({ page, worker }: BenchSite, params: BenchParams): Promise<Turn> {
   const engineParams = { rounds: Math.min(params.rounds + 1, 8), seeks: limitSamples(SEEKS, params), config: BENCH_CONFIG };
   const measureEngine = (script: string): Promise<EngineBenchResult> =>
     page.evaluate((a) => bench.engine(a.script, a.rounds, a.seeks, a.config), { ...engineParams, script });
-  const [standalone, inMemory, inStore]: [BenchMetric[][], EngineBenchResult[], EngineBenchResult[]] = [[], [], []];
-  // Interleave the variants, so that a temporary slowdown does not skew a ratio.
-  for (let turn = 0; turn < Math.ceil(params.rounds / 2); turn++) {
-    standalone.push(await page.evaluate((a) => bench.sections(a), params));
-    inMemory.push(await measureEngine(MEMORY_WORKER));
-    inStore.push(await measureEngine(worker));
-  }
-  if (inStore.some(({ kind }) => kind !== 'indexeddb')) throw new Error('The worker could not use IndexedDB.');
-  const [figures, unstored, stored] = [least(standalone, standaloneNanos)!, least(inMemory, nanosOf)!, least(inStore, nanosOf)!];
+  const standalone = await page.evaluate((a) => bench.sections(a), params);
+  const turn = { standalone, inMemory: await measureEngine(MEMORY_WORKER), inStore: await measureEngine(worker) };
+  if (turn.inStore.kind !== 'indexeddb') throw new Error('The worker could not use IndexedDB.');
+  return turn;
+}
+
+/** Reports the best turn of each variant. */
+function summarizeTurns(turns: readonly Turn[]): BenchMetric[] {
+  const figures = least(turns, ({ standalone }) => engineNanosOf(standalone))!.standalone;
+  const unstored = least(turns, ({ inMemory }) => nanosOf(inMemory))!.inMemory;
+  const stored = least(turns, ({ inStore }) => nanosOf(inStore))!.inStore;
   const bare = figures[0]!.value;
+  return [...figures, ...engineMetrics(unstored, bare), ...engineMetrics(stored, bare), ...overheadMetrics(stored, unstored, figures)];
+}
+
+async function measureWorkers(site: BenchSite, params: BrowserBenchParams, baseline?: BenchSite): Promise<BrowserBenchResult> {
+  const { page, worker } = site;
+  const turns: Turn[] = [];
+  const baselineTurns: Turn[] = [];
+  // Interleave the variants and the checkouts, so that a temporary slowdown does not skew a ratio.
+  while (turns.length < countTurns(params)) {
+    turns.push(await measureTurn(site, params));
+    if (baseline !== undefined) baselineTurns.push(await measureTurn(baseline, params));
+  }
+  const figures = summarizeTurns(turns);
   const long = await page.evaluate((a) => bench.reopen(a.worker, a.events, a.config), {
     worker,
     events: params.long,
     config: BENCH_CONFIG,
   });
-  return {
-    name: `Chromium ${page.context().browser()!.version()}`,
-    figures: [
-      ...figures,
-      ...engineMetrics(unstored, bare),
-      ...engineMetrics(stored, bare),
-      ...overheadMetrics(stored, unstored, figures),
-      ...reopenMetrics(long),
-    ],
-  };
+  const ratios = baseline === undefined ? [] : pairWithBaseline(figures, summarizeTurns(baselineTurns));
+  return { name: `Chromium ${page.context().browser()!.version()}`, figures: [...figures, ...reopenMetrics(long), ...ratios] };
 }
 
-const standaloneNanos = (figures: readonly BenchMetric[]): number => figures.find((f) => f.name === 'world, checks and history')!.value;
 const nanosOf = (run: EngineBenchResult): number => Math.min(...run.rounds.map((r) => (r.millis * 1e6) / r.events));
 
 /** The overhead of hosting the engine in its worker, and of storage. */
 function overheadMetrics(stored: EngineBenchResult, unstored: EngineBenchResult, figures: readonly BenchMetric[]): BenchMetric[] {
-  const baseline = standaloneNanos(figures);
-  const [hostingRatio, storageRatio] = [baseline / nanosOf(unstored), nanosOf(unstored) / nanosOf(stored)];
+  const [hostingRatio, storageRatio] = [engineNanosOf(figures) / nanosOf(unstored), nanosOf(unstored) / nanosOf(stored)];
   return [
     { name: 'speed in memory : speed of the engine alone', value: hostingRatio, unit: '', aim: 'at least 0.6', holds: hostingRatio >= 0.6 },
     { name: 'speed with IndexedDB : speed in memory', value: storageRatio, unit: '', aim: 'at least 0.8', holds: storageRatio >= 0.8 },

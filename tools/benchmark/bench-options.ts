@@ -16,7 +16,7 @@ export const BENCH_USAGE = `npm run bench -- [--events N] [--rounds N] [--sample
   --page             measure only the whole page
   --first-step       measure only the page's first load
   --load             measure only the page under load
-  --baseline FOLDER  also measure the page in the dist folder of another checkout
+  --baseline FOLDER  also measure another checkout, given by its dist folder, and print the ratios
   --json             print the result as JSON`;
 
 export interface BenchOptions extends BenchParams {
@@ -62,8 +62,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     else options = { ...options, [name.slice(2)]: parseCountOption(option, name === '--events' || name === '--long' ? 1000 : 1) };
   }
   if (options.nodeOnly && options.pageOnly) throw new UsageError('--node and --page cannot be used together.');
-  if (options.nodeOnly && (options.firstStepOnly || options.baseline !== null))
-    throw new UsageError('--node cannot be used with --first-step or --baseline.');
+  if (options.nodeOnly && options.firstStepOnly) throw new UsageError('--node and --first-step cannot be used together.');
   if (options.loadOnly && (options.nodeOnly || options.firstStepOnly || options.baseline !== null))
     throw new UsageError('--load cannot be used with --node, --first-step or --baseline.');
   if (options.baseline !== null && !existsSync(join(options.baseline, 'offline.js')))

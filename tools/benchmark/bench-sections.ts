@@ -47,12 +47,15 @@ export function metricWithUpperLimit(limit: number, name: string, value: number,
   return { name, value, unit, aim: `at most ${limit}`, holds: value <= limit };
 }
 
+export const ENGINE_COST_NAME = 'world, checks and history';
+export const RELATIVE_ENGINE_COST_NAME = `${ENGINE_COST_NAME} : bare loop`;
+
 // Each section is measured in nanoseconds per event. Sections are interleaved, so that a temporary slowdown affects them equally.
 const SECTIONS: readonly (readonly [string, (events: number) => void])[] = [
   ['bare heap loop', bareHeap],
   ['world', worldOnly],
   ['world and checks', worldAndChecks],
-  ['world, checks and history', withHistory],
+  [ENGINE_COST_NAME, withHistory],
 ];
 
 export function benchmarkEventCost({ events, rounds }: BenchParams): BenchMetric[] {
@@ -75,7 +78,7 @@ export function benchmarkEventCost({ events, rounds }: BenchParams): BenchMetric
     ...figures,
     { name: 'world : bare loop', value: world / bare, unit: '×' },
     { name: 'world and checks : bare loop', value: checked / bare, unit: '×' },
-    metricWithUpperLimit(8, 'world, checks and history : bare loop', total / bare, '×'),
+    { name: RELATIVE_ENGINE_COST_NAME, value: total / bare, unit: '×' },
     metricWithUpperLimit(0.5, 'checks, share of that', (checked - world) / total, ''),
     { name: 'history, share of that', value: (total - checked) / total, unit: '' },
   ];

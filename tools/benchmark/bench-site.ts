@@ -5,6 +5,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { buildIfStale } from '../build/build-if-stale.mjs';
 
@@ -20,8 +21,12 @@ async function withTempFolder<T>(work: (folder: string) => Promise<T>): Promise<
 /** Calls `work` with a temporary copy of the page that `npm start` serves. */
 export function withProductionBuild<T>(work: (folder: string) => Promise<T>): Promise<T> {
   if (!buildIfStale()) throw new Error('The page could not be built.');
+  return withCopyOfBuild(fileURLToPath(new URL('../../dist', import.meta.url)), work);
+}
+
+export function withCopyOfBuild<T>(builtPage: string, work: (folder: string) => Promise<T>): Promise<T> {
   return withTempFolder(async (folder) => {
-    await cp(new URL('../../dist', import.meta.url), folder, { recursive: true });
+    await cp(builtPage, folder, { recursive: true });
     return work(folder);
   });
 }

@@ -6,7 +6,9 @@ import { runInNewContext } from 'node:vm';
 import { Timeline } from '../../src/core/history/timeline.ts';
 import { readArgumentsOrExit } from '../arguments.ts';
 import { benchmarkApp } from './bench-app.ts';
+import { benchmarkNodeBesideBaseline, findBaselineCheckout } from './bench-baseline.ts';
 import { benchmarkInBrowser } from './bench-browser.ts';
+import { describeRunLength, measureLongRunQueries } from './bench-long-run.ts';
 import { BENCH_USAGE, parseBenchOptions, selectBenchParts, type BenchOptions } from './bench-options.ts';
 import {
   metricWithUpperLimit,
@@ -45,11 +47,15 @@ async function benchmarkEngine(options: BenchOptions, print: (text: string) => v
     ...(await benchmarkRuleCheck(options)),
   ];
   print(formatTable(`Node ${process.version}, ${describeOptions(options)}`, figures));
+  const baselineCheckout = options.baseline === null ? null : findBaselineCheckout(options.baseline);
+  const paired = baselineCheckout === null ? undefined : { figures: benchmarkNodeBesideBaseline(baselineCheckout, options) };
+  if (paired !== undefined) print(formatTable('Node, in turn with the baseline', paired.figures));
+  else if (options.baseline !== null) print('The baseline is not in a checkout with installed packages, so its engine was not measured.');
   const browser = selectBenchParts(options).includes('worker')
-    ? await benchmarkInBrowser(options)
+    ? await benchmarkInBrowser(options, baselineCheckout)
     : { why: 'The browser was left out, as asked.' };
   print('why' in browser ? browser.why : formatTable(`${browser.name}, in a worker, ${describeOptions(options)}`, browser.figures));
-  return { figures, browser };
+  return { figures, paired, browser };
 }
 
 /** Checks that the cost per event does not grow, by comparing an early and a late tenth of a run ten times the usual length. */
@@ -66,12 +72,10 @@ function benchmarkScaling(params: BenchParams): BenchMetric[] {
   collectGarbage();
   const heap = process.memoryUsage().heapUsed;
   const late = median(tenths.slice(7)) / median(tenths.slice(1, 4));
-  const million = `${((10 * events) / 1e6).toFixed(1)} million events`;
+  const million = describeRunLength(timeline);
   return [
     metricWithUpperLimit(1.2, `last three tenths : early three tenths of ${million}`, late, '×'),
-    ...measureRandomSeeks(timeline, million, limitSamples(400, params)),
-    ...measureNextStep(timeline, million, limitSamples(400, params)),
-    ...measureWhy(timeline, million, limitSamples(60, params)),
+    ...measureLongRunQueries({ limitSamples, measureRandomSeeks, measureNextStep, measureWhy }, timeline, params),
     metricWithUpperLimit(200, `heap with ${million} behind`, heap / 1e6, 'MB'),
   ];
 }

@@ -49,8 +49,8 @@ test.describe('benchmarks', () => {
   testJob('bench', 'measures Node, the worker, a long run, the page and a baseline', async (script) => {
     type Section = { readonly figures: BenchMetric[] };
     const output = await script.run(...SMALL, '--long', '150000', '--baseline', 'dist', '--json');
-    const result = JSON.parse(output) as Section & Record<'browser' | 'firstStep' | 'board' | 'load' | 'page', Section>;
-    const figures = [result, result.browser, result.firstStep, result.board, result.load, result.page].flatMap(
+    const result = JSON.parse(output) as Section & Record<'paired' | 'browser' | 'firstStep' | 'board' | 'load' | 'page', Section>;
+    const figures = [result, result.paired, result.browser, result.firstStep, result.board, result.load, result.page].flatMap(
       (section) => section.figures,
     );
     expect(figures.filter(({ value }) => !Number.isFinite(value))).toEqual([]);
@@ -66,6 +66,8 @@ test.describe('benchmarks', () => {
         'after 1 s of overload: memory of the tab',
         'animation frames',
         'time : time of the baseline',
+        'world, checks and history : baseline',
+        'engine’s worker with IndexedDB : baseline',
         'baseline: animation frames',
       ]),
     );
