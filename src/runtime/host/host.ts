@@ -102,8 +102,10 @@ async function respond(context: HandlerContext, id: number, message: unknown): P
     if (CANCELING_REQUESTS.includes(request.value.type)) context.cancelGeneration++;
     const handler = requestHandlers[request.value.type] as RequestHandler<EngineRequest['type']>;
     const value = (await handler(context, request.value)) ?? null;
-    if (!painted) await context.run?.recorder.commit(context.run.timeline);
-    if (!quiet) await context.sender.waitUntilSent();
+    const stored = painted ? undefined : context.run?.recorder.commit(context.run.timeline);
+    // A paused run builds its frame while the database works. The sender holds the frame back until the state is stored.
+    if (context.playhead.playing) await stored;
+    await Promise.all([stored, quiet ? undefined : context.sender.waitUntilSent()]);
     post({ type: 'reply', id, ok: true, value });
   } catch (error) {
     post({ type: 'reply', id, ok: false, error: toErrorMessage(error) });

@@ -113,6 +113,8 @@ export class PageUpdateSender {
   }
 
   onFramePainted(): void {
+    // The complete board follows only now, so that its scan and its rendering do not delay the paint of the partial one.
+    this.isFrameDue ||= this.wasBoardPartial;
     this.isAwaitingPaint = false;
     this.flush(false);
   }
@@ -185,7 +187,6 @@ export class PageUpdateSender {
       ...boardPart,
     };
     this.wasBoardPartial = frame.board?.isPartial === true;
-    this.isFrameDue = this.wasBoardPartial;
     const motion = run.steps.takeMotion(frame.board);
     if (notices.length > 0) messages.push(() => ({ type: 'notice', notice: knownFaultNotice(notices) }));
     const live = run.timeline.atTip;

@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { propertySeed } from '../../../base/seed-testing.ts';
 import { makeRandomStream, randomBelow } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
+import type { Frame } from '../../../core/view/frame.ts';
 import type { RunDatabase } from '../../storage/run-database.ts';
 import { StorageFailure } from '../../storage/failure.ts';
 import { testConfig, FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS, TEST_SCENARIO } from '../testing.ts';
@@ -31,7 +32,7 @@ const hangsAfter =
   };
 
 const acknowledged = (page: HostTestPage): number => page.frame.frame.counters.acknowledged;
-const syncedRecords = (page: HostTestPage): number[] => page.frame.frame.nodes.map((node) => node.disk.synced);
+const syncedRecords = ({ nodes }: Frame): number[] => nodes.map((node) => node.disk.synced);
 
 describe('the commit barrier', () => {
   it('never shows synced rows before they are stored', { tags: ['slow'] }, async () => {
@@ -124,14 +125,15 @@ describe('resuming', () => {
         if (action > 1) void page.request('input', { input: { kind: 'command', operation: { op: 'put', key: 'k', value: String(seed) } } });
         await page.advance(1500);
         const seen = acknowledged(page);
-        const syncedBefore = syncedRecords(page);
+        const shown = page.frame.frame;
         const { tipEvent } = page.run;
         page.kill();
 
         device.wrap = hangsAfter(randomBelow(random, 4));
         const second = await HostTestPage.open(device, loaded);
         // A reply that was shown after the last commit is not stored, but the synced records and the inputs that produce it are.
-        for (const [i, synced] of syncedBefore.entries()) expect(syncedRecords(second)[i]).toBeGreaterThanOrEqual(synced);
+        const event = Math.min(shown.event, second.run.tipEvent);
+        expect(syncedRecords(await second.request('frame-at', { event, view: 'cluster', stepIndex: 0 }))).toEqual(syncedRecords(shown));
         expect([second.run.session, second.notices]).toEqual([page.run.session, []]);
         void second.request('play', { speed: 5 });
         await second.advance(300);

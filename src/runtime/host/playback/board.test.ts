@@ -52,6 +52,9 @@ describe('moving by steps', () => {
     await page.request('run-script', { script: 'crash-leader' });
     const { isPartial, later, ...first } = page.frame.frame.board!;
     expect(isPartial).toBe(true);
+    // The log repeats its viewport whenever it appears.
+    await page.request('view', { firstSlot: null, slots: 16 });
+    expect(page.frame.frame.board!.isPartial).toBe(true);
     await page.advance(PAINT_WAIT_MS);
     const { later: allLater, ...second } = page.frame.frame.board!;
     expect(second).toEqual(first);

@@ -28,6 +28,8 @@ export type BoardPace = 'paused' | 'playing' | 'fast';
 
 /** `between` looks at no more events than this, so that it answers quickly. */
 const MAX_LISTED_EVENTS = 8_192;
+/** The zoomed-out board shows no single message, so a motion that leaves it animates only this many events. */
+const MAX_ZOOM_IN_EVENTS = 4;
 
 interface BranchSteps {
   readonly branch: Branch;
@@ -51,6 +53,8 @@ export class StepCursor {
   private move: Pick<Motion, 'from' | 'to'> | null = null;
   /** Set while the user follows single messages under load. */
   private isZoomedIn = false;
+  /** Whether the last board that the page has received was zoomed out. */
+  private wasZoomedOut = false;
 
   constructor(timeline: Timeline) {
     this.timeline = timeline;
@@ -112,10 +116,14 @@ export class StepCursor {
 
   /** Returns the motion to the displayed board, once. */
   takeMotion(board: BoardFrame | undefined): Motion | undefined {
-    const { move, timeline } = this;
+    const { move, timeline, wasZoomedOut } = this;
     this.move = null;
+    this.wasZoomedOut = board?.zoom === 'out';
     if (board === undefined || move?.to !== timeline.shown.event || move.from > timeline.tipEvent) return undefined;
-    return buildMotion(this.steps().source, move.from, move.to, board);
+    const { from, to } = move;
+    const firstShown = wasZoomedOut ? Math.max(to - MAX_ZOOM_IN_EVENTS, Math.min(from, to + MAX_ZOOM_IN_EVENTS)) : from;
+    const motion = buildMotion(this.steps().source, firstShown, to, board);
+    return motion && { ...motion, from };
   }
 
   next(detail: StepDetail = 'stepped'): Step | undefined {

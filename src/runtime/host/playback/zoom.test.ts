@@ -53,6 +53,16 @@ describe('under load', () => {
     expect(boardOf(page)).toMatchObject({ zoom: 'out', recentStep: { kind: 'load' } });
   });
 
+  it('a motion is short only if it leaves the zoomed-out board', async () => {
+    const page = await openLoaded(`${steadyLoad()}\nrun 2s`, 2);
+    expect(boardOf(page).zoom).toBe('out');
+    await page.request('run-script', { script: 'gap' });
+    expect(boardOf(page).zoom).toBe('in');
+    expect(page.frame.motion!.frames.length).toBeLessThanOrEqual(4);
+    await page.request('show-step', { to: { event: page.frame.frame.event + 40, index: 0 } });
+    expect(page.frame.motion!.frames.length).toBeGreaterThan(4);
+  });
+
   it('the figures and the caption do not depend on the way to a position', { tags: ['soak'] }, async () => {
     const [played, sought] = [await openLoaded(FOUR_PHASES, 2.5), await openLoaded(FOUR_PHASES, 8)];
     await play(played, 4);

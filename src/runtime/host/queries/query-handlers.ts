@@ -19,6 +19,7 @@ function deferQuery<K extends EngineRequest['type']>(select: (code: DeferredCode
 
 export const queryHandlers = {
   view: (context, { firstSlot, slots }) => {
+    if (firstSlot === context.sender.view.firstSlot && slots === context.sender.view.slots) return;
     context.sender.view = { firstSlot, slots };
     context.sender.scheduleUpdate(false);
   },
