@@ -9,26 +9,33 @@ async function startOwnRun(lab: LabPage): Promise<void> {
   await expect(lab.headline()).toContainText('n5 restarts');
 }
 
-test('an unexpected engine crash is detected, recovered from and reported', { tag: '@ci' }, async ({ lab, page }) => {
-  // Capture the worker so that the test can terminate it without the page knowing.
-  await page.addInitScript(() => {
-    const post = Worker.prototype.postMessage;
-    const workers: Worker[] = [];
-    Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]) {
-      if (!workers.includes(this)) workers.push(this);
-      Reflect.apply(post, this, args);
-    };
-    Object.assign(window, { endWorker: () => workers.at(-1)!.terminate() });
-  });
-  await startOwnRun(lab);
-  const before = await lab.digest();
-  await page.evaluate(() => (window as unknown as { endWorker: () => void }).endWorker());
-  await expect(lab.notice('The engine was restarted from the stored run')).toBeVisible();
-  await lab.waitForFrame();
-  expect(await lab.digest()).toEqual(before);
-  await expect(lab.headline()).toContainText('n5 restarts');
-  await lab.nextUntil('becomes the leader');
-});
+test(
+  'a silent engine is reported as busy, and Restart recovers the run and reports a lost action',
+  { tag: '@ci' },
+  async ({ lab, page }) => {
+    // Capture the worker so that the test can terminate it without the page knowing.
+    await page.addInitScript(() => {
+      const post = Worker.prototype.postMessage;
+      const workers: Worker[] = [];
+      Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]) {
+        if (!workers.includes(this)) workers.push(this);
+        Reflect.apply(post, this, args);
+      };
+      Object.assign(window, { endWorker: () => workers.at(-1)!.terminate() });
+    });
+    await startOwnRun(lab);
+    const before = await lab.digest();
+    await page.evaluate(() => (window as unknown as { endWorker: () => void }).endWorker());
+    await lab.button('Send a write').click();
+    await lab.notice('The engine is busy').getByRole('button', { name: 'Restart' }).click();
+    await expect(lab.notice('The engine was restarted')).toContainText('Your last action may be missing');
+    await expect(lab.notice('The engine is busy')).toBeHidden();
+    await lab.waitForFrame();
+    expect(await lab.digest()).toEqual(before);
+    await expect(lab.headline()).toContainText('n5 restarts');
+    await lab.nextUntil('becomes the leader');
+  },
+);
 
 test('a second tab shows the run read-only and says that it is open elsewhere', { tag: '@ci' }, async ({ lab, context }) => {
   await startOwnRun(lab);

@@ -63,7 +63,9 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
   await modules.initContentStore();
   const listener: EngineListener = {
     onMessage: (message) => void (message.type === 'run' && useRunState.setState({ run: message.run })),
-    onStateChange: () => undefined,
+    onUnavailable: () => undefined,
+    onReady: () => undefined,
+    onBusyChange: () => undefined,
   };
   await engine.begin(makeWorker, listener, () => ({ fallback: WORLD, powerFailure: false, home: '/', ...start }));
   await engine.request('digest');

@@ -5,14 +5,16 @@ import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 import type { FallbackRun, RunLoadProgress } from '../../../runtime/host/protocol.ts';
 import { buildBoardRequest } from './board-request.ts';
 import { bookmarksOnBranchPath } from '../lecture/bookmark-queries.ts';
-import { engine, type WorkerLike } from './engine-client.ts';
+import { engine, type EngineListener, type WorkerLike } from './engine-client.ts';
+import { dismissBusyNotice, dismissRestartNotice, showBusyNotice, showRestartNotice } from './engine-notices.ts';
 import { reportDisplayError } from '../page/error-reports.ts';
 import { listFeatureHooks } from '../feature-registry.ts';
 import { frameSource, type ViewUpdateMessage } from './frame-source.ts';
-import { dismissNotice, showNotice } from '../page/notices.ts';
+import { showNotice } from '../page/notices.ts';
 import { handleRunTakenOver } from '../runs/other-tabs.ts';
 import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { makeBrowserPaintDeps, makePaintScheduler } from './paint-scheduler.ts';
+import { togglePlay } from '../playback/playback.ts';
 import { PlaybackSpeedMeter } from '../playback/playback-speed-meter.ts';
 import { runSupports, useRunState } from './run-state.ts';
 import { reconcileSpeed } from '../playback/speed.ts';
@@ -84,7 +86,10 @@ function handleFrame(message: ViewUpdateMessage): void {
   frameSource.accept(motion === undefined ? message : { ...message, motion: { ...motion, fromTime: frameSource.virtualNow() } });
 }
 
-const listener: Parameters<typeof engine.begin>[1] = {
+/** Whether the run was playing when its worker was lost. */
+let wasPlaying = false;
+
+const listener: EngineListener = {
   onMessage(message) {
     if (message.type === 'frame') handleFrame(message);
     else if (message.type === 'run') {
@@ -96,29 +101,22 @@ const listener: Parameters<typeof engine.begin>[1] = {
     else if (message.type === 'notice') showNotice(message.notice);
     for (const onEngineMessage of listFeatureHooks('onEngineMessage')) onEngineMessage(message);
   },
-  onStateChange(state, engineError) {
-    if (state === 'ready' || state === 'restarted') useRunState.setState({ engine: 'ready' });
-    else useRunState.setState({ engine: state, engineError, playing: false, opening: null });
-    if (state === 'restarted') notifyRestarted(engineError);
-    if (state === 'ready') dismissNotice('engine');
+  onUnavailable(state, engineError) {
+    wasPlaying = useRunState.getState().playing;
+    if (state === 'lost') console.warn(`The engine is restarted: ${engineError}`);
+    useRunState.setState({ engine: state, engineError, playing: false, opening: null });
+  },
+  onReady({ followsLoss, hasInterruptedAction, mayResume }) {
+    useRunState.setState({ engine: 'ready' });
+    if (followsLoss || hasInterruptedAction) showRestartNotice(hasInterruptedAction);
+    else dismissRestartNotice();
+    if (wasPlaying && mayResume) void togglePlay();
+  },
+  onBusyChange(isBusy) {
+    if (isBusy) showBusyNotice(() => engine.restartIfBusy());
+    else dismissBusyNotice();
   },
 };
-
-function notifyRestarted(why: string): void {
-  if (useRunState.getState().run?.storage.kind === 'memory')
-    return showNotice({
-      id: 'engine',
-      tone: 'warning',
-      title: 'The engine was restarted',
-      text: `Reason: ${why}. The run was only in memory and was lost. The page has started again with its initial run.`,
-    });
-  showNotice({
-    id: 'engine',
-    tone: 'warning',
-    title: 'The engine was restarted from the stored run',
-    text: `Reason: ${why}. No acknowledged data was lost. Press Play to continue.`,
-  });
-}
 
 /** An assignment's limits apply from its bookmark on, as in the engine. Their descriptions load only for a run that has an assignment. */
 function watchAssignmentLocks(): void {

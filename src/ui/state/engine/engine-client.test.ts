@@ -30,17 +30,43 @@ function setUp() {
   const workers: FakeWorker[] = [];
   const states: string[] = [];
   const delivered: string[] = [];
+  const onReady = vi.fn();
   const engine = new EngineClient();
   const begun = engine.begin(
     () => {
       workers.push(new FakeWorker());
       return workers.at(-1)!;
     },
-    { onMessage: ({ type }) => delivered.push(type), onStateChange: (s) => states.push(s) },
+    {
+      onMessage: ({ type }) => delivered.push(type),
+      onUnavailable: (state) => states.push(state),
+      onReady: (readiness) => {
+        states.push(readiness.followsLoss ? 'restarted' : 'ready');
+        onReady(readiness);
+      },
+      onBusyChange: (isBusy) => states.push(isBusy ? 'busy' : 'not busy'),
+    },
     () => START,
   );
-  return { engine, wires: workers, states, begun, delivered };
+  return { engine, wires: workers, states, begun, delivered, onReady };
 }
+
+async function setUpReady() {
+  const fixture = setUp();
+  fixture.wires[0]!.reply('start');
+  await fixture.begun;
+  fixture.states.length = 0;
+  return fixture;
+}
+
+async function finishStart(worker: FakeWorker): Promise<void> {
+  worker.reply('start');
+  await vi.advanceTimersByTimeAsync(0);
+}
+
+const fail = (worker: FakeWorker): void => worker.onerror?.({ preventDefault: () => undefined, message: 'out of memory' } as ErrorEvent);
+
+const CRASH = { input: { kind: 'crash', node: 1 } } as const;
 
 afterEach(() => vi.useRealTimers());
 
@@ -80,36 +106,82 @@ describe('EngineClient', () => {
     engine.end();
   });
 
-  it('replaces an unresponsive worker and resumes the stored run', async () => {
-    const { engine, wires: workers, states, begun } = setUp();
-    workers[0]!.reply('start');
-    await begun;
-    const step = engine.request('step', { unit: 'event', direction: 1 });
-    const rejected = expect(step).rejects.toBeInstanceOf(EngineLostError);
-    await vi.advanceTimersByTimeAsync(7000);
-    await rejected;
+  it('reports a worker as busy six seconds after a request, and waits for its reply', async () => {
+    const { engine, wires: workers, states } = await setUpReady();
+    await vi.advanceTimersByTimeAsync(3000);
+    const action = engine.request('input', CRASH);
+    await vi.advanceTimersByTimeAsync(5000);
+    expect(states).toEqual([]);
+    await vi.advanceTimersByTimeAsync(84_000);
+    expect(states).toEqual(['busy']);
+    workers[0]!.reply('input', { forked: null });
+    await expect(action).resolves.toEqual({ forked: null });
+    engine.restartIfBusy();
+    expect([states, workers.length]).toEqual([['busy', 'not busy'], 1]);
+    engine.end();
+  });
+
+  it('replaces a worker that was killed while idle after 90 seconds, and resumes the stored run', async () => {
+    const { engine, wires: workers, states, onReady } = await setUpReady();
+    await vi.advanceTimersByTimeAsync(94_000);
     expect(workers[0]!.terminated).toBe(true);
     expect(workers[1]!.received[0]).toMatchObject({ type: 'start', powerFailure: false });
-    workers[1]!.reply('start');
-    await vi.advanceTimersByTimeAsync(0);
-    expect(states).toEqual(['starting', 'ready', 'lost', 'restarted']);
+    await finishStart(workers[1]!);
+    expect(states).toEqual(['busy', 'not busy', 'lost', 'restarted']);
+    expect(onReady).toHaveBeenLastCalledWith({ followsLoss: true, hasInterruptedAction: false, mayResume: true });
     engine.end();
   });
 
-  it('detects a worker that was killed while idle', async () => {
-    const { engine, wires: workers, begun } = setUp();
-    workers[0]!.reply('start');
-    await begun;
-    await vi.advanceTimersByTimeAsync(12_000);
-    expect(workers).toHaveLength(2);
+  it('reports an action that a restart interrupts once, and does not send it again', async () => {
+    const { engine, wires: workers, onReady } = await setUpReady();
+    const rejected = expect(engine.request('input', CRASH)).rejects.toBeInstanceOf(EngineLostError);
+    await vi.advanceTimersByTimeAsync(6000);
+    engine.restartIfBusy();
+    await rejected;
+    await finishStart(workers[1]!);
+    expect(workers[1]!.received.map(({ type }) => type)).toEqual(['start']);
+    expect(onReady).toHaveBeenLastCalledWith({ followsLoss: true, hasInterruptedAction: true, mayResume: false });
+    fail(workers[1]!);
+    await finishStart(workers[2]!);
+    expect(onReady).toHaveBeenLastCalledWith(expect.objectContaining({ hasInterruptedAction: false }));
     engine.end();
   });
 
-  it('allows a longer timeout during startup', async () => {
-    const { engine, wires: workers, begun } = setUp();
+  it('refuses and reports an action during a recovery, but passes on a query', async () => {
+    const { engine, wires: workers, onReady } = await setUpReady();
+    fail(workers[0]!);
+    await expect(engine.request('input', CRASH)).rejects.toBeInstanceOf(EngineLostError);
+    engine.request('trend').catch(() => undefined);
+    await finishStart(workers[1]!);
+    expect(workers[1]!.received.map(({ type }) => type)).toEqual(['start', 'trend']);
+    expect(onReady).toHaveBeenLastCalledWith(expect.objectContaining({ hasInterruptedAction: true }));
+    engine.end();
+  });
+
+  it('does not resume playback after an unanswered pause', async () => {
+    const { engine, wires: workers, onReady } = await setUpReady();
+    engine.request('pause').catch(() => undefined);
+    fail(workers[0]!);
+    await finishStart(workers[1]!);
+    expect(onReady).toHaveBeenLastCalledWith({ followsLoss: true, hasInterruptedAction: false, mayResume: false });
+    engine.end();
+  });
+
+  it('does not resume playback after a second loss in a row', async () => {
+    const { engine, wires: workers, onReady } = await setUpReady();
+    fail(workers[0]!);
+    await finishStart(workers[1]!);
+    await vi.advanceTimersByTimeAsync(94_000);
+    await finishStart(workers[2]!);
+    expect(onReady).toHaveBeenLastCalledWith({ followsLoss: true, hasInterruptedAction: false, mayResume: false });
+    engine.end();
+  });
+
+  it('does not report a slow start as busy, and gives it up after 90 seconds', async () => {
+    const { engine, wires: workers, states, begun } = setUp();
     begun.catch(() => undefined);
-    await vi.advanceTimersByTimeAsync(60_000);
-    expect(workers).toHaveLength(1);
+    await vi.advanceTimersByTimeAsync(90_000);
+    expect([states, workers.length]).toEqual([['starting', 'stopped'], 1]);
     engine.end();
   });
 
@@ -117,7 +189,7 @@ describe('EngineClient', () => {
     const { engine, wires: workers, states, begun } = setUp();
     begun.catch(() => undefined);
     for (let i = 0; i < 4; i++) {
-      workers.at(-1)!.onerror?.({ preventDefault: () => undefined, message: 'out of memory' } as unknown as ErrorEvent);
+      fail(workers.at(-1)!);
       await vi.advanceTimersByTimeAsync(0);
     }
     expect(states.at(-1)).toBe('stopped');
@@ -138,7 +210,7 @@ describe('EngineClient', () => {
     expect(workers[1]!.received[0]).toMatchObject({ type: 'start', powerFailure: true });
     workers[1]!.reply('start');
     await failed;
-    workers[1]!.onerror?.({ preventDefault: () => undefined, message: 'x' } as unknown as ErrorEvent);
+    fail(workers[1]!);
     expect(workers[2]!.received[0]).toMatchObject({ type: 'start', powerFailure: false });
     engine.end();
   });

@@ -1,6 +1,8 @@
-// RPC client for the engine worker. Each request gets one reply, a value or an error. A watchdog replaces a failed or unresponsive worker
-// with a new one that resumes the stored run.
+// RPC client for the engine worker. Each request gets one reply, a value or an error. A watchdog reports a silent worker as busy. A
+// worker that fails or stays silent is replaced with a new one that resumes the stored run. No request is sent twice, because the old
+// worker may have stored its effect.
 import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMessage } from '../../../runtime/host/protocol.ts';
+import { isUserAction } from './user-actions.ts';
 
 type Kind = EngineRequest['type'];
 type Body<K extends Kind> = Omit<Extract<EngineRequest, { type: K }>, 'type'>;
@@ -15,10 +17,21 @@ export interface WorkerLike {
   onerror: ((event: ErrorEvent) => void) | null;
 }
 
+interface EngineReadiness {
+  /** The previous worker failed, timed out, or was restarted while it was busy. */
+  readonly followsLoss: boolean;
+  /** A user action has got no reply. The stored run may or may not have its effect. */
+  readonly hasInterruptedAction: boolean;
+  /** Playback may continue after a loss, unless the user wanted to stop it or the loss repeats, so that playback may be its cause. */
+  readonly mayResume: boolean;
+}
+
 export interface EngineListener {
   onMessage(message: Exclude<EngineWorkerMessage, { type: 'reply' | 'loaded' }>): void;
   /** `stopped`: the worker failed to start or crashed too often, and is not restarted automatically. `why` is the cause, if known. */
-  onStateChange(state: 'starting' | 'ready' | 'restarted' | 'lost' | 'stopped', why: string): void;
+  onUnavailable(state: 'starting' | 'lost' | 'stopped', why: string): void;
+  onReady(readiness: EngineReadiness): void;
+  onBusyChange(isBusy: boolean): void;
 }
 
 /** The worker rejected a request. The message gives its reason. */
@@ -39,25 +52,10 @@ interface PendingRequest {
 
 /** Watchdog interval. Timeouts count ticks instead of elapsed time, so that a suspended page does not time out. */
 const WATCHDOG_TICK_MS = 1000;
-const TIMEOUT_TICKS = 6;
-/** Timeout for requests that may replay a whole run. Progress messages reset it. */
-const LONG_TIMEOUT_TICKS = 90;
-const SLOW_REQUESTS: readonly Kind[] = [
-  'start',
-  'runs',
-  'choose-engine',
-  'open-trace',
-  'open-scenario',
-  'open-config',
-  'open-run',
-  'save',
-  'link',
-  'shared-trace',
-  'shared-steps',
-  'switch-branch',
-  'restore-branches',
-  'add-branch',
-];
+/** A worker that owes a reply and is silent for this long is reported as busy. On a slow computer, that is no sign of a crash. */
+const BUSY_TICKS = 6;
+/** After this long, the worker is replaced. Any message resets both limits, such as a report of progress. */
+const TIMEOUT_TICKS = 90;
 const PING_AFTER_TICKS = 4;
 const MAX_CRASHES = 3;
 const CRASH_RESET_TICKS = 60;
@@ -70,6 +68,11 @@ export class EngineClient {
   #pending = new Map<number, PendingRequest>();
   #nextId = 1;
   #silentTicks = 0;
+  #isBusy = false;
+  /** True from the loss of a worker until its successor is ready. */
+  #isRecovering = false;
+  /** The requests that have got no reply since a worker was last ready. */
+  readonly #interrupted = new Set<Kind>();
   #crashCount = 0;
   #ticksSinceCrash = 0;
   /** Called just before each request is sent. */
@@ -95,6 +98,11 @@ export class EngineClient {
     await this.#spawn({ ...this.#start(), ...overrides }, 'starting', '');
   }
 
+  /** Gives up on a busy worker, as the watchdog would later. Does nothing if the worker has answered in the meantime. */
+  restartIfBusy(): void {
+    if (this.#isBusy) this.#onCrash('it stopped responding');
+  }
+
   /** Terminates the worker when the user leaves the page. Call `restart` if the page is restored. */
   leave(): void {
     this.#discardWorker('The page was left.');
@@ -110,8 +118,13 @@ export class EngineClient {
   /** Sends a request. Rejects with `RequestRejectedError` on an error reply, or `EngineLostError` if the worker dies first. */
   request<K extends Kind>(type: K, ...rest: Rest<K>): Promise<EngineReplies[K]> {
     const worker = this.#worker;
-    if (worker === null) return Promise.reject(new EngineLostError('The engine is not running.'));
+    // An action during a recovery was meant for a state that the new worker may not have, and may repeat an action that is stored.
+    if (worker === null || (this.#isRecovering && isUserAction(type))) {
+      this.#interrupted.add(type);
+      return Promise.reject(new EngineLostError('The engine is not running.'));
+    }
     for (const listener of this.requestListeners) listener(type);
+    if (!this.#owesReply()) this.#silentTicks = 0;
     const id = this.#nextId++;
     const reply = new Promise<EngineReplies[Kind]>((resolve, reject) => this.#pending.set(id, { type, resolve, reject }));
     worker.postMessage({ ...(rest[0] ?? {}), type, id } as unknown as EngineRequestMessage);
@@ -119,7 +132,8 @@ export class EngineClient {
   }
 
   async #spawn(start: StartBody, state: 'starting' | 'lost', why: string): Promise<void> {
-    this.#listener?.onStateChange(state, why);
+    this.#isRecovering = state === 'lost';
+    this.#listener?.onUnavailable(state, why);
     const worker = this.#makeWorker?.() ?? null;
     if (worker === null) return;
     this.#worker = worker;
@@ -139,11 +153,32 @@ export class EngineClient {
       if (error instanceof RequestRejectedError && this.#worker === worker) this.#stop(error.message);
       throw error;
     });
-    if (this.#worker === worker) this.#listener?.onStateChange(state === 'lost' ? 'restarted' : 'ready', why);
+    if (this.#worker === worker) this.#reportReady();
+  }
+
+  #reportReady(): void {
+    const followsLoss = this.#isRecovering;
+    const hasInterruptedAction = [...this.#interrupted].some(isUserAction);
+    const mayResume = followsLoss && this.#crashCount === 1 && !hasInterruptedAction && !this.#interrupted.has('pause');
+    this.#isRecovering = false;
+    this.#interrupted.clear();
+    this.#listener?.onReady({ followsLoss, hasInterruptedAction, mayResume });
+  }
+
+  /** A pending `run-until` may legitimately take a long time. */
+  #owesReply(): boolean {
+    return [...this.#pending.values()].some(({ type }) => type !== 'run-until');
+  }
+
+  #setBusy(isBusy: boolean): void {
+    if (isBusy === this.#isBusy) return;
+    this.#isBusy = isBusy;
+    this.#listener?.onBusyChange(isBusy);
   }
 
   #onMessage(message: EngineWorkerMessage): void {
     this.#silentTicks = 0;
+    this.#setBusy(false);
     if (message.type === 'loaded') return;
     if (message.type !== 'reply') return this.#listener?.onMessage(message);
     const pending = this.#pending.get(message.id);
@@ -155,32 +190,31 @@ export class EngineClient {
   #checkWatchdog(): void {
     if (this.#worker === null) return;
     this.#silentTicks++;
-    const waiting = [...this.#pending.values()];
-    const starting = waiting.some((p) => p.type === 'start');
-    // Do not reset the crash count during startup, or a worker that always fails to start would restart forever.
-    if (!starting && ++this.#ticksSinceCrash > CRASH_RESET_TICKS) this.#crashCount = 0;
-    // A worker can die silently (killed, out of memory), so ping it when idle. A pending `run-until` may legitimately take a long time.
-    if (waiting.every((p) => p.type === 'run-until') && this.#silentTicks >= PING_AFTER_TICKS) {
-      this.#silentTicks = 0;
-      this.request('painted').catch(() => undefined);
+    if ([...this.#pending.values()].some(({ type }) => type === 'start')) {
+      // The page has its own panel for a slow start. A start that timed out is not retried, because it would time out again.
+      if (this.#silentTicks >= TIMEOUT_TICKS) this.#stop('it did not respond');
       return;
     }
-    const timeoutTicks = waiting.some((p) => SLOW_REQUESTS.includes(p.type)) ? LONG_TIMEOUT_TICKS : TIMEOUT_TICKS;
-    if (waiting.length === 0 || this.#silentTicks < timeoutTicks) return;
-    // Do not retry a start that timed out, because it would time out again.
-    if (starting) this.#stop('it did not respond');
-    else this.#onCrash('it stopped responding');
+    // Only a worker that works resets the crash count, or one that always fails would be restarted forever.
+    if (!this.#isBusy && ++this.#ticksSinceCrash > CRASH_RESET_TICKS) this.#crashCount = 0;
+    if (this.#owesReply()) {
+      if (this.#silentTicks >= TIMEOUT_TICKS) this.#onCrash('it stopped responding');
+      else if (this.#silentTicks >= BUSY_TICKS) this.#setBusy(true);
+    } else if (this.#silentTicks >= PING_AFTER_TICKS) {
+      // A worker can die silently (killed, out of memory), so ping it when idle.
+      this.request('painted').catch(() => undefined);
+    }
   }
 
   #stop(why: string): void {
     this.#discardWorker(`The engine was stopped: ${why}.`);
-    this.#listener?.onStateChange('stopped', why);
+    this.#listener?.onUnavailable('stopped', why);
   }
 
   #onCrash(why: string): void {
     this.#discardWorker(`The engine stopped before it answered: ${why}.`);
     this.#ticksSinceCrash = 0;
-    if (++this.#crashCount > MAX_CRASHES || this.#start === null) return this.#listener?.onStateChange('stopped', why);
+    if (++this.#crashCount > MAX_CRASHES || this.#start === null) return this.#listener?.onUnavailable('stopped', why);
     // `#spawn` already reports a failed worker start to the listener, so the rejection can be ignored.
     this.#spawn(this.#start(), 'lost', why).catch(() => undefined);
   }
@@ -193,9 +227,13 @@ export class EngineClient {
       worker.onerror = null;
       worker.terminate();
     }
+    this.#setBusy(false);
     const pending = [...this.#pending.values()];
     this.#pending.clear();
-    for (const p of pending) p.reject(new EngineLostError(reason));
+    for (const { type, reject } of pending) {
+      this.#interrupted.add(type);
+      reject(new EngineLostError(reason));
+    }
   }
 }
 
