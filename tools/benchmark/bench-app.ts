@@ -16,8 +16,8 @@ import { benchmarkLoad } from './bench-load.ts';
 const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
 const SPEED = 100;
 const ROUND_MS = 3_000;
-/** After Play, execution may fall behind the playhead by half a second before the speed drops. This time is not measured. */
-const LEAD_IN_MS = 1_000;
+/** A turn is long, because the displayed time lags by up to half a second, which would distort the speed in a short one. */
+const TURNS_WITH_BASELINE = 2;
 
 /** Benchmarks the page, or returns the reason that it cannot. */
 export async function benchmarkApp(
@@ -62,10 +62,10 @@ async function openBusyCluster(page: Page): Promise<void> {
   await page.evaluate(() => window.synod.pause());
 }
 
-async function playRound(page: Page): Promise<PlaybackSample> {
+async function playTurn(page: Page, rounds: number): Promise<PlaybackSample> {
   await page.evaluate((speed) => window.synod.play(speed), SPEED);
-  await page.evaluate(samplePlayback, LEAD_IN_MS);
-  const sample = await page.evaluate(samplePlayback, ROUND_MS);
+  await page.evaluate(samplePlayback, ROUND_MS); // warm-up
+  const sample = await page.evaluate(samplePlayback, rounds * ROUND_MS);
   await page.evaluate(() => window.synod.pause());
   return sample;
 }
@@ -86,9 +86,9 @@ function summarizePlayback(samples: readonly PlaybackSample[]): BenchMetric[] {
 async function benchmarkPlayback(page: Page, rounds: number, baseline?: Page): Promise<BenchMetric[]> {
   const pages = baseline === undefined ? [page] : [page, baseline];
   for (const each of pages) await openBusyCluster(each);
-  for (const each of pages) await playRound(each); // warm-up
+  const turns = baseline === undefined ? 1 : TURNS_WITH_BASELINE;
   const samples = pages.map((): PlaybackSample[] => []);
-  for (let round = 0; round < rounds; round++) for (const [n, each] of pages.entries()) samples[n]!.push(await playRound(each));
+  for (let turn = 0; turn < turns; turn++) for (const [n, each] of pages.entries()) samples[n]!.push(await playTurn(each, rounds));
   const [figures, before] = samples.map(summarizePlayback);
   if (before === undefined) return figures!;
   return [

@@ -22,7 +22,7 @@ export function showRestartNotice(hasInterruptedAction: boolean): void {
   const notice = { id: 'engine', title: 'The engine was restarted' };
   if (isRunInMemory()) showNotice({ ...notice, tone: 'warning', text: 'The run was only in memory, and is lost.' });
   else if (hasInterruptedAction)
-    showNotice({ ...notice, tone: 'warning', text: 'Your last action may be missing. Check before you repeat it.', showsInDialog: true });
+    showNotice({ ...notice, tone: 'warning', text: 'Your last action may be missing. Check the run.', showsInDialog: true });
   else showNotice({ ...notice, text: 'Nothing was lost.' });
 }
 
