@@ -134,6 +134,8 @@ export interface Vocabulary extends Terms {
   readonly oneValue?: true;
   /** Leaves out the numbers of ballots and terms, for the first lessons. */
   readonly hidesBallots?: true;
+  /** Leaves the measured rates and latency to the load chart. */
+  readonly isBesideChart?: true;
 }
 
 /** A message to draw. `late` marks one that is still in flight and that the step's decision did not wait for. */

@@ -1,78 +1,108 @@
-// Finds a cluster's limit by experiment, and compares it with the limits that the steps name. The experiment counts the replies itself.
+// Finds a cluster's limit by experiment: it repeats a trial with each limit relieved in turn, and counts the replies itself.
+import { isDeepStrictEqual } from 'node:util';
 import type { Micros } from '../../../src/base/units.ts';
-import { Moment } from '../../../src/core/history/moment.ts';
 import type { LoadLimit } from '../../../src/core/metrics/load/load-report.ts';
-import { makeAnyWorld, type RunHeader, type WorldConfig } from '../../../src/core/sim/index.ts';
+import { CONFIG_FIELD_NAMES, makeAnyWorld, type WorldConfig } from '../../../src/core/sim/index.ts';
+import type { InputJournalEntry, SimulationInput } from '../../../src/core/sim/types.ts';
+import type { Trial } from './random-trial.ts';
 
-export const CAUSES = ['disks', 'window', 'cpu', 'card', 'elections', 'clients'] as const satisfies readonly LoadLimit[];
-export type Cause = (typeof CAUSES)[number];
-
-/** The gains are measured after the first election, and after the queues have formed. */
+const CHANGE_MICROS: Micros = 1_500_000;
+/** From the start or the change, the queues get this long to form. The replies are counted afterwards. */
 const WARM_UP_MICROS: Micros = 2_000_000;
+export const MEASURED_MICROS: Micros = 5_000_000;
 /** The throughput is steady unless it grows by this factor, and by more than a few replies, after the second half of the warm-up. */
 const STEADY_FACTOR = 1.3;
 const FEW_REPLIES = 50;
-const END_MICROS: Micros = 7_000_000;
 /** A limit is clear if relieving it gives this factor, no other relief gives half of its increase, and the throughput is steady. */
 const CLEAR_GAIN = 1.3;
 
-const RELIEFS: Readonly<Record<Cause, (config: WorldConfig) => Partial<WorldConfig>>> = {
-  disks: (c) => ({ syncMicros: c.syncMicros >> 1, diskKibPerSecond: 2 * c.diskKibPerSecond }),
-  window: (c) => ({ window: 2 * c.window, alpha: 2 * c.alpha }),
-  cpu: (c) => ({ receiveMicros: c.receiveMicros >> 1, sendMicros: c.sendMicros >> 1 }),
-  card: (c) => ({ cardKibPerSecond: 2 * c.cardKibPerSecond }),
-  elections: (c) => ({ electionTimeoutMicros: Math.max(400_000, 2 * c.electionTimeoutMicros) }),
-  clients: (c) => ({ clients: 2 * c.clients }),
+type Relief = (trial: Trial) => Trial;
+
+const reconfigure =
+  (change: (config: WorldConfig) => Partial<WorldConfig>): Relief =>
+  (trial) => ({ ...trial, before: { ...trial.before, ...change(trial.before) }, after: { ...trial.after, ...change(trial.after) } });
+
+/** If a limit has two reliefs, the larger gain counts. A repaired fault never happens. */
+const RELIEFS: Readonly<Record<LoadLimit, readonly Relief[]>> = {
+  disks: [
+    reconfigure((c) => ({
+      syncMicros: c.syncMicros >> 1,
+      nodeSyncMicros: c.nodeSyncMicros.map((micros) => (micros === null ? null : micros >> 1)),
+      diskKibPerSecond: 2 * c.diskKibPerSecond,
+    })),
+    reconfigure(() => ({ nodeSyncMicros: [] })),
+  ],
+  window: [reconfigure((c) => ({ window: 2 * c.window, alpha: 2 * c.alpha }))],
+  cpu: [reconfigure((c) => ({ receiveMicros: c.receiveMicros >> 1, sendMicros: c.sendMicros >> 1 }))],
+  card: [reconfigure((c) => ({ cardKibPerSecond: 2 * c.cardKibPerSecond }))],
+  links: [reconfigure((c) => ({ bandwidthKibPerSecond: 2 * c.bandwidthKibPerSecond })), reconfigure(() => ({ bandwidthKibPerSecond: 0 }))],
+  elections: [reconfigure((c) => ({ electionTimeoutMicros: Math.max(400_000, 2 * c.electionTimeoutMicros) }))],
+  clients: [reconfigure((c) => ({ clients: 2 * c.clients }))],
+  crash: [(trial) => ({ ...trial, inputs: trial.inputs.filter(({ kind }) => kind !== 'crash') })],
+  partition: [(trial) => ({ ...trial, inputs: trial.inputs.filter(({ kind }) => kind === 'crash') })],
+  loss: [reconfigure(() => ({ lossPpm: 0 }))],
+  delay: [(trial) => ({ ...trial, after: { ...trial.after, delayMicros: Math.min(trial.before.delayMicros, trial.after.delayMicros) } })],
+  'blocking-fsync': [reconfigure(() => ({ blockingSync: false }))],
+  'blocking-checkpoints': [reconfigure(() => ({ checkpointMode: 'background' }))],
 };
 
-/** The replies in the second half of the warm-up, and after it. */
-interface ReplyCounts {
-  readonly warmUp: number;
-  readonly later: number;
+export const LIMITS = Object.keys(RELIEFS) as LoadLimit[];
+
+function listChangeInputs({ before, after, inputs }: Trial): SimulationInput[] {
+  const nodes = Array.from({ length: before.nodes }, (_, i) => i + 1);
+  const changedFields = CONFIG_FIELD_NAMES.filter((field) => before[field] !== after[field]);
+  const changedDisks = nodes.filter((id) => (before.nodeSyncMicros[id - 1] ?? null) !== (after.nodeSyncMicros[id - 1] ?? null));
+  return [
+    ...changedFields.map((field): SimulationInput => ({ kind: 'set', field, value: after[field] })),
+    ...changedDisks.map((node): SimulationInput => ({ kind: 'set-node-sync', node, micros: after.nodeSyncMicros[node - 1] ?? null })),
+    ...inputs,
+  ];
 }
 
-function countReplies(config: WorldConfig): ReplyCounts {
-  const world = makeAnyWorld({ config });
-  const counts = { warmUp: 0, later: 0 };
-  while (world.nextAt()! < END_MICROS) {
-    const { at, worldNotes } = world.step()!;
-    if (at >= WARM_UP_MICROS / 2 && worldNotes.some(({ kind }) => kind === 'answered')) counts[at < WARM_UP_MICROS ? 'warmUp' : 'later']++;
-  }
-  return counts;
+export interface TrialRun {
+  readonly journal: readonly InputJournalEntry[];
+  readonly events: number;
+  /** The replies in the second half of the warm-up, and after it. */
+  readonly warmUpReplies: number;
+  readonly replies: number;
 }
 
-/** Returns the limits of every report that the run makes, in order. */
-function listNamedLimits(header: RunHeader): (readonly LoadLimit[])[] {
-  const moment = Moment.first(header);
-  const named: (readonly LoadLimit[])[] = [];
-  while (moment.at < END_MICROS && moment.step([]) !== null)
-    if (moment.load.latest?.event === moment.event) named.push(moment.load.latest.report.limits);
-  return named;
+export function runTrial(trial: Trial): TrialRun {
+  const world = makeAnyWorld({ config: trial.before });
+  const changeAt = trial.kind === 'none' ? 0 : CHANGE_MICROS;
+  const countRepliesUntil = (end: Micros): number => {
+    let replies = 0;
+    while ((world.nextAt() ?? end) < end) if (world.step()!.worldNotes.some(({ kind }) => kind === 'answered')) replies++;
+    return replies;
+  };
+  const journal: InputJournalEntry[] = [];
+  const apply = (input: SimulationInput, at: Micros): void => void journal.push({ event: world.apply(input, at).number, at, input });
+  if (trial.kind !== 'none') apply({ kind: 'election-timer', node: 1 }, 0);
+  countRepliesUntil(changeAt);
+  for (const input of listChangeInputs(trial)) apply(input, changeAt);
+  countRepliesUntil(changeAt + WARM_UP_MICROS / 2);
+  const warmUpReplies = countRepliesUntil(changeAt + WARM_UP_MICROS);
+  const replies = countRepliesUntil(changeAt + WARM_UP_MICROS + MEASURED_MICROS);
+  return { journal, events: world.events, warmUpReplies, replies };
 }
 
-export interface LimitExperiment {
+export interface Experiment {
+  readonly run: TrialRun;
   /** The factor by which each relief multiplies the replies. */
-  readonly gains: Readonly<Record<Cause, number>>;
-  readonly clearLimit: Cause | null;
-  readonly named: readonly (readonly LoadLimit[])[];
-  /** `right` if the last report names the clear limit first. `wrong` if any report names limits without it. */
-  readonly verdict: 'unclear' | 'right' | 'unnamed' | 'wrong';
+  readonly gains: Readonly<Record<LoadLimit, number>>;
+  /** Elections can end by chance, and a backlog can clear. Such a run has two limits, one after the other. */
+  readonly isSteady: boolean;
+  readonly clearLimit: LoadLimit | null;
 }
 
-export function runLimitExperiment(config: WorldConfig): LimitExperiment {
-  const base = countReplies(config);
-  const gainOf = (cause: Cause): number => countReplies({ ...config, ...RELIEFS[cause](config) }).later / Math.max(1, base.later);
-  const gains = Object.fromEntries(CAUSES.map((cause) => [cause, gainOf(cause)])) as Record<Cause, number>;
-  const [best, second] = CAUSES.toSorted((a, b) => gains[b] - gains[a]) as [Cause, Cause];
-  const named = listNamedLimits({ config });
-  // Elections can end by chance. Such a run has two limits, one after the other.
-  const expected = (base.warmUp * (END_MICROS - WARM_UP_MICROS)) / (WARM_UP_MICROS / 2);
-  const isSteady = base.later <= STEADY_FACTOR * expected + FEW_REPLIES;
+export function runExperiment(trial: Trial): Experiment {
+  const run = runTrial(trial);
+  const gainOf = (relieved: Trial): number =>
+    isDeepStrictEqual(relieved, trial) ? 1 : runTrial(relieved).replies / Math.max(1, run.replies);
+  const entries = LIMITS.map((limit) => [limit, Math.max(...RELIEFS[limit].map((relieve) => gainOf(relieve(trial))))]);
+  const gains = Object.fromEntries(entries) as Experiment['gains'];
+  const [best, second] = LIMITS.toSorted((a, b) => gains[b] - gains[a]) as [LoadLimit, LoadLimit];
+  const isSteady = run.replies <= (STEADY_FACTOR * run.warmUpReplies * MEASURED_MICROS) / (WARM_UP_MICROS / 2) + FEW_REPLIES;
   const isClear = isSteady && gains[best] >= CLEAR_GAIN && gains[second] - 1 <= (gains[best] - 1) / 2;
-  if (!isClear) return { gains, clearLimit: null, named, verdict: 'unclear' };
-  const isWrong = named.some((limits) => limits.length > 0 && !limits.includes(best));
-  return { gains, clearLimit: best, named, verdict: isWrong ? 'wrong' : named.at(-1)?.[0] === best ? 'right' : 'unnamed' };
+  return { run, gains, isSteady, clearLimit: isClear ? best : null };
 }
-
-export const describeExperiment = ({ gains, named }: LimitExperiment): string =>
-  `gains ${CAUSES.map((cause) => `${cause} ${gains[cause].toFixed(2)}`).join(', ')}; named ${named.map((limits) => limits.join('+') || 'none').join(', ')}`;

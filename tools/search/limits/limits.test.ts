@@ -2,35 +2,62 @@
 import '../../../src/protocols/register/all.ts';
 import { expect, it } from 'vitest';
 import { eachByTier, seedRangesByTier } from '../../../src/base/tier-testing.ts';
-import { describeExperiment, runLimitExperiment } from './experiment.ts';
+import { runExperiment } from './experiment.ts';
 import { drawLoadedCluster } from './random-load.ts';
+import { drawTrial, makeUndisturbedTrial, type Trial } from './random-trial.ts';
+import { describeScore, listFalseSteps, scoreTrial } from './score.ts';
 
-eachByTier(it, { slow: 'all' }, [
+function judge(trial: Trial) {
+  const experiment = runExperiment(trial);
+  const score = scoreTrial(trial, experiment);
+  return { ...experiment, ...score, kind: trial.kind, text: describeScore(experiment, score) };
+}
+
+eachByTier(it, { slow: 3 }, [
   ['disks', 6],
   ['window', 1],
+  ['elections', 16],
   ['cpu', 8],
   ['card', 9],
-  ['elections', 16],
   ['clients', 11],
-] as const)('the steps name %s where relieving it gives the largest gain', (cause, seed) => {
-  const result = runLimitExperiment(drawLoadedCluster(seed));
-  expect(result, describeExperiment(result)).toMatchObject({ clearLimit: cause, verdict: 'right' });
+] as const)('the steps name %s where relieving it gives the largest gain', (limit, seed) => {
+  const result = judge(makeUndisturbedTrial(drawLoadedCluster(seed)));
+  expect([result.clearLimit, result.verdict], result.text).toEqual([limit, 'right']);
 });
 
 // More clients give the largest gain, although a resource is saturated or the run begins with repeated elections.
 eachByTier(
   it,
-  { slow: 'all' },
+  { slow: 2 },
   [3166, 3172, 3192, 3212, 3235],
 )('the steps name no other limit than the clients with seed %i', (seed) => {
-  const result = runLimitExperiment(drawLoadedCluster(seed));
+  const result = judge(makeUndisturbedTrial(drawLoadedCluster(seed)));
   expect(result.clearLimit).toBe('clients');
-  expect(result.verdict, describeExperiment(result)).not.toBe('wrong');
+  expect(result.verdict, result.text).not.toBe('wrong');
+});
+
+eachByTier(it, { slow: 3 }, [
+  ['loss', 160],
+  ['crash', 4],
+  ['delay', 577],
+  ['partition', 25],
+  ['links', 378],
+  ['blocking-checkpoints', 283],
+] as const)('the steps name %s where repairing it gives the largest gain', (limit, seed) => {
+  const result = judge(drawTrial(seed));
+  expect([result.clearLimit, result.verdict], result.text).toEqual([limit, 'right']);
 });
 
 for (const { seeds, label, tags } of seedRangesByTier({ soak: 60 }))
-  it(`no named limit fails its experiment, and 90% are named, with ${label}`, { tags }, () => {
-    const clear = seeds.map((seed) => runLimitExperiment(drawLoadedCluster(seed))).filter(({ verdict }) => verdict !== 'unclear');
-    expect(clear.filter(({ verdict }) => verdict === 'wrong').map(describeExperiment)).toEqual([]);
-    expect(clear.filter(({ verdict }) => verdict === 'right').length).toBeGreaterThanOrEqual(0.9 * clear.length);
+  it(`no step is false, no named limit fails its experiment, and most clear limits are named, with ${label}`, { tags }, () => {
+    const results = seeds.map((seed) => judge(drawTrial(seed)));
+    expect(results.filter(({ verdict }) => verdict === 'wrong').map(({ text }) => text)).toEqual([]);
+    expect(results.flatMap((result, i) => listFalseSteps(drawTrial(seeds[i]!), result, result))).toEqual([]);
+    for (const [isDisturbed, share] of [
+      [false, 0.9],
+      [true, 0.75],
+    ] as const) {
+      const clear = results.filter(({ kind, clearLimit }) => clearLimit !== null && (kind !== 'none') === isDisturbed);
+      expect(clear.filter(({ verdict }) => verdict === 'right').length).toBeGreaterThanOrEqual(share * clear.length);
+    }
   });

@@ -2,11 +2,12 @@
 import { makeRandomStream, pickRandom, randomBetween, type RandomStream } from '../../../src/base/prng.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../src/core/sim/config/config.ts';
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol/protocol-registry.ts';
-import { CAUSES, type Cause } from './experiment.ts';
 
 type Settings = Partial<WorldConfig>;
 
-const ms = (stream: RandomStream, low: number, high: number): number => randomBetween(stream, low * 1000, high * 1000);
+const RESOURCES = ['disks', 'window', 'cpu', 'card', 'elections', 'clients'] as const;
+
+export const ms = (stream: RandomStream, low: number, high: number): number => randomBetween(stream, low * 1000, high * 1000);
 
 /** The window and the clients stay below half of their maximum, so that the experiment can double them. */
 function drawBackground(stream: RandomStream): Settings {
@@ -36,7 +37,7 @@ function drawClients(stream: RandomStream): Settings {
   return { load: 'open', clients, openPerSecond: Math.round(randomBetween(stream, 120, 400) / clients) };
 }
 
-const DRAW_CAUSE: Readonly<Record<Cause, (stream: RandomStream) => Settings>> = {
+const DRAW_SCARCITY: Readonly<Record<(typeof RESOURCES)[number], (stream: RandomStream) => Settings>> = {
   disks: (stream) =>
     pickRandom(stream, [true, true, false])
       ? { syncPolicy: 'each', syncMicros: ms(stream, 6, 60) }
@@ -58,9 +59,15 @@ const DRAW_CAUSE: Readonly<Record<Cause, (stream: RandomStream) => Settings>> = 
       : { load: 'open', clients: randomBetween(stream, 1, 4), openPerSecond: randomBetween(stream, 15, 50) },
 };
 
-export function drawLoadedCluster(seed: number): WorldConfig {
+export const drawScarceResource = (stream: RandomStream): Settings => DRAW_SCARCITY[pickRandom(stream, RESOURCES)](stream);
+
+function drawCluster(seed: number, drawScarcity: (stream: RandomStream) => Settings): WorldConfig {
   const stream = makeRandomStream(seed, 'loaded cluster');
-  const protocol = PROTOCOL_NAMES[Math.floor(seed / CAUSES.length) % PROTOCOL_NAMES.length]!;
-  const cause = CAUSES[seed % CAUSES.length]!;
-  return { ...DEFAULT_CONFIG, seed, protocol, ...drawBackground(stream), ...drawClients(stream), ...DRAW_CAUSE[cause](stream) };
+  const protocol = PROTOCOL_NAMES[Math.floor(seed / RESOURCES.length) % PROTOCOL_NAMES.length]!;
+  return { ...DEFAULT_CONFIG, seed, protocol, ...drawBackground(stream), ...drawClients(stream), ...drawScarcity(stream) };
 }
+
+export const drawLoadedCluster = (seed: number): WorldConfig => drawCluster(seed, DRAW_SCARCITY[RESOURCES[seed % RESOURCES.length]!]);
+
+/** Returns the same cluster and clients, without making a resource scarce. */
+export const drawAmpleCluster = (seed: number): WorldConfig => drawCluster(seed, () => ({}));

@@ -1,5 +1,6 @@
 // What is measured about the load in one fixed interval of virtual time.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
+import type { LatencyGroup } from './latencies.ts';
 
 /** Bin `n` covers the virtual time from `n × LOAD_BIN_MICROS` up to the next bin. */
 export const LOAD_BIN_MICROS: Micros = 250_000;
@@ -23,6 +24,8 @@ export interface NodeLoad {
 export interface LeaderLoad {
   /** No leader could reach a quorum. */
   readonly absent: number;
+  /** A blocking checkpoint occupied the leader. That time does not count as `cpuBusy`. */
+  readonly checkpointing: number;
   readonly cpuBusy: number;
   readonly cardBusy: number;
   /** The links to enough followers for a quorum were all sending. */
@@ -61,7 +64,8 @@ export interface CommandCounts {
 export interface LoadBin extends CommandCounts {
   /** The latency of the replies. Null if there were none. */
   readonly medianMicros: Micros | null;
-  readonly fastestMicros: Micros | null;
+  /** In ascending order. */
+  readonly latencies: readonly LatencyGroup[];
   /** At the end of the bin, the commands without a reply, and those of them that were last sent to a node other than a working leader. */
   readonly waiting: number;
   readonly stranded: number;
@@ -92,11 +96,3 @@ export const sumForNode = (bins: readonly LoadBin[], node: NodeId, figure: keyof
 
 /** A node that is cut off campaigns without disturbing the leader, which is no election in this sense. */
 export const hasElection = ({ campaigns, leader }: LoadBin): boolean => campaigns > 0 && leader.absent > 0;
-
-/** A smaller share of lost messages is not worth reporting. */
-const MIN_LOST_SHARE = 0.005;
-
-export function isLossy(bins: readonly LoadBin[]): boolean {
-  const sent = sumOverBins(bins, ({ traffic }) => traffic.reduce((sum, { messages }) => sum + messages, 0));
-  return sumOverBins(bins, (bin) => bin.lostMessages) > MIN_LOST_SHARE * sent;
-}

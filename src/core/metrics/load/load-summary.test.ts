@@ -114,9 +114,9 @@ describe('a report', { tags: ['slow'] }, () => {
     expect(reportAfter(steadyLoad('sync-policy=each sync.n3=100ms'))).toMatchObject({ state: 'keeping-up', lagging: [3] });
   });
 
-  it('does not blame the election timeout when no quorum is up', () => {
+  it('blames the crashes, not the election timeout, when no quorum is up', () => {
     const report = reportAfter(`${steadyLoad('pre-vote=no')}\nrun 1s\ncrash n1\ncrash n2`, 6);
-    expect(report).toMatchObject({ state: 'unavailable', outage: 'no-leader', limits: [] });
+    expect(report).toMatchObject({ state: 'unavailable', outage: 'no-leader', limits: ['crash'] });
   });
 
   it.each(['set rate=5', 'set clients=0'])('finds a slow drain after “%s”', (line) => {

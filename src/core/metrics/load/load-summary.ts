@@ -6,6 +6,7 @@ import type { AnyWorld, NormalizedEventRecord } from '../../sim/types.ts';
 import { findWorkingLeader } from '../../sim/working-leader.ts';
 import { isHeavyLoad } from './heavy-load.ts';
 import { LOAD_BIN_MICROS, type LoadBin } from './load-bin.ts';
+import { listLoadFaults } from './load-faults.ts';
 import type { LoadChange, LoadSetup } from './load-report.ts';
 import { judgeLoad, INITIAL_LOAD_JUDGMENT, restartJudgment, type LoadJudgment } from './judge-load.ts';
 import { OpenBin, SAMPLES_PER_BIN } from './open-bin.ts';
@@ -23,10 +24,12 @@ function describeSetup(world: AnyWorld, isHeavy: boolean): LoadSetup {
     electionTimeoutMicros,
     perSecond: load === 'open' ? clients * openPerSecond : null,
     hasReads: readPercent > 0,
+    hasUnloggedReads: readPercent > 0 && world.config.readMode !== 'log',
     hasReceiveCost: world.config.receiveMicros > 0,
     window: windowOf(world),
     isAlpha: windowOf(world) === fixedAlphaOf(world),
     isBackground: !isHeavy,
+    faults: listLoadFaults(world),
   };
 }
 
@@ -65,6 +68,11 @@ export class LoadSummary {
   /** The latest change or update, unless an input has outdated it. */
   get current(): LoadChange | null {
     return this.judgment.isOutdated ? null : this.latest;
+  }
+
+  /** Whether the latest bins show the state of `current` again. */
+  get isConfirmed(): boolean {
+    return this.judgment.isConfirmed;
   }
 
   /** Call before the world executes an event at the time `at`. */
@@ -126,13 +134,13 @@ export class LoadSummary {
     if (!this.hasWorkload(world)) return;
     const { judgment, news } = judgeLoad(this.judgment, { bins: this.bins, endBin: this.binNumber, world });
     this.judgment = judgment;
-    const setup = describeSetup(world, this.isHeavy);
+    const wasHeavy = this.isHeavy;
     this.updateHeaviness(world);
     if (news === null) return;
     // The event that closes the bin is about to be executed. If it closes several bins, the last report stands for all.
     const event = world.events + 1;
     const isUpdate = news.isUpdate && this.changes.at(-1)?.event !== event;
-    this.latest = { report: news.report, setup, event, at, isUpdate };
+    this.latest = { report: news.report, setup: describeSetup(world, wasHeavy), event, at, isUpdate };
     if (!isUpdate) this.changes = [...this.changes.filter((change) => change.event < event).slice(1 - MAX_CHANGES), this.latest];
   }
 

@@ -9,14 +9,12 @@ import { windowOf } from '../../sim/config/node-settings.ts';
 import { nodeStateReaderOf } from '../../sim/protocol/reader.ts';
 import type { AnySimNode, AnyWorld, NormalizedEventRecord, WorldConfig } from '../../sim/types.ts';
 import { findWorkingLeader } from '../../sim/working-leader.ts';
-import { latencyPercentiles } from '../counters.ts';
+import { groupLatencies } from './latencies.ts';
 import type { CommandCounts, LeaderLoad, LinkTraffic, LoadBin, NodeLoad } from './load-bin.ts';
 import { countFirstAttempts, countUnsent } from './offered-commands.ts';
 
 /** A prime, so that the samples do not keep step with periodic work such as heartbeats. */
 export const SAMPLES_PER_BIN = 31;
-/** Beyond this many latencies, every second one is dropped, and only half as many of the later ones are kept. */
-const MAX_LATENCIES = 256;
 /** The nodes, and all clients together. */
 const ENDPOINTS = MAX_TOTAL_NODES + 1;
 
@@ -29,6 +27,7 @@ const NO_NODE_SUMS: NodeSums = { written: 0, syncs: 0, synced: 0, syncMicros: 0,
 
 const NO_LEADER_SUMS: LeaderLoad = {
   absent: 0,
+  checkpointing: 0,
   cpuBusy: 0,
   cardBusy: 0,
   linksBusy: 0,
@@ -39,6 +38,8 @@ const NO_LEADER_SUMS: LeaderLoad = {
   windowUsed: 0,
   meanQueued: 0,
 };
+
+const LEADER_FIGURES = Object.keys(NO_LEADER_SUMS) as (keyof LeaderLoad)[];
 
 const NO_MESSAGES: readonly number[] = Array.from({ length: ENDPOINTS * ENDPOINTS }, () => 0);
 
@@ -61,8 +62,6 @@ export class OpenBin {
   private campaigns = 0;
   private lostMessages = 0;
   private latencies: Micros[] = [];
-  /** One of this many replies adds its latency. */
-  private latencyStride = 1;
   private leader: Mutable<LeaderLoad> = { ...NO_LEADER_SUMS };
   private nodes: NodeSums[] = [];
   /** The messages on each link, at the index `from × ENDPOINTS + to`. */
@@ -82,7 +81,7 @@ export class OpenBin {
     const unsent = countUnsent(record);
     counts.offered += countFirstAttempts(record) + unsent;
     counts.unsent += unsent;
-    for (const note of worldNotes) if (note.kind === 'answered') this.countReply(note.afterMicros);
+    for (const note of worldNotes) if (note.kind === 'answered') counts.done = this.latencies.push(note.afterMicros);
     for (const note of notes) if (note.kind === 'campaigned') this.campaigns++;
     for (const { from, to } of sent) if (from !== to) this.messages[endpointOf(from) * ENDPOINTS + endpointOf(to)]!++;
     if (written.length > 0 && actor > 0) this.sumsOf(actor).written += written.length;
@@ -110,21 +109,34 @@ export class OpenBin {
     const leaderId = findWorkingLeader(world);
     const leader = leaderId === undefined ? undefined : world.node(leaderId);
     const waiting = world.sessions.filter(({ state }) => state !== 'idle');
-    const shares = Object.entries(this.leader).map(([name, sum]) => [name, sum / SAMPLES_PER_BIN]);
+    const { offered, unsent, done, timeouts } = this.counts;
+    const latencies = Float64Array.from(this.latencies).sort();
+    const shares = { ...this.leader };
+    for (const name of LEADER_FIGURES) shares[name] /= SAMPLES_PER_BIN;
     return {
-      ...this.counts,
-      medianMicros: latencyPercentiles(this.latencies).p50Micros,
-      fastestMicros: this.latencies.length === 0 ? null : Math.min(...this.latencies),
+      offered,
+      unsent,
+      done,
+      timeouts,
+      medianMicros: latencies[done >> 1] ?? null,
+      latencies: groupLatencies(latencies),
       waiting: waiting.length,
       stranded: waiting.filter(({ to, client }) => to !== leaderId || world.isCut(client, to)).length,
       leaderId: leaderId ?? null,
       campaigns: this.campaigns,
       lostMessages: this.lostMessages,
-      leader: Object.fromEntries(shares) as LeaderLoad,
+      leader: shares,
       nodes: world.nodes.map((node) => {
-        const sums = this.sumsOf(node.id);
-        const [meanUnsynced, diskBusy] = [sums.meanUnsynced / SAMPLES_PER_BIN, sums.diskBusy / SAMPLES_PER_BIN];
-        return { ...sums, meanUnsynced, diskBusy, backlog: measureBacklog(node, leader) };
+        const { written, syncs, synced, syncMicros, meanUnsynced, diskBusy } = this.sumsOf(node.id);
+        return {
+          written,
+          syncs,
+          synced,
+          syncMicros,
+          meanUnsynced: meanUnsynced / SAMPLES_PER_BIN,
+          diskBusy: diskBusy / SAMPLES_PER_BIN,
+          backlog: measureBacklog(node, leader),
+        };
       }),
       traffic: this.listTraffic(previous),
     };
@@ -151,15 +163,18 @@ export class OpenBin {
     return traffic;
   }
 
-  private sampleLeader(world: AnyWorld, { id, node, busyUntil, inbox, disk }: AnySimNode, at: Micros): void {
+  private sampleLeader(world: AnyWorld, { id, node, busyUntil, inbox, disk, timers }: AnySimNode, at: Micros): void {
     const { config, network } = world;
     const { leader } = this;
     const reader = nodeStateReaderOf(world);
     const cpuFreeAtMicros = Math.max(at, busyUntil);
     const queuedEvents = isBlockedBySync(disk, config) ? 0 : inbox.length;
-    if (cpuFreeAtMicros > at || queuedEvents > 0) leader.cpuBusy++;
-    // On average, the leader sends one message for each that it receives.
-    leader.cpuWaitMicros += cpuFreeAtMicros - at + queuedEvents * (config.receiveMicros + config.sendMicros);
+    if (config.checkpointMode === 'blocking' && (timers.get('checkpoint')?.dueAt ?? at) > at) leader.checkpointing++;
+    else if (cpuFreeAtMicros > at || queuedEvents > 0) {
+      leader.cpuBusy++;
+      // On average, the leader sends one message for each that it receives.
+      leader.cpuWaitMicros += cpuFreeAtMicros - at + queuedEvents * (config.receiveMicros + config.sendMicros);
+    }
     // A message reserves the card and its link while the CPU still prepares it. They are idle for the rest of that preparation.
     const busyShareOf = (waitMicros: Micros): number =>
       Math.min(1, waitMicros / (cpuFreeAtMicros > at ? Math.max(1, config.sendMicros) : 1));
@@ -181,13 +196,6 @@ export class OpenBin {
     if (used < 1) return;
     leader.meanQueued += reader.queuedRequestCount(node);
     if (reader.queuedRequestCount(node) >= config.batchSize) leader.windowFull++;
-  }
-
-  private countReply(micros: Micros): void {
-    if (this.counts.done++ % this.latencyStride !== 0) return;
-    if (this.latencies.push(micros) <= MAX_LATENCIES) return;
-    this.latencies = this.latencies.filter((_, i) => i % 2 === 0);
-    this.latencyStride *= 2;
   }
 
   private sumsOf(node: Address): NodeSums {

@@ -14,7 +14,15 @@ import {
   type StepMarker,
 } from '../../view/board/board-frame.ts';
 import type { Motion } from '../../view/board/motion.ts';
-import { isOverviewStep, isRoutineStep, LAST_STEP_INDEX, operationsOf, selectsStep, type Step } from '../../view/board/step.ts';
+import {
+  isOverviewStep,
+  isRoutineStep,
+  LAST_STEP_INDEX,
+  operationsOf,
+  selectsStep,
+  wordBesideChart,
+  type Step,
+} from '../../view/board/step.ts';
 import type { Frame } from '../../view/frame.ts';
 import { findLastLostSlot } from '../../view/project-disk.ts';
 import { buildPictureFrame } from '../../view/project-frame.ts';
@@ -91,13 +99,14 @@ export function buildBoardFrame(
   };
   const shownLog = buildLogFrame(world, columns.fixed ?? viewportOf(columns), checks);
   const foldedLog = columns.fixed === undefined && moment.violation === null ? buildFoldedLog(world, columns, checks) : undefined;
+  const showsChart = (isZoomedOut || view === 'chart') && !world.config.oneValue;
   const elected = step?.claims.find((claim) => claim.kind === 'elected');
   return {
     view,
-    step,
+    step: showsChart ? wordBesideChart(step) : step,
     ...(steps !== null && step === null && { missingStepIndex: stepIndex === LAST_STEP_INDEX ? 0 : stepIndex }),
     ...(step && { headlineInOtherVocabulary: wordHeadlineInOtherVocabulary(step.claims, world.config) }),
-    recentStep,
+    recentStep: showsChart ? wordBesideChart(recentStep) : recentStep,
     ...(recentStep !== null && !isCaptionStillTrue(recentStep, moment, source) && { isCaptionPast: true }),
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
@@ -109,7 +118,7 @@ export function buildBoardFrame(
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
     ...collectPast(moment, source, diagramSteps ?? steps, view),
-    ...((isZoomedOut || view === 'chart') && !world.config.oneValue && { load: buildLoadFrame(moment, source.journal, commitIndex) }),
+    ...(showsChart && { load: buildLoadFrame(moment, source.journal, commitIndex) }),
   };
 }
 

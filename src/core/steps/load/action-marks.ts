@@ -14,11 +14,11 @@ const DRAG_MICROS = 400_000;
 const UNMARKED_KINDS: readonly SimulationInput['kind'][] = ['command', 'drop', 'delay', 'duplicate', 'hold', 'deliver', 'go-on'];
 const LOAD_FIELDS: readonly ConfigFieldName[] = ['load', 'clients', 'openPerSecond'];
 
-const POLICY_WORDINGS: Readonly<Record<WorldConfig['syncPolicy'], readonly string[]>> = {
-  group: ['group commit on', 'group commit', 'group'],
-  each: ['group commit off', 'no group'],
-  early: ['reply before fsync', 'early reply'],
-  background: ['background fsync', 'background'],
+const POLICY_NAMES: Readonly<Record<WorldConfig['syncPolicy'], string>> = {
+  group: 'group commit on',
+  each: 'group commit off',
+  early: 'reply before fsync',
+  background: 'background fsync',
 };
 
 const setsLoad = ({ input }: InputJournalEntry): boolean => input.kind === 'set' && LOAD_FIELDS.includes(input.field);
@@ -33,7 +33,7 @@ function wordLoadAfter(entry: InputJournalEntry, journal: readonly InputJournalE
       if (event <= entry.event && input.kind === 'set') Object.assign(config, { [input.field]: input.value });
     const { load, clients, openPerSecond } = config;
     const rate = `${formatInteger(clients * openPerSecond)}/s`;
-    loadWordings.set(entry, clients === 0 ? ['no load'] : load === 'open' ? [`load ${rate}`, rate] : [pluralize(clients, 'client')]);
+    loadWordings.set(entry, clients === 0 ? ['no load'] : load === 'open' ? [`load ${rate}`, 'load'] : [pluralize(clients, 'client')]);
   }
   return loadWordings.get(entry)!;
 }
@@ -41,10 +41,10 @@ function wordLoadAfter(entry: InputJournalEntry, journal: readonly InputJournalE
 function wordInput(input: SimulationInput, { config }: AnyWorld): readonly string[] {
   const full = lowercaseFirst(describeInput(input, termsOf(config)));
   if (input.kind === 'partition') return ['partition'];
-  if (input.kind === 'power-failure') return ['power failure', 'power'];
+  if (input.kind === 'power-failure') return ['power failure'];
   if (input.kind === 'set-node-sync' && input.micros !== null) return [`n${input.node} fsync ${formatDuration(input.micros)}`, 'fsync'];
   if (input.kind !== 'set') return [full, input.kind.replaceAll('-', ' ')];
-  if (input.field === 'syncPolicy') return POLICY_WORDINGS[input.value as WorldConfig['syncPolicy']];
+  if (input.field === 'syncPolicy') return [POLICY_NAMES[input.value as WorldConfig['syncPolicy']]];
   if (input.field === 'syncMicros') return [`fsync ${formatDuration(Number(input.value))}`, 'fsync'];
   return [full, CONFIG_FIELDS[input.field].option ?? 'setting'];
 }
@@ -60,9 +60,7 @@ export function listActionMarks({ world, event }: Moment, journal: readonly Inpu
     // The load slider also sets the share of reads when it starts the clients.
     const others = group.map(({ input }) => input).filter((input) => load === undefined || !changesLoad(input));
     const parts = [...(load ? [wordLoadAfter(load, journal, world)] : []), ...others.map((input) => wordInput(input, world))];
-    const first = parts[0]!;
-    const wordings =
-      parts.length === 1 ? first : [parts.map(([long]) => long).join(', '), ...first.map((text) => `${text} +${parts.length - 1}`)];
+    const wordings = [parts.map((part) => part[0]).join(', '), parts.map((part) => part.at(-1)).join(', ')];
     const setting = parts.length > 1 ? null : load ? 'load' : others[0]!.kind === 'set' ? others[0]!.field : null;
     return { at: group[0]!.at, wordings, setting };
   });

@@ -32,9 +32,9 @@ eachByTier(it, { slow: 1 }, ['raft-under-load', 'under-load'])('%s tells each ph
       /The queue grows: the disks are the limit.*its own fsync/,
       /Group commit is now on/,
       /The queue drains/,
-      /keeps up with 180 .* about 1\d ms.*With group commit/,
+      /keeps up with 180 .* latency of 1\d ms.*With group commit/,
       /now reply before their fsync, which is unsafe/,
-      /keeps up with 180 .* about [34](\.\d)? ms.*no reply waits for a disk/,
+      /keeps up with 180 .* latency of [34](\.\d)? ms.*no reply waits for a disk/,
       /The power fails/,
       /the writes? (is|are) lost\. At least \d more acknowledged write/,
     ].map((pattern): unknown => expect.stringMatching(pattern)),
@@ -46,14 +46,14 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   ['leader-busy', /the leader’s CPU is the limit/],
   ['card-full', /the leader’s network card is the limit/],
   ['past-capacity', /time out after 150 ms and retry: the leader’s CPU is the limit/],
-  ['batched-writes', /the disks are the limit.*about 2[45]\d writes.*about 5\d\d writes.*up to 16 writes share one log entry/],
+  ['batched-writes', /the disks are the limit.*2[45]\d writes per second complete.* 5\d\d writes.*up to 16 writes share one log entry/],
 ] as const)('%s states its point', (id, point) => {
   expect(joinSteps(listSteps(textOf(id), 'run 1100ms').slice(0, MAX_STEPS))).toMatch(point);
 });
 
 eachByTier(it, { slow: 1 }, [
-  ['busy', 'set window=8; run 1200ms', /complete about (2[7-9]|3[01])\d commands/],
-  ['leader-busy', 'set batch=8; set batch-time=3ms; run 1s', /complete about (5[6-9]|6[0-3])\d commands/],
+  ['busy', 'set window=8; run 1200ms', / (2[7-9]|3[01])\d commands per second complete/],
+  ['leader-busy', 'set batch=8; set batch-time=3ms; run 1s', / (5[6-9]|6[0-3])\d commands per second complete/],
   ['past-capacity', 'run 1s; set batch=8; set batch-time=5ms; set client-timeout=5s; run 3s', /retry.*keeps up with 400/],
 ] as const)('a suggestion of %s works: %s', (id, lines, effect) => {
   expect(joinSteps(listSteps(textOf(id), lines))).toMatch(effect);

@@ -36,7 +36,12 @@ eachByTier(describe, { slow: 1 }, ['multi-paxos', 'raft'])('the steps of %s unde
     expect(phases[1]!.map(({ kind }) => kind)).toEqual(['input', 'load']);
     expect(phases[1]![1]!.headline).toBe('The queue grows: the disks are the limit.');
     expect(phases[1]![1]!.sentences.join(' ')).toMatch(
-      /offer 180 writes per second, and about 12\d complete \(measured from 2\.\d+ to 3(\.\d+)? s\)\. Each record needs its own fsync of about 8/,
+      /^From 2\.25 to 3 s, the clients offer \d+ writes per second and 12\d complete, with a median latency of \d+ ms\. Each record/,
+    );
+    expect(phases[1]![1]!.sentencesBesideChart).toEqual(
+      ['The clients offer 180 writes per second.', 'Each record needs its own fsync of about 8 ms, which allows 125 per second.'].map(
+        (text) => expect.stringMatching(text.replaceAll(' ', '\\s')) as string,
+      ),
     );
     expect(phases[3]!.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['crash', 'election-request', 'elected']));
     expect(steps.filter(({ kind }) => kind === 'resend' || kind === 'routine')).toEqual([]);
@@ -83,7 +88,7 @@ describe('in a steady load', () => {
     const { index } = openSteppedScenario(steadyLoad());
     const [next] = index.after({ event: 3_000, index: 0 }, 1);
     expect(next!.headline).toMatch(/^After .*, the cluster still keeps up\.$/);
-    expect(next!.sentences[0]).toBe('The cluster keeps up with 60 writes per second.');
+    expect(next!.sentences).toEqual([]);
     expect(next!.event).toBeLessThanOrEqual(3_000 + 9 * BLOCK_EVENTS);
   });
 
@@ -124,7 +129,7 @@ describe('the caption', () => {
     const captions = listSteps('lossy', 6)
       .filter(({ kind }) => kind === 'load')
       .map(readSentences);
-    expect(captions[0]).toMatch(/has lost \d+ messages in \d+ ms, and a command that needs a lost message waits for a resend/);
+    expect(captions[0]).toMatch(/12% of the messages are lost/);
     expect(captions.join(' ')).not.toMatch(/number of clients/);
   });
 
@@ -135,9 +140,9 @@ describe('the caption', () => {
         .filter((step) => step.kind === kind)
         .map(readSentences)
         .join(' ');
-    expect(captionsOf('load')).toMatch(
-      /Each retry that reaches the leader uses its CPU.* about [\d,]+ retries per second, and have no room for more commands/,
+    expect(captionsOf('load')).toMatch(/Each retry uses the leader’s CPU/);
+    expect(captionsOf('load-unchanged')).toMatch(
+      /the retries continue\. The leader’s CPU is still the limit\. In that time, the median latency has risen from/,
     );
-    expect(captionsOf('load-unchanged')).toMatch(/the retries continue, and latency has risen from/);
   });
 });

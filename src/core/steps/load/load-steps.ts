@@ -58,11 +58,18 @@ function claimChange({ report, setup, event }: LoadChange): Claims {
 }
 
 function claimUnchanged({ report, at, event }: LoadChange, moment: Moment): Claim {
-  const { state, medianMicros: before } = report;
+  const { state, limits, medianMicros: before } = report;
   const now = moment.load.bins.at(-1)!.medianMicros;
   // Without an overload, the latency of one bin varies too much to show a trend.
   const hasRisen = isOverload(state) && before !== null && now !== null && now >= LATENCY_RISE_FACTOR * before;
-  return { kind: 'load-unchanged', micros: moment.at - at, state, latencyMicros: hasRisen ? [before, now] : null, events: [event - 1] };
+  return {
+    kind: 'load-unchanged',
+    micros: moment.at - at,
+    state,
+    limits,
+    latencyMicros: hasRisen ? [before, now] : null,
+    events: [event - 1],
+  };
 }
 
 /** Behind a few background clients, the steps of a fault say more than the outage that it causes. */
@@ -73,7 +80,8 @@ function makeStep(claims: Claims, { world }: Moment, position: Pick<Step, 'event
   const vocabulary = vocabularyOf(world.config);
   const load = claims.find(({ kind }) => kind === 'load');
   const episode = load === undefined ? NORMAL_OPERATION_EPISODE : episodeOf(load, NORMAL_OPERATION_EPISODE, vocabulary);
-  return { ...renderStep(claims, vocabulary), episode, ...position };
+  const sentencesBesideChart = renderStep(claims, { ...vocabulary, isBesideChart: true }).sentences;
+  return { ...renderStep(claims, vocabulary), sentencesBesideChart, episode, ...position };
 }
 
 /** Returns null if the change gets no step. Next and Back pass over an update. */
@@ -103,9 +111,9 @@ export function makeLoadReminderStep(moment: Moment, since: Pick<Step, 'event' |
   if (!load.isHeavy && (world.config.clients === 0 || world.config.oneValue)) return null;
   const change = load.current;
   const claims: Claims =
-    change === null || !isWorthStep(change)
+    change === null || !load.isConfirmed || !isWorthStep(change)
       ? [{ kind: 'time-passes', micros: at - since.at, events: [since.event - 1, event - 1] }]
-      : [claimUnchanged(change, moment), ...claimChange(change)];
+      : [claimUnchanged(change, moment), ...claimChange(change).map((claim): Claim => ({ ...claim, isImplied: true }))];
   return { ...makeStep(claims, moment, { event, index: 0, at }), foldedInto: event };
 }
 

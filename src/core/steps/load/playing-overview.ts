@@ -4,7 +4,7 @@ import type { EventNumber } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
 import type { BoardFrame } from '../../view/board/board-frame.ts';
-import { LAST_STEP_INDEX, type Step } from '../../view/board/step.ts';
+import { LAST_STEP_INDEX, wordBesideChart, type Step } from '../../view/board/step.ts';
 import { isCaptionStillTrue } from '../display/caption-lifetime.ts';
 import { listLoadChanges, makeLoadStep } from './load-steps.ts';
 import { findOverviewStep } from './overview.ts';
@@ -36,7 +36,7 @@ export class PlayingOverview {
     const changes = listLoadChanges(moment, moment.event + 1, LAST_STEP_INDEX);
     const isListed = caption === null || caption.foldedInto !== undefined || changes.at(-1)?.event === caption.event;
     return {
-      recentStep: caption,
+      recentStep: wordBesideChart(caption),
       ...(caption !== null && !isCaptionStillTrue(caption, moment, this.source) && { isCaptionPast: true }),
       earlier: (isListed ? changes : [...changes, caption]).map(toMarker),
       omitsLaterSteps: true,

@@ -169,7 +169,8 @@ function measureLeaderQueues(world: AnyWorld, bin: LoadBin | undefined): LeaderQ
 
 function readDiagnosis({ load, world }: Moment, disks: readonly DiskLoad[]): LoadDiagnosis {
   if (load.current === null) return NO_DIAGNOSIS;
-  const { limits, lagging, disk } = load.current.report;
+  const { limits, lagging, disk, awaitedDisk } = load.current.report;
+  if (awaitedDisk !== null) return { limits, lagging, limitingDisks: [awaitedDisk] };
   const isLimiting = ({ id, status }: AnySimNode): boolean =>
     status === 'up' &&
     !lagging.includes(id) &&

@@ -78,6 +78,8 @@ export type CaptionAssertion =
 export interface Step extends StepContent, StepPosition {
   /** Set if a story has replaced the step's text. */
   readonly asserts?: CaptionAssertion;
+  /** Replaces `sentences` where the load chart shows the measured figures. */
+  readonly sentencesBesideChart?: readonly string[];
   readonly at: Micros;
   /** The name of the part of the run to which the step belongs, such as `Failover`. */
   readonly episode: string;
@@ -102,6 +104,10 @@ export const isRoutineStep = ({ kind }: Pick<StepContent, 'kind'>): boolean =>
 
 /** Whether the step is about the cluster as a whole, so that the board stays zoomed out for it under load. */
 export const isOverviewStep = ({ kind }: Pick<StepContent, 'kind'>): boolean => OVERVIEW_KINDS.includes(kind);
+
+/** Returns the step as a board with the load chart shows it. */
+export const wordBesideChart = <T extends Step | null>(step: T): T =>
+  step?.sentencesBesideChart === undefined ? step : { ...step, sentences: step.sentencesBesideChart };
 
 /** Returns the log entries that a claim is about. */
 export function slotEntriesOf(claim: Claim): readonly { readonly entry: Entry }[] {

@@ -1,6 +1,6 @@
 // Describes the zoomed-out board in sentences, for screen readers and as the alt text of images.
-import { capitalize, formatDuration, formatInteger, formatNodeList, formatWordList, nameRange, pluralize } from '../../../base/index.ts';
-import type { LoadLimit } from '../../metrics/load/load-report.ts';
+import { capitalize, formatDuration, formatInteger, formatNodeList, nameRange, pluralize } from '../../../base/index.ts';
+import { nameLimits } from '../../claims/load-causes.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
@@ -10,16 +10,6 @@ import { formatLatency, formatPerSecond } from './draw-load-charts.ts';
 import { RESOURCE_NAMES, wordSyncs } from './draw-queues.ts';
 import { rateOf } from './draw-streams.ts';
 import type { LoadFrame } from './load-frame.ts';
-
-const LIMIT_NAMES: Readonly<Record<LoadLimit, string>> = {
-  disks: 'the disks',
-  window: 'the leader’s window',
-  cpu: 'the leader’s CPU',
-  card: 'the leader’s network card',
-  links: 'the leader’s links',
-  elections: 'repeated elections',
-  clients: 'the number of clients',
-};
 
 function describeClients({ frame: { config } }: BoardScene, { recent, waiting, unsent }: LoadFrame): string[] {
   const rate = `${formatInteger(config.clients * config.openPerSecond)} commands per second`;
@@ -84,7 +74,7 @@ export function describeLoadBoard(scene: BoardScene, load: LoadFrame): string[] 
   const chosen = `${capitalize(t.choose.participle)}: ${load.chosenSlot === 0 ? 'none' : nameRange(t.slot, 1, load.chosenSlot)}.`;
   return [
     ...describeClients(scene, load),
-    ...(limits.length === 0 ? [] : [`The throughput is limited by ${formatWordList(limits.map((limit) => LIMIT_NAMES[limit]))}.`]),
+    ...(limits.length === 0 ? [] : [`${capitalize(nameLimits(limits, t))}.`]),
     ...(lagging.length === 0 ? [] : [`Falling behind: ${formatNodeList(lagging)}.`]),
     ...frame.nodes.map(summarizeNode),
     ...describeCuts(frame),

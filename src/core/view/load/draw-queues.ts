@@ -91,26 +91,34 @@ function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout
   ];
 }
 
-/** The key to the wide bars follows the heading of the queues at this multiple of the text size. */
-const KEY_OFFSET = 12.4;
+/** The width of the first entry of the key, and of its sample, in multiples of the text size. */
+const KEY_WIDTH = 5.2;
+const KEY_SAMPLE_WIDTH = 0.9;
+
+/** The heading of the queues is also the key to their bars, if both entries fit. */
+function drawQueueHeading(row: RowPainter, { diskColumns: { queue, count }, fontSize }: QueueLayout, color: string): ImageShape[] {
+  const right = count.left + count.width;
+  const label = (left: number, wordings: string[]): ImageShape[] => row.label({ left, width: right - left }, { wordings, color }, 'start');
+  const entry = (left: number, active: number, wordings: string[]): ImageShape[] => [
+    ...row.bars({ left, width: fontSize * 20 }, { length: 1, active }),
+    ...label(left + fontSize * KEY_SAMPLE_WIDTH, wordings),
+  ];
+  if (right - queue.left < 2 * fontSize * KEY_WIDTH) return label(queue.left + fontSize * 0.4, ['waiting for fsync', 'unsynced']);
+  return [
+    ...entry(queue.left, 1, ['in fsync']),
+    ...entry(queue.left + fontSize * KEY_WIDTH, 0, ['records waiting for fsync', 'waiting for fsync', 'waiting']),
+  ];
+}
 
 function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
   const { colors: c } = scene;
-  const { diskColumns: columns, headerHeight, fontSize } = layout;
+  const { diskColumns: columns, headerHeight } = layout;
   const row = new RowPainter({ ...layout, rowHeight: headerHeight * 0.9 }, c);
   const slots = capitalize(termsOf(scene.frame.config).slot.plural);
-  const title = { wordings: [`${slots} synced on disk`, `${slots} on disk`, 'On disk', 'Disk'], color: c.ink, isBold: true };
-  const queue = { left: columns.queue.left + fontSize * 0.4, width: columns.queue.width + columns.count.width - fontSize * 0.4 };
-  const key = { left: queue.left + fontSize * KEY_OFFSET, width: queue.width - fontSize * KEY_OFFSET };
-  const keyLabel = row.label(
-    { left: key.left + fontSize, width: key.width - fontSize },
-    { wordings: ['being synced', ''], color: c.ink3 },
-    'start',
-  );
+  const title = { wordings: [`${slots} synced on disk`, `${slots} on disk`, 'On disk', 'Disk', ''], color: c.ink, isBold: true };
   return [
-    ...(keyLabel.length === 0 ? [] : [...row.bars({ left: key.left, width: fontSize * 20 }, { length: 1, active: 1 }), ...keyLabel]),
-    ...row.label({ left: 0, width: columns.queue.left }, { ...title, wordings: [...title.wordings, ''] }, 'start'),
-    ...row.label(queue, { wordings: ['records waiting for fsync', 'waiting for fsync', 'unsynced'], color: c.ink3 }, 'start'),
+    ...row.label({ left: 0, width: columns.queue.left }, title, 'start'),
+    ...drawQueueHeading(row, layout, c.ink3),
     ...row.label(columns.note, { wordings: ['each fsync', 'fsync'], color: c.ink3 }),
   ];
 }
@@ -147,7 +155,7 @@ function drawLeaderRows(row: RowPainter, scene: BoardScene, load: LoadFrame, lay
     ...row.bars(columns.queue, { length, capacity }),
   ];
   const isWindowLimit = limits.includes('window');
-  const windowWordings = node === null ? ['no leader'] : [`in ${owner} window of ${window}`, `in window of ${window}`, `window ${window}`];
+  const windowWordings = node === null ? ['no leader'] : [`open, in a window of ${window}`, `open, window ${window}`, `open of ${window}`];
   return [
     [...drawQueue(isWindowLimit, openSlots, windowWordings, window), ...drawChosenSlots(row, scene, load, titleColumn, color)],
     [

@@ -68,7 +68,7 @@ describe('an overload', () => {
         '180/s offered',
         `${overloaded!.load.waiting} waiting`,
         '1 record in 8 ms',
-        'in n1’s window of 64',
+        'open, in a window of 64',
         'load 180/s',
       ]),
     );
@@ -104,7 +104,7 @@ describe('an overload', () => {
   it('names the limit and the chosen slots, except during a question', () => {
     const reveals = (scene: BoardScene): boolean[] => [
       JSON.stringify(drawBoardView(scene, 'both', LAPTOP).shapes).includes(THEME_COLORS.light.warnSoft),
-      describeBoardView(scene, 'both').includes('The throughput is limited by the disks.'),
+      describeBoardView(scene, 'both').includes('The disks are the limit.'),
       [...textsOf(scene), ...describeBoardView(scene, 'both')].some((text) => /^Chosen:? slots/.test(text)),
     ];
     expect(reveals(overloaded!)).toEqual([true, true, true]);

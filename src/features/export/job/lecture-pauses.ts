@@ -3,7 +3,7 @@ import { pluralize } from '../../../base/index.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
 import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
 import { isQuestionSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
-import type { Step } from '../../../core/view/board/step.ts';
+import { wordBesideChart, type Step } from '../../../core/view/board/step.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
@@ -24,14 +24,22 @@ export function listPauses(source: LectureSource, cursor: RunCursor, audience: A
   const bookmarks =
     'bookmarks' in source ? source.bookmarks : source.stops?.filter(({ event, step = 0 }) => isInRange(source, { event, index: step }));
   const steps = 'bookmarks' in source ? readBookmarkedSteps(cursor, source.bookmarks) : readSteps(cursor, source);
-  const pauses = listLecturePauses(steps, bookmarks ?? [], audience, 'bookmarks' in source);
+  const viewOf = (stop: Bookmark | null | undefined): BoardView => stop?.view ?? source.view ?? 'both';
+  const shownSteps = steps.map((step) => wordForView(step, viewOf(bookmarks?.find(({ event }) => event === step.event))));
+  const pauses = listLecturePauses(shownSteps, bookmarks ?? [], audience, 'bookmarks' in source);
   if (pauses.length === 0) throw new UserFacingError('bookmarks' in source ? 'No step is selected.' : 'This range has no steps.');
   return pauses.map((pause) => ({
     ...pause,
     stepIndex: pause.stop === null ? pause.index : (pause.stop.step ?? null),
-    view: pause.stop?.view ?? source.view ?? 'both',
+    view: viewOf(pause.stop),
     slots: source.slots ?? undefined,
   }));
+}
+
+/** The view with both parts shows the load chart only under heavy load. */
+function wordForView(step: Step, view: BoardView): Step {
+  const isHeavy = step.claims.some((claim) => claim.kind === 'load' && !claim.setup.isBackground);
+  return view === 'chart' || (view === 'both' && isHeavy) ? wordBesideChart(step) : step;
 }
 
 function readBookmarkedSteps(cursor: RunCursor, bookmarks: readonly Bookmark[]): Step[] {

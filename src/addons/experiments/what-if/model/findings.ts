@@ -11,7 +11,7 @@ import {
   type Slot,
   formatInSlot,
 } from '../../../../base/index.ts';
-import { nameLimits } from '../../../../core/claims/load-claims.ts';
+import { nameLimits } from '../../../../core/claims/load-causes.ts';
 import type { LoadLimit } from '../../../../core/metrics/load/load-report.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 import type { WorldConfig, Violation } from '../../../../core/sim/types.ts';
@@ -206,9 +206,9 @@ function describeThroughput(original: number, alternative: number): string {
 }
 
 /** Names the other run's limit at its end, as the steps would. */
-function describeLimits({ limits: original }: CompletedRunResult, { limits }: CompletedRunResult): string {
+function describeLimits({ limits: original }: CompletedRunResult, { limits, config }: CompletedRunResult): string {
   if (limits.length === 0) return '';
-  return `. At its end, ${nameLimits(limits, original.length === 0 ? undefined : original[0] === limits[0] ? 'still' : 'now')}`;
+  return `. At its end, ${nameLimits(limits, termsOf(config), original.length === 0 ? undefined : original[0] === limits[0] ? 'still' : 'now')}`;
 }
 
 // Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election
