@@ -33,6 +33,8 @@ const TESTS = {
 /** The modules of the entry script, which becomes part of the HTML. No other chunk can import them. */
 const ENTRY_ONLY = /[\\/](index\.html|app[\\/]main\.ts|react-dom[\\/]client\.js|react-dom-client\.\w+\.js|scheduler[\\/].+)$/;
 
+const SECOND_STAGE = { name: 'second-stage', test: /[\\/]second-stage\.ts$/ };
+
 const SANDBOX_LIBRARY = { name: 'sandbox-library', test: /[\\/]node_modules[\\/](@jitl|acorn)[\\/]/ };
 
 const { main, workers } = licenseNoticePlugins();
@@ -62,8 +64,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'engine', test: /[\\/]src[\\/](protocols|runtime)[\\/]/, tags: ['$initial'] },
-            { name: 'deferred', test: /[\\/]host[\\/]deferred-code\.ts$/ },
-            { name: 'opening', test: /[\\/]host[\\/]opening-code\.ts$/ },
+            SECOND_STAGE,
             { name: 'video-encoder', test: /[\\/]node_modules[\\/]mediabunny[\\/]/ },
             // Other exports also use fflate, and must not load the PDF library with it.
             { name: 'compression', test: /(?<!fontkit)[\\/]node_modules[\\/]fflate[\\/]/ },
@@ -94,8 +95,7 @@ export default defineConfig({
           groups: [
             { name: 'shared', tags: ['$initial'], test: (id) => !ENTRY_ONLY.test(id) },
             { name: 'page', test: /[\\/]src[\\/]app[\\/]start-page\.ts$/ },
-            { name: 'sliders', test: /[\\/](ClusterSettings|SpeedSlider)\.tsx$/ },
-            { name: 'popups', test: /[\\/](Menu|Tooltip)Popup\.tsx$/ },
+            SECOND_STAGE,
             SANDBOX_LIBRARY,
             { name: 'editor-library', test: /[\\/]node_modules[\\/]@(codemirror|lezer)[\\/]/ },
           ],

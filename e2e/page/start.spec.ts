@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../../tools/benchmark/first-step.ts';
+import { FIRST_STAGE_BUDGET, makeFirstVisit, sumBytes } from '../../tools/benchmark/first-step.ts';
 import { expect, test } from '../support/lab.ts';
 import { reportSize } from '../support/report-size.ts';
 
@@ -64,22 +64,21 @@ test('an unsupported browser shows an explanation', { tag: '@ci' }, async ({ pag
   );
 });
 
-test('a first visit stays within its budgets of bytes and requests until the first step', { tag: '@smoke' }, async ({ browser }) => {
-  const desktop = { viewport: { width: 1366, height: 650 }, bytesPerSecond: Infinity, latencyMillis: 0, cpuSlowdown: 1 };
-  const { files } = await loadFirstStep(browser, fileURLToPath(new URL('../../dist', import.meta.url)), desktop);
+test('the first steps need only the first stage, which stays within its budget', { tag: '@smoke' }, async ({ browser }) => {
+  const device = { viewport: { width: 1366, height: 650 }, bytesPerSecond: Infinity, latencyMillis: 0, cpuSlowdown: 1 };
+  const folder = fileURLToPath(new URL('../../dist', import.meta.url));
+  const { files } = await makeFirstVisit(browser, folder, { device, button: 'Crash the leader', withholdsSecondStage: true });
   const list = files.map(({ name, bytes }) => `${bytes} ${name}`).join('\n');
   expect(list, 'the worker’s requests are counted').toContain('worker-engine-');
-  reportSize(`a first visit in ${files.length} requests, gzipped`, sumBytes(files));
-  expect(files.length, list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.requests);
-  expect(sumBytes(files), list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.bytes);
-  const blockingFiles = files.filter(({ name }) => /^index\.html$|^assets\/(page|shared|worker-main|worker-engine)-/.test(name));
-  reportSize('the files that the first picture waits for, gzipped', sumBytes(blockingFiles));
+  reportSize(`the first stage in ${files.length} requests, gzipped`, sumBytes(files));
+  expect(files.length, list).toBeLessThanOrEqual(FIRST_STAGE_BUDGET.requests);
+  expect(sumBytes(files), list).toBeLessThanOrEqual(FIRST_STAGE_BUDGET.bytes);
 });
 
 test.describe('in the guided view', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
-  test('the board loads its zoomed-out picture on first use', async ({ page }) => {
+  test('the second stage brings the menus and the zoomed-out board', async ({ page }) => {
     await page.goto('.');
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'View', exact: true }).click();

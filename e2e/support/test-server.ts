@@ -75,6 +75,7 @@ export function makeMinimalSiteFiles(name: string): SiteFiles {
         document.body.append('build ${name}');
         window.late = async () => (await import('./late-${name}.js')).text;
         window.keep = () => navigator.serviceWorker.register('offline.js', { updateViaCache: 'none' });
+        navigator.serviceWorker.controller?.postMessage('refill');
         window.keep().catch(() => undefined);`,
       'index.html': `<!doctype html><html lang="en"><title>${name}</title><body><script type="module" src="./assets/main-${name}.js"></script></body></html>`,
     }).map(([file, text]) => [file, Buffer.from(text)] as const),

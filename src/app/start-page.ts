@@ -4,6 +4,7 @@ import { parseFragment } from '../base/index.ts';
 import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../core/scenario/first-visit-scenarios.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
+import { loadSecondStage } from '../ui/panels/load-second-stage.ts';
 import { connectEngine } from '../ui/state/engine/connect.ts';
 import { reportLoadError } from '../ui/state/page/error-reports.ts';
 import { enableOfflineCache } from '../ui/state/persistence/offline.ts';
@@ -18,6 +19,7 @@ import { markStartupComplete } from './console.ts';
 import { startFeatures } from './features.ts';
 import { renderApp } from './render-app.tsx';
 import { startRouter, whileOpeningLink } from './router.ts';
+import type { PageWorkers } from './workers.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
@@ -42,11 +44,12 @@ async function startEngine(makeWorker: () => Worker, trace: string | null): Prom
   markStartupComplete();
 }
 
-export function startPage(root: Root, makeEngineWorker: () => Worker, makeWorker: (name: string) => Worker): void {
-  const start = (trace: string | null = null): Promise<void> =>
-    runTransition(() => whileOpeningLink(parseFragment(location.hash), () => startEngine(makeEngineWorker, trace))).then(
-      enableOfflineCache,
-    );
+export function startPage(root: Root, { makeEngineWorker, makeWorker, workerSecondStage }: PageWorkers): void {
+  async function start(trace: string | null = null): Promise<void> {
+    await runTransition(() => whileOpeningLink(parseFragment(location.hash), () => startEngine(makeEngineWorker, trace)));
+    void enableOfflineCache(workerSecondStage.then(loadSecondStage));
+  }
+  void workerSecondStage.then((isLoaded) => isLoaded || reportLoadError(new Error('The engine’s second stage could not be loaded.')));
   // Vite fires this event for every dynamic import that fails in the page.
   window.addEventListener('vite:preloadError', ({ payload }) => reportLoadError(payload));
   setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME), reportLoadError);

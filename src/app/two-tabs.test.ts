@@ -7,6 +7,7 @@ import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
 import { exportRunRecords, importRunRecords } from '../features/runs/job/rescue.ts';
 import { makeEngineRouter } from '../runtime/host/router.ts';
+import '../runtime/host/second-stage.ts'; // After a reset of the modules, the router would register the handlers with another host.
 import type { StoredRunSummary, RunViewModel, RunStartOptions } from '../runtime/host/protocol.ts';
 import type { EngineListener, WorkerLike } from '../ui/state/engine/engine-client.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';

@@ -1,9 +1,17 @@
 // Creates the page's workers. Importing this module starts the engine's worker, so that the worker and the page download at the same time.
+import type { EngineWorkerMessage } from '../runtime/host/protocol.ts';
 import { isProjectorPage } from '../ui/state/sharing/standalone.ts';
+
+export interface PageWorkers {
+  readonly makeWorker: (name: string) => Worker;
+  readonly makeEngineWorker: () => Worker;
+  /** Resolves when the download of the engine's second stage has ended, to whether it succeeded. */
+  readonly workerSecondStage: Promise<boolean>;
+}
 
 const ENGINE_WORKER_NAME = 'synod engine';
 
-export const makeWorker = (name: string): Worker => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name });
+const makeWorker = (name: string): Worker => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name });
 
 let earlyWorker = isProjectorPage ? null : makeWorker(ENGINE_WORKER_NAME);
 // The engine client would miss an error that occurs before it listens, so it gets a new worker instead.
@@ -19,8 +27,16 @@ if (earlyWorker !== null) {
   for (const type of ['message', 'error']) earlyWorker.addEventListener(type, loadFont, { once: true });
 }
 
-export function makeEngineWorker(): Worker {
+let onSecondStageEnd: (isLoaded: boolean) => void;
+const workerSecondStage = new Promise<boolean>((resolve) => (onSecondStageEnd = resolve));
+
+function makeEngineWorker(): Worker {
   const worker = earlyWorker ?? makeWorker(ENGINE_WORKER_NAME);
   earlyWorker = null;
+  worker.addEventListener('message', ({ data }: MessageEvent<EngineWorkerMessage>) => {
+    if (data.type === 'second-stage') onSecondStageEnd(data.isLoaded);
+  });
   return worker;
 }
+
+export const PAGE_WORKERS: PageWorkers = { makeWorker, makeEngineWorker, workerSecondStage };

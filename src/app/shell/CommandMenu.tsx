@@ -1,5 +1,5 @@
 // Menus whose entries come from the `menu` field of the registered commands.
-import { Suspense, type ReactElement } from 'react';
+import { type ReactElement } from 'react';
 import { Button } from '../../ui/kit/Button.tsx';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
 import { Menu, type MenuItem } from '../../ui/kit/Menu.tsx';
@@ -12,22 +12,10 @@ import {
   type MenuName,
 } from '../../ui/state/controls/commands.ts';
 import { useMode, useTerms } from '../../ui/state/engine/run-mode.ts';
-import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
+import { secondStageComponent } from '../../ui/panels/load-second-stage.ts';
 
-// The menu must also open without a network, because it saves the run.
-const OpenRunSummary = lazyComponent(() =>
-  import('../../ui/panels/LectureSummary.tsx').then(
-    (loaded) => loaded.OpenRunSummary,
-    () => () => null,
-  ),
-);
-const SHARED_STEPS_NOTE: MenuItem = {
-  note: (
-    <Suspense>
-      <OpenRunSummary />
-    </Suspense>
-  ),
-};
+const OpenRunSummary = secondStageComponent((stage) => stage.OpenRunSummary);
+const SHARED_STEPS_NOTE: MenuItem = { note: <OpenRunSummary /> };
 
 export function CommandMenu({ groups, children }: { readonly groups: readonly MenuName[]; readonly children: ReactElement }) {
   const texts = useTerms();

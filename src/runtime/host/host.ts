@@ -12,23 +12,20 @@ import { PageUpdateSender } from './update-sender.ts';
 import type { RequestHandlerMap, EngineHostDeps, HandlerContext, RequestHandler } from './handler-context.ts';
 import { boardHandlers } from './playback/board-handlers.ts';
 import { handleEngineStart } from './runs/open-run.ts';
-import { actionHandlers } from './actions/action-handlers.ts';
-import { openHandlers } from './runs/open-handlers.ts';
+import { handleSave } from './runs/export-trace.ts';
 import { playbackHandlers } from './playback/playback-handlers.ts';
-import { queryHandlers } from './queries/query-handlers.ts';
 import { Playhead } from './playback/playhead.ts';
 import { scriptHandlers } from './actions/script-handlers.ts';
 
-export const requestHandlers: RequestHandlerMap = {
-  ...actionHandlers,
-  ...openHandlers,
-  ...playbackHandlers,
-  ...queryHandlers,
-  ...boardHandlers,
-  ...scriptHandlers,
-  start: handleEngineStart,
-  'choose-engine': () => Promise.reject(new UserFacingError('Only the router can choose an engine.')),
-};
+/** The requests of the first steps. Saving a run is among them, because it must work even if the second stage cannot be loaded. */
+const FIRST_STAGE_HANDLERS = { ...playbackHandlers, ...boardHandlers, ...scriptHandlers, start: handleEngineStart, save: handleSave };
+
+/** Complete once `second-stage.ts` has been imported. The router holds back the other requests until then. */
+export const requestHandlers: Partial<RequestHandlerMap> = { ...FIRST_STAGE_HANDLERS };
+
+export function addSecondStageHandlers(handlers: Omit<RequestHandlerMap, keyof typeof FIRST_STAGE_HANDLERS>): void {
+  Object.assign(requestHandlers, handlers);
+}
 
 /** Requests that cancel a long step or a run-until in progress. */
 const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [

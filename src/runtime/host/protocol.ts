@@ -323,6 +323,8 @@ export type EngineWorkerMessage =
   | { readonly type: 'notice'; readonly notice: Notice }
   /** The worker's script has been downloaded. This is its first message. */
   | { readonly type: 'loaded' }
+  /** The download of the worker's second stage, which starts once the first frame is painted, has ended. */
+  | { readonly type: 'second-stage'; readonly isLoaded: boolean }
   /** Another tab has taken over the run, so this tab stores no further changes. */
   | { readonly type: 'taken' };
 

@@ -5,7 +5,6 @@ import type { SimulatorEngine, EngineHost, ChunkedTask, EngineDeps } from '../en
 import { rewriteConditionForEngine3 } from '../engines/engine-3-patterns.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
-import { loadProtocols } from '../engines/load-protocols.ts';
 import { describeEngineLoadFailure } from '../engines/load-released.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { validateEngineRequest } from './check-request.ts';
@@ -18,7 +17,7 @@ import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
 import { SerialQueue } from './serial-queue.ts';
 import type { OpenRunPlan } from './runs/plan-opening.ts';
-import { loadOpeningCode } from './load-deferred-code.ts';
+import { loadSecondStage } from './load-second-stage.ts';
 
 /** Delays each reply until the latest UI update has been sent. Engine 3 replies first, but the page needs the update first. */
 function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, deps: EngineDeps): EngineHost {
@@ -50,8 +49,6 @@ type Start = Extract<EngineRequest, { type: 'start' }>;
 type Reply = Extract<EngineWorkerMessage, { type: 'reply' }>;
 type HostFactory = Pick<SimulatorEngine, 'requests' | 'makeHost'>;
 
-const CURRENT_ENGINE: HostFactory = { requests: Object.keys(requestHandlers), makeHost };
-
 /** Requests that replace the open run. */
 const OPEN_REQUESTS: readonly EngineRequest['type'][] = ['open-scenario', 'open-config', 'open-trace', 'open-run'];
 
@@ -67,6 +64,7 @@ class EngineRouter {
   private readonly deps: EngineHostDeps;
   private current: HostConnection | null = null;
   private home = '';
+  private hasSecondStage = false;
   /** Messages buffered while the router handles a request, such as switching to another engine version. */
   private bufferedMessages: unknown[] | null = null;
   /** Latest log viewport, playback speed and notation requests, resent when the router switches to another engine version. */
@@ -85,6 +83,7 @@ class EngineRouter {
     if (isMessage(message)) this.rememberViewRequest(message);
     if (!isMessage(message)) current?.host.receive(message);
     else if (current === null) this.bufferDuring(message, this.start(message));
+    else if (!this.hasSecondStage && !(message.type in requestHandlers)) this.bufferDuring(message, this.retryWithSecondStage(message));
     else if (message.type === 'choose-engine') this.bufferDuring(message, this.choose(message));
     else if (message.type === 'move-run' && current.runEngine !== ENGINE_VERSION)
       this.bufferDuring(message, this.migrate(message, current));
@@ -127,6 +126,12 @@ class EngineRouter {
       .catch(this.deps.failed);
   }
 
+  private async retryWithSecondStage(message: Message): Promise<void> {
+    await loadSecondStage();
+    this.hasSecondStage = true;
+    this.bufferedMessages!.unshift(message);
+  }
+
   private reject({ id }: Message, error: string): void {
     this.deps.post({ type: 'reply', id, ok: false, error });
   }
@@ -159,15 +164,14 @@ class EngineRouter {
 
   private async choose(message: Extract<Message, { type: 'choose-engine' }>): Promise<void> {
     unwrapOrReject(validateEngineRequest(message));
-    const [{ chooseEngineForPage }] = await Promise.all([loadOpeningCode(), loadProtocols()]);
+    const { chooseEngineForPage } = await loadSecondStage();
     this.deps.post({ type: 'reply', id: message.id, ok: true, value: await chooseEngineForPage(message.scenarios) });
   }
 
   private async plan(request: Message): Promise<OpenRunPlan> {
     if (request.type === 'open-trace' || request.type === 'open-scenario') {
       unwrapOrReject(validateEngineRequest(request));
-      const [{ chooseEngineForOpenRequest }] = await Promise.all([loadOpeningCode(), loadProtocols()]);
-      return chooseEngineForOpenRequest(request);
+      return (await loadSecondStage()).chooseEngineForOpenRequest(request);
     }
     const runEngine = 'run' in request ? await this.storedRunEngine(request.run) : null;
     return { engine: runEngine ?? ENGINE_VERSION, request };
@@ -217,7 +221,6 @@ class EngineRouter {
     const [{ migrateTrace }, { loadTraceOperations }] = await Promise.all([
       import('../traces/migrate.ts'),
       import('../traces/load-trace-ops.ts'),
-      loadProtocols(),
     ]).catch((cause: unknown) => {
       throw new UserFacingError(describeEngineLoadFailure(ENGINE_VERSION), { cause });
     });
@@ -240,7 +243,8 @@ class EngineRouter {
   }
 
   private async connect(version: number, startsBlank: boolean): Promise<HostConnection> {
-    const hosting = version === ENGINE_VERSION ? CURRENT_ENGINE : await loadFrozenHostFactory(version);
+    const hosting =
+      version === ENGINE_VERSION ? { requests: Object.keys(requestHandlers), makeHost } : await loadFrozenHostFactory(version);
     return new HostConnection(version, hosting, this.deps, new EngineHostRunLibrary(version, startsBlank));
   }
 }

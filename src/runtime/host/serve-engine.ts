@@ -1,13 +1,20 @@
 // Connects the engine host to the worker's messages, clock and stores.
+import { once } from '../../base/index.ts';
 import type { RunLibrary } from '../storage/library.ts';
-import type { EngineWorkerMessage } from './protocol.ts';
+import { loadSecondStage } from './load-second-stage.ts';
+import type { EngineRequestMessage, EngineWorkerMessage } from './protocol.ts';
 import { makeEngineRouter } from './router.ts';
 import { sleep } from './sleep.ts';
 
 const scope = self as unknown as {
-  onmessage: ((event: MessageEvent<unknown>) => void) | null;
+  onmessage: ((event: MessageEvent<EngineRequestMessage>) => void) | null;
   postMessage(message: EngineWorkerMessage): void;
 };
+
+const preloadSecondStage = once(async () => {
+  const stage = await loadSecondStage().catch(() => null);
+  scope.postMessage({ type: 'second-stage', isLoaded: stage !== null });
+});
 
 export function serveEngine(openLibrary: (home: string) => RunLibrary): void {
   const host = makeEngineRouter({
@@ -21,6 +28,9 @@ export function serveEngine(openLibrary: (home: string) => RunLibrary): void {
       });
     },
   });
-  scope.onmessage = (event) => host.receive(event.data);
+  scope.onmessage = ({ data }) => {
+    host.receive(data);
+    if (data.type === 'painted') void preloadSecondStage();
+  };
   scope.postMessage({ type: 'loaded' });
 }

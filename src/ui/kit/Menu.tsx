@@ -1,4 +1,4 @@
-// The state of the single open menu, and triggers for dropdown and context menus. `MenuPopup` renders the items. It loads on demand.
+// The state of the single open menu, and triggers for dropdown and context menus. `MenuPopup` renders the items. It is in the second stage.
 import type { LucideIcon } from 'lucide-react';
 import { Slot } from 'radix-ui';
 import { useRef, type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactElement } from 'react';

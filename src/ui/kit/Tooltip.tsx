@@ -1,5 +1,5 @@
 // Shows help text and a shortcut on hover or focus. Never put information only in a tooltip. The single tooltip opens after a delay, and
-// stays while the pointer is on the trigger or the tooltip. Its popup (TooltipPopup.tsx) loads on demand.
+// stays while the pointer is on the trigger or the tooltip. Its popup (TooltipPopup.tsx) is in the second stage.
 import { Slot } from 'radix-ui';
 import type { FocusEvent, PointerEvent, ReactElement } from 'react';
 import { create } from 'zustand';

@@ -12,6 +12,8 @@ const CACHE_PREFIX = `synod ${SCOPE} `;
 const CACHE_NAME = CACHE_PREFIX + VERSION;
 /** The cached page is used if the server has not responded within this time. */
 const SERVER_TIMEOUT_MS = 3000;
+/** Browsers open six connections to an HTTP/1.1 server. The page needs the others for what it loads on demand. */
+const PARALLEL_DOWNLOADS = 4;
 
 self.addEventListener('install', (event) => {
   // Activate without waiting for tabs to close, because an older page may be unable to read what a newer one has stored.
@@ -20,6 +22,8 @@ self.addEventListener('install', (event) => {
 });
 // Take control on the first visit instead of the second.
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+// The page asks for this once it has loaded, because the browser may have evicted the cache.
+self.addEventListener('message', (event) => event.data === 'refill' && event.waitUntil(fillCache().catch(() => undefined)));
 self.addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request;
   // Leave requests outside Synod to the browser.
@@ -37,24 +41,26 @@ async function fillCache() {
   const cachedUrls = new Set((await cache.keys()).map((request) => request.url));
   const missing = Object.keys(FILE_HASHES).filter((name) => !cachedUrls.has(SCOPE + name));
   // Cache files independently, so that a retry after a network failure loads only the rest.
-  const results = await Promise.allSettled(missing.map((name) => cacheFile(cache, name)));
-  const failed = results.find((result) => result.status === 'rejected');
-  if (failed !== undefined) throw failed.reason;
+  const errors = [];
+  const cacheRemainingFiles = async () => {
+    while (missing.length > 0) await cacheFile(cache, missing.shift()).catch((error) => errors.push(error));
+  };
+  await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, cacheRemainingFiles));
+  if (errors.length > 0) throw errors[0];
   await cache.put(SCOPE, cachedPageResponse());
 }
 
 async function cacheFile(cache, name) {
   // Check integrity, because many servers return a fallback page for a missing file, for example during a deployment.
-  const response = await fetch(SCOPE + name, { cache: 'no-cache', integrity: FILE_HASHES[name] });
+  const response = await fetch(SCOPE + name, { cache: 'no-cache', priority: 'low', integrity: FILE_HASHES[name] });
   // Drop the other headers and the redirect history: a response with `Vary` might not match later, and a redirected one would be rejected.
   await cache.put(SCOPE + name, new Response(response.body, { headers: { 'content-type': response.headers.get('content-type') ?? '' } }));
 }
 
 async function servePage(event, forceCached) {
   const isCacheComplete = (await matchCache(SCOPE, CACHE_NAME)) !== undefined;
-  // The browser may have evicted the cache.
-  event.waitUntil(isCacheComplete ? deleteOldCaches() : fillCache().catch(() => undefined));
   if (!isCacheComplete) return revalidatePage(event.request);
+  event.waitUntil(deleteOldCaches());
   if (forceCached) return cachedPageResponse();
   const timeout = new Promise((resolve) => setTimeout(resolve, SERVER_TIMEOUT_MS));
   const response = await Promise.race([fetchPage(event.request).catch(() => undefined), timeout]);

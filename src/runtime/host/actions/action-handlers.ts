@@ -12,9 +12,11 @@ import { updateRunListEntry } from '../runs/open-run.ts';
 import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
 import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
 import { applyInputs, resumeScript, advanceToChapterProposal } from './apply-action.ts';
-import { loadDeferredCode } from '../load-deferred-code.ts';
+import { beginBranchComparison } from '../queries/compare-branches.ts';
 import { verbatim, type Micros } from '../../../base/index.ts';
 import { settleInput } from './settle-input.ts';
+import { spliceInput } from './splice-input.ts';
+import { retryStuckProposers } from './stuck-proposers.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 
@@ -24,10 +26,9 @@ export const actionHandlers = {
       const { playhead } = context;
       context.playbackLoop.resumeIfSuspended();
       if (splices) {
-        const { spliceInput } = await import('./splice-input.ts');
         const { at, ...reply } = spliceInput(run, input, playhead.at());
         playhead.set(at);
-        await retryProposers(run, at);
+        retryProposers(run, at);
         await run.recorder.commitAtTip(run.timeline);
         return reply;
       }
@@ -41,7 +42,7 @@ export const actionHandlers = {
       const { record, world } = run.timeline.shown;
       const refusal = record && describeNodeRefusal(record, world);
       if (refusal !== null) context.sender.sendNotice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
-      await retryProposers(run, action.at);
+      retryProposers(run, action.at);
       if (settles && !playhead.playing) await settleInput(run, playhead, input);
       return { forked: action.forked, keptBranch: action.keptBranch };
     }),
@@ -132,8 +133,7 @@ export const actionHandlers = {
   /** Compares copies of the branches outside the task queue, so the run can continue during the comparison. */
   'compare-branches': async (context, { branches: [first, second] }) => {
     const generation = ++context.compareGeneration;
-    const work = await queueQuery(context, async ({ timeline }) => {
-      const { beginBranchComparison } = await loadDeferredCode();
+    const work = await queueQuery(context, ({ timeline }) => {
       const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
       if (a === undefined || b === undefined) throw new UserFacingError(`There is no branch ${a === undefined ? first : second}.`);
       if (a === b) throw new UserFacingError(`“${verbatim(a.name)}” cannot be compared with itself. Choose two different branches.`);
@@ -171,8 +171,8 @@ export const actionHandlers = {
   'remove-bookmark': (context, location) => editLecture(context, ({ annotations }) => unwrapOrReject(annotations.remove(location))),
 } satisfies Partial<RequestHandlerMap>;
 
-async function retryProposers(run: LiveRun, at: Micros): Promise<void> {
-  if (modeOf(run.timeline.header.config).hasProposers) (await import('./stuck-proposers.ts')).retryStuckProposers(run, at);
+function retryProposers(run: LiveRun, at: Micros): void {
+  if (modeOf(run.timeline.header.config).hasProposers) retryStuckProposers(run, at);
 }
 
 // Saves a branch change and the current branch's last event, so that the run reopens on that branch.

@@ -3,6 +3,7 @@ import { queueQuery, queuePausedMutation, type RequestHandlerMap, type HandlerCo
 import { findStepBehindOpening } from '../runs/introduction.ts';
 import { assertRunWritable } from '../live-run.ts';
 import { UserFacingError } from '../rejected-error.ts';
+import { previewWriteTime, reportWriteTime } from '../actions/measure-write.ts';
 import { continueStory } from '../actions/script-handlers.ts';
 import { findStoryProgress } from '../../../core/steps/story/progress.ts';
 
@@ -14,6 +15,12 @@ const PAINT_MS = 50;
 export const boardHandlers = {
   board: (context, { view, onlyAtSteps = false, slots = [] }) => {
     context.sender.board = view === null ? null : { view, onlyAtSteps, slots };
+    context.sender.scheduleUpdate(false);
+  },
+
+  view: (context, { firstSlot, slots }) => {
+    if (firstSlot === context.sender.view.firstSlot && slots === context.sender.view.slots) return;
+    context.sender.view = { firstSlot, slots };
     context.sender.scheduleUpdate(false);
   },
 
@@ -63,10 +70,8 @@ export const boardHandlers = {
       return { moved: true };
     }),
 
-  'write-time': async (context, { preview }) => {
-    const { previewWriteTime, reportWriteTime } = await import('../actions/measure-write.ts');
-    return queueQuery(context, (run) => (preview === null ? reportWriteTime(run) : previewWriteTime(run, preview.syncMicros)));
-  },
+  'write-time': (context, { preview }) =>
+    queueQuery(context, (run) => (preview === null ? reportWriteTime(run) : previewWriteTime(run, preview.syncMicros))),
 } satisfies Partial<RequestHandlerMap>;
 
 /** Stores pending keyframes. While the user looks at a paused board, also prepares steps, until the user's next request. */

@@ -3,7 +3,6 @@ import { formatAddress, formatDigest, type NodeId } from '../../../base/index.ts
 import { diskRowsAtRecovery, recoveredNodes } from '../../../core/narration/recovery.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../../../core/sim/index.ts';
 import { protocolPresentationOf } from '../../../core/trace/protocol-presentation.ts';
-import { loadProtocols } from '../../engines/load-protocols.ts';
 import type { RunStore } from '../../storage/persistent-store.ts';
 import { encodeStoredRow } from '../../storage/row-codec.ts';
 import type { StoredRow } from '../../storage/run-database.ts';
@@ -42,8 +41,7 @@ export const reportDigest: RunQuery<'digest'> = async ({ timeline, recorder }) =
 };
 
 /** Describes how a node recovered from its disk by replaying the event on a copy of the state. */
-export const replayRecovery: RunQuery<'recovery'> = async ({ timeline }, { node, event, from, count }) => {
-  await loadProtocols();
+export const replayRecovery: RunQuery<'recovery'> = ({ timeline }, { node, event, from, count }) => {
   if (event >= timeline.tipEvent)
     throw new UserFacingError(`There is no event ${event} in this branch; expected one below ${timeline.tipEvent}.`);
   const moment = timeline.momentAt(event);

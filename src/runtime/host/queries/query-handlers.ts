@@ -4,58 +4,48 @@ import { titleToFileName } from '../../../base/index.ts';
 import { TrendCollector } from '../../../core/metrics/trend.ts';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { GoalTracker, type TrackedGoal } from '../../../core/scenario/goal-tracker.ts';
+import { answerWhy } from '../../../core/steps/why/answer-why.ts';
 import { writeTrace } from '../../../core/trace/trace-writer.ts';
 import { digestAfterReplay, truncatedRunDigests, truncateRun } from '../../../core/trace/truncate-run.ts';
-import type { DeferredCode } from '../deferred-code.ts';
 import { queueQuery, type RequestHandler, type RequestHandlerMap, type RunQuery } from '../handler-context.ts';
 import type { EngineRequest } from '../protocol.ts';
 import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
-import { loadDeferredCode } from '../load-deferred-code.ts';
+import { checkHistory } from './check-history.ts';
+import { listStoredRows, replayRecovery, reportDigest } from './disk-queries.ts';
+import { findEvents, findPastFlight, listEvents } from './event-queries.ts';
+import { collectSpaceTimeData } from './space-time-query.ts';
 
-/** Makes the handler of a query whose code loads on demand. */
-function deferQuery<K extends EngineRequest['type']>(select: (code: DeferredCode) => RunQuery<K>): RequestHandler<K> {
-  return (context, request) => queueQuery(context, async (run) => select(await loadDeferredCode())(run, request, context));
+function queued<K extends EngineRequest['type']>(query: RunQuery<K>): RequestHandler<K> {
+  return (context, request) => queueQuery(context, (run) => query(run, request, context));
 }
 
 export const queryHandlers = {
-  view: (context, { firstSlot, slots }) => {
-    if (firstSlot === context.sender.view.firstSlot && slots === context.sender.view.slots) return;
-    context.sender.view = { firstSlot, slots };
-    context.sender.scheduleUpdate(false);
-  },
-
   why: (context, { question }) =>
-    queueQuery(context, async ({ timeline, steps }) => {
+    queueQuery(context, ({ timeline, steps }) => {
       if (question.kind !== 'client' && (question.node ?? 1) > timeline.shown.world.nodes.length)
         throw new UserFacingError('There is no such node in this cluster.');
-      const { answerWhy } = await loadDeferredCode();
       return answerWhy(steps.inquiry(), question);
     }),
 
   'slot-detail': (context, { slot }) =>
-    queueQuery(context, async ({ steps }) => {
-      const { answerWhy } = await loadDeferredCode();
+    queueQuery(context, ({ steps }) => {
       const { headline, sentences } = answerWhy(steps.inquiry(), { kind: 'slot', slot, node: null }).state;
       return { lines: [headline, ...sentences] };
     }),
 
-  events: deferQuery((code) => code.listEvents),
-  'find-events': deferQuery((code) => code.findEvents),
-  'past-flight': deferQuery((code) => code.findPastFlight),
-  'stored-rows': deferQuery((code) => code.listStoredRows),
-  digest: deferQuery((code) => code.reportDigest),
-  recovery: deferQuery((code) => code.replayRecovery),
+  events: queued(listEvents),
+  'find-events': queued(findEvents),
+  'past-flight': queued(findPastFlight),
+  'stored-rows': queued(listStoredRows),
+  digest: queued(reportDigest),
+  recovery: queued(replayRecovery),
 
   trend: async (context) => {
     const { branch, tip, tipAt, observer } = await context.trend.toTip(context, () => new TrendCollector());
     return { branch, event: tip, at: tipAt, ...observer.series() };
   },
 
-  'check-history': (context) =>
-    queueQuery(context, async ({ timeline }) => {
-      const { checkHistory } = await loadDeferredCode();
-      return context.queue.drive(checkHistory(timeline));
-    }),
+  'check-history': (context) => queueQuery(context, ({ timeline }) => context.queue.drive(checkHistory(timeline))),
 
   assignment: (context, { title, text }) =>
     queueQuery(context, ({ timeline }) => {
@@ -81,8 +71,7 @@ export const queryHandlers = {
   /** Returns the diagram data for a time range, or null if a newer request superseded this one. */
   'space-time': async (context, request) => {
     const generation = ++context.spaceTimeGeneration;
-    const job = await queueQuery(context, async ({ timeline }) => {
-      const { collectSpaceTimeData } = await loadDeferredCode();
+    const job = await queueQuery(context, ({ timeline }) => {
       const work = context.spaceTimeGeneration === generation ? collectSpaceTimeData(timeline, request) : null;
       return { branch: timeline.current.id, work };
     });

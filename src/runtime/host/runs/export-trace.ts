@@ -1,9 +1,19 @@
 // Turns a timeline into the content of a trace file.
+import { titleToFileName } from '../../../base/index.ts';
 import { toReplayableBranch, type Branch, type TraceDigest } from '../../../core/history/branch.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import type { Run, RunBranch } from '../../../core/history/run.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
+import { writeTrace } from '../../../core/trace/trace-writer.ts';
 import { MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../../core/trace/version.ts';
+import { queueQuery, type RequestHandler } from '../handler-context.ts';
+
+export const handleSave: RequestHandler<'save'> = (context) =>
+  queueQuery(context, ({ timeline }) => toTraceFile(prepareTraceExport(timeline)));
+
+export function toTraceFile({ run, digests }: TraceFile): { readonly name: string; readonly text: string } {
+  return { name: `${titleToFileName(run.title)}.synod.json`, text: writeTrace(run, digests) };
+}
 
 /**
  * Returns the run and state digests for a trace file: periodic digests, thinned toward `maxDigests` per branch, and one per tip. A branch

@@ -1,9 +1,9 @@
 // Handlers that open and save runs, and manage the runs stored in this browser. A new run replaces the open one only once it is ready, so a
 // failed open changes nothing.
-import { verbatim, notationOf, printNotation, titleToFileName } from '../../../base/index.ts';
+import { verbatim, notationOf, printNotation } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations, pickAnnotations } from '../../../core/history/run-annotations.ts';
-import type { TraceFile } from '../../../core/trace/version.ts';
 import { printAssignment } from '../../../core/scenario/assignment.ts';
+import { isChallengeFileText, parseChallenge } from '../../../core/scenario/challenge.ts';
 import { isScenarioFile } from '../../../core/syntax/detect-format.ts';
 import { writeTrace } from '../../../core/trace/trace-writer.ts';
 import type { RunLibrary } from '../../storage/library.ts';
@@ -18,12 +18,13 @@ import {
   timelineFromHeader,
   timelineFromScenario,
   updateRunListEntry,
-  timelineFromTrace,
   type TimelineToOpen,
 } from './open-run.ts';
 import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
-import { prepareTraceExport } from './export-trace.ts';
-import { loadDeferredCode, loadOpeningCode } from '../load-deferred-code.ts';
+import { prepareTraceExport, toTraceFile } from './export-trace.ts';
+import { loadChallengeStart } from './plan-opening.ts';
+import { timelineFromTrace } from './replay-trace.ts';
+import { findSharedExtent, listSharedSteps, prepareSharedTrace } from './shared-extent.ts';
 import { inheritNotation } from '../../../core/scenario/role-notation.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
@@ -47,7 +48,6 @@ export const openHandlers = {
   'open-trace': async (context, { name, text }) => {
     let note: string | null = null;
     await replaceRun(context, async () => {
-      const { isChallengeFileText } = await loadOpeningCode();
       if (isChallengeFileText(text)) return timelineFromChallenge(context, name, text);
       if (isScenarioFile(text)) return timelineFromScenario(context, '', text, { hasIntroduction: true });
       const opened = unwrapOrReject(await timelineFromTrace(context, name, text));
@@ -59,25 +59,19 @@ export const openHandlers = {
 
   'stop-opening': (context) => void context.openGeneration++,
 
-  save: (context) => queueQuery(context, ({ timeline }) => toTraceFile(prepareTraceExport(timeline))),
-
   link: (context) =>
     queueQuery(context, ({ timeline }) => {
       const { run, digests } = prepareTraceExport(timeline, MAX_LINK_DIGESTS);
       return { text: writeTrace(run, digests), event: timeline.shown.event };
     }),
 
-  'shared-extent': (context, { scope }) => queueQuery(context, async (run) => (await loadDeferredCode()).findSharedExtent(run, scope)),
+  'shared-extent': (context, { scope }) => queueQuery(context, (run) => findSharedExtent(run, scope)),
 
   'shared-steps': (context, { scope }) =>
-    queueQuery(context, async (run) => {
-      const { findSharedExtent, listSharedSteps } = await loadDeferredCode();
-      return context.queue.drive(listSharedSteps(run, findSharedExtent(run, scope)));
-    }),
+    queueQuery(context, (run) => context.queue.drive(listSharedSteps(run, findSharedExtent(run, scope)))),
 
   'shared-trace': (context, { scope, isForLink = false }) =>
-    queueQuery(context, async (run) => {
-      const { findSharedExtent, prepareSharedTrace } = await loadDeferredCode();
+    queueQuery(context, (run) => {
       const { current, shown } = run.timeline;
       const extent = findSharedExtent(run, scope);
       const file = toTraceFile(prepareSharedTrace(run, scope, isForLink ? MAX_LINK_DIGESTS : Infinity));
@@ -105,6 +99,8 @@ export const openHandlers = {
   'move-run': () => {
     throw new UserFacingError('This run already uses the current engine.');
   },
+
+  'choose-engine': () => Promise.reject(new UserFacingError('Only the router can choose an engine.')),
 
   'rename-run': (context, { run: id, title }) =>
     context.queue.run(async () => {
@@ -143,13 +139,8 @@ const libraryOf = (context: HandlerContext): RunLibrary => {
   return context.library;
 };
 
-function toTraceFile({ run, digests }: TraceFile): { readonly name: string; readonly text: string } {
-  return { name: `${titleToFileName(run.title)}.synod.json`, text: writeTrace(run, digests) };
-}
-
 /** Opens a homework challenge at its start, with its question and goals in a bookmark. Errors name the invalid line. */
 async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<TimelineToOpen> {
-  const { loadChallengeStart, parseChallenge } = await loadOpeningCode();
   const { title, from, notation, ...assignment } = unwrapOrReject(parseChallenge(text, name));
   if (from.kind === 'file')
     throw new UserFacingError(

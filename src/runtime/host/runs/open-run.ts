@@ -1,6 +1,6 @@
 // Makes a run the open run, and handles the `start` request. A new run is executed and then stored. A stored run is replayed from its latest
 // persisted keyframe to its commit point, and verified against the stored rows.
-import { ok, printNotation, errorResult, verbatim, type Result } from '../../../base/index.ts';
+import { ok, printNotation, verbatim, type Result } from '../../../base/index.ts';
 import { KEYFRAME_SAVE_INTERVAL } from '../../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
@@ -10,7 +10,7 @@ import { looksLikeJsonObject } from '../../../core/scenario/engine-line.ts';
 import { setUpScenario } from '../../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
-import { loadCodeForRun, loadProtocols } from '../../engines/load-protocols.ts';
+import { loadCodeForRun } from '../../engines/load-protocols.ts';
 import { KeyframeStore } from '../../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../../storage/open-store.ts';
 import { durableDiskRows } from '../persistence/disk-mirror.ts';
@@ -19,10 +19,9 @@ import type { HandlerContext, RequestHandler } from '../handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from '../live-run.ts';
 import type { FallbackRun, LastViewedPosition } from '../protocol.ts';
 import { unwrapOrReject } from '../rejected-error.ts';
-import type { ReplayedTrace } from './replay-trace.ts';
 import { applyInputs, resumeScript } from '../actions/apply-action.ts';
 import { setUpStory } from '../../../core/scripts/plan-script.ts';
-import { loadOpeningCode } from '../load-deferred-code.ts';
+import { loadSecondStage } from '../load-second-stage.ts';
 import { makeIntroduction } from './introduction.ts';
 import { withoutStory } from '../../../core/sim/story-id.ts';
 
@@ -42,7 +41,7 @@ export async function timelineFromScenario(
   text: string,
   { ignoresStory = false, hasIntroduction = false } = {},
 ): Promise<TimelineToOpen> {
-  const parse = looksLikeJsonObject(text) ? (await loadOpeningCode()).readScenarioJson : parseScenario;
+  const parse = looksLikeJsonObject(text) ? (await loadSecondStage()).readScenarioJson : parseScenario;
   const scenario = unwrapOrReject(parse(text));
   await loadCodeForRun({ config: scenario.config });
   const s = unwrapOrReject(setUpScenario({ ...scenario, title: title || scenario.title }));
@@ -55,25 +54,6 @@ export async function timelineFromScenario(
   if (ignoresStory) return created;
   created.timeline.seek(s.opening.event);
   return { ...created, at: Math.min(s.opening.at, created.at) };
-}
-
-/** Replays a trace as far as it can be verified. The returned `note` is a message about any part that could not be verified. */
-export async function timelineFromTrace(
-  context: HandlerContext,
-  name: string,
-  text: string,
-  { ignoresStory = false } = {},
-): Promise<Result<TimelineToOpen & ReplayedTrace>> {
-  const [{ readTrace, replayTraceFile }] = await Promise.all([loadOpeningCode(), loadProtocols()]);
-  const file = readTrace(text);
-  if (!file.ok) return file;
-  const { run, digests } = file.value;
-  await loadCodeForRun(run.header);
-  const replayed = await replayTraceFile(context, { run: ignoresStory ? { ...run, header: withoutStory(run.header) } : run, digests });
-  context.sender.reportOpened();
-  return replayed.ok
-    ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at })
-    : errorResult(`${verbatim(name)}: ${replayed.error}`);
 }
 
 export async function timelineFromHeader(
@@ -187,6 +167,7 @@ export async function openAndReplay<T extends OpenedStore>(
 async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<TimelineToOpen> {
   if (trace === undefined) return timelineFromScenario(context, title, scenario);
   const { name, text, event } = trace;
+  const { timelineFromTrace } = await loadSecondStage();
   const opened = await timelineFromTrace(context, name, text);
   if (!opened.ok) {
     const error = `${opened.error} “${verbatim(title)}” was opened instead.`;

@@ -6,19 +6,41 @@ import type { Moment } from '../../../core/history/moment.ts';
 import { restoreTimeline } from '../../../core/history/restore.ts';
 import type { Run, RunBranch } from '../../../core/history/run.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
+import { withoutStory } from '../../../core/sim/story-id.ts';
+import { readTrace } from '../../../core/trace/trace-file.ts';
 import { describeEngineMismatch, MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../../core/trace/version.ts';
+import { loadCodeForRun } from '../../engines/load-protocols.ts';
 import { makeTimelineOptions, RunObserver, type TimelineWithObserver } from '../live-run.ts';
 import type { HandlerContext } from '../handler-context.ts';
 import { verbatim } from '../../../base/index.ts';
 import { withBranches } from './export-trace.ts';
+import type { TimelineToOpen } from './open-run.ts';
 
-export interface ReplayedTrace extends TimelineWithObserver {
+interface ReplayedTrace extends TimelineWithObserver {
   /** Explains which part of the run could not be replayed or verified, or null. */
   readonly note: string | null;
 }
 
+/** Replays a trace as far as it can be verified. The returned `note` is a message about any part that could not be verified. */
+export async function timelineFromTrace(
+  context: HandlerContext,
+  name: string,
+  text: string,
+  { ignoresStory = false } = {},
+): Promise<Result<TimelineToOpen & ReplayedTrace>> {
+  const file = readTrace(text);
+  if (!file.ok) return file;
+  const { run, digests } = file.value;
+  await loadCodeForRun(run.header);
+  const replayed = await replayTraceFile(context, { run: ignoresStory ? { ...run, header: withoutStory(run.header) } : run, digests });
+  context.sender.reportOpened();
+  return replayed.ok
+    ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at })
+    : errorResult(`${verbatim(name)}: ${replayed.error}`);
+}
+
 /** Replays a trace file. Fails if its first digest differs, or if the user cancels. */
-export async function replayTraceFile(context: HandlerContext, file: TraceFile): Promise<Result<ReplayedTrace>> {
+async function replayTraceFile(context: HandlerContext, file: TraceFile): Promise<Result<ReplayedTrace>> {
   const generation = context.openGeneration;
   const isCanceled = (): boolean => context.openGeneration !== generation;
 

@@ -38,9 +38,9 @@ export function TrafficBoard(props: TrafficBoardProps) {
   // Counts and cells that changed on every animation frame would be unreadable.
   const { frame, timeMicros } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
   const traffic = { showsCounts, command, isMotionReduced: useReducedMotion() };
-  const renderer = useBoardRenderer(view, { frame: published, traffic });
+  const renderer = useBoardRenderer();
   const scene = { frame, timeMicros, step: null, progress: 1, highlight, traffic, pointedFlight, repairs, colors: CSS_THEME_COLORS };
-  const drawing = size && renderer.draw(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
+  const drawing = size && renderer.drawBoardView(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
   const sentences = useMemo(() => {
     if (playing) return null;
     const still = {
@@ -51,7 +51,7 @@ export function TrafficBoard(props: TrafficBoardProps) {
       traffic: { showsCounts: false },
       colors: CSS_THEME_COLORS,
     };
-    return renderer.describe(hidden === null ? still : withoutAnswers(still, hidden), view);
+    return renderer.describeBoardView(hidden === null ? still : withoutAnswers(still, hidden), view);
   }, [renderer, published, hidden, view, playing]);
   return (
     <div ref={ref} className="board board-traffic">

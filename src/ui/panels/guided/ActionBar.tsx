@@ -1,8 +1,7 @@
 // The actions and the settings, in both views. A narrow bar moves some actions into a menu, and collapses the settings.
-import { useEffect, useLayoutEffect, useRef, useState, type RefObject, Suspense } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { X } from 'lucide-react';
 import { capitalize } from '../../../base/index.ts';
-import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import type { MenuItem } from '../../kit/Menu.tsx';
@@ -12,11 +11,11 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import './action-bar.css';
 import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
 import { MoreMenu } from './MoreMenu.tsx';
-import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { useMode } from '../../state/engine/run-mode.ts';
+import { secondStageComponent } from '../load-second-stage.ts';
 
-const OneValueActions = lazyComponent(async () => (await import('./OneValueActions.tsx')).OneValueActions);
-const ClusterSettings = lazyComponent(async () => (await import('./ClusterSettings.tsx')).ClusterSettings);
+const OneValueActions = secondStageComponent((stage) => stage.OneValueActions);
+const ClusterSettings = secondStageComponent((stage) => stage.ClusterSettings);
 
 /** The widths that the five actions need, and that the bar needs to show the settings beside two of them. */
 const MIN_WIDTH_REM = { allActions: 35, settings: 52 } as const;
@@ -41,7 +40,7 @@ export function ActionBar({ extraItems = [] }: { readonly extraItems?: readonly 
   return (
     <div ref={bar} className="action-bar" role="group" aria-label="Try it">
       <div ref={buttons} className="action-buttons">
-        <Suspense>{isReady && <Actions widthRem={widthRem} extraItems={extraItems} />}</Suspense>
+        {isReady && <Actions widthRem={widthRem} extraItems={extraItems} />}
       </div>
       {isReady && !isAssignment && (hasRoomForSettings ? <Settings /> : <CollapsedSettings />)}
     </div>
@@ -91,13 +90,11 @@ function AssignmentActions({ extraItems }: ActionsProps) {
   );
 }
 
-/** The sliders load after the first picture, even if they are hidden. Their room is reserved, so nothing moves when they appear. */
+/** The sliders are in the second stage. Their room is reserved, so nothing moves when they appear. */
 function Settings({ isHidden = false }: { readonly isHidden?: boolean }) {
   return (
     <div className="action-settings" hidden={isHidden}>
-      <AfterPaint>
-        <ClusterSettings isHidden={isHidden} />
-      </AfterPaint>
+      {!isHidden && <ClusterSettings />}
     </div>
   );
 }

@@ -8,13 +8,12 @@ import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { AfterPaint, useHasPainted } from '../../kit/AfterPaint.tsx';
+import { useHasPainted } from '../../kit/use-has-painted.ts';
 import { KeepLast } from '../../kit/KeepLast.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { frameSource, type FrameSource } from '../../state/engine/frame-source.ts';
-import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { useHiddenConclusions } from '../../state/lecture/open-question.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { finishMotion, useStepMotion, type PlayingMotion } from '../../state/playback/step-motion.ts';
@@ -22,7 +21,6 @@ import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { useWhyQuestion, type OpenQuestion } from '../../state/controls/why-question.ts';
 import { describeOpeningProgress } from '../start/describe-status.ts';
 import { BoardDescription } from './BoardDescription.tsx';
-import { BoardTargets } from './BoardTargets.tsx';
 import { useBoardControls } from './use-board-controls.ts';
 import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
@@ -30,9 +28,11 @@ import { useStreamTime } from './use-stream-time.ts';
 import './board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
+import { secondStageComponent } from '../load-second-stage.ts';
 
-const LogTargets = lazyComponent(async () => (await import('./LogTargets.tsx')).LogTargets);
-const DiskTargets = lazyComponent(async () => (await import('./DiskTargets.tsx')).DiskTargets);
+const BoardTargets = secondStageComponent((stage) => stage.BoardTargets);
+const LogTargets = secondStageComponent((stage) => stage.LogTargets);
+const DiskTargets = secondStageComponent((stage) => stage.DiskTargets);
 
 /** How a board with two parts is divided. */
 export interface BoardSplit {
@@ -97,7 +97,7 @@ function BoardPicture(props: BoardPictureProps) {
   const firstLogSlot = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const isPlaying = useRunState((s) => s.playing);
-  const renderer = useBoardRenderer(view, { frame: published });
+  const renderer = useBoardRenderer();
   const isTooFast = useRunState((s) => s.playing && s.speed > 1);
   const showsRatesOnly = useReducedMotion() || isTooFast;
   // After a delivery by hand, the focus moves to the next waiting message, which must be there by then.
@@ -119,14 +119,16 @@ function BoardPicture(props: BoardPictureProps) {
     return asked === null ? scene : withAnswer(scene, asked);
   };
   const draw = (shown: BoardScene): BoardDrawing =>
-    size === null ? { shapes: [], cluster: null } : renderer.draw(conceal(shown), view, size);
+    size === null ? { shapes: [], cluster: null } : renderer.drawBoardView(conceal(shown), view, size);
   return (
     <>
       <MovingPicture {...{ published, sceneAt, draw, motion, canAsk, isHeld, view, size }} onSplit={props.onSplit} />
       <KeepLast>
         {hasPainted && !isHeld && (
           <BoardDescription
-            sentences={isPlaying ? null : renderer.describe(conceal(sceneAt({ frame: published, timeMicros: published.at })), view)}
+            sentences={
+              isPlaying ? null : renderer.describeBoardView(conceal(sceneAt({ frame: published, timeMicros: published.at })), view)
+            }
           />
         )}
       </KeepLast>
@@ -186,8 +188,8 @@ function MovingPicture(props: MovingPictureProps) {
         {drawing !== null && (
           <>
             {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
-            <AfterPaint>{drawing.log && <LogTargets layout={drawing.log} frame={frame} canAsk={canAsk} />}</AfterPaint>
-            <AfterPaint>{drawing.disks && <DiskTargets disks={drawing.disks} />}</AfterPaint>
+            {drawing.log && <LogTargets layout={drawing.log} frame={frame} canAsk={canAsk} />}
+            {drawing.disks && <DiskTargets disks={drawing.disks} />}
           </>
         )}
       </KeepLast>

@@ -1,5 +1,5 @@
 // Invisible buttons over the drawn nodes, repairs, clients, messages and links. They are rendered on every animation frame during playback.
-import { memo, Suspense, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
+import { memo, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
 import { formatAddress, isClient, phrase } from '../../../base/index.ts';
 import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
 import { distanceBetween, toPath } from '../../../core/view/board/cluster-layout.ts';
@@ -11,19 +11,16 @@ import type { VisibleMessage } from '../../../core/view/board/visible-messages.t
 import { describeClientFrame, describeInFlightMessage, describeNodeFrame, summarizeNode } from '../../../core/view/describe-cluster.ts';
 import type { CenteredBox } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { selectItem, setHoveredCommand } from '../../state/controls/actions.ts';
 import { runCommand } from '../../state/controls/commands.ts';
-import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
 import { pointingHandlers, usePointedNode } from '../../state/page/pointed-node.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { askWhy } from '../../state/controls/why-question.ts';
-import type { BoardItem, openBoardMenu } from './board-menu.ts';
-
-const PartitionSurface = lazyComponent(async () => (await import('./PartitionSurface.tsx')).PartitionSurface);
-const WaitingMessageTarget = lazyComponent(async () => (await import('./WaitingMessageTarget.tsx')).WaitingMessageTarget);
+import { openBoardMenu, type BoardItem } from './board-menu.ts';
+import { PartitionSurface } from './PartitionSurface.tsx';
+import { WaitingMessageTarget } from './WaitingMessageTarget.tsx';
 
 interface BoardTargetsProps {
   readonly frame: Frame;
@@ -45,17 +42,15 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
   const mode = { canAsk, selectsOnClick };
   return (
     <>
-      <AfterPaint>
-        <PartitionSurface cluster={cluster}>
-          {selectsOnClick && (
-            <g className="board-links">
-              {listLinks(frame, cluster.layout).map(({ name, line, cutCount }) => (
-                <path key={name} data-link={name} data-cuts={cutCount} d={toPath(...line)} />
-              ))}
-            </g>
-          )}
-        </PartitionSurface>
-      </AfterPaint>
+      <PartitionSurface cluster={cluster}>
+        {selectsOnClick && (
+          <g className="board-links">
+            {listLinks(frame, cluster.layout).map(({ name, line, cutCount }) => (
+              <path key={name} data-link={name} data-cuts={cutCount} d={toPath(...line)} />
+            ))}
+          </g>
+        )}
+      </PartitionSurface>
       {frame.nodes.map((node) => (
         <Target
           key={node.id}
@@ -135,12 +130,8 @@ function MessageTarget({ frame, cluster, token, isSelected, isPlaying, ...mode }
   const item = { kind: 'flight', flight: id } as const;
   const handlers = mode.selectsOnClick ? {} : labelingHandlers(id);
   if (flight?.waits !== undefined) {
-    const onOpenMenu = (button: HTMLElement): void => void openItemMenu(button, item, false);
-    return (
-      <Suspense>
-        <WaitingMessageTarget flight={flight} isSelected={isSelected} style={positionOf(box)} onOpenMenu={onOpenMenu} {...handlers} />
-      </Suspense>
-    );
+    const onOpenMenu = (button: HTMLElement): void => openBoardMenu(button, item, false);
+    return <WaitingMessageTarget flight={flight} isSelected={isSelected} style={positionOf(box)} onOpenMenu={onOpenMenu} {...handlers} />;
   }
   const label = flight === undefined ? `${nameMessage(message, frame)}, arrived` : describeInFlightMessage(flight);
   const part = findLabelPart(token);
@@ -211,7 +202,7 @@ function Target({ item, box, isSelected, isMoving = false, listCompanions: list,
   const activate = (event: MouseEvent<HTMLElement>): void => {
     if (selectsOnClick) return selectItem(item);
     event.preventDefault();
-    void openItemMenu(event.currentTarget, item, canAsk, list?.());
+    openBoardMenu(event.currentTarget, item, canAsk, list?.());
   };
   return (
     <button
@@ -235,9 +226,4 @@ function Target({ item, box, isSelected, isMoving = false, listCompanions: list,
 function describeSessions({ clients, at }: Frame, client: number, isBrief: boolean): string {
   const sessions = clients.filter((c) => c.id === client);
   return sessions.map((c) => describeClientFrame(c, isBrief ? null : at)).join(' ') || formatAddress(client);
-}
-
-/** Like all menus, those of the board load when the user approaches one (`Popups.tsx`). */
-async function openItemMenu(...args: Parameters<typeof openBoardMenu>): Promise<void> {
-  (await import('./board-menu.ts')).openBoardMenu(...args);
 }

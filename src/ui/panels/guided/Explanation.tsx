@@ -18,11 +18,12 @@ import { useIsEditingCaption, useIsFollowingSelection } from '../../state/lectur
 import { DetourButton } from '../DetourButton.tsx';
 import { useDetour } from '../../state/runs/detour.ts';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
+import { secondStageComponent } from '../load-second-stage.ts';
 
 const BookmarkText = lazyComponent(async () => (await import('./BookmarkText.tsx')).BookmarkText);
-const WaitingRunHint = lazyComponent(async () => (await import('./WaitingRunHint.tsx')).WaitingRunHint);
-const LoadControls = lazyComponent(async () => (await import('./LoadControls.tsx')).LoadControls);
-const WhyCard = lazyComponent(async () => (await import('./WhyAnswer.tsx')).WhyCard);
+const WaitingRunHint = secondStageComponent((stage) => stage.WaitingRunHint);
+const LoadControls = secondStageComponent((stage) => stage.LoadControls);
+const WhyCard = secondStageComponent((stage) => stage.WhyCard);
 
 export function Explanation() {
   const frame = useRunState((s) => s.frame);
@@ -34,12 +35,7 @@ export function Explanation() {
   const isEditing = useIsEditingCaption();
   const isFollowing = useIsFollowingSelection();
   const isOnDetour = useDetour() !== undefined;
-  if (why?.isVisitingCause === false)
-    return (
-      <Suspense>
-        <WhyCard answer={why.answer} />
-      </Suspense>
-    );
+  if (why?.isVisitingCause === false) return <WhyCard answer={why.answer} />;
   if (isEditing && !playing && why === null)
     return (
       <section className="explanation" aria-label="Explanation" data-part="now">
@@ -59,7 +55,7 @@ export function Explanation() {
         </Caption>
       </Suspense>
       <div className="explanation-offers">
-        <Suspense>{isAtEnd && <WaitingRunHint frame={frame} />}</Suspense>
+        {isAtEnd && <WaitingRunHint frame={frame} />}
         {offersStory && <StoryControls />}
       </div>
     </section>
@@ -84,7 +80,7 @@ export function CaptionLinks({ children }: { readonly children: ReactNode }) {
       {why === null && !isHidden && (
         <>
           <DetourButton variant="link" />
-          <Suspense>{boardUnderLoad !== undefined && <LoadControls board={boardUnderLoad} />}</Suspense>
+          {boardUnderLoad !== undefined && <LoadControls board={boardUnderLoad} />}
         </>
       )}
       {children}

@@ -1,5 +1,5 @@
 // The slider for the fsync latency, and its effect on a write. Dragging previews the effect, and releasing applies it.
-import { Suspense, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { formatDuration } from '../../../base/format.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { SimulationInput } from '../../../core/sim/index.ts';
@@ -7,7 +7,6 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { Slider } from '../../kit/Slider.tsx';
 import { useDraftValue } from '../../kit/use-draft-value.ts';
 import { sendSimInputs, spliceInput } from '../../state/controls/actions.ts';
-import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { showNotice } from '../../state/page/notices.ts';
 import { useRunState, useRunSupports } from '../../state/engine/run-state.ts';
 import './cluster-settings.css';
@@ -15,8 +14,7 @@ import './write-time.css';
 import { findChapterScenario } from '../../state/playback/chapter-scenarios.ts';
 import { runTransition } from '../../state/playback/transitions.ts';
 import { useMode } from '../../state/engine/run-mode.ts';
-
-const WriteTime = lazyComponent(async () => (await import('./WriteTime.tsx')).WriteTime);
+import { WriteTime } from './WriteTime.tsx';
 
 const FSYNC_RANGE_MICROS = { min: 100, max: 100_000, step: 100 } as const;
 
@@ -71,11 +69,7 @@ export function FsyncControl() {
         onChange={(micros) => isPointerDown.current && setDragged(micros)}
         onCommit={commitSoon}
       />
-      {hasClients && (
-        <div className="fsync-effect">
-          <Suspense>{canTimeWrites && <WriteTime draftMicros={dragged ?? committed} />}</Suspense>
-        </div>
-      )}
+      {hasClients && <div className="fsync-effect">{canTimeWrites && <WriteTime draftMicros={dragged ?? committed} />}</div>}
     </div>
   );
 }

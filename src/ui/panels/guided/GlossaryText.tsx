@@ -8,6 +8,7 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol/protocol-registry.ts';
 import { findColoredRanges, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import { ColoredSlice } from './ColoredText.tsx';
+import { loadSecondStage } from '../load-second-stage.ts';
 
 /** Glossary terms that a step may use. A pattern after the colon matches the term's forms, which by default are singular and plural. */
 const SHARED =
@@ -67,8 +68,7 @@ function hideDefinition(): void {
 }
 
 async function showDefinition(anchor: HTMLElement, protocol: ProtocolName): Promise<void> {
-  const { glossaryOf } = await import('../../../protocols/glossary.ts');
-  const entry = glossaryOf(protocol).find(({ term }) => term === anchor.dataset['term']);
+  const entry = (await loadSecondStage())?.glossaryOf(protocol).find(({ term }) => term === anchor.dataset['term']);
   if (entry === undefined || !anchor.isConnected) return;
   const text = `${capitalize(entry.term)}: ${entry.definition}`;
   showTooltip({ text, keys: undefined, side: 'top', anchor });

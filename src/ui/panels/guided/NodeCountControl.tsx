@@ -7,15 +7,14 @@ import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import './cluster-settings.css';
 import { useMode } from '../../state/engine/run-mode.ts';
-
-const resize = async (nodes: number): Promise<void> => (await import('./resize-cluster.ts')).openResizedCluster(nodes);
+import { openResizedCluster } from './resize-cluster.ts';
 
 export function NodeCountControl() {
   const { hasMembershipChanges, terms } = useMode();
   const current = useRunState(({ frame }) => (hasMembershipChanges ? frame?.nodes.length : frame?.config.nodes));
   const noun = terms.member.plural;
   const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
-  const { draft, commitSoon } = useDraftValue(resize);
+  const { draft, commitSoon } = useDraftValue(openResizedCluster);
   if (current === undefined || isAssignment) return null;
   const count = draft ?? current;
   const common = { needs: 'editing', tooltip: 'Starts a new cluster of that size.' } as const;

@@ -1,18 +1,15 @@
-import { useEffect } from 'react';
-import { create } from 'zustand';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { shownLoadOf, type BoardArea, type BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
+import { useSecondStage } from '../load-second-stage.ts';
 
 interface BoardRenderer {
-  readonly draw: (scene: BoardScene, view: BoardView, area: BoardArea) => BoardDrawing;
-  readonly describe: (scene: BoardScene, view: BoardView) => string[];
+  readonly drawBoardView: (scene: BoardScene, view: BoardView, area: BoardArea) => BoardDrawing;
+  readonly describeBoardView: (scene: BoardScene, view: BoardView) => string[];
 }
 
-type SceneContent = Pick<BoardScene, 'frame' | 'traffic'>;
-
-const needsAllViews = (scene: SceneContent): boolean => modeOf(scene.frame.config).board !== 'ring' || shownLoadOf(scene) !== undefined;
+const needsAllViews = (scene: BoardScene): boolean => modeOf(scene.frame.config).board !== 'ring' || shownLoadOf(scene) !== undefined;
 
 /** Stays on screen while the code for the next picture loads. */
 let lastShapes: BoardDrawing['shapes'] = [];
@@ -24,21 +21,10 @@ function drawWithoutAllViews(scene: BoardScene, view: BoardView, area: BoardArea
   return drawing;
 }
 
-const useLoadedRenderer = create<BoardRenderer>()(() => ({
-  draw: drawWithoutAllViews,
-  describe: (scene, view) => (needsAllViews(scene) ? [] : describeBoard(scene, view)),
-}));
+const FIRST_STAGE_RENDERER: BoardRenderer = {
+  drawBoardView: drawWithoutAllViews,
+  describeBoardView: (scene, view) => (needsAllViews(scene) ? [] : describeBoard(scene, view)),
+};
 
-async function loadAllViews(): Promise<void> {
-  const { drawBoardView, describeBoardView } = await import('../../../core/view/board/draw-view.ts');
-  useLoadedRenderer.setState({ draw: drawBoardView, describe: describeBoardView });
-}
-
-/** The diagram, the zoomed-out board and Paxos for one value load on first use. */
-export function useBoardRenderer(view: BoardView, scene: SceneContent): BoardRenderer {
-  const isNeeded = needsAllViews(scene) || view === 'space-time' || view === 'chart';
-  useEffect(() => {
-    if (isNeeded) void loadAllViews();
-  }, [isNeeded]);
-  return useLoadedRenderer();
-}
+/** The diagram, the zoomed-out board and Paxos for one value are in the second stage. */
+export const useBoardRenderer = (): BoardRenderer => useSecondStage() ?? FIRST_STAGE_RENDERER;

@@ -1,10 +1,9 @@
-import { Suspense } from 'react';
 import { useLayoutMode } from '../../kit/layout-mode.ts';
-import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
+import { secondStageComponent } from '../load-second-stage.ts';
 
-const ScenarioSuggestions = lazyComponent(async () => (await import('./ScenarioSuggestions.tsx')).ScenarioSuggestions);
+const ScenarioSuggestions = secondStageComponent((stage) => stage.ScenarioSuggestions);
 
 /** A run with bookmarks is a lecture or an assignment, whose answers a suggestion could give away. */
 export function useShowsSuggestions(): boolean {
@@ -19,9 +18,5 @@ export function SuggestionsSlot() {
   const isAtViolation = useRunState((s) => s.frame?.board?.step?.kind === 'violation');
   const isPhone = useLayoutMode() === 'phone';
   if (!useShowsSuggestions() || (isPhone && isAtViolation)) return null;
-  return (
-    <Suspense>
-      <ScenarioSuggestions key={run!.id} suggestions={run!.suggestions!} />
-    </Suspense>
-  );
+  return <ScenarioSuggestions key={run!.id} suggestions={run!.suggestions!} />;
 }

@@ -42,17 +42,26 @@ describe('offline caching', () => {
 
   it('reports offline readiness only after all files are cached', async () => {
     stubBrowser(['activated']);
-    const done = enableOfflineCache();
-    await vi.advanceTimersByTimeAsync(50);
+    const done = enableOfflineCache(Promise.resolve());
+    await vi.advanceTimersByTimeAsync(3050);
     expect(useOfflineReady.getState()).toBe(false);
     await vi.advanceTimersByTimeAsync(100);
     await done;
     expect(useOfflineReady.getState()).toBe(true);
   });
 
+  it('registers nothing until the page has loaded, and the first steps have had their time', async () => {
+    const register = stubBrowser(['activated']);
+    void enableOfflineCache(new Promise((resolve) => setTimeout(resolve, 60_000)));
+    await vi.advanceTimersByTimeAsync(62_000);
+    expect(register).not.toHaveBeenCalled();
+    await vi.advanceTimersByTimeAsync(2000);
+    expect(register).toHaveBeenCalledOnce();
+  });
+
   it('retries after a network failure and eventually gives up', async () => {
     const register = stubBrowser(['redundant', 'redundant', 'activated']);
-    void enableOfflineCache();
+    void enableOfflineCache(Promise.resolve());
     await vi.advanceTimersByTimeAsync(5000);
     expect(register).toHaveBeenCalledTimes(1);
     await vi.advanceTimersByTimeAsync(100_000);
@@ -61,7 +70,7 @@ describe('offline caching', () => {
 
     useOfflineReady.setState(false, true);
     const alwaysFailing = stubBrowser(['redundant', 'redundant', 'redundant', 'redundant']);
-    void enableOfflineCache();
+    void enableOfflineCache(Promise.resolve());
     await vi.advanceTimersByTimeAsync(3_600_000);
     expect(alwaysFailing).toHaveBeenCalledTimes(4);
     expect(useOfflineReady.getState()).toBe(false);
@@ -70,11 +79,11 @@ describe('offline caching', () => {
 
   it('shows a notice only if the server rejects the page request', async () => {
     stubBrowser(['activated', 'activated']);
-    void enableOfflineCache();
+    void enableOfflineCache(Promise.resolve());
     await vi.advanceTimersByTimeAsync(1000);
     expect(useRunState.getState().notices).toEqual([]);
     stubBrowser(['activated'], '410');
-    void enableOfflineCache();
+    void enableOfflineCache(Promise.resolve());
     await vi.advanceTimersByTimeAsync(1000);
     expect(useRunState.getState().notices).toMatchObject([{ id: 'refusal', text: expect.stringContaining('410') as string }]);
   });

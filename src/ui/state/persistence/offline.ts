@@ -12,19 +12,23 @@ export const useOfflineReady = create<boolean>()(() => false);
 /** Query that bypasses the service worker, so that the user can see the server's response or enter a password. */
 const BYPASS_CACHE_QUERY = '?from=server';
 
-/** Delay before each registration attempt. Files that are already cached are not downloaded again. */
-const RETRY_DELAYS_MS = [0, 10_000, 60_000, 600_000];
+/** Delay before each registration attempt. The first leaves time for the first steps. Files that are cached are not downloaded again. */
+const ATTEMPT_DELAYS_MS = [3000, 10_000, 60_000, 600_000];
 
-export async function enableOfflineCache(): Promise<void> {
+/** The cache starts to fill after `loaded` has resolved, so that it does not compete with the page's own downloads. */
+export async function enableOfflineCache(loaded: Promise<unknown>): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
   reportServerRejection(document.documentElement.dataset['refusal']);
   // Remove the one-time bypass query from the URL.
   if (location.search === BYPASS_CACHE_QUERY) history.replaceState(history.state, '', location.pathname + location.hash);
   // The app was cached on an earlier visit. Report that now, because registering can hang if the server does not respond.
   if (navigator.serviceWorker.controller !== null) useOfflineReady.setState(true, true);
+  await loaded;
   let reason: unknown;
-  for (const delayMs of RETRY_DELAYS_MS) {
+  for (const delayMs of ATTEMPT_DELAYS_MS) {
     await new Promise((wake) => setTimeout(wake, delayMs));
+    // The browser may have evicted the cache of an installed worker.
+    navigator.serviceWorker.controller?.postMessage('refill');
     try {
       await waitForActivation(await navigator.serviceWorker.register(OFFLINE_WORKER_FILE, { updateViaCache: 'none' }));
       useOfflineReady.setState(true, true);

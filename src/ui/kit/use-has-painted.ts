@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useState } from 'react';
 
 /** False until the calling component has been painted once. */
 export function useHasPainted(): boolean {
@@ -9,9 +9,4 @@ export function useHasPainted(): boolean {
     return () => cancelAnimationFrame(request);
   }, []);
   return hasPainted;
-}
-
-/** Mounts lazy children once their surroundings have been painted. Requesting their code and styles would delay that paint. */
-export function AfterPaint({ children }: { readonly children: ReactNode }): ReactNode {
-  return useHasPainted() && <Suspense>{children}</Suspense>;
 }

@@ -1,0 +1,13 @@
+// The part of the engine worker that the first steps do not need. Importing it registers the remaining protocols and request handlers.
+import '../../protocols/register/current-engine.ts';
+import { actionHandlers } from './actions/action-handlers.ts';
+import { addSecondStageHandlers } from './host.ts';
+import { advanceHandlers } from './playback/advance-handlers.ts';
+import { queryHandlers } from './queries/query-handlers.ts';
+import { openHandlers } from './runs/open-handlers.ts';
+
+export { readScenarioJson } from '../../core/scenario/scenario-json.ts';
+export { chooseEngineForOpenRequest, chooseEngineForPage } from './runs/plan-opening.ts';
+export { timelineFromTrace } from './runs/replay-trace.ts';
+
+addSecondStageHandlers({ ...actionHandlers, ...advanceHandlers, ...openHandlers, ...queryHandlers });

@@ -1,0 +1,34 @@
+// Loads `second-stage.ts`. Until it arrives, or if it fails to load, the page works without its parts.
+import { createElement, useEffect, type ComponentType } from 'react';
+import { create } from 'zustand';
+import { once } from '../../base/index.ts';
+import { useHasPainted } from '../kit/use-has-painted.ts';
+import type * as secondStage from './second-stage.ts';
+
+type SecondStage = typeof secondStage;
+
+const useLoadedStage = create<SecondStage | null>()(() => null);
+
+/** Resolves to null if the file cannot be loaded, which `start-page.ts` reports. */
+export const loadSecondStage = once(async () => {
+  const stage = await import('./second-stage.ts').catch(() => null);
+  useLoadedStage.setState(stage, true);
+  return stage;
+});
+
+/** Starts the download after the caller's first paint, which it would otherwise delay. */
+export function useSecondStage(): SecondStage | null {
+  const hasPainted = useHasPainted();
+  useEffect(() => {
+    if (hasPainted) void loadSecondStage();
+  }, [hasPainted]);
+  return useLoadedStage();
+}
+
+/** Makes a component that renders nothing until the second stage has loaded. */
+export function secondStageComponent<Props extends object>(select: (stage: SecondStage) => ComponentType<Props>): ComponentType<Props> {
+  return function SecondStageComponent(props) {
+    const stage = useSecondStage();
+    return stage && createElement(select(stage), props);
+  };
+}
