@@ -3,11 +3,10 @@ import '../protocols/register/definitions.ts';
 import { createRoot } from 'react-dom/client';
 import { PAGE_WORKERS } from './workers.ts';
 
-const root = document.getElementById('root')!;
 import('./start-page.ts').then(
-  ({ startPage }) => startPage(createRoot(root), PAGE_WORKERS),
+  ({ startPage }) => startPage(createRoot(document.getElementById('root')!), PAGE_WORKERS),
   (error: unknown) => {
-    root.append('Synod could not be loaded. Check the network connection, and reload the page.');
+    document.getElementById('start-screen')!.textContent = 'Synod could not be loaded. Check the network connection, and reload the page.';
     throw error;
   },
 );

@@ -10,6 +10,7 @@ import { watchNotation } from '../ui/state/page/notation.ts';
 import { installFocusRecovery } from '../ui/kit/focus.ts';
 import { saveRunAsFile } from '../ui/state/runs/save-run.ts';
 import { Shell } from './shell/Shell.tsx';
+import { StartScreen } from './StartScreen.tsx';
 import { installConsoleApi } from './console.ts';
 import { installShortcuts } from './keyboard.ts';
 import { applyAppearance } from './theme.ts';
@@ -35,6 +36,7 @@ export function renderApp(root: Root): void {
   root.render(
     <StrictMode>
       <ErrorBoundary fallback={(error, retry) => <FatalErrorScreen error={error} retry={retry} />}>
+        <StartScreen />
         <Shell />
       </ErrorBoundary>
     </StrictMode>,

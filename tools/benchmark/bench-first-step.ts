@@ -2,7 +2,15 @@
 // those of another build.
 import { chromium } from '@playwright/test';
 import { metricWithUpperLimit, type BenchMetric } from './bench-sections.ts';
-import { FIRST_BUTTONS, FIRST_STAGE_BUDGET, makeFirstVisit, SLOW_PHONE, sumBytes, type FirstVisit, type FirstVisitTimes } from './first-step.ts';
+import {
+  FIRST_BUTTONS,
+  FIRST_STAGE_BUDGET,
+  makeFirstVisit,
+  SLOW_PHONE,
+  sumBytes,
+  type FirstVisit,
+  type FirstVisitTimes,
+} from './first-step.ts';
 
 interface Visit extends FirstVisit {
   readonly button: string;

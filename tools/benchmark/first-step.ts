@@ -96,7 +96,11 @@ async function pressAtFirstStep(label: string): Promise<FirstVisitTimes> {
 }
 
 /** A static HTTP/1.1 server with compression and caching. Each response waits for the latency, and all responses share the bandwidth. */
-function serveSlowly(folder: string, { device, withholdsSecondStage = false }: VisitOptions, onRequest: (file: FetchedFile) => void): Server {
+function serveSlowly(
+  folder: string,
+  { device, withholdsSecondStage = false }: VisitOptions,
+  onRequest: (file: FetchedFile) => void,
+): Server {
   let linkFreeAt = 0;
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const firstByteAt = performance.now() + device.latencyMillis;
