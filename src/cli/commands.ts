@@ -2,7 +2,7 @@
 import { parseNotation, type Notation } from '../base/index.ts';
 import { BOARD_VIEWS } from '../core/history/run-annotations.ts';
 import { MAX_FIGURE_SLOTS } from '../core/print/figure-style.ts';
-import { MAX_POINTS, parsePoints } from '../core/scenario/assignment.ts';
+import { MAX_POINTS, parsePoints } from '../core/scenario/points.ts';
 import { DEFAULT_STATE_LIMIT, MODEL_CHECKER_FAULT_LABELS, type ModelCheckerFault } from '../addons/verification/model/search/bounds.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
 import { DEFAULT_EXAM, EXAM_FORMATS, MAX_EXAM_VARIANTS } from '../addons/classroom/exam/model/exam-request.ts';

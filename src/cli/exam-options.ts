@@ -1,5 +1,5 @@
 // Parses the QUESTION arguments of `synod exam`.
-import { MAX_POINTS, parsePoints } from '../core/scenario/assignment.ts';
+import { MAX_POINTS, parsePoints } from '../core/scenario/points.ts';
 import {
   DEFAULT_EXAM,
   formatMisconceptionId,

@@ -1,6 +1,6 @@
 // Generates the CLI help from the table of commands.
 import { QUESTION_DIFFICULTIES, QUESTION_TOPICS } from '../addons/classroom/exam/model/question.ts';
-import { HANDOUT_FORMATS } from '../addons/classroom/handouts/model/handouts.ts';
+import { HANDOUT_IDS } from '../addons/classroom/handouts/model/handout-ids.ts';
 import { CLI_EXPORT_FORMATS, COMMAND_NAMES, COMMANDS, EXIT_CODES, type Command, type CommandName } from './commands.ts';
 import { optionNameOf, type OptionTable } from './options.ts';
 
@@ -31,7 +31,7 @@ const PLACEHOLDER_HELP: Readonly<Record<string, string>> = {
     'Settings: points=N, open (a written answer), and from edition 2 draw=N and a misconception (docs/reference/exams.md).',
     'PROTOCOL:TOPIC[:points=N]:table=FILE asks about your own table of logs, or the end of a run.',
   ].join('\n'),
-  KIND: HANDOUT_FORMATS.map(({ id }) => id).join(', '),
+  KIND: HANDOUT_IDS.join(', '),
   LESSON: `a lesson file (docs/reference/lessons.md), or - for standard input`,
   SOURCE: `a LESSON, or the ID of a built-in lesson, such as leader-dies (default: all built-in lessons)`,
 };

@@ -1,5 +1,6 @@
-// Parses the command line and runs its command. Each command is imported lazily to keep startup fast.
-import '../protocols/register/all.ts';
+// Parses the command line and runs its command. The engine and each command are imported lazily, so that the help and the version
+// need neither.
+import '../protocols/register/definitions.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pluralize, setCurrentNotation, type Notation } from '../base/index.ts';
@@ -72,6 +73,7 @@ async function runCommand<Name extends CommandName>(name: Name, args: readonly s
       `${name} has ${pluralize(files.length, 'file')}; expected ${min}${max === Infinity ? ' or more' : max > min ? ` or ${max}` : ''}.`,
     );
   if (files.filter((file) => file === '-').length > 1) throw new UsageError('Standard input is named twice, but can be read only once.');
+  await import('../protocols/register/all.ts');
   const handler = await COMMAND_LOADERS[name]();
   clearRecordedInputs();
   setCurrentNotation(('notation' in options && (options.notation as Notation | null)) || {});

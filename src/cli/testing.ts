@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { main } from './main.ts';
-import { CLI_CODE_SPLITTING } from '../../tools/build/package/code-splitting.ts';
 import { SANDBOX_ALIASES } from '../../tools/build/package/embed-sandbox.ts';
 
 export interface CliResult {
@@ -99,7 +98,7 @@ async function buildCli(): Promise<Bundle> {
     publicDir: false,
     resolve: { alias: SANDBOX_ALIASES },
     ssr: { noExternal: true },
-    build: { ssr: 'tools/synod.ts', minify: false, write: false, rolldownOptions: { output: { codeSplitting: CLI_CODE_SPLITTING } } },
+    build: { ssr: 'tools/synod.ts', minify: false, write: false },
   });
   return [built].flat().flatMap((result) => ('output' in result ? result.output.filter((file) => file.type === 'chunk') : []));
 }

@@ -6,6 +6,7 @@ import type { TraceFile } from '../trace/version.ts';
 import { ALLOW_WORDS } from './allowed-actions.ts';
 import { parseCondition } from './condition.ts';
 import { levelIdOf } from './level-goal.ts';
+import { parsePoints } from './points.ts';
 
 /** The tools that can find a solution for the student, with their names in a sentence. */
 export const SOLVER_NAMES = {
@@ -50,8 +51,6 @@ export interface HomeworkAssignment extends AssignmentOptions {
   readonly solversUsed?: readonly SolverId[];
 }
 
-export const MAX_POINTS = 1_000;
-
 export const pointsOfGoal = ({ points }: AssignmentOptions, index: number): number => points?.[index] ?? 1;
 
 /**
@@ -63,12 +62,6 @@ export const withDefaultNodeNames = (text: string, notation = currentNotation())
     const node = parseNodeName(word, notation);
     return node === null ? word : `n${node}`;
   });
-
-/** Parses a number of points with at most two decimals, written with a decimal point or comma. */
-export function parsePoints(text: string): number | null {
-  const points = /^(\d{1,4}([.,]\d{0,2})?|[.,]\d{1,2})$/.test(text.trim()) ? Number(text.replace(',', '.')) : Infinity;
-  return points <= MAX_POINTS ? points : null;
-}
 
 /** Returns `options` with the option line `word rest` applied, or null if the line is invalid. `points` refers to the last goal so far. */
 export function applyAssignmentOption(options: AssignmentOptions, goalCount: number, word: string, rest: string): AssignmentOptions | null {

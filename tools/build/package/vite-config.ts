@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { defineConfig, type Plugin } from 'vite';
 import { licenseNoticePlugins } from '../license-notices.ts';
-import { CLI_CODE_SPLITTING } from './code-splitting.ts';
 import { SANDBOX_ALIASES, singleBinaryPlugin } from './embed-sandbox.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
@@ -48,7 +47,6 @@ export default defineConfig({
       output: {
         entryFileNames: '[name].js',
         chunkFileNames: 'parts/[name]-[hash].js',
-        codeSplitting: CLI_CODE_SPLITTING,
         banner: ({ name }) => (name === 'synod' ? '#!/usr/bin/env node' : ''),
       },
     },

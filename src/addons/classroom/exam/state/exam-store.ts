@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { create } from 'zustand';
 import { sameJson } from '../../../../base/index.ts';
-import { MAX_POINTS } from '../../../../core/scenario/assignment.ts';
+import { MAX_POINTS } from '../../../../core/scenario/points.ts';
 import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { downloadFile } from '../../../../ui/state/sharing/download.ts';

@@ -1,12 +1,13 @@
 // Lesson export formats for printing and for other tools.
 import type { Lesson } from '../../lessons/model/lesson.ts';
+import type { HandoutId } from './handout-ids.ts';
 import { generateMoodleXml } from './moodle.ts';
 import { generateTeacherNotes } from './teacher-notes.ts';
 import { generateWorksheetHtml } from './worksheet-html.ts';
 import { generateLessonFrames, type WorksheetOptions } from './worksheet.ts';
 
 export interface HandoutFormat {
-  readonly id: 'moodle' | 'worksheet' | 'notes';
+  readonly id: HandoutId;
   readonly title: string;
   readonly description: string;
   readonly mimeType: string;

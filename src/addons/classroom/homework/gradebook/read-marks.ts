@@ -1,6 +1,6 @@
 // Reads the marks from the grades CSV that the page saves, so that the CLI can use them. The teacher may have edited it in a spreadsheet.
 import { indexBy, type Result } from '../../../../base/index.ts';
-import { parsePoints } from '../../../../core/scenario/assignment.ts';
+import { parsePoints } from '../../../../core/scenario/points.ts';
 import { studentIdKey } from '../model/student-id.ts';
 import { findCsvTable, plainInteger, parseGrade, type CsvFile, type CsvRow } from './csv-document.ts';
 import { NO_MARK, type Mark } from './scores.ts';

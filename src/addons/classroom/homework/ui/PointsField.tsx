@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { MAX_POINTS, parsePoints } from '../../../../core/scenario/assignment.ts';
+import { MAX_POINTS, parsePoints } from '../../../../core/scenario/points.ts';
 import { TextField } from '../../../../ui/kit/Field.tsx';
 import './points-field.css';
 
