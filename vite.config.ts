@@ -33,6 +33,7 @@ const TESTS = {
 /** The modules of the entry script, which becomes part of the HTML. No other chunk can import them. */
 const ENTRY_ONLY = /[\\/](index\.html|app[\\/]main\.ts|react-dom[\\/]client\.js|react-dom-client\.\w+\.js|scheduler[\\/].+)$/;
 
+/** The page and the worker each load their second stage as one file. */
 const SECOND_STAGE = { name: 'second-stage', test: /[\\/]second-stage\.ts$/ };
 
 const SANDBOX_LIBRARY = { name: 'sandbox-library', test: /[\\/]node_modules[\\/](@jitl|acorn)[\\/]/ };

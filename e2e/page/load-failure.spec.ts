@@ -29,6 +29,21 @@ test('a page whose own code fails to load says so', { tag: '@ci' }, async ({ pag
 test.describe('on a first visit', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
+  for (const prefix of ['second-stage', 'worker-second-stage'])
+    test(`the story plays without ${prefix}, and a reload fetches it again`, async ({ page }) => {
+      await page.route(`**/assets/${prefix}-*.js`, (route) => route.fulfill({ status: 404 }));
+      await page.goto('.');
+      const reload = page.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Reload the page' });
+      await expect(reload).toBeVisible();
+      await page.getByRole('button', { name: 'Next', exact: true }).click();
+      await expect(page.locator('[aria-label="Explanation"] h2')).toContainText('starts an election');
+      await page.unrouteAll();
+      await Promise.all([page.waitForEvent('load'), reload.click()]);
+      await page.getByRole('button', { name: 'More nodes' }).click();
+      await expect(page.getByRole('button', { name: /^n4\b/ }).first()).toBeVisible();
+      await expect(reload).toHaveCount(0);
+    });
+
   test('the engine says so if Raft fails to load, and keeps the stored run', async ({ page }) => {
     const headline = page.locator('[aria-label="Explanation"] h2');
     await page.goto('./#world=raft-intro');
@@ -39,7 +54,7 @@ test.describe('on a first visit', () => {
     await expect(page).toHaveURL(/event=[1-9]|&now/);
     const second = (await headline.textContent())!;
 
-    await page.route('**/worker-current-engine-*.js', (route) => route.fulfill({ status: 404 }));
+    await page.route('**/worker-second-stage-*.js', (route) => route.fulfill({ status: 404 }));
     await page.reload();
     await expect(page.getByText('A part of the simulator could not be loaded.').first()).toBeVisible();
     await page.unrouteAll();

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { FIRST_STAGE_BUDGET, makeFirstVisit, sumBytes } from '../../tools/benchmark/first-step.ts';
+import { holdScripts } from '../support/hold-scripts.ts';
 import { expect, test } from '../support/lab.ts';
 import { reportSize } from '../support/report-size.ts';
 
@@ -77,6 +78,19 @@ test('the first steps need only the first stage, which stays within its budget',
 
 test.describe('in the guided view', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
+
+  test('the start screen stays in its place from the first paint until the first frame', async ({ page }) => {
+    const [releasePage, releaseEngine] = [await holdScripts(page, 'page-'), await holdScripts(page, 'worker-main-')];
+    await page.goto('.', { waitUntil: 'commit' });
+    const message = page.getByText('Synod is starting');
+    const box = await message.boundingBox();
+    await releasePage();
+    await expect(page.getByRole('banner')).toBeVisible();
+    expect(await message.boundingBox()).toEqual(box);
+    await releaseEngine();
+    await expect(page.getByRole('group', { name: 'Board' })).toBeVisible();
+    await expect(message).toHaveCount(0);
+  });
 
   test('the second stage brings the menus and the zoomed-out board', async ({ page }) => {
     await page.goto('.');

@@ -41,7 +41,7 @@ export interface Mode extends Capabilities {
   /** The terms and the help texts follow the current notation. */
   readonly terms: Terms;
   readonly help: ProtocolHelp;
-  /** `ring` draws the nodes beside their logs. `roles` groups them by role beside a message diagram, and loads on demand. */
+  /** `ring` draws the nodes beside their logs. `roles` groups them by role beside a message diagram, and is in the second stage. */
   readonly board: 'ring' | 'roles';
   /** The label of each view of the board. A mode without a chart draws `both` in its place. */
   readonly views: Readonly<Record<'both' | 'cluster' | 'log' | 'space-time', string>> & { readonly chart?: string };

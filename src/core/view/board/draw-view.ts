@@ -1,4 +1,4 @@
-// Draws the board in any view. It adds the diagram, the zoomed-out board and Paxos for one value to `draw-board.ts`, and loads on demand.
+// Draws the board in any view. It adds the diagram, the zoomed-out board and Paxos for one value to `draw-board.ts`, in the second stage.
 import type { BoardView } from '../../history/run-annotations.ts';
 import { modeOf } from '../../sim/protocol/protocol-catalog.ts';
 import { describeLoadBoard } from '../load/describe-load.ts';

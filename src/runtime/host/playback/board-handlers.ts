@@ -1,4 +1,4 @@
-// Handlers for the board: its view, and moving by steps.
+// Handlers for the board: its view, the log's visible slots, moving by steps, and the time of a write.
 import { queueQuery, queuePausedMutation, type RequestHandlerMap, type HandlerContext } from '../handler-context.ts';
 import { findStepBehindOpening } from '../runs/introduction.ts';
 import { assertRunWritable } from '../live-run.ts';

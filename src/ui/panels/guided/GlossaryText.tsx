@@ -1,4 +1,4 @@
-// Prose in which a technical term opens its definition. The definitions load on first use.
+// Prose in which a technical term opens its definition. The definitions are in the second stage.
 import { useEffect, type KeyboardEvent, type MouseEvent } from 'react';
 import { capitalize, notate, phrase } from '../../../base/index.ts';
 import { protocolHelpOf } from '../../../core/sim/protocol/protocol-catalog.ts';
