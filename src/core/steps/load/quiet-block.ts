@@ -1,5 +1,5 @@
 // Finds the steps of a block of heavy, undisturbed load. Only the load's own steps can occur there, so the block needs neither a detector
-// nor a warm-up. If a keyframe at its end shows that the load has no new report, the block needs no replay either.
+// nor a warm-up. With a keyframe at its end, it is replayed only up to the load's last report, if it has one.
 import type { Moment } from '../../history/moment.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { Step } from '../../view/board/step.ts';
@@ -22,9 +22,9 @@ export function scanQuietBlock(moment: Moment, journal: readonly InputJournalEnt
   const isQuietUpTo = ({ load, violation, checks }: Moment): boolean =>
     load.isHeavy && load.disturbedAt < start.event && violation?.event === violationEvent && checks.missed?.event === missedEvent;
   if (endKeyframe !== undefined && !isQuietUpTo(endKeyframe)) return null;
-  const needsReplay = endKeyframe === undefined || (endKeyframe.load.latest?.event ?? 0) > start.event;
+  const replayEnd = endKeyframe === undefined ? start.event + BLOCK_EVENTS : (endKeyframe.load.latest?.event ?? 0);
   const steps: Step[] = [];
-  while (needsReplay && moment.event < start.event + BLOCK_EVENTS) {
+  while (moment.event < replayEnd) {
     if (!tryToAdvance(moment, journal) || !isQuietUpTo(moment)) return null;
     const step = findLoadStep(moment, 0);
     if (step !== null) steps.push(step);
