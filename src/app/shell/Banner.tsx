@@ -28,9 +28,9 @@ export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = f
         <span>{children}</span>
         {shortTitle !== title && <strong>{shortTitle}</strong>}
       </p>
-      {typeof action === 'string' && <CommandButton command={action} size="sm" />}
+      {typeof action === 'string' && <CommandButton className="band-action" command={action} size="sm" />}
       {typeof action === 'object' && (
-        <Button size="sm" onClick={action.run}>
+        <Button className="band-action" size="sm" onClick={action.run}>
           {action.label}
         </Button>
       )}
