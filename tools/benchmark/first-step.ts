@@ -20,7 +20,7 @@ interface Device {
 
 export const SLOW_PHONE: Device = { viewport: { width: 390, height: 664 }, bytesPerSecond: 1.6e6 / 8, latencyMillis: 150, cpuSlowdown: 4 };
 
-export const FIRST_STAGE_BUDGET = { bytes: 600_000, requests: 15 } as const;
+export const FIRST_STAGE_BUDGET = { bytes: 615_000, requests: 15 } as const;
 
 interface FetchedFile {
   readonly name: string;

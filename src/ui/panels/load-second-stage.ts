@@ -3,6 +3,7 @@ import { createElement, useEffect, type ComponentType } from 'react';
 import { create } from 'zustand';
 import { once } from '../../base/index.ts';
 import { useHasPainted } from '../kit/use-has-painted.ts';
+import { afterTransitions } from '../state/playback/transitions.ts';
 import type * as secondStage from './second-stage.ts';
 
 type SecondStage = typeof secondStage;
@@ -16,11 +17,11 @@ export const loadSecondStage = once(async () => {
   return stage;
 });
 
-/** Starts the download after the caller's first paint, which it would otherwise delay. */
+/** Starts the download once the caller has been painted and a link has opened its run. It would otherwise delay both. */
 export function useSecondStage(): SecondStage | null {
   const hasPainted = useHasPainted();
   useEffect(() => {
-    if (hasPainted) void loadSecondStage();
+    if (hasPainted && useLoadedStage.getState() === null) void afterTransitions(loadSecondStage);
   }, [hasPainted]);
   return useLoadedStage();
 }
