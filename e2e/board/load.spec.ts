@@ -39,7 +39,7 @@ test('where α is the limit, a new run with a larger one keeps up', async ({ lab
   await lab.open('#world=story');
   await page.getByRole('slider', { name: 'load' }).press('End');
   await expect(lab.headline()).toContainText('the window is the limit');
-  await expect(page.getByRole('region', { name: 'Explanation' })).toContainText('8 open slots (α)');
+  await expect(page.getByRole('region', { name: 'Explanation' })).toContainText('8 open slots');
   await lab.button('New run with a larger window').click();
   await expect(lab.headline()).toHaveText('The cluster keeps up with 600 writes per second.');
 });
@@ -58,12 +58,11 @@ test.describe('on a phone', () => {
     await fsync.press('End');
     await expect(lab.headline()).toContainText('the disks are the limit');
     expect((await fsync.boundingBox())!.y).toBe(y);
-    // The run is playing, so the caption varies with the timing of the clicks. The longest has six lines, and needs scrolling.
     const reason = page.locator('.explanation-text p').first();
-    await expect(reason).toBeInViewport({ ratio: 0.75 });
+    await expect(reason).toBeInViewport({ ratio: 1 });
     await settings.click();
     await expect(lab.button('Follow one write')).toBeVisible();
-    await expect(reason).toBeInViewport({ ratio: 0.6 });
+    await expect(reason).toBeInViewport({ ratio: 1 });
   });
 });
 

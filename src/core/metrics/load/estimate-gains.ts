@@ -69,8 +69,10 @@ function estimateResourceGains({ usage, world, state }: LimitEvidence): Gains {
   const { busy, leader, commandsPerSlot } = usage;
   const headroom = (except?: SerialResource): number => Math.min(MAX_GAIN, findHeadroom(usage, except));
   const isWindowFull = hasFullWindow(usage);
+  // Twice as many clients halve the time per command, except the time in blocking checkpoints, which become twice as large.
+  const withCheckpoints = 1 / ((1 - leader.checkpointing) / 2 + 2 * leader.checkpointing);
   // More clients fill the rest of the window and of its batches.
-  const clients = isWindowFull ? 1 : Math.min(headroom(), config.batchSize / commandsPerSlot / leader.windowUsed);
+  const clients = isWindowFull ? 1 : Math.min(headroom(), config.batchSize / commandsPerSlot / leader.windowUsed, withCheckpoints);
   // Open-loop clients that get all their replies gain nothing from a faster cluster, however busy it is.
   if (config.load === 'open' && state === 'keeping-up') return { clients };
   const gainOf = (name: SerialResource): number => {

@@ -63,11 +63,15 @@ function listCloseLimits(gains: Gains, { usage, world, faults }: LimitEvidence):
 }
 
 /** Whether the fault has an effect that the estimates leave out, and that can change their order. */
-function isUnreliableUnder(fault: SlowingFault | undefined, limits: readonly LoadLimit[], config: WorldConfig): boolean {
+function isUnreliableUnder(
+  fault: SlowingFault | undefined,
+  limits: readonly LoadLimit[],
+  { usage, world: { config } }: LimitEvidence,
+): boolean {
   switch (fault) {
     case 'loss':
-      // A client can wait seconds for a lost message, which a short interval does not show.
-      return config.load === 'closed' && limits.includes('clients') && !limits.includes(fault);
+      // The cost of a lost request or reply shows only once its client has timed out.
+      return config.load === 'closed' && usage.timeouts === 0 && !limits.includes(fault);
     case 'blocking-checkpoints':
       // In an open loop, each waiting command adds a session, which makes the checkpoints larger.
       return config.load === 'open' && !limits.includes('disks') && !limits.includes(fault);
@@ -120,5 +124,5 @@ export function findLimits(evidence: LimitEvidence): LoadLimit[] {
   if (limits.length === 0 || limits.length > 2) return [];
   if (state === 'unstable' && limits[0] !== 'clients' && dependsOnTraffic(usage, config))
     return limits[0] === 'elections' ? ['elections', 'clients'] : [];
-  return isUnreliableUnder(slowing, limits, config) || isShortSendingWait(limits, evidence) ? [] : limits;
+  return isUnreliableUnder(slowing, limits, evidence) || isShortSendingWait(limits, evidence) ? [] : limits;
 }

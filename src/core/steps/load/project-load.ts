@@ -2,7 +2,9 @@
 import type { Address, Micros, Slot } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { LOAD_BIN_MICROS, perSecondOverBins, sumForNode, type LoadBin } from '../../metrics/load/load-bin.ts';
+import { TREND_BINS } from '../../metrics/load/steady-state.ts';
 import { newestRecords } from '../../sim/cluster/disk.ts';
+import { syncLatencyOf } from '../../sim/config/disk-speeds.ts';
 import { findChosenByQuorum, findCurrentLeader, nodeStateReaderOf, windowOf } from '../../sim/index.ts';
 import type { AnySimNode, AnyWorld, InputJournalEntry } from '../../sim/types.ts';
 import {
@@ -45,7 +47,7 @@ export function buildLoadFrame(moment: Moment, journal: readonly InputJournalEnt
   return {
     from,
     to: from + CHART_BINS * LOAD_BIN_MICROS,
-    points: shown.map((bin) => ({ ...measureRates([bin]), isOutage: isOutage(bin) })),
+    points: shown.map((bin, i) => ({ ...measureRates([bin]), isOutage: isOutage(bin) || isInStall(shown, i) })),
     recent: recent.length === 0 ? null : measureRates(recent),
     marks,
     waiting: load.waiting,
@@ -56,12 +58,21 @@ export function buildLoadFrame(moment: Moment, journal: readonly InputJournalEnt
     disks,
     chosenSlot: findChosenSlot(moment, commitIndex),
     leader: measureLeaderQueues(world, bins.at(-1)),
-    diagnosis: readDiagnosis(moment, disks),
+    diagnosis: readDiagnosis(moment),
   };
 }
 
 const isOutage = ({ waiting, stranded, offered, done, leader }: LoadBin): boolean =>
   waiting > 0 && (leader.absent >= 0.5 || (stranded >= 0.8 * waiting && done <= 0.2 * offered));
+
+/** Whether the bin is one of enough bins in a row in which commands wait and get no reply. */
+function isInStall(bins: readonly LoadBin[], index: number): boolean {
+  const isStalled = (i: number): boolean => bins[i]?.done === 0 && bins[i].waiting > 0;
+  let [first, end] = [index, index];
+  while (isStalled(end)) end++;
+  while (end > index && isStalled(first - 1)) first--;
+  return end - first >= TREND_BINS;
+}
 
 /** Leaves out the bins before a change of the throughput that random arrivals cannot explain, such as the start of an outage. */
 function takeSteadyEnd(bins: readonly LoadBin[]): readonly LoadBin[] {
@@ -167,13 +178,12 @@ function measureLeaderQueues(world: AnyWorld, bin: LoadBin | undefined): LeaderQ
   };
 }
 
-function readDiagnosis({ load, world }: Moment, disks: readonly DiskLoad[]): LoadDiagnosis {
+function readDiagnosis({ load, world: { nodes, config } }: Moment): LoadDiagnosis {
   if (load.current === null) return NO_DIAGNOSIS;
   const { limits, lagging, disk, awaitedDisk } = load.current.report;
   if (awaitedDisk !== null) return { limits, lagging, limitingDisks: [awaitedDisk] };
+  const decidingMicros = syncLatencyOf(config, disk?.node ?? null);
   const isLimiting = ({ id, status }: AnySimNode): boolean =>
-    status === 'up' &&
-    !lagging.includes(id) &&
-    (disks[id - 1]!.recentSync?.micros ?? Infinity) >= LIMITING_DISK_SHARE * (disk?.syncMicros ?? 0);
-  return { limits, lagging, limitingDisks: limits.includes('disks') ? world.nodes.filter(isLimiting).map(({ id }) => id) : [] };
+    status === 'up' && !lagging.includes(id) && syncLatencyOf(config, id) >= LIMITING_DISK_SHARE * decidingMicros;
+  return { limits, lagging, limitingDisks: limits.includes('disks') ? nodes.filter(isLimiting).map(({ id }) => id) : [] };
 }

@@ -36,7 +36,7 @@ export function listLoadLegendEntries({ frame, colors: c }: BoardScene, { width,
     [[row.background(1, width - 1, laggingStyle(c, fontSize))], 'The disk of a follower that is falling behind'],
     [
       [rectShape(width * 0.3, 0, width * 0.4, height, 0, { fill: c.badSoft })],
-      'In a chart, an outage: commands wait, and reach no working leader',
+      'In a chart, an outage: commands wait, and hardly any gets a reply',
     ],
   ];
 }
