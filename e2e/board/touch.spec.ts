@@ -38,8 +38,10 @@ test('the story goes on with five nodes, and a finger partitions them', { tag: '
   const area = (await page.locator('.partition-surface').boundingBox())!;
   const y = (upper.y + upper.height + lower.y) / 2;
   const browser = await page.context().newCDPSession(page);
-  await browser.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: area.x + area.width - 5, y }] });
-  await browser.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: area.x + 5, y }] });
+  // The finger rests for a second before it lifts. Chromium would take a quick swipe for a fling, and use the next tap to stop it.
+  const timestamp = Date.now() / 1000 - 1;
+  await browser.send('Input.dispatchTouchEvent', { type: 'touchStart', timestamp, touchPoints: [{ x: area.x + area.width - 5, y }] });
+  await browser.send('Input.dispatchTouchEvent', { type: 'touchMove', timestamp, touchPoints: [{ x: area.x + 5, y }] });
   await expect(page.getByText('Release to cut off n3 and n4')).toBeVisible();
   await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await expect.poll(async () => (await lab.frame()).cuts).toHaveLength(12);
