@@ -48,6 +48,13 @@ eachByTier(it, { slow: 3 }, [
   expect([result.clearLimit, result.verdict], result.text).toEqual([limit, 'right']);
 });
 
+it('a stall that is about to end has a reason', { tags: ['soak'] }, () => {
+  const trial = drawTrial(5295);
+  const result = judge(trial);
+  expect(result.reports[0]!.outage).toBe('retry');
+  expect(listFalseSteps(trial, result, result)).toEqual([]);
+});
+
 for (const { seeds, label, tags } of seedRangesByTier({ soak: 60 }))
   it(`no step is false, no named limit fails its experiment, and most clear limits are named, with ${label}`, { tags }, () => {
     const results = seeds.map((seed) => judge(drawTrial(seed)));

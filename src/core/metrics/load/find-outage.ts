@@ -64,7 +64,8 @@ function findOtherCause(bins: readonly LoadBin[], world: AnyWorld): OutageCause 
   if (4 * maxLinkDelay(world.config) >= TREND_BINS * LOAD_BIN_MICROS) return 'delay';
   if (world.config.lossPpm > 0) return 'loss';
   if (isMostlyStranded(last)) return 'stranded';
-  return last.leader.windowUsed === 0 ? 'retry' : null;
+  // The retries can have begun in the last bin.
+  return bins.slice(-2).some(({ leader }) => leader.windowUsed === 0) ? 'retry' : null;
 }
 
 /**
