@@ -65,7 +65,7 @@ test.describe('benchmarks', () => {
         'keeping up: the load slider, p95',
         'after 1 s of overload: memory of the tab',
         'animation frames',
-        'time : time of the baseline',
+        'time to the first step : baseline',
         'world, checks and history : baseline',
         'engine’s worker with IndexedDB : baseline',
         'baseline: animation frames',
@@ -81,7 +81,7 @@ test.describe('benchmarks', () => {
 
   testScript('bench', '--page --baseline', async (script) => {
     const output = await script.run(...words('--page --baseline dist'), ...SMALL);
-    expect(output).toMatch(/^time : time of the baseline +\d/m);
+    expect(output).toMatch(/^time to the first step : baseline +\d/m);
     expect(output).toMatch(/^baseline: animation frames +\d/m);
     expect(output).not.toMatch(/NaN|bare loop/);
   });
