@@ -1,5 +1,5 @@
 // The clauses that name and explain what slows a cluster under load: its limits, and the faults in effect.
-import { capitalize, formatDuration, formatInteger, pluralize, type Micros, type Terms } from '../../base/index.ts';
+import { capitalize, formatDuration, formatInteger, formatWordList, pluralize, type Micros, type Terms } from '../../base/index.ts';
 import { hasSlowDisk, type LoadFault } from '../metrics/load/load-faults.ts';
 import type { LoadLimit, LoadReport, LoadSetup } from '../metrics/load/load-report.ts';
 import { agree, nodesAndVerb, type Vocabulary } from './parts.ts';
@@ -55,7 +55,7 @@ function nameFault(fault: LoadFault, t: Vocabulary): string {
     case 'partition':
       return 'some links are cut';
     case 'standing-loss':
-      return 'some types of message are dropped';
+      return `${formatWordList(fault.types, MAX_NAMED_FAULTS)} messages are dropped`;
     case 'manual-delivery':
       return 'messages wait for you to deliver them';
     case 'loss':

@@ -114,7 +114,7 @@ function isInEffect(fault: LoadFault, { world, config, run }: Scene): boolean {
     case 'partition':
       return world.network.cuts().length > 0;
     case 'standing-loss':
-      return world.network.standingLosses.length > 0;
+      return fault.types.every((type) => world.network.standingLosses.some((loss) => loss.type === type));
     case 'manual-delivery':
       return config.byHand;
     case 'loss':

@@ -59,7 +59,7 @@ function listChangeInputs({ before, after, inputs }: Trial): SimulationInput[] {
   ];
 }
 
-export interface TrialRun {
+interface TrialRun {
   readonly journal: readonly InputJournalEntry[];
   readonly events: number;
   /** The replies in the second half of the warm-up, and after it. */
@@ -67,7 +67,7 @@ export interface TrialRun {
   readonly replies: number;
 }
 
-export function runTrial(trial: Trial): TrialRun {
+function runTrial(trial: Trial): TrialRun {
   const world = makeAnyWorld({ config: trial.before });
   const changeAt = trial.kind === 'none' ? 0 : CHANGE_MICROS;
   const countRepliesUntil = (end: Micros): number => {

@@ -17,7 +17,7 @@ export const DISTURBANCES = [
   'reads',
   'setting',
 ] as const;
-export type Disturbance = (typeof DISTURBANCES)[number];
+type Disturbance = (typeof DISTURBANCES)[number];
 
 interface Change {
   /** Settings that the run has from its start. */

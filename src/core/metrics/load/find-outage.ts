@@ -60,6 +60,8 @@ function findBusyLeader({ leader }: LoadBin): OutageCause | null {
 function findOtherCause(bins: readonly LoadBin[], world: AnyWorld): OutageCause | null {
   const last = bins.at(-1)!;
   if (bins.length < TREND_BINS) return 'stranded';
+  // Whether the commands wait for the dropped messages depends on their type and link, so the step names only the fault.
+  if (world.network.standingLosses.length > 0) return null;
   // A command crosses four links.
   if (4 * maxLinkDelay(world.config) >= TREND_BINS * LOAD_BIN_MICROS) return 'delay';
   if (world.config.lossPpm > 0) return 'loss';

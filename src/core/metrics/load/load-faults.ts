@@ -1,5 +1,6 @@
 // The faults that are in effect, as far as they can slow a cluster under load.
 import type { Micros, NodeId } from '../../../base/index.ts';
+import type { StandingLoss } from '../../sim/cluster/standing-loss.ts';
 import { syncLatencyOf } from '../../sim/config/disk-speeds.ts';
 import type { AnySimNode, AnyWorld } from '../../sim/types.ts';
 
@@ -7,13 +8,14 @@ export type LoadFault =
   /** A disk is slow if its fsync takes longer than the default one. */
   | { readonly kind: 'crash' | 'pause' | 'damage' | 'slow-disk'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'loss'; readonly ppm: number }
+  /** Messages of these types are dropped, on some or all links. */
+  | { readonly kind: 'standing-loss'; readonly types: readonly StandingLoss['type'][] }
   /** The delay is longer than at the start of the run. */
   | { readonly kind: 'delay'; readonly micros: Micros }
   | { readonly kind: PlainFaultKind };
 
-export type PlainFaultKind =
+type PlainFaultKind =
   | 'partition'
-  | 'standing-loss'
   | 'blocking-fsync'
   | 'blocking-checkpoints'
   | 'disk-stalls'
@@ -31,7 +33,8 @@ export function listLoadFaults({ config, header, nodes, network }: AnyWorld): Lo
   addNodes('pause', ({ status }) => status === 'paused');
   addNodes('damage', ({ status }) => status === 'damaged');
   if (network.cuts().length > 0) faults.push({ kind: 'partition' });
-  if (network.standingLosses.length > 0) faults.push({ kind: 'standing-loss' });
+  if (network.standingLosses.length > 0)
+    faults.push({ kind: 'standing-loss', types: [...new Set(network.standingLosses.map(({ type }) => type))] });
   if (config.byHand) faults.push({ kind: 'manual-delivery' });
   if (config.lossPpm > 0) faults.push({ kind: 'loss', ppm: config.lossPpm });
   if (config.delayMicros > header.config.delayMicros) faults.push({ kind: 'delay', micros: config.delayMicros });

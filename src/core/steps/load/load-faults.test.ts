@@ -49,6 +49,12 @@ eachByTier(it, { slow: 1 }, [
   );
 });
 
+it('a stall under dropped replies names them, and guesses no other reason', () => {
+  expect(listReports('rate=10', 'run 1s; drop every Reply', 2.5).map(({ text }) => text)).toEqual([
+    expect.stringMatching(/^The writes get no reply\. Reply messages are dropped\./),
+  ]);
+});
+
 it('retries that lost messages cause name them as the limit', () => {
   const reports = listReports('seed=33 rate=50 timeout=500ms', 'run 1s; set loss=35%', 2.5);
   expect(reports.at(-1)!.text).toMatch(/retry: the lost messages are the limit\..* 35% of the messages are lost/);
