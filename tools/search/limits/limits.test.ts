@@ -48,6 +48,16 @@ eachByTier(it, { slow: 3 }, [
   expect([result.clearLimit, result.verdict], result.text).toEqual([limit, 'right']);
 });
 
+// The cost of lost messages is not visible before the clients' long timeout.
+eachByTier(
+  it,
+  { slow: 1 },
+  [526, 5070, 6056],
+)('no step under loss names a wrong limit with seed %i', (seed) => {
+  const result = judge(drawTrial(seed));
+  expect(result.verdict, result.text).not.toBe('wrong');
+});
+
 it('a stall that is about to end has a reason', { tags: ['soak'] }, () => {
   const trial = drawTrial(5295);
   const result = judge(trial);

@@ -66,12 +66,13 @@ function listCloseLimits(gains: Gains, { usage, world, faults }: LimitEvidence):
 function isUnreliableUnder(
   fault: SlowingFault | undefined,
   limits: readonly LoadLimit[],
-  { usage, world: { config } }: LimitEvidence,
+  { usage, state, world: { config } }: LimitEvidence,
 ): boolean {
   switch (fault) {
     case 'loss':
-      // The cost of a lost request or reply shows only once its client has timed out.
-      return config.load === 'closed' && usage.timeouts === 0 && !limits.includes(fault);
+      if (limits.includes(fault) || (config.load === 'open' && state === 'keeping-up')) return false;
+      // The cost of a lost request or reply shows only once its client has timed out. Such commands also use up the clients' sessions.
+      return usage.timeouts === 0 || (usage.unsent > 0 && limits.includes('clients'));
     case 'blocking-checkpoints':
       // In an open loop, each waiting command adds a session, which makes the checkpoints larger.
       return config.load === 'open' && !limits.includes('disks') && !limits.includes(fault);
