@@ -19,7 +19,7 @@ import type { LoadFault } from './load-faults.ts';
 import type { LoadLimit, OutageCause } from './load-report.ts';
 import type { SerialResource, Usage } from './utilization.ts';
 
-/** Under a fault, the estimates are rougher, and the best one must reach this factor. */
+/** Under a fault that slows the quorum, the estimates are rougher, and the best one must reach this factor. */
 const MIN_GAIN_UNDER_FAULT = 1.3;
 /** A second limit is named if its estimated increase in throughput is at least this share of the first one's. */
 const CLOSE_SHARE = 0.65;
@@ -58,7 +58,7 @@ function listCloseLimits(gains: Gains, { usage, world, faults }: LimitEvidence):
   const demand = world.config.load === 'open' ? Math.max(MIN_GAIN, usage.expected / usage.done) : Infinity;
   const gainOf = (limit: LoadLimit): number => Math.min(gains[limit]!, limit === 'clients' ? Infinity : demand);
   const largest = Math.max(...ranked.map(gainOf));
-  if (faults.length > 0 && largest < MIN_GAIN_UNDER_FAULT) return [];
+  if (faults.some(({ kind }) => kind !== 'crash' && kind !== 'partition') && largest < MIN_GAIN_UNDER_FAULT) return [];
   return ranked.filter((limit) => gainOf(limit) - 1 >= CLOSE_SHARE * (largest - 1));
 }
 
