@@ -74,7 +74,8 @@ function estimateResourceGains({ usage, world, state }: LimitEvidence): Gains {
   // More clients fill the rest of the window and of its batches.
   const clients = isWindowFull ? 1 : Math.min(headroom(), config.batchSize / commandsPerSlot / leader.windowUsed, withCheckpoints);
   // Open-loop clients that get all their replies gain nothing from a faster cluster, however busy it is.
-  if (config.load === 'open' && state === 'keeping-up') return { clients };
+  // If twice as many overload the leader, their retries can leave less throughput than before.
+  if (config.load === 'open' && state === 'keeping-up') return headroom('disks') < MAX_GAIN ? {} : { clients };
   const gainOf = (name: SerialResource): number => {
     const isBusy = busy[name] >= SATURATED.busy;
     if (isBusy && (name === 'disks' || config.load === 'open' || isWindowFull)) return headroom(name);
