@@ -1,5 +1,6 @@
 // Claims about a cluster under load: its rates, and what limits them.
 import { capitalize, formatDuration, formatInteger, pluralize, type Micros, type NodeId } from '../../base/index.ts';
+import { hasSlowDisk } from '../metrics/load/load-faults.ts';
 import type { LoadLimit, LoadReport, LoadSetup, LoadState, OutageCause } from '../metrics/load/load-report.ts';
 import { describeFaults, explainLimit, formatMeasuredDuration, nameLimits, nounOf, type Load } from './load-causes.ts';
 import { agree, nodesAndVerb, type Vocabulary, type Wordings } from './parts.ts';
@@ -94,7 +95,8 @@ const describeBatching = ({ setup }: Load): string | null =>
 function wordKeepingUp(load: Load, t: Vocabulary): LoadCaption {
   const { report, setup } = load;
   const [reason = null, faults = null] = describeCauses(load, t);
-  const remarks = [describeBatching(load), describeSharedFsync(load, t)];
+  const isQuorumSlow = hasSlowDisk(setup.faults, report.disk?.node ?? null) && report.limits[0] !== 'disks';
+  const remarks = [isQuorumSlow ? toSentence(explainLimit('disks', load, t)) : null, describeBatching(load), describeSharedFsync(load, t)];
   if (setup.perSecond !== null)
     return {
       headline: `the cluster keeps up with ${nameRate(setup.perSecond, setup)}`,

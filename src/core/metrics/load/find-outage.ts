@@ -19,10 +19,14 @@ export const canElect = (world: AnyWorld): boolean =>
 
 const isMostlyStranded = ({ waiting, stranded }: LoadBin): boolean => stranded >= 0.8 * waiting;
 
+function hasHardlyAnyReply(bins: readonly LoadBin[]): boolean {
+  const { waiting, offered, done } = bins.at(-1)!;
+  return waiting > 0 && done <= 0.2 * Math.max(offered, bins.at(-2)?.done ?? 0);
+}
+
 /** Whether hardly any command got a reply in the last bin, and most were not at a working leader. */
 export function hasLostLeader(bins: readonly LoadBin[]): boolean {
-  const last = bins.at(-1)!;
-  return last.waiting > 0 && last.done <= 0.2 * Math.max(last.offered, bins.at(-2)?.done ?? 0) && isMostlyStranded(last);
+  return hasHardlyAnyReply(bins) && isMostlyStranded(bins.at(-1)!);
 }
 
 /** Whether commands have had no reply for a second, without an election. Slow replies come in bursts, so the pause must also be much longer than any before. */
@@ -59,7 +63,7 @@ function findBusyLeader({ leader }: LoadBin): OutageCause | null {
 
 function findOtherCause(bins: readonly LoadBin[], world: AnyWorld): OutageCause | null {
   const last = bins.at(-1)!;
-  if (bins.length < TREND_BINS) return 'stranded';
+  if (bins.length < TREND_BINS) return isMostlyStranded(last) ? 'stranded' : null;
   // Whether the commands wait for the dropped messages depends on their type and link, so the step names only the fault.
   if (world.network.standingLosses.length > 0) return null;
   // A command crosses four links.
@@ -71,7 +75,7 @@ function findOtherCause(bins: readonly LoadBin[], world: AnyWorld): OutageCause 
 }
 
 /**
- * `bins` are those of a stall, or the one bin in which the commands have lost their leader. Clients that wait for a slow leader time out and
+ * `bins` are those of a stall, or one bin of an outage that began with the loss of the leader. Clients that wait for a slow leader time out and
  * try other nodes, so the leader's own waits come first.
  */
 export function explainOutage(bins: readonly LoadBin[], world: AnyWorld): Outage {
@@ -82,4 +86,11 @@ export function explainOutage(bins: readonly LoadBin[], world: AnyWorld): Outage
   if (busyLeader !== null) return { outage: busyLeader, awaitedDisk: null };
   const awaitedDisk = findAwaitedDisk(last, last.leaderId, world);
   return { outage: awaitedDisk === null ? findOtherCause(bins, world) : 'disks', awaitedDisk };
+}
+
+/** Whether an outage that began without a leader goes on with one, for a known reason. */
+export function outlastsElection(report: LoadReport | null, bins: readonly LoadBin[], world: AnyWorld): boolean {
+  const last = bins.at(-1)!;
+  if (report?.outage !== 'no-leader' && report?.outage !== 'stranded') return false;
+  return hasHardlyAnyReply(bins) && last.leader.absent === 0 && explainOutage([last], world).outage !== null;
 }

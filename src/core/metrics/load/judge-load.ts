@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/index.ts';
 import type { AnyWorld, WorldConfig } from '../../sim/types.ts';
 import { findLimits, findOutageLimits } from './find-limits.ts';
-import { canElect, explainOutage, hasLostLeader, isStalled } from './find-outage.ts';
+import { canElect, explainOutage, hasLostLeader, isStalled, outlastsElection } from './find-outage.ts';
 import { findMedianLatency } from './latencies.ts';
 import { hasElection, LOAD_BIN_MICROS, sumForNode, sumOverBins, type LoadBin } from './load-bin.ts';
 import { listLoadFaults } from './load-faults.ts';
@@ -132,12 +132,13 @@ function findState(judgment: LoadJudgment, { bins, endBin, world }: LoadEvidence
   const lastElection = endBin - bins.length + bins.findLastIndex(({ leader }) => leader.absent > 0);
   const undisturbed = since(Math.max(judgment.steadyBin, endBin - MAX_EVIDENCE_BINS, hasStableLeader ? lastElection + 1 : 0));
   const previous = judgment.report?.state;
+  if (isStalled(sinceInput, hasStableLeader)) return shownBy('unavailable', TREND_BINS);
   if (hasStableLeader && electionsRecur(sinceInput, world, previous === 'unstable'))
     return shownBy('unstable', Math.min(MAX_EVIDENCE_BINS, sinceInput.length));
-  if (isStalled(sinceInput, hasStableLeader)) return shownBy('unavailable', TREND_BINS);
   // In an overload, clients that time out together all try another node, which soon redirects them.
   const isSameOverload = isOverload(previous) && !judgment.isOutdated && undisturbed.length > 0 && bins.at(-1)!.leaderId !== null;
   if (hasStableLeader && endBin > STARTUP_BINS && !isSameOverload && hasLostLeader(bins)) return shownBy('unavailable', 1);
+  if (!judgment.isOutdated && outlastsElection(judgment.report, bins, world)) return shownBy('unavailable', 1);
   // A queue near its limit also shrinks by chance, so only an input or the end of an outage starts a drain within one bin.
   const mayDrain = QUEUED_STATES.includes(previous) && (judgment.isOutdated || !isOverload(previous));
   const shrinkingBins = mayDrain ? countShrinkingBins(bins, sinceInput.length) : 0;

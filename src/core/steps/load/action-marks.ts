@@ -57,8 +57,10 @@ export function listActionMarks({ world, event }: Moment, journal: readonly Inpu
     .filter(({ at, input }) => at > from && !UNMARKED_KINDS.includes(input.kind));
   const marks = [...groupBy(entries, ({ at }) => at).values()].map((group) => {
     const load = group.findLast(setsLoad);
-    // The load slider also sets the share of reads when it starts the clients.
-    const others = group.map(({ input }) => input).filter((input) => load === undefined || !changesLoad(input));
+    // When the load slider starts the clients, it also sets the share of reads, and may start an election.
+    const others = group
+      .map(({ input }) => input)
+      .filter((input) => load === undefined || !(changesLoad(input) || input.kind === 'election-timer'));
     const parts = [...(load ? [wordLoadAfter(load, journal, world)] : []), ...others.map((input) => wordInput(input, world))];
     const wordings = [parts.map((part) => part[0]).join(', '), parts.map((part) => part.at(-1)).join(', ')];
     const setting = parts.length > 1 ? null : load ? 'load' : others[0]!.kind === 'set' ? others[0]!.field : null;

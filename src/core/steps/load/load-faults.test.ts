@@ -78,9 +78,26 @@ eachByTier(
   { slow: 1 },
   BOTH,
 )('the queue of %s does not drain when the leader crashes in an overload', (protocol) => {
-  const reports = listReports(`protocol=${protocol} seed=5 rate=60 sync=8ms sync-policy=each`, 'run 2s; crash n1', protocol === 'raft' ? 4.2 : 2.5);
+  const reports = listReports(
+    `protocol=${protocol} seed=5 rate=60 sync=8ms sync-policy=each`,
+    'run 2s; crash n1',
+    2.5,
+  );
   expect(reports.map(({ state }) => state)).not.toContain('draining');
   expect(reports.at(-1)!.limits).toEqual(['disks']);
+});
+
+it('an outage names the disks once the new leader waits for them', () => {
+  const reports = listReports('seed=7 rate=60 sync=24ms sync-policy=each timeout=1500ms', 'run 3s; crash n1', 3);
+  expect(reports.map(({ outage }) => outage).slice(0, 2)).toEqual(['no-leader', 'disks']);
+});
+
+it('a cluster that keeps up names the slow disk that its quorum needs', () => {
+  const { source, index } = openSteppedScenario(
+    `${CLUSTER} rate=20 sync.n2=90ms\ntimeout n1\nrun until leader n1\ncrash n3\nset clients=3\nrun 2s`,
+  );
+  const step = [...index.between(source.journal.at(-1)!.event, 3_000)].find(({ kind }) => kind === 'load')!;
+  expect(removeGuards(step.sentencesBesideChart!.join(' '))).toMatch(/The fastest quorum includes n2, with an fsync of about \d\d\sms\.$/);
 });
 
 it('every step under a long blocking fsync mentions it, and none blames the window', () => {

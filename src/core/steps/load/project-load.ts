@@ -65,13 +65,13 @@ export function buildLoadFrame(moment: Moment, journal: readonly InputJournalEnt
 const isOutage = ({ waiting, stranded, offered, done, leader }: LoadBin): boolean =>
   waiting > 0 && (leader.absent >= 0.5 || (stranded >= 0.8 * waiting && done <= 0.2 * offered));
 
-/** Whether the bin is one of enough bins in a row in which commands wait and get no reply. */
+/** Whether the bin belongs to a time without replies that is long, or that includes an outage. */
 function isInStall(bins: readonly LoadBin[], index: number): boolean {
   const isStalled = (i: number): boolean => bins[i]?.done === 0 && bins[i].waiting > 0;
   let [first, end] = [index, index];
   while (isStalled(end)) end++;
   while (end > index && isStalled(first - 1)) first--;
-  return end - first >= TREND_BINS;
+  return end - first >= TREND_BINS || bins.slice(first, end).some(isOutage);
 }
 
 /** Leaves out the bins before a change of the throughput that random arrivals cannot explain, such as the start of an outage. */

@@ -76,7 +76,9 @@ function drawDiskRow(row: RowPainter, scene: BoardScene, load: LoadFrame, layout
   const { diskColumns: columns, fontSize } = layout;
   const { written, synced, sync } = node.disk;
   const disk = load.disks[node.id - 1]!;
-  const [isLimit, isLagging] = [load.diagnosis.limitingDisks.includes(node.id), load.diagnosis.lagging.includes(node.id)];
+  const isLimit = load.diagnosis.limitingDisks.includes(node.id);
+  // A node that is cut off falls behind without a queue at its disk.
+  const isLagging = load.diagnosis.lagging.includes(node.id) && written - synced > 1;
   const background = (style: ShapeStyle): ImageShape => row.background(columns.queue.left, layout.diskWidth, style);
   const queue = { length: written - synced, active: sync === null ? 0 : sync.covers - synced };
   return [
