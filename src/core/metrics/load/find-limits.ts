@@ -66,16 +66,15 @@ function listCloseLimits(gains: Gains, { usage, world, faults }: LimitEvidence):
 function isUnreliableUnder(
   fault: SlowingFault | undefined,
   limits: readonly LoadLimit[],
-  { usage, state, world: { config } }: LimitEvidence,
+  { state, world: { config } }: LimitEvidence,
 ): boolean {
   switch (fault) {
     case 'loss':
-      if (limits.includes(fault) || (config.load === 'open' && state === 'keeping-up')) return false;
-      // The cost of a lost request or reply shows only once its client has timed out. Such commands also use up the clients' sessions.
-      return usage.timeouts === 0 || (usage.unsent > 0 && limits.includes('clients'));
+      // Resends keep every resource busy, and the cost of a lost request shows only once its client has timed out.
+      return !limits.includes(fault) && !(config.load === 'open' && state === 'keeping-up');
     case 'blocking-checkpoints':
       // In an open loop, each waiting command adds a session, which makes the checkpoints larger.
-      return config.load === 'open' && !limits.includes('disks') && !limits.includes(fault);
+      return config.load === 'open' && !limits.includes(fault);
     case 'blocking-fsync':
       // A leader that misses its heartbeats can be deposed by any change.
       return config.syncMicros > config.heartbeatMicros && !limits.includes('disks');

@@ -78,11 +78,7 @@ eachByTier(
   { slow: 1 },
   BOTH,
 )('the queue of %s does not drain when the leader crashes in an overload', (protocol) => {
-  const reports = listReports(
-    `protocol=${protocol} seed=5 rate=60 sync=8ms sync-policy=each`,
-    'run 2s; crash n1',
-    2.5,
-  );
+  const reports = listReports(`protocol=${protocol} seed=5 rate=60 sync=8ms sync-policy=each`, 'run 2s; crash n1', 2.5);
   expect(reports.map(({ state }) => state)).not.toContain('draining');
   expect(reports.at(-1)!.limits).toEqual(['disks']);
 });
