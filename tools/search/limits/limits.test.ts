@@ -48,12 +48,12 @@ eachByTier(it, { slow: 3 }, [
   expect([result.clearLimit, result.verdict], result.text).toEqual([limit, 'right']);
 });
 
-// The cost of lost messages is not visible before the clients' long timeout.
+// In each run, another limit seems plausible, but relieving it gains little.
 eachByTier(
   it,
   { slow: 1 },
-  [526, 5070, 6056],
-)('no step under loss names a wrong limit with seed %i', (seed) => {
+  [526, 5070, 6056, 7068, 7077, 7248, 7294],
+)('no step under loss or blocking checkpoints names a wrong limit with seed %i', (seed) => {
   const result = judge(drawTrial(seed));
   expect(result.verdict, result.text).not.toBe('wrong');
 });
