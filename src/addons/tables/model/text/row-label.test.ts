@@ -49,3 +49,15 @@ it.each([
   ['Server 1 Log: [a] [b]\nServer 2 Cache: [a]\nServer 3 Log: [a]', 'Line 2: found the label “Cache” after “Server 2”; expected one row'],
   ['Server 1 Committed: [a] [b]\nServer 2 Committed: [a]', 'Line 1: found the label “Committed” after “Server 1”; expected only the name'],
 ])('names the label as the cause of refusing %j', (text, error) => expect(() => tableFromText(text)).toThrow(error));
+
+it.each([
+  ['S1 term: 3 [1 1 2]\nS2 term: 3 [1 1]', 'term'],
+  ['Server 1 currentTerm: 3, [1, 1]\nServer 2 currentTerm: 2, [1]', 'currentTerm'],
+])('does not take the state in %j for an entry', (text, label) =>
+  expect(() => tableFromText(text)).toThrow(`Line 1: found “${label}” before a log without a name`),
+);
+
+it('says that it reads the numbers after “term:” as a log', () => {
+  const read = readTableText('S1 term: 1 1 2\nS2 term: 1', 'raft');
+  expect(read.ok && read.value.reading.notes.join()).toContain('What follows “term” in line 1 is read as the node’s log.');
+});

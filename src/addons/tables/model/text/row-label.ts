@@ -1,7 +1,7 @@
 // Removes a label that every row repeats between the node's name and its entries, as in `Server 1 Log: [red] [blue]`.
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { isComment, isProse, mentionsStatus } from '../../../../core/table/prose.ts';
-import { describeRefusal, quote } from '../../../../core/syntax/source-line.ts';
+import { describeRefusal, quote, refuse } from '../../../../core/syntax/source-line.ts';
 import { familyOf } from './node-rows.ts';
 import { NODE_NAME, parseHeading, plainName } from './table-source.ts';
 
@@ -91,4 +91,27 @@ export function describeRowLabelProblem(text: string): string | null {
     ? 'only the name before the entries, because Synod works out their status'
     : 'one row for each node, with the same label in every row or in none';
   return describeRefusal(row.index + 1, `the label ${quote(row.label)} after ${quote(row.name)}`, expected);
+}
+
+const VARIABLES_EXAMPLE = '“S1: term=5 log=[1, 4]”';
+
+/**
+ * A label such as `term:` can pass for a part of the name, which makes the node's state its first entry. Refuses the row if a bracketed log
+ * follows that entry. Otherwise the label may describe the entries, so this returns a note. Returns '' if no name has such a label.
+ */
+export function checkStateLabels(rows: readonly { readonly name: string; readonly line: number }[], text: string): string {
+  const lines = splitLines(text);
+  const labeled = rows.flatMap(({ name, line }) => {
+    const match = LABEL_AND_COLON.exec(lines[line - 1]!);
+    const label = match?.groups!['label'] ?? '';
+    const kind = parseHeading(label)?.kind;
+    const isState = kind === 'term' || kind === 'promised' || kind === 'votedFor';
+    return isState && plainName(name).endsWith(plainName(label)) ? { line, label, entries: lines[line - 1]!.slice(match![0].length) } : [];
+  });
+  const beforeLog = labeled.find(({ entries }) => /^ *[^\s[]{1,40} *\[/.test(entries));
+  if (beforeLog !== undefined)
+    refuse(beforeLog.line, `${quote(beforeLog.label)} before a log without a name`, `variables such as ${VARIABLES_EXAMPLE}`);
+  const [first] = labeled;
+  if (first === undefined) return '';
+  return `What follows ${quote(first.label)} in line ${first.line} is read as the node’s log. Write other state as in ${VARIABLES_EXAMPLE}.`;
 }
