@@ -84,6 +84,12 @@ it('does not convert the user’s own text', async () => {
   expect(screen.getByRole('region', { name: 'Lecture step' }).textContent).toContain('Ballot 1.n5 of n5n1 votes for v=add');
 });
 
+it('names a write by its plain value in the phone’s step bar', async () => {
+  await openScenario('notation values=plain\ncluster 3\nrun until election\ncommand blue\nrun until acknowledged 1');
+  await show({ view: 'guided' });
+  expect(document.querySelector('[data-title]')!.getAttribute('data-title')).toBe('You send blue');
+});
+
 describe('nothing is in the default notation', { tags: ['soak'] }, () => {
   // The descriptions of other scenarios have the user's notation, in which those scenarios open.
   beforeAll(() => show({ notation: printNotation(COURSE_NOTATION) }));
