@@ -81,7 +81,8 @@ function exportFileName({ job, title }: ExportRequest): string {
   const name = titleToFileName(title);
   if (job.kind === 'image') return `${name}-${job.name}`;
   if (job.kind === 'slides' && job.audience === 'students') return `${name}-student-copy`;
-  if (job.kind === 'slides' || (job.kind === 'video' && job.source !== undefined)) return `${name}-lecture`;
+  if (job.kind === 'slides' || (job.kind === 'video' && job.source !== undefined))
+    return name.endsWith('-lecture') ? name : `${name}-lecture`;
   return job.kind === 'text' || job.kind === 'lesson' ? name : `${name}-events-${job.from}-${job.to}`;
 }
 
