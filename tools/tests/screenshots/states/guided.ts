@@ -45,6 +45,8 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
     await t.lab.world('title A slow disk\ncluster 3\nrun until acknowledged 20');
     await t.lab.choose('Scenarios', 'My runs');
     await expect(t.page.locator('#drawer').getByText('A slow disk').first()).toBeVisible();
+    // The closed menu leaves the pointer over a log entry.
+    await t.page.mouse.move(0, 0);
   },
   'guided-one-value': async (t) => {
     await stepThrough(t);
