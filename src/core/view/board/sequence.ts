@@ -12,6 +12,8 @@ export interface Stop {
   readonly generatedTitle?: true | undefined;
 }
 
+export const positionOfStop = ({ event, step = 0 }: Pick<Stop, 'event' | 'step'>): StepPosition => ({ event, index: step });
+
 /** Takes the place of a caption that could answer an open question. */
 export const QUESTION_CAPTION = 'Question';
 
@@ -30,9 +32,10 @@ export interface SequenceItem<S extends Stop = Stop, T extends StepPosition = St
 export function attachStops<S extends Stop, T extends StepPosition>(steps: readonly T[], stops: readonly S[]): SequenceItem<S, T>[] {
   const items = steps.map((step): SequenceItem<S, T> => ({ event: step.event, index: step.index, step, stop: null }));
   for (const stop of stops) {
-    const at = items.findIndex(({ event, index }) => event === stop.event && index === (stop.step ?? 0));
+    const position = positionOfStop(stop);
+    const at = items.findIndex((item) => compareStepPositions(item, position) === 0);
     if (at >= 0) items[at] = { ...items[at]!, stop };
-    else items.push({ event: stop.event, index: stop.step ?? 0, step: null, stop });
+    else items.push({ ...position, step: null, stop });
   }
   return items.sort(compareStepPositions);
 }

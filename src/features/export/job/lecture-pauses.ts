@@ -9,6 +9,7 @@ import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engin
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { listLecturePauses, type LecturePause } from '../model/lecture-slides.ts';
 import { isInRange, type StepRange } from '../../../core/view/board/shared-steps.ts';
+import { positionOfStop } from '../../../core/view/board/sequence.ts';
 import { MAX_EXPORTED_STEPS, TOO_MANY_STEPS_MESSAGE } from '../model/video-timing.ts';
 import type { LectureSource } from './export-types.ts';
 
@@ -20,8 +21,7 @@ interface PauseOnBoard extends LecturePause {
 }
 
 export function listPauses(source: LectureSource, cursor: RunCursor, audience: Audience): readonly PauseOnBoard[] {
-  const bookmarks =
-    'bookmarks' in source ? source.bookmarks : source.stops?.filter(({ event, step = 0 }) => isInRange(source, { event, index: step }));
+  const bookmarks = 'bookmarks' in source ? source.bookmarks : source.stops?.filter((stop) => isInRange(source, positionOfStop(stop)));
   const steps = 'bookmarks' in source ? readBookmarkedSteps(cursor, source.bookmarks) : readSteps(cursor, source);
   const viewOf = (stop: Bookmark | null | undefined): BoardView => stop?.view ?? source.view ?? 'both';
   const shownSteps = steps.map((step) => wordForView(step, viewOf(bookmarks?.find(({ event }) => event === step.event))));

@@ -9,6 +9,7 @@ import { toStudentTrace } from '../../../core/scenario/student-copy.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { compareStepPositions, isSteppedStep, type Step } from '../../../core/view/board/step.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
+import { positionOfStop } from '../../../core/view/board/sequence.ts';
 
 export interface AskedQuestion {
   readonly stop: Bookmark;
@@ -83,7 +84,7 @@ function writeStop(stream: RandomStream, step: Step, number: string, asks: boole
 }
 
 function listSecrets(trace: string, steps: readonly Step[], stops: readonly Bookmark[], stop: Bookmark): string[] {
-  const position = { event: stop.event, index: stop.step ?? 0 };
+  const position = positionOfStop(stop);
   const sentencesOf = (listed: readonly Step[]): string[] => listed.flatMap(({ headline, sentences }) => [headline, ...sentences]);
   const said = sentencesOf(steps.filter((step) => compareStepPositions(step, position) < 0)).join(' ');
   const unsaid = sentencesOf(steps.filter((step) => compareStepPositions(step, position) >= 0)).filter((text) => !said.includes(text));

@@ -2,7 +2,7 @@
 import { pluralize } from '../../../base/index.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
-import type { SequenceItem } from '../../../core/view/board/sequence.ts';
+import { positionOfStop, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import { countQuestions, isInRange, nameAnswers, type StepRange } from '../../../core/view/board/shared-steps.ts';
 import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 import { listLectureItems } from './lecture-slides.ts';
@@ -20,7 +20,7 @@ export interface ExportPlan {
 export function planExport(source: RangeSource, range: StepRange | null, audience: Audience): ExportPlan {
   const isIncluded = (position: StepPosition): boolean => range === null || isInRange(range, position);
   const steps = source.steps.filter(isIncluded);
-  const stops = source.stops.filter(({ event, step = 0 }) => isIncluded({ event, index: step }));
+  const stops = source.stops.filter((stop) => isIncluded(positionOfStop(stop)));
   const items = listLectureItems(steps, stops, audience, range === null);
   const isOmitted = (position: StepPosition): boolean => !items.some((item) => compareStepPositions(item, position) === 0);
   return {

@@ -2,8 +2,9 @@
 import { useMemo } from 'react';
 import type { Micros } from '../../../base/index.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { positionOfStop } from '../../../core/view/board/sequence.ts';
 import { bookmarksOnBranchPath } from '../../state/lecture/bookmark-queries.ts';
-import { isAfterNextQuestion, positionOfBookmark, useConcealment, visibleCaptionOf } from '../../state/lecture/concealment.ts';
+import { isAfterNextQuestion, useConcealment, visibleCaptionOf } from '../../state/lecture/concealment.ts';
 
 export interface VisibleHistory extends Pick<RunViewModel, 'marks' | 'leaderSpans' | 'bookmarks'> {
   /** The time of the next open question, if there is one. */
@@ -14,8 +15,8 @@ export function useVisibleHistory(run: RunViewModel): VisibleHistory {
   const stops = bookmarksOnBranchPath(run);
   const concealment = useConcealment(stops);
   const bookmarks = stops
-    .filter((stop) => !isAfterNextQuestion(concealment, positionOfBookmark(stop)))
-    .map((stop) => ({ ...stop, title: visibleCaptionOf(concealment, { ...positionOfBookmark(stop), caption: stop.title }) }));
+    .filter((stop) => !isAfterNextQuestion(concealment, positionOfStop(stop)))
+    .map((stop) => ({ ...stop, title: visibleCaptionOf(concealment, { ...positionOfStop(stop), caption: stop.title }) }));
   const { next } = concealment;
   const history = useMemo(() => {
     if (next === undefined) return { marks: run.marks, leaderSpans: run.leaderSpans };

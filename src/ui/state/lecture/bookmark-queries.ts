@@ -3,7 +3,7 @@ import type { EventNumber } from '../../../base/index.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { branchPathOf, findLecture, listPathBookmarks, type Lecture } from '../../../core/history/lecture.ts';
 import type { BookmarkLocation, BranchPoint } from '../../../core/history/run-annotations.ts';
-import { compareToPlayhead, sequenceAround, type SequenceFrame } from '../../../core/view/board/sequence.ts';
+import { compareToPlayhead, positionOfStop, sequenceAround, type SequenceFrame } from '../../../core/view/board/sequence.ts';
 
 type Run = Pick<RunViewModel, 'bookmarks' | 'branches'>;
 
@@ -31,7 +31,7 @@ export const bookmarkAt = (run: Run, frame: SequenceFrame): BookmarkViewModel | 
 
 /** Returns the next or previous bookmark in the current branch's history, relative to the displayed step. */
 export function findAdjacentBookmark(run: Run, frame: SequenceFrame, direction: 1 | -1): BookmarkViewModel | undefined {
-  const order = ({ event, step = 0 }: BookmarkViewModel): number => compareToPlayhead({ event, index: step }, frame);
+  const order = (bookmark: BookmarkViewModel): number => compareToPlayhead(positionOfStop(bookmark), frame);
   const bookmarks = bookmarksOnBranchPath(run);
   return direction === 1 ? bookmarks.find((b) => order(b) > 0) : bookmarks.findLast((b) => order(b) < 0);
 }

@@ -1,6 +1,6 @@
 // Decides which steps the page may name while a lecture has unanswered questions. The editor, the timeline, Share and Export follow it.
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
-import { compareToPlayhead, QUESTION_CAPTION } from '../../../core/view/board/sequence.ts';
+import { compareToPlayhead, positionOfStop, QUESTION_CAPTION } from '../../../core/view/board/sequence.ts';
 import type { CaptionedStep } from '../../../core/view/board/shared-steps.ts';
 import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 import { useRunState, type RunState } from '../engine/run-state.ts';
@@ -15,16 +15,13 @@ export interface Concealment<B extends Bookmark = Bookmark> {
   readonly next: B | undefined;
 }
 
-export const positionOfBookmark = ({ event, step = 0 }: Bookmark): StepPosition => ({ event, index: step });
-
 const listUnanswered = <B extends Bookmark>(stops: readonly B[], responses = useBookmarkResponses.getState()): B[] =>
   stops.filter((stop) => !stop.skipped && isUnanswered(stop, responses));
 
 /** A detour has not passed the questions that it leaves out, however long it is. */
 const findNext = <B extends Bookmark>(questions: readonly B[], { run, frame }: RunState): B | undefined =>
   questions.find(
-    (stop) =>
-      run === null || frame === null || !isOnCurrentBranchPath(run, stop) || compareToPlayhead(positionOfBookmark(stop), frame) >= 0,
+    (stop) => run === null || frame === null || !isOnCurrentBranchPath(run, stop) || compareToPlayhead(positionOfStop(stop), frame) >= 0,
   );
 
 /** `stops` are the bookmarks of the branch whose steps are named, in order. */
@@ -40,10 +37,10 @@ export function useConcealment<B extends Bookmark>(stops: readonly B[]): Conceal
 }
 
 export const isConcealedQuestion = ({ questions }: Concealment, position: StepPosition): boolean =>
-  questions.some((stop) => compareStepPositions(positionOfBookmark(stop), position) === 0);
+  questions.some((stop) => compareStepPositions(positionOfStop(stop), position) === 0);
 
 export const isAfterNextQuestion = ({ next }: Concealment, position: StepPosition): boolean =>
-  next !== undefined && compareStepPositions(position, positionOfBookmark(next)) > 0;
+  next !== undefined && compareStepPositions(position, positionOfStop(next)) > 0;
 
 export function visibleCaptionOf(concealment: Concealment, step: CaptionedStep): string {
   if (isAfterNextQuestion(concealment, step)) return HIDDEN_BY_QUESTION_MESSAGE;

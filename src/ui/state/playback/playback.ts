@@ -1,5 +1,6 @@
 // Play and Pause, and where playback stops by itself.
 import type { StepPosition } from '../../../core/view/board/step.ts';
+import { positionOfStop } from '../../../core/view/board/sequence.ts';
 import { requestOrShowError } from '../controls/actions.ts';
 import { findAdjacentBookmark } from '../lecture/bookmark-queries.ts';
 import { engine } from '../engine/engine-client.ts';
@@ -49,7 +50,7 @@ function findNextBookmark(): StepPosition | undefined {
   const frame = latestSimFrame();
   if (run === null || frame === null) return undefined;
   const next = findAdjacentBookmark(run, frame, 1);
-  return next && { event: next.event, index: next.step ?? 0 };
+  return next && positionOfStop(next);
 }
 
 export async function pausePlayback(): Promise<void> {

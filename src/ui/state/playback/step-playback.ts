@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { BookmarkLocation } from '../../../core/history/run-annotations.ts';
 import { isPlayedLogDiagram } from '../../../core/sim/config/directed-run.ts';
 import type { Violation } from '../../../core/sim/types.ts';
-import { sequenceAround } from '../../../core/view/board/sequence.ts';
+import { positionOfStop, sequenceAround } from '../../../core/view/board/sequence.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 import { requestOrShowError, seekToBranchTip, seekToEvent, stepPlayhead, switchBranch } from '../controls/actions.ts';
 import {
@@ -58,7 +58,7 @@ async function moveToTarget(to: StepTarget): Promise<boolean> {
   if (isFollowingSelection({ run, frame })) {
     const bookmark = to === 'next' ? findUpcomingStop(run, frame) : findAdjacentBookmark(run, frame, -1);
     if (bookmark !== undefined && !isOnCurrentBranchPath(run, bookmark)) await goToBookmark(bookmark, lectureOf(run).branch);
-    if (bookmark !== undefined) return moveTo({ event: bookmark.event, index: bookmark.step ?? 0 });
+    if (bookmark !== undefined) return moveTo(positionOfStop(bookmark));
     if (to === 'next' && useSequenceGuide.getState().guide === null) notifyLectureEnd();
     return false;
   }
