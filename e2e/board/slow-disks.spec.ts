@@ -41,8 +41,11 @@ for (const story of ['story', 'raft-story'])
     await expect(effect).toHaveText('a write takes 41 ms');
 
     const track = (await page.locator('.fsync .kit-slider-root').boundingBox())!;
+    const thumb = (await page.getByRole('slider', { name: 'fsync' }).boundingBox())!;
     await page.getByRole('slider', { name: 'fsync' }).hover();
     await page.mouse.down();
+    await page.mouse.move(thumb.x + thumb.width / 2, track.y);
+    await expect(page.locator('.fsync .kit-slider-value')).toHaveText('1 ms');
     await page.mouse.move(track.x + track.width + 20, track.y, { steps: 5 });
     await expect(effect).toHaveText('a write takes 140 ms');
     await page.mouse.up();

@@ -46,6 +46,7 @@ export function Slider(props: SliderProps) {
   const { step = 1, scale = 'linear' } = props;
   const track = useMemo(() => makeSliderScale({ min, max, step, scale }), [min, max, step, scale]);
   const shown = drag ?? value;
+  const position = track.toPosition(shown);
   const formatValue = (v: number): string => props.format?.(v) ?? `${v}${unit === '' ? '' : ` ${unit}`}`;
   const canReset = defaultValue !== undefined && defaultValue !== value && !disabled;
   return (
@@ -72,7 +73,7 @@ export function Slider(props: SliderProps) {
         min={0}
         max={track.last}
         step={1}
-        value={[track.toPosition(shown)]}
+        value={[position]}
         disabled={disabled}
         onValueChange={([at]) => {
           const next = track.toValue(at!);
@@ -91,6 +92,7 @@ export function Slider(props: SliderProps) {
         </Radix.Track>
         <Radix.Thumb
           className="kit-slider-thumb"
+          style={{ '--fraction': position / Math.max(1, track.last) }}
           aria-labelledby={id}
           aria-describedby={sentence === undefined ? undefined : `${id}-does`}
           aria-valuetext={(props.describe ?? formatValue)(shown)}
