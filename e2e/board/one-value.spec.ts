@@ -7,8 +7,8 @@ const WORDS_OF_A_LOG = /slot|leader|election|heartbeat|client|command|no-op/i;
 test('a user builds an example by hand', { tag: '@ci' }, async ({ lab, page }) => {
   await lab.open('#world=one-phase');
   await lab.button('New cluster').click();
-  await lab.button('Deliver by hand').click();
-  await expect(lab.button('Deliver by hand')).toHaveAttribute('aria-pressed', 'true');
+  await lab.button('Manual delivery').click();
+  await expect(lab.button('Manual delivery')).toHaveAttribute('aria-pressed', 'true');
   await lab.button('More actions').click();
   await page.getByRole('menuitem', { name: 'Propose a value' }).click();
   await page.getByRole('textbox', { name: 'Value' }).fill('two words');
@@ -19,7 +19,7 @@ test('a user builds an example by hand', { tag: '@ci' }, async ({ lab, page }) =
   await expect(page.locator('.board-picture')).toContainText('Promise');
 
   await lab.button('P1 tries again').click();
-  await lab.button('Deliver by hand').click();
+  await lab.button('Manual delivery').click();
   await lab.nextUntil('chosen');
   await expect(lab.headline()).toContainText('cocoa');
 

@@ -94,7 +94,7 @@ export const CLUSTER_COMMANDS = {
     run: openProposalDialog,
   },
   deliverByHand: {
-    label: 'Deliver by hand',
+    label: 'Manual delivery',
     tooltip: 'Messages wait until you click them.',
     requires: 'hasProposers',
     isChecked: ({ frame }) => frame?.config.byHand === true,

@@ -15,7 +15,7 @@ import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 const PROPOSERS_IN_BAR = 2;
 /** The width that the proposers' buttons and the commands need together. */
 const MIN_WIDTH_FOR_COMMANDS_REM = 44;
-const BY_HAND: BarAction = { command: 'deliverByHand', label: 'Deliver by hand' };
+const BY_HAND: BarAction = { command: 'deliverByHand', label: 'Manual delivery' };
 const ASSIGNMENT_COMMANDS: readonly BarAction[] = [BY_HAND, { command: 'singleEvent', label: 'Next event' }];
 const COMMANDS: readonly BarAction[] = [
   BY_HAND,
