@@ -245,9 +245,10 @@ it('gives each example of the guide the result that the guide quotes', { tags: [
     .slice(1)
     .map((section) => section.split('```'));
   await act(() => openLadder('late-accept'));
-  expect(await shownCode()).toContain(examples[0]![0]);
+  const [starter, original] = [await shownCode(), examples[0]![0]!];
+  expect(starter).toContain(original);
   for (const [source, text] of examples) {
-    await check(source!);
+    await check(starter.replace(original, source!));
     for (const quote of text!.match(/(?<=^> ).+/gm)!) expect(resultText()).toContain(quote.replace(/[*`]/g, ''));
   }
 });
