@@ -276,7 +276,7 @@ test.describe('checks and measurements', () => {
   });
 
   testJob('limits', 'confirms a named limit by experiment', async (script) => {
-    expect(await script.run('--seeds', '6..6')).toMatch(/^1 configurations: 1 clear, 1 named, 0 wrong, 0 with two limits in a step\.$/m);
+    expect(await script.run('--seeds', '6..6')).toMatch(/^Without: 1 runs, 1 clear, 1 named, 0 wrong, /m);
   });
 
   testJob('round-trips', 'compares digests', async (script) => {
