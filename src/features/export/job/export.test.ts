@@ -15,7 +15,7 @@ import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { generateVideoFrames } from './video-job.ts';
 import { buildGifPalette } from './gif.ts';
 import { exportMessagePictures, renderHtmlIndex, renderMarkdownIndex } from './message-pictures-job.ts';
-import { exportTextFile, replayFrame } from './export.ts';
+import { exportFileName, exportTextFile, replayFrame } from './export.ts';
 import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 
 const quiet = (): void => undefined;
@@ -146,4 +146,9 @@ describe('GIF palette', () => {
       for (const hex of [surface, ink, bg, ...nodes]) expect(has).toContain([1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)).join());
     }
   });
+});
+
+it.each(['Failover', 'Failover lecture'])('names the slides of “%s” with one “lecture”', (title) => {
+  const request = { title, job: { kind: 'slides', audience: 'teacher' } } as Parameters<typeof exportFileName>[0];
+  expect(exportFileName(request)).toBe('failover-lecture');
 });

@@ -77,7 +77,7 @@ export async function replayDiagram({ text, to, stepIndex = LAST_STEP_INDEX, ...
   return { ...cursor.frame(), ...(board && { board: { ...board, history: cursor.diagram!(extent) } }) };
 }
 
-function exportFileName({ job, title }: ExportRequest): string {
+export function exportFileName({ job, title }: ExportRequest): string {
   const name = titleToFileName(title);
   if (job.kind === 'image') return `${name}-${job.name}`;
   if (job.kind === 'slides' && job.audience === 'students') return `${name}-student-copy`;
