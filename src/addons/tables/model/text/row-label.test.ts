@@ -54,7 +54,7 @@ it.each([
   ['S1 term: 3 [1 1 2]\nS2 term: 3 [1 1]', 'term'],
   ['Server 1 currentTerm: 3, [1, 1]\nServer 2 currentTerm: 2, [1]', 'currentTerm'],
 ])('does not take the state in %j for an entry', (text, label) =>
-  expect(() => tableFromText(text)).toThrow(`Line 1: found “${label}” before a log without a name`),
+  expect(() => tableFromText(text)).toThrow(`Line 1: found “${label}” and then a list without “log=”`),
 );
 
 it('says that it reads the numbers after “term:” as a log', () => {

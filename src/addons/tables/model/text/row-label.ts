@@ -3,7 +3,7 @@ import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { isComment, isProse, mentionsStatus } from '../../../../core/table/prose.ts';
 import { describeRefusal, quote, refuse } from '../../../../core/syntax/source-line.ts';
 import { familyOf } from './node-rows.ts';
-import { NODE_NAME, parseHeading, plainName } from './table-source.ts';
+import { NODE_NAME, parseHeading, plainName, VARIABLES_EXAMPLE } from './table-source.ts';
 
 /** `Server 1`, `Server A` or `Alice`. In a script without spaces, a label may follow the number directly. */
 const NAME = String.raw`\p{L}[\p{L}_-]{0,20} ?\d{1,3}(?![\d\p{sc=Latin}])|\p{L}{2,20} \p{Lu}(?!\p{L})|\p{L}{1,20}(?![\p{L}\d])`;
@@ -93,13 +93,11 @@ export function describeRowLabelProblem(text: string): string | null {
   return describeRefusal(row.index + 1, `the label ${quote(row.label)} after ${quote(row.name)}`, expected);
 }
 
-const VARIABLES_EXAMPLE = '“S1: term=5 log=[1, 4]”';
-
 /**
  * A label such as `term:` can pass for a part of the name, which makes the node's state its first entry. Refuses the row if a bracketed log
  * follows that entry. Otherwise the label may describe the entries, so this returns a note. Returns '' if no name has such a label.
  */
-export function checkStateLabels(rows: readonly { readonly name: string; readonly line: number }[], text: string): string {
+export function refuseOrNoteStateLabels(rows: readonly { readonly name: string; readonly line: number }[], text: string): string {
   const lines = splitLines(text);
   const labeled = rows.flatMap(({ name, line }) => {
     const match = LABEL_AND_COLON.exec(lines[line - 1]!);
@@ -110,7 +108,7 @@ export function checkStateLabels(rows: readonly { readonly name: string; readonl
   });
   const beforeLog = labeled.find(({ entries }) => /^ *[^\s[]{1,40} *\[/.test(entries));
   if (beforeLog !== undefined)
-    refuse(beforeLog.line, `${quote(beforeLog.label)} before a log without a name`, `variables such as ${VARIABLES_EXAMPLE}`);
+    refuse(beforeLog.line, `${quote(beforeLog.label)} and then a list without “log=”`, `variables such as ${VARIABLES_EXAMPLE}`);
   const [first] = labeled;
   if (first === undefined) return '';
   return `What follows ${quote(first.label)} in line ${first.line} is read as the node’s log. Write other state as in ${VARIABLES_EXAMPLE}.`;

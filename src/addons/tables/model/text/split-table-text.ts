@@ -9,7 +9,16 @@ import { splitPrintedState } from './printed-state.ts';
 import { removeProseColumns } from './prose-columns.ts';
 import { isComment, isNumberedTitle, isProse, isMessageRemark } from '../../../../core/table/prose.ts';
 import { removeCellRemarks, removeLineRemarks } from './row-remarks.ts';
-import { countLineBreaks, isEntry, parseHeading, type CellGrid, type CellSyntax, type SplitText, type TextRow } from './table-source.ts';
+import {
+  countLineBreaks,
+  isEntry,
+  parseHeading,
+  VARIABLES_EXAMPLE,
+  type CellGrid,
+  type CellSyntax,
+  type SplitText,
+  type TextRow,
+} from './table-source.ts';
 import { catchRefusal, quote, refuse, type SourceLine } from '../../../../core/syntax/source-line.ts';
 
 const BRACKETED = /\([^()]{0,100}\)|⟨[^⟨⟩]{0,100}⟩|<[^<>]{0,100}>|\[[^[\]]*\]/g;
@@ -210,7 +219,7 @@ function splitWords({ line, text }: SourceLine): TextRow {
   const rest = text.slice(prefix.length);
   const afterLog = /\] *(\([^()]*\)) *$/.exec(rest)?.[1];
   if (afterLog !== undefined && isEntry(afterLog))
-    refuse(line, `${quote(afterLog)} after the log`, 'variables such as “S1: term=5 log=[1, 4]”, or “# ” before a remark');
+    refuse(line, `${quote(afterLog)} after the log`, `variables such as ${VARIABLES_EXAMPLE}, or “# ” before a remark`);
   const words = [...rest.matchAll(WORD_OR_EMPTY_ITEM)].map(({ 0: word, 1: empty, index }) => ({
     word: empty === undefined ? word : '-',
     start: prefix.length + index,

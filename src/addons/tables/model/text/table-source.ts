@@ -34,6 +34,9 @@ export interface CellSyntax {
   readonly isData: (text: string) => boolean;
 }
 
+/** Shows in a message how one row can state both a node's term and its log. */
+export const VARIABLES_EXAMPLE = '“S1: term=5 log=[1, 4]”';
+
 export const countLineBreaks = (text: string): number => text.split('\n').length - 1;
 
 // Recognizes the headings and the node names of a pasted table.

@@ -14,7 +14,7 @@ import {
 } from '../../../../base/index.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { assumeBallots, assumeValuesAndNodes, hasUnnumberedVotes } from './assumed-ballots.ts';
-import { checkStateLabels, describeRowLabelProblem, removeRowLabel, type UnlabeledText } from './row-label.ts';
+import { refuseOrNoteStateLabels, describeRowLabelProblem, removeRowLabel, type UnlabeledText } from './row-label.ts';
 import { joinNoOpWords, unifyUnnumberedValues } from './value-spellings.ts';
 import { splitTupleColumn } from './tuple-columns.ts';
 import { markValuesWithoutBallots } from './value-rows.ts';
@@ -123,7 +123,7 @@ function readTable(text: string, defaultProtocol: ProtocolName, version: Reading
   const problem = findLayoutProblem(layout);
   if (problem !== null) throw new TableTextError(problem);
   const { rows: given, protocol, fitsBothProtocols, chosenPrefix, notes } = readLogs(layout, split, defaultProtocol);
-  const labelNote = version === 'current' ? checkStateLabels(given, text) : '';
+  const labelNote = version === 'current' ? refuseOrNoteStateLabels(given, text) : '';
   const hasOwnerZero = layout.rows.some(({ cells }) => cells.some((cell) => /\d(\.|, ?)0\b/.test(cell) && !/^\d+[.,]0+$/.test(cell)));
   const slots = Math.max(1, ...given.map(({ log }) => log.length));
   if (slots > MAX_TABLE_SLOTS) throw new TableTextError(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
