@@ -111,6 +111,7 @@ interface StopOptions {
   readonly micros: Micros;
   /** True if the stop's question shows its answer as soon as it is answered, and not at the next stop. */
   readonly isAnsweredAtOnce: boolean;
+  /** The stop's `Worksheet text` field, which a worksheet prints before the question. Null to omit the field. */
   readonly worksheetText: string | null;
 }
 

@@ -1,5 +1,5 @@
-// Describes the situation of a lecture's first question for the worksheet of its lesson. The lesson's text does not say who wrote a
-// caption or what kind of step it has, so the export makes the selection.
+// Writes the text that a worksheet prints before a lecture's first question, from the teacher's captions and those of faults and
+// elections. This happens during the export, because a lesson file does not record a caption's author or its kind of step.
 import { endSentence, notate } from '../../../base/index.ts';
 import type { ClaimKind } from '../../../core/claims/claim.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
@@ -21,19 +21,19 @@ const SITUATION_KINDS: ReadonlySet<ClaimKind | undefined> = new Set<ClaimKind>([
 
 const NO_CAPTIONS_TEXT = 'The figure shows the current state.';
 
-export interface FramedBookmark {
+export interface BookmarkWithFrame {
   readonly bookmark: Bookmark;
   readonly frame: CaptionSource;
 }
 
 /** `stops` end at the first question that the lesson asks. The steps after an earlier question are left out, because they could answer it. */
-export function writeWorksheetText(stops: readonly FramedBookmark[]): string {
+export function writeWorksheetText(stops: readonly BookmarkWithFrame[]): string {
   const firstQuestion = stops.findIndex(({ bookmark }) => bookmark.question !== undefined);
   const captions = stops.filter((_, i) => i <= firstQuestion || i === stops.length - 1).flatMap(selectCaption);
   return captions.map(endSentence).join(' ') || NO_CAPTIONS_TEXT;
 }
 
-function selectCaption({ bookmark, frame }: FramedBookmark): string[] {
+function selectCaption({ bookmark, frame }: BookmarkWithFrame): string[] {
   const step = frame.board?.step ?? null;
   const slide = composeSlide(step, bookmark, false);
   const isSituation = bookmark.question === undefined && SITUATION_KINDS.has(step?.kind);

@@ -61,7 +61,7 @@ function makeStopCondition(
   };
 }
 
-/** No step explains what happens after a played diagram's summary, so the board pauses there. An action moves the summary. */
+/** Pauses at a played diagram's summary, because no step explains later events. A user's action adds steps before the summary. */
 function makeDiagramEndCondition({ playhead, sender }: HandlerContext, { timeline, steps }: LiveRun): PlaybackStopCondition | null {
   if (!isPlayedLogDiagram(timeline.shown.world.config)) return null;
   const eventEnd = (): StepPosition => ({ event: timeline.shown.event, index: LAST_STEP_INDEX });

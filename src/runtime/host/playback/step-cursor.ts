@@ -136,7 +136,7 @@ export class StepCursor {
     return last !== undefined && selectsStep(this.position, last) ? latest.at(-2) : last;
   }
 
-  /** Returns the run's last step, or an earlier one if the run goes on for long. */
+  /** Returns the last step within `MAX_LISTED_EVENTS` of the current position. */
   last(): Step | undefined {
     return this.index.after(this.position, Infinity, MAX_LISTED_EVENTS, 'stepped').at(-1);
   }

@@ -21,7 +21,7 @@ export interface TimelineView {
 
 interface TimelineTrackProps extends TimelineView {
   readonly leaderSpans: readonly LeaderSpanBox[];
-  /** Whether the current leader's bar grows with the run. */
+  /** Whether the last leader's bar extends as the run advances. False if an open question hides the later history. */
   readonly isLive: boolean;
   readonly tipX: number;
 }

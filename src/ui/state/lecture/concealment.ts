@@ -8,17 +8,18 @@ import { isOnCurrentBranchPath } from './bookmark-queries.ts';
 import { editorShowsAnswers, useEditorShowsAnswers } from './lecture-mode.ts';
 import { HIDDEN_BY_QUESTION_MESSAGE, isUnanswered, useBookmarkResponses } from './open-question.ts';
 
+/** The questions of a lecture that currently hide steps from the user. */
 export interface Concealment<B extends Bookmark = Bookmark> {
   /** The unanswered questions, whose captions and answers are hidden. Empty while the editor shows the answers. */
   readonly questions: readonly B[];
-  /** The first of them that the playhead has not passed. All steps after it are hidden. */
+  /** The first unanswered question that the playhead has not passed. All steps after it are hidden. */
   readonly next: B | undefined;
 }
 
 const listUnanswered = <B extends Bookmark>(stops: readonly B[], responses = useBookmarkResponses.getState()): B[] =>
   stops.filter((stop) => !stop.skipped && isUnanswered(stop, responses));
 
-/** A detour has not passed the questions that it leaves out, however long it is. */
+/** A question that is not on the current branch counts as not passed, wherever the playhead is. */
 const findNext = <B extends Bookmark>(questions: readonly B[], { run, frame }: RunState): B | undefined =>
   questions.find(
     (stop) => run === null || frame === null || !isOnCurrentBranchPath(run, stop) || compareToPlayhead(positionOfStop(stop), frame) >= 0,

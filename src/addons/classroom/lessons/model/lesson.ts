@@ -148,8 +148,8 @@ export interface LessonTask {
 
 export const turnOf = ({ task }: LessonStop): LessonTask | null => (task?.done === null ? task : null);
 
-/** Returns the stop's task unless it is a turn. The lesson stays at the stop while the student does this task. */
-export const checkedTaskOf = ({ task }: LessonStop): LessonTask | null => (task?.done === null ? null : task);
+/** Returns the task that the student completes without leaving the stop. Null if there is none, or its goal leads to the next stop. */
+export const taskWithinStopOf = ({ task }: LessonStop): LessonTask | null => (task?.done === null ? null : task);
 
 /** Returns the first stop from `stop` on at which the student can finish the lesson. */
 export function findFinishingStop({ stops }: Lesson, stop = 0): number {

@@ -23,7 +23,7 @@ import {
   useUiState,
 } from '../../../../ui/state/ui-state.ts';
 import { openProtocolWhatIf } from '../../../experiments/what-if/state/side-by-side.ts';
-import { checkedTaskOf, findFinishingStop, optionDisplayOrder, type Lesson, type LessonHighlight } from '../model/lesson.ts';
+import { taskWithinStopOf, findFinishingStop, optionDisplayOrder, type Lesson, type LessonHighlight } from '../model/lesson.ts';
 import { buildLessonSequence } from '../state/lesson-sequence.ts';
 import {
   answerLessonQuestion,
@@ -117,7 +117,7 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
   const phase = useLesson((l) => l.phase);
   const isTaskDone = useIsTaskDone(lesson, stop);
   const isOwnRun = useLessonGuide(lesson, isTaskDone);
-  const asksForChange = checkedTaskOf(lesson.stops[stop]!) !== null;
+  const asksForChange = taskWithinStopOf(lesson.stops[stop]!) !== null;
   return (
     <section className="kit-panel lesson" aria-labelledby="lesson-title" data-part="lesson" data-phase={phase} lang={lesson.language}>
       <header className="kit-panel-head">
@@ -156,7 +156,7 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
 function StopContent({ lesson, stop, isTaskDone }: { readonly lesson: Lesson; readonly stop: number; readonly isTaskDone: boolean }) {
   const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
   const { title, until, prose, highlights, question } = lesson.stops[stop]!;
-  const task = checkedTaskOf(lesson.stops[stop]!);
+  const task = taskWithinStopOf(lesson.stops[stop]!);
   const roles = highlights.find(({ panel }) => panel === 'roles');
   const isMoving = useLesson((l) => l.phase !== 'there');
   const pendingFeedback = findPredictionFeedback(lesson, progress, stop);

@@ -6,7 +6,7 @@ import { Status } from '../../../../ui/kit/Status.tsx';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { watchRun } from '../../../../ui/state/engine/watch-run.ts';
-import { checkedTaskOf, type Lesson, type LessonTask } from '../model/lesson.ts';
+import { taskWithinStopOf, type Lesson, type LessonTask } from '../model/lesson.ts';
 import { completeLessonTurn, isOnOwnRun, useLesson } from '../state/player.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
 
@@ -19,7 +19,7 @@ const checkGoal = (condition: string): Promise<boolean> =>
 
 /** Checks the goal of a stop's task whenever the playhead moves. The task stays done until the student leaves or reopens the stop. */
 export function useIsTaskDone(lesson: Lesson, stop: number): boolean {
-  const goal = useLesson(({ phase }) => (phase === 'opening' ? undefined : checkedTaskOf(lesson.stops[stop]!)?.goal));
+  const goal = useLesson(({ phase }) => (phase === 'opening' ? undefined : taskWithinStopOf(lesson.stops[stop]!)?.goal));
   const [doneStop, setDoneStop] = useState<number | null>(null);
   useEffect(() => {
     if (goal === undefined) return undefined;

@@ -13,7 +13,7 @@ import {
   isVariable,
   judgeUnproposedValue,
   leavesValueOpen,
-  onlyContainsNoVoteWord,
+  mayBeChineseValue,
   resemblesValue,
   startsExpression,
   type ValueNames,
@@ -307,7 +307,7 @@ export class MessageReader {
       isNoVote(field) && !leavesValueOpen(field) && (this.acceptFields.has(field.text) || this.isProposed(field.text));
     if (fields.length === 1 && isAmbiguous(fields[0]!)) return null;
     const isValue = (field: Field): boolean =>
-      !isNoVote(field) || (ballot !== undefined && ballot.text !== '0' && (isAmbiguous(field) || onlyContainsNoVoteWord(field)));
+      !isNoVote(field) || (ballot !== undefined && ballot.text !== '0' && (isAmbiguous(field) || mayBeChineseValue(field)));
     const named = fields.filter((field) => field !== ballot && field.key !== 'ballot' && isValue(field) && !isPlaceholder(field));
     const value =
       named.find((field) => field.isQuoted || this.isProposed(field.text)) ??

@@ -5,7 +5,7 @@ import { isNoVoteWord, splitFields, type Field } from './fields.ts';
 import { listTuples, markTupleSlots, findBallotAndValue } from './reported-votes.ts';
 import { toSlotName } from './slots.ts';
 import { splitLabel, textsOf, withFinalCommand, type Token } from './tokens.ts';
-import { isNoVote, onlyContainsNoVoteWord } from './values.ts';
+import { isNoVote, mayBeChineseValue } from './values.ts';
 
 const toField = ({ kind, text, written, isQuoted }: Token): Field => ({
   key: kind === 'ballot' || kind === 'value' ? kind : null,
@@ -60,7 +60,7 @@ function readVoteFields([promised, ...data]: readonly Token[], isKnownValue: (te
   const { text } = vote.value;
   const hasBallot = vote.ballot !== undefined && vote.ballot.text !== '0';
   const isValue = hasBallot
-    ? isKnownValue(text) || isNoOpSpelling(text) || onlyContainsNoVoteWord(vote.value)
+    ? isKnownValue(text) || isNoOpSpelling(text) || mayBeChineseValue(vote.value)
     : isKnownValue(text) && !isNoVoteWord(text);
   if (isNoVote(vote.value) && !isValue) return null;
   const ballot: Field[] = vote.ballot === undefined ? [] : [{ ...toField(vote.ballot), key: 'ballot', isPrior: true }];

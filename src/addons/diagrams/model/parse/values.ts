@@ -47,8 +47,8 @@ export const isVariable = ({ text, isQuoted }: WrittenValue): boolean => !isQuot
 export const isNoVote = ({ text, isQuoted }: WrittenValue): boolean =>
   isQuoted ? text === '' : statesNoVote(text) && !CONDITIONAL.test(text);
 
-/** True for 空调, which contains 空 (“empty”). After the ballot of a vote, such a word is its value. */
-export const onlyContainsNoVoteWord = ({ text }: WrittenValue): boolean =>
+/** True for a Chinese word that is neither a variable nor a word for “no vote”. It may contain one, as 空调 contains 空 (“empty”). */
+export const mayBeChineseValue = ({ text }: WrittenValue): boolean =>
   /^\p{sc=Han}+$/u.test(text) && !isNoVoteWord(text) && !isVariableName(text);
 
 const COMMON_WORD =
