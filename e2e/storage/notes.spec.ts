@@ -89,11 +89,6 @@ test('a link and a standalone page have private notes only in the teacher’s co
   await lab.choose('Share', 'Copy a link to this run');
   await lab.chooseCopy('Teacher copy');
   await expect.poll(linkedTrace).toContain(NOTES);
-  for (const teacherCopy of [false, true]) {
-    const hasNotes = await page.evaluate(async ([on, notes]) => (await window.synod.standAlone({ teacherCopy: on })).includes(notes), [
-      teacherCopy,
-      NOTES,
-    ] as const);
-    expect(hasNotes).toBe(teacherCopy);
-  }
+  expect(await page.evaluate(() => window.synod.standAlone())).not.toContain(NOTES);
+  expect(await page.evaluate(() => window.synod.standAlone({ teacherCopy: true }))).toContain(NOTES);
 });

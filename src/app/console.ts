@@ -31,7 +31,7 @@ export interface BrowserConsoleApi {
   readonly events: (from: number, count: number) => Promise<EngineReplies['events']>;
   readonly storedRows: (node: number, from: number, count: number) => Promise<EngineReplies['stored-rows']>;
   readonly save: () => Promise<EngineReplies['save']>;
-  /** Returns the HTML of a standalone page that contains this run, by default with its private notes. */
+  /** Returns the HTML of a standalone page that contains this run, by default as a student copy. */
   readonly standAlone: (options?: StandalonePageOptions & { readonly teacherCopy?: boolean }) => Promise<string>;
   /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
   readonly runUntil: (condition: string) => Promise<EngineReplies['run-until']>;
@@ -63,7 +63,7 @@ const CONSOLE_API: BrowserConsoleApi = {
     const { makeStandalonePage } = await import('../ui/state/sharing/standalone-export.ts');
     const { text } = await engine.request('save');
     const { toStudentTrace } = await import('../core/scenario/student-copy.ts');
-    const trace = (options?.teacherCopy ?? true) ? text : toStudentTrace(text);
+    const trace = options?.teacherCopy === true ? text : toStudentTrace(text);
     return (await makeStandalonePage(trace, useRunState.getState().run?.title ?? '', options)).text();
   },
   runUntil: (condition: string) => engine.request('run-until', { condition, speed: null }),

@@ -180,7 +180,8 @@ export const COMMANDS = {
       event: integerOption('the event that an image shows (default: the last event), or at which html opens'),
       ...FIGURE_OPTIONS,
       notation,
-      studentCopy: flagOption('html, lesson: omit private notes'),
+      studentCopy: flagOption('html, lesson: omit private notes (the default)'),
+      teacherCopy: flagOption('html, lesson: include private notes'),
       regex: textOption(
         'R',
         'regular expression',

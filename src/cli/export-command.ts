@@ -49,6 +49,7 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
   if (hasFigureOptions(options) && !FIGURE_FORMATS.includes(format))
     throw new UsageError(`The figure options cannot be used with ${format}; expected one of ${FIGURE_FORMATS.join(', ')}.`);
   if (question && caption) throw new UsageError('--caption cannot be used with --question, because a caption gives the answer.');
+  if (options.studentCopy && options.teacherCopy) throw new UsageError('--student-copy cannot be used with --teacher-copy.');
   await withProgress('export', progress, async (reporter) => {
     const writeLog = (text: string): Promise<void> => writeOutput(out, [toSvg(drawLogFile(files[0]!, text, options))], reporter);
     if ((options.regex ?? options.delimiter ?? options.execution) !== null) {
@@ -92,23 +93,22 @@ function* printWarning(chunks: ChunkedTask<void>, offersLoadFigure: () => boolea
   }
 }
 
-async function renderLesson({ files, studentCopy }: CommandOptions<'export'>): Promise<string> {
+async function renderLesson({ files, teacherCopy }: CommandOptions<'export'>): Promise<string> {
   const source = readTraceSource(files[0]!, null, ['trace']);
   await loadSandboxIfNeeded(source.text);
   const text = withOptionNotation(source.text);
   const complete = traceToLessonText({ ...source, text });
   const withoutNotes = traceToLessonText({ ...source, text: toStudentTrace(text) });
-  // Released scripts rely on the notes being included, so the default cannot change.
-  if (!studentCopy && withoutNotes !== complete)
-    printStderr('The lesson contains the private notes of its bookmarks. Use --student-copy to omit them.');
+  if (!teacherCopy && withoutNotes !== complete)
+    printStderr('The lesson omits the private notes of its bookmarks. Use --teacher-copy to include them.');
   const limits = describeLessonLimits({ ...source, text });
   if (limits !== '') printStderr(limits);
-  return studentCopy ? withoutNotes : complete;
+  return teacherCopy ? complete : withoutNotes;
 }
 
 const hasFigureOptions = ({ givenKeys }: CommandOptions<'export'>): boolean => givenKeys.some((key) => key in FIGURE_OPTIONS);
 
-/** A file without a stored end keeps its released extent, the whole current branch. */
+/** Returns undefined for a file without a stored end, whose figure shows the whole current branch. */
 function readStoredLecture(source: TraceOperationInput): Lecture | undefined {
   const run = isTraceText(source.text) ? readTraceOrThrow(source).run : undefined;
   return run?.lectureEnd && findLecture(run);

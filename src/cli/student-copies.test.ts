@@ -16,11 +16,11 @@ vi.mock('./built-page.ts', async (importOriginal) => ({
   resolveCurrentDist: () => at('dist'),
 }));
 
-/** Released commands keep every branch of a run. */
+/** A trace that stores no end of its lecture keeps every branch. */
 const BRANCH_MARKERS = ['branch', 'input'];
 
 interface ExpectedExport {
-  readonly byDefault?: readonly string[];
+  readonly inTeacherCopy?: readonly string[];
   readonly inStudentCopy?: readonly string[];
   readonly opensIn: string;
 }
@@ -38,8 +38,8 @@ const EXPORTS: Readonly<Record<(typeof CLI_EXPORT_FORMAT_IDS)[number], ExpectedE
   // The text of a PDF is encoded as glyphs. It is drawn from the same shapes as TikZ.
   pdf: { opensIn: 'PDF viewer' },
   tikz: { opensIn: 'LaTeX' },
-  html: { byDefault: RUN_MARKERS, inStudentCopy: BRANCH_MARKERS, opensIn: 'Open it in a browser' },
-  lesson: { byDefault: ['note'], opensIn: 'synod lesson' },
+  html: { inTeacherCopy: RUN_MARKERS, inStudentCopy: BRANCH_MARKERS, opensIn: 'Open it in a browser' },
+  lesson: { inTeacherCopy: ['note'], opensIn: 'synod lesson' },
 };
 
 beforeAll(() => {
@@ -51,16 +51,17 @@ beforeAll(() => {
   writeFileSync(at('course/course.txt'), '# SECRETsetting\npublish lecture.synod.json\npublish lesson.md\npublish homework.txt\n');
 });
 
-async function exportFile(name: string, format: string, ...flags: string[]): Promise<{ markers: string[]; warns: boolean }> {
+async function exportFile(name: string, format: string, ...flags: string[]): Promise<{ markers: string[]; namesOmission: boolean }> {
   const { code, err } = await runCli(['export', at(`course/${name}`), '--format', format, '--out', at(format), ...flags]);
   expect(code, err).toBe(0);
-  return { markers: findMarkers(readFileSync(at(format))), warns: err.includes('Use --student-copy') };
+  return { markers: findMarkers(readFileSync(at(format))), namesOmission: err.includes('Use --teacher-copy') };
 }
 
-it.each(CLI_EXPORT_FORMAT_IDS)('the %s export has notes only with a warning, and is recognized', async (format) => {
-  const { byDefault = [], inStudentCopy = [], opensIn } = EXPORTS[format];
-  expect(await exportFile('lecture.synod.json', format)).toEqual({ markers: byDefault, warns: byDefault.includes('note') });
-  expect(await exportFile('lecture.synod.json', format, '--student-copy')).toEqual({ markers: inStudentCopy, warns: false });
+it.each(CLI_EXPORT_FORMAT_IDS)('the %s export has notes only on request, and is recognized', async (format) => {
+  const { inTeacherCopy = [], inStudentCopy = [], opensIn } = EXPORTS[format];
+  const studentCopy = { markers: inStudentCopy, namesOmission: inTeacherCopy.includes('note') };
+  expect(await exportFile('lecture.synod.json', format, '--teacher-copy')).toEqual({ markers: inTeacherCopy, namesOmission: false });
+  expect(await exportFile('lecture.synod.json', format)).toEqual(studentCopy);
   for (const command of ['show', 'verify', 'run', 'table', 'check', 'lesson'].filter((name) => opensIn !== `synod ${name}`)) {
     if (command === 'table' && format === 'lesson') continue; // A lesson may contain a table.
     const { out, err } = await runCli([command, at(format)]);
@@ -69,7 +70,17 @@ it.each(CLI_EXPORT_FORMAT_IDS)('the %s export has notes only with a warning, and
 });
 
 it.each(['lesson.md', 'homework.txt'])('the web page of %s has nothing private', async (name) => {
-  expect(await exportFile(name, 'html')).toEqual({ markers: [], warns: false });
+  expect(await exportFile(name, 'html')).toEqual({ markers: [], namesOmission: false });
+});
+
+it('the teacher copy of a lesson keeps its comments', async () => {
+  expect((await exportFile('lesson.md', 'html', '--teacher-copy')).markers).toEqual(findMarkers(Buffer.from(MARKED_LESSON)));
+});
+
+it('accepts --student-copy, but not together with --teacher-copy', async () => {
+  expect((await exportFile('lecture.synod.json', 'lesson', '--student-copy')).markers).toEqual([]);
+  const both = await runCli(['export', at('course/lecture.synod.json'), '--format', 'lesson', '--student-copy', '--teacher-copy']);
+  expect(both).toMatchObject({ code: 2, out: '' });
 });
 
 it('a site has no notes or comments, and other branches only with a warning', async () => {

@@ -151,15 +151,16 @@ export async function renderStandalonePage(options: CommandOptions<'export'>, re
   return filled.value;
 }
 
-async function readContent({ files, event, studentCopy }: CommandOptions<'export'>, reporter: ProgressReporter): Promise<EmbeddedRun> {
+async function readContent({ files, event, teacherCopy }: CommandOptions<'export'>, reporter: ProgressReporter): Promise<EmbeddedRun> {
   const name = files[0]!;
   const text = readScenarioText(name, ['trace', 'scenario', 'challenge', 'lesson']);
   const kind = classifyText(text);
   if (kind === 'lesson') {
-    const { item: lesson } = await prepareLesson(name, text);
+    const { item: lesson, engine } = await prepareLesson(name, text);
+    const copy = teacherCopy ? withEngineVersionField(text, engine) : lesson.text;
     const fragment = formatFragment({
       notation: printNotation(currentNotation()) || null,
-      'lesson-text': toBase64url(drainGenerator(deflateText(lesson.text))),
+      'lesson-text': toBase64url(drainGenerator(deflateText(copy))),
     });
     return { title: lesson.title, trace: '', fragment, includesCode: hasRuleCode(lesson.text) };
   }
@@ -169,8 +170,7 @@ async function readContent({ files, event, studentCopy }: CommandOptions<'export
       : (await toTrace(name, text, reporter)).trace,
   );
   const { title } = readTraceOrThrow({ name, text: trace }).run;
-  // Released scripts rely on the notes being included, so the default cannot change.
-  if (!studentCopy && listPrivateContent(trace).length > 0)
-    printStderr('The page contains private notes, deselected steps or actions outside its lecture. Use --student-copy to omit them.');
-  return { title, trace: studentCopy ? toStudentTrace(trace) : trace, event };
+  if (!teacherCopy && listPrivateContent(trace).length > 0)
+    printStderr('The page omits private notes, deselected steps and actions outside its lecture. Use --teacher-copy to include them.');
+  return { title, trace: teacherCopy ? trace : toStudentTrace(trace), event };
 }

@@ -39,7 +39,7 @@ export const hasPrivateNote = (bookmark: Bookmark): boolean => bookmark.text !==
 
 const mayHavePrivateContent = (trace: string): boolean => /"(bookmark|privateNotes)"/.test(trace);
 
-/** A trace that stores no end of its lecture keeps every branch, which is the released behavior of the CLI and the console. */
+/** A trace that stores no end of its lecture keeps every branch, because it may be a student copy that includes the rest of the run. */
 const defaultExtentOf = (lines: readonly TraceLine[]): CopyExtent => (outlineOf(lines).lectureEnd === undefined ? 'run' : 'lecture');
 
 /** Returns an empty list if the student copy has all inputs and texts of the run. */
