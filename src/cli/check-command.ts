@@ -1,7 +1,6 @@
 // `synod check`: checks event lines for safety violations, or a client history for linearizability, without using the engine.
 import { statSync } from 'node:fs';
 import { MAX_SCENARIO_CHARACTERS } from '../base/index.ts';
-import { looksLikeScenario } from '../core/syntax/detect-format.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { describeWrongKind, HISTORY_INVOCATION_PATTERN } from '../runtime/files/file-kinds.ts';
 import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
@@ -11,7 +10,7 @@ import { displayNameOf, readInputLines } from './files.ts';
 import { checkHistory } from './check/history/check-history.ts';
 import { HISTORY_LIMIT_ERROR, HistoryReader, isIgnorableLine, MAX_HISTORY_FILE_OPERATIONS } from './check/history/history-reader.ts';
 import { HistoryFormatError, parseEdnValue } from './check/history/map-scanner.ts';
-import { printStderr, printStdout } from './output.ts';
+import { printStdout } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 
 interface CheckOutcome {
@@ -37,17 +36,13 @@ export async function checkCommand(options: CommandOptions<'check'>): Promise<Ex
   const name = displayNameOf(path);
   const input = readInputLines(path);
   const head = takeHead(input);
-  const firstLine = head.find((line) => !isIgnorableLine(line)) ?? head.at(-1) ?? '';
+  const firstLine = head.find((line) => !isIgnorableLine(line)) ?? '';
   const lines = (function* (): Generator<string> {
     yield* head;
     yield* input;
   })();
-  const isEventFile = looksLikeEventLine(firstLine) || (firstLine.trim() === '' && !hasHistoryOptions(options));
+  const isEventFile = looksLikeEventLine(firstLine);
   const wrongKind = describeWrongKind(head.join('\n'), name, ['events', 'history']);
-  if (!isEventFile && wrongKind !== null && looksLikeScenario(firstLine)) {
-    printStderr(wrongKind);
-    return EXIT_CODES.problemFound; // Released versions exit with 1 for a scenario, and compat/pins keeps that code.
-  }
   if (isEventFile && hasHistoryOptions(options))
     throw new UserFacingError('--initial and --ignore-nil-reads apply to a client history, but the file contains event lines.');
   if (!isEventFile) rejectLongHistory(path);

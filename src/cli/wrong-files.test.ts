@@ -8,6 +8,8 @@ const BACKUP = '{"format":"synod-backup","version":1}\n';
 const TRACE = '{"format":"synod-trace"}\n';
 
 test.each([
+  ['check -', 'title A run\ncluster 3\n', 3, 'is a scenario; expected'],
+  ['check -', '', 3, 'is empty; expected event lines'],
   ['show -', HISTORY, 3, 'is a client history; expected a saved run or a scenario. Check it on the command line with “synod check”.'],
   ['show -', '{"event":{"name":"BecomeLeader"}}\n', 3, 'convert it to event lines'],
   ['run -', '{"format":"synod-events"}\n', 3, 'is a file of event lines'],
@@ -19,7 +21,7 @@ test.each([
   ['grade - world:calm', TABLE, 3, 'looks like a table of logs'],
   ['handout worksheet -', CHALLENGE, 3, 'is an assignment; expected a lesson.'],
   ['lesson -', CHALLENGE, 1, 'is an assignment; expected a lesson.'],
-  ['check -', CHALLENGE, 1, 'is an assignment'],
+  ['check -', CHALLENGE, 3, 'is an assignment'],
   ['check -', TRACE, 3, '“--format events”'],
   ['check -', TABLE, 3, '“synod table”'],
 ])('%s names a file of another kind: %j', async (command, input, code, message) => {

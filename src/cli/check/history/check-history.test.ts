@@ -226,8 +226,7 @@ it.each([
   [`${HEADER},"source":{"format":"synod-trace"}}`, 0],
   [HEADER.slice(0, 20), 1],
   ['{"nodes":["n1"]}', 1],
-  ['\n', 1],
-])('keeps the released exit code for the event lines %j', async (text, code) => expect((await check(text)).code).toBe(code));
+])('reads %j as event lines, and exits with %i', async (text, code) => expect((await check(text)).code).toBe(code));
 
 it.each([
   ['time,host\n1,a\n', 'has an unknown format'],
