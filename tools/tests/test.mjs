@@ -85,10 +85,8 @@ process.exit(total.failed > 0 || total.passed === 0 ? 1 : 0);
 function readArguments() {
   try {
     const options = { tier: { type: 'string', default: 'quick' }, shard: { type: 'string' } };
-    const { values, positionals } = parseArgs({ options, allowPositionals: true });
+    const { values, positionals: requested } = parseArgs({ options, allowPositionals: true });
     if (!Object.hasOwn(TIERS, values.tier)) throw new Error(`Unknown tier "${values.tier}".`);
-    // Accept the step names of released versions, such as "types of the page".
-    const requested = positionals.map((name) => name.replace(/^types of .*/, 'types'));
     const unknown = requested.find((name) => !STEP_NAMES.includes(name));
     if (unknown !== undefined) throw new Error(`Unknown step "${unknown}".`);
     const steps = requested.length > 0 ? STEP_NAMES.filter((name) => requested.includes(name)) : TIERS[values.tier].steps;

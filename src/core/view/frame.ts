@@ -307,15 +307,6 @@ export interface LogViewModel {
   readonly lacking: readonly Slot[];
 }
 
-/**
- * The slots around the commit index, independent of the log grid's scroll position. No view draws them, but the released `synod.frame()`
- * returns them.
- */
-interface LogStripFrame {
-  readonly first: Slot;
-  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellViewModel[] }[];
-}
-
 export interface InvariantCheckViewModel {
   /** Invariant ID, such as `I1`. */
   readonly id: string;
@@ -357,7 +348,6 @@ export interface Frame {
   readonly chosenValues?: readonly ChosenValue[];
   /** Set in the displayed frame, whose buttons need the values also without a board. */
   readonly firstProposals?: BoardFrame['firstProposals'];
-  readonly strip?: LogStripFrame;
   readonly leader: { readonly node: NodeId; readonly ballot: BallotViewModel } | null;
   readonly checks: readonly InvariantCheckViewModel[];
   readonly violation: Violation | null;

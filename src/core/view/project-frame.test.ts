@@ -168,7 +168,6 @@ describe('nodes', () => {
     expect(n.disk.written).toBeGreaterThan(n.disk.synced);
     expect(n.disk.sync).not.toBeNull();
     expect(f.log.rows[n.id - 1]!.cells.some((c) => c.state === 'written')).toBe(true);
-    expect(f.strip!.rows[n.id - 1]!.cells.some((c) => c.state === 'written')).toBe(true);
   });
 });
 

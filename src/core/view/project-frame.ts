@@ -8,7 +8,7 @@ import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { AnswerViewModel, InvariantCheckViewModel, ClientViewModel, Frame, NodeViewModel, LogViewModel } from './frame.ts';
 import type { CountersViewModel } from './counters-view-model.ts';
 import { toMessageFrames } from './project-flight.ts';
-import { buildLogFrame, type LogViewport, buildLogStrip } from './project-log.ts';
+import { buildLogFrame, type LogViewport } from './project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
 import { markConfigurations, projectSides } from './project-quorums.ts';
 import { frameBuilderOf } from './protocol-view.ts';
@@ -48,7 +48,6 @@ export function buildViewFrame(
   const log = buildLogFrame(world, view, checks);
   return {
     ...buildPictureFrame(world, log, checks, extras),
-    strip: buildLogStrip(world, log),
     checks: checks === null ? [] : projectChecks(world, checks),
     sentence,
   };

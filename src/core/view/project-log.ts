@@ -1,8 +1,8 @@
-// Builds display data for a range of log slots (ground truth and per node) and for the slots around the commit index. Cost is proportional
-// to the visible slots, not to the log length.
+// Builds display data for a range of log slots (ground truth and per node). Cost is proportional to the visible slots, not to the log
+// length.
 import type { Slot } from '../../base/index.ts';
 import type { AnySimNode, AnyWorld, ChosenValueLookup } from '../sim/types.ts';
-import type { CheckpointContents, LogCellViewModel, LogViewModel, Frame } from './frame.ts';
+import type { CheckpointContents, LogCellViewModel, LogViewModel } from './frame.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import { findChosenByQuorum } from '../sim/protocol/reader.ts';
 import { toBallotViewModel, CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell } from './labels.ts';
@@ -10,8 +10,6 @@ import { projectDiskContents, toCheckpointContents } from './project-disk.ts';
 import { modeOf } from '../sim/protocol/protocol-catalog.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
-
-const STRIP_SLOTS = 9;
 
 /** The range of slots to show. A null `firstSlot` follows the end of the log. */
 export interface LogViewport {
@@ -48,12 +46,6 @@ export function buildLogFrame(world: AnyWorld, view: LogViewport, checks: Chosen
     windowEnd: commitIndex + world.config.window,
     ...membersShown(world, first, first + count - 1),
   };
-}
-
-/** Returns the slots around the commit index. */
-export function buildLogStrip(world: AnyWorld, { commitIndex, last }: LogViewModel): NonNullable<Frame['strip']> {
-  const first = Math.max(1, Math.min(commitIndex - 2, last + 3 - STRIP_SLOTS));
-  return { first, rows: rowsOf(world, slotsFrom(first, STRIP_SLOTS)) };
 }
 
 /** Returns the cell that all disks together imply. */

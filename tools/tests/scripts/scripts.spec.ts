@@ -36,9 +36,7 @@ function testJob(name: string, title: string, job: Job): void {
 }
 
 test('every script in package.json has a job', { tag: '@ci' }, () => {
-  // The tiers run the first three on the whole project, and `tidy` is an alias.
-  const runByTiers = ['build', 'typecheck', 'lint', 'tidy'];
-  expect(PACKAGE.scripts['tidy']).toBe('npm run lint');
+  const runByTiers = ['build', 'typecheck', 'lint'];
   expect(Object.keys(PACKAGE.scripts).filter((name) => !scriptsWithJobs.has(name) && !runByTiers.includes(name))).toEqual([]);
   expect(Object.keys(PACKAGE.scripts)).toEqual(expect.arrayContaining(DAILY_SCRIPTS));
 });
