@@ -1,6 +1,4 @@
 // A published item keeps its address, and a student's work survives corrections, other courses and an upgrade.
-import { readFileSync } from 'node:fs';
-import { recordPath } from '../../compat/pins/releases.ts';
 import {
   answerLesson,
   CORRECTED_FILES,
@@ -17,7 +15,7 @@ import { expect, test as base } from '../support/new-user.ts';
 import { ASSIGNMENT, COURSE_FIXTURES, saveDownload, synod, type CourseFixtures } from '../support/sample-course.ts';
 import { buildFailoverLecture, FAILOVER_LECTURE, addBookmark } from '../support/sample-lecture.ts';
 import { TestServer } from '../support/test-server.ts';
-import { openReleasedProfile } from '../releases/released-work.ts';
+import { openReleasedProfile, readRecord } from '../releases/released-work.ts';
 
 const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
 
@@ -132,10 +130,10 @@ test('corrections reach a student who has started, and no work is lost', async (
 });
 
 test(
-  'a profile of release 4e22f16 opens whole, and shares nothing with another course',
+  'a profile of release 0.2.0 opens whole, and shares nothing with another course',
   { tag: '@ci' },
   async ({ browser, server, publish }) => {
-    const releasedCourse = readFileSync(recordPath('4e22f16', 'course.json'), 'utf8');
+    const releasedCourse = readRecord('0.2.0', 'course.json');
     const lecture = (JSON.parse(releasedCourse) as { items: { id: string; text: string }[] }).items.find(
       ({ id }) => id === 'lecture',
     )!.text;
@@ -144,7 +142,7 @@ test(
     const otherCourse = ['course.json', Buffer.from(releasedCourse.replace('Distributed Systems', 'Databases'))] as const;
     const otherFiles = [...files, otherCourse].map(([name, file]) => [`/other/${name}`, file] as const);
     server.files = new Map([...files, ...otherFiles]);
-    const profile = await openReleasedProfile(browser, '4e22f16', server.address);
+    const profile = await openReleasedProfile(browser, '0.2.0', server.address);
     const page = await profile.newPage();
     const [student, errors] = [new LabPage(page), watchErrors(page)];
 

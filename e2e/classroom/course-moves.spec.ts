@@ -1,6 +1,5 @@
 // A student's work follows a course to an ID, to another path and to another browser, but never to another course.
 import { readFileSync } from 'node:fs';
-import { recordPath } from '../../compat/pins/releases.ts';
 import type { Course } from '../../src/addons/classroom/learn/model/course.ts';
 import {
   answerLesson,
@@ -15,7 +14,7 @@ import {
 import { dropFiles } from '../support/drop-files.ts';
 import { LabPage } from '../support/lab.ts';
 import { expect, test as base } from '../support/new-user.ts';
-import { openReleasedProfile } from '../releases/released-work.ts';
+import { backupPath, openReleasedProfile, readRecord } from '../releases/released-work.ts';
 import { ASSIGNMENT, COURSE_FIXTURES, type CourseFixtures } from '../support/sample-course.ts';
 import type { TestServer } from '../support/test-server.ts';
 
@@ -23,7 +22,6 @@ const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
 test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block' });
 
 const OFFER = 'You have work from another address';
-const readRecord = (...record: Parameters<typeof recordPath>): string => readFileSync(recordPath(...record), 'utf8');
 
 /** Returns the folder of a release's recorded course. */
 function releasedFiles(release: string, settings = ''): Record<string, string> {
@@ -60,7 +58,7 @@ async function expectNoWork(lab: LabPage, address: string): Promise<void> {
   await expect(lab.page.locator('.lesson-where')).toContainText('step 1 of 3');
 }
 
-for (const release of ['4e22f16', '9b758cc']) {
+for (const release of ['0.2.0', '0.3.0']) {
   test(`the work of release ${release} is offered at another path`, async ({ browser, server, publish }) => {
     await publish(releasedFiles(release));
     const profile = await openReleasedProfile(browser, release, server.address);
@@ -89,28 +87,28 @@ for (const release of ['4e22f16', '9b758cc']) {
 }
 
 test('a backup does not join a course with the same material and another title', async ({ lab, page, server, publish }) => {
-  await publish({ ...releasedFiles('9b758cc'), 'course.txt': 'title Databases' });
+  await publish({ ...releasedFiles('0.3.0'), 'course.txt': 'title Databases' });
   const address = moveToRevision(server, 1);
-  server.files = new Map([...server.files, ['course.json', Buffer.from(readRecord('9b758cc', 'course.json'))]]);
+  server.files = new Map([...server.files, ['course.json', Buffer.from(readRecord('0.3.0', 'course.json'))]]);
   await lab.open(address);
-  await dropFiles(page, [['backup.json', readRecord('9b758cc', 'backup.json')]]);
+  await dropFiles(page, [['backup.json', readFileSync(backupPath('0.3.0'), 'utf8')]]);
   await expect(page.locator('.course-page')).toContainText('The backup was restored');
   await expect(page.locator('.course-page')).not.toContainText(OFFER);
   await expectNoWork(lab, address);
 });
 
-test('a backup of release 9b758cc joins its course under a new ID', async ({ lab, page, server, publish }) => {
-  await publish(releasedFiles('9b758cc', 'id ds\n'));
+test('a backup of release 0.3.0 joins its course under a new ID', async ({ lab, page, server, publish }) => {
+  await publish(releasedFiles('0.3.0', 'id ds\n'));
   await lab.open(server.address);
   for (const result of ['Nothing was overwritten', 'already has everything']) {
-    await dropFiles(page, [['backup.json', readRecord('9b758cc', 'backup.json')]]);
+    await dropFiles(page, [['backup.json', readFileSync(backupPath('0.3.0'), 'utf8')]]);
     await expect(page.locator('.course-page')).toContainText(result);
   }
   await expectWork(lab, server.address);
 });
 
-test('a backup of release 4e22f16 joins its course', async ({ lab, page, server, publish }) => {
-  const backup = readRecord('4e22f16', 'backup.json');
+test('a backup of release 0.2.0 joins its course', async ({ lab, page, server, publish }) => {
+  const backup = readFileSync(backupPath('0.2.0'), 'utf8');
   const { items } = JSON.parse(backup) as { items: { data: [string, { name?: string; text: string }] }[] };
   const lesson = items.find(({ data }) => data[1].name === 'majorities')!.data[1].text;
   await publish({ 'majorities.md': lesson, 'homework-1.txt': ASSIGNMENT });

@@ -1,16 +1,33 @@
-// Records a browser profile and a backup in the page of the checkout SYNOD_RELEASE (docs/development/releasing.md). Without that variable,
-// it goes through the same steps in the current page, and writes nothing.
-import { releaseNameOf, writeRecord } from '../../compat/pins/releases.ts';
+// With REWRITE=1, records a browser profile and a backup under the package's version (docs/development/releasing.md). Without that
+// variable, it goes through the same steps, and writes nothing.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { answerLesson, elect, expectHomework, visit, writeAnswer } from '../support/course-work.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { expect, test as base } from '../support/new-user.ts';
-import { CHAPTER_STOP, DRAFT_TABLE, LEVEL_DRAFT, LEVEL_REPAIR, listRecordedCourseFiles, RECORDED_COURSE_ID } from './released-work.ts';
-import { COURSE_FIXTURES, LESSON, ROOT, type CourseFixtures } from '../support/sample-course.ts';
+import {
+  backupPath,
+  CHAPTER_STOP,
+  DRAFT_TABLE,
+  LEVEL_DRAFT,
+  LEVEL_REPAIR,
+  listRecordedCourseFiles,
+  RECORDED_COURSE_ID,
+  RECORDS_FOLDER,
+} from './released-work.ts';
+import { COURSE_FIXTURES, LESSON, type CourseFixtures } from '../support/sample-course.ts';
 import { addBookmark, buildFailoverLecture, FAILOVER_LECTURE } from '../support/sample-lecture.ts';
 
-const RELEASE_CHECKOUT = process.env['SYNOD_RELEASE'];
+const RELEASE = (JSON.parse(readFileSync('package.json', 'utf8')) as { version: string }).version;
 
-const test = base.extend<CourseFixtures>({ ...COURSE_FIXTURES, checkout: RELEASE_CHECKOUT ?? ROOT });
+/** Fails if the file exists, because the record of a release never changes. */
+function record(path: string, text: string): void {
+  if (process.env['REWRITE'] !== '1') return;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text, { flag: 'wx' });
+}
+
+const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 test('records a profile and a backup', async ({ lab, page, context, server, publish }) => {
@@ -107,9 +124,7 @@ test('records a profile and a backup', async ({ lab, page, context, server, publ
   for (const field of ['storyId', 'introduction', 'lectureEnd', 'isExercise', 'chosenPrefix'])
     expect(profile.includes(field), field).toBe(true);
 
-  if (RELEASE_CHECKOUT === undefined) return;
-  const release = releaseNameOf(RELEASE_CHECKOUT);
-  writeRecord(release, 'backup.json', backup.text);
-  writeRecord(release, 'profile.json', profile);
-  writeRecord(release, 'course.json', server.files.get('course.json')!.toString());
+  record(backupPath(RELEASE), backup.text);
+  record(`${RECORDS_FOLDER}/${RELEASE}/profile.json`, profile);
+  record(`${RECORDS_FOLDER}/${RELEASE}/course.json`, server.files.get('course.json')!.toString());
 });

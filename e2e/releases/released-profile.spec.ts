@@ -1,19 +1,21 @@
 // The browser profile that `record-release.spec.ts` has recorded in a release opens whole.
-import { readFileSync } from 'node:fs';
-import { readRecords, recordPath } from '../../compat/pins/releases.ts';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { RunAnnotations } from '../../src/core/history/run-annotations.ts';
 import type { Course } from '../../src/addons/classroom/learn/model/course.ts';
 import { CORRECTED_FILES, expectHomework, expectLessonAnswer, listBookmarks } from '../support/course-work.ts';
 import { LabPage, watchErrors } from '../support/lab.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import {
+  backupPath,
   CHAPTER_STOP,
   DRAFT_TABLE,
   LEVEL_DRAFT,
   LEVEL_REPAIR,
   listRecordedCourseFiles,
   openReleasedProfile,
+  readRecord,
   RECORDED_COURSE_FILES,
+  RECORDS_FOLDER,
 } from './released-work.ts';
 import { COURSE_FIXTURES, type CourseFixtures } from '../support/sample-course.ts';
 import { FAILOVER_LECTURE } from '../support/sample-lecture.ts';
@@ -46,10 +48,11 @@ async function expectLecture(lab: LabPage, { title, bookmarks }: RunAnnotations)
   }
 }
 
-// The profile of 4e22f16 has only course work, which `course-corrections.spec.ts` checks.
-for (const { release, text: course } of readRecords('course.json').filter((record) => record.release !== '4e22f16'))
+// Earlier profiles have other work. That of 0.2.0 has only course work, which `course-corrections.spec.ts` checks.
+for (const release of readdirSync(RECORDS_FOLDER).filter((name) => /^\d+\./.test(name) && name !== '0.2.0'))
   test(`a profile of release ${release} opens whole`, { tag: '@ci' }, async ({ browser, server, publish }) => {
-    const backup = JSON.parse(readFileSync(recordPath(release, 'backup.json'), 'utf8')) as BackupJson;
+    const course = readRecord(release, 'course.json');
+    const backup = JSON.parse(readFileSync(backupPath(release), 'utf8')) as BackupJson;
     const lecture = RECORDED_COURSE_FILES['lecture.synod.json'].replace('Caption 0', 'Corrected');
     await publish({ ...listRecordedCourseFiles((JSON.parse(course) as Course).id), ...CORRECTED_FILES, 'lecture.synod.json': lecture });
     const correctedSite = server.files;
@@ -76,7 +79,7 @@ for (const { release, text: course } of readRecords('course.json').filter((recor
       await expectLecture(lab, findLecture(FAILOVER_LECTURE.caption));
     });
 
-    if (release !== '9b758cc')
+    if (release !== '0.3.0')
       await test.step('the drafts of an exam and a table', async () => {
         await lab.choose('Teach', 'Exams and handouts');
         await page.getByRole('switch', { name: 'Answers' }).click();

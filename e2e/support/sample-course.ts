@@ -22,9 +22,9 @@ export const COURSE = {
   '03-homework-1.txt': ASSIGNMENT,
 };
 
-/** Runs the CLI of a checkout. Kills a hung command before the test times out, so that the error names the command. */
-async function runSynodOf(checkout: string, args: readonly string[]): Promise<string> {
-  const options = { cwd: checkout, timeout: 4 * STEP_TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
+/** Runs the CLI. Kills a hung command before the test times out, so that the error names the command. */
+export async function synod(...args: string[]): Promise<string> {
+  const options = { cwd: ROOT, timeout: 4 * STEP_TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
   try {
     return (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], options)).stdout;
   } catch (error) {
@@ -34,14 +34,10 @@ async function runSynodOf(checkout: string, args: readonly string[]): Promise<st
   }
 }
 
-export const synod = (...args: string[]): Promise<string> => runSynodOf(ROOT, args);
-
 export interface CourseFixtures {
   /** Returns the path of a file in a temporary folder. */
   readonly at: (name: string) => string;
   readonly server: TestServer;
-  /** The checkout whose page `publish` serves. */
-  readonly checkout: string;
   /** Adds files to the course folder, writes the site and serves it. Returns the command's output. */
   readonly publish: (files: Readonly<Record<string, string>>) => Promise<string>;
 }
@@ -59,12 +55,11 @@ export const COURSE_FIXTURES: Fixtures<CourseFixtures> = {
     await use(server);
     await server.stop();
   },
-  checkout: ROOT,
-  publish: ({ at, server, checkout }, use) =>
+  publish: ({ at, server }, use) =>
     use(async (files) => {
       await mkdir(at('course'), { recursive: true });
       for (const [name, text] of Object.entries(files)) await writeFile(at(`course/${name}`), text);
-      const output = await runSynodOf(checkout, ['site', at('course'), '--out', at('site')]);
+      const output = await synod('site', at('course'), '--out', at('site'));
       const entries = (await readdir(at('site'), { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
       const paths = entries.map((entry) => join(entry.parentPath, entry.name));
       const read = async (path: string) => [relative(at('site'), path).replaceAll(sep, '/'), await readFile(path)] as const;

@@ -12,7 +12,7 @@ import {
   type AskedQuestion,
 } from '../features/export/job/random-lecture-testing.ts';
 import { eachByTier } from '../base/tier-testing.ts';
-import { makeStaleLecture, RELEASED_LECTURES, type StoredLecture } from '../../compat/pins/lectures-testing.ts';
+import { makeStaleLecture, RELEASED_LECTURES, type StoredLecture } from '../features/export/job/stored-lectures-testing.ts';
 import { parseFragment } from '../base/url-fragment.ts';
 import { endLecture, startLecture } from '../addons/classroom/lecture/state/lecture.ts';
 import { useUserLessons } from '../ui/state/content/user-lessons.ts';
@@ -80,8 +80,8 @@ beforeEach(() =>
   }),
 );
 
-// CI shows a story and a run of rule code. `compat/pins/lectures.test.ts` reads every lecture.
-const CI_LECTURES = ['story of 9b758cc', 'code-log.synod of 9b758cc'];
+// CI shows a story and a run of rule code. `features/export/job/stored-lectures.test.ts` reads every lecture.
+const CI_LECTURES = ['story of 0.3.0', 'code-log of 0.5.0'];
 
 eachByTier(
   it,

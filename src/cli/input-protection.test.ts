@@ -20,8 +20,7 @@ function readAllFiles(): readonly (readonly [string, string])[] {
 
 beforeEach(async () => {
   folder = at(crypto.randomUUID());
-  for (const name of ['class', 'course', 'canvas.csv', 'marks.csv', 'lesson.md', 'start.txt', 'passed.synod'])
-    cpSync(join('compat/pins/testdata', name), join(folder, name), { recursive: true });
+  cpSync('src/cli/testdata/inputs', folder, { recursive: true });
   writeFileSync(join(folder, 'task.txt'), 'title Task\ngoal leader\nanswer-points 10\nfrom start.txt\n');
   writeFileSync(join(folder, 'class/essay.pdf'), '%PDF-1.7');
   cpSync(join(folder, 'marks.csv'), join(folder, 'class/marks.csv'));
