@@ -2,7 +2,7 @@
 // checkout. An install from a git URL or a folder does build, and is recognized by npm having been started elsewhere.
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative } from 'node:path';
-import { install, ROOT, run, VITE } from '../setup/setup.mjs';
+import { install, requireNode, ROOT, run, VITE } from '../setup/setup.mjs';
 import { buildIfStale } from './build-if-stale.mjs';
 
 const { npm_lifecycle_event: event, INIT_CWD: initialCwd = ROOT } = process.env;
@@ -20,6 +20,7 @@ if (preparesGitClone && isGlobal && !existsSync(`${ROOT}node_modules/vite`)) {
 }
 
 if (event !== 'prepare' || !startedInProject) {
+  requireNode();
   if (!existsSync(`${ROOT}node_modules/vite`)) install();
   if (!buildIfStale()) process.exit(1);
   const { status } = run(process.execPath, [VITE, 'build', '--logLevel', 'warn', '--config', 'tools/build/package/vite-config.ts']);

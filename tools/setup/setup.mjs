@@ -7,24 +7,24 @@ import { fileURLToPath } from 'node:url';
 /** The project's folder, with a trailing separator. */
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 export const VITE = 'node_modules/vite/bin/vite.js';
-const MIN_NODE_VERSION = [20, 19];
-/** Holds the hash of the lock file from which node_modules was installed. */
+/** Records the lock file from which node_modules was installed, and the Node that installed it. */
 const STAMP_FILE = `${ROOT}node_modules/.synod-lock`;
 
-/** Exits with an explanation if Node is too old. */
+/** Exits with an explanation unless `engines` in package.json, which is Vite's range, includes this Node. */
 export function requireNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > MIN_NODE_VERSION[0] || (major === MIN_NODE_VERSION[0] && minor >= MIN_NODE_VERSION[1])) return;
-  console.error(`Synod needs Node ${MIN_NODE_VERSION.join('.')} or newer; this is Node ${process.versions.node}.`);
+  if ((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22) return;
+  console.error(`Synod needs Node 22.12 or newer, or Node 20 from 20.19 on; this is Node ${process.versions.node}.`);
   process.exit(2);
 }
 
-/** Installs dependencies unless they already match the lock file. */
+/** Installs dependencies unless this Node has installed them from the same lock file. npm selects native packages for the running Node. */
 export function install() {
   const lockHash = createHash('sha256')
     .update(readFileSync(`${ROOT}package-lock.json`))
     .digest('hex');
-  if (existsSync(STAMP_FILE) && readFileSync(STAMP_FILE, 'utf8') === lockHash) return;
+  const stamp = [lockHash, process.versions.node, process.platform, process.arch].join(' ');
+  if (existsSync(STAMP_FILE) && readFileSync(STAMP_FILE, 'utf8') === stamp) return;
   console.log('Installing dependencies.');
   // On Windows, npm is a batch file and needs a shell. The command contains no path, so nothing needs quoting.
   // During `npm install --global`, this command inherits the global mode through the environment, and `npm ci` rejects that mode.
@@ -34,7 +34,7 @@ export function install() {
     process.exit(status ?? 1);
   }
   mkdirSync(`${ROOT}node_modules`, { recursive: true });
-  writeFileSync(STAMP_FILE, lockHash);
+  writeFileSync(STAMP_FILE, stamp);
 }
 
 /** Runs a program in the project's folder. No shell is involved, so paths and arguments may contain spaces. */

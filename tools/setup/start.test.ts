@@ -60,6 +60,20 @@ describe('npm start', () => {
     expect(start().calls).toEqual([BUILD, 'vite preview']);
   });
 
+  function startOnNode(version: string) {
+    write('version.cjs', `Object.defineProperty(process.versions, 'node', { value: '${version}' });`);
+    return node('-r', './version.cjs', 'tools/setup/start.mjs', '--dev');
+  }
+
+  it('refuses the Node versions that Vite does not support, before it installs anything', { tags: ['slow'] }, () => {
+    for (const version of ['18.20.8', '20.18.3', '21.7.3', '22.11.0']) expect(startOnNode(version)).toEqual({ status: 2, calls: [] });
+  });
+
+  it('installs again after Node has changed', { tags: ['slow'] }, () => {
+    for (const version of ['20.19.0', '22.12.0', '24.0.0']) expect(startOnNode(version)).toEqual({ status: 0, calls: ['npm ci', 'vite'] });
+    expect(startOnNode('24.0.0').calls).toEqual(['vite']);
+  });
+
   it('does not serve an outdated page after a failed build', { tags: ['slow'] }, () => {
     start();
     write('src/broken.ts', '');
@@ -84,8 +98,14 @@ it('npm run bench installs the dependencies only if they are missing', { tags: [
   expect(node('tools/setup/install-if-missing.mjs')).toEqual({ status: 0, calls: ['npm ci'] });
 });
 
+const readJson = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
+
+it('declares the Node versions that Vite supports', () => {
+  const enginesOf = (path: string): unknown => (readJson(path) as { engines: unknown }).engines;
+  expect(enginesOf('package.json')).toEqual(enginesOf('node_modules/vite/package.json'));
+});
+
 it('allowScripts names every package that has an install script, so that npm prints no warning', () => {
-  const readJson = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
   const { packages } = readJson('package-lock.json') as { packages: Record<string, { hasInstallScript?: true }> };
   const { allowScripts } = readJson('package.json') as { allowScripts: Record<string, boolean> };
   const paths = Object.keys(packages).filter((path) => packages[path]!.hasInstallScript);
