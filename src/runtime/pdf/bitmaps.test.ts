@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { inflateSync, deflateSync } from 'node:zlib';
 import fc from 'fast-check';
+import { encode } from 'fast-png';
 import { expect, test } from 'vitest';
+import { expandPng } from './expand-png.ts';
 import { PdfFile } from './pdf-file.ts';
 import type { PdfFonts } from './pdf-text.ts';
 
@@ -57,12 +59,12 @@ async function embed(dataUrl: string): Promise<number[][]> {
 const images = fc.tuple(fc.constantFrom(1, 2, 4, 8), fc.integer({ min: 1, max: 11 })).chain(([bits, width]) =>
   fc.record({
     bits: fc.constant(bits),
-    interlaced: fc.boolean(),
+    interlaced: bits === 8 ? fc.boolean() : fc.constant(false),
     rows: fc.array(fc.array(fc.nat(2 ** bits - 1), { minLength: width, maxLength: width }), { minLength: 1, maxLength: 10 }),
   }),
 );
 
-test('a palette or gray PNG with transparency keeps every pixel, at any depth and with interlacing', { tags: ['slow'] }, () =>
+test('a palette or gray PNG with transparency keeps every pixel, at any depth', { tags: ['slow'] }, () =>
   fc.assert(
     fc.asyncProperty(images, fc.boolean(), async ({ bits, interlaced, rows }, hasPalette) => {
       const colorOf = (sample: number): number[] =>
@@ -74,4 +76,15 @@ test('a palette or gray PNG with transparency keeps every pixel, at any depth an
     }),
     { numRuns: 40 },
   ),
+);
+
+test('an interlaced PNG with less than a byte per pixel is left out, because its decoder would scramble it', () =>
+  expect(new PdfFile('', FONTS).openBitmap(writePng([[0, 1, 2, 3]], 2, true, {}))).toBeNull());
+
+test.each([
+  [{ channels: 3, depth: 8, data: Uint8Array.of(1, 2, 3) }, [1, 2, 3, 255]],
+  [{ channels: 2, depth: 8, data: Uint8Array.of(7, 9) }, [7, 7, 7, 9]],
+  [{ channels: 4, depth: 16, data: Uint16Array.of(0, 257, 65_535, 514) }, [0, 1, 255, 2]],
+] as const)('the pixel %j is expanded to %j', (pixel, rgba) =>
+  expect([...expandPng(encode({ width: 1, height: 1, ...pixel })).data]).toEqual(rgba),
 );

@@ -1,9 +1,10 @@
 // A PDF file with vector graphics and searchable text, written with PDFKit.
+import { encode } from 'fast-png';
 import { flattenShapes } from '../../core/print/flatten-shapes.ts';
 import { splitByColor, type PathShape, type RectShape, type TextShape, type VectorImage } from '../../core/view/drawing/shapes.ts';
 import { ANCHOR_SHARES } from '../../core/view/drawing/text-width.ts';
 import { shapePathData } from '../../core/view/drawing/to-svg.ts';
-import { expandPngIfNeeded, type PngDecoder } from './expand-png.ts';
+import { expandPng } from './expand-png.ts';
 import { ANSWERS_KEYWORD, PDF_CREATOR } from './pdf-info.ts';
 import { PdfTypesetter, SearchableDocument, type PdfFonts } from './pdf-text.ts';
 
@@ -12,9 +13,12 @@ interface OpenedImage {
   readonly height: number;
   /** The EXIF orientation of a JPEG. From 5 on, the stored rows are displayed as columns. */
   readonly orientation?: number;
-  /** Set for a PNG that is not embedded yet. */
-  readonly image?: PngDecoder | null;
+  /** The header of a PNG that is not embedded yet. */
+  readonly image?: { readonly bits: number; readonly interlaceMethod: number; readonly transparency: object } | null;
 }
+
+/** A small file can hold a huge image. */
+const MAX_EXPANDED_PIXELS = 25_000_000;
 
 /** Writes one page for each image, of exactly the image's size. */
 export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fonts: PdfFonts, showsAnswers = false): Promise<Blob> {
@@ -25,6 +29,8 @@ export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fon
   }
   return file.finish();
 }
+
+const decodeDataUrl = (url: string): Uint8Array => Uint8Array.from(atob(url.slice(url.indexOf(',') + 1)), (byte) => byte.charCodeAt(0));
 
 interface PdfBitmap {
   readonly width: number;
@@ -68,8 +74,11 @@ export class PdfFile {
     try {
       const { orientation = 1, image: png, ...stored } = pdf.openImage(dataUrl);
       const [width, height] = orientation > 4 ? [stored.height, stored.width] : [stored.width, stored.height];
-      if (png) expandPngIfNeeded(png, atob(dataUrl.slice(dataUrl.indexOf(',') + 1)));
-      const draw = (left: number, top: number, scale: number): void => void pdf.image(dataUrl, left, top, { width: width * scale });
+      // PDFKit misreads some of the PNGs that are interlaced or have a transparent color, so it gets all of them as plain RGBA.
+      const needsExpanding = png && (png.interlaceMethod !== 0 || Object.keys(png.transparency).length > 0);
+      if (needsExpanding && (width * height > MAX_EXPANDED_PIXELS || (png.interlaceMethod !== 0 && png.bits < 8))) return null;
+      const source = needsExpanding ? encode(expandPng(decodeDataUrl(dataUrl))).slice().buffer : dataUrl;
+      const draw = (left: number, top: number, scale: number): void => void pdf.image(source, left, top, { width: width * scale });
       return { width, height, draw };
     } catch {
       return null;

@@ -3,7 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
-import { compareScreenshots } from './compare.ts';
+import { describeDifference } from './compare.ts';
 import { browserContextOptions, SCREEN_GROUPS, PHONE_SCREENS, viewportOf, type ScreenshotVariant, type ScreenPreset } from './variants.ts';
 import { checkPageLayout } from './layout-checks.ts';
 import { waitForStablePage } from './settle.ts';
@@ -75,7 +75,10 @@ async function captureVariant(
   const screenshot = await page.screenshot({ animations: 'disabled', caret: 'hide' });
   await writeFile(join(options.out, file), screenshot);
   for (const problem of await checkPageLayout(page, form)) note(problem, form.name);
-  return options.against === '' ? '' : describeDifference(page, file, await readBaseline(join(options.against, file)), screenshot);
+  if (options.against === '') return '';
+  const baseline = await readBaseline(join(options.against, file));
+  const difference = baseline === null ? 'is new' : describeDifference(baseline, screenshot);
+  return difference === null ? '' : `${file} ${difference}`;
 }
 
 async function resize(page: Page, screen: ScreenPreset): Promise<void> {
@@ -89,11 +92,3 @@ const readBaseline = (path: string): Promise<Buffer | null> =>
     if (error.code === 'ENOENT') return null;
     throw error;
   });
-
-async function describeDifference(page: Page, file: string, before: Buffer | null, after: Buffer): Promise<string> {
-  if (before === null) return `${file} is new`;
-  const difference = await compareScreenshots(page, before, after);
-  if (difference === null) return '';
-  const { share, where } = difference;
-  return where === null ? `${file} has another size` : `${file} differs in ${(share * 100).toFixed(2)} % of it, within ${where.join(', ')}`;
-}
