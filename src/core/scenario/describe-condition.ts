@@ -17,9 +17,9 @@ import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
 import { formatMessagePattern } from './message-pattern.ts';
 
-/** Returns one sentence without a final period, such as `n2 has applied slot 9`. `reword` changes the text before it is capitalized. */
-export function describeCondition(c: ScenarioCondition, t: Terms, reword: (text: string) => string = String): string {
-  const text = reword(describeClause(c, t));
+/** Returns one sentence without a final period, such as `n2 has applied slot 9`. */
+export function describeCondition(c: ScenarioCondition, t: Terms): string {
+  const text = describeClause(c, t);
   // Do not capitalize node names, client names or commands.
   return /^(?!del )[a-z]+ /.test(text) ? capitalize(text) : text;
 }

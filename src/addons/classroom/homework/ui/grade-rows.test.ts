@@ -86,16 +86,16 @@ describe('grade rows', () => {
     expect(toOutputText(formatGradesCsv([refused], ASSIGNMENT, '1.5'))).toContain('hw n2.json: Line 6');
   });
 
-  it('keep the released CSV columns in place', () =>
+  it('have the page’s goal descriptions among their CSV headings', () =>
     expect(formatGradesCsv(rows, ASSIGNMENT, '1.5').split('\n')[0]).toBe(
-      '\uFEFFstudent,name in the file,file,late,verdict,goals reached,goals,Slot 8 is filled with a no-op (ms),' +
+      '\uFEFFstudent,name in the file,file,late,verdict,goals reached,goals,A running node knows that slot 8 is filled with a no-op (ms),' +
         'acts,same run as,same first acts as,same answer as,assignment changed,written answer,why,student ID,other files,' +
         'variant ID,ID check,solvers used,empty answer,goal points,answer points,max answer points,points,max points,comment,changed settings,feedback',
     ));
 
   it('export to CSV with a decimal comma', () => {
     const lines = formatGradesCsv(rows, ASSIGNMENT, '1,5').split('\n');
-    expect(lines[0]).toContain('goals;Slot 8 is filled with a no-op (ms);acts');
+    expect(lines[0]).toContain('goals;A running node knows that slot 8 is filled with a no-op (ms);acts');
     expect(lines[1]).toMatch(/^Ben Müller;Ben Müller;b\.synod\.json;;passed;1;1;1,5;5;lovelaceada;Cem Kaya;/);
     expect(lines[3]).toContain('cannot be judged');
   });

@@ -154,8 +154,7 @@ const isDifferentName = (name: string, author: string): boolean => author !== ''
 export function describeGradingGoals(
   assignment: Pick<GradingCriteria, 'goals' | 'oneValue'>,
   rows: readonly GradeRow[],
-  reword?: (text: string) => string,
 ): readonly string[] {
   const gradedRow = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
-  return assignment.goals.map((goal) => describeGoal(goal, termsOf({ ...assignment, protocol: gradedRow?.graded?.protocol }), reword));
+  return assignment.goals.map((goal) => describeGoal(goal, termsOf({ ...assignment, protocol: gradedRow?.graded?.protocol })));
 }

@@ -5,26 +5,19 @@ import { formatCsv, type CsvDecimalStyle, type CsvCell } from '../../../../ui/ki
 import { feedbackOf, inNotationOf } from '../gradebook/scores.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGradingGoals, type GradeRow } from './grade-rows.ts';
-import { toReleasedWording } from './released-goal-headings.ts';
 import { hasLevelGoals } from '../../../../core/scenario/level-goal.ts';
 import { isGoalReached } from '../model/goal-results.ts';
-import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
 /** Keeps a list of similar submissions small enough for a spreadsheet cell. */
 export const MAX_NAMES_PER_CSV_CELL = 300;
 
-/** `answerPoints` does not count, because a teacher can set it for any assignment while marking. */
-const isReleasedAssignmentFormat = ({ points, hints, allowed, solversOff, variants, warmUp }: GradingCriteria): boolean =>
-  [points, hints, allowed, solversOff, variants, warmUp].every((option) => option === undefined);
-
 type Column = readonly [heading: string, cellOf: (row: GradeRow) => CsvCell | undefined];
 
 export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCriteria, decimals: CsvDecimalStyle): string {
   const { goals, answerPoints = 0 } = assignment;
-  const reword = isReleasedAssignmentFormat(assignment) && modeOf(assignment).hasLog ? toReleasedWording : undefined;
-  const goalHeadings = goals.map((_, i) => inNotationOf(assignment, () => describeGradingGoals(assignment, rows, reword)[i]!));
+  const goalHeadings = goals.map((_, i) => inNotationOf(assignment, () => describeGradingGoals(assignment, rows)[i]!));
   const millisOf = (at: number | null = null): number | null => (at === null ? null : at / 1000);
   const timeColumn = (heading: string, i: number): Column => [`${heading} (ms)`, (r) => millisOf(r.graded?.grade.goals[i]?.at)];
   const levelColumn = (heading: string, i: number): Column => [heading, (r) => (isGoalReached(r.graded?.grade.goals[i]) ? 'passed' : '')];

@@ -1,5 +1,7 @@
 // Exports sweep results as CSV: one row per value and seed, with plain numbers in the units named in the header.
-import { CONFIG_FIELDS, type ConfigFieldName } from '../../../../core/sim/config/fields.ts';
+import { CONFIG_FIELDS } from '../../../../core/sim/config/fields.ts';
+import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
+import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { nthSweepSeed, runsOfPoint, type SweepPoint } from '../model/sweep.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import { formatCsv, type CsvDecimalStyle } from '../../../../ui/kit/csv.ts';
@@ -7,8 +9,8 @@ import { formatCsv, type CsvDecimalStyle } from '../../../../ui/kit/csv.ts';
 type Column = readonly [head: string, of: (p: SweepPoint) => number | string | null];
 
 const COLUMNS: readonly Column[] = [
-  ['answers per second', (p) => p.perSecond],
-  ['answers per second, model', (p) => p.model.perSecond],
+  ['throughput (replies/s)', (p) => p.perSecond],
+  ['throughput, model (replies/s)', (p) => p.model.perSecond],
   ['latency p50 (µs)', (p) => p.p50Micros],
   ['latency p50, model (µs)', (p) => p.model.latencyMicros],
   ['latency p99 (µs)', (p) => p.p99Micros],
@@ -18,38 +20,21 @@ const COLUMNS: readonly Column[] = [
   ['Phase 2 messages per command, model', (p) => p.model.phase2],
   ['other messages per command', (p) => p.others],
   ['Phase 1 share', (p) => p.phase1Share],
-  ['ballots stood for', (p) => p.candidacies],
+  ['elections started', (p) => p.candidacies],
   ['leaders elected', (p) => p.elections],
-  ['records a crash takes', (p) => p.unsynced],
-  ['answered and gone', (p) => p.gone],
-  ['answers', (p) => p.answered],
+  ['unsynced records', (p) => p.unsynced],
+  ['acknowledged writes at risk', (p) => p.gone],
+  ['replies', (p) => p.answered],
   ['warm-up (µs)', (p) => p.warmUpMicros],
   ['measured (µs)', (p) => p.spanMicros],
   ['events', (p) => p.events],
   ['digest', (p) => p.digest],
 ];
 
-/** Released column names that differ from the settings' labels in the page. CSV headers must not change. */
-const SETTING_COLUMN_NAMES: Readonly<Partial<Record<ConfigFieldName, string>>> = {
-  electionTimeoutMicros: 'Election time-out',
-  heartbeatMicros: 'Heartbeat',
-  batchSize: 'Batch, commands',
-  checkpointEvery: 'Checkpoint every',
-  receiveMicros: 'To handle a message',
-  sendMicros: 'To send a message',
-  bandwidthKibPerSecond: 'Bandwidth, KiB/s',
-  cardKibPerSecond: 'Network card, KiB/s',
-  syncMicros: 'Sync latency, all nodes',
-  diskKibPerSecond: 'Disk throughput, KiB/s',
-  groupSize: 'Group commit, records',
-  groupMicros: 'Group commit, time',
-  syncPolicy: 'Sync policy',
-};
-
 export function sweepToCsv({ sweep: { field, base, seeds = 1 }, points }: SweepResult, decimals: CsvDecimalStyle = '1.5'): string {
   const spec = CONFIG_FIELDS[field];
   const unit = spec.type === 'number' && spec.unit !== '' ? ` (${spec.unit})` : '';
-  const header = [`${SETTING_COLUMN_NAMES[field] ?? spec.label}${unit}`, ...COLUMNS.map(([name]) => name), ...(seeds > 1 ? ['seed'] : [])];
+  const header = [`${configFieldLabel(field, termsOf(base))}${unit}`, ...COLUMNS.map(([name]) => name), ...(seeds > 1 ? ['seed'] : [])];
   const rows = points.flatMap((point) =>
     runsOfPoint(point).map((run, i) => [run.value, ...COLUMNS.map(([, of]) => of(run)), ...(seeds > 1 ? [nthSweepSeed(base, i)] : [])]),
   );

@@ -172,7 +172,7 @@ describe('the charts of a sweep', () => {
 
 test('CSV has one row per value and a header with units', () => {
   const lines = sweepToCsv(measured(SILENT, POINT)).split('\n');
-  expect(lines[0]).toMatch(/^Election time-out \(µs\),answers per second,/);
+  expect(lines[0]).toMatch(/^Election timeout \(µs\),throughput \(replies\/s\),/);
   expect(lines[1]).toMatch(/^2000,0,32.8,,41000,45000,,0,,8,/);
   expect(lines).toHaveLength(4);
 });
@@ -180,7 +180,7 @@ test('CSV has one row per value and a header with units', () => {
 test('decimal-comma CSV has the same cells, separated by semicolons', () => {
   const figures = measured(CHURNED, POINT);
   const german = sweepToCsv(figures, '1,5');
-  expect(german).toMatch(/^\uFEFFElection time-out \(µs\);answers per second;"answers per second, model";/);
+  expect(german).toMatch(/^\uFEFFElection timeout \(µs\);throughput \(replies\/s\);"throughput, model \(replies\/s\)";/);
   const rows = dsvFormat(';').parseRows(german.slice(1));
   const [head, ...points] = csvParseRows(sweepToCsv(figures));
   expect(rows).toEqual([head, ...points.map((row) => row.map((text) => text.replace('.', ',')))]);
