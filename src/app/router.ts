@@ -192,11 +192,13 @@ async function openRunBySlug(slug: string, isAssignment: boolean): Promise<'run'
 }
 
 function notifyRunNotFound(slug: string): void {
-  const reason = isWebKit() ? WEBKIT_EVICTION_WARNING : 'The run was created in another browser, or this site’s data was deleted.';
+  const reason = isWebKit()
+    ? WEBKIT_EVICTION_WARNING
+    : 'The run may have been created in another browser, or deleted with this site’s data.';
   showNotice({
     id: 'address',
     title: `The run “${verbatim(slug.replaceAll('-', ' '))}” is not stored in this browser`,
-    text: `${reason} If you saved the run as a file, open that file. You can restart built-in scenarios and lessons at any time.`,
+    text: `No built-in scenario or assignment has this name either. ${reason} If you saved the run as a file, open that file.`,
   });
 }
 
@@ -218,8 +220,8 @@ const findBuiltInScenario = async (slug: string): Promise<BuiltInScenario | unde
 async function openBuiltInRun(slug: string, isAssignment: boolean): Promise<'scenario' | 'assignment' | 'unknown' | 'failed'> {
   const scenario = await findBuiltInScenario(slug);
   if (scenario !== undefined && !isAssignment) return (await openBuiltInScenario(scenario)).ok ? 'scenario' : 'failed';
-  const { LINKED_ASSIGNMENTS } = await import('../addons/classroom/homework/model/linked-assignments.ts');
-  const assignment = LINKED_ASSIGNMENTS.find((candidate) => isNamedBy(slug, candidate));
+  const { BUILT_IN_ASSIGNMENTS } = await import('../addons/classroom/homework/model/assignments.ts');
+  const assignment = BUILT_IN_ASSIGNMENTS.find((candidate) => isNamedBy(slug, candidate));
   if (assignment === undefined) return 'unknown';
   return (await openTraceFile({ name: assignment.title, text: assignment.text })).ok ? 'assignment' : 'failed';
 }

@@ -1,17 +1,13 @@
 // @module-tag slow
 // Grades a correct and an almost correct solution for every built-in assignment, and tries the blind strategies. The almost correct
 // solution is an obvious first attempt or a shortcut that avoids the question.
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { jsonChecksum } from '../../../../base/json.ts';
-import { titleToUrlSlug } from '../../../../base/slug.ts';
 import { drainGenerator } from '../../../../core/history/searching.ts';
-import { DEFAULT_ALLOWED } from '../../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, printAssignment } from '../../../../core/scenario/assignment.ts';
 import { findChallengeWarnings } from '../../../../runtime/traces/open-source.ts';
 import { readChallengeStartState } from '../../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
-import { LINKED_ASSIGNMENTS } from '../model/linked-assignments.ts';
 import { checkBlindStrategies } from './assignment-jobs.ts';
 import { assignmentContentKey } from './grading.ts';
 import { readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
@@ -92,31 +88,12 @@ it('keeps the start and goals of each variant, because submissions are graded ag
   expect(jsonChecksum(tasks)).toMatchInlineSnapshot(`"00b84d10be030f"`);
 });
 
-describe('links', () => {
-  const open = (slug: string): string => LINKED_ASSIGNMENTS.find((a) => a.id === slug || titleToUrlSlug(a.title) === slug)!.text;
-
-  it.each(BUILT_IN_ASSIGNMENTS)(
-    'open the released $id by its ID or title, and the current assignment by its title',
-    ({ id, title, text }) => {
-      const released = readAssignment(readFileSync(`compat/released/engine-4/assignments/${id}.txt`, 'utf8'));
-      expect(hasSameTask(readAssignment(open(id)), released)).toBe(true);
-      expect(assignmentContentKey(readAssignment(open(id)))).toBe(assignmentContentKey(released));
-      expect(open(titleToUrlSlug(released.title))).toBe(open(id));
-      expect(open(titleToUrlSlug(title))).toBe(text);
-    },
-  );
-});
-
-it('finds the blind strategies that solve the released assignments', () => {
-  const passedBy = (id: string): string | null =>
-    drainGenerator(checkBlindStrategies({ ...readAssignment(LINKED_ASSIGNMENTS.find((a) => a.id === id)!.text), allowed: DEFAULT_ALLOWED }))
-      .passedBy;
-  expect(['first-leader', 'bare-majority', 'five-logs', 'empty-disk'].map(passedBy)).toEqual([
-    'start an election on n3, and press Play',
-    'restart every crashed node, and press Play',
-    expect.stringMatching(/^restart every crashed node except n1/),
-    null,
-  ]);
+it.each([
+  ['leader n3', '', 'start an election on n3, and press Play'],
+  ['chosen 1 x=4 in fact', 'crash n2; crash n3; command x=4 to n1; run 50ms', 'restart every crashed node, and press Play'],
+])('finds the blind strategy that reaches “%s”', (goal, lines, strategy) => {
+  const text = `goal ${goal}\nfrom below\ncluster 3 exact election=lazy; timeout n1; run until leader n1; run 50ms\n${lines}`;
+  expect(drainGenerator(checkBlindStrategies(readAssignment(text.replaceAll('; ', '\n')))).passedBy).toBe(strategy);
 });
 
 it.each(['mend-the-gap', 'lost-answer', 'too-far-behind', 'majority-of-two-ballots'])('finds that loss would solve %s', (id) => {

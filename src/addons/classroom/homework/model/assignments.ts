@@ -31,7 +31,7 @@ export const BUILT_IN_ASSIGNMENTS: readonly BuiltInAssignment[] = orderTextFiles
 /** Returns a built-in assignment in the current vocabulary, for display. Runs and files keep the default one. */
 export const builtInAssignmentInNotation = (id: string): BuiltInAssignment => toBuiltInAssignment(id, FILES.get(id)!, currentNotation());
 
-export function toBuiltInAssignment(id: string, fileText: string, notation: Notation = {}): BuiltInAssignment {
+function toBuiltInAssignment(id: string, fileText: string, notation: Notation = {}): BuiltInAssignment {
   const text = withNotation(notation, () => fillPhrases(withoutLeadingComment(fileText)));
   const headerValue = (word: string): string => new RegExp(`^${word} (.*)$`, 'm').exec(text)?.[1]?.trim() ?? '';
   return { id, title: headerValue('title'), description: headerValue('about'), isWarmUp: /^warm-up$/m.test(text), text };
