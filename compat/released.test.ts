@@ -17,7 +17,6 @@ import { generateCorpusFiles } from './corpus.ts';
 import { runCliWithLegacyFallback } from '../src/cli/testing.ts';
 import { isUnexpectedViolation } from '../src/core/trace/describe-engine-faults.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../src/core/scenario/open-scenario.ts';
-import { builtInScenarioText } from '../src/core/scenario/built-in-scenarios.ts';
 import { readTraceOrThrow } from '../src/runtime/traces/open-source.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../src/core/sim/engines.ts';
 import { unwrapOrReject } from '../src/runtime/host/rejected-error.ts';
@@ -167,12 +166,6 @@ describe.each(BUILT_IN_ENGINES.filter((engine) => RELEASED.includes(engine)))('r
       const scripted = journal.get(branches[0]!.id)!.filter(({ event }) => event < start.startEvent);
       expect([start.header.config, start.journal], name).toEqual([header.config, scripted]);
     }
-  });
-
-  // A submission to a challenge with `from world:ID` is compared with the current text of that scenario.
-  it('start like the built-in scenarios of the same name', { tags: ['slow'] }, () => {
-    for (const { name, text } of filesOf(engine, '.txt').filter((file) => file.name.startsWith('world-')))
-      expect(startOf(unwrapOrReject(builtInScenarioText(name.slice('world-'.length, -'.txt'.length)))), name).toEqual(startOf(text));
   });
 });
 

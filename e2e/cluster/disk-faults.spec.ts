@@ -1,6 +1,6 @@
 // Injects each disk fault by keyboard and checks the node card, stored log and event list. Also covers rejoining under a new identity after
 // disk loss (rule D8).
-import { findBuiltInScenario } from '../../src/core/scenario/built-in-scenarios.ts';
+import { TEST_SCENARIOS } from '../../src/core/scenario/scenarios-testing.ts';
 import { KeyboardPageDriver } from '../support/keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from '../support/lab.ts';
 
@@ -40,7 +40,7 @@ test('a disk is filled, freed and stalled, and its node crashes at a write', { t
 
 test('a node with a damaged record stays out of the protocol and rejoins under a new identity', async ({ lab, page }) => {
   const user = new KeyboardPageDriver(lab);
-  await lab.open('#world=damaged-record');
+  await lab.openWorld(TEST_SCENARIOS['damaged-record']);
   await expect(lab.card(3)).toHaveAccessibleName(/its disk is damaged/);
   await page.keyboard.press('3');
   const details = page.locator('[data-part="inspector"]');
@@ -82,7 +82,7 @@ async function rejoin(user: KeyboardPageDriver, lab: LabPage, node: number): Pro
 
 test('restart truncates a torn tail, manual damage is detected, and I4 catches a failed battery', async ({ lab, page }) => {
   const user = new KeyboardPageDriver(lab);
-  await lab.open('#world=torn-tail');
+  await lab.openWorld(TEST_SCENARIOS['torn-tail']);
   await page.keyboard.press('3');
   await page.keyboard.press('r');
   await expect(lab.card(3)).toHaveAttribute('data-status', 'up');
@@ -99,7 +99,7 @@ test('restart truncates a torn tail, manual damage is detected, and I4 catches a
   await expect(lab.card(3)).toHaveAccessibleName(/record 3 of its log is damaged/);
 
   await user.closeDrawer();
-  await lab.world(findBuiltInScenario('disk-battery')!.text);
+  await lab.world(TEST_SCENARIOS['disk-battery']);
   const disks = await user.drawerFromMenu('Tools', 'Disks');
   await user.choose(disks.getByRole('radiogroup', { name: 'Node', exact: true }), 'n2');
   await user.press(disks.getByRole('button', { name: 'Fail battery' }));

@@ -1,14 +1,12 @@
 // The step-by-step recovery view (rule D7), including a checkpoint and a torn tail.
-import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.ts';
+import { TEST_SCENARIOS } from '../../src/core/scenario/scenarios-testing.ts';
 import { expect, test } from '../support/lab.ts';
-
-const presetText = (id: string): string => BUILT_IN_SCENARIOS.find((w) => w.id === id)!.text;
 
 test(
   'by keyboard: a node restarts from a checkpoint, and its recovery is stepped through',
   { tag: ['@shared', '@ci'] },
   async ({ lab, page }) => {
-    await lab.openWorld(presetText('recovery'));
+    await lab.openWorld(TEST_SCENARIOS.recovery);
     const { keyboard } = page;
     await keyboard.press('2');
     await keyboard.press('r');
@@ -39,7 +37,7 @@ test(
 );
 
 test('opened from the restart event, recovery first truncates a torn tail', { tag: '@shared' }, async ({ lab, page }) => {
-  await lab.openWorld(presetText('torn-tail'));
+  await lab.openWorld(TEST_SCENARIOS['torn-tail']);
   await page.keyboard.press('3');
   await page.keyboard.press('r');
   await expect(lab.card(3)).toHaveAttribute('data-status', 'up');

@@ -89,7 +89,7 @@ test('Back closes a dialog or a phone sheet, and skips one that is already close
 
 test('the address of a built-in scenario, assignment or exercise opens it in a browser that does not store it', async ({ page }) => {
   const lab = new LabPage(page);
-  const [scenario, assignment] = [BUILT_IN_SCENARIOS.find(({ id }) => id === 'sync-bottleneck')!, BUILT_IN_ASSIGNMENTS[0]!];
+  const [scenario, assignment] = [BUILT_IN_SCENARIOS.find(({ id }) => id === 'calm')!, BUILT_IN_ASSIGNMENTS[0]!];
   await lab.open(`#world=${titleToUrlSlug(scenario.title)}&event=3000`);
   expect((await lab.run()).title).toBe(scenario.title);
   expect((await lab.digest()).event).toBe(3000);

@@ -74,7 +74,7 @@ const SCENARIOS_IN_CI = [
   'minority',
   'slow-follower',
   'members-window',
-  'damaged-record',
+  'wiped-disk',
   'disjoint-quorums',
   'leader-busy',
 ];

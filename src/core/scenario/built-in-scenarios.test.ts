@@ -9,6 +9,7 @@ import { conditionHolds, parseCondition } from './condition.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { DEFAULT_SCENARIO, BUILT_IN_SCENARIOS, LISTED_SCENARIOS, builtInScenarioText } from './built-in-scenarios.ts';
+import { TEST_SCENARIOS } from './scenarios-testing.ts';
 
 const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   'under-load': 'I5',
@@ -21,7 +22,6 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   'lease-no-bound': 'I11',
   'read-asks-nobody': 'I10',
   'runs-twice': 'I8',
-  'raft-figure-8': 'R4',
   'raft-early-commit': 'R4',
   'raft-forget-vote': 'R1',
   'raft-always-truncate': 'R4',
@@ -46,13 +46,10 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'raft-under-load': ['election'],
   failover: ['election n1', 'no-op 4'],
   calm: ['election', 'applied 3 everywhere'],
-  'nine-nodes': ['applied 8 everywhere'],
   'leader-dies': ['chosen 7 in fact', 'candidacy', 'filling 8', 'adoption 9', 'applied 9 everywhere', 'retry', 'acknowledged 9'],
-  duelling: ['refusal', 'step-down n5', 'election n1', 'acknowledged 2'],
   'by-hand': ['back-off'],
   paused: ['step-down n1', 'refusal', 'acknowledged 8'],
   'short-timeout': ['election', 'election'],
-  churn: ['election', 'election', 'step-down', 'election', 'acknowledged 5'],
   lazy: ['candidacy', 'election', 'acknowledged 3'],
   basic: ['election', 'acknowledged 3', 'candidacy', 'election', 'acknowledged 4'],
   'lost-accept': ['resend', 'applied 8 everywhere'],
@@ -69,66 +66,41 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   lossy: ['loss any', 'acknowledged 12'],
   'heavy-tail': ['election', 'step-down n1', 'acknowledged 20'],
   'nearest-quorum': ['applied 2 on n3'],
-  'three-regions': ['answer c3', 'acknowledged 30', 'leader n1'],
   'slow-minority': ['applied 3 on n2'],
-  'slow-disk': ['acknowledged 20'],
-  'group-commit': ['acknowledged 60'],
-  'torn-tail': ['acknowledged 10'],
-  'power-failure': ['candidacy', 'election', 'acknowledged 14'],
   'power-loss': ['election', 'acknowledged y=2'],
-  'client-retries': ['duplicate or answer c1', 'acknowledged 8'],
   busy: ['acknowledged 30'],
   phantom: ['violation I9'],
   'own-value': ['violation I5'],
   'phantom-right': ['election', 'unknown you', 'acknowledged x=7'],
-  'sync-bottleneck': ['unknown', 'acknowledged 40'],
   'slow-follower': ['offer', 'installed n5', 'truncated 24 on n5'],
   'retried-request': ['adoption 1 n2', 'retry you', 'acknowledged x=1'],
-  'checkpoints-own': ['checkpointed', 'truncation', 'truncated 20 everywhere'],
   'checkpoints-coordinated': ['checkpointed', 'arrival CheckpointDone', 'truncation', 'truncated 10 everywhere'],
-  'checkpoint-idle': ['checkpointing n1', 'checkpointing n2 or checkpointing n3', 'truncated 40 on n1'],
   'blocking-fsync': ['step-down n1', 'acknowledged 2'],
   'blocking-checkpoint': ['applied 2 everywhere'],
   'idle-checkpoint': ['truncated 50 everywhere'],
   'own-checkpoints': ['truncated 3 everywhere'],
-  'checkpoint-pause': ['checkpointed', 'acknowledged 40'],
-  'narrow-link': ['installed n5', 'applied 36 everywhere'],
-  recovery: ['acknowledged 40'],
   'members-pause': ['configuration', 'resumption', 'member n6', 'removed n5'],
   'members-window': ['proposal', 'configuration', 'configuration {n1 n2 n3 n4 n6} governs', 'member n6'],
   'raft-figure-7': ['election n1', 'applied 11 everywhere'],
-  'raft-figure-8': ['leader n5'],
   'raft-early-commit': ['leader n5'],
   'raft-forget-vote': ['leader n1', 'leader n3'],
   'raft-always-truncate': ['arrival AppendEntries 2 n1 -> n2', 'election'],
   'raft-trust-heartbeat': ['arrival Heartbeat n2 -> n1'],
   'raft-longest-log': ['leader n1'],
   'raft-joint': ['member n5', 'handover n1', 'election', 'removed n2', 'acknowledged 16'],
-  'raft-transfer': ['sent TimeoutNow', 'election n3', 'acknowledged 12'],
   'leader-leaves': ['configuration', 'handover n1', 'election', 'removed n1', 'acknowledged 12'],
   'five-reads': ['applied 3 everywhere'],
   'ballot-takeover': ['leader n1'],
-  'read-modes': ['read', 'acknowledged 20'],
   'lease-drift': ['lease-refusal', 'election', 'leader n2 or leader n3'],
   'follower-read': ['applied 2 on n2'],
-  'follower-lease': ['read', 'acknowledged 30'],
   'batched-writes': ['acknowledged 500'],
-  epochs: ['proposal', 'acknowledged 120'],
   'leader-busy': ['acknowledged 60'],
   'card-full': ['acknowledged 60'],
   'past-capacity': ['unknown', 'retry'],
-  'disk-spinning': ['acknowledged 60'],
-  'disk-ssd': ['acknowledged 60'],
-  'disk-nvme': ['acknowledged 60'],
-  'disk-battery': ['acknowledged 60'],
   'disk-full': ['acknowledged 20'],
-  'damaged-record': ['acknowledged 20'],
-  'lost-disk': ['acknowledged 20'],
   transfer: ['step-down n1', 'election n3', 'acknowledged 12'],
-  'ballot-election': ['election n1', 'acknowledged 30'],
   'flexible-quorums': ['acknowledged 30'],
   'thrifty-leader': ['applied 3 on n3'],
-  thrifty: ['catch-up', 'applied 10 everywhere'],
   witness: ['election n2', 'sent CatchUpReply n3 -> n2', 'applied 12 everywhere'],
   'disjoint-quorums': ['election n3', 'violation I5'],
   race: ['acknowledged 5'],
@@ -136,7 +108,6 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'read-asks-nobody': ['violation I10'],
   'stale-checkpoint': ['violation I12'],
   'lease-no-bound': ['violation I11'],
-  'early-answers': ['acknowledged 30'],
 };
 
 const openOrThrow = (text: string): LoadedScenario => {
@@ -185,9 +156,9 @@ describe('the list of built-in scenarios', () => {
   });
 
   it('omits an unlisted scenario, which still opens by its ID', () => {
-    expect(LISTED_SCENARIOS.map(({ id }) => id)).not.toContain('duelling');
-    expect(builtInScenarioText('duelling')).toMatchObject({ ok: true, value: expect.stringContaining('title Dueling candidates') });
-    expect(builtInScenarioText('none')).toMatchObject({ ok: false, error: expect.not.stringContaining('world:duelling') });
+    expect(LISTED_SCENARIOS.map(({ id }) => id)).not.toContain('leader-dies');
+    expect(builtInScenarioText('leader-dies')).toMatchObject({ ok: true, value: DEFAULT_SCENARIO.text });
+    expect(builtInScenarioText('none')).toMatchObject({ ok: false, error: expect.not.stringContaining('world:leader-dies') });
   });
 });
 
@@ -222,14 +193,14 @@ describe('each built-in scenario', () => {
 
 describe('unsafe configurations', () => {
   it('with replies before the sync, a power failure loses votes that were already sent', () => {
-    const { world, checks } = replayToStart(openOrThrow(BUILT_IN_SCENARIOS.find((w) => w.id === 'early-answers')!.text));
+    const { world, checks } = replayToStart(openOrThrow(TEST_SCENARIOS['early-answers']));
     for (let i = 0; i < 200; i++) expect(checks.observe(world.step()!, world)).toBeNull();
     while (world.nodes.every((n) => n.disk.durable === n.disk.rows.length)) expect(checks.observe(world.step()!, world)).toBeNull();
     expect(checks.observe(world.apply({ kind: 'power-failure' }, world.now), world)?.invariant).toMatch(/^I[49]$/);
   });
 
   it('after a battery failure, a crash loses state that the node has already sent', () => {
-    const { world, checks } = replayToStart(openOrThrow(BUILT_IN_SCENARIOS.find((w) => w.id === 'disk-battery')!.text));
+    const { world, checks } = replayToStart(openOrThrow(TEST_SCENARIOS['disk-battery']));
     expect(checks.observe(world.apply({ kind: 'battery-failure', node: 2 }, world.now), world)).toBeNull();
     expect(checks.observe(world.apply({ kind: 'crash', node: 2 }, world.now), world)?.invariant).toMatch(/^I[49]$/);
   });

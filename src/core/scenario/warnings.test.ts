@@ -64,10 +64,9 @@ describe('a line without effect', () => {
     expect(warningsOf(text)).toEqual([]);
   });
 
-  // These set up options that the user is invited to turn on.
-  it('occurs in few built-in scenarios', { tags: ['slow'] }, () => {
+  it('occurs in no built-in scenario', { tags: ['slow'] }, () => {
     const warned = BUILT_IN_SCENARIOS.filter(({ text }) => warningsOf(text.replaceAll('; ', ', ')).length > 0);
-    expect(warned.map(({ id }) => id)).toEqual(['ballot-election', 'disk-battery', 'sync-bottleneck']);
+    expect(warned.map(({ id }) => id)).toEqual([]);
   });
 });
 

@@ -10,6 +10,7 @@ import type { ClaimKind } from '../claims/claim.ts';
 import type { Step } from '../view/board/step.ts';
 import { StepIndex } from './step-index.ts';
 import { makeSteppedRun, openSteppedScenario } from './testing.ts';
+import { TEST_SCENARIOS } from '../scenario/scenarios-testing.ts';
 
 const stepsOf = (scenario: string, eventsAfterScript = 1500): Step[] => {
   const { index, start } = openSteppedScenario(scenario);
@@ -50,10 +51,10 @@ describe('the topics', () => {
   it.each<[string, ClaimKind[]]>([
     ['calm', ['pre-vote', 'propose', 'vote', 'chosen-unknown', 'learned', 'applied', 'load']],
     ['lost-accept', ['dropped', 'gap', 'resend']],
-    ['duelling', ['campaign', 'step-down']],
+    [TEST_SCENARIOS.duelling, ['campaign', 'step-down']],
     ['members-window', ['change', 'takes-effect', 'in-effect']],
     ['transfer', ['transfer']],
-    ['read-modes', ['local-read']],
+    ['five-reads', ['local-read']],
     ['own-value', ['fill', 'violation']],
     ['raft-figure-7', ['election-request', 'elected', 'propose', 'mismatch', 'replaced', 'learned']],
     ['raft-joint', ['change', 'propose', 'learned']],

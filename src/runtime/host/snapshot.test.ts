@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { listSerializedShapes } from '../../base/graph-serializer.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
+import { TEST_SCENARIOS } from '../../core/scenario/scenarios-testing.ts';
 import { deserializeSimState, SNAPSHOT_VERSION, serializeSimState } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { CONFIG_FIELD_NAMES } from '../../core/sim/config/fields.ts';
@@ -21,13 +22,14 @@ function runScenario(text: string): Timeline {
 describe('a serialized state', () => {
   let runs: { id: string; timeline: Timeline; written: ReturnType<typeof serializeSimState> }[];
   beforeAll(() => {
-    runs = BUILT_IN_SCENARIOS.map(({ id, text }) => {
+    const scenarios = [...BUILT_IN_SCENARIOS.map(({ id, text }) => [id, text] as const), ...Object.entries(TEST_SCENARIOS)];
+    runs = scenarios.map(([id, text]) => {
       const timeline = runScenario(text);
       return { id, timeline, written: serializeSimState(timeline.live) };
     });
   });
 
-  it('continues like the original in every built-in scenario', () => {
+  it('continues like the original in every scenario', () => {
     for (const { id, timeline, written } of runs) {
       const { live, current } = timeline;
       const again = deserializeSimState(written);

@@ -7,6 +7,7 @@ import type { ClaimKind } from '../../../src/core/claims/claim.ts';
 import { findBuiltInScenario } from '../../../src/core/scenario/built-in-scenarios.ts';
 import { findFault } from './check-claims.ts';
 import { checkRun, scenarioToRun } from './check-run.ts';
+import { TEST_SCENARIOS } from '../../../src/core/scenario/scenarios-testing.ts';
 
 interface Case {
   /** The ID of a built-in scenario, or the lines of a scenario, separated by semicolons. */
@@ -79,7 +80,7 @@ const CASES: readonly (readonly [string, Case])[] = [
   ...Object.entries(casesOf('protocol=raft', 'snapshot')).map(([name, each]) => [`${name}, in Raft`, each] as const),
   ...Object.entries<Case>({
     'a checkpoint on a narrow link': {
-      script: 'narrow-link',
+      script: TEST_SCENARIOS['narrow-link'],
       tells: 'At 8 KiB/s, the link to n5 needs 108 ms to transmit it',
       falsified: ['slow-link', { micros: 1 }],
     },
@@ -106,7 +107,7 @@ const CASES: readonly (readonly [string, Case])[] = [
     'clock drift': { script: 'lease-drift', tells: 'Clocks can drift by 10%', falsified: ['lease-margin', { driftPpm: 1 }] },
     'a slow clock': { script: 'lease-no-bound', tells: 'The clock of n3 runs', falsified: ['slow-clock', { node: 2 }] },
     'a torn record': {
-      script: `${findBuiltInScenario('torn-tail')!.text}\nrestart n3`,
+      script: 'torn-write',
       tells: 'n3 discards the torn record',
       falsified: ['torn-record', { isRemoved: false }],
     },
@@ -118,7 +119,7 @@ const CASES: readonly (readonly [string, Case])[] = [
     'flexible quorums': { script: 'flexible-quorums', tells: 'an election needs 4', falsified: ['quorum-sizes', { election: 5 }] },
     'a one-way cut': { script: 'one-way', tells: 'n2 can still send to n1', falsified: ['one-way-cut', { from: 2, to: 1 }] },
     'ballot leader election': {
-      script: 'ballot-election',
+      script: 'ballot-takeover',
       tells: 'so n1 moves to the higher ballot 2.n1',
       falsified: ['ballot-raised', { elected: { round: 1, node: 2 } }],
     },
@@ -139,7 +140,11 @@ const CASES: readonly (readonly [string, Case])[] = [
       falsified: ['summary', { chosen: [] }],
     },
     'a witness': { script: 'witness', tells: 'n3 is a witness: it stores the log', falsified: ['witness', { node: 2 }] },
-    regions: { script: 'three-regions', tells: 'The quorum includes n2 in another region', falsified: ['remote-quorum', { node: 1 }] },
+    regions: {
+      script: TEST_SCENARIOS['three-regions'],
+      tells: 'The quorum includes n2 in another region',
+      falsified: ['remote-quorum', { node: 1 }],
+    },
   }),
 ];
 

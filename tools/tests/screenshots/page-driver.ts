@@ -2,9 +2,10 @@
 // fixed time.
 import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { LabPage } from '../../../e2e/support/lab.ts';
-import { BUILT_IN_SCENARIOS } from '../../../src/core/scenario/built-in-scenarios.ts';
+import { findBuiltInScenario } from '../../../src/core/scenario/built-in-scenarios.ts';
 import type { SimulationInput } from '../../../src/core/sim/inputs.ts';
 import type { ScreenPreset } from './variants.ts';
+import { TEST_SCENARIOS } from '../../../src/core/scenario/scenarios-testing.ts';
 
 /** Maximum number of in-flight messages to cycle through when looking for a message type. */
 const MAX_MESSAGES_SCANNED = 120;
@@ -39,11 +40,11 @@ export class PageDriver {
     await this.lab.pause();
   }
 
-  /** Opens a built-in scenario with extra lines appended, and pauses. */
+  /** Opens a built-in scenario or one of `TEST_SCENARIOS` with extra lines appended, and pauses. */
   async world(id: string, ...more: readonly string[]): Promise<void> {
-    const world = BUILT_IN_SCENARIOS.find((w) => w.id === id);
-    if (world === undefined) throw new Error(`No ready world is called ${id}.`);
-    await this.scenario(world.text.trim(), ...more);
+    const text = findBuiltInScenario(id)?.text ?? new Map(Object.entries(TEST_SCENARIOS)).get(id);
+    if (text === undefined) throw new Error(`No scenario has the ID ${id}.`);
+    await this.scenario(text.trim(), ...more);
   }
 
   async scenario(text: string, ...more: readonly string[]): Promise<void> {

@@ -44,7 +44,6 @@ describe('runs with all rules on', () => {
       'own-value': ['adoption', 'agreement'],
       'disjoint-quorums': ['agreement', 'results', 'digest', 'linearizability'],
       'under-load': expect.arrayContaining(['sent-before-sync']),
-      'early-answers': ['sent-before-sync', 'quorum'],
     });
   });
 });

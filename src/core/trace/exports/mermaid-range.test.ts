@@ -130,7 +130,7 @@ run 200ms`;
       }
     });
 
-  it.each(['lost-accept', 'read-modes', 'by-hand'])('has what the reader needs to accept the scenario %s', (id) => {
+  it.each(['lost-accept', 'five-reads', 'by-hand'])('has what the reader needs to accept the scenario %s', (id) => {
     const run = flattenScenario(id);
     const { mermaid } = exportRange({ ...run, events: Math.min(run.events, 600) });
     expect(judgeDiagram(mermaid), mermaid).toMatchObject({ verdict: 'yes' });

@@ -227,10 +227,10 @@ describe('the legend', () => {
     ...NETWORK_FAULTS,
     'failover',
     'raft-intro',
-    'raft-figure-8',
+    'raft-early-commit',
     'paused',
     'members-window',
-    'damaged-record',
+    'wiped-disk',
   ])('has every style that the board draws in %s', (scenario) => {
     const run = openSteppedScenario(scenario);
     const scenes = run.index.after({ event: 0, index: 0 }, 40, 0).map((step) => ({ ...sceneAt(run, step), colors: CSS_THEME_COLORS }));

@@ -53,7 +53,7 @@ describe('colors', () => {
 describe('picture', () => {
   eachByTier(
     it,
-    { slow: ({ id }) => ['failover', 'raft-joint', 'livelock', 'minority', 'slow-follower', 'damaged-record'].includes(id) },
+    { slow: ({ id }) => ['failover', 'raft-joint', 'livelock', 'minority', 'slow-follower', 'wiped-disk'].includes(id) },
     BUILT_IN_SCENARIOS,
   )('is a well-formed SVG file without external references for $id', ({ id }) => {
     const svg = renderFrameSvg(frameOf(id), { ...OPTIONS, theme: 'dark' });

@@ -40,7 +40,7 @@ describe('committed in fact', () => {
   });
 
   it('[RC2] does not count copies that a later leader made, as in Figure 8', () => {
-    const { text } = BUILT_IN_SCENARIOS.find((s) => s.id === 'raft-figure-8')!;
+    const { text } = BUILT_IN_SCENARIOS.find((s) => s.id === 'raft-early-commit')!;
     expect(stuckAt(`${text}\nexpect committed 2 in fact`)).toMatch(/does not hold/);
   });
 });

@@ -93,11 +93,11 @@ it('saves a readable trace if the prose is too long or has a tab', async () => {
 });
 
 it('words the prose of a built-in scenario in the current vocabulary', async () => {
-  const page = await openFile(findBuiltInScenario('ballot-election')!.text);
-  expect(page.frame.frame.openingCaption?.description).toContain('raises its ballot');
+  const page = await openFile(findBuiltInScenario('ballot-takeover')!.text);
+  expect(page.frame.frame.openingCaption?.description).toContain('the highest ballot');
   await page.request('display-notation', { notation: 'words=proposal' });
   await vi.waitFor(async () => {
     await page.request('seek', { event: page.frame.frame.event });
-    expect(page.frame.frame.openingCaption?.description).toContain('raises its proposal number');
+    expect(page.frame.frame.openingCaption?.description).toContain('the highest proposal number');
   });
 });

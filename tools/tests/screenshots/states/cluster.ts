@@ -24,7 +24,7 @@ export const CLUSTER_DIAGRAM_SCREENSHOTS: ScreenshotSetups = {
     await t.step(6);
   },
   'cluster-witness': inWorld('witness', 'acknowledged 12'),
-  'cluster-ballot-election': inWorld('ballot-election', 'in flight 3 ProbeReply'),
+  'cluster-ballot-election': inWorld('ballot-takeover', 'in flight 3 ProbeReply'),
   'cluster-disjoint-quorums': inWorld('disjoint-quorums', 'election n3'),
   'cluster-gap': inWorld('lost-accept', 'choice'),
   'cluster-partition': inWorld('minority'),

@@ -15,7 +15,7 @@ const replay = ({ header, journal, events }: FlattenedRun, actions = deriveWhatI
 describe('what-if actions', () => {
   eachByTier(
     it,
-    { slow: ({ id }) => ['failover', 'raft-figure-8', 'livelock', 'race', 'members-window', 'torn-write'].includes(id) },
+    { slow: ({ id }) => ['failover', 'raft-early-commit', 'livelock', 'race', 'members-window', 'torn-write'].includes(id) },
     BUILT_IN_SCENARIOS,
   )('reproduces the scenario $id when replayed with the same settings', (world) => {
     const run = runFromScenario(world.text);
