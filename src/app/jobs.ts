@@ -41,7 +41,6 @@ export const WORKER_JOB_LOADERS = {
     ]),
   exportFile: async () => withSandbox((await import('../features/export/job/export.ts')).exportFile, ({ trace }) => [trace]),
   replayDiagram: async () => withSandbox((await import('../features/export/job/export.ts')).replayDiagram, ({ text }) => [text]),
-  replayFrame: async () => (await import('../features/export/job/export.ts')).replayFrame,
   createDocumentPdf: async () => (await import('../runtime/pdf/browser-pdf.ts')).createDocumentPdf,
   solveTable: async () => (await import('../addons/tables/job/table-jobs.ts')).solveTable,
   demonstrateTableClaim: async () => (await import('../addons/tables/job/table-jobs.ts')).demonstrateTableClaim,

@@ -78,7 +78,6 @@ it('slows down one disk in two clicks from a short menu, and names the branch th
 it.each([
   [{}, /Take a checkpoint.*not applied an entry/],
   [{ protocol: 'raft' }, /Take a snapshot/],
-  [{ engine: 5 }, /needs engine 6/],
 ] as const)('says why a node cannot take a checkpoint with %o', async (config, name) => {
   show(config);
   await clickNode(1);

@@ -137,10 +137,9 @@ const listGuideEntries = once((): readonly PaletteEntry[] => {
 
 /** Lists the settings and safety rules that the open run's protocol and engine support. */
 function listSettingEntries(): readonly PaletteEntry[] {
-  const { frame } = useRunState.getState();
   const { config, terms, hasProtocolChoice } = currentMode();
   const fields = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[])
-    .filter((name) => protocolUsesSetting(config, name) && frame?.unknownSettings?.includes(name) !== true)
+    .filter((name) => protocolUsesSetting(config, name))
     .filter((name) => hasProtocolChoice || name !== 'protocol')
     .map((name): PaletteEntry => {
       const { group, part = '', option = '' } = CONFIG_FIELDS[name];
@@ -153,7 +152,7 @@ function listSettingEntries(): readonly PaletteEntry[] {
         run: () => revealSetting(group, controlOf(name)),
       };
     });
-  const rules = ruleSwitchesOf(config, frame?.config.engine ?? ENGINE_VERSION).map((name): PaletteEntry => ({
+  const rules = ruleSwitchesOf(config, ENGINE_VERSION).map((name): PaletteEntry => ({
     id: `rule-${name}`,
     kind: 'Setting',
     title: `Break a rule: ${formatRuleName(name)}`,

@@ -3,13 +3,11 @@ import { Lock, OctagonAlert } from 'lucide-react';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
-import { migrateToCurrentEngine } from '../../ui/state/runs/open-run.ts';
 import { takeOverRun, useOtherTabs } from '../../ui/state/runs/other-tabs.ts';
 import { saveRunAsFile } from '../../ui/state/runs/save-run.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState, selectOriginalRun } from '../../ui/state/engine/run-state.ts';
 import { formatEventNumber } from '../../base/index.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { isBrokenOnPurpose } from '../../core/sim/config/unsafe-config.ts';
 import { Banner } from './Banner.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
@@ -35,7 +33,6 @@ export function StatusBanners({ guided = false }: { readonly guided?: boolean })
       <NoticeBoundary>{hasCode && <RuleCodeBanner />}</NoticeBoundary>
       <HaltedBanner />
       <ViolationBanner guided={guided} />
-      <EngineFaultBanner />
       <ReadOnlyBanner />
     </div>
   );
@@ -82,21 +79,6 @@ function ViolationBanner({ guided }: { readonly guided: boolean }) {
       action={isAtViolation ? stopped && 'goOn' : { label: 'Go to the violation', run: () => void goToViolation(violation) }}
     >
       {hasStep ? undefined : `${violation.says} ${continued ? 'Later events show the consequences.' : violation.facts.join(' ')}`}
-    </Banner>
-  );
-}
-
-function EngineFaultBanner() {
-  const cause = useRunState((s) => (isViolationAhead(s.frame) ? null : (s.frame?.violationCause ?? null)));
-  if (cause === null) return null;
-  return (
-    <Banner
-      tone="warn"
-      icon={OctagonAlert}
-      title="This run uses an earlier engine."
-      action={{ label: `Replay on engine ${ENGINE_VERSION} as a new run`, run: () => void migrateToCurrentEngine() }}
-    >
-      {cause}
     </Banner>
   );
 }

@@ -18,10 +18,7 @@ interface BinCounts {
   phase2: number;
 }
 
-/** The bins of engine 3 lack these counts. */
-type NewerCounts = 'offered' | 'unanswered';
-
-export type MetricsTimeBucket = Readonly<Omit<BinCounts, NewerCounts> & Partial<Pick<BinCounts, NewerCounts>>> & LatencyPercentiles;
+export type MetricsTimeBucket = Readonly<BinCounts> & LatencyPercentiles;
 
 export interface TrendSeries {
   readonly binMicros: Micros;

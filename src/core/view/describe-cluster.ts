@@ -70,7 +70,7 @@ export function describeClusterDiagram(frame: Frame): string[] {
     ...describeCuts(frame),
     flightsSentence(frame),
     ...frame.clients.map((c) => describeClientFrame(c, frame.at)),
-    ...(frame.answers ?? [])
+    ...frame.answers
       .filter((a) => a.client === USER_CLIENT_ID)
       .map((a) => `Your command ${a.operation}: ${a.outcome}, after ${formatDuration(a.micros)}.`),
   ];
@@ -145,14 +145,14 @@ function leaseSentences(n: NodeViewModel, at: Micros): string[] {
 
 /** Describes what the drawing of the node's disk shows. */
 export function describeDiskRecords({ id, disk }: NodeViewModel, hidesUnsynced = false): string[] {
-  const list = (title: string, records: readonly DiskRecordViewModel[] = []): string[] =>
+  const list = (title: string, records: readonly DiskRecordViewModel[]): string[] =>
     records.length === 0 ? [] : [`${title}: ${records.map((r) => r.label + (r.isDamaged ? ', damaged' : '')).join('; ')}.`];
-  const synced = disk.records?.synced.filter(({ kind }) => kind !== 'identity').slice(-MAX_LISTED_RECORDS);
+  const synced = disk.records.synced.filter(({ kind }) => kind !== 'identity').slice(-MAX_LISTED_RECORDS);
   return [
     `An fsync of n${id} takes ${formatDuration(disk.syncMicros)}.`,
     ...list('Last synced', synced),
-    ...list('Not synced', hidesUnsynced ? [] : disk.records?.unsynced),
-    ...list('Lost in the crash', disk.records?.lost),
+    ...list('Not synced', hidesUnsynced ? [] : disk.records.unsynced),
+    ...list('Lost in the crash', disk.records.lost),
     ...(disk.replay === undefined ? [] : ['It is replaying its disk.']),
   ];
 }
@@ -185,11 +185,11 @@ export function describeCuts(frame: Frame): string[] {
 }
 
 /** Returns '' if there is no standing loss. */
-export const describeStandingLosses = ({ standingLosses = [] }: Frame): string =>
+export const describeStandingLosses = ({ standingLosses }: Frame): string =>
   standingLosses.length === 0 ? '' : `Every ${standingLosses.map(formatStandingLoss).join(' and every ')} is dropped.`;
 
 /** Whether healing the network would change anything. */
-export const hasNetworkFault = ({ cuts, standingLosses = [] }: Frame): boolean => cuts.length + standingLosses.length > 0;
+export const hasNetworkFault = ({ cuts, standingLosses }: Frame): boolean => cuts.length + standingLosses.length > 0;
 
 function flightsSentence(frame: Frame): string {
   if (frame.flightCount === 0) return 'No messages are in flight.';

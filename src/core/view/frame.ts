@@ -56,7 +56,7 @@ export interface DiskRecordViewModel {
 
 export interface DiskViewModel {
   /** The last few records of each state, oldest first. `lost` lasts until the node has replayed its log. */
-  readonly records?: Readonly<Record<'synced' | 'unsynced' | 'lost', readonly DiskRecordViewModel[]>>;
+  readonly records: Readonly<Record<'synced' | 'unsynced' | 'lost', readonly DiskRecordViewModel[]>>;
   /** Set while a restarted node reads its disk. */
   readonly replay?: { readonly began: Micros; readonly dueAt: Micros };
   /** The disk is full, so writes fail. */
@@ -92,8 +92,8 @@ export interface HeldMessageViewModel {
 }
 
 export interface NodeViewModel {
-  /** Selects the terminology used to describe the node. Absent in view data from engine version 3. */
-  readonly protocol?: ProtocolName;
+  /** Selects the terminology used to describe the node. */
+  readonly protocol: ProtocolName;
   readonly id: NodeId;
   /** Region name, such as `West US`. Absent in a world without regions. */
   readonly region?: string;
@@ -112,7 +112,7 @@ export interface NodeViewModel {
   readonly leader: NodeId;
   readonly commitIndex: Slot;
   readonly appliedIndex: Slot;
-  /** The first few applied values, such as `x=4`, and the number of keys. The keys of the user's recent commands come first. */
+  /** The first few applied values, such as `x=4`, and the number of keys. The keys of the user's recent commands come first. A question can hide them. */
   readonly values?: { readonly first: readonly string[]; readonly count: number };
   readonly disk: DiskViewModel;
   /** Promises received so far by a candidate. */
@@ -141,16 +141,16 @@ export interface NodeViewModel {
   readonly checkpointRefusal?: string | undefined;
   /** All slots up to this slot are covered by the node's checkpoint and truncated from its log. */
   readonly logFloor?: Slot;
-  /** The last slot of the node's log. Absent in frames of engine 3. */
-  readonly logEnd?: Slot;
+  /** The last slot of the node's log. */
+  readonly logEnd: Slot;
   readonly leases?: readonly LeaseViewModel[];
   /** When the node's processor becomes idle, and the length of its queue. While an fsync blocks the node, `blockedBySync` has the queue. */
-  readonly processor?: { readonly busyUntil: Micros; readonly waiting: number };
+  readonly processor: { readonly busyUntil: Micros; readonly waiting: number };
   readonly blockedBySync?: { readonly waiting: number };
   /** When the network card finishes sending its queue. Absent if bandwidth is unlimited. */
   readonly cardBusyUntil?: Micros;
   /** Offset of the node's clock from global simulation time, such as `+1.2 ms`. Empty if clocks are exact. */
-  readonly clock?: string;
+  readonly clock: string;
   /** Nodes that this node cannot send to because the network link is disconnected. */
   readonly cutTo: readonly NodeId[];
   /** The latest messages that wait in the network for this paused node. */
@@ -172,8 +172,8 @@ export interface MessageViewModel {
   readonly ballot: BallotViewModel | null;
   /** The label as one line, such as `Accept 2.n1, slot 14: no-op`. */
   readonly label: string;
-  /** The fields of the label. Absent in view data from engine version 3. */
-  readonly content?: MessageContent;
+  /** The fields of the label. */
+  readonly content: MessageContent;
   readonly sentAt: Micros;
   /** Scheduled arrival time, even for a lost message. Progress along the path at time t is (t - sentAt) / (arrivesAt - sentAt). */
   readonly arrivesAt: Micros;
@@ -190,7 +190,7 @@ export interface MessageViewModel {
   readonly command: string;
   /** The log slot that the message refers to, or 0 for none. */
   readonly slot: Slot;
-  readonly sentBy?: EventNumber;
+  readonly sentBy: EventNumber;
 }
 
 export interface ClientViewModel {
@@ -286,8 +286,8 @@ export interface LogViewModel {
     readonly node: NodeId;
     readonly cells: readonly LogCellViewModel[];
     readonly checkpoint?: CheckpointContents;
-    /** Unlike `cells` and `checkpoint`, this is read from the disk. Absent in frames of engine 3. */
-    readonly disk?: DiskContents;
+    /** Unlike `cells` and `checkpoint`, this is read from the disk. */
+    readonly disk: DiskContents;
     /** Set if the node's log has entries, but ends before the first visible slot. */
     readonly endsEarlier?: true;
   }[];
@@ -331,8 +331,8 @@ export interface Frame {
   readonly nodes: readonly NodeViewModel[];
   readonly clients: readonly ClientViewModel[];
   /** The user's latest answered commands, and the last one of each idle simulated client. */
-  readonly answers?: readonly AnswerViewModel[];
-  readonly userCommandCount?: number;
+  readonly answers: readonly AnswerViewModel[];
+  readonly userCommandCount: number;
   readonly flights: readonly MessageViewModel[];
   /** Total number of in-flight messages. May exceed the length of `flights`, which is capped. */
   readonly flightCount: number;
@@ -340,9 +340,9 @@ export interface Frame {
   readonly cuts: readonly (readonly [Address, Address])[];
   /** Set if the cuts split the cluster. */
   readonly sides?: readonly SideViewModel[];
-  /** The standing losses, and the message types that a loss can name. Frozen engines have neither. */
-  readonly standingLosses?: readonly StandingLoss[];
-  readonly messageTypes?: readonly StandingLoss['type'][];
+  /** The standing losses, and the message types that a loss can name. */
+  readonly standingLosses: readonly StandingLoss[];
+  readonly messageTypes: readonly StandingLoss['type'][];
   readonly log: LogViewModel;
   /** Set in Paxos for one value. More than one value violates agreement. */
   readonly chosenValues?: readonly ChosenValue[];
@@ -357,10 +357,10 @@ export interface Frame {
   readonly wentOn?: boolean;
   readonly counters: CountersViewModel;
   /** Members of the configuration for the next slot to be chosen (rule M1). */
-  readonly members?: readonly NodeId[];
+  readonly members: readonly NodeId[];
   /** The data that would be lost if all nodes crashed and restarted at this point. */
-  readonly crashCost?: PowerFailureLoss;
-  /** Set while the page shows the board. Absent in view data from engine version 3. */
+  readonly crashCost: PowerFailureLoss;
+  /** Set while the page shows the board. */
   readonly board?: BoardFrame;
   /** Set at the state in which a scenario opens. It replaces the caption of the latest step. */
   readonly openingCaption?: { readonly title: string; readonly description: string };

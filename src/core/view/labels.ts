@@ -27,7 +27,7 @@ export function entryCommandName(entry: Entry): string {
   return only === null ? '' : formatCommandId(only.session, only.sequence);
 }
 
-/** Names an invariant, such as `Agreement (I1)`. `title` has the form `Name: statement`, except in engine 3, which has no names. */
+/** Names an invariant, such as `Agreement (I1)`. `title` has the form `Name: statement`. */
 export function formatInvariantName(id: string, title = ''): string {
   const name = /^([^:]+): /.exec(title)?.[1];
   return name === undefined ? `Invariant ${id}` : `${name} (${id})`;
@@ -43,8 +43,8 @@ export const invariantNameOf = (id: string): string =>
   );
 
 /** Names the invariant that the run has violated. Returns '' if all invariants hold. */
-export function violatedInvariantName(frame: Pick<Frame, 'violation' | 'missedViolation' | 'checks'> | null): string {
-  const id = (frame?.violation ?? frame?.missedViolation)?.invariant;
+export function violatedInvariantName(frame: Pick<Frame, 'violation' | 'checks'> | null): string {
+  const id = frame?.violation?.invariant;
   return id === undefined ? '' : formatInvariantName(id, frame?.checks.find((check) => check.id === id)?.title);
 }
 
@@ -84,8 +84,6 @@ export const toEntryRecord = (entry: Entry, ballot: LogCellViewModel['ballot']):
   ballot,
 });
 
-/** Names a message before “from” or “to”. The label of engine 3, which has no typed content, can lack the type and the ballot. */
-export function nameMessage({ label, content, type, ballot }: Pick<MessageViewModel, 'label' | 'content' | 'type' | 'ballot'>): string {
-  if (content !== undefined) return content.detail === null ? label : `${label},`;
-  return `${label}${label.startsWith(type) ? '' : ` (${type})`}${ballot === null || label.includes(ballot.text) ? '' : ` in ${ballot.text}`}`;
-}
+/** Names a message before “from” or “to”. */
+export const nameMessage = ({ label, content }: Pick<MessageViewModel, 'label' | 'content'>): string =>
+  content.detail === null ? label : `${label},`;

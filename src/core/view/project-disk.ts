@@ -21,7 +21,7 @@ export const recentlyLostRows = (world: AnyWorld, n: AnySimNode): readonly DiskR
   hasLostVolatileState(n) || n.readyAt >= world.now ? n.disk.lost : [];
 
 const listLostEntries = (world: AnyWorld, n: AnySimNode): StoredEntry[] =>
-  recentlyLostRows(world, n).flatMap(({ record }) => frameBuilderOf(world).recordContents?.(record).stored ?? []);
+  recentlyLostRows(world, n).flatMap(({ record }) => frameBuilderOf(world).recordContents(record).stored ?? []);
 
 /** Returns the highest slot whose entry is shown as lost, or 0. After a power failure, it can lie beyond the end of every log. */
 export const findLastLostSlot = (world: AnyWorld): Slot =>
@@ -42,7 +42,7 @@ const isSameStoredEntry = (a: StoredEntry | undefined, b: StoredEntry | undefine
 /** `known` is the node's own view of the slots from `first`. It adds what a running node knows to be chosen or missing. */
 export function projectDiskContents(world: AnyWorld, n: AnySimNode, first: Slot, known: readonly LogCellViewModel[]): DiskContents {
   const builder = frameBuilderOf(world);
-  const scan = new DiskScan(n.disk, (record) => builder.recordContents!(record), first, first + known.length - 1);
+  const scan = new DiskScan(n.disk, (record) => builder.recordContents(record), first, first + known.length - 1);
   const hidesVotes = builder.storesOnlyProposals?.(n) === true;
   const readEntries = (): (StoredEntry | undefined)[] =>
     known.map((_, i) => (hidesVotes ? scan.learned.get(first + i) : scan.entryAt(first + i)));

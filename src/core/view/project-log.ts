@@ -19,9 +19,6 @@ export interface LogViewport {
 
 const slotsFrom = (first: Slot, count: number): readonly Slot[] => Array.from({ length: count }, (_, i) => first + i);
 
-const rowsOf = (world: AnyWorld, slots: readonly Slot[]): LogViewModel['rows'] =>
-  world.nodes.map((n) => ({ node: n.id, cells: frameBuilderOf(world).row(n, slots), ...checkpointShown(world, n) }));
-
 function checkpointShown(world: AnyWorld, node: AnySimNode): { checkpoint?: CheckpointContents } {
   const found = frameBuilderOf(world).checkpoint?.(node) ?? null;
   return found === null ? {} : { checkpoint: toCheckpointContents(found, found.isUnsynced) };
@@ -37,11 +34,16 @@ export function buildLogFrame(world: AnyWorld, view: LogViewport, checks: Chosen
     first,
     count,
     truth: slots.map((slot) => truthCell(world, slot, checks)),
-    rows: rowsOf(world, slots).map((row, i) => ({
-      ...row,
-      ...(frameBuilderOf(world).recordContents && { disk: projectDiskContents(world, world.nodes[i]!, first, row.cells) }),
-      ...(endsEarlier(world, world.nodes[i]!, row.cells) && { endsEarlier: true }),
-    })),
+    rows: world.nodes.map((n) => {
+      const cells = frameBuilderOf(world).row(n, slots);
+      return {
+        node: n.id,
+        cells,
+        ...checkpointShown(world, n),
+        disk: projectDiskContents(world, n, first, cells),
+        ...(endsEarlier(world, n, cells) && { endsEarlier: true }),
+      };
+    }),
     ...extent,
     windowEnd: commitIndex + world.config.window,
     ...membersShown(world, first, first + count - 1),

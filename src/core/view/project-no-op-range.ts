@@ -17,7 +17,7 @@ const fitsRange = ({ noop, text, lost, isDamaged, replaced }: DiskCell): boolean
 
 /** Returns the longest run of slots that hold only no-ops, with one ballot in each row. */
 function findLongestRange(log: LogViewModel, within: SlotRange): SlotRange | undefined {
-  const rows: (readonly DiskCell[])[] = [log.truth, ...log.rows.map((row) => (row.disk ?? row).cells)];
+  const rows: (readonly DiskCell[])[] = [log.truth, ...log.rows.map((row) => row.disk.cells)];
   const ranges: { first: Slot; last: Slot; readonly ballots: Map<number, string> }[] = [];
   for (let slot = within.first; slot <= within.last; slot++) {
     const cells = rows.map((row) => row[slot - log.first]!);
@@ -70,7 +70,7 @@ export function buildFoldedLog(world: AnyWorld, columns: ColumnChoice, checks: C
     rows: log.rows.map((row) => ({
       ...row,
       cells: fold(row.cells),
-      ...(row.disk && { disk: { ...row.disk, cells: fold(row.disk.cells) } }),
+      disk: { ...row.disk, cells: fold(row.disk.cells) },
     })),
   };
 }

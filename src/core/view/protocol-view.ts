@@ -8,7 +8,10 @@ import type { Electorate } from '../claims/parts.ts';
 import type { DiskRecordViewModel, LogCellViewModel, LogViewModel, NodeViewModel, MessageShape } from './frame.ts';
 import { ProtocolRegistry } from '../sim/protocol/protocol-registry.ts';
 
-export type ProtocolNodeFields = Omit<NodeViewModel, 'id' | 'status' | 'disk' | 'queued' | 'cutTo' | 'waitsFor'>;
+export type ProtocolNodeFields = Omit<
+  NodeViewModel,
+  'id' | 'protocol' | 'status' | 'disk' | 'logEnd' | 'queued' | 'processor' | 'clock' | 'cutTo' | 'waitsFor'
+>;
 
 export interface StoredEntry {
   readonly slot: Slot;
@@ -31,8 +34,7 @@ export interface RecordContents {
 export interface ProtocolFrameBuilder<P extends AnyProtocol> {
   card(world: World<P>, n: SimNode<P>): ProtocolNodeFields;
   record(record: P['record']): DiskRecordViewModel;
-  /** Without this, the log shows the cells of `row` in place of the disk's contents. */
-  recordContents?(record: P['record']): RecordContents;
+  recordContents(record: P['record']): RecordContents;
   /** Whether the node's vote records are only its own proposals, which count in no quorum. Its row leaves them out. */
   storesOnlyProposals?(n: SimNode<P>): boolean;
   /** Returns the member sets in which the node needs a quorum, according to its own log. The oldest comes first. */

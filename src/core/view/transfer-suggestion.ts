@@ -20,7 +20,7 @@ export function findTransferAction(frame: Frame): TransferAction | null {
   const followers = nodes.filter(({ id, witness, membership = 'member' }) => id !== leader.id && !witness && membership === 'member');
   const follower = followers.find(({ status }) => status === 'crashed') ?? followers.findLast(({ status }) => status === 'up');
   const writers = nodes.filter((node) => node.status === 'up' && node !== follower);
-  if (follower?.logEnd === undefined || writers.length < configuredQuorumSize(config, 'phase2', nodes.length)) return null;
+  if (follower === undefined || writers.length < configuredQuorumSize(config, 'phase2', nodes.length)) return null;
   const { id: node, status, logEnd } = follower;
   if (status === 'up') return { kind: 'crash', node };
   if (leader.appliedIndex <= logEnd) return { kind: 'write', node };

@@ -34,7 +34,6 @@ export function LectureSummary({ extent }: { readonly extent: SharedExtent | nul
 }
 
 export function OpenRunSummary(): ReactNode {
-  // An engine without steps rejects the request.
   const { reply } = useLatestReply('', () => engine.request('shared-extent', { scope: defaultShareScope() }));
   const counts = reply === null ? '' : describeLectureCounts(reply);
   return (

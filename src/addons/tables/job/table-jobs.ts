@@ -6,11 +6,9 @@ import type { LogTable } from '../../../core/table/log-table.ts';
 import { runToTable } from '../../../core/scenario/run-table.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { tableSolverOf, type TableClaim } from '../../../core/table/table-solver.ts';
-import { detectTraceEngine } from '../../../runtime/engines/trace-engine.ts';
 import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { openTraceOrScenario } from '../../../runtime/traces/open-source.ts';
-import { engineSupports } from '../../../core/sim/engines.ts';
 import { answerSubject, type TableSubject } from '../model/answer-subject.ts';
 import type { MessageAnswer } from '../../diagrams/model/index.ts';
 import { toOutputBlob } from '../../../runtime/files/write-text.ts';
@@ -36,8 +34,6 @@ export async function readRunTable(
   { trace, event }: { readonly trace: string; readonly event: EventNumber },
   context: JobContext,
 ): Promise<LogTable> {
-  if (!engineSupports(detectTraceEngine(trace), 'hasCurrentSimulator'))
-    throw new UserFacingError('This run uses an older engine. Replay it on the current engine first.');
   const { course } = openTraceOrScenario({ name: 'The run', text: trace });
   return unwrapOrReject(await context.drive(runToTable({ ...course, events: event })));
 }

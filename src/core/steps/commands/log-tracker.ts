@@ -12,7 +12,7 @@ import { canLoseSyncedRows } from '../../narration/durability.ts';
 /** Limits the open slots whose votes are read from a node's state. */
 const MAX_OPEN_VOTES = 256;
 
-export const contentsOf = (world: AnyWorld, { record }: DiskRow): RecordContents => frameBuilderOf(world).recordContents?.(record) ?? {};
+export const contentsOf = (world: AnyWorld, { record }: DiskRow): RecordContents => frameBuilderOf(world).recordContents(record);
 
 export interface Replacement {
   readonly old: SlotVote;

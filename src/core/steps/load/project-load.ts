@@ -105,7 +105,7 @@ function findSyncedSlot(world: AnyWorld, { node, disk }: AnySimNode): Slot {
   const [reader, builder] = [nodeStateReaderOf(world), frameBuilderOf(world)];
   let newest = 0;
   for (const record of newestRecords(disk, disk.durable, disk.durable - MAX_SCANNED_RECORDS)) {
-    const { stored, checkpoint } = builder.recordContents?.(record) ?? {};
+    const { stored, checkpoint } = builder.recordContents(record);
     newest = Math.max(newest, stored?.slot ?? reader.voteIn(record)?.slot ?? 0, checkpoint?.index ?? 0);
   }
   // A long series of elections can push every entry out of the scanned records.

@@ -71,9 +71,8 @@ export interface BoardArea {
   readonly minFontSize?: number;
 }
 
-/** A message of engine 3 has only a finished label. */
-export function toStepMessage({ id, from, to, label, ballot, answer, arrivesAt, content }: MessageViewModel): StepMessage {
-  return { id, from, to, ballot, arrivesAt, fate: 'sent', ...(content ?? { name: label, isReply: answer, detail: null }) };
+export function toStepMessage({ id, from, to, ballot, arrivesAt, content }: MessageViewModel): StepMessage {
+  return { id, from, to, ballot, arrivesAt, fate: 'sent', ...content };
 }
 
 /** Returns the messages that matter: the step's, or else all in flight except heartbeats. */

@@ -80,9 +80,15 @@ export function listNodeLegendEntries(scene: BoardScene, area: BoardArea): Legen
 
 export function listMessageLegendEntries(scene: BoardScene, area: BoardArea): LegendEntry[] {
   const layout = layOutLegendSample(area);
-  const route = { id: 1, from: 1, to: 2, sentAt: 0, arrivesAt: 1, duplicate: false };
+  const route = { id: 1, from: 1, to: 2, sentBy: 0, sentAt: 0, arrivesAt: 1, duplicate: false };
   const content = { type: '', label: '', command: '', slot: 0, fields: [], ballot: SAMPLE_BALLOT };
-  const request: MessageViewModel = { ...route, ...content, shape: 'phase2', answer: false };
+  const request: MessageViewModel = {
+    ...route,
+    ...content,
+    content: { name: '', isReply: false, detail: null },
+    shape: 'phase2',
+    answer: false,
+  };
   const track = trackBetween(layout, 1, 2, false);
   const token = (mark: MessageToken['mark'], changes: Partial<StepMessage> = {}, share = 0.55): ImageShape[] => {
     const size = area.fontSize * MARK_SIZES[mark === 'dot' ? 'dot' : 'arrow'];

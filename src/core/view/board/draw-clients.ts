@@ -58,8 +58,7 @@ const isAwaited = (scene: BoardScene, { id, state }: ClientViewModel): boolean =
 function listCommands(scene: BoardScene): CommandRow[] {
   const { frame, step, timeMicros } = scene;
   const { clients, answers } = frame;
-  // Frames of engine 3 have no answers, only each session's last command.
-  const sessions = clients.filter((c) => c.state !== 'idle' || (answers === undefined && c.last !== ''));
+  const sessions = clients.filter((c) => c.state !== 'idle');
   const pending = sessions.map((c): CommandRow => {
     const [short, tone, sign] = PENDING_STATES[c.state];
     return {
@@ -72,7 +71,7 @@ function listCommands(scene: BoardScene): CommandRow[] {
       sign,
     };
   });
-  const answered = (answers ?? []).map((answer): CommandRow => {
+  const answered = answers.map((answer): CommandRow => {
     const { kind, outcome, micros, ...command } = answer;
     const isStale = missesWrite(answer, step);
     return {
@@ -142,7 +141,7 @@ function measureRows(
 
 /** Returns how many rows the box lacks for the user's unanswered commands and one answer. */
 export function countExtraClientRows(scene: BoardScene, layout: ClusterLayout): number {
-  const { clients, answers = [] } = scene.frame;
+  const { clients, answers } = scene.frame;
   return Math.max(
     0,
     clients.filter((client) => isAwaited(scene, client)).length + Math.min(1, answers.length) - measureRows(scene, layout).capacity,
@@ -181,7 +180,7 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   const awaited = commands.filter((row) => row.isAwaited).reverse();
   const isPacked = awaited.length > capacity;
   const shown = isPacked ? [] : chooseCommands(scene, commands, capacity);
-  const sent = frame.userCommandCount ?? commands.length;
+  const sent = frame.userCommandCount;
   const unlisted = [...others].filter((id) => !shown.some((row) => row.client === id)).length;
   const ownTitles = sent > shown.length ? [`You: ${sent} sent`, `${sent} sent`, 'You'] : ['You'];
   const sharedTitles = unlisted === 0 ? ['Clients'] : [pluralize(others.size, 'client'), 'Clients'];

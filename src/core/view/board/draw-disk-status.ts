@@ -118,7 +118,7 @@ export function drawStateMachineValues(
   if (node.witness === true) return draw(c.ink3, ['no state', 'none']);
   if (node.disk.replay !== undefined) return draw(c.ink3, ['loading']);
   const applied = [`up to ${slot.singular} ${appliedIndex}`, `up to ${appliedIndex}`, ''];
-  // Frames of engine 3 have no values.
+  // A question hides the values.
   if (values === undefined) return draw(c.ink2, appliedIndex === 0 ? ['empty'] : applied);
   const taking = node.checkpoint?.taking && {
     wordings: [`taking ${checkpoint.withArticle}`, 'being saved', 'saving'],

@@ -9,7 +9,6 @@ import { describeOneValueBoard, drawOneValueBoard } from '../one-value/draw-boar
 import { drawLatestRows } from '../row-diagram/draw.ts';
 import { describeLatestRows } from '../row-diagram/rows.ts';
 
-/** A run of a frozen engine has no data for a diagram or of its load, and shows the cluster and the log instead. */
 export function drawBoardView(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
   if (showsDiagram(scene, view)) return { shapes: drawLatestRows(scene, area), cluster: null };
   if (modeOf(scene.frame.config).board === 'roles') return drawOneValueBoard(scene, view, area);

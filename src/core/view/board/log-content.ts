@@ -25,26 +25,12 @@ export function cellAt(log: LogViewModel, node: NodeId | null, slot: Slot, takeo
   return report.votes.find((vote) => vote.slot === slot)?.cell ?? EMPTY_CELL;
 }
 
-/** Frames of engine 3 do not describe the disks' records, so their rows show each node's own view. */
-export function diskContentsOf(log: LogViewModel, { id, promised, checkpoint, disk, logFloor = 0 }: NodeViewModel): DiskContents {
-  const row = log.rows.find(({ node }) => node === id);
-  if (row?.disk !== undefined) return row.disk;
-  const promise = promised && { ballot: promised };
-  const isPromiseHeld = disk.held.some(({ type }) => type === 'Promise');
-  return {
-    syncedPromise: isPromiseHeld ? null : promise,
-    unsyncedPromise: isPromiseHeld ? promise : null,
-    checkpoint: checkpoint?.index ? { index: checkpoint.index, values: [], keyCount: 0, isUnsynced: false } : null,
-    firstSlot: logFloor + 1,
-    hasDamagedRecord: false,
-    cells: row?.cells ?? [],
-  };
-}
+export const diskContentsOf = (log: LogViewModel, { id }: NodeViewModel): DiskContents => log.rows.find(({ node }) => node === id)!.disk;
 
 /** Returns what a node's row shows in a slot: the entry on its disk, or at a takeover the vote that it reported. */
 export function shownCellAt(scene: Pick<BoardScene, 'step' | 'newLeader'>, log: LogViewModel, node: NodeId, slot: Slot): DiskCell {
   const row = log.rows.find((candidate) => candidate.node === node);
-  const cell: DiskCell = (row?.disk ?? row)?.cells[slot - log.first] ?? EMPTY_CELL;
+  const cell: DiskCell = row?.disk.cells[slot - log.first] ?? EMPTY_CELL;
   const takeover = scene.step?.takeover;
   if (takeover !== undefined && slot < takeover.firstSlot) return cell;
   if (takeover?.reports.some((report) => report.node === node) === true) return cellAt(log, node, slot, takeover);
@@ -68,7 +54,7 @@ export interface SlotMark {
 export function findSlotMarks(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>, slots: readonly Slot[], log: LogViewModel): SlotMark[] {
   if (hides(scene, 'chosen')) return [];
   const t = termsOf(scene.frame.config);
-  const violation = isViolationAhead(scene.frame) ? null : (scene.frame.violation ?? scene.frame.missedViolation);
+  const violation = isViolationAhead(scene.frame) ? null : scene.frame.violation;
   const conflicts = slots.flatMap((slot): SlotMark[] => {
     if (violation?.slot === slot) return [{ kind: 'conflict', slot, text: violation.says }];
     const cells = [null, ...log.rows.map(({ node }) => node)].map((node) => cellAt(log, node, slot));

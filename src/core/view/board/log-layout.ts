@@ -113,7 +113,7 @@ function measureContents(
     rows.cellGap + minCellWidth({ h: rows.cellHeight, minFontSize: rows.minFontSize }, value, scene.hidesBallots === true ? '' : ballot);
   const ballots = nodes.map(({ promised }) => promised ?? { round: 1, node: 1, text: termsOf(config).exampleBallot });
   const longest = ballots.reduce((a, b) => (b.text.length > a.text.length ? b : a));
-  const cells = wanted.flatMap((slot) => log.rows.flatMap((row) => (row.disk ?? row).cells[slot - log.first] ?? []));
+  const cells = wanted.flatMap((slot) => log.rows.flatMap((row) => row.disk.cells[slot - log.first] ?? []));
   const reported =
     scene.step?.takeover?.reports.flatMap(({ votes }) => votes.flatMap(({ slot, cell }) => (wanted.includes(slot) ? cell : []))) ?? [];
   const promise = formatPromise({ ballot: longest, ...(nodes[0]!.votedFor !== undefined && { votedFor: nodes.length }) });

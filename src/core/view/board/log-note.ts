@@ -24,7 +24,7 @@ function wordLostRecords({ frame, step, hidesBallots }: BoardScene): string[] | 
     return ballot === null || hidesBallots ? `its latest record of ${label}` : `${label} in ${terms.nameBallot(ballot.text)}`;
   };
   for (const { id, disk } of frame.nodes) {
-    const lost = (disk.records?.lost ?? []).filter(({ kind }) => kind !== 'ballot' || !hidesBallots);
+    const lost = disk.records.lost.filter(({ kind }) => kind !== 'ballot' || !hidesBallots);
     if (lost.length > 0 && (step === null || step.nodes.includes(id)))
       return [`Lost: n${id} had not synced ${formatWordList(lost.map(nameRecord))}.`, `Lost: records that n${id} had not synced.`];
   }

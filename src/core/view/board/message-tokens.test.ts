@@ -115,10 +115,10 @@ it('keeps a message for a paused node in the network, before the place where a p
 
 describe('the traffic of nine nodes', () => {
   const idle = sceneAtPosition(openSteppedScenario('cluster 9 clients=0'), { event: 0, index: 0 });
-  /** Like a message of engine 3, it has no typed content. */
   const accept = (id: number, change: Partial<MessageViewModel> = {}): MessageViewModel => ({
     ...{ id, from: 1, to: 6, type: 'Accept', shape: 'phase2', answer: false, ballot: null, label: `Accept ${id}`, slot: id },
-    ...{ sentAt: 0, arrivesAt: 100, duplicate: false, fields: [], command: '' },
+    ...{ sentAt: 0, arrivesAt: 100, duplicate: false, fields: [], command: '', sentBy: 0 },
+    content: { name: change.label ?? `Accept ${id}`, isReply: change.answer ?? false, detail: null },
     ...change,
   });
   const sceneWith = (flights: readonly MessageViewModel[], timeMicros: number, traffic: Partial<BoardTraffic> = {}): BoardScene => ({

@@ -121,7 +121,7 @@ function describeProperties({ frame, colors: c, timeMicros }: BoardScene, node: 
   const isChanging = (node.change ?? '') !== '';
   const standing = node.unaware === true ? 'removed' : membership === 'member' && node.witness === true ? 'witness' : membership;
   const lease = node.leases?.find(({ what, until }) => (what === 'leader' || what === 'follower') && until > timeMicros);
-  const waiting = node.processor?.waiting ?? 0;
+  const { waiting } = node.processor;
   return [
     ...noteIf('property', c.bad, isUp && isStaleLeader(node, frame) && 'deposed, unaware', 'deposed'),
     ...noteIf('property', c.bad, isUp && describeIsolation(node, frame.nodes)),

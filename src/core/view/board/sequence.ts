@@ -62,7 +62,7 @@ export interface NearbySequence<S extends Stop = Stop> {
 
 export interface SequenceFrame {
   readonly event: EventNumber;
-  /** Absent in All panels and on engine 3. The sequence then has only the stops. */
+  /** Absent in All panels. The sequence then has only the stops. */
   readonly board?: Pick<BoardFrame, 'earlier' | 'later' | 'missingStepIndex'> & { readonly step: StepMarker | null };
 }
 

@@ -74,7 +74,7 @@ function roleOfFlight({ frame, step }: BoardScene, flight: MessageViewModel): Vi
   if (isNew && from === step.takeover?.leader) return 'named';
   const isCopyOf = (other: StepMessage): boolean =>
     other.from === from &&
-    other.name === content?.name &&
+    other.name === content.name &&
     other.ballot?.text === ballot?.text &&
     ((isNew && isOfStep) || JSON.stringify(other.detail) === JSON.stringify(content.detail));
   return step.messages?.some((other) => !other.isReply && other.fate !== 'lost' && isCopyOf(other)) === true ? 'named' : 'other';

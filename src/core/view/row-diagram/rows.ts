@@ -32,7 +32,7 @@ function listRowsInFlight(scene: RowScene): DiagramRow[] {
   );
   // The interleaved messages of several slots would need a label each, and push the past off the board.
   const ordered = hasLog ? [...groupBy(shown, ({ label }) => label).values()].flat() : shown;
-  return ordered.map((flight) => ({ event, kind: 'message', sentBy: flight.sentBy ?? event, message: toStepMessage(flight) }));
+  return ordered.map((flight) => ({ event, kind: 'message', sentBy: flight.sentBy, message: toStepMessage(flight) }));
 }
 
 /** An election and each of the new leader's proposals are separate steps of one event, and no step gives away a later one. */

@@ -32,7 +32,6 @@ const toPastFlight = (f: MessageViewModel): DiagramMessage => ({
   ...f,
   endsAt: f.lostAt ?? f.arrivesAt,
   end: 'under way',
-  sentBy: f.sentBy ?? null,
   endedBy: null,
 });
 

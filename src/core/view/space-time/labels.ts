@@ -129,9 +129,9 @@ class LabelPlacer {
   placeMessage(flight: DiagramMessage, isKey: boolean): boolean {
     const { label, content, ballot } = flight;
     // The words of an empty Promise would take the room of the Accept that follows it.
-    const isEmptyReport = content?.detail?.kind === 'votes' && content.detail.count === 0;
+    const isEmptyReport = content.detail?.kind === 'votes' && content.detail.count === 0;
     if (!isEmptyReport && this.#placeMessageText(flight, isKey, label)) return true;
-    return isKey && content !== undefined && this.#placeMessageText(flight, isKey, [content.name, ballot?.text].filter(Boolean).join(' '));
+    return isKey && this.#placeMessageText(flight, isKey, [content.name, ballot?.text].filter(Boolean).join(' '));
   }
 
   #placeMessageText(flight: DiagramMessage, isKey: boolean, text: string): boolean {

@@ -23,7 +23,7 @@ export interface SpaceTimeData {
   readonly leftOut: { readonly earlier: boolean; readonly later: boolean };
   /** If false, heartbeats that changed nothing are omitted from the diagram's messages. */
   readonly heartbeats: boolean;
-  /** Set if the run's mode has no leader. Engine 3 never sets it. */
+  /** Set if the run's mode has no leader. */
   readonly isLeaderless?: true;
 }
 

@@ -27,7 +27,7 @@ import { useCaptionEditor } from '../../../ui/state/lecture/lecture-mode.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
 import { pausePlayback } from '../../../ui/state/playback/playback.ts';
 import { saveRunAnnotation } from '../../../ui/state/runs/run-drafts.ts';
-import { runSupports, useRunState } from '../../../ui/state/engine/run-state.ts';
+import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { goToBookmark, moveInSequence } from '../../../ui/state/playback/step-playback.ts';
 import {
   applyBookmarkEdits,
@@ -138,7 +138,7 @@ export async function deselectStep(location: BookmarkLocation): Promise<void> {
   await pendingSave;
   const bookmark = findStoredBookmark(location);
   if (bookmark === undefined) return;
-  const canBeSkipped = runSupports('hasFullAnnotations') && bookmark.assignment === undefined;
+  const canBeSkipped = bookmark.assignment === undefined;
   await (canBeSkipped && hasTeacherContent(bookmark) ? putBookmark({ ...bookmark, skipped: true }) : removeBookmark(bookmark));
 }
 

@@ -16,7 +16,7 @@ import {
   useEditorShowsAnswers,
 } from '../../../ui/state/lecture/lecture-mode.ts';
 import { respondToBookmark, useCurrentBookmark, type CurrentBookmark } from '../../../ui/state/lecture/open-question.ts';
-import { useRunState, useRunSupports } from '../../../ui/state/engine/run-state.ts';
+import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { openDrawer, closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { applyBookmarkEdits, type BookmarkEdits } from '../model/edit-bookmark.ts';
 import { usePendingMoves, findDisplayedBookmark, makeDisplayedBookmark, removeBookmark, saveBookmarkEdits } from '../state/bookmarks.ts';
@@ -80,7 +80,6 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
   const titleField = useRef<HTMLTextAreaElement>(null);
   const isMoving = usePendingMoves() > 0;
   const returnOnEscape = useRequestedFocus(titleField);
-  const hasFullAnnotations = useRunSupports('hasFullAnnotations');
   // The text of an assignment holds its hints, its rule for solvers and the record of their use.
   const isAssignment = edits.text === undefined && stored?.assignment !== undefined;
   const edited = applyBookmarkEdits(bookmark, edits, blank);
@@ -118,18 +117,16 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
           onChange={(e) => editTitle(e.target.value)}
           onKeyDown={finishOnEnter}
         />
-        {hasFullAnnotations && (
-          <textarea
-            className="caption-editor-explanation"
-            aria-label="Explanation for the class"
-            rows={1}
-            maxLength={ANNOTATION_LIMITS.explanation}
-            placeholder="Explanation for the class"
-            value={edits.explanation ?? (editsWhy ? notate(reason) : wholeExplanation)}
-            onChange={(e) => editExplanation(e.target.value)}
-            onKeyDown={finishOnEnter}
-          />
-        )}
+        <textarea
+          className="caption-editor-explanation"
+          aria-label="Explanation for the class"
+          rows={1}
+          maxLength={ANNOTATION_LIMITS.explanation}
+          placeholder="Explanation for the class"
+          value={edits.explanation ?? (editsWhy ? notate(reason) : wholeExplanation)}
+          onChange={(e) => editExplanation(e.target.value)}
+          onKeyDown={finishOnEnter}
+        />
         {!isAssignment && (
           <label className="caption-editor-note">
             <Lock className="kit-icon" aria-hidden />
@@ -146,13 +143,13 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
       </div>
       {question !== null && <QuestionFields question={question} editsWhy={editsWhy} onChange={(changed) => edit({ question: changed })} />}
       <div className="caption-editor-tools">
-        {hasFullAnnotations && question === null && (
+        {question === null && (
           <Button size="sm" icon={MessageCircleQuestionMark} onClick={() => edit({ question: NEW_QUESTION })}>
             Ask a question
           </Button>
         )}
         {question !== null && <PreviewButton bookmark={edited} onClick={saveNow} />}
-        {hasFullAnnotations && <BoardMenu view={view} question={question} onChange={edit} />}
+        <BoardMenu view={view} question={question} onChange={edit} />
         <IconButton icon={Trash2} size="sm" variant="quiet" label="Remove from the lecture" disabled={stored === null} onClick={remove} />
         <span className="kit-spacer" />
         <DoneButton />

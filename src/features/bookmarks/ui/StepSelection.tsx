@@ -22,7 +22,7 @@ import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { useCaptionEditor } from '../../../ui/state/lecture/lecture-mode.ts';
 import { isAfterNextQuestion, isConcealedQuestion, useConcealment } from '../../../ui/state/lecture/concealment.ts';
 import { useNotation } from '../../../ui/state/page/notation.ts';
-import { useRunState, useRunSupports } from '../../../ui/state/engine/run-state.ts';
+import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { goToBookmark } from '../../../ui/state/playback/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
@@ -67,7 +67,7 @@ type ListItem = SequenceItem<BookmarkViewModel>;
 export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNode {
   const isInLesson = useUiState((ui) => ui.lesson !== '');
   // The steps ahead could answer a lesson's question.
-  const listsSteps = useRunSupports('hasSteps') && !isInLesson && assignedBookmark(run) === undefined;
+  const listsSteps = !isInLesson && assignedBookmark(run) === undefined;
   const extent = useLectureExtent(run, listsSteps);
   const { stops } = lectureOf(run);
   const isDetour = listsSteps && stops.some((stop) => !isOnCurrentBranchPath(run, stop));

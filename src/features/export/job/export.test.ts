@@ -1,5 +1,4 @@
 // Tests the parts of the export worker that do not need a browser.
-import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
@@ -15,8 +14,7 @@ import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { generateVideoFrames } from './video-job.ts';
 import { buildGifPalette } from './gif.ts';
 import { exportMessagePictures, renderHtmlIndex, renderMarkdownIndex } from './message-pictures-job.ts';
-import { exportFileName, exportTextFile, replayFrame } from './export.ts';
-import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
+import { exportFileName, exportTextFile } from './export.ts';
 
 const quiet = (): void => undefined;
 const STYLE = { theme: 'light', showsLog: true } as const;
@@ -83,14 +81,6 @@ describe('pictures of messages', () => {
       'No message arrives from event 30 to event 30.',
     );
   });
-});
-
-it('replays a run of engine 3 to any event, for the preview of a slide', async () => {
-  const text = readFileSync('compat/released/engine-3/lesson-a-gap-in-the-log.synod', 'utf8');
-  const frame = await replayFrame({ text, event: 20 });
-  expect([frame.event, frame.board]).toEqual([20, undefined]);
-  const slide = drawLectureSlide(frame, { sentence: 'A bookmark', question: null, revealed: false }, { theme: 'light', view: 'both' });
-  expect(slide.description).toMatch(/^A bookmark .*Log of n1/);
 });
 
 describe('slide index pages', () => {

@@ -1,5 +1,5 @@
 // The export job: creates the file of any kind of export.
-import { titleToFileName, type EventNumber } from '../../../base/index.ts';
+import { titleToFileName } from '../../../base/index.ts';
 import { findExportFormat, type ExportChunk } from '../../../core/trace/exports/exports.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback } from '../../../runtime/engines/engine.ts';
@@ -60,21 +60,12 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
   return exportVideo(job, cursor, report);
 }
 
-/** Replays a run to an event, for the preview of a run whose engine has no steps. */
-export async function replayFrame({ text, event }: { readonly text: string; readonly event: EventNumber }): Promise<Frame> {
-  const source = { name: 'The run', text };
-  const cursor = (await loadTraceOperations(source)).walk(source);
-  cursor.to(event, () => undefined);
-  return cursor.frame();
-}
-
-/** Returns the frame at the end of a range, with the rows of its space-time diagram. Without steps, the frame has no board. */
+/** Returns the frame at the end of a range, with the rows of its space-time diagram. */
 export async function replayDiagram({ text, to, stepIndex = LAST_STEP_INDEX, ...extent }: DiagramRequest): Promise<Frame> {
   const source = { name: 'The run', text };
   const cursor = (await loadTraceOperations(source)).walk(source);
   cursor.to(to, () => undefined);
-  const board = cursor.board?.('space-time', stepIndex);
-  return { ...cursor.frame(), ...(board && { board: { ...board, history: cursor.diagram!(extent) } }) };
+  return { ...cursor.frame(), board: { ...cursor.board!('space-time', stepIndex), history: cursor.diagram!(extent) } };
 }
 
 export function exportFileName({ job, title }: ExportRequest): string {

@@ -1,12 +1,10 @@
 // Converts a run with bookmarks to lesson text (docs/reference/lessons.md).
 import type { TraceOperationInput } from '../../../runtime/engines/engine.ts';
-import { detectTraceEngine } from '../../../runtime/engines/trace-engine.ts';
 import { convertRunToLessonText } from '../model/run-to-lesson.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 import { findLecture, listPathBookmarks } from '../../../core/history/lecture.ts';
 import type { Run } from '../../../core/history/run.ts';
-import { engineSupports } from '../../../core/sim/engines.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
 import { describeUnaskedQuestions } from '../model/lesson-questions.ts';
@@ -22,9 +20,6 @@ export function describeLessonLimits(source: TraceOperationInput): string {
 
 /** The lesson has each step of `range`, or else the bookmarks. Throws if the run cannot be converted. */
 export function traceToLessonText(source: TraceOperationInput, range: StepRange | null = null): string {
-  const engine = detectTraceEngine(source.text);
-  if (!engineSupports(engine, 'hasCurrentSimulator'))
-    throw new UserFacingError(`${source.name} is a run of an earlier engine, ${engine}. Replay it on the current engine to make a lesson.`);
   const { run } = readTraceOrThrow(source);
   const branch = findLessonBranch(run);
   const cursor = makeRunCursor({ ...source, branch });

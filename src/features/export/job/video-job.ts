@@ -70,11 +70,10 @@ async function exportAtFixedSpeed(job: VideoExportJob, cursor: RunCursor, report
   return video.end(`${(total / fps).toFixed(1)} seconds, ${formatInteger(total)} frames.`);
 }
 
-/** Yields the video's frames in order, each with its virtual time and caption. No event after `end` is shown. */
+/** Yields the video's frames in order, each with its virtual time and caption. */
 export function* generateVideoFrames(
   cursor: RunCursor,
   plan: VideoPlan,
-  end = Infinity,
 ): Generator<{ readonly frame: Frame; readonly timeMicros: number }> {
   const captions = new CaptionScheduler();
   const moving = countAnimatedFrames(plan);
@@ -84,7 +83,7 @@ export function* generateVideoFrames(
     const timeMicros = videoFrameTime(plan, k);
     const before = cursor.event;
     for (let next = cursor.nextAt(); next !== null && next <= timeMicros; next = cursor.nextAt()) {
-      if (cursor.event >= end || cursor.on() === null) break;
+      if (cursor.on() === null) break;
       captions.add(cursor.said()!);
     }
     if (cursor.event !== before) frame = cursor.frame();
@@ -93,36 +92,31 @@ export function* generateVideoFrames(
   }
 }
 
-/** Steps follow each other with the motion of the guided view. A run without steps plays between bookmarks at the chosen speed. */
+/** Steps follow each other with the motion of the guided view. */
 async function exportLecture(
   job: VideoExportJob,
   source: LectureSource,
   cursor: RunCursor,
   report: ProgressCallback,
 ): Promise<ExportedFile> {
-  const { fps, speed } = job;
+  const { fps } = job;
   const pauses = listPauses(source, cursor, 'teacher');
   const ahead = cursor.fork();
-  const times = cursor.motion === undefined ? pauses.map(({ event }) => (ahead.to(event, report), ahead.at)) : [];
-  const transitions = times.slice(1).map((to, i) => ({ from: times[i]!, to, speed, fps }));
   const stills = pauses.flatMap((pause) => pause.stills);
-  const motionSeconds =
-    cursor.motion === undefined
-      ? []
-      : pauses.map((pause, i) => {
-          const from = ahead.at;
-          const frame = seekToPause(ahead, pause, report);
-          const timeLapse = timeLapseSeconds(i === 0 ? frame.at : from, frame);
-          return timeLapse ?? scheduleArrival(ahead, pauses[i - 1]?.event, frame).seconds + ENTRY_SECONDS;
-        });
+  const motionSeconds = pauses.map((pause, i) => {
+    const from = ahead.at;
+    const frame = seekToPause(ahead, pause, report);
+    const timeLapse = timeLapseSeconds(i === 0 ? frame.at : from, frame);
+    return timeLapse ?? scheduleArrival(ahead, pauses[i - 1]?.event, frame).seconds + ENTRY_SECONDS;
+  });
   const motionFrames = countMotionFrames(motionSeconds, fps, MAX_VIDEO_FRAMES[job.as] - stills.length);
-  const moving = [...transitions.map(countAnimatedFrames), ...motionFrames].reduce((sum, frames) => sum + frames, 0);
+  const moving = motionFrames.reduce((sum, frames) => sum + frames, 0);
   const seconds = stills.reduce((sum, still) => sum + still.seconds, moving / fps);
   // A still is encoded once, however long it lasts.
   const count = moving + stills.length;
   if (count > MAX_VIDEO_FRAMES[job.as])
     throw new UserFacingError(
-      `The video would have ${formatInteger(count)} frames; the limit is ${formatInteger(MAX_VIDEO_FRAMES[job.as])}. Choose a higher speed, or select fewer steps.`,
+      `The video would have ${formatInteger(count)} frames; the limit is ${formatInteger(MAX_VIDEO_FRAMES[job.as])}. Select fewer steps.`,
     );
   const video = await startVideo(job);
   let done = 0;
@@ -162,10 +156,6 @@ async function exportLecture(
       await add(frame, shown, { view }, duration);
       previous = { frame, shown };
     }
-    const transition = transitions[i];
-    if (transition === undefined) continue;
-    for (const next of generateVideoFrames(cursor.fork(), transition, pauses[i + 1]!.event))
-      await add(next.frame, { ...previous!.shown, sentence: next.frame.sentence }, { view, timeMicros: next.timeMicros });
   }
   return video.end(`${seconds.toFixed(1)} seconds, from ${describePauses(pauses)}.`);
 }
@@ -177,6 +167,6 @@ function skipsSteps({ board }: Frame, destination: StepPosition): boolean {
 
 /** Returns the motion from the event `from` to `frame`, at which the cursor is. Without `from`, the motion is empty. */
 function scheduleArrival(cursor: RunCursor, from: number | undefined, frame: Frame): MotionSchedule {
-  const motion = from === undefined || frame.board === undefined ? undefined : cursor.motion?.(from, frame.board);
+  const motion = from === undefined || frame.board === undefined ? undefined : cursor.motion!(from, frame.board);
   return scheduleMotion(motion ?? { from: frame.event, to: frame.event, frames: [] }, frame);
 }

@@ -6,7 +6,7 @@ import { requestOrShowError } from '../../../ui/state/controls/actions.ts';
 import { bookmarksOnBranchPath, branchOfEvent } from '../../../ui/state/lecture/bookmark-queries.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
-import { runSupports, useRunState } from '../../../ui/state/engine/run-state.ts';
+import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { openDrawer } from '../../../ui/state/ui-state.ts';
 import { parseSlideKey, slideEditsToBookmarks } from '../model/slide-edits.ts';
 import { useSlideDraft } from './slide-draft.ts';
@@ -29,12 +29,12 @@ export async function migrateSlideEdits(run: RunViewModel): Promise<void> {
   // Edits beyond the tip belong to another branch.
   if (draft.run !== run.id || run.readOnly || events.length === 0 || Math.max(...events) > run.tipEvent) return;
   const range = { from: Math.max(0, Math.min(...events) - LISTED_EVENTS), to: Math.min(run.tipEvent, Math.max(...events) + LISTED_EVENTS) };
-  const steps = runSupports('hasSteps') ? await engine.request('steps-between', range) : [];
+  const steps = await engine.request('steps-between', range);
   const existing = bookmarksOnBranchPath(run, { includeSkipped: true });
   const convert = (skipped: readonly string[]) =>
     slideEditsToBookmarks({ ...draft, skipped }, steps, existing, (event) => branchOfEvent(run, event));
   const fits = new Set([...run.bookmarks, ...convert(draft.skipped)].map(bookmarkKeyOf)).size <= ANNOTATION_LIMITS.bookmarks;
-  const skipped = fits && runSupports('hasFullAnnotations') ? draft.skipped : [];
+  const skipped = fits ? draft.skipped : [];
   if (useRunState.getState().run?.session !== run.session) return;
   await Promise.all([
     ...convert(skipped).map((bookmark) => engine.request('put-bookmark', { bookmark: pickBookmarkFields(bookmark) })),

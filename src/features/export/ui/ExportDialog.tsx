@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
 import { findLectureStart } from '../../../ui/state/lecture/bookmark-queries.ts';
-import { useRunState, useRunSupports } from '../../../ui/state/engine/run-state.ts';
+import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import {
   cancelExport,
   updateExportOptions,
@@ -73,7 +73,6 @@ export function ExportDialog() {
 function rangeKindOf(settings: ContentSettings): RangeKind {
   const { format } = settings.options;
   if (FULL_HISTORY_FORMATS.has(format)) return 'history';
-  if (format === 'mermaid' && !settings.hasSteps) return 'events';
   return isEventFormat(format) || contentOf(settings) === 'events' ? 'events' : 'steps';
 }
 
@@ -83,16 +82,15 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const playbackSpeed = useRunState((s) => s.speed);
   const title = useRunState(({ run }) => run?.title ?? '');
   const isSelection = useRunState(({ run }) => run?.lecture === 'bookmarks');
-  const hasSteps = useRunSupports('hasSteps');
   const { exported, error } = useExportedRun(options.format);
-  const content = { options, bookmarks: exported?.stops ?? [], hasSteps, isSelection };
+  const content = { options, bookmarks: exported?.stops ?? [], isSelection };
   const [chosenRanges, setChosenRanges] = useState<Readonly<Record<string, StepRange>>>({});
   const rangeKey = `${exported?.scope} ${rangeKindOf(content)}`;
   const steps = exported && (chosenRanges[rangeKey] ?? findDefaultRange(exported, rangeKindOf(content)));
   const setRange = (range: StepRange): void => setChosenRanges({ ...chosenRanges, [rangeKey]: range });
   const pageTheme = usePageTheme();
   const theme = options.theme ?? pageTheme;
-  const still = useExportImage(frame, title, theme, exported && steps && hasSteps ? toDiagramSource(exported, steps) : undefined);
+  const still = useExportImage(frame, title, theme, exported && steps ? toDiagramSource(exported, steps) : undefined);
   const slots = useSlideSlots();
   const speed = options.speed ?? nearestVideoSpeed(playbackSpeed);
   const settings = exported &&
@@ -166,12 +164,12 @@ interface FormatOptionsProps {
 }
 
 function FormatOptions({ settings, exportImage, onRange }: FormatOptionsProps) {
-  const { options, exported, steps, theme, hasSteps } = settings;
+  const { options, exported, steps, theme } = settings;
   const { omitted } = planExport(exported, { first: steps.first, last: exported.extent.last }, effectiveSlidesAudience(settings));
   const fields = <StepRangeFields source={exported} kind={rangeKindOf(settings)} range={steps} omitted={omitted} onChange={onRange} />;
-  const summary = <LectureSummary extent={hasSteps ? exported.extent : null} />;
+  const summary = <LectureSummary extent={exported.extent} />;
   const lectureFields = contentOf(settings) === 'bookmarks' ? summary : fields;
-  const isDiagramOfSteps = options.figureView === 'space-time' && options.span === null && hasSteps;
+  const isDiagramOfSteps = options.figureView === 'space-time' && options.span === null;
   switch (options.format) {
     case 'picture':
       return <PictureFields theme={theme} />;

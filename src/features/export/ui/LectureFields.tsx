@@ -5,7 +5,6 @@ import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { SequenceItem } from '../../../core/view/board/sequence.ts';
-import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { IconButton, Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { useBoardViews } from '../../../ui/panels/guided/board-view-labels.ts';
@@ -16,14 +15,7 @@ import { listStills } from '../model/lecture-slides.ts';
 import { countSlides } from '../model/export-plan.ts';
 import { updateExportOptions } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, setSlideSlots } from '../state/slide-draft.ts';
-import {
-  effectiveSlidesAudience,
-  effectiveSlidesView,
-  offersAnswerChoice,
-  offersSlidesView,
-  planOf,
-  type ExportSettings,
-} from './export-job.ts';
+import { effectiveSlidesAudience, offersAnswerChoice, planOf, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField } from './ImageFields.tsx';
 import { HiddenPreview, ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
@@ -35,20 +27,15 @@ import { useTerms } from '../../../ui/state/engine/run-mode.ts';
 const DEFAULT_SLOTS = 6;
 
 export function BoardFields({ settings }: { readonly settings: ExportSettings }) {
-  const { options, slots, frame, hasSteps } = settings;
-  const views = useBoardViews().filter(({ value }) => offersSlidesView(settings, value));
+  const { options, slots, frame } = settings;
+  const views = useBoardViews();
   const { slot } = useTerms();
   const range = slots && { first: slots.firstSlot ?? 1, last: (slots.firstSlot ?? 1) + slots.slots - 1 };
   const setRange = (next: SlotRange | null): void => setSlideSlots(next && { firstSlot: next.first, slots: next.last - next.first + 1 });
   const last = Math.max(DEFAULT_SLOTS, frame.log.last);
   return (
     <>
-      <Select
-        label="View"
-        value={effectiveSlidesView(settings)}
-        options={views}
-        onChange={(slidesView) => updateExportOptions({ slidesView })}
-      />
+      <Select label="View" value={options.slidesView} options={views} onChange={(slidesView) => updateExportOptions({ slidesView })} />
       <ExportThemeField theme={settings.theme} />
       {options.format === 'slides' && (
         <ToggleSwitch
@@ -58,7 +45,7 @@ export function BoardFields({ settings }: { readonly settings: ExportSettings })
           onChange={(boardOnly) => updateExportOptions({ boardOnly })}
         />
       )}
-      {hasSteps && modeOf(frame.config).hasLog && (
+      {modeOf(frame.config).hasLog && (
         <ToggleSwitch
           label={`Fixed ${slot.singular} range`}
           checked={range !== null}
@@ -66,7 +53,7 @@ export function BoardFields({ settings }: { readonly settings: ExportSettings })
           onChange={(isOn) => setRange(isOn ? { first: last - DEFAULT_SLOTS + 1, last } : null)}
         />
       )}
-      {hasSteps && range !== null && <SlotRangeFields range={range} limit={MAX_SLIDE_SLOTS} onChange={setRange} />}
+      {range !== null && <SlotRangeFields range={range} limit={MAX_SLIDE_SLOTS} onChange={setRange} />}
     </>
   );
 }
@@ -142,15 +129,16 @@ export function SlidePreview({ settings }: { readonly settings: ExportSettings }
   );
 }
 
-/** An engine without steps has no request for the frame of another event, so a job replays its run. */
 function ItemPreview({ item, stillIndex, settings }: PreviewedSlide & { readonly settings: ExportSettings }) {
-  const { slots, options, theme, hasSteps, exported } = settings;
-  const view = item.stop?.view ?? effectiveSlidesView(settings);
+  const { slots, options, theme, exported } = settings;
+  const view = item.stop?.view ?? options.slidesView;
   const request = { branch: exported.extent.branch, event: item.event, stepIndex: item.index, view, ...(slots && { log: slots }) };
-  const { reply } = useLatestReply(JSON.stringify([request, item.stop, stillIndex]), async () => {
-    if (hasSteps) return { item, stillIndex, view, frame: await engine.request('frame-at', request) };
-    return { item, stillIndex, view, frame: await runJob('replayFrame', { text: exported.text, event: item.event }) };
-  });
+  const { reply } = useLatestReply(JSON.stringify([request, item.stop, stillIndex]), async () => ({
+    item,
+    stillIndex,
+    view,
+    frame: await engine.request('frame-at', request),
+  }));
   const isBoardOnly = options.format === 'slides' && options.boardOnly;
   const picture = useMemo(() => {
     if (reply === null) return null;

@@ -3,11 +3,10 @@ import { useEffect, type ReactNode } from 'react';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { MAX_VIDEO_FRAMES, countVideoFrames, videoDurationSeconds, type VideoFormat } from '../model/video-timing.ts';
 import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
-import { formatTime, formatInteger, pluralize, type Micros } from '../../../base/index.ts';
+import { formatTime, formatInteger, type Micros } from '../../../base/index.ts';
 import { formatSpeed, formatTimePerSecond } from '../../../ui/kit/format.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
-import { listLecturePauses } from '../model/lecture-slides.ts';
 import { contentOf, toEventRange, type ExportSettings } from './export-job.ts';
 import { ThemeAndLogFields } from './ImageFields.tsx';
 import { BoardFields } from './LectureFields.tsx';
@@ -34,14 +33,11 @@ const NO_ENCODER_WARNING = 'This browser has no video encoder (WebCodecs). Choos
 
 /** `children` say which steps the video has. */
 export function VideoFields({ settings, children }: { readonly settings: ExportSettings; readonly children: ReactNode }) {
-  const { options, speed, theme, bookmarks, hasSteps, slots } = settings;
-  const range = toEventRange(settings.steps);
+  const { options, speed, theme, slots } = settings;
+  const { from, to } = toEventRange(settings.steps);
   const { videoFormat: as, fps, width } = options;
-  const content = contentOf(settings);
   // A video of steps sets its own pace.
-  const hasSpeed = content === 'events' || !hasSteps;
-  const pauses = listLecturePauses([], bookmarks, 'teacher');
-  const [from, to] = content === 'bookmarks' ? [pauses[0]?.event ?? 0, pauses.at(-1)?.event ?? 0] : [range.from, range.to];
+  const hasSpeed = contentOf(settings) === 'events';
   const times = useLatestReply(`${from} ${to} ${hasSpeed}`, async () =>
     hasSpeed ? { from: await timeOf(from, settings), to: await timeOf(to, settings) } : null,
   ).reply;
@@ -57,14 +53,12 @@ export function VideoFields({ settings, children }: { readonly settings: ExportS
         onChange={(next) => updateExportOptions({ videoFormat: next })}
       />
       <MoreOptions startsOpen={hasSpeed || slots !== null}>
-        {(hasSteps || bookmarks.length > 0) && (
-          <ToggleSwitch
-            label="Fixed speed"
-            checked={options.hasFixedSpeed}
-            sentence="Plays the events without pausing at the steps."
-            onChange={(hasFixedSpeed) => updateExportOptions({ hasFixedSpeed })}
-          />
-        )}
+        <ToggleSwitch
+          label="Fixed speed"
+          checked={options.hasFixedSpeed}
+          sentence="Plays the events without pausing at the steps."
+          onChange={(hasFixedSpeed) => updateExportOptions({ hasFixedSpeed })}
+        />
         {hasSpeed && (
           <Select
             label="Speed"
@@ -78,7 +72,7 @@ export function VideoFields({ settings, children }: { readonly settings: ExportS
             onChange={(s) => updateExportOptions({ speed: Number(s) })}
           />
         )}
-        {content === 'events' ? <ThemeAndLogFields theme={theme} /> : <BoardFields settings={settings} />}
+        {hasSpeed ? <ThemeAndLogFields theme={theme} /> : <BoardFields settings={settings} />}
         <Segmented
           label="Frames per second"
           value={String(fps[as])}
@@ -98,22 +92,15 @@ export function VideoFields({ settings, children }: { readonly settings: ExportS
 }
 
 /** Returns the virtual time after `event` events. */
-async function timeOf(event: number, { hasSteps, exported }: ExportSettings): Promise<Micros> {
-  if (hasSteps) return (await engine.request('frame-at', { branch: exported.extent.branch, event, stepIndex: 0, view: 'log' })).at;
-  return event === 0 ? 0 : ((await engine.request('events', { from: event - 1, count: 1 }))[0]?.at ?? 0);
+async function timeOf(event: number, { exported }: ExportSettings): Promise<Micros> {
+  return (await engine.request('frame-at', { branch: exported.extent.branch, event, stepIndex: 0, view: 'log' })).at;
 }
 
 /** Describes the video's duration and frame count, with a warning if it exceeds the limit. */
 function describeLength(times: { readonly from: Micros; readonly to: Micros }, settings: ExportSettings): string {
-  const { options, speed, bookmarks } = settings;
+  const { options, speed } = settings;
   const as = options.videoFormat;
   const plan = { ...times, speed, fps: options.fps[as] };
-  if (contentOf(settings) === 'bookmarks') {
-    const pauses = listLecturePauses([], bookmarks, 'teacher');
-    const stills = pauses.flatMap((pause) => pause.stills);
-    const seconds = stills.reduce((sum, still) => sum + still.seconds, (times.to - times.from) / 1_000_000 / speed);
-    return `About ${formatInteger(Math.round(seconds))} seconds, from ${pluralize(pauses.length, 'step')}.`;
-  }
   const frameCount = countVideoFrames(plan);
   const length = `${formatTime(times.from)} to ${formatTime(times.to)} ms: a video of ${videoDurationSeconds(plan).toFixed(1)} seconds, ${formatInteger(frameCount)} frames.`;
   return frameCount <= MAX_VIDEO_FRAMES[as]

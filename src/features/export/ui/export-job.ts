@@ -7,7 +7,7 @@ import type { ExportedRun } from './use-exported-run.ts';
 import { traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import { hasPrivateNote, type Audience, type PrivateContent } from '../../../core/scenario/student-copy.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
-import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
+import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';
 import type { DiagramSelection } from '../../../core/view/row-diagram/model.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -34,7 +34,6 @@ export interface ExportSettings {
   /** Whether the run's lecture skips the steps without a bookmark. */
   readonly isSelection: boolean;
   readonly slots: LogViewport | null;
-  readonly hasSteps: boolean;
 }
 
 /** A figure's unit is one point, so this scale gives 432 dpi. */
@@ -49,7 +48,7 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
   const range = toEventRange(steps);
   const content = contentOf(settings);
   const pauses = content === 'bookmarks' ? { bookmarks } : { first: steps.first, last: steps.last, stops: bookmarks };
-  const source = { ...pauses, slots, view: effectiveSlidesView(settings) };
+  const source = { ...pauses, slots, view: options.slidesView };
   const style = { theme, showsLog: options.showsLog };
   const { pictureFormat, scale, videoFormat } = options;
   switch (options.format) {
@@ -88,29 +87,20 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
       return { kind: 'lesson', range: selectLectureRange(settings) };
     default: {
       const job = { kind: 'text', format: options.format, ...range, rowIntervalMicros: options.rowIntervalMicros } as const;
-      return options.format === 'mermaid' && settings.hasSteps ? selection && { ...job, selection } : job;
+      return options.format === 'mermaid' ? selection && { ...job, selection } : job;
     }
   }
 }
 
-export type ContentSettings = Pick<ExportSettings, 'options' | 'bookmarks' | 'hasSteps' | 'isSelection'>;
+export type ContentSettings = Pick<ExportSettings, 'options' | 'bookmarks' | 'isSelection'>;
 
 /** `sequence`: the steps and bookmarks of a range. `events`: an event range at a fixed speed, for video only. */
 type ExportContent = 'sequence' | 'bookmarks' | 'events';
 
-/** Slides of a run without steps or bookmarks fall back to the sequence, and the export then explains why it has none. */
-export function contentOf({ options, bookmarks, hasSteps, isSelection }: ContentSettings): ExportContent {
-  if (options.format === 'video' && (options.hasFixedSpeed || (!hasSteps && bookmarks.length === 0))) return 'events';
-  return bookmarks.length > 0 && (isSelection || !hasSteps) ? 'bookmarks' : 'sequence';
+export function contentOf({ options, bookmarks, isSelection }: ContentSettings): ExportContent {
+  if (options.format === 'video' && options.hasFixedSpeed) return 'events';
+  return bookmarks.length > 0 && isSelection ? 'bookmarks' : 'sequence';
 }
-
-/** The frames of an engine without steps have no data for the diagram or the chart. */
-export const offersSlidesView = ({ hasSteps }: ContentSettings, view: BoardView): boolean =>
-  hasSteps || (view !== 'space-time' && view !== 'chart');
-
-/** The selected view may remain from a run of another engine. */
-export const effectiveSlidesView = (settings: ContentSettings): BoardView =>
-  offersSlidesView(settings, settings.options.slidesView) ? settings.options.slidesView : 'both';
 
 /** Only slides with questions can leave out answers. */
 export const offersAnswerChoice = (settings: ContentSettings): boolean =>

@@ -1,14 +1,10 @@
 // Loads the frame from which the export dialog draws a space-time diagram.
 import type { EventNumber } from '../../../base/index.ts';
-import type { BoardView } from '../../../core/history/run-annotations.ts';
-import type { BoardFrame } from '../../../core/view/board/board-frame.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { toFrozenHistory } from '../../../core/view/row-diagram/frozen-history.ts';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
-import type { DiagramExtent } from '../../../core/view/row-diagram/model.ts';
 
 /** The steps that a figure's diagram covers. */
 export interface DiagramSource {
@@ -24,35 +20,18 @@ export interface DiagramSource {
 
 type TimeSpan = NonNullable<ExportDialogOptions['span']>;
 
-/** An engine without steps has no board, and only its plain frame can be drawn. */
-export const makePlainBoard = ({ log }: Frame, view: BoardView): BoardFrame => ({
-  view,
-  step: null,
-  recentStep: null,
-  earlier: [],
-  later: [],
-  log,
-});
-
 const readOpenRun = async (): Promise<string> => (await engine.request('save')).text;
 
 export async function loadDiagramOfSteps({ readTrace = readOpenRun, ...range }: DiagramSource): Promise<Frame> {
-  const frame = await runJob('replayDiagram', { ...range, text: await readTrace() });
-  return frame.board === undefined ? withPlainBoard(frame, await querySpan({ from: 0, to: frame.at }), range) : frame;
+  return runJob('replayDiagram', { ...range, text: await readTrace() });
 }
 
 /** The user has selected the span in All panels, so the figure keeps the background traffic that is visible there. It ends by `lastEvent`. */
 export async function loadDiagramOfSpan(span: TimeSpan, lastEvent: EventNumber): Promise<Frame> {
   const data = await querySpan(span);
   const range = { from: data.first + 1, to: Math.min(data.end, lastEvent), includesBackground: true };
-  const frame = await runJob('replayDiagram', { ...range, text: await readOpenRun() });
-  return frame.board === undefined ? withPlainBoard(frame, data, range) : frame;
+  return runJob('replayDiagram', { ...range, text: await readOpenRun() });
 }
-
-const withPlainBoard = (frame: Frame, data: SpaceTimeData, extent: DiagramExtent): Frame => ({
-  ...frame,
-  board: { ...makePlainBoard(frame, 'space-time'), history: toFrozenHistory(data, frame, extent) },
-});
 
 async function querySpan(span: TimeSpan): Promise<SpaceTimeData> {
   const [from, to] = [Math.max(0, Math.floor(span.from)), Math.max(0, Math.ceil(span.to))];

@@ -21,7 +21,7 @@ import type { SlotRange } from '../../../core/print/figure-style.ts';
 import { displayedStepIndex } from '../../../core/view/board/sequence.ts';
 import type { DiagramSelection } from '../../../core/view/row-diagram/model.ts';
 import { findDiagramWarning, selectDiagramRows, type DiagramWarning } from '../../../core/view/row-diagram/selection.ts';
-import { loadDiagramOfSpan, loadDiagramOfSteps, makePlainBoard, type DiagramSource } from './load-diagram.ts';
+import { loadDiagramOfSpan, loadDiagramOfSteps, type DiagramSource } from './load-diagram.ts';
 
 export interface ExportImage {
   /** The pages. Null until the data has loaded, and if there is an error. */
@@ -30,14 +30,14 @@ export interface ExportImage {
   readonly error: string;
   /** What the space-time figure or the Mermaid diagram lacks. */
   readonly warning: DiagramWarning | null;
-  /** The rows of a Mermaid diagram. Null until they have loaded, for other formats, and for an engine without steps. */
+  /** The rows of a Mermaid diagram. Null until they have loaded, and for other formats. */
   readonly selection: DiagramSelection | null;
   /** The slots of a figure's log. */
   readonly slots: SlotRange;
   readonly setSlots: (slots: SlotRange) => void;
 }
 
-const NO_DATA_MESSAGE = 'This run uses an earlier engine that has no data for this view. Choose another view.';
+const NO_DATA_MESSAGE = 'This run has no data for this view. Choose another view.';
 
 /** A figure's space-time diagram and Mermaid cover `lecture`. Every other image shows the moment `shown`. */
 export function useExportImage(shown: Frame, title: string, theme: ImageTheme, lecture?: DiagramSource): ExportImage {
@@ -97,10 +97,11 @@ function selectDiagramSteps(shown: Frame, lecture: DiagramSource | undefined, is
 
 async function loadBoard(frame: Frame, view: BoardView, slots: SlotRange | null): Promise<Frame> {
   const log = slots && { firstSlot: slots.first, slots: slots.last - slots.first + 1 };
-  // An engine without steps rejects this request.
-  const board = await engine
-    .request('frame-at', { event: frame.event, view, stepIndex: displayedStepIndex(frame) ?? 0, ...(log && { log }) })
-    .then((reply) => reply.board!)
-    .catch(() => makePlainBoard(frame, view));
-  return { ...frame, board };
+  const { board } = await engine.request('frame-at', {
+    event: frame.event,
+    view,
+    stepIndex: displayedStepIndex(frame) ?? 0,
+    ...(log && { log }),
+  });
+  return { ...frame, board: board! };
 }

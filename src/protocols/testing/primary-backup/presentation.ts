@@ -34,6 +34,7 @@ export const PRIMARY_BACKUP_PRESENTATION: ProtocolPresentation<PrimaryBackup> = 
       return { role, ballot, promised: ballot, leader, commitIndex, appliedIndex, promises: null, timeout: null };
     },
     record: (r) => (r.type === 'copy' ? toEntryRecord(r.entry, ballot) : { kind: 'identity', label: 'identity', ballot: null }),
+    recordContents: (r) => (r.type === 'copy' ? { stored: { slot: r.index, entry: r.entry, ballot: PRIMARY_BACKUP_TERM } } : {}),
     electorates: ({ node: { settings } }) => [{ members: settings.members, needed: settings.members.length }],
     extent: (world) => ({ last: world.node(1).node.log.last(), commitIndex: world.node(1).node.commitIndex, gaps: [], lacking: [] }),
     row,

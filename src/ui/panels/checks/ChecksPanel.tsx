@@ -30,7 +30,7 @@ export function ChecksPanel() {
       />
     );
   const { checks } = frame;
-  const violation = isViolationAhead(frame) ? null : (frame.violation ?? frame.missedViolation ?? null);
+  const violation = isViolationAhead(frame) ? null : frame.violation;
   const tried = checks.reduce((sum, c) => sum + c.tried, 0);
   return (
     <HiddenByQuestion source="checks">
@@ -38,10 +38,7 @@ export function ChecksPanel() {
       {modeOf(frame.config).hasClients && <HistoryCheck at={frame.event} />}
       <Section title={violation === null ? `All ${checks.length} invariants hold` : 'All invariants'} note={pluralize(tried, 'check')}>
         <p className="kit-sentence">
-          The checks read messages, disks and replies, not a node’s memory.{' '}
-          {frame.missedViolation === undefined
-            ? 'The run stops at the first event that violates an invariant.'
-            : 'This run’s engine was released with weaker checks, and does not stop at every violation.'}
+          The checks read messages, disks and replies, not a node’s memory. The run stops at the first event that violates an invariant.
         </p>
         {/* Focusable, so that the drawer can be scrolled by keyboard. */}
         <ul className="checks" aria-label="Invariants" tabIndex={0}>

@@ -25,10 +25,8 @@ import { termsOf, modeOf } from '../../../core/sim/protocol/protocol-catalog.ts'
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/cluster/standing-loss.ts';
 import { capitalize, formatDuration, formatNodeList, type NodeId } from '../../../base/index.ts';
-import { findCheckpointEngineError } from '../../../core/sim/engines.ts';
 import { DISK_FIELDS } from '../../../core/sim/config/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
-import { runSupports } from '../../state/engine/run-state.ts';
 import { sendToNode } from '../../state/controls/scripts.ts';
 import { currentTerms } from '../../state/engine/run-mode.ts';
 
@@ -121,7 +119,7 @@ function propose({ id, status }: NodeViewModel): MenuAction {
 function checkpoint(node: NodeViewModel, { config }: Frame): MenuAction {
   const action = { ...clusterActionForCommand('checkpoint', node.id), label: `Take ${termsOf(config).checkpoint.withArticle}` };
   if (node.status !== 'up') return disableAction(action, `n${node.id} is ${STATUS_LABELS[node.status]}.`);
-  const reason = findCheckpointEngineError(config.engine) ?? (node.checkpointRefusal && `${capitalize(node.checkpointRefusal)}.`);
+  const reason = node.checkpointRefusal && `${capitalize(node.checkpointRefusal)}.`;
   return reason === undefined ? action : disableAction(action, reason);
 }
 
@@ -194,9 +192,7 @@ export function getMessageActions({ id, type, from, to, waits }: MessageViewMode
     clusterActionForCommand('delay', id),
     clusterActionForCommand('duplicate', id),
   ];
-  const losses = (frame.messageTypes ?? [])
-    .filter((known) => known === type && from !== to)
-    .map((known) => dropEvery({ type: known, from, to }));
+  const losses = frame.messageTypes.filter((known) => known === type && from !== to).map((known) => dropEvery({ type: known, from, to }));
   if (waits !== undefined) return { common: [deliver, ...faults], other: losses };
   return { common: faults, other: [deliver, clusterActionForCommand('hold', id), ...losses] };
 }
@@ -242,7 +238,6 @@ export function failSync({ id, disk }: NodeViewModel): MenuAction {
     needs: 'disks',
     run: () => sendSimInput({ kind: 'fail-sync', node: id }),
   };
-  if (!runSupports('hasFsyncFailures')) return disableAction(action, 'An fsync cannot fail on this run’s engine.');
   return disk.failsNextSync ? disableAction(action, 'The current or next fsync will fail.') : action;
 }
 

@@ -14,7 +14,6 @@ import {
   disableAction,
   getNodeActions,
 } from './cluster-actions.ts';
-import { runSupports } from '../../state/engine/run-state.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 
 export type ClusterClickTarget =
@@ -125,7 +124,7 @@ function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
   const paused = frame.nodes.find((node) => node.deferredMessages?.some((message) => message.id === id));
   const heading = paused === undefined ? 'This message has arrived.' : describeDeferredMessage(paused.id);
-  if (f === undefined) return [{ heading }, ...(runSupports('hasInputOptions') ? getArrivedMessageActions(id) : [])];
+  if (f === undefined) return [{ heading }, ...getArrivedMessageActions(id)];
   const { common, other } = getMessageActions(f, frame);
   return [{ heading: describeInFlightMessage(f) }, ...common, ...(other.length > 1 ? [{ more: other }] : other)];
 }

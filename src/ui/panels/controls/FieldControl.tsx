@@ -182,13 +182,11 @@ function findLiveWarning({ config, nodes, initialWindow = config.window }: Frame
   return limitation === null ? undefined : `Warning: this value ${describeLimitation(limitation)}.`;
 }
 
-/** A field that sends its change to the running simulation when the control is released. Hidden if the engine lacks the setting. */
+/** A field that sends its change to the running simulation when the control is released. */
 export function LiveConfigField({ name }: { readonly name: ConfigFieldName }) {
   const value = useRunState((s) => s.frame?.config[name]);
-  const isKnown = useRunState((s) => s.frame?.unknownSettings?.includes(name) !== true);
   const [shown, send] = useOptimisticValue(value ?? DEFAULT_CONFIG[name]);
   const warning = useRunState((s) => (s.frame === null ? undefined : findLiveWarning(s.frame, name)));
-  if (!isKnown) return null;
   return (
     <FieldControl
       name={name}

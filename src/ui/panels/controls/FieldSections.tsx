@@ -50,8 +50,7 @@ function CollapsibleSection({ title, note, fields, children }: CollapsibleSectio
 
 /** Summarizes which of the fields differ from their defaults. */
 export function summarizeChangedFields(config: WorldConfig, fields: readonly ConfigFieldName[]): string {
-  const unknown = useRunState.getState().frame?.unknownSettings;
-  const changed = fields.filter((name) => unknown?.includes(name) !== true && config[name] !== DEFAULT_CONFIG[name]);
+  const changed = fields.filter((name) => config[name] !== DEFAULT_CONFIG[name]);
   if (changed.length === 0) return 'defaults';
   return changed.length === 1 ? formatFieldValue(changed[0]!, config[changed[0]!]) : `${changed.length} changed`;
 }

@@ -5,13 +5,7 @@ import type { World } from '../../../core/sim/world.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import '../../../app/features.ts';
 import { formatRecordLabel, listDiskFaults } from './DiskFaults.tsx';
-import {
-  describePendingMemberChange,
-  findMembersWithLostDisks,
-  currentMembers,
-  validateMemberChange,
-  describeMember,
-} from './MembershipControls.tsx';
+import { describePendingMemberChange, findMembersWithLostDisks, validateMemberChange, describeMember } from './MembershipControls.tsx';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const frameOf = (world: World<MultiPaxos>) => buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '');
@@ -44,7 +38,7 @@ describe('members', () => {
     expect(validateMemberChange([1, 2], frame)).toContain('Another membership change is in progress (rule M7)');
     stepEvents(world, 4_000);
     frame = frameOf(world);
-    expect(currentMembers(frame)).toEqual([1, 2, 4]);
+    expect(frame.members).toEqual([1, 2, 4]);
     expect(describePendingMemberChange(frame)).toBe('');
     expect(describeMember(frame.nodes[3]!, frame)).toMatch(/^member/);
     expect(describeMember(frame.nodes[2]!, frame)).toMatch(/^removed/);

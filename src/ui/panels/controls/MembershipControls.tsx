@@ -32,14 +32,14 @@ const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: str
 /** The form is keyed by the member list, so the selection resets when the membership changes. */
 export function MembershipControls() {
   const frame = useRunState((s) => s.frame);
-  return frame === null ? null : <MembershipForm key={currentMembers(frame).join()} frame={frame} />;
+  return frame === null ? null : <MembershipForm key={frame.members.join()} frame={frame} />;
 }
 
 function MembershipForm({ frame }: { readonly frame: Frame }) {
   const lock = useLockReason('membership');
   const [edited, setEdited] = useState<readonly NodeId[] | null>(null);
   const [policy, setPolicy] = useState<MembershipPolicy>('alpha-window');
-  const current = currentMembers(frame);
+  const current = frame.members;
   const selected = (edited ?? current).filter((m) => frame.nodes.some((n) => n.id === m));
   const error = validateMemberChange(selected, frame);
   const change = describePendingMemberChange(frame);
@@ -139,9 +139,6 @@ function LostMembers({ frame, policy }: { readonly frame: Frame; readonly policy
 
 type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log' | 'config'>;
 
-/** Returns the cluster members that vote on the next log slot. */
-export const currentMembers = (frame: MembershipFrame): readonly NodeId[] => frame.members ?? frame.nodes.map((n) => n.id);
-
 /** Describes what the leader's pending membership change is waiting for, or returns ''. */
 export function describePendingMemberChange(frame: MembershipFrame): string {
   return frame.nodes.find((n) => n.id === frame.leader?.node)?.change ?? '';
@@ -149,7 +146,7 @@ export function describePendingMemberChange(frame: MembershipFrame): string {
 
 /** Returns the reason that this member list cannot be requested, or ''. */
 export function validateMemberChange(selected: readonly NodeId[], frame: MembershipFrame): string {
-  const current = currentMembers(frame);
+  const current = frame.members;
   if (selected.length === 0) return 'Select at least one member.';
   if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the current members.';
   if (frame.leader === null) return 'A membership change needs a leader, and there is none.';
@@ -162,7 +159,7 @@ export function validateMemberChange(selected: readonly NodeId[], frame: Members
 export function describeMember(n: NodeViewModel, frame: MembershipFrame): string {
   if (n.status === 'damaged') return n.disk.full === true ? 'stopped: disk full' : 'stopped: disk damaged or lost';
   const down = n.status === 'up' ? '' : `, ${n.status}`;
-  if (currentMembers(frame).includes(n.id)) return `member${n.id === frame.leader?.node ? ', leader' : ''}${down}`;
+  if (frame.members.includes(n.id)) return `member${n.id === frame.leader?.node ? ', leader' : ''}${down}`;
   if (n.membership === 'removed' || n.membership === 'proposer' || n.membership === 'idle') return `${n.membership}${down}`;
   if (n.membership === 'member')
     return n.unaware === true ? `removed but not yet informed${down}` : `member once the new configuration takes effect${down}`;
@@ -175,6 +172,6 @@ export function describeMember(n: NodeViewModel, frame: MembershipFrame): string
  * freed.
  */
 export const findMembersWithLostDisks = (frame: MembershipFrame): readonly NodeId[] =>
-  frame.nodes.filter((n) => n.status === 'damaged' && n.disk.full !== true && currentMembers(frame).includes(n.id)).map((n) => n.id);
+  frame.nodes.filter((n) => n.status === 'damaged' && n.disk.full !== true && frame.members.includes(n.id)).map((n) => n.id);
 
 const formatMemberList = (members: readonly NodeId[]): string => members.map(formatAddress).join(' ');

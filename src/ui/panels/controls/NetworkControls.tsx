@@ -26,7 +26,6 @@ import { applyRegionPreset } from '../regions/edits.ts';
 import { APPLIES_IMMEDIATELY_HINT, FieldSections, LiveFields } from './FieldSections.tsx';
 import { describeCutLinks, describePartitionQuorum, findPartitionSides, groupCutLinks } from './cuts.ts';
 import { unsectionedFields } from './field-values.ts';
-import { currentMembers } from './MembershipControls.tsx';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import './controls.css';
 
@@ -38,7 +37,7 @@ function LinkFaultControls() {
   const [ends, setEnds] = useState<readonly [string, string]>(['1', '2']);
   const [typeName, setTypeName] = useState(ANY);
   if (frame === null || frame.nodes.length < 2) return null;
-  const { messageTypes = [], standingLosses = [] } = frame;
+  const { messageTypes, standingLosses } = frame;
   const type = messageTypes.find((t) => t === typeName);
   const nodes = frame.nodes.map((n) => ({ value: String(n.id), label: formatAddress(n.id) }));
   const options = type === undefined ? nodes : [{ value: ANY, label: 'any' }, ...nodes];
@@ -121,8 +120,7 @@ function RegionControls() {
   const config = useRunState((s) => s.frame?.config);
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const lock = useLockReason(REGION_FIELDS);
-  const unknown = useRunState((s) => s.frame?.unknownSettings?.includes('regions') === true);
-  if (!config || unknown) return null;
+  if (!config) return null;
   const set = (change: Partial<WorldConfig>): void => {
     const fields = (Object.keys(change) as ConfigFieldName[]).filter((field) => change[field] !== config[field]);
     void sendSimInputs(fields.map((field) => ({ kind: 'set', field, value: change[field]! })));
@@ -230,7 +228,7 @@ interface SideProps {
 
 function Side({ title, nodes, frame, onMove }: SideProps) {
   const lock = useLockReason('partitions');
-  const members = currentMembers(frame);
+  const members = frame.members;
   return (
     <div className="kit-stack controls-side" role="group" aria-label={title}>
       <div className="controls-side-nodes">

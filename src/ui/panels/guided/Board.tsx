@@ -88,7 +88,6 @@ interface BoardPictureProps extends BoardProps {
 function BoardPicture(props: BoardPictureProps) {
   const { frame: published, view, size, ignoresStep = false } = props;
   const hidden = useHiddenConclusions();
-  // An engine without steps adds no board to its frames, and has no answers.
   const canAsk = props.canAsk === true && hidden === null && published.board !== undefined;
   const asked = useWhyQuestion(({ open }) => (canAsk && open?.isVisitingCause === false ? open : null));
   const motion = useStepMotion((s) => (asked === null ? s.motion : null));

@@ -6,7 +6,7 @@ import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { HIDDEN_EXPLANATION_MESSAGE, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
-import { runSupports, useRunState } from '../../state/engine/run-state.ts';
+import { useRunState } from '../../state/engine/run-state.ts';
 import { isUnguided, useSequenceGuide } from '../../state/playback/sequence-guide.ts';
 import { useIsCaptionDimmed } from '../../state/playback/step-motion.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -93,7 +93,7 @@ function StepCaption() {
   const playing = useRunState((s) => s.playing);
   const isHidden = useIsHiddenByQuestion('explanation');
   const hidesBallots = useUiState((c) => c.hidesBallots);
-  const suggestsAutoSpeed = useRunState((s) => s.tempo === null && runSupports('hasSteps', s));
+  const suggestsAutoSpeed = useRunState((s) => s.tempo === null);
   const caption = useSequenceGuide(({ guide }) => guide?.caption);
   const isDimmed = useIsCaptionDimmed(frame);
   if (frame === null || isHidden) return <p className="explanation-text">{isHidden ? HIDDEN_EXPLANATION_MESSAGE : ''}</p>;

@@ -8,7 +8,7 @@ import { Slider } from '../../kit/Slider.tsx';
 import { useDraftValue } from '../../kit/use-draft-value.ts';
 import { sendSimInputs, spliceInput } from '../../state/controls/actions.ts';
 import { showNotice } from '../../state/page/notices.ts';
-import { useRunState, useRunSupports } from '../../state/engine/run-state.ts';
+import { useRunState } from '../../state/engine/run-state.ts';
 import './cluster-settings.css';
 import './write-time.css';
 import { findChapterScenario } from '../../state/playback/chapter-scenarios.ts';
@@ -41,7 +41,6 @@ async function applyDraft(syncMicros: Micros): Promise<void> {
 export function FsyncControl() {
   const syncMicros = useRunState((s) => s.frame?.config.syncMicros);
   const { hasClients } = useMode();
-  const canTimeWrites = useRunSupports('hasHistoryQueries');
   const { draft: committed, commitSoon, flush } = useDraftValue(applyDraft);
   const [dragged, setDragged] = useState<Micros | null>(null);
   const isPointerDown = useRef(false);
@@ -69,7 +68,11 @@ export function FsyncControl() {
         onChange={(micros) => isPointerDown.current && setDragged(micros)}
         onCommit={commitSoon}
       />
-      {hasClients && <div className="fsync-effect">{canTimeWrites && <WriteTime draftMicros={dragged ?? committed} />}</div>}
+      {hasClients && (
+        <div className="fsync-effect">
+          <WriteTime draftMicros={dragged ?? committed} />
+        </div>
+      )}
     </div>
   );
 }

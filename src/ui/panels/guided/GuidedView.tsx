@@ -6,7 +6,7 @@ import { Menu, type MenuAction, type MenuItem } from '../../kit/Menu.tsx';
 import { pausePlayback } from '../../state/playback/playback.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { findCurrentBookmark, findQuestionRoom, useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
-import { runSupports, useRunState, useRunSupports } from '../../state/engine/run-state.ts';
+import { useRunState } from '../../state/engine/run-state.ts';
 import { togglePseudocode, usePseudocodeVisibility } from '../../state/playback/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useWhyQuestion } from '../../state/controls/why-question.ts';
@@ -17,7 +17,6 @@ import { CaptionLinks, Explanation } from './Explanation.tsx';
 import { StepBar } from './StepBar.tsx';
 import { SuggestionsSlot, useShowsSuggestions } from '../start/SuggestionsSlot.tsx';
 import './guided.css';
-import { notifyEngineTooOld } from '../../state/engine/engine-limits.ts';
 import { useIsEditingCaption } from '../../state/lecture/lecture-mode.ts';
 
 const Pseudocode = lazyComponent(async () => (await import('./Pseudocode.tsx')).Pseudocode);
@@ -33,7 +32,6 @@ interface GuidedViewProps {
 
 export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const hasBoard = useRunState((s) => s.frame?.board !== undefined);
-  const hasSteps = useRunSupports('hasSteps');
   const questionRoom = useRunState(findQuestionRoom);
   const boardLabel = useBoardViews().find(({ value }) => value === 'both')!.label;
   const showsSuggestions = useShowsSuggestions();
@@ -48,9 +46,8 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const showsRule = usePseudocodeVisibility((s) => s.isShown) && hasRule && !isAsking && !isReading;
   const ruleAction: MenuAction = {
     label: showsRule ? 'Hide the rule' : 'Show the rule',
-    disabled: !hasRule && hasSteps,
+    disabled: !hasRule,
     run: () => {
-      if (!hasSteps) return notifyEngineTooOld();
       // The next step would replace the rule before it has been read.
       if (!showsRule && useRunState.getState().playing) void pausePlayback();
       togglePseudocode();
@@ -106,7 +103,7 @@ function BoardViewMenu() {
   const views = useBoardViews().map(({ value: view, label }): MenuItem => ({
     label,
     checked: view === (current ?? 'both'),
-    run: () => (runSupports('hasSteps') ? useUiState.setState({ boardView: view, lessonHighlight: null }) : notifyEngineTooOld()),
+    run: () => useUiState.setState({ boardView: view, lessonHighlight: null }),
   }));
   return (
     <Menu items={[LEGEND_ITEM, 'line', ...views]} align="end">

@@ -66,7 +66,7 @@ export function ThingsToTry({ frame }: { readonly frame: Frame }) {
   const awaited = run && suggestNextAction(frame, run, true)?.act.kind;
   // The run waits for the user. `WaitingRunHint` offers that action, and leaves no room for more buttons.
   if (awaited === 'campaign' || awaited === 'deliver') return null;
-  const isPaxos = (frame.config.protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL;
+  const isPaxos = frame.config.protocol === DEFAULT_PROTOCOL;
   const otherProtocol = termsOf({ protocol: isPaxos ? 'raft' : DEFAULT_PROTOCOL }).title;
   const { loadScenarioId } = modeOf(frame.config);
   const suggestions = listSuggestions(frame).slice(0, MAX_SUGGESTIONS);

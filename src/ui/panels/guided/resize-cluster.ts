@@ -1,6 +1,6 @@
 // Starts a new cluster with the open run's settings and another number of nodes.
 import { formatWordList, pluralize } from '../../../base/index.ts';
-import { newestEngineWith } from '../../../core/sim/engines.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { startPlayback } from '../../state/playback/playback.ts';
@@ -20,7 +20,7 @@ const resizeConfig = (config: WorldConfig, nodes: number): WorldConfig => ({
   ...Object.fromEntries(SIZE_DEPENDENT_FIELDS.map((name) => [name, CONFIG_FIELDS[name].initial])),
   nodes,
   nodeSyncMicros: config.nodeSyncMicros.slice(0, modeOf(config).hasProposers ? Math.min(nodes, config.nodes) : nodes),
-  engine: newestEngineWith(config.switches),
+  engine: ENGINE_VERSION,
 });
 
 async function openCluster(config: WorldConfig, shouldPlay: boolean): Promise<boolean> {

@@ -13,7 +13,6 @@ import { describeDeferredMessage, getArrivedMessageActions, getMessageActions, l
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { InspectorActions, InspectorSummary, NodeName, PropertyList, seekAction } from './PropertyList.tsx';
 import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
-import { runSupports } from '../../state/engine/run-state.ts';
 
 interface FlightDetailsProps {
   readonly id: number;
@@ -32,9 +31,8 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   const f = current ?? past?.flight ?? lastSeen;
   if (f === null) return <InspectorSummary>This message is not in flight at the current event.</InspectorSummary>;
   const notInFlight = found === undefined;
-  const canRewind = notInFlight && past?.ended?.lost === false && past.ended.event < frame.event && runSupports('hasInputOptions');
+  const canRewind = notInFlight && past?.ended?.lost === false && past.ended.event < frame.event;
   const actions = canRewind ? getArrivedMessageActions(id) : listAllActions(getMessageActions(f, frame));
-  const sendEvent = f.sentBy ?? sentBy;
   return (
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
@@ -42,7 +40,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
           <svg className="kit-icon" viewBox="-8 -8 16 16" aria-hidden>
             <path d={messageShapePath(f.shape, 4.8)} fill={f.answer ? 'currentcolor' : 'none'} stroke="currentcolor" strokeWidth={1.6} />
           </svg>
-          <span translate="no">{f.label.startsWith(f.type) ? f.type : `${f.type} (${f.content?.name ?? f.label})`}</span>
+          <span translate="no">{f.label.startsWith(f.type) ? f.type : `${f.type} (${f.content.name})`}</span>
           {f.duplicate && <span className="inspector-tag">duplicate</span>}
         </p>
         <p className="inspector-way">
@@ -58,7 +56,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         ) : (
           <FlightProgress flight={f} />
         )}
-        {sendEvent !== null && <InspectorActions actions={listSeekActions(sendEvent, past?.ended?.event ?? null)} />}
+        <InspectorActions actions={listSeekActions(f.sentBy, past?.ended?.event ?? null)} />
         <InspectorActions label="Actions on this message" actions={actions} disabled={notInFlight && !canRewind} />
       </div>
       <Section title="Contents">

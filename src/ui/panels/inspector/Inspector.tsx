@@ -6,7 +6,7 @@ import { CommandButton } from '../../kit/CommandButton.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
-import { currentBranchKey, runSupports, useRunState } from '../../state/engine/run-state.ts';
+import { currentBranchKey, useRunState } from '../../state/engine/run-state.ts';
 import type { Frame, ClientViewModel, NodeViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
 import { Panel, Section } from '../../kit/Panel.tsx';
 import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -44,11 +44,7 @@ function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly no
   return (
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
-        <WhySummary
-          question={{ kind: 'slot', slot, node }}
-          frame={frame}
-          fallback={!runSupports('hasHistoryQueries') && <PlainSlotSummary slot={slot} event={frame.event} />}
-        />
+        <WhySummary question={{ kind: 'slot', slot, node }} frame={frame} />
         <CommandButton command="explore" size="sm" label="What can still happen?" className="inspector-explore" />
       </div>
       {inView && (
@@ -72,11 +68,6 @@ function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly no
       )}
     </div>
   );
-}
-
-function PlainSlotSummary({ slot, event }: { readonly slot: number; readonly event: number }) {
-  const { reply, error } = useLatestReply(`${slot} ${event}`, () => engine.request('slot-detail', { slot }));
-  return <InspectorSummary>{reply?.lines.join(' ') ?? error}</InspectorSummary>;
 }
 
 const cellSummaries = (t: Terms): Readonly<Record<LogCellViewModel['state'], string>> => ({
@@ -331,13 +322,13 @@ function FollowerTable({ followers }: { readonly followers: readonly FollowerInd
 interface WhySummaryProps {
   readonly question: WhyQuestion;
   readonly frame: Frame;
-  readonly fallback: ReactNode;
+  readonly fallback?: ReactNode;
 }
 
 /** The answer to "Why?" for the selected item. Playback is too fast for answers, so it shows `fallback`. */
 function WhySummary({ question, frame: { event }, fallback }: WhySummaryProps) {
   const branch = useRunState((s) => currentBranchKey(s.run));
-  const isAnswerable = !useRunState((s) => s.playing) && runSupports('hasHistoryQueries');
+  const isAnswerable = !useRunState((s) => s.playing);
   const [origin, setOrigin] = useState<{ readonly event: number; readonly branch: string } | null>(null);
   const { reply: answer, error } = useLatestReply(isAnswerable ? `${JSON.stringify(question)} ${branch} ${event}` : '', () =>
     isAnswerable ? engine.request('why', { question }) : Promise.resolve(null),

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { engine } from '../../state/engine/engine-client.ts';
-import { useRunState, useRunSupports } from '../../state/engine/run-state.ts';
+import { useRunState } from '../../state/engine/run-state.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import { formatInteger, formatNodeList, pluralize, verbatim } from '../../../base/index.ts';
@@ -22,31 +22,19 @@ type PageStart = number | 'end';
 export function StoredLog({ node, written, synced }: { readonly node: number; readonly written: number; readonly synced: number }) {
   const [pageStart, setPageStart] = useState<PageStart>('end');
   const isInPast = useRunState(({ frame, run }) => frame !== null && run !== null && frame.event < run.tipEvent);
-  const hasPastRows = useRunSupports('hasHistoryQueries');
   // Two moments can have the same number of rows, but different ones.
   const position = useRunState(({ frame, playing }) => (playing ? null : frame?.event));
   const { reply: page, error } = useLatestReply(`${node} ${pageStart} ${written} ${synced} ${position}`, async () => {
     const from = pageStart === 'end' || pageStart >= written ? Math.max(0, written - PAGE_SIZE) : pageStart;
-    return { ...(await engine.request('stored-rows', { node, from, count: PAGE_SIZE, ...(hasPastRows && { atPlayhead: true }) })), from };
+    return { ...(await engine.request('stored-rows', { node, from, count: PAGE_SIZE, atPlayhead: true })), from };
   });
   return (
     <Section
       title="Write-ahead log"
       note={
-        page === null
-          ? undefined
-          : isInPast && hasPastRows
-            ? 'at this moment'
-            : page.kind === 'indexeddb'
-              ? 'as stored in IndexedDB'
-              : 'in memory only'
+        page === null ? undefined : isInPast ? 'at this moment' : page.kind === 'indexeddb' ? 'as stored in IndexedDB' : 'in memory only'
       }
     >
-      {isInPast && !hasPastRows && (
-        <p className="kit-sentence" data-tone="warn">
-          You are viewing an earlier moment. These rows show the disk after the run’s latest event.
-        </p>
-      )}
       <ErrorMessage text={error} />
       {page === null ? error === '' && <p className="kit-sentence">Loading…</p> : <Table rows={page.rows} node={node} />}
       {page !== null && <Pager from={page.from} total={page.total} pageStart={pageStart} onPageChange={setPageStart} />}

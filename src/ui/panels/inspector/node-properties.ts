@@ -20,7 +20,7 @@ export function optionalNodeProperties(n: NodeViewModel, frame: Frame): Entry[] 
     ...membershipEntries(n, frame, t),
     ...(n.checkpoint === undefined ? [] : checkpointEntries(n, n.checkpoint, t)),
     ...(n.leases ?? []).map((l) => leaseEntry(l, frame.at, t)),
-    ...(n.clock === undefined || n.clock === '' ? [] : ([['Clock error', n.clock]] as const)),
+    ...(n.clock === '' ? [] : ([['Clock error', n.clock]] as const)),
     ...processorEntries(n, frame.at),
     ...blockingSyncEntries(n),
     ...networkCardEntries(n, frame.at),
@@ -91,7 +91,7 @@ function leaseEntry(l: LeaseViewModel, at: number, t: Terms): Entry {
 }
 
 function processorEntries({ processor, status }: NodeViewModel, at: number): Entry[] {
-  if (processor === undefined || status === 'crashed' || (processor.waiting === 0 && processor.busyUntil <= at)) return [];
+  if (status === 'crashed' || (processor.waiting === 0 && processor.busyUntil <= at)) return [];
   const busy = processor.busyUntil > at ? `busy for another ${formatDuration(processor.busyUntil - at)}` : 'idle';
   return [['CPU', processor.waiting === 0 ? busy : `${busy}; ${pluralize(processor.waiting, 'event queued', 'events queued')}`]];
 }

@@ -28,8 +28,8 @@ test('lists the gaps of the leader and of every other node', () => {
     lacking: [13],
     first: 12,
     rows: [
-      { node: 1, cells: [cell('voted'), cell('voted')] },
-      { node: 4, cells: [cell('voted'), cell('gap')] },
+      { node: 1, cells: [cell('voted'), cell('voted')], disk: {} as never },
+      { node: 4, cells: [cell('voted'), cell('gap')], disk: {} as never },
     ],
   };
   expect(listLogGapSlots(log)).toEqual([9, 13]);

@@ -11,7 +11,6 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { fieldChoiceLabel } from '../controls/field-values.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { currentMembers } from '../controls/MembershipControls.tsx';
 import { describeReadCost, compareWithPredictedMetrics, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
 import { TableHead } from '../../kit/Lists.tsx';
 import { useMode, useTerms } from '../../state/engine/run-mode.ts';
@@ -80,7 +79,7 @@ function ModelComparison({ frame }: { readonly frame: Frame }) {
           loss or retries.
         </p>
       </Section>
-      {recent.reads.length > 0 && <Reads reads={recent.reads} members={currentMembers(frame).length} />}
+      {recent.reads.length > 0 && <Reads reads={recent.reads} members={frame.members.length} />}
     </>
   );
 }
@@ -141,7 +140,7 @@ function LeaderQueues({ frame }: { readonly frame: Frame }) {
         <dl className="numbers-facts">
           <Fact name={`Requests waiting for ${t.entry.withArticle}`} value={formatInteger(leader.queued)} />
           <Fact name="Messages waiting for fsync" value={formatInteger(leader.disk.heldCount)} />
-          <Fact name="Messages waiting for the CPU" value={formatInteger(leader.processor?.waiting ?? 0)} />
+          <Fact name="Messages waiting for the CPU" value={formatInteger(leader.processor.waiting)} />
           {leader.cardBusyUntil !== undefined && (
             <Fact name="Network send backlog" value={formatDuration(Math.max(0, leader.cardBusyUntil - frame.at))} />
           )}
@@ -178,16 +177,12 @@ function CrashCostSection({ frame }: { readonly frame: Frame }) {
         </ul>
       </div>
       <dl className="numbers-facts">
-        {crashCost !== undefined && (
-          <>
-            <Fact
-              name="If all crash: acknowledged commands lost"
-              value={formatInteger(crashCost.acknowledged)}
-              bad={crashCost.acknowledged > 0}
-            />
-            <Fact name="If all crash: unacknowledged commands lost" value={formatInteger(crashCost.unacknowledged)} />
-          </>
-        )}
+        <Fact
+          name="If all crash: acknowledged commands lost"
+          value={formatInteger(crashCost.acknowledged)}
+          bad={crashCost.acknowledged > 0}
+        />
+        <Fact name="If all crash: unacknowledged commands lost" value={formatInteger(crashCost.unacknowledged)} />
         <Fact name="Requests with an unknown outcome" value={formatInteger(waiting)} />
       </dl>
       {failed.length > 0 && (

@@ -63,9 +63,8 @@ const perCommand = ({ commands }: RecentMetrics, n: number): string => (commands
 
 /** Builds the config for the analytical performance model: only the current members, with the leader's disk listed first. */
 export function toPredictionConfig({ config, members, leader }: MetricsFrame): WorldConfig {
-  const nodes = members ?? Array.from({ length: config.nodes }, (_, i) => i + 1);
-  const order = leader === null ? nodes : [leader.node, ...nodes.filter((n) => n !== leader.node)];
-  return { ...config, nodes: Math.max(1, nodes.length), nodeSyncMicros: order.map((n) => config.nodeSyncMicros[n - 1] ?? null) };
+  const order = leader === null ? members : [leader.node, ...members.filter((n) => n !== leader.node)];
+  return { ...config, nodes: Math.max(1, members.length), nodeSyncMicros: order.map((n) => config.nodeSyncMicros[n - 1] ?? null) };
 }
 
 interface ModelPredictions {

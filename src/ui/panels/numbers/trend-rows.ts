@@ -26,7 +26,7 @@ export const TREND_CHARTS: readonly TrendChartSpec[] = [
     title: 'Throughput (per second)',
     lines: [
       { name: 'done', of: (b, span) => (b.answered * 1_000_000) / span },
-      { name: 'offered', of: (b, span) => (b.offered === undefined ? null : (b.offered * 1_000_000) / span) },
+      { name: 'offered', of: (b, span) => (b.offered * 1_000_000) / span },
     ],
     format: formatRate,
   },
@@ -43,7 +43,7 @@ export const TREND_CHARTS: readonly TrendChartSpec[] = [
     id: 'unanswered',
     title: 'Unanswered commands',
     lines: [
-      { name: 'all', of: (b) => b.unanswered ?? null },
+      { name: 'all', of: (b) => b.unanswered },
       { name: 'leader’s queue', of: (b) => b.queued },
     ],
     format: formatInteger,

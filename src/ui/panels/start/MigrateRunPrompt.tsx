@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
-import { runSupports, useRunState } from '../../state/engine/run-state.ts';
+import { useRunState } from '../../state/engine/run-state.ts';
 import { migrateToCurrentEngine } from '../../state/runs/open-run.ts';
 import './start.css';
 
@@ -17,9 +17,8 @@ export function MigrateRunPrompt() {
   return (
     <>
       <p className="migrate-intro">
-        This run uses engine {version} so that it replays unchanged, including that engine’s known bugs.
-        {!runSupports('hasCurrentSimulator') && ' Newer rules and tools need the current engine.'} On engine {ENGINE_VERSION}, the same
-        inputs may produce different events. The original run stays in My runs.
+        This run uses engine {version} so that it replays unchanged, including that engine’s known bugs. On engine {ENGINE_VERSION}, the
+        same inputs may produce different events. The original run stays in My runs.
       </p>
       <Button disabled={migrating} onClick={() => void migrate()}>
         {migrating ? 'Replaying…' : `Replay on engine ${ENGINE_VERSION} as a new run`}

@@ -85,6 +85,6 @@ export interface ActiveMembership {
 }
 
 export function getActiveMembership({ nodes, members, config, leader }: Frame): ActiveMembership {
-  const memberNodes = members === undefined ? nodes : nodes.filter((n) => members.includes(n.id));
+  const memberNodes = nodes.filter((n) => members.includes(n.id));
   return { members: memberNodes, quorum: configuredQuorumSize(config, leader === null ? 'both' : 'phase2', memberNodes.length) };
 }

@@ -18,6 +18,8 @@ const frame = (overrides: Partial<Frame> = {}): Frame =>
     clients: [],
     flights: [],
     cuts: [],
+    standingLosses: [],
+    members: [1, 2, 3, 4, 5],
     log: { gaps: [], last: 9, commitIndex: 8 },
     leader: { node: 1, ballot: ballot(1, 1) },
     violation: null,

@@ -5,7 +5,7 @@ import { formatSpeed, formatTimePerSecond } from '../../kit/format.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { useRunState } from '../../state/engine/run-state.ts';
-import { chooseSpeed, formatSpeedChoice, listSpeedChoices, nearestSpeedChoice, type SpeedChoice } from '../../state/playback/speed.ts';
+import { chooseSpeed, formatSpeedChoice, SPEED_CHOICES, nearestSpeedChoice, type SpeedChoice } from '../../state/playback/speed.ts';
 
 export const describeSpeed = (speed: number): string => `One second of playback shows ${formatTimePerSecond(speed)} of simulated time.`;
 
@@ -13,26 +13,25 @@ const describeChoice = ({ speed, tempo }: SpeedChoice): string =>
   tempo === null ? describeSpeed(speed) : 'The clock slows down at each step, and hurries through quiet time.';
 
 /** While the speed is automatic, the fixed speeds are behind More. */
-function listSpeedItems(choices: readonly SpeedChoice[], selected: SpeedChoice): MenuItem[] {
+function listSpeedItems(selected: SpeedChoice): MenuItem[] {
   const toItem = (choice: SpeedChoice): MenuItem => ({
     label: formatSpeedChoice(choice),
     checked: choice === selected,
     run: () => chooseSpeed(choice),
   });
-  if (selected.tempo === null) return choices.map(toItem);
-  const fixed = choices.filter(({ tempo }) => tempo === null);
-  return [...choices.filter(({ tempo }) => tempo !== null).map(toItem), { more: fixed.map(toItem) }];
+  if (selected.tempo === null) return SPEED_CHOICES.map(toItem);
+  const fixed = SPEED_CHOICES.filter(({ tempo }) => tempo === null);
+  return [...SPEED_CHOICES.filter(({ tempo }) => tempo !== null).map(toItem), { more: fixed.map(toItem) }];
 }
 
 export function SpeedControl(): ReactNode {
-  const choices = useRunState(listSpeedChoices);
   const nearest = useRunState(nearestSpeedChoice);
   const speed = useRunState((s) => s.speed);
   const trueSpeed = useRunState((s) => s.trueSpeed);
   const choice = { ...nearest, speed };
   const description = trueSpeed === null ? describeChoice(choice) : `This device cannot keep up with ${formatSpeed(speed)}.`;
   return (
-    <Menu items={listSpeedItems(choices, nearest)} align="end">
+    <Menu items={listSpeedItems(nearest)} align="end">
       <Button
         className="speed"
         variant="quiet"

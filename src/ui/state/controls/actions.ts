@@ -6,10 +6,9 @@ import type { EngineRequest, StepGranularity } from '../../../runtime/host/proto
 import { assignedBookmark } from '../lecture/bookmark-queries.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
-import { runSupports, useRunState } from '../engine/run-state.ts';
+import { useRunState } from '../engine/run-state.ts';
 import { coalesceCalls } from '../page/throttle.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from '../ui-state.ts';
-import { ENGINE_VERSION, findCheckpointEngineError } from '../../../core/sim/engines.ts';
 
 /** Limits pending steps, so that holding down a key does not build a long queue. */
 const MAX_STEPS_WAITING = 2;
@@ -75,9 +74,7 @@ export async function spliceInput(input: SimulationInput): Promise<void> {
 
 /** Applies an input. A paused run then continues through the fsync of the node that the input reaches. */
 export async function sendInputAndSettle(input: SimulationInput): Promise<void> {
-  if (refuseBeforeAssignment()) return;
-  const isApplied = await requestInput({ input, settles: true });
-  if (isApplied && !runSupports('hasInputOptions') && !useRunState.getState().playing) await stepPlayhead('message', 1);
+  if (!refuseBeforeAssignment()) await requestInput({ input, settles: true });
 }
 
 /** Applies several inputs as one action, so that one undo reverts them all. */
@@ -89,10 +86,7 @@ export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<
 
 /** Applies the inputs as one action at one instant, even during playback. Returns whether they were applied. */
 export async function sendSimultaneousInputs([input, ...followedBy]: readonly SimulationInput[]): Promise<boolean> {
-  if (input === undefined || refuseBeforeAssignment()) return false;
-  if (runSupports('hasInputOptions')) return requestInput({ input, followedBy });
-  await sendSimInputs([input, ...followedBy]);
-  return true;
+  return input !== undefined && !refuseBeforeAssignment() && requestInput({ input, followedBy });
 }
 
 /** Applies an input exactly at the playhead, even before an assignment's start. The console object offers this. */
@@ -116,12 +110,11 @@ export function refuseBeforeAssignment(): boolean {
 
 /** Returns whether the input was applied. */
 async function requestInput(fields: Omit<Extract<EngineRequest, { type: 'input' }>, 'type'>): Promise<boolean> {
-  const branchBefore = useRunState.getState().run?.branches.find((b) => b.current)?.name;
   const reply = await requestOrShowError('The action was not applied', () => engine.request('input', fields));
   if (reply === null) return false;
   dismissNotice('waiting');
   if (reply.wentBack === true) showUndoNotice('The run went back', 'The message had arrived, so your action applies just before that.');
-  else notifyForked(runSupports('hasInputOptions') || reply.forked === null ? reply.keptBranch : branchBefore);
+  else notifyForked(reply.keptBranch);
   return true;
 }
 
@@ -138,12 +131,7 @@ function showUndoNotice(title: string, text: string): void {
 export const crashNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'crash', node });
 export const restartNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'restart', node });
 export const requestElection = (node: NodeId): Promise<void> => sendSimInput({ kind: 'campaign', node });
-export async function takeCheckpoint(node: NodeId): Promise<void> {
-  // An engine that lacks the input might only call the request malformed.
-  const error = findCheckpointEngineError(useRunState.getState().earlierEngine ?? ENGINE_VERSION);
-  if (error === null) await sendSimInput({ kind: 'checkpoint', node });
-  else showNotice({ id: 'refused', title: 'This run’s engine is too old', text: error });
-}
+export const takeCheckpoint = (node: NodeId): Promise<void> => sendSimInput({ kind: 'checkpoint', node });
 /** Delivers an in-flight message now. If paused, also steps to its arrival. */
 export async function deliverInFlightMessage(flight: number): Promise<void> {
   await sendSimInput({ kind: 'deliver', flight });
@@ -165,7 +153,7 @@ export const addNode = (): Promise<void> => sendSimInput({ kind: 'add-node' });
 /** Replaces a node whose disk cannot be trusted with a new node that has an empty disk (rule D8). */
 export async function replaceDamagedNode(damaged: NodeId, policy: MembershipPolicy): Promise<void> {
   const frame = useRunState.getState().frame;
-  if (frame === null || frame.members === undefined) return;
+  if (frame === null) return;
   const fresh = Math.max(...frame.nodes.map((n) => n.id)) + 1;
   const members = [...frame.members.filter((m) => m !== damaged), fresh];
   await sendSimInputs([{ kind: 'add-node' }, { kind: 'reconfigure', members, policy }]);

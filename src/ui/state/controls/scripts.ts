@@ -5,15 +5,14 @@ import type { DirectedCommand } from '../../../core/scripts/single-action.ts';
 import type { Repair } from '../../../core/scripts/user-faults.ts';
 import type { EngineReplies, EngineRequest } from '../../../runtime/host/protocol.ts';
 import type { ScriptId } from '../../../core/sim/script-mark.ts';
-import { notifyForked, refuseBeforeAssignment, requestOrShowError, sendCommand, sendSimInput } from './actions.ts';
+import { notifyForked, refuseBeforeAssignment, requestOrShowError } from './actions.ts';
 import { engine } from '../engine/engine-client.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { scopeToRun } from '../runs/run-scope.ts';
-import { runSupports, useRunState } from '../engine/run-state.ts';
+import { useRunState } from '../engine/run-state.ts';
 import { afterTransitions } from '../playback/transitions.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
-import { notifyEngineTooOld } from '../engine/engine-limits.ts';
 import { findChapterScenario, openChapterScenario } from '../playback/chapter-scenarios.ts';
 
 export type { ScriptId };
@@ -29,8 +28,6 @@ type ScriptRequest = Omit<Extract<EngineRequest, { type: 'run-script' }>, 'type'
 function requestScript(request: ScriptRequest): Promise<void> {
   return afterTransitions(async () => {
     if (refuseBeforeAssignment()) return;
-    if (request.script === 'checkpoint' && !runSupports('hasCheckpointInput')) return notifyEngineTooOld();
-    if (!runSupports('hasScripts')) return applySingleInput(request);
     const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', request), 'info');
     if (reply !== null) showScriptReply(reply, (approved) => requestScript({ ...request, approved }));
   });
@@ -79,31 +76,6 @@ function notifyPreparation({ kind, end }: ScriptPreparation): void {
     unsubscribe();
     dismissNotice('preparation');
   };
-}
-
-/** The number of Send's last write on an engine without scripts. The frame cannot supply it, because quick presses see the same frame. */
-let lastWriteNumber = 0;
-scopeToRun(() => (lastWriteNumber = 0));
-
-/** Replaces a script on an engine that has none. */
-async function applySingleInput({ script, command }: ScriptRequest): Promise<void> {
-  const frame = latestSimFrame();
-  if (frame === null) return;
-  const refuse = (text: string): void => showNotice({ id: 'script', title: FAILURE_TITLE, text });
-  if (script === 'gap') return notifyEngineTooOld();
-  if (script === 'send') {
-    const { numberedWrite } = await import('../../../core/scripts/numbered-write.ts');
-    if (command?.kind === 'read') return sendCommand({ op: 'get', key: numberedWrite(Math.max(1, lastWriteNumber)).key }, command.to);
-    lastWriteNumber = Math.max(lastWriteNumber, frame.log.last) + 1;
-    return sendCommand(numberedWrite(lastWriteNumber), command?.to);
-  }
-  if (frame.leader === null) return refuse('There is no leader at this moment.');
-  const { node } = frame.leader;
-  if (script === 'crash-leader') return sendSimInput({ kind: 'crash', node });
-  const others = frame.nodes.map(({ id }) => id).filter((id) => id !== node);
-  return others.length === 0
-    ? refuse('A partition needs at least two nodes.')
-    : sendSimInput({ kind: 'partition', groups: [[node], others] });
 }
 
 export function continueStory(approved: Repair[] = []): Promise<void> {

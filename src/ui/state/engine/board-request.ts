@@ -32,7 +32,6 @@ export function startBoardRequests(): void {
     const key = JSON.stringify([request, run.run?.session]);
     if (key === sent) return;
     sent = key;
-    // An engine without steps rejects the request. The board then draws the nodes and logs, without a step.
     engine.request('board', request).catch(() => undefined);
   };
   useUiState.subscribe(update);

@@ -16,7 +16,7 @@ import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { makeBrowserPaintDeps, makePaintScheduler } from './paint-scheduler.ts';
 import { togglePlay } from '../playback/playback.ts';
 import { PlaybackSpeedMeter } from '../playback/playback-speed-meter.ts';
-import { runSupports, useRunState } from './run-state.ts';
+import { useRunState } from './run-state.ts';
 import { reconcileSpeed } from '../playback/speed.ts';
 import { updateMotion } from '../playback/step-motion.ts';
 import { getEngineStartOptions, rememberOpenRun } from '../runs/tab-state.ts';
@@ -31,7 +31,7 @@ export function startRenderLoop(painted: () => void): void {
     now: () => performance.now(),
     publish: ({ frame, motion, playing, speed, automatic, live }) => {
       updateMotion(playing ? null : useRunState.getState().frame, frame, motion, useRunState.getState().playing);
-      const tempo = runSupports('hasSteps') ? (automatic?.tempo ?? null) : useRunState.getState().tempo;
+      const tempo = automatic?.tempo ?? null;
       useRunState.setState({ frame, playing, live, ...reconcileSpeed(playing ? { speed, tempo } : null) });
     },
     painted,

@@ -2,7 +2,6 @@
 import { create } from 'zustand';
 import type { ACTION_GROUPS } from '../../../core/scenario/allowed-actions.ts';
 import type { ConfigFieldName } from '../../../core/sim/types.ts';
-import { ENGINE_VERSION, engineSupports, type EngineCapability } from '../../../core/sim/engines.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { Notice, RunLoadProgress, RunViewModel } from '../../../runtime/host/protocol.ts';
 
@@ -78,11 +77,6 @@ export const useRunState = create<RunState>()(() => ({
   engine: 'starting',
   engineError: '',
 }));
-
-export const runSupports = (capability: EngineCapability, { earlierEngine } = useRunState.getState()): boolean =>
-  engineSupports(earlierEngine ?? ENGINE_VERSION, capability);
-
-export const useRunSupports = (capability: EngineCapability): boolean => useRunState((state) => runSupports(capability, state));
 
 export const currentBranchKey = (run: Pick<RunViewModel, 'session' | 'branches'> | null): string =>
   run === null ? '' : `${run.session} ${run.branches.find((b) => b.current)?.id ?? ''}`;

@@ -10,7 +10,7 @@ import {
   type Notation,
 } from '../../../base/index.ts';
 import { engine } from '../engine/engine-client.ts';
-import { runSupports, useRunState } from '../engine/run-state.ts';
+import { useRunState } from '../engine/run-state.ts';
 import { useUiState } from '../ui-state.ts';
 
 interface NotationState {
@@ -57,7 +57,7 @@ export function chooseNotation(line: string): void {
 /** A run that cannot be edited keeps its own notation. */
 function storeInRun(notation: string): void {
   const canEdit = useRunState.getState().run?.readOnly === false && useUiState.getState().lecture !== 'projector';
-  if (canEdit && runSupports('hasFullAnnotations')) engine.request('notation', { notation }).catch(() => undefined);
+  if (canEdit) engine.request('notation', { notation }).catch(() => undefined);
 }
 
 /** The engine worker chooses the words of steps and events, so it needs the current notation from its start. */

@@ -1,7 +1,7 @@
 // The playback speed. It is automatic, which slows down near each step, or a fixed ratio of virtual to real time.
 import { requestOrShowError } from '../controls/actions.ts';
 import { engine } from '../engine/engine-client.ts';
-import { DEFAULT_PLAYBACK_SPEED, runSupports, useRunState, type RunState } from '../engine/run-state.ts';
+import { DEFAULT_PLAYBACK_SPEED, useRunState, type RunState } from '../engine/run-state.ts';
 import { coalesceCalls } from '../page/throttle.ts';
 import { showsCaptions, useUiState } from '../ui-state.ts';
 import { formatSpeed } from '../../kit/format.ts';
@@ -15,10 +15,9 @@ export const PLAYBACK_SPEEDS = [MIN_SPEED, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2
 const AUTOMATIC_SPEED: SpeedChoice = { speed: DEFAULT_PLAYBACK_SPEED, tempo: 1 };
 
 const FIXED_CHOICES = PLAYBACK_SPEEDS.map((speed): SpeedChoice => ({ speed, tempo: null }));
-const ALL_CHOICES = [...[0.5, 1, 2, 4].map((tempo): SpeedChoice => ({ ...AUTOMATIC_SPEED, tempo })), ...FIXED_CHOICES];
 
 /** The speeds of the menu and of the [ and ] keys. */
-export const listSpeedChoices = (state: RunState): readonly SpeedChoice[] => (runSupports('hasSteps', state) ? ALL_CHOICES : FIXED_CHOICES);
+export const SPEED_CHOICES = [...[0.5, 1, 2, 4].map((tempo): SpeedChoice => ({ ...AUTOMATIC_SPEED, tempo })), ...FIXED_CHOICES];
 
 function nearestSpeedIndex(speed: number): number {
   const distance = (i: number): number => Math.abs(Math.log(PLAYBACK_SPEEDS[i]! / speed));
@@ -26,7 +25,7 @@ function nearestSpeedIndex(speed: number): number {
 }
 
 export const nearestSpeedChoice = (state: RunState): SpeedChoice =>
-  listSpeedChoices(state).find(({ tempo }) => tempo !== null && tempo === state.tempo) ?? FIXED_CHOICES[nearestSpeedIndex(state.speed)]!;
+  SPEED_CHOICES.find(({ tempo }) => tempo !== null && tempo === state.tempo) ?? FIXED_CHOICES[nearestSpeedIndex(state.speed)]!;
 
 export const selectedSpeed = ({ speed, tempo }: SpeedChoice = useRunState.getState()): SpeedChoice => ({ speed, tempo });
 
@@ -60,9 +59,8 @@ export const setSpeed = (speed: number): Promise<void> =>
 
 /** Selects the next faster (1) or slower (-1) speed. */
 export function changeSpeed(direction: 1 | -1): Promise<void> {
-  const state = useRunState.getState();
-  const [choices, current] = [listSpeedChoices(state), nearestSpeedChoice(state)];
-  return chooseSpeed(choices[choices.indexOf(current) + direction] ?? current);
+  const current = nearestSpeedChoice(useRunState.getState());
+  return chooseSpeed(SPEED_CHOICES[SPEED_CHOICES.indexOf(current) + direction] ?? current);
 }
 
 /** Each view starts with its own speed: automatic where there are captions to read, and fixed in All panels. Another choice stays. */

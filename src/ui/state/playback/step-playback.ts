@@ -5,7 +5,7 @@ import { isPlayedLogDiagram } from '../../../core/sim/config/directed-run.ts';
 import type { Violation } from '../../../core/sim/types.ts';
 import { positionOfStop, sequenceAround } from '../../../core/view/board/sequence.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
-import { requestOrShowError, seekToBranchTip, seekToEvent, stepPlayhead, switchBranch } from '../controls/actions.ts';
+import { requestOrShowError, seekToBranchTip, seekToEvent, switchBranch } from '../controls/actions.ts';
 import {
   currentBranchOf,
   findAdjacentBookmark,
@@ -20,7 +20,7 @@ import { showNotice, dismissNotice } from '../page/notices.ts';
 import { revealAnswer } from '../lecture/open-question.ts';
 import { continueStory, showScriptReply } from '../controls/scripts.ts';
 import { scopeToRun } from '../runs/run-scope.ts';
-import { runSupports, useRunState } from '../engine/run-state.ts';
+import { useRunState } from '../engine/run-state.ts';
 import { useSequenceGuide, type StepTarget } from './sequence-guide.ts';
 import { afterTransitions } from './transitions.ts';
 import { pausePlayback } from './playback.ts';
@@ -77,14 +77,6 @@ function notifyLectureEnd(): void {
 }
 
 async function moveTo(to: StepTarget): Promise<boolean> {
-  // Without steps, the sequence has the stops, and beyond them the key events.
-  if (!runSupports('hasSteps')) {
-    const before = latestSimFrame()?.event;
-    // A healthy cluster has no next key event, but the user may want to follow a command.
-    if (to === 'next') await engine.request('step', { unit: 'landmark', direction: 1 }).catch(() => stepPlayhead('message', 1));
-    else await (to === 'previous' ? stepPlayhead('landmark', -1) : seekToEvent(to.event));
-    return latestSimFrame()?.event !== before;
-  }
   const reply = await requestOrShowError('Could not show that step', () => engine.request('show-step', { to }), 'info');
   if (reply?.chapter !== undefined) showScriptReply(reply.chapter, continueStory);
   const chapter = to === 'next' && reply?.moved === false ? findFollowingChapter() : undefined;

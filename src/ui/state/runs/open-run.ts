@@ -1,6 +1,6 @@
 // Replaces the open run with a scenario, a stored run or a new cluster.
 import { errorMessageOf, verbatim, type Micros } from '../../../base/index.ts';
-import { newestEngineWith } from '../../../core/sim/engines.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { showNotice } from '../page/notices.ts';
@@ -117,18 +117,16 @@ interface NewClusterOptions extends PlayOptions {
   readonly electsLeader?: boolean;
   /** A story of scripts, which begins in the new cluster. */
   readonly storyId?: StoryId | undefined;
-  /** Replaces the engine of the run that the configuration was taken from. */
-  readonly version?: WorldConfig['engine'];
 }
 
 /** Opens a new cluster at virtual time `at` and plays it. */
 export async function openNewCluster(
   title: string,
   config: WorldConfig,
-  { at = 0, electsLeader = false, storyId, version = newestEngineWith(config.switches), ...playOptions }: NewClusterOptions = {},
+  { at = 0, electsLeader = false, storyId, ...playOptions }: NewClusterOptions = {},
 ): Promise<OpenRunResult> {
   return replaceRun('The new run', async () => {
-    await engine.request('open-config', { title, config: { ...config, engine: version }, at, electsLeader, storyId });
+    await engine.request('open-config', { title, config: { ...config, engine: ENGINE_VERSION }, at, electsLeader, storyId });
     await playOrPause(playOptions);
   });
 }

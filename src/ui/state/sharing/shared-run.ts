@@ -5,28 +5,22 @@ import { describeLectureCounts, type CaptionedStep, type SharedExtent } from '..
 import { assignedBookmark, listStopsOfBranch } from '../lecture/bookmark-queries.ts';
 import { getConcealment, isAfterNextQuestion, visibleCaptionOf } from '../lecture/concealment.ts';
 import { engine } from '../engine/engine-client.ts';
-import { runSupports, useRunState } from '../engine/run-state.ts';
+import { useRunState } from '../engine/run-state.ts';
 import { useUiState } from '../ui-state.ts';
 
-export interface SharedRun extends Omit<EngineReplies['shared-trace'], 'extent'> {
-  /** Null if the engine has no steps. */
-  readonly extent: SharedExtent | null;
-}
+export type SharedRun = EngineReplies['shared-trace'];
 
 /** The steps ahead could answer a lesson's question, or solve a part of an assignment. */
 export const defaultShareScope = (): ShareScope =>
   useUiState.getState().lesson === '' && assignedBookmark(useRunState.getState().run) === undefined ? 'lecture' : 'played';
 
 /** The trace has every branch. `traceForAudience` makes the student copy from it. */
-export async function requestSharedRun({ scope = defaultShareScope(), isForLink = false } = {}): Promise<SharedRun> {
-  if (runSupports('hasSteps')) return engine.request('shared-trace', { scope, isForLink });
-  const file = await engine.request(isForLink ? 'link' : 'save');
-  return { name: '', event: useRunState.getState().frame?.event ?? null, ...file, extent: null };
+export function requestSharedRun({ scope = defaultShareScope(), isForLink = false } = {}): Promise<SharedRun> {
+  return engine.request('shared-trace', { scope, isForLink });
 }
 
 /** Counts the steps and the answers, and names the first and the last step unless an open question hides them. */
-export function describeExtent(extent: SharedExtent | null): string {
-  if (extent === null) return '';
+export function describeExtent(extent: SharedExtent): string {
   const { first, last } = extent;
   const isSingle = first.event === last.event && first.index === last.index;
   const concealment = getConcealment(listStopsOfBranch(useRunState.getState().run, extent.branch));

@@ -5,13 +5,12 @@ import { useEffect, useRef, useState } from 'react';
 import { errorMessageOf, titleToFileName } from '../../../../base/index.ts';
 import { toLatex } from '../../../../core/print/to-latex.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
-import { engineSupports } from '../../../../core/sim/engines.ts';
 import { loadAlgorithmsOf } from '../../../../runtime/engines/load-released.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import { LESSONS, type Lesson } from '../../lessons/model/index.ts';
 import { lastLessonStopPerRun, scenarioUpToLessonStop, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
-import { parseUserLesson, selectLessonEngine } from '../../lessons/state/parse-user-lesson.ts';
+import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
@@ -144,16 +143,13 @@ async function makeHandout(request: HandoutRequest, onProgress: (steps: number) 
   return { content: await runJob('createDocumentPdf', document, { signal }), extension: 'pdf' };
 }
 
-/** Checks that a user's lesson reaches all of its steps, and returns it with the engine that it needs and the ID from its text. */
+/** Checks that a user's lesson reaches all of its steps, and returns it with the ID from its text. */
 async function prepareLesson(lesson: Lesson): Promise<Lesson> {
   if (LESSONS.includes(lesson)) return lesson;
   const [mistake] = parseUserLesson(lesson.id)?.errors ?? [];
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.message}`);
-  const { engine } = await selectLessonEngine(lesson.id);
-  if (!engineSupports(engine, 'hasCurrentSimulator'))
-    throw new Error(`The lesson needs engine ${engine}. Save it as a file, and use the handout command.`);
-  await Promise.all([loadAlgorithmsOf(engine), loadSandboxIfNeeded(lessonRunScenarios(lesson))]);
-  const prepared = { ...lesson, engine, id: findUserLesson(lesson.id)?.name ?? lesson.id };
+  await Promise.all([loadAlgorithmsOf(lesson.engine ?? 7), loadSandboxIfNeeded(lessonRunScenarios(lesson))]);
+  const prepared = { ...lesson, id: findUserLesson(lesson.id)?.name ?? lesson.id };
   for (const stop of lastLessonStopPerRun(prepared))
     if (!loadAndSetUpScenario(scenarioUpToLessonStop(prepared, stop)).ok)
       throw new Error('The lesson does not reach all of its steps. Open it in the lesson editor to see the error.');

@@ -1,7 +1,7 @@
 // Presents the open lesson as a lecture: each run is executed in full, and lesson stops become bookmarks. Loaded on demand.
 import * as v from 'valibot';
 import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
-import { lessonToBookmarks, withQuestionInSpeakerNotes } from '../../lessons/model/lesson-to-bookmarks.ts';
+import { lessonToBookmarks } from '../../lessons/model/lesson-to-bookmarks.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { lastLessonStopInRun, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
@@ -9,11 +9,12 @@ import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../../ui/state/controls/actions.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
-import { legacyLessonEventCounts, openLessonRun, parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
+import { openLessonRun, parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
-import { runSupports, useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { loadSandboxIfNeeded } from '../../../../runtime/sandbox/load-sandbox.ts';
 import { readLocalJson, writeLocalJson } from '../../../../ui/state/persistence/local-storage.ts';
+import { loadAlgorithmsOf } from '../../../../runtime/engines/load-released.ts';
 
 /** The lesson stop at which a presented lesson continues in a new simulation run. */
 export interface LessonResumePoint {
@@ -68,11 +69,9 @@ export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ re
   const presented = { session: useRunState.getState().run!.session, lessonId: lesson.id, stop };
   writeLocalJson(PRESENTED_RUNS_KEY, [...readPresentedRuns(), presented].slice(-MAX_PRESENTED_RUNS));
   await requestOrShowError('Could not present the lesson', async () => {
-    await loadSandboxIfNeeded(lessonRunScenarios(lesson));
-    const stops = runSupports('hasSteps') ? lesson.stops : lesson.stops.map(({ boardStep: _boardStep, ...rest }) => rest);
-    const { bookmarks } = lessonToBookmarks({ ...lesson, stops }, stop, await legacyLessonEventCounts(lesson));
-    const supported = runSupports('hasFullAnnotations') ? bookmarks : bookmarks.map(withQuestionInSpeakerNotes);
-    for (const bookmark of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });
+    await Promise.all([loadAlgorithmsOf(lesson.engine ?? 7), loadSandboxIfNeeded(lessonRunScenarios(lesson))]);
+    for (const bookmark of lessonToBookmarks(lesson, stop).bookmarks)
+      await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });
   });
   return { further: continuationAfter(lesson, last) };
 }

@@ -20,15 +20,12 @@ export interface LessonBookmarks {
 
 type StopBookmark = Omit<Bookmark, 'branch'>;
 
-/**
- * Returns the bookmarks of the run containing lesson stop `stop`. `eventsAtStops` gives each step's event number; if omitted, the
- * current engine simulates the lesson.
- */
-export function lessonToBookmarks(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonBookmarks {
+/** Returns the bookmarks of the run containing lesson stop `stop`. */
+export function lessonToBookmarks(lesson: Lesson, stop: number): LessonBookmarks {
   const first = firstLessonStopInRun(lesson, stop);
   const last = lastLessonStopInRun(lesson, stop);
   const bookmarks: StopBookmark[] = [];
-  const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitLessonStops(lesson, first, last), ({ runner }) => runner.events);
+  const events = Array.from(visitLessonStops(lesson, first, last), ({ runner }) => runner.events);
   for (const [i, event] of events.entries()) {
     const bookmark = bookmarkAtStop(lesson, first + i, event);
     const before = bookmarks.at(-1);
@@ -42,11 +39,6 @@ export function lessonToBookmarks(lesson: Lesson, stop: number, eventsAtStops?: 
 
 function withNotes(bookmark: StopBookmark, { title, text, question }: StopBookmark): StopBookmark {
   return { ...bookmark, text: joinNotes([bookmark.text, `${title}.`, text, ...questionNotes(question)]) };
-}
-
-/** Moves the question into the private notes, because bookmarks in engine version 3 hold neither questions nor views. */
-export function withQuestionInSpeakerNotes({ question, view: _view, ...bookmark }: StopBookmark): StopBookmark {
-  return { ...bookmark, text: joinNotes([bookmark.text, ...questionNotes(question)]) };
 }
 
 const joinNotes = (notes: readonly string[]): string => firstSentences(notes.join('\n\n'), ANNOTATION_LIMITS.bookmarkText);

@@ -1,7 +1,5 @@
 // Declares a notation in a lesson's scenarios, so that they accept its names and look the same on every computer.
 import { DEFAULT_NOTATION, isDefaultNotation, printNotation, type Notation } from '../../../../base/index.ts';
-import { declaredEngineVersion } from '../../../../core/scenario/engine-line.ts';
-import { ENGINE_VERSION, engineSupports } from '../../../../core/sim/engines.ts';
 import { DiagnosticCollector } from './diagnostics.ts';
 import { readLessonBlocks, splitLessonLines } from './lesson-blocks.ts';
 import { declaredNotation } from './lesson-scenarios.ts';
@@ -41,7 +39,6 @@ export function withNeededNotationLines(text: string, notation: Notation): strin
 }
 
 function printMissingFields(notation: Notation, scenario: string): string {
-  if (!engineSupports(declaredEngineVersion(scenario) ?? ENGINE_VERSION, 'hasFullAnnotations')) return '';
   const declared = declaredNotation(scenario.split('\n'));
   const isMissing = ([field, value]: [string, string]): boolean =>
     !(field in declared) && value !== DEFAULT_NOTATION[field as keyof typeof DEFAULT_NOTATION];

@@ -16,7 +16,7 @@ import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
 import type { SharedItem } from '../../../../ui/state/sharing/share.ts';
 import { addUserLesson, UNTITLED_LESSON_NAME } from './lesson-edits.ts';
-import { selectLessonEngine, parseUserLesson } from './parse-user-lesson.ts';
+import { parseUserLesson } from './parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { lastLessonStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
 import type { LessonDiagnostic } from '../model/diagnostics.ts';
@@ -56,8 +56,7 @@ export function downloadLesson(id: string): void {
     title: 'Save the lesson as a file',
     confirmLabel: 'Save',
     privateContent: listPrivateLessonContent(own.text),
-    share: async (copy) =>
-      downloadCopy(`${own.name}.md`, await toPortableText(id, lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
+    share: async (copy) => downloadCopy(`${own.name}.md`, toPortableText(lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
   });
 }
 
@@ -69,16 +68,16 @@ export const toSharedLesson = (id: string, text: string): SharedItem => ({
   build: async ({ audience }) => ({
     title: parseLesson(text).lesson?.title ?? 'Lesson',
     includesCode: hasRuleCode(text),
-    fragment: await formatLessonFragment(await toPortableText(id, lessonFor(audience, text))),
+    fragment: await formatLessonFragment(toPortableText(lessonFor(audience, text))),
   }),
   saveFile: { label: 'Save the lesson as a file', run: () => downloadLesson(id) },
 });
 
 /** Returns the lesson text to save or share, with the engine version and the notation of its preview. */
-async function toPortableText(id: string, text: string): Promise<string> {
+function toPortableText(text: string): string {
   // The open run's own notation does not apply to the lesson's other runs.
   const notation = { ...useNotation.getState().course, ...notationOf(useUiState.getState().notation) };
-  return withNotationLines(withEngineVersionField(text, (await selectLessonEngine(id)).engine), notation);
+  return withNotationLines(withEngineVersionField(text), notation);
 }
 
 /** Whether the preview shows the lesson stop with an up-to-date scenario, or is playing toward the next step. */

@@ -17,7 +17,7 @@ import type { LessonProgress } from '../../../../ui/state/content/content-items.
 import type { LessonPosition, RunPosition } from '../../../../ui/state/persistence/preferences.ts';
 import { openLessonRun, parseUserLesson, getLessonStopScenario } from './parse-user-lesson.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
-import { runSupports, useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { requestLessonFocus } from '../../../../ui/kit/focus.ts';
 import { EMPTY_LESSON_PROGRESS, hasSkippedTo, isAwaitingAnswer, withLessonAnswer, withLessonStopReached } from './progress.ts';
@@ -267,7 +267,7 @@ async function leaveStop(lesson: Lesson): Promise<void> {
   if (stop === findFinishingStop(lesson, stop) && hasSkippedTo(progress, stop)) return offerSkippedStops(lesson);
   if (next === undefined || (stop === findFinishingStop(lesson, stop) && !progress.done))
     return saveProgress(lesson, { ...progress, done: true });
-  if (next.scenario !== undefined || place === null || !runSupports('hasSteps')) return void (await openLessonStop(lesson, stop + 1));
+  if (next.scenario !== undefined || place === null) return void (await openLessonStop(lesson, stop + 1));
   const passage = await runTransition(() => frameSource.holdDuring(() => loadPassage(lesson, place.event)));
   if (passage !== null) await showPassageStep(lesson, passage, 1);
 }

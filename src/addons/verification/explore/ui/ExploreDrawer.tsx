@@ -7,7 +7,7 @@ import { Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../../ui/kit/Field.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../../ui/panels/start/MigrateRunPrompt.tsx';
-import { useRunSupports } from '../../../../ui/state/engine/run-state.ts';
+import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import {
   BASIC_FAULTS,
   copyExplorationLink,
@@ -88,7 +88,7 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
 
 export function ExploreDrawer() {
   const exploring = useExploration();
-  if (!useRunSupports('hasCurrentSimulator')) return <MigrateRunPrompt />;
+  if (useRunState((s) => s.earlierEngine !== null)) return <MigrateRunPrompt />;
   return (
     <div className="kit-form explore">
       <ExploreForm exploring={exploring} />
