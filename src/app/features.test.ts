@@ -43,7 +43,7 @@ describe('drawers', () => {
     expect(inMenus).toEqual([...new Set(inMenus)]);
   });
 
-  it('keep their released keys, Shift+1 to Shift+9', () => {
+  it('have the keys Shift+1 to Shift+9', () => {
     const opened = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => {
       runCommand('drawer', digit);
       return useUiState.getState().drawer;

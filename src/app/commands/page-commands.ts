@@ -9,7 +9,7 @@ import { copyRunLink } from '../../ui/state/sharing/share.ts';
 import { openDialogAfterTransitions } from '../../ui/state/runs/run-scope.ts';
 import { cycleTheme, toggleDrawer } from '../../ui/state/ui-state.ts';
 
-/** The drawers of Shift+1 to Shift+9. These keys are a released interface. */
+/** The drawers of Shift+1 to Shift+9. */
 const NUMBERED_DRAWERS: readonly DrawerName[] = [
   'lessons',
   'worlds',

@@ -1,6 +1,5 @@
 // Finds the page and the section that an address such as `runs/branches` names.
 import { guidePages, parseReferencePages, type GuidePage, type GuideSection } from './guide-pages.ts';
-import { MOVED_SECTIONS } from './moved-sections.ts';
 import { once } from '../../../base/index.ts';
 
 interface GuideTarget {
@@ -13,7 +12,7 @@ interface GuideTarget {
 const allPages = once((): readonly GuidePage[] => [...guidePages(), ...parseReferencePages()]);
 
 export function resolveGuideAddress(address: string): GuideTarget {
-  const [id, anchor = ''] = (MOVED_SECTIONS.get(address) ?? address).split('/');
+  const [id, anchor = ''] = address.split('/');
   const page = allPages().find((other) => other.id === id) ?? allPages()[0]!;
   const section = page.sections.find((other) => anchor === '' || other.anchor === anchor);
   return { page, section: section ?? page.sections[0]!, isKnown: page.id === id && section !== undefined };

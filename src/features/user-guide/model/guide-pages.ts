@@ -27,7 +27,7 @@ export const GUIDE_LINK_PREFIX = '#guide=';
 export const GLOSSARY_PAGE_ID = 'glossary';
 
 const FILES = import.meta.glob<string>('../../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true });
-/** The concepts, and the reference pages that released addresses lead to. The others would only enlarge every standalone page. */
+/** The reference pages that the guide's links open in the page. The others would only enlarge every standalone page. */
 const REFERENCE_FILES = import.meta.glob<string>(
   '../../../../docs/reference/{assignments,browser-storage,comparisons,concepts,exams,figures,gradebooks,misconceptions,steps,tables}.md',
   { query: '?raw', import: 'default', eager: true },
