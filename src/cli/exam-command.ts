@@ -1,7 +1,6 @@
 // `synod exam`: generates variants of an exam with an answer key.
 import { randomInt } from 'node:crypto';
 import { extname, format as formatPath, parse as parsePath } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { currentNotation, DEFAULT_NOTATION, notate } from '../base/index.ts';
 import type { PrintDocument } from '../core/print/document.ts';
 import { toLatex } from '../core/print/to-latex.ts';
@@ -18,10 +17,6 @@ import {
 } from '../addons/classroom/exam/model/exam-request.ts';
 import { findExamProblem, generateVariants, type ExamVariant } from '../addons/classroom/exam/model/exam.ts';
 import { LATEST_QUESTION_EDITION, MAX_QUESTION_SEED, QUESTION_EDITIONS } from '../addons/classroom/exam/model/question.ts';
-import { gridToTable } from '../addons/tables/model/table-grid.ts';
-import { readTableText } from '../addons/tables/model/text/table-text.ts';
-import type { ProtocolName } from '../core/sim/protocol/protocol-registry.ts';
-import type { LogTable } from '../core/table/log-table.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
@@ -82,26 +77,12 @@ async function readCustomTable(question: QuestionSettings): Promise<QuestionSett
   if (tableFile === undefined) return question;
   // The exam's names replace those of the table, and the reader reports that.
   const notation = { ...DEFAULT_NOTATION, ...currentNotation() };
-  const { subject, tableText } = await readSubject({ files: [tableFile], protocol, notation, branch: null, event: null, json: false });
+  const { subject } = await readSubject({ files: [tableFile], protocol, notation, branch: null, event: null, json: false });
   if ('ballots' in subject)
     throw new UserFacingError(`${tableFile} has ${'rows' in subject ? 'rows' : 'a sequence'} of messages; expected a table of logs.`);
   if (subject.protocol !== protocol)
     throw new UserFacingError(`${tableFile} is for ${subject.protocol}; expected a table for ${protocol}.`);
-  if ((subject.chosenPrefix ?? 0) > 0)
-    printStderr(`Synod 0.3.0 may give ${tableFile} another key. To get that key, add empty columns from slot 1 on.`);
-  const released = tableText === undefined ? null : readReleasedExamTable(tableText, protocol);
-  if (released === null || isDeepStrictEqual(released, subject)) return { ...question, table: subject };
-  printStderr(
-    `To keep the keys of earlier exams, this exam reads each spelling in ${tableFile} as a value of its own, and ignores no label. Write each value without quotes and in one way, the no-op as no-op, and only a name before each log.`,
-  );
-  return { ...question, table: released };
-}
-
-/** Returns null if the releases refused the text, so that it has no key to keep. */
-function readReleasedExamTable(text: string, protocol: ProtocolName): LogTable | null {
-  const read = readTableText(text, protocol, 'released-exam');
-  const parsed = read.ok ? gridToTable(read.value.grid, 'released-exam') : null;
-  return parsed?.ok === true && parsed.table.protocol === protocol ? parsed.table : null;
+  return { ...question, table: subject };
 }
 
 function checkUsage({ questions, title, format }: ExamRequest, { out, key }: CommandOptions<'exam'>): void {

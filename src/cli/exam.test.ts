@@ -46,31 +46,16 @@ it('asks about a custom table, and keeps its answer off the sheets', async () =>
   expect(read('a.tex')).not.toMatch(/op possible|gap\.txt/);
 });
 
-it('says how to get the key of 0.3.0 for a table that starts at a later slot', async () => {
-  const examine = async (table: string): Promise<readonly string[]> => {
-    writeFileSync(at('table.txt'), table);
-    const { err } = await runCli(['exam', `multi-paxos:gaps:table=${at('table.txt')}`, '--variants', '1', '--out', at('a.tex')]);
-    return [/Answer in every variant: (.*)\}/.exec(read('a-key.tex'))![1]!, err];
-  };
-  expect(await examine('Node 3 4\nS1 1:x 1:y\nS2 1:x -\nS3 - -')).toEqual([
-    'None.',
-    expect.stringMatching(/Synod 0\.3\.0 may give .* another key\. To get that key, add empty columns from slot 1 on/),
-  ]);
-  expect(await examine('Node 1 2 3 4\nS1 - - 1:x 1:y\nS2 - - 1:x -\nS3 - - - -')).toEqual([
-    'No{-}op possible: slot 1, slot 2.',
-    expect.not.stringContaining('0.3.0'),
-  ]);
-});
-
-it('keeps the released key of a table whose spellings are now one value, and says so', async () => {
-  const examine = async (table: string): Promise<readonly string[]> => {
-    writeFileSync(at('table.txt'), table);
-    const { err } = await runCli(['exam', `multi-paxos:chosen:table=${at('table.txt')}`, '--variants', '1', '--out', at('a.tex')]);
-    return [/Answer in every variant: (.*)\}/.exec(read('a-key.tex'))![1]!, err];
-  };
-  expect(await examine('S1 1:nop\nS2 1:nop\nS3 -')).toEqual(['Chosen: slot 1 (nop).', expect.stringContaining('keys of earlier exams')]);
-  // The releases refused this text.
-  expect(await examine('Server 1 Log: [red]\nServer 2 Log: [red]')).toEqual(['Chosen: slot 1 (red).', expect.not.stringContaining('keys')]);
+it.each([
+  ['proposed', 'Must propose: slot 1 (no{-}op).', 'Node Promised 1\nS1 1.1 1.1:no-op\nS2 2.2 2.2:nop\nS3 2.2 -'],
+  ['chosen', 'Chosen: slot 1 (x).', 'S1 1:x\nS2 1:"x"\nS3 -'],
+  ['chosen', 'Chosen: slot 1 (red).', 'Server 1 Log: [red]\nServer 2 Log: [red]'],
+  ['gaps', 'None.', 'Node 3 4\nS1 1:x 1:y\nS2 1:x -\nS3 - -'],
+  ['gaps', 'No{-}op possible: slot 1, slot 2.', 'Node 1 2 3 4\nS1 - - 1:x 1:y\nS2 - - 1:x -\nS3 - - - -'],
+])('reads a custom table as synod table does, and answers %s with “%s”', async (topic, answer, table) => {
+  writeFileSync(at('table.txt'), table);
+  await runCli(['exam', `multi-paxos:${topic}:table=${at('table.txt')}`, '--variants', '1', '--out', at('a.tex')]);
+  expect(/Answer in every variant: (.*)\}/.exec(read('a-key.tex'))![1]).toBe(answer);
 });
 
 it.each([

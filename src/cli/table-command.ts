@@ -32,8 +32,6 @@ interface ReadSubject {
   readonly reader: TextReader | null;
   readonly reading: TableReading | null;
   readonly notation: Notation;
-  /** The text of a table of logs, unless the table is from a run. */
-  readonly tableText?: string;
 }
 
 export async function tableCommand(options: CommandOptions<'table'>): Promise<ExitCode> {

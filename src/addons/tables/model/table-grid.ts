@@ -153,16 +153,10 @@ export function parseEntryCell(text: string, terms: boolean, notation: Notation 
   return ballot && { ballot, value: entry!.value };
 }
 
-/**
- * Exam editions 1 to 3 were released with a reading in which each spelling is a value of its own, and a label belongs to its row. They
- * keep that reading, so that their keys stay the same.
- */
-export type ReadingVersion = 'current' | 'released-exam';
-
 const withUnifiedValue = (entry: TableEntry): TableEntry => ({ ...entry, value: entry.value && unifyValueSpelling(entry.value) });
 
 /** Parses every cell, and returns the table or the invalid cells. */
-export function gridToTable(grid: TableGrid, version: ReadingVersion = 'current'): ParsedGrid {
+export function gridToTable(grid: TableGrid): ParsedGrid {
   const { cells, notation: _, ...settings } = grid;
   const notation = displayNotationOf(grid);
   const errors: CellError[] = [];
@@ -188,7 +182,7 @@ export function gridToTable(grid: TableGrid, version: ReadingVersion = 'current'
       if (isBlankCell(text)) return terms ? reject(column, 'a term, because a log has no gaps') : null;
       const entry = parseEntryCell(text, terms, notation);
       if (entry === null) return reject(column, describeExpectedEntry(text, terms));
-      return version === 'current' ? withUnifiedValue(entry) : entry;
+      return withUnifiedValue(entry);
     });
     const omitted = Array<null>(entries.length === 0 ? 0 : (grid.chosenPrefix ?? 0)).fill(null);
     return { promised: promised ?? null, ...(hasVote ? { votedFor } : {}), entries: [...omitted, ...entries] };

@@ -32,7 +32,7 @@ import { readPrintedLogs } from './printed-state.ts';
 import { describeRemarks } from './row-remarks.ts';
 import { LOG_SYNTAX } from './log-syntax.ts';
 import { splitTableText } from './split-table-text.ts';
-import { gridToTable, isBlankCell, splitEntryCell, stateColumnsOf, type ReadingVersion, type TableGrid } from '../table-grid.ts';
+import { gridToTable, isBlankCell, splitEntryCell, stateColumnsOf, type TableGrid } from '../table-grid.ts';
 import { listTypedNames, namesToNotation, type NamedNode } from '../../../../core/table/table-notation.ts';
 import type { CellGrid, Column, TextRow } from './table-source.ts';
 import { catchRefusal, quote, refuse, TableTextError, toIgnoredLine, type SourceLine } from '../../../../core/syntax/source-line.ts';
@@ -72,14 +72,14 @@ export interface PastedTable {
 }
 
 /** Uses `defaultProtocol` unless the headings or the entries fit only the other protocol. */
-export function readTableText(text: string, defaultProtocol: ProtocolName, version: ReadingVersion = 'current'): Result<PastedTable> {
+export function readTableText(text: string, defaultProtocol: ProtocolName): Result<PastedTable> {
   if (text.length > MAX_TABLE_CHARACTERS) return errorResult(TABLE_TOO_LONG_MESSAGE);
   if (text.trim() === '') return errorResult('The text is empty; expected a table with one row for each node.');
-  const unlabeled = version === 'current' ? removeRowLabel(text) : null;
+  const unlabeled = removeRowLabel(text);
   const withoutLabel = unlabeled && readWithoutLabel(unlabeled, defaultProtocol);
   if (withoutLabel !== null && isValidTable(withoutLabel)) return withoutLabel;
   // A label may also pass for a part of the name.
-  const read = catchRefusal(() => readTable(text, defaultProtocol, version));
+  const read = catchRefusal(() => readTable(text, defaultProtocol));
   if (isValidTable(read)) return read;
   if (withoutLabel !== null) return withoutLabel;
   const labelProblem = describeRowLabelProblem(text);
@@ -90,7 +90,7 @@ const isValidTable = (read: Result<PastedTable>): boolean => read.ok && read.val
 
 /** Returns null if a node's row did not have the label, as with the titles `Raft log` and `Node log`. */
 function readWithoutLabel({ text, label, lines }: UnlabeledText, defaultProtocol: ProtocolName): Result<PastedTable> | null {
-  const read = catchRefusal(() => readTable(text, defaultProtocol, 'current'));
+  const read = catchRefusal(() => readTable(text, defaultProtocol));
   if (!read.ok) return read;
   const { reading, rowLines } = read.value;
   const notes = [...reading.notes, `Ignored the label ${quote(label)} after each name.`];
@@ -112,10 +112,10 @@ export function describeReading({ names, notes }: TableReading, notation: Notati
 
 export const describeAssumedProtocol = (grid: TableGrid): string => `The table fits both protocols and is read as ${termsOf(grid).title}.`;
 
-function readTable(text: string, defaultProtocol: ProtocolName, version: ReadingVersion): PastedTable {
+function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const split = splitTableText(text, LOG_SYNTAX);
   if (split.rows.length > MAX_ROWS || split.rows.some(({ cells }) => cells.length > MAX_COLUMNS)) throw new TableTextError(TOO_LARGE);
-  const textRows = version === 'current' ? split.rows.map(joinNoOpWords) : split.rows;
+  const textRows = split.rows.map(joinNoOpWords);
   const found = findTableLayout({ ...split, rows: markValuesWithoutBallots(splitTupleColumn(textRows)) });
   const ignored = [...split.ignored, ...found.ignored].sort((a, b) => a.line - b.line);
   checkNoRowDiscarded(found, ignored);
@@ -123,14 +123,12 @@ function readTable(text: string, defaultProtocol: ProtocolName, version: Reading
   const problem = findLayoutProblem(layout);
   if (problem !== null) throw new TableTextError(problem);
   const { rows: given, protocol, fitsBothProtocols, chosenPrefix, notes } = readLogs(layout, split, defaultProtocol);
-  const labelNote = version === 'current' ? refuseOrNoteStateLabels(given, text) : '';
+  const labelNote = refuseOrNoteStateLabels(given, text);
   const hasOwnerZero = layout.rows.some(({ cells }) => cells.some((cell) => /\d(\.|, ?)0\b/.test(cell) && !/^\d+[.,]0+$/.test(cell)));
   const slots = Math.max(1, ...given.map(({ log }) => log.length));
   if (slots > MAX_TABLE_SLOTS) throw new TableTextError(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
   const assumesBallots = !hasTerms({ protocol }) && given.some(({ log }) => hasUnnumberedVotes(log));
-  const completed = assumesBallots
-    ? assumeValuesAndNodes(version === 'current' ? given.map(unifyUnnumberedValues) : given)
-    : { rows: given, notes: [] };
+  const completed = assumesBallots ? assumeValuesAndNodes(given.map(unifyUnnumberedValues)) : { rows: given, notes: [] };
   const { rows: numbered, notes: numberingNotes, notation: style } = renumberTable(completed.rows, hasTerms({ protocol }), hasOwnerZero);
   const nodes = maxOf(numbered.map(({ node }) => node));
   const { rows, notes: ballotNotes } = assumesBallots ? assumeBallots(numbered, nodes) : { rows: numbered, notes: [] };
