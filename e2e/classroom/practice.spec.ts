@@ -6,7 +6,7 @@ import { expect, test, findPageText } from '../support/lab.ts';
 const MOVES = 8;
 
 test('a student plays one node, sees the rule after a mistake, and gets topics to practice', { tag: '@ci' }, async ({ lab, page }) => {
-  await lab.open('#practise=acceptor&seed=7');
+  await lab.open('#practise=acceptor&seed=7&edition=2');
   const dialog = page.getByRole('dialog', { name: /^You are n\d$/ });
   await expect(dialog.getByText('exercise 7 · move 1')).toBeVisible();
 
@@ -40,7 +40,7 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await end.getByRole('button', { name: 'Copy a link to this exercise' }).click();
     await expect(lab.notice('Link copied')).toBeVisible();
-    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/#practise=acceptor&seed=7$/);
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/#practise=acceptor&seed=7&edition=2$/);
     await page.keyboard.press('Escape');
   });
 

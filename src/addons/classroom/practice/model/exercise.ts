@@ -1,5 +1,5 @@
-// Generates an exercise: a few decision points of one node in a random run. The same edition, level and seed always produce the same exercise, so a
-// class can work on it together.
+// Generates an exercise: a few decision points of one node in a random run. The same level and seed always produce the same exercise, so
+// a class can work on it together.
 import { makeRandomStream, pickRandom, isClient, phrase, byVocabulary, type EventNumber, type NodeId } from '../../../../base/index.ts';
 import type { NodeInput } from '../../../../protocols/paxos/algorithm/effects.ts';
 import { beginDiskReplay } from '../../../../protocols/paxos/algorithm/recovery.ts';
@@ -10,8 +10,8 @@ import { prepareQuestions, acceptQuestions, heartbeatQuestions } from './accepto
 import { timeoutQuestions, promiseQuestions, rejectQuestions, acceptedQuestions, requestQuestions } from './proposer.ts';
 import { computeCorrectAnswers, type PracticeAnswers, type PracticeQuestion, type PracticeDecisionPoint } from './decision.ts';
 import { findExposedMisconceptions, type MisconceptionName } from './misconceptions.ts';
-import { generatePracticeRun, type ExerciseEdition } from './random-run.ts';
-import { isInstructive, MIN_STEPS, selectByCategory, selectByMisconception, type StepCandidate } from './step-selection.ts';
+import { generatePracticeRun } from './random-run.ts';
+import { isInstructive, selectByMisconception, type StepCandidate } from './step-selection.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 /** The kinds of event in which a student decides. */
@@ -37,7 +37,7 @@ export interface PracticeLevel {
   readonly decisions: readonly Decision[];
   /** IDs of the questions that are not asked at this difficulty level. */
   readonly omittedQuestions: readonly string[];
-  /** Every exercise of the current edition exposes at least one of these misconceptions, preferably the first. */
+  /** Every exercise exposes at least one of these misconceptions, preferably the first. */
   readonly focus: readonly MisconceptionName[];
 }
 
@@ -113,7 +113,6 @@ export interface ExerciseStep {
 export interface PracticeExercise {
   readonly level: PracticeLevel;
   readonly seed: number;
-  readonly edition: ExerciseEdition;
   readonly node: NodeId;
   readonly steps: readonly ExerciseStep[];
   /** The whole run as a scenario, so that the user can inspect it. */
@@ -121,36 +120,37 @@ export interface PracticeExercise {
 }
 
 export const MAX_EXERCISE_SEED = 999_999;
-export const CURRENT_EXERCISE_EDITION: ExerciseEdition = 2;
+/** The version of the generator, which a link names beside the seed. Increment it if a level and seed give another exercise. */
+export const EXERCISE_EDITION = 2;
 /** Maximum number of random runs to generate while looking for a run that yields enough exercise steps. */
 const MAX_ATTEMPTS = 50;
 const SEED_STRIDE = 1_000_003;
 
-export function makeExercise(level: PracticeLevel, seed: number, edition: ExerciseEdition = CURRENT_EXERCISE_EDITION): PracticeExercise {
+export function makeExercise(level: PracticeLevel, seed: number): PracticeExercise {
   let best: PracticeExercise | null = null;
   for (let n = 0; n < MAX_ATTEMPTS; n++) {
-    const found = exerciseFromRun(level, seed, edition, seed + n * SEED_STRIDE);
-    if (edition === 1 ? found.steps.length >= MIN_STEPS : isInstructive(found.steps, level.focus)) return found;
+    const found = exerciseFromRun(level, seed, seed + n * SEED_STRIDE);
+    if (isInstructive(found.steps, level.focus)) return found;
     if (best === null || found.steps.length > best.steps.length) best = found;
   }
   return best!;
 }
 
-function exerciseFromRun(level: PracticeLevel, seed: number, edition: ExerciseEdition, runSeed: number): PracticeExercise {
+function exerciseFromRun(level: PracticeLevel, seed: number, runSeed: number): PracticeExercise {
   const histories: NodeHistory[] = [];
-  const scenario = generatePracticeRun(`Be the node: ${level.id} ${seed}`, runSeed, level.nodes, edition, (record, world) =>
+  const scenario = generatePracticeRun(`Be the node: ${level.id} ${seed}`, runSeed, level.nodes, (record, world) =>
     recordEvent(histories, level, record as EventRecord<MultiPaxos>, asPaxosWorld(world)),
   );
   const stream = makeRandomStream(runSeed, `practice ${level.id}`);
   const choices = histories.map(({ id, decisionPoints }) => ({
     id,
-    ...(edition === 1 ? selectByCategory(decisionPoints, stream) : selectByMisconception(decisionPoints, level.focus, stream)),
+    ...selectByMisconception(decisionPoints, level.focus, stream),
   }));
   const maxScore = Math.max(...choices.map((c) => c.score));
   const best = choices.filter((c) => c.score === maxScore);
   const { id, steps } = pickRandom(stream, best);
   const inTimeOrder = [...steps].sort((a, b) => a.situation.event - b.situation.event);
-  return { level, seed, edition, node: id, steps: toExerciseSteps(inTimeOrder, histories[id - 1]!), scenario };
+  return { level, seed, node: id, steps: toExerciseSteps(inTimeOrder, histories[id - 1]!), scenario };
 }
 
 type DecisionPoint = Omit<ExerciseStep, 'eventsSince'> & StepCandidate;
@@ -196,7 +196,7 @@ function toDecisionPoint(level: PracticeLevel, situation: PracticeDecisionPoint,
     const misconceptions = findExposedMisconceptions(situation, decision, questions, correct);
     const step = { situation, decision, questions, description, misconceptions };
     const firstAnswer = correct[questions[0]!.id]!.join();
-    return { ...step, firstAnswer, kind: kindOf(decision, questions, correct), questionCount: Object.keys(correct).length };
+    return { ...step, firstAnswer, kind: kindOf(decision, questions, correct) };
   }
   return null;
 }

@@ -1,6 +1,7 @@
 // @module-tag slow
 // Tests that exercises expose misconceptions, that feedback names the values of the situation, and that links keep their exercises.
 import { beforeAll, describe, expect, it } from 'vitest';
+import { jsonChecksum } from '../../../../base/index.ts';
 import { propertySeeds, USES_DEFAULT_SEEDS } from '../../../../base/seed-testing.ts';
 import { samplesByTier } from '../../../../base/tier-testing.ts';
 import { formatBallot } from '../../../../consensus/ballot.ts';
@@ -19,23 +20,24 @@ const contestedSlotsOf = (exercise: PracticeExercise) =>
       .filter(({ reports }) => new Set(reports.map(({ entry }) => formatEntry(entry))).size > 1),
   );
 
-// The rows of edition 1 were recorded with release 5eccacf.
-it.each([
-  [1, 'acceptor', 7, 'n3 66 193 446 589 686 817 875 886'],
-  [1, 'follower', 2, 'n5 369 421 624 666 716 786 895 1067'],
-  [1, 'leader', 7, 'n1 406 409 456 463 513 535 553 1275'],
-  [1, 'node', 7, 'n5 55 398 418 522 578 784 1197 1285'],
-  [2, 'acceptor', 7, 'n2 44 202 234 414 765 954 1223 1759'],
-  [2, 'follower', 7, 'n3 51 115 339 359 739 790 1907 2491'],
-  [2, 'leader', 7, 'n2 1499 1575 1582 1650 2315 2378 2389 2441'],
-  [2, 'node', 7, 'n2 1499 1732 2086 2353 2355 2389 2502 2519'],
-] as const)('an exercise of edition %i keeps its node and events: %s %i', (edition, levelId, seed, expected) => {
-  const exercise = makeExercise(
-    PRACTICE_LEVELS.find(({ id }) => id === levelId)!,
-    seed,
-    edition,
-  );
-  expect([`n${exercise.node}`, ...exercise.steps.map((step) => step.situation.event)].join(' ')).toBe(expected);
+// Links name a level and a seed. If this test fails, undo the change or increment EXERCISE_EDITION.
+it('keeps the node, the events, the choices and the answers of each level’s exercise', () => {
+  const summaries = PRACTICE_LEVELS.map((level) => {
+    const { node, steps } = makeExercise(level, 7);
+    const choices = steps.map(({ situation, questions }) => [
+      questions.map((question) => question.choices.map(({ id }) => id)),
+      computeCorrectAnswers(situation, questions),
+    ]);
+    return `${level.id} n${node} ${steps.map((step) => step.situation.event).join(' ')} ${jsonChecksum(choices)}`;
+  });
+  expect(summaries).toMatchInlineSnapshot(`
+    [
+      "acceptor n2 44 202 234 414 765 954 1223 1759 0971a288cc3dbc",
+      "follower n3 51 115 339 359 739 790 1907 2491 1ea432b4f4aa4f",
+      "leader n2 1499 1575 1582 1650 2315 2378 2389 2441 191652355c3414",
+      "node n2 1499 1732 2086 2353 2355 2389 2502 2519 100f0d0ae75f3a",
+    ]
+  `);
 });
 
 for (const { size, tags, expectsVariety } of samplesByTier({ slow: 2, soak: 5 }))

@@ -44,7 +44,7 @@ function mostReported(reports: readonly VoteReport[]): VoteReport | undefined {
   return reports.find((report) => 2 * countOf(report) > reports.length);
 }
 
-/** The order is part of edition 2 of the exercises. */
+/** The order affects which steps a seed selects. */
 const MISCONCEPTIONS = {
   'the most reported value wins': { question: ['promise', 'slot-'], answer: amongCompetingVotes(mostReported) },
   'a leader keeps its own value': {

@@ -15,28 +15,27 @@ import {
 import { printClusterDirective, printInputDirective } from '../../../../core/scenario/print-directive.ts';
 import { ScenarioRunner, type EventRecordListener } from '../../../../core/scenario/runner.ts';
 import { printMicros } from '../../../../core/syntax/token-reader.ts';
-import { defaultConfigOf, type SimulationInput, type WorldConfig } from '../../../../core/sim/index.ts';
+import { DEFAULT_CONFIG, type SimulationInput, type WorldConfig } from '../../../../core/sim/index.ts';
 import { asPaxosWorld } from '../../../../protocols/paxos/simulation/paxos-world.ts';
 
-/**
- * An exercise is identified by its edition, level and seed. Released links depend on all three, so a change to the runs or to the choice of
- * steps needs a new edition.
- */
-export const EXERCISE_EDITIONS = [1, 2] as const;
-export type ExerciseEdition = (typeof EXERCISE_EDITIONS)[number];
-
-const ENGINE_BY_EDITION: Readonly<Record<ExerciseEdition, number>> = { 1: 4, 2: 5 };
 type EpisodeKind = 'takeover' | 'competingValues' | 'gap';
-const EPISODES_BY_EDITION: Readonly<Record<ExerciseEdition, readonly EpisodeKind[]>> = {
-  1: Array.from({ length: 8 }, () => 'takeover'),
-  2: ['competingValues', 'takeover', 'gap', 'competingValues', 'takeover', 'competingValues', 'gap', 'takeover', 'competingValues'],
-};
+const EPISODES: readonly EpisodeKind[] = [
+  'competingValues',
+  'takeover',
+  'gap',
+  'competingValues',
+  'takeover',
+  'competingValues',
+  'gap',
+  'takeover',
+  'competingValues',
+];
 const MAX_POLLS = 20;
 const POLL_INTERVAL_MICROS = ms(6);
 
-function configOf(seed: number, nodes: number, edition: ExerciseEdition): WorldConfig {
+function configOf(seed: number, nodes: number): WorldConfig {
   return {
-    ...defaultConfigOf(ENGINE_BY_EDITION[edition]),
+    ...DEFAULT_CONFIG,
     seed,
     nodes,
     // Disable optional protocol features. Without pre-vote, elections start immediately, which produces competing ballots.
@@ -53,7 +52,7 @@ function configOf(seed: number, nodes: number, edition: ExerciseEdition): WorldC
     duplicatePpm: 60_000,
     syncMicros: ms(6),
     // Two clients leave room in the window for the commands that the episodes send.
-    clients: edition === 1 ? 4 : 2,
+    clients: 2,
     thinkMicros: ms(10),
     clientTimeoutMicros: ms(70),
     readPercent: 0,
@@ -62,16 +61,10 @@ function configOf(seed: number, nodes: number, edition: ExerciseEdition): WorldC
 }
 
 /** Executes a random practice run, passing every event to `listen`, and returns the run as scenario text. */
-export function generatePracticeRun(
-  title: string,
-  seed: number,
-  nodes: number,
-  edition: ExerciseEdition,
-  listen: EventRecordListener,
-): string {
-  const generator = new RunGenerator(title, configOf(seed, nodes, edition), listen);
+export function generatePracticeRun(title: string, seed: number, nodes: number, listen: EventRecordListener): string {
+  const generator = new RunGenerator(title, configOf(seed, nodes), listen);
   generator.runFor(ms(220)); // Long enough for the first election.
-  for (const kind of EPISODES_BY_EDITION[edition]) generator[kind]();
+  for (const kind of EPISODES) generator[kind]();
   return `${generator.lines.join('\n')}\n`;
 }
 
@@ -83,7 +76,7 @@ class RunGenerator {
   constructor(title: string, config: WorldConfig, listen: EventRecordListener) {
     this.runner = new ScenarioRunner({ config }, listen);
     this.stream = makeRandomStream(config.seed, 'practice');
-    this.lines = [`title ${title}`, `engine ${config.engine}`, printClusterDirective(config)];
+    this.lines = [`title ${title}`, printClusterDirective(config)];
   }
 
   runFor(micros: Micros): void {

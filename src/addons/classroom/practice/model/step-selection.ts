@@ -1,5 +1,5 @@
-// Selects the steps of an exercise from one node's decision points. The result is part of an edition, so existing editions must not change.
-import { groupBy, pickRandom, randomBelow, type RandomStream } from '../../../../base/index.ts';
+// Selects the steps of an exercise from one node's decision points.
+import { pickRandom, type RandomStream } from '../../../../base/index.ts';
 import { MISCONCEPTION_NAMES, type MisconceptionName } from './misconceptions.ts';
 
 export interface StepCandidate {
@@ -8,8 +8,6 @@ export interface StepCandidate {
   readonly kind: string;
   /** The correct answer to the first question. */
   readonly firstAnswer: string;
-  /** Number of questions that are asked if every answer is correct. */
-  readonly questionCount: number;
   readonly misconceptions: readonly MisconceptionName[];
 }
 
@@ -19,7 +17,7 @@ export interface StepSelection<Step> {
   readonly score: number;
 }
 
-export const MIN_STEPS = 6;
+const MIN_STEPS = 6;
 const MIN_MISCONCEPTION_STEPS = 3;
 const MAX_STEPS = 8;
 /** The other steps are ordinary situations. Otherwise students would learn that the obvious answer is always wrong. */
@@ -32,27 +30,13 @@ const pickWhere = <T>(s: RandomStream, items: readonly T[], test: (item: T) => b
 const exposesAny = (names: readonly MisconceptionName[], steps: readonly Pick<StepCandidate, 'misconceptions'>[]): boolean =>
   steps.some(({ misconceptions }) => misconceptions.some((name) => names.includes(name)));
 
-/** Whether the steps make a complete exercise of edition 2. */
+/** Whether the steps make a complete exercise. */
 export const isInstructive = (steps: readonly Pick<StepCandidate, 'misconceptions'>[], focus: readonly MisconceptionName[]): boolean =>
   steps.length >= MIN_STEPS &&
   exposesAny(focus, steps) &&
   steps.filter((step) => step.misconceptions.length > 0).length >= MIN_MISCONCEPTION_STEPS;
 
-/** Edition 1: picks steps evenly across answer categories, starting with the categories that have the most questions. */
-export function selectByCategory<Step extends StepCandidate>(candidates: readonly Step[], s: RandomStream): StepSelection<Step> {
-  const byQuestionCount = candidates.toSorted((a, b) => b.questionCount - a.questionCount);
-  const remaining = groupBy(byQuestionCount, (step) => step.kind);
-  const steps: Step[] = [];
-  while (steps.length < MAX_STEPS && remaining.size > 0)
-    for (const [kind, ofKind] of [...remaining]) {
-      if (steps.length === MAX_STEPS) break;
-      steps.push(...ofKind.splice(randomBelow(s, ofKind.length), 1));
-      if (ofKind.length === 0) remaining.delete(kind);
-    }
-  return { steps, score: new Set(steps.map((step) => step.kind)).size * MAX_STEPS + steps.length };
-}
-
-/** Edition 2: picks a step for the first misconception in `focus` that occurs, then for other misconceptions, then ordinary steps. */
+/** Picks a step for the first misconception in `focus` that occurs, then for other misconceptions, then ordinary steps. */
 export function selectByMisconception<Step extends StepCandidate>(
   candidates: readonly Step[],
   focus: readonly MisconceptionName[],

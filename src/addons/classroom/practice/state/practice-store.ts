@@ -17,7 +17,7 @@ import {
   type ScoresByRule,
 } from '../model/decision.ts';
 import {
-  CURRENT_EXERCISE_EDITION,
+  EXERCISE_EDITION,
   MAX_EXERCISE_SEED,
   PRACTICE_LEVELS,
   makeExercise,
@@ -26,10 +26,8 @@ import {
   type ExerciseStep,
 } from '../model/exercise.ts';
 import { explainAnswer } from '../model/explanations.ts';
-import { EXERCISE_EDITIONS, type ExerciseEdition } from '../model/random-run.ts';
 import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
 import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
-import { loadReleasedAlgorithms } from '../../../../runtime/engines/load-released.ts';
 import { loadProtocols } from '../../../../runtime/engines/load-protocols.ts';
 import { onNotationChange } from '../../../../ui/state/page/notation.ts';
 
@@ -57,8 +55,8 @@ const INITIAL_EXERCISE_STATE = { ...INITIAL_STEP_STATE, ...INITIAL_RESULTS, at: 
 
 export const usePracticeStore = create<PracticeState>()(() => ({ exercise: null, ...INITIAL_EXERCISE_STATE }));
 
-export const formatExerciseFragment = ({ level, seed, edition }: PracticeExercise): string =>
-  formatFragment({ practise: level.id, seed, edition: edition === 1 ? null : edition });
+export const formatExerciseFragment = ({ level, seed }: PracticeExercise): string =>
+  formatFragment({ practise: level.id, seed, edition: EXERCISE_EDITION });
 
 usePracticeStore.subscribe(({ exercise }, before) => {
   if (exercise !== before.exercise) useDialogFragments.setState({ exercise: exercise === null ? null : formatExerciseFragment(exercise) });
@@ -66,14 +64,14 @@ usePracticeStore.subscribe(({ exercise }, before) => {
 
 onNotationChange(() => {
   const { exercise } = usePracticeStore.getState();
-  if (exercise !== null) usePracticeStore.setState({ exercise: makeExercise(exercise.level, exercise.seed, exercise.edition) });
+  if (exercise !== null) usePracticeStore.setState({ exercise: makeExercise(exercise.level, exercise.seed) });
 });
 
 export const randomExerciseSeed = (): number => 1 + Math.floor(Math.random() * MAX_EXERCISE_SEED);
 
-export async function startExercise(level: PracticeLevel, seed: number, edition?: ExerciseEdition): Promise<void> {
-  await Promise.all([loadProtocols(), loadReleasedAlgorithms()]); // Every edition runs on a released engine.
-  usePracticeStore.setState({ exercise: makeExercise(level, seed, edition), ...INITIAL_EXERCISE_STATE });
+export async function startExercise(level: PracticeLevel, seed: number): Promise<void> {
+  await loadProtocols();
+  usePracticeStore.setState({ exercise: makeExercise(level, seed), ...INITIAL_EXERCISE_STATE });
   openDialog('exercise');
 }
 
@@ -83,11 +81,26 @@ export async function resumeOrStartExercise(level: PracticeLevel): Promise<void>
   else await startExercise(level, randomExerciseSeed());
 }
 
-/** Opens the exercise named by a URL fragment such as `#practise=leader&seed=7&edition=2`. Returns false, since no run is opened. */
+/**
+ * Opens the exercise named by a URL fragment such as `#practise=leader&seed=7&edition=2`, or without a seed, a random exercise of that
+ * level. Returns false, since no run is opened.
+ */
 export async function openExerciseLink(levelId: string, params: FragmentParams): Promise<boolean> {
-  const seed = Math.min(MAX_EXERCISE_SEED, Math.max(1, Number(params.get('seed')) || 1));
-  const edition = EXERCISE_EDITIONS.find((each) => String(each) === (params.get('edition') ?? '1')) ?? CURRENT_EXERCISE_EDITION;
-  await startExercise(PRACTICE_LEVELS.find((l) => l.id === levelId) ?? PRACTICE_LEVELS[0]!, seed, edition);
+  const level = PRACTICE_LEVELS.find(({ id }) => id === levelId);
+  const seed = params.has('seed') ? Number(params.get('seed')) : randomExerciseSeed();
+  const notice = { id: 'address', title: 'The exercise could not be opened', showsInDialog: true };
+  if (level === undefined || !Number.isInteger(seed) || seed < 1 || seed > MAX_EXERCISE_SEED) {
+    const text = `The link may be incomplete. A link to an exercise ends like #practise=leader&seed=7&edition=${EXERCISE_EDITION}.`;
+    showNotice({ ...notice, tone: 'error', text });
+  } else if (params.has('seed') && params.get('edition') !== String(EXERCISE_EDITION)) {
+    const text = `The link is for another edition of the exercises, which this version of Synod cannot generate. Exercise ${seed} is now a different exercise.`;
+    showNotice({
+      ...notice,
+      tone: 'warning',
+      text,
+      action: { label: `Open the new exercise ${seed}`, run: () => void startExercise(level, seed) },
+    });
+  } else await startExercise(level, seed);
   return false;
 }
 

@@ -3,7 +3,7 @@
 import { Check, X, HardDrive } from 'lucide-react';
 import { useEffect, useRef, useMemo, type KeyboardEvent } from 'react';
 import { Fact, TableHead, TextList } from '../../../../ui/kit/Lists.tsx';
-import { CURRENT_EXERCISE_EDITION, type PracticeExercise, type ExerciseStep } from '../model/exercise.ts';
+import type { PracticeExercise, ExerciseStep } from '../model/exercise.ts';
 import { applicableQuestions, computeCorrectAnswers, sameChoices, type PracticeAnswers, type PracticeQuestion } from '../model/decision.ts';
 import { queueAnnouncement } from '../../../../ui/state/page/announcements.ts';
 import { openDialog } from '../../../../ui/state/ui-state.ts';
@@ -132,8 +132,7 @@ export function ExerciseStepView({ exercise, step }: { readonly exercise: Practi
     <div ref={view} className="practice" tabIndex={-1} role="group" aria-labelledby="practice-event-title" onKeyDown={handleEnter}>
       <div className="kit-row-wrap kit-note practice-where">
         <p>
-          {exercise.level.title} ({exercise.level.difficulty.toLowerCase()})
-          {exercise.edition !== CURRENT_EXERCISE_EDITION && ` · edition ${exercise.edition}`} · exercise {exercise.seed} · move {at + 1} of{' '}
+          {exercise.level.title} ({exercise.level.difficulty.toLowerCase()}) · exercise {exercise.seed} · move {at + 1} of{' '}
           {exercise.steps.length}
         </p>
         <Button variant="quiet" size="sm" onClick={() => openDialog('practice')}>
