@@ -7,7 +7,7 @@ import { expect, test } from '../support/lab.ts';
 test('a student answers a linked question, gets feedback, plays a run and continues', { tag: '@ci' }, async ({ lab, page }) => {
   const { options, correctIndex } = generatePracticeQuestion({ protocol: 'multi-paxos', topic: 'proposed', difficulty: 'medium' }, 7);
   const wrongIndex = (correctIndex + 1) % 4;
-  await lab.open('#question=multi-paxos:proposed:medium&seed=7');
+  await lab.open('#question=multi-paxos:proposed:medium&seed=7&edition=3');
   const dialog = page.getByRole('dialog', { name: 'Exam questions' });
   await dialog.locator('.answer').nth(wrongIndex).click();
   await dialog.getByRole('button', { name: 'Check' }).click();

@@ -4,6 +4,7 @@ import { expect, test } from '@playwright/test';
 import { createDocumentPdf } from '../../src/cli/pdf.ts';
 import type { PrintDocument } from '../../src/core/print/document.ts';
 import { toLatex } from '../../src/core/print/to-latex.ts';
+import { examCodeOf } from '../../src/addons/classroom/exam/model/exam-code.ts';
 import { buildAnswerKey, buildExamSheets } from '../../src/addons/classroom/exam/model/exam-documents.ts';
 import { DEFAULT_EXAM, standardQuestions, type ExamRequest } from '../../src/addons/classroom/exam/model/exam-request.ts';
 import { generateVariants } from '../../src/addons/classroom/exam/model/exam.ts';
@@ -26,7 +27,10 @@ for (const format of ['PDF', 'LaTeX']) {
     expect(sheets.join()).not.toMatch(/987654321|Answer:|Verdict/);
     for (const [index, variant] of variants.entries())
       for (const [number, { setup, options }] of variant.entries()) {
-        const page = sheets.find((text) => text.includes(`Variant${index + 1},page`) && text.includes(`Question${number + 1}`));
+        const page = sheets.find(
+          (text) =>
+            text.includes(`Examcode${examCodeOf(request, variants)},variant${index + 1},page`) && text.includes(`Question${number + 1}`),
+        );
         // The prompt and the options are beside the table, so their lines alternate with the table's rows in the extracted text.
         for (const text of [setup, `(d)${options[3]!.text.slice(0, 20)}`]) expect(page).toContain(withoutSpaces(text));
       }

@@ -6,7 +6,7 @@ import { MAX_POINTS, parsePoints } from '../core/scenario/points.ts';
 import { DEFAULT_STATE_LIMIT, MODEL_CHECKER_FAULT_LABELS, type ModelCheckerFault } from '../addons/verification/model/search/bounds.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
 import { DEFAULT_EXAM, EXAM_FORMATS, MAX_EXAM_VARIANTS } from '../addons/classroom/exam/model/exam-request.ts';
-import { QUESTION_EDITIONS } from '../addons/classroom/exam/model/question.ts';
+import { QUESTION_EDITION } from '../addons/classroom/exam/model/question.ts';
 import { LEGACY_ENCODING_NAMES } from '../addons/classroom/homework/gradebook/legacy-encodings.ts';
 import { termsOf } from '../core/sim/protocol/protocol-catalog.ts';
 import { parseRangeOption, throwInvalidValue, UsageError, type ParsedOption } from './arguments.ts';
@@ -296,11 +296,11 @@ export const COMMANDS = {
     fileCount: [0, Infinity],
     options: {
       variants: withDefault(`${DEFAULT_EXAM.variants}`, countOption('the number of variants of an exam', MAX_EXAM_VARIANTS)),
-      edition: withDefault('1', countOption('the edition of the questions; use the latest for a new exam', QUESTION_EDITIONS.length)),
+      edition: integerOption(`the edition that the answer key names, required with --seed; only ${QUESTION_EDITION} is available`),
       heading: withDefault(DEFAULT_EXAM.title, textOption('T', 'text', 'the title of an exam')),
       key: textOption('FILE', 'file', 'the file for the answer key (default: the name of --out with -key before its extension)'),
       duplex: flagOption('add blank pages so that every variant starts on a new sheet'),
-      seed: integerOption('generate the same exam again (default: a random seed, which is printed)'),
+      seed: integerOption('with --edition, generate the same exam again (default: a random seed, which is printed)'),
       format: choiceOption(
         'F',
         EXAM_FORMATS,

@@ -16,7 +16,7 @@ import {
   type QuestionSettings,
 } from '../addons/classroom/exam/model/exam-request.ts';
 import { findExamProblem, generateVariants, type ExamVariant } from '../addons/classroom/exam/model/exam.ts';
-import { LATEST_QUESTION_EDITION, MAX_QUESTION_SEED, QUESTION_EDITIONS } from '../addons/classroom/exam/model/question.ts';
+import { EARLIER_EDITION_ADVICE, MAX_QUESTION_SEED, QUESTION_EDITION } from '../addons/classroom/exam/model/question.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
@@ -30,11 +30,10 @@ const FORMATS_BY_EXTENSION: Readonly<Record<string, ExamFormat>> = { '.tex': 'la
 
 export async function examCommand(options: CommandOptions<'exam'>): Promise<ExitCode> {
   const { files, out, key, paper, duplex, progress } = options;
-  const edition = QUESTION_EDITIONS[options.edition - 1]!;
+  checkEdition(options);
   const request: ExamRequest = {
     title: options.heading,
-    edition,
-    questions: await Promise.all(parseExamQuestions(files, edition).map(readCustomTable)),
+    questions: await Promise.all(parseExamQuestions(files).map(readCustomTable)),
     variants: options.variants,
     seed: options.seed ?? randomInt(MAX_QUESTION_SEED),
     format: options.format ?? FORMATS_BY_EXTENSION[extname(out ?? '').toLowerCase()] ?? DEFAULT_EXAM.format,
@@ -61,10 +60,9 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
     await writeOutput(out, [sheets], reporter);
   };
   await withProgress('exam', progress, work, { unit: 'variants' });
-  if (options.seed === null) printStderr(`The seed is ${request.seed}. Keep it private: anyone who has it can generate the answers.`);
-  if (options.seed === null && !options.givenKeys.includes('edition'))
+  if (options.seed === null)
     printStderr(
-      `For a new exam, add --edition ${LATEST_QUESTION_EDITION}: its variants need the same reasoning, and its options are harder to guess.`,
+      `To repeat this exam, add --seed ${request.seed} --edition ${QUESTION_EDITION}. Keep the seed private: anyone who has it can generate the answers.`,
     );
   const pointsWarning = findMoodlePointsWarning(request);
   if (pointsWarning !== null) printStderr(pointsWarning);
@@ -83,6 +81,18 @@ async function readCustomTable(question: QuestionSettings): Promise<QuestionSett
   if (subject.protocol !== protocol)
     throw new UserFacingError(`${tableFile} is for ${subject.protocol}; expected a table for ${protocol}.`);
   return { ...question, table: subject };
+}
+
+/** The keys of edition 1 have a command with a seed and no edition, which must not silently give another exam. */
+function checkEdition({ edition, seed }: CommandOptions<'exam'>): void {
+  if (edition === null && seed !== null)
+    throw new UsageError(
+      `--seed has no --edition; expected --seed ${seed} --edition ${QUESTION_EDITION} for a new exam. An answer key that names no edition is of edition 1, which Synod no longer generates. ${EARLIER_EDITION_ADVICE}`,
+    );
+  if (edition !== null && edition !== QUESTION_EDITION)
+    throw new UsageError(
+      `--edition is ${edition}; expected ${QUESTION_EDITION}, the only edition that this version generates. ${edition < QUESTION_EDITION ? EARLIER_EDITION_ADVICE : 'Update Synod to generate a later edition.'}`,
+    );
 }
 
 function checkUsage({ questions, title, format }: ExamRequest, { out, key }: CommandOptions<'exam'>): void {

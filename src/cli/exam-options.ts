@@ -7,14 +7,7 @@ import {
   standardQuestions,
   type QuestionSettings,
 } from '../addons/classroom/exam/model/exam-request.ts';
-import {
-  formatQuestionKind,
-  LATEST_QUESTION_EDITION,
-  listTopics,
-  QUESTION_DIFFICULTIES,
-  QUESTION_TOPICS,
-  type QuestionEdition,
-} from '../addons/classroom/exam/model/question.ts';
+import { formatQuestionKind, listTopics, QUESTION_DIFFICULTIES, QUESTION_TOPICS } from '../addons/classroom/exam/model/question.ts';
 import { beliefOf, listRecipes } from '../addons/classroom/exam/model/recipes.ts';
 import { UsageError } from './arguments.ts';
 import { PROTOCOL_NAMES } from '../core/sim/protocol/protocol-registry.ts';
@@ -24,10 +17,10 @@ import { PROTOCOL_NAMES } from '../core/sim/protocol/protocol-registry.ts';
  * standard topic. The caller reads the file of a `table=` setting.
  * @throws UsageError
  */
-export const parseExamQuestions = (args: readonly string[], edition: QuestionEdition = 1): readonly QuestionSettings[] =>
-  args.length === 0 ? DEFAULT_EXAM.questions : args.flatMap((arg) => parseQuestions(arg, edition));
+export const parseExamQuestions = (args: readonly string[]): readonly QuestionSettings[] =>
+  args.length === 0 ? DEFAULT_EXAM.questions : args.flatMap(parseQuestions);
 
-function parseQuestions(arg: string, edition: QuestionEdition): QuestionSettings[] {
+function parseQuestions(arg: string): QuestionSettings[] {
   // A path may contain colons, so it is the rest of the argument.
   const [settings = '', tableFile] = arg.split(/:table=(.*)/s);
   const parts = settings.split(':');
@@ -45,22 +38,17 @@ function parseQuestions(arg: string, edition: QuestionEdition): QuestionSettings
     throw new UsageError(`${arg} has a topic that ${protocol} lacks; expected one of ${listTopics(protocol).join(', ')}.`);
   const difficulty = givenDifficulty ?? 'medium';
   const applySettings = (kind: QuestionSettings): QuestionSettings =>
-    parts.reduce((question, part) => applySetting(question, part, arg, edition), kind);
+    parts.reduce((question, part) => applySetting(question, part, arg), kind);
   if (tableFile !== undefined) {
     if (topic === undefined || tableFile === '' || givenDifficulty !== undefined || parts.some((part) => !/^(open$|points=)/.test(part)))
       throw new UsageError(`${arg} is not a question about a custom table; expected PROTOCOL:TOPIC[:points=N]:table=FILE.`);
     return [{ ...applySettings({ protocol, topic, difficulty }), isOpen: true, tableFile }];
   }
-  if (topic !== undefined && !listTopics(protocol, edition).includes(topic))
-    throw new UsageError(`${arg} has a topic that edition ${edition} lacks; expected --edition ${LATEST_QUESTION_EDITION}.`);
   const kinds = topic === undefined ? standardQuestions(protocol, difficulty) : [{ protocol, topic, difficulty }];
-  const questions = kinds.map(applySettings);
-  if (edition === 1 && questions.some(({ target, draw }) => target !== undefined || draw !== undefined))
-    throw new UsageError(`${arg} chooses a misconception or a draw, which edition 1 cannot do; expected --edition 2 or later.`);
-  return questions;
+  return kinds.map(applySettings);
 }
 
-function applySetting(question: QuestionSettings, part: string, arg: string, edition: QuestionEdition): QuestionSettings {
+function applySetting(question: QuestionSettings, part: string, arg: string): QuestionSettings {
   const add = <Key extends keyof QuestionSettings>(key: Key, value: QuestionSettings[Key] | null, expected: string): QuestionSettings => {
     if (value === null || value === undefined) throw new UsageError(`${arg} has “${part}”; expected ${expected}`);
     if (key in question) throw new UsageError(`${arg} has “${part}” after another setting of that kind; expected only one.`);
@@ -72,7 +60,7 @@ function applySetting(question: QuestionSettings, part: string, arg: string, edi
     const draw = Number(/^draw=(\d+)$/.exec(part)?.[1]);
     return add('draw', draw >= 1 && draw <= MAX_QUESTION_DRAW ? draw : null, `a draw from 1 to ${MAX_QUESTION_DRAW}.`);
   }
-  const recipes = listRecipes(question, edition === 1 ? LATEST_QUESTION_EDITION : edition);
+  const recipes = listRecipes(question);
   const choices = recipes.map((recipe) => `\n  ${formatMisconceptionId(recipe.target)}: ${beliefOf(recipe)}`).join('');
   const target = recipes.find((recipe) => formatMisconceptionId(recipe.target) === part)?.target;
   return add('target', target, `points=N, draw=N, open, or a misconception of ${formatQuestionKind(question)}:${choices}`);

@@ -26,6 +26,8 @@ it('writes the sheets and a separate key, in the format of the file name', { tag
     'letter',
     '--seed',
     '4711',
+    '--edition',
+    '3',
   ];
   expect(await runCli([...args, '--out', at('quiz.tex')])).toEqual({
     code: 0,
@@ -35,7 +37,9 @@ it('writes the sheets and a separate key, in the format of the file name', { tag
   expect(read('quiz.tex').match(/Question \d/g)).toHaveLength(12);
   expect(read('quiz.tex')).toMatch(/letterpaper[^]*Quiz 3/);
   expect(read('quiz.tex')).not.toMatch(/4711\b|Solution/);
-  expect(read('quiz-key.tex')).toContain('seed 4711');
+  expect(read('quiz-key.tex')).toContain('seed 4711 in edition 3');
+  const codes = ['quiz.tex', 'quiz-key.tex'].map((name) => [...new Set(read(name).match(/Exam code \w+/g))]);
+  expect(codes).toEqual([[expect.any(String)], codes[0]]);
 });
 
 it('asks about a custom table, and keeps its answer off the sheets', async () => {
@@ -70,19 +74,19 @@ it.each([
 });
 
 it('draws a new seed for each exam, and reports it so that the exam can be repeated', async () => {
-  const args = ['exam', 'raft:elected', '--format', 'moodle'];
+  const args = ['exam', 'multi-paxos:gaps:easy', '--format', 'moodle'];
   const [first, second] = [await runCli(args), await runCli(args)];
   expect(second.out).not.toBe(first.out);
-  expect(await runCli([...args, '--seed', /\d+/.exec(first.err)![0]])).toEqual({ code: 0, out: first.out, err: '' });
+  expect(await runCli([...args, .../--seed \d+ --edition 3/.exec(first.err)![0].split(' ')])).toEqual({ code: 0, out: first.out, err: '' });
 });
 
-it('repeats an exam of edition 2 from the command in its key', { tags: ['slow'] }, async () => {
+it('repeats an exam from the command in its key', { tags: ['slow'] }, async () => {
   const questions = ['raft:chosen:medium:old-term-majority:draw=2:points=2.5', 'multi-paxos:elected:medium:open'];
-  await runCli(['exam', ...questions, '--edition', '2', '--variants', '2', '--notation', 'names=S1', '--out', at('a.tex')]);
+  await runCli(['exam', ...questions, '--variants', '2', '--notation', 'names=S1', '--out', at('a.tex')]);
   const command = read('a-key.tex').replaceAll(/[{}]|\\penalty\d+%\n|\\textquotedbl/g, '');
-  expect(command).toMatch(new RegExp(`synod exam ${questions.join(' ')} --edition 2 --notation .*names=S1`));
+  expect(command).toMatch(new RegExp(`synod exam ${questions.join(' ')} --edition 3 --notation .*names=S1`));
   const seed = /from seed (\d+)/.exec(command)![1]!;
-  await runCli(['exam', ...questions, '--edition', '2', '--variants', '2', '--notation', 'names=S1', '--seed', seed, '--out', at('b.tex')]);
+  await runCli(['exam', ...questions, '--edition', '3', '--variants', '2', '--notation', 'names=S1', '--seed', seed, '--out', at('b.tex')]);
   expect(read('b.tex')).toBe(read('a.tex'));
   expect(read('a.tex')).toMatch(/Question 1 \(2\.5 points\)[^]*S\d is the leader/);
 });
@@ -99,14 +103,15 @@ it.each([
   [['--format', 'docx'], 'expected one of pdf, latex, moodle'],
   [['raft:hard:elected'], 'raft:hard:elected is not a question'],
   [['raft', 'raft', 'raft:lost'], 'The exam has 11 questions; expected at most 10.'],
-  [['raft:chosen:old-term-majority'], 'which edition 1 cannot do; expected --edition 2 or later.'],
-  [['raft:chosen:easy:old-term-majority', '--edition', '2'], 'a misconception of raft:chosen:easy:\n  all-servers: Every server'],
-  [['raft:lost:draw=0', '--edition', '2'], 'expected a draw from 1 to 9999.'],
+  [['raft:chosen:easy:old-term-majority'], 'a misconception of raft:chosen:easy:\n  all-servers: Every server'],
+  [['raft:lost:draw=0'], 'expected a draw from 1 to 9999.'],
   [['raft:points=-1'], 'expected 0 to 1000 points.'],
   [['raft:points=1:points=2'], 'expected only one.'],
-  [['--edition', '4'], '--edition is 4; expected 1 to 3.'],
-  [['multi-paxos:gaps'], 'a topic that edition 1 lacks; expected --edition 3.'],
-  [['raft:gaps', '--edition', '3'], 'a topic that raft lacks'],
+  [['--seed', '5'], '--seed has no --edition; expected --seed 5 --edition 3 for a new exam.'],
+  [['--seed', '5', '--edition', '1'], 'Keep the PDF of that exam, or generate it again with Synod 0.5.0.'],
+  [['--edition', '2'], 'Synod 0.5.0.'],
+  [['--edition', '4'], '--edition is 4; expected 3'],
+  [['raft:gaps'], 'a topic that raft lacks'],
   [['raft:table=a.md'], 'expected PROTOCOL:TOPIC[:points=N]:table=FILE.'],
   [['raft:lost:hard:table=a.md'], 'expected PROTOCOL:TOPIC[:points=N]:table=FILE.'],
   [['--variants', '101'], '--variants is 101; expected 1 to 100.'],

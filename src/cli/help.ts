@@ -26,9 +26,9 @@ const PLACEHOLDER_HELP: Readonly<Record<string, string>> = {
   COURSE: `a folder of runs, lessons and assignments (docs/reference/course-folder.md)`,
   QUESTION: [
     'PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…], such as raft:elected:hard (default: multi-paxos:medium).',
-    `Topics: ${QUESTION_TOPICS.join(', ')} (multi-paxos, from edition 3). Without a topic, the exam has one question on each except gaps.`,
+    `Topics: ${QUESTION_TOPICS.join(', ')} (only multi-paxos). Without a topic, the exam has one question on each except gaps.`,
     `Difficulties: ${QUESTION_DIFFICULTIES.join(', ')}.`,
-    'Settings: points=N, open (a written answer), and from edition 2 draw=N and a misconception (docs/reference/exams.md).',
+    'Settings: points=N, open (a written answer), draw=N and a misconception (docs/reference/exams.md).',
     'PROTOCOL:TOPIC[:points=N]:table=FILE asks about your own table of logs, or the end of a run.',
   ].join('\n'),
   KIND: HANDOUT_IDS.join(', '),

@@ -63,7 +63,7 @@ export interface TableAnswer {
 export interface TableSolver {
   /**
    * Every claim except `possible` assumes that the table is possible. A quick decision is "undecided" wherever the solver would otherwise
-   * search for two histories. Released exams depend on these verdicts, so they must not change.
+   * search for two histories. The exam of a seed depends on these verdicts, so a change needs a new edition.
    */
   decide(table: LogTable, claim: TableClaim, isQuick?: boolean): TableDecision;
   /** Returns a scenario that shows the claim happening and ends with `expect` lines that check it, or null if the verdict is not "yes". */

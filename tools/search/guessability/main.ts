@@ -5,10 +5,7 @@ import { parseArguments, parseCountOption, parseTextOption, throwInvalidValue, t
 import { generateVariants } from '../../../src/addons/classroom/exam/model/exam.ts';
 import {
   formatQuestionKind,
-  LATEST_QUESTION_EDITION,
   listQuestionKinds,
-  QUESTION_EDITIONS,
-  type QuestionEdition,
   QUESTION_DIFFICULTIES,
   type ExamQuestion,
 } from '../../../src/addons/classroom/exam/model/question.ts';
@@ -17,32 +14,28 @@ import { readArgumentsOrExit } from '../../arguments.ts';
 import { FIXED_STRATEGIES, meanOf, memorize, MEMORIZERS, scoreStrategy } from './strategies.ts';
 import { TABLE_TRICKS } from './table-tricks.ts';
 
-const USAGE = `npm run guessability -- [--edition N] [--seed N] [--exams N] [--only TEXT]
+const USAGE = `npm run guessability -- [--seed N] [--exams N] [--only TEXT]
 
-  --edition N  the edition of the generator (default: ${LATEST_QUESTION_EDITION})
   --seed N     the first seed (default: 1)
   --exams N    the exams of 25 variants for each misconception that the student memorizes, and then takes (default: 2)
   --only TEXT  measure only the kinds whose name contains TEXT, such as raft:lost`;
 
 const VARIANTS = 25;
 
-function parseKindFilter(option: ParsedOption, edition: QuestionEdition): string {
+function parseKindFilter(option: ParsedOption): string {
   const text = parseTextOption(option, 'text');
-  const names = listQuestionKinds(edition).map(formatQuestionKind);
+  const names = listQuestionKinds().map(formatQuestionKind);
   return names.some((name) => name.includes(text)) ? text : throwInvalidValue(option, `a part of one of ${names.join(', ')}`);
 }
 
 const options = readArgumentsOrExit(USAGE, (args) => {
-  const given = parseArguments(args, { command: 'guessability', flags: [], values: ['--edition', '--seed', '--exams', '--only'] }).options;
+  const given = parseArguments(args, { command: 'guessability', flags: [], values: ['--seed', '--exams', '--only'] }).options;
   const read = <T>(name: string, parse: (option: ParsedOption) => T): T | undefined =>
     given.filter((option) => option.name === name).map(parse)[0];
-  const edition =
-    read('--edition', (option) => QUESTION_EDITIONS[parseCountOption(option, 1, QUESTION_EDITIONS.length) - 1]) ?? LATEST_QUESTION_EDITION;
   return {
-    edition,
     seed: read('--seed', (option) => parseCountOption(option, 1, 999_000_000)) ?? 1,
     exams: read('--exams', (option) => parseCountOption(option, 1, 100)) ?? 2,
-    only: read('--only', (option) => parseKindFilter(option, edition)) ?? '',
+    only: read('--only', parseKindFilter) ?? '',
   };
 });
 
@@ -55,10 +48,10 @@ interface Sample {
 let nextSeed = options.seed;
 
 function generateSample(recipe: QuestionRecipe): Sample {
-  const { kind, target, edition } = recipe;
+  const { kind, target } = recipe;
   const generateExams = (): ExamQuestion[] =>
     Array.from({ length: options.exams }, () => nextSeed++).flatMap((seed) =>
-      [...generateVariants({ edition, questions: [{ ...kind, target }], variants: VARIANTS, seed })].flat(),
+      [...generateVariants({ questions: [{ ...kind, target }], variants: VARIANTS, seed })].flat(),
     );
   return { recipe, memorized: generateExams(), taken: generateExams() };
 }
@@ -95,10 +88,10 @@ function formatRow(title: string, group: readonly Sample[]): string {
 
 console.log('| Topic | Questions | Memorized texts | With the misconception fixed | Best memorizer | Best fixed strategy |');
 console.log('|---|---|---|---|---|---|');
-const kinds = listQuestionKinds(options.edition).filter((kind) => formatQuestionKind(kind).includes(options.only));
+const kinds = listQuestionKinds().filter((kind) => formatQuestionKind(kind).includes(options.only));
 const samples: Sample[] = [];
 for (const topic of new Set(kinds.map((kind) => `${kind.protocol}:${kind.topic}`))) {
-  const recipes = kinds.filter((kind) => formatQuestionKind(kind).startsWith(topic)).flatMap((kind) => listRecipes(kind, options.edition));
+  const recipes = kinds.filter((kind) => formatQuestionKind(kind).startsWith(topic)).flatMap(listRecipes);
   const group = recipes.map(generateSample);
   samples.push(...group);
   console.log(formatRow(`\`${topic}\``, group));

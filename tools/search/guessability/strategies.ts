@@ -46,7 +46,7 @@ export const FIXED_STRATEGIES: readonly (readonly [string, GuessingStrategy])[] 
 /** Describes each option. A student who memorizes earlier keys counts how often an option with each description was correct. */
 type OptionDescriber = (question: ExamQuestion) => readonly string[];
 
-const withoutValueNames = (text: string): string => text.replaceAll(/\b[E-Z]\b|^[a-z]{3}(?= in )/g, 'X');
+const withoutValueNames = (text: string): string => text.replace(/^[a-z]{3}(?= in )/, 'X');
 
 export const MEMORIZERS: Readonly<Record<string, OptionDescriber>> = {
   text: (question) => textsOf(question).map(withoutValueNames),

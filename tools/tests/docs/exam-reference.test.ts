@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { formatMisconceptionId } from '../../../src/addons/classroom/exam/model/exam-request.ts';
-import { LATEST_QUESTION_EDITION, listQuestionKinds } from '../../../src/addons/classroom/exam/model/question.ts';
+import { listQuestionKinds } from '../../../src/addons/classroom/exam/model/question.ts';
 import { beliefOf, listRecipes } from '../../../src/addons/classroom/exam/model/recipes.ts';
 
 const FILE = 'docs/reference/exams.md';
@@ -10,7 +10,7 @@ const ROWS = /(?<=\| Misconception \| Difficulties \|\n.*\n)(.+\n)+/;
 
 it('lists each misconception with its difficulties', () => {
   const rows = new Map<string, string[]>();
-  for (const recipe of listQuestionKinds().flatMap((kind) => listRecipes(kind, LATEST_QUESTION_EDITION))) {
+  for (const recipe of listQuestionKinds().flatMap(listRecipes)) {
     const { protocol, topic, difficulty } = recipe.kind;
     const cells = `\`${protocol}:${topic}\` | \`${formatMisconceptionId(recipe.target)}\` | ${beliefOf(recipe)}`;
     rows.set(cells, [...(rows.get(cells) ?? []), difficulty]);

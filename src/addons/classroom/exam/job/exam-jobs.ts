@@ -24,8 +24,7 @@ export interface ExamFile {
   readonly blob: Blob;
 }
 
-export const createPracticeQuestion = ({ kind, seed, edition }: PracticeQuestionId): ExamQuestion =>
-  generatePracticeQuestion(kind, seed, edition);
+export const createPracticeQuestion = ({ kind, seed }: PracticeQuestionId): ExamQuestion => generatePracticeQuestion(kind, seed);
 
 export const previewExam = (content: ExamContent): PreviewVariant[] => [...previewVariants(content)];
 

@@ -101,11 +101,9 @@ function solvePaxos({ kind, table, prompt }: ExamQuestion): (option: string) => 
       return (option) => option === `${round}.n${node}`;
     }
     case 'proposed': {
-      const own = rows[Number(/n(\d)’s value/.exec(prompt)?.[1]) - 1];
-      const canAdopt = (slot: number): boolean => majoritiesOf(rows).some((quorum) => adoptedValue(quorum, slot) === own![slot - 1]!.value);
-      if (own !== undefined) return (option) => sameSet(numbersIn(option), slots.filter(canAdopt));
-      const outcomes = majoritiesOf(rows).map((quorum) => adoptedValue(quorum, numbersIn(prompt).at(-1)!));
-      return (option) => sameSet(option.match(/\b([A-Z]|free)\b/g)!, outcomes);
+      const own = rows[numbersIn(prompt).at(-1)! - 1]!;
+      const canAdopt = (slot: number): boolean => majoritiesOf(rows).some((quorum) => adoptedValue(quorum, slot) === own[slot - 1]!.value);
+      return (option) => sameSet(numbersIn(option), slots.filter(canAdopt));
     }
     case 'gaps':
       return (option) => sameSet(numbersIn(option), noOpSlots(promisersIn(prompt).map((node) => rows[node - 1]!)));
@@ -183,15 +181,8 @@ export function hasRaftHistory(logs: readonly Log[], currentTerms: readonly numb
   return tallies.some((tally) => tally.every((sum) => 2 * (sum - 10) > logs.length));
 }
 
-function breaksRaftRule(log: Log, others: readonly Log[], highestTerm: number): boolean {
-  if (log !== [...log].sort().join('')) return true;
-  if (others.some((other) => upTo(log.length).some((i) => termAt(other, i) === termAt(log, i) && !other.startsWith(log.slice(0, i)))))
-    return true;
-  // Nobody else has an entry of the highest term, so the other logs have not become more up to date since that term's election.
-  const newest = toLog([highestTerm]);
-  const base = log.slice(0, log.indexOf(newest));
-  return log.includes(newest) && others.every((other) => !other.includes(newest)) && !canWin(base, [...others, base]);
-}
+const breaksLogMatching = (log: Log, others: readonly Log[]): boolean =>
+  others.some((other) => upTo(log.length).some((i) => termAt(other, i) === termAt(log, i) && !other.startsWith(log.slice(0, i))));
 
 function solveRaft({ kind, table, prompt }: ExamQuestion): (option: string) => boolean {
   const logs = table.rows.map((row) => toLog(row.entries.map((entry) => entry!.ballot.round)));
@@ -202,7 +193,7 @@ function solveRaft({ kind, table, prompt }: ExamQuestion): (option: string) => b
     case 'possible':
       return (option) => {
         const log = toLog(numbersIn(option));
-        if (breaksRaftRule(log, logs, Math.max(second, ...terms))) return true;
+        if (breaksLogMatching(log, logs)) return true;
         if (hasRaftHistory([...logs, log], [...terms, second])) return false;
         throw new Error(`${option} is neither clearly possible nor clearly impossible.`);
       };
@@ -231,13 +222,9 @@ function solveRaft({ kind, table, prompt }: ExamQuestion): (option: string) => b
           upTo(logs.length).filter((node) => canWin(logs[node - 1]!, logs)),
         );
     case 'proposed': {
-      if (prompt.includes('highest index')) {
-        const own = logs[first - 1]!;
-        const canKeep = (index: number): boolean => logs.some((log) => canWin(log, logs) && termAt(log, index) === termAt(own, index));
-        return (option) => numbersIn(option)[0] === Math.max(...upTo(own.length).filter(canKeep));
-      }
-      const outcomes = logs.filter((log) => canWin(log, logs)).map((log) => termAt(log, first));
-      return (option) => sameSet([...numbersIn(option), ...(/no entry/i.test(option) ? [0] : [])], outcomes);
+      const own = logs[first - 1]!;
+      const canKeep = (index: number): boolean => logs.some((log) => canWin(log, logs) && termAt(log, index) === termAt(own, index));
+      return (option) => numbersIn(option)[0] === Math.max(...upTo(own.length).filter(canKeep));
     }
     case 'gaps':
       throw new Error('A Raft log has no gaps.');

@@ -1,9 +1,8 @@
-// Chooses a state and its options from edition 2 on, in such a way that the options do not reveal the answer (docs/reference/exams.md#options).
-import { assert, pickRandom, shuffled, type RandomStream } from '../../../../base/index.ts';
+// Chooses a state and its options in such a way that the options do not reveal the answer (docs/reference/exams.md#options).
+import { assert, pickRandom, randomBelow, shuffled, type RandomStream } from '../../../../base/index.ts';
 import { fitsForm, type ItemSet, type QuestionDraft } from './question-template.ts';
 import { formatQuestionKind, type ExamQuestion } from './question.ts';
 import type { QuestionRecipe } from './recipes.ts';
-import { percentChance } from './sampling.ts';
 import { listExposed, solveDraft, type OptionChoice, type SolvedDraft } from './solution.ts';
 
 /** The number of random states to try for one question. A recipe that never succeeds then fails with an error instead of hanging. */
@@ -23,7 +22,7 @@ interface UsableDraft extends SolvedDraft {
 
 /** Returns a function that chooses the next variant of a question. It keeps the states that it did not use for later variants. */
 export function makeBalancedChooser(recipe: QuestionRecipe): (random: RandomStream) => OptionChoice {
-  const { edition, kind, template, target } = recipe;
+  const { kind, template, target } = recipe;
   /** The latest state of each pattern. */
   const pool = new Map<string, UsableDraft>();
   const drawnShapes = new Set<string>();
@@ -32,7 +31,9 @@ export function makeBalancedChooser(recipe: QuestionRecipe): (random: RandomStre
   return (random) => {
     let repeats = 0;
     for (let attempt = 0; attempt < MAX_DRAFTS; attempt++) {
-      const draft = template.draft(random, { edition, difficulty: kind.difficulty, target, useAlternative: percentChance(random, 50) });
+      // The result is unused, but without this draw every seed would give other questions.
+      randomBelow(random, 100);
+      const draft = template.draft(random, kind.difficulty);
       const usable = draft && solveIfUsable(recipe, draft);
       if (draft === null || usable === null) continue;
       const shape = shapeOf(draft);

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { eachByTier } from '../../../../base/tier-testing.ts';
 import { notate, withNotation } from '../../../../base/index.ts';
 import { tableSolverOf } from '../../../../core/table/table-solver.ts';
 import { replayDemonstration, tableFromText } from '../../../tables/model/testing.ts';
@@ -8,7 +7,7 @@ import { makeCustomQuestion } from './custom-question.ts';
 import { renderExamMoodleXml } from './exam-moodle.ts';
 import { DEFAULT_EXAM, findCustomTableProblem, type QuestionSettings } from './exam-request.ts';
 import { generateVariants } from './exam.ts';
-import { correctOptionOf, QUESTION_EDITIONS, type QuestionTopic } from './question.ts';
+import { correctOptionOf, type QuestionTopic } from './question.ts';
 import { nodesIn } from './solution-check/line-testing.ts';
 
 const GAP = 'promised 1 2 3\n1 1:a 1:b 1:c\n1 1:a - 1:c\n1 - - -';
@@ -56,9 +55,7 @@ it('refuses quorums that the question does not state', () => {
 
 it('agrees with a brute-force search and with the engine on each line about no-ops', { tags: ['slow'] }, () => {
   const kind = { protocol: 'multi-paxos', topic: 'gaps', difficulty: 'hard' } as const;
-  for (const { table } of [
-    ...generateVariants({ edition: 3, questions: [kind, { ...kind, difficulty: 'easy' }], variants: 10, seed: 3 }),
-  ].flat()) {
+  for (const { table } of [...generateVariants({ questions: [kind, { ...kind, difficulty: 'easy' }], variants: 10, seed: 3 })].flat()) {
     const [question] = [...generateVariants({ questions: [{ ...kind, table }], variants: 1, seed: 0 })].flat();
     const rows = toVotes(table);
     const expected = new Set(majoritiesOf(rows).flatMap(noOpSlots));
@@ -79,12 +76,8 @@ it('agrees with a brute-force search and with the engine on each line about no-o
   }
 });
 
-eachByTier(
-  it,
-  { quick: 1, slow: 'all' },
-  QUESTION_EDITIONS,
-)('leaves the generated questions of edition %i as they are', (edition) => {
-  const content = { edition, questions: [{ protocol: 'raft', topic: 'elected', difficulty: 'easy' }], variants: 2, seed: 9 } as const;
+it('leaves the generated questions as they are', () => {
+  const content = { questions: [{ protocol: 'raft', topic: 'elected', difficulty: 'easy' }], variants: 2, seed: 9 } as const;
   const mixed = [...generateVariants({ ...content, questions: [settingsOf(GAP, 'gaps'), ...content.questions] })];
   expect(mixed.map((variant) => variant.slice(1))).toEqual([...generateVariants(content)]);
 });

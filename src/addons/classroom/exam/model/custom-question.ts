@@ -5,14 +5,7 @@ import { answerTable, withVerbatimValues } from '../../../tables/model/table-ans
 import { tableSolverOf, type TableFinding } from '../../../../core/table/table-solver.ts';
 import { findCustomTableProblem } from './exam-request.ts';
 import { GAP_ASSUMPTIONS_MESSAGE, NO_LEADER_MESSAGE } from './paxos/wording.ts';
-import {
-  LATEST_QUESTION_EDITION,
-  type ByTopic,
-  type ExamQuestion,
-  type QuestionKind,
-  type QuestionTopic,
-  type SolutionStep,
-} from './question.ts';
+import type { ByTopic, ExamQuestion, QuestionKind, QuestionTopic, SolutionStep } from './question.ts';
 import { listRecipes } from './recipes.ts';
 
 const POSSIBLE_PROMPT = 'Can the protocol reach this state?';
@@ -60,7 +53,7 @@ export function makeCustomQuestion({ protocol, topic, difficulty }: QuestionKind
     openPrompt: `${prompt} Justify your answer.`,
     options: [{ text: topic === 'possible' ? `${answer[0]!.outcome}.` : formatAnswer(answer), refutation: '', misconception: null }],
     correctIndex: 0,
-    rule: listRecipes(kind, LATEST_QUESTION_EDITION)[0]!.template.rule,
+    rule: listRecipes(kind)[0]!.template.rule,
     solution: findings.map((finding) => toStep(finding, answer.includes(finding))),
   });
 }

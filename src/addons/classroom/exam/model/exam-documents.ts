@@ -12,6 +12,7 @@ import {
 } from '../../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../../core/print/grid-figure.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
+import { examCodeOf } from './exam-code.ts';
 import {
   describeDifficulty,
   examTitleOf,
@@ -21,7 +22,14 @@ import {
   type QuestionSettings,
 } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { correctOptionOf, describeMisconception, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
+import {
+  correctOptionOf,
+  describeMisconception,
+  QUESTION_EDITION,
+  SOLUTION_HEADINGS,
+  topicTitleOf,
+  type ExamQuestion,
+} from './question.ts';
 import { formatAlternatives } from './sampling.ts';
 
 /** The number of ruled lines for a written answer. */
@@ -39,6 +47,7 @@ const MAX_SIDE_TABLE_WIDTH = 280;
 const paragraph = (text: PrintText): PrintBlock => ({ kind: 'paragraph', text });
 const heading = (level: 1 | 2 | 3, text: string): PrintBlock => ({ kind: 'heading', level, text });
 const group = (blocks: readonly PrintBlock[]): PrintBlock => ({ kind: 'group', blocks });
+const formatFooter = (code: string, part: string): string => `Exam code ${code}, ${part}`;
 const labeled = (label: string, text: string): PrintText => [{ text: label, bold: true }, ` ${text}`];
 
 /** Returns the points of some questions, as in ` (3 points)`. Returns no text for an exam that sets no points. */
@@ -55,10 +64,11 @@ function describeTask({ questions }: ExamRequest): string {
 /** The sheets contain neither answers nor the seed, from which the answers could be generated. */
 export function buildExamSheets(request: ExamRequest, variants: readonly ExamVariant[]): PrintDocument {
   const title = examTitleOf(request);
+  const code = examCodeOf(request, variants);
   const answerSpace = (index: number): PrintBlock[] =>
     request.questions[index]!.isOpen === true ? [{ kind: 'answerSpace', lines: ANSWER_LINES }] : [];
   const sections = variants.map((questions, index): PrintSection => ({
-    footer: `Variant ${index + 1}`,
+    footer: formatFooter(code, `variant ${index + 1}`),
     blocks: [
       heading(1, verbatim(title)),
       { kind: 'fields', labels: ['Name', 'Student ID'] },
@@ -86,9 +96,10 @@ function renderQuestion(request: ExamRequest, question: ExamQuestion, index: num
 /** The first section is for the teacher. Each further section solves one variant, and can be given to students after the exam. */
 export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVariant[]): PrintDocument {
   const title = `${examTitleOf(request)}: answer key`;
+  const code = examCodeOf(request, variants);
   const solutions = variants.map((questions, index): PrintSection => ({
     header: title,
-    footer: `Variant ${index + 1}`,
+    footer: formatFooter(code, `variant ${index + 1}`),
     blocks: [
       heading(2, `Solutions of variant ${index + 1}`),
       ...questions.map((question, i) =>
@@ -96,30 +107,32 @@ export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVari
       ),
     ],
   }));
-  const overview: PrintSection = { footer: 'Overview', blocks: [heading(1, verbatim(title)), ...renderOverview(request, variants)] };
+  const overview: PrintSection = {
+    footer: formatFooter(code, 'overview'),
+    blocks: [heading(1, verbatim(title)), ...renderOverview(request, variants, code)],
+  };
   return notateDocument({ title, paper: request.paper, duplex: request.duplex, compact: true, sections: [overview, ...solutions] });
 }
 
 const quoteArgument = (text: string): string => (/^[\w:=./-]+$/.test(text) ? text : `"${text}"`);
 
-function formatCommand({ edition, questions, variants, seed }: ExamRequest): string {
+function formatCommand({ questions, variants, seed }: ExamRequest): string {
   const notation = isDefaultNotation(currentNotation()) ? '' : ` --notation "${printNotation(currentNotation())}"`;
-  const options = `${edition === 1 ? '' : ` --edition ${edition}`}${notation} --variants ${variants} --seed ${seed}`;
+  const options = ` --edition ${QUESTION_EDITION}${notation} --variants ${variants} --seed ${seed}`;
   return `synod exam ${questions.map(formatQuestionSettings).map(quoteArgument).join(' ')}${options} --out exam.pdf`;
 }
 
-function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]): PrintBlock[] {
-  const { edition, seed, questions } = request;
-  const quote = (beliefs: readonly string[]): string => formatAlternatives([...new Set(beliefs)].map((belief) => `“${belief}”`));
+function renderOverview(request: ExamRequest, variants: readonly ExamVariant[], code: string): PrintBlock[] {
+  const { seed, questions } = request;
+  const quote = (beliefs: readonly string[]): string => formatAlternatives(beliefs.map((belief) => `“${belief}”`));
   const describe = (settings: QuestionSettings, index: number): PrintText => {
-    const targets = variants.map((variant) => variant[index]!.misconception);
-    // In edition 1, the other misconceptions differ between the variants.
-    const others = edition === 1 ? [] : variants[0]![index]!.exposedMisconceptions.filter((belief) => belief !== targets[0]);
+    const question = variants[0]![index]!;
+    const others = question.exposedMisconceptions.filter((belief) => belief !== question.misconception);
     const also = others.length === 0 ? '' : ` A student also fails by believing ${quote(others)}.`;
     const details =
       settings.table === undefined
-        ? `Misconception: ${quote(targets)}.${also}`
-        : `Answer in every variant: ${correctOptionOf(variants[0]![index]!).text}`;
+        ? `Misconception: ${quote([question.misconception])}.${also}`
+        : `Answer in every variant: ${correctOptionOf(question).text}`;
     const text = `${termsOf(settings).title}, ${describeDifficulty(settings)}. ${details}`;
     return labeled(`${topicTitleOf(settings)}${describePoints(request, [settings])}.`, text);
   };
@@ -135,8 +148,9 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]):
   for (let first = 0; first < variants.length; first += VARIANTS_PER_TABLE)
     answerTables.push(group([{ kind: 'table', widths, rows: [header, ...answerRows.slice(first, first + VARIANTS_PER_TABLE)] }]));
   return [
+    paragraph(labeled(`Exam code ${code}.`, 'Use this key only for sheets that have the same code in their footer.')),
     paragraph(
-      `${pluralize(variants.length, 'variant')} from seed ${seed}${edition === 1 ? '' : ` in edition ${edition}`}. Keep the seed private. This command generates the same exam:`,
+      `${pluralize(variants.length, 'variant')} from seed ${seed} in edition ${QUESTION_EDITION}. Keep the seed private. This command generates the same exam:`,
     ),
     paragraph([{ text: verbatim(formatCommand(request)), code: true }]),
     heading(2, 'Questions'),

@@ -1,5 +1,5 @@
 // Exports an exam as a Moodle question bank. The variants of a question share a category, from which a quiz can draw at random.
-import { jsonChecksum, notate } from '../../../../base/index.ts';
+import { notate } from '../../../../base/index.ts';
 import {
   makeMoodleIdAllocator,
   MOODLE_XML_END,
@@ -10,12 +10,11 @@ import {
 } from '../../../../core/print/moodle-xml.ts';
 import type { LogTable } from '../../../../core/table/log-table.ts';
 import { escapeXml } from '../../../../core/view/drawing/to-svg.ts';
+import { examCodeOf } from './exam-code.ts';
 import { describeDifficulty, examTitleOf, showsAnswerOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { correctOptionOf, describeWrongOption, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
+import { correctOptionOf, describeWrongOption, QUESTION_EDITION, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { toTableGrid } from './table-grid.ts';
-
-const VERSION_LENGTH = 6;
 
 const toHtml = (text: string): string => escapeXml(notate(text));
 const paragraph = (text: string): string => `<p>${toHtml(text)}</p>`;
@@ -36,21 +35,18 @@ export function renderExamMoodleXml(request: ExamRequest, variants: readonly Exa
     const details = [describeDifficulty(settings), ...(draw > 1 ? [`draw ${draw}`] : []), `${points} ${points === 1 ? 'point' : 'points'}`];
     return {
       name: `${name}: ${topicTitleOf(settings)} (${details.join(', ')})`,
-      info: describeCategory(request, settings),
+      info: describeCategory(settings),
       xml: questions.join(''),
     };
   });
-  // Moodle's import adds questions to a category and never replaces them, so a changed exam needs other categories.
-  const version = jsonChecksum(categories).slice(-VERSION_LENGTH);
-  const edition = request.edition === 1 ? '' : `, edition ${request.edition}`;
-  const examName = `${examTitleOf(request)} (seed ${request.seed}${edition}, version ${version})`;
+  // Moodle's import adds questions to a category and never replaces them, so the code gives a changed exam other categories.
+  const examName = `${examTitleOf(request)} (seed ${request.seed}, edition ${QUESTION_EDITION}, exam code ${examCodeOf(request, variants)})`;
   const body = categories.map(({ name, info, xml }) => renderMoodleCategory([examName, name], paragraph(info)) + xml);
   return MOODLE_XML_START + body.join('') + MOODLE_XML_END;
 }
 
-function describeCategory({ edition }: ExamRequest, { table, points = 1 }: QuestionSettings): string {
-  const variants = `${edition === 1 ? 'Variants' : 'Equally hard variants'} of one question.`;
-  const content = table === undefined ? variants : 'One question for all students.';
+function describeCategory({ table, points = 1 }: QuestionSettings): string {
+  const content = table === undefined ? 'Equally hard variants of one question.' : 'One question for all students.';
   return `${content} Add one random question from this category to the quiz${points === 1 ? '' : `, and set its maximum mark to ${points}`}.`;
 }
 

@@ -1,5 +1,5 @@
 // The settings of an exam and their limits. This module is small, so that forms and the command-line help need not load the generator.
-import { formatQuestionKind, STANDARD_TOPICS, type QuestionDifficulty, type QuestionEdition, type QuestionKind } from './question.ts';
+import { formatQuestionKind, STANDARD_TOPICS, type QuestionDifficulty, type QuestionKind } from './question.ts';
 import { listTableSlots, quorumOptionsOf, type LogTable } from '../../../../core/table/log-table.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 
@@ -13,9 +13,9 @@ export const EXAM_FORMATS = ['pdf', 'latex', 'moodle'] as const;
 export type ExamFormat = (typeof EXAM_FORMATS)[number];
 
 export interface QuestionSettings extends QuestionKind {
-  /** The ID of the misconception to test. By default the seed selects one. Not in edition 1. */
+  /** The ID of the misconception to test. By default the seed selects one. */
   readonly target?: string;
-  /** Each number gives other variants of this question, and leaves the other questions as they are. The default is 1. Not in edition 1. */
+  /** Each number gives other variants of this question, and leaves the other questions as they are. The default is 1. */
   readonly draw?: number;
   /** The default is 1. The sheets show points only if some question sets them. */
   readonly points?: number;
@@ -29,7 +29,6 @@ export interface QuestionSettings extends QuestionKind {
 
 export interface ExamRequest {
   readonly title: string;
-  readonly edition: QuestionEdition;
   readonly questions: readonly QuestionSettings[];
   readonly variants: number;
   readonly seed: number;
@@ -39,8 +38,8 @@ export interface ExamRequest {
   readonly duplex: boolean;
 }
 
-/** The settings on which the generated questions depend. Without an edition, they are those of edition 1. */
-export type ExamContent = Pick<ExamRequest, 'questions' | 'variants' | 'seed'> & { readonly edition?: QuestionEdition };
+/** The settings on which the generated questions depend. */
+export type ExamContent = Pick<ExamRequest, 'questions' | 'variants' | 'seed'>;
 
 /** One question on each standard topic. */
 export const standardQuestions = (protocol: ProtocolName, difficulty: QuestionDifficulty): QuestionKind[] =>
@@ -48,7 +47,6 @@ export const standardQuestions = (protocol: ProtocolName, difficulty: QuestionDi
 
 export const DEFAULT_EXAM: Omit<ExamRequest, 'seed'> = {
   title: 'Consensus exam',
-  edition: 1,
   questions: standardQuestions(DEFAULT_PROTOCOL, 'medium'),
   variants: 4,
   format: 'pdf',

@@ -3,35 +3,20 @@ import { withNotation } from '../../../../base/index.ts';
 import { toLatex } from '../../../../core/print/to-latex.ts';
 import type { PrintBlock, PrintSection } from '../../../../core/print/document.ts';
 import { parseXml, type XmlElement } from '../../handouts/model/xml-testing.ts';
+import { tableFromText } from '../../../tables/model/testing.ts';
+import { examCodeOf } from './exam-code.ts';
 import { buildAnswerKey, buildExamSheets } from './exam-documents.ts';
 import { renderExamMoodleXml } from './exam-moodle.ts';
 import { DEFAULT_EXAM, standardQuestions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import { generateVariants } from './exam.ts';
 import { generatePracticeQuestion } from './generate-question.ts';
-import { correctOptionOf, formatQuestionKind, listQuestionKinds, type ExamQuestion } from './question.ts';
+import { correctOptionOf, listQuestionKinds, type ExamQuestion } from './question.ts';
 import { describeShape } from './balanced-options.ts';
 
 const REQUEST: ExamRequest = { ...DEFAULT_EXAM, questions: standardQuestions('raft', 'easy'), variants: 3, seed: 123_456_789 };
 const VARIANTS = [...generateVariants(REQUEST)];
 
 describe('variants', () => {
-  it.each(listQuestionKinds(1).map((kind) => [formatQuestionKind(kind), kind] as const))(
-    'of %s in edition 1 have one target and differ by more than names',
-    { tags: ['soak'] },
-    (_, kind) => {
-      const questions = [...generateVariants({ questions: [kind], variants: 30, seed: 5 })].flat();
-      expect(new Set(questions.map(describeShape)).size).toBe(30);
-      // The two misconceptions about committing old-term entries count as one.
-      const recipes = questions.map(
-        ({ misconception, table }) => `${/old-term/.exec(misconception)?.[0] ?? misconception} ${table.rows.length}`,
-      );
-      expect(new Set(recipes).size).toBe(1);
-      expect(new Set(questions.map(({ correctIndex }) => correctIndex)).size).toBe(4);
-      const answers = questions.map(({ options, correctIndex }) => options[correctIndex]!.text);
-      expect(answers.filter((answer, index) => answer === answers[index + 1])).toEqual([]);
-    },
-  );
-
   it('target the same misconception in different tables', () => {
     for (const index of REQUEST.questions.keys()) {
       expect(new Set(VARIANTS.map((variant) => variant[index]!.misconception)).size).toBe(1);
@@ -83,7 +68,7 @@ describe('documents', () => {
     expect(blocksOf(overview!, 'table')[0]!.rows.slice(1)).toEqual(
       VARIANTS.map((variant, index) => [String(index + 1), ...variant.map(({ correctIndex }) => `(${'abcd'[correctIndex]!})`)]),
     );
-    expect(JSON.stringify(overview)).toContain('--seed 123456789');
+    expect(JSON.stringify(overview)).toMatch(/seed 123456789 in edition 3.*--edition 3 .*--seed 123456789/);
     expect(JSON.stringify(solutions)).not.toContain('123456789');
     expect(solutions).toHaveLength(3);
   });
@@ -95,6 +80,40 @@ describe('documents', () => {
     expect(JSON.stringify(answer)).toContain(`Answer: (${'abcd'[question.correctIndex]!}) ${correctOptionOf(question).text}`);
     expect(JSON.stringify(table).match(/Can(not)? win/g)).toHaveLength(5);
     expect(JSON.stringify(mistake)).toMatch(/Why not \([a-d]\)\?.*Misconception: /);
+  });
+});
+
+describe('the exam code', () => {
+  const code = examCodeOf(REQUEST, VARIANTS);
+
+  it('is in the footer of every sheet and of the whole key, and in every Moodle category', () => {
+    const sections = [buildExamSheets, buildAnswerKey].flatMap((build) => build(REQUEST, VARIANTS).sections);
+    expect(sections.map(({ footer }) => /^Exam code ([\dA-F]{6}),/.exec(footer!)?.[1])).toEqual(Array(7).fill(code));
+    expect(renderExamMoodleXml(REQUEST, VARIANTS).split(`exam code ${code})`)).toHaveLength(6);
+  });
+
+  it('depends on neither the title, the format, the seed as such, nor the answers', () => {
+    const request: ExamRequest = { ...REQUEST, title: 'Other', format: 'latex', paper: 'letter', seed: 1 };
+    const withoutAnswers = VARIANTS.map((variant) => variant.map((question) => ({ ...question, correctIndex: 0, solution: [] })));
+    expect(examCodeOf(request, withoutAnswers)).toBe(code);
+  });
+
+  it('changes with anything that a question shows, in any variant', () => {
+    const [first, ...others] = VARIANTS[2]!;
+    const withQuestion = (change: Partial<ExamQuestion>): string =>
+      examCodeOf(REQUEST, VARIANTS.with(2, [{ ...first!, ...change }, ...others]));
+    const withSettings = (change: Partial<QuestionSettings>): string =>
+      examCodeOf({ questions: REQUEST.questions.map((question) => ({ ...question, ...change })) }, VARIANTS);
+    const codes = [
+      code,
+      withQuestion({ options: first!.options.toReversed() }),
+      withQuestion({ table: tableFromText('term 1\n1 1\n1 1\n1 1') }),
+      withQuestion({ prompt: 'Why?' }),
+      withSettings({ points: 2 }),
+      withSettings({ isOpen: true }),
+      withNotation({ names: 'S1' }, () => examCodeOf(REQUEST, VARIANTS)),
+    ];
+    expect(new Set(codes).size).toBe(codes.length);
   });
 });
 
@@ -140,15 +159,15 @@ describe('Moodle export', () => {
 
   it('keeps a hostile title within one category name', () => {
     const xml = renderExamMoodleXml({ ...REQUEST, title: '/a/b ]]> <i>&\u0000\n' }, VARIANTS);
-    expect(textOf(child(parseXml(xml).children[0]!, 'category')).replace(/version \w+/, 'version V')).toBe(
-      '$course$/top/Synod/ //a//b ]]› ‹i›& (seed 123456789, version V)/Question 1: Possible states (easy, 1 point)',
+    expect(textOf(child(parseXml(xml).children[0]!, 'category')).replace(/code \w+/, 'code C')).toBe(
+      '$course$/top/Synod/ //a//b ]]› ‹i›& (seed 123456789, edition 3, exam code C)/Question 1: Possible states (easy, 1 point)',
     );
   });
 
   it('names the points in the category, and gives changed questions another category', { tags: ['slow'] }, () => {
     const categoryOf = (change: Partial<QuestionSettings>): string => {
       const questions = [{ protocol: 'raft', topic: 'elected', difficulty: 'easy', ...change } as const];
-      const request: ExamRequest = { ...REQUEST, edition: 3, variants: 1, questions };
+      const request: ExamRequest = { ...REQUEST, variants: 1, questions };
       return textOf(child(parseXml(renderExamMoodleXml(request, [...generateVariants(request)])).children[0]!, 'category'));
     };
     expect(categoryOf({ points: 2.5, draw: 2 })).toContain('(easy, draw 2, 2.5 points)');
@@ -157,14 +176,14 @@ describe('Moodle export', () => {
   });
 });
 
-describe('edition 2', () => {
+describe('the settings of a question', () => {
   const questions: readonly QuestionSettings[] = [
     { protocol: 'raft', topic: 'elected', difficulty: 'medium', target: 'lastTermOnly', points: 2.5 },
     { protocol: 'multi-paxos', topic: 'proposed', difficulty: 'easy', target: 'anyVote', isOpen: true },
     { protocol: 'multi-paxos', topic: 'elected', difficulty: 'medium', target: 'votesOnly' },
     { protocol: 'multi-paxos', topic: 'possible', difficulty: 'easy', target: 'firstVoteBinds', isOpen: true },
   ];
-  const request: ExamRequest = { ...REQUEST, title: 'n1 ballot quiz', edition: 2, questions, variants: 2 };
+  const request: ExamRequest = { ...REQUEST, title: 'n1 ballot quiz', questions, variants: 2 };
   const variants = [...generateVariants(request)];
   const printAll = (printed = variants): string[] => [
     toLatex(buildExamSheets(request, printed)),
@@ -214,7 +233,7 @@ describe('edition 2', () => {
   });
 
   it('writes every Paxos ballot with its owner', () => {
-    for (const text of printAll()) expect(text).not.toMatch(/ballot \d+(?![\d.])|[H-Z] in \d+(?![\d.])/);
+    for (const text of printAll()) expect(text).not.toMatch(/ballot \d+(?![\d.])|>[a-z]{3} in \d+(?![\d.])/);
   });
 
   it('applies the notation to every format, but not to the title or to Raft’s votes', { tags: ['slow'] }, () => {
@@ -229,8 +248,8 @@ describe('edition 2', () => {
   });
 });
 
-describe.each([1, 2, 3] as const)('with ballots as one number, edition %i', (edition) => {
-  const kinds = listQuestionKinds(edition).filter(({ protocol, difficulty }) => protocol === 'multi-paxos' && difficulty === 'medium');
+describe('with ballots as one number', () => {
+  const kinds = listQuestionKinds().filter(({ protocol, difficulty }) => protocol === 'multi-paxos' && difficulty === 'medium');
   const contentOf = ({ table, correctIndex, options }: ExamQuestion): unknown => [
     table,
     correctIndex,
@@ -238,7 +257,7 @@ describe.each([1, 2, 3] as const)('with ballots as one number, edition %i', (edi
   ];
 
   it.each(kinds)('asks the same $topic question, and says how a number is formed', { tags: ['slow'] }, (kind) => {
-    const generate = (): ExamQuestion => generatePracticeQuestion(kind, 5, edition);
+    const generate = (): ExamQuestion => generatePracticeQuestion(kind, 5);
     const question = withNotation({ names: 'A', ballots: '25', words: 'proposal' }, generate);
     expect(contentOf(question)).toEqual(contentOf(generate()));
     expect(question.setup).toContain('The last digit of a proposal number is its node');

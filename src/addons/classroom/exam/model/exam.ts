@@ -6,12 +6,11 @@ import { makeQuestionGenerator } from './generate-question.ts';
 import { correctOptionOf, formatQuestionKind, type ExamQuestion } from './question.ts';
 import { listRecipes, sortByUse, type QuestionRecipe } from './recipes.ts';
 import { countWhere } from './sampling.ts';
-import { describeShape } from './balanced-options.ts';
 
 /** The questions of one sheet. */
 export type ExamVariant = readonly ExamQuestion[];
 
-/** Easy kinds have few different tables. After this many attempts, a question only needs a table that is not identical to another. */
+/** Easy kinds have few different tables. After this many attempts, a variant may have the answer of the previous one. */
 const MAX_REDRAWS = 20;
 
 /** A variant in which a question about a custom table may be refused. */
@@ -43,33 +42,31 @@ export function* previewVariants(content: ExamContent): Generator<PreviewVariant
 }
 
 function* drawVariants(content: ExamContent): Generator<ExamQuestion[]> {
-  const { questions, variants, seed, edition = 1 } = content;
+  const { questions, variants, seed } = content;
   const recipes = chooseRecipes(content);
-  const usedInExam = new Set<string>();
   const sources = recipes.map((recipe, index) => {
-    if (edition === 1) return { name: `question ${index + 1}`, drawNew: makeVariantSource(recipe, usedInExam) };
     // A question depends only on its own settings and on the equal questions before it, so that editing one leaves the others as they are.
     const nameOf = ({ kind, target }: QuestionRecipe): string => `${formatQuestionKind(kind)} ${target}`;
     const copy = countWhere(recipes.slice(0, index), (other) => nameOf(other) === nameOf(recipe));
-    return { name: `${nameOf(recipe)} copy ${copy} draw ${questions[index]!.draw ?? 1}`, drawNew: makeVariantSource(recipe, new Set()) };
+    return { name: `${nameOf(recipe)} copy ${copy} draw ${questions[index]!.draw ?? 1}`, drawNew: makeVariantSource(recipe) };
   });
   for (let variant = 1; variant <= variants; variant++)
     yield sources.map(({ name, drawNew }) => drawNew(makeRandomStream(seed, `exam variant ${variant} ${name}`)));
 }
 
-/** Returns a function that generates the next variant of a question. It avoids the tables and shapes in `used`, and adds its own. */
-function makeVariantSource(recipe: QuestionRecipe, used: Set<string>): (random: RandomStream) => ExamQuestion {
+/** Returns a function that generates the next variant of a question. No two variants have the same table and prompt. */
+function makeVariantSource(recipe: QuestionRecipe): (random: RandomStream) => ExamQuestion {
   const generate = makeQuestionGenerator(recipe);
+  const used = new Set<string>();
   let previousAnswer = '';
   return (random) => {
     for (let attempt = 0; ; attempt++) {
       const question = generate(random);
-      const [shape, table] = [describeShape(question), JSON.stringify([question.prompt, question.table])];
+      const table = JSON.stringify([question.prompt, question.table]);
       // Neighbors in the exam room get consecutive variants, so these must not share an answer.
-      // From edition 2 on, the generator avoids used shapes itself, because rejecting them here would favor some answers.
-      const isSimilar = (recipe.edition === 1 && used.has(shape)) || correctOptionOf(question).text === previousAnswer;
-      if (used.has(table) || (isSimilar && attempt < MAX_REDRAWS)) continue;
-      used.add(shape).add(table);
+      const repeatsAnswer = correctOptionOf(question).text === previousAnswer;
+      if (used.has(table) || (repeatsAnswer && attempt < MAX_REDRAWS)) continue;
+      used.add(table);
       previousAnswer = correctOptionOf(question).text;
       return question;
     }
@@ -77,10 +74,10 @@ function makeVariantSource(recipe: QuestionRecipe, used: Set<string>): (random: 
 }
 
 /** A question without a target avoids the misconceptions of earlier questions where it can. */
-function chooseRecipes({ questions, seed, edition = 1 }: ExamContent): QuestionRecipe[] {
+function chooseRecipes({ questions, seed }: ExamContent): QuestionRecipe[] {
   const chosen: QuestionRecipe[] = [];
   for (const [index, question] of questions.entries()) {
-    const recipes = shuffled(makeRandomStream(seed, `exam misconception ${index + 1}`), listRecipes(question, edition));
+    const recipes = shuffled(makeRandomStream(seed, `exam misconception ${index + 1}`), listRecipes(question));
     const recipe = sortByUse(recipes, chosen).find(({ target }) => target === (question.target ?? target));
     assert(recipe !== undefined, `A question of the kind ${formatQuestionKind(question)} cannot test ${question.target!}.`);
     chosen.push(recipe);

@@ -1,28 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { propertySeed } from '../../../../base/seed-testing.ts';
-import { makeRandomStream } from '../../../../base/prng.ts';
 import { eachByTier, samplesByTier, seedRangesByTier } from '../../../../base/tier-testing.ts';
 import { replayDemonstration } from '../../../tables/model/testing.ts';
 import { tableSolverOf } from '../../../../core/table/table-solver.ts';
 import { findCorrectOptions } from './answer-check-testing.ts';
 import { generateVariants } from './exam.ts';
-import { generatePracticeQuestion, makeQuestionGenerator } from './generate-question.ts';
-import {
-  correctOptionOf,
-  formatQuestionKind,
-  listQuestionKinds,
-  type ExamQuestion,
-  type QuestionEdition,
-  type QuestionKind,
-} from './question.ts';
+import { generatePracticeQuestion } from './generate-question.ts';
+import { correctOptionOf, formatQuestionKind, listQuestionKinds, type ExamQuestion, type QuestionKind } from './question.ts';
 import { beliefOf, listRecipes } from './recipes.ts';
 import { describeShape } from './balanced-options.ts';
 import { findFalseLines, isLineTrue } from './solution-check/testing.ts';
 
-const KINDS = listQuestionKinds(1);
-/** The kinds whose templates are new in edition 3. */
-const THIRD_EDITION_KINDS = listQuestionKinds(3).filter((kind) => listRecipes(kind, 3)[0]!.template.sinceEdition === 3);
-/** With 30 kinds, the tiers check 1,020 questions. */
+const KINDS = listQuestionKinds();
+const NAMED_KINDS = KINDS.map((kind) => [formatQuestionKind(kind), kind] as const);
+/** With 33 kinds, the tiers check 1,122 questions. */
 const LAST_SEED = 34;
 
 const MAX_REASON_LENGTH = 120;
@@ -30,9 +20,9 @@ const NEGATIVE_VERDICT = /^(Impossible|Not |Cannot|Too low|Safe)/;
 
 const generated = new Map<string, ExamQuestion>();
 
-function questionOf(kind: QuestionKind, seed: number, edition: QuestionEdition = 1): ExamQuestion {
-  const key = `${formatQuestionKind(kind)} ${seed} ${edition}`;
-  if (!generated.has(key)) generated.set(key, generatePracticeQuestion(kind, seed, edition));
+function questionOf(kind: QuestionKind, seed: number): ExamQuestion {
+  const key = `${formatQuestionKind(kind)} ${seed}`;
+  if (!generated.has(key)) generated.set(key, generatePracticeQuestion(kind, seed));
   return generated.get(key)!;
 }
 
@@ -66,7 +56,7 @@ function replayRuns({ solution }: ExamQuestion): void {
 eachByTier(
   describe,
   { quick: 3, slow: 'all' },
-  KINDS.map((kind) => [formatQuestionKind(kind), kind] as const),
+  NAMED_KINDS,
 )('%s', (name, kind) => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, soak: LAST_SEED }))
     it(`has the answer of an independent check, and runs that replay: ${label}`, { tags }, () => {
@@ -78,11 +68,12 @@ eachByTier(
 });
 
 describe('the check of printed lines', () => {
-  eachByTier(it, { quick: 1, slow: 'all' }, [
-    ...KINDS.filter((kind) => kind.difficulty === 'medium').map((kind) => [formatQuestionKind(kind), 1, kind] as const),
-    ...THIRD_EDITION_KINDS.map((kind) => [formatQuestionKind(kind), 3, kind] as const),
-  ])('rejects any wrong number or verdict in %s of edition %i', (_, edition, kind) => {
-    const question = questionOf(kind, 1, edition);
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    NAMED_KINDS.filter(([, { topic, difficulty }]) => difficulty === 'medium' || topic === 'possible' || topic === 'gaps'),
+  )('rejects any wrong number or verdict in %s', (_, kind) => {
+    const question = questionOf(kind, 1);
     for (const line of question.solution) {
       const wrongNumbers = [...line.reason.matchAll(/\d+/g)].map(({ index }) => ({
         ...line,
@@ -95,19 +86,11 @@ describe('the check of printed lines', () => {
 
   it('confirms that a solution for Figure 8 ends at the first advance of commitIndex', { tags: ['slow'] }, () => {
     const kind = { protocol: 'raft', topic: 'chosen', difficulty: 'medium', target: 'oldTermMajority' } as const;
-    for (const question of [...generateVariants({ edition: 2, questions: [kind], variants: 30, seed: 1 })].flat()) {
+    for (const question of [...generateVariants({ questions: [kind], variants: 30, seed: 1 })].flat()) {
       expect(findFalseLines(question)).toEqual([]);
       expect(question.solution.at(-1)!.label).toMatch(correctOptionOf(question).text.replace('commitIndex', 'gets index'));
     }
   });
-});
-
-it('finds a question for every misconception that a kind targets in edition 1', { tags: ['soak'] }, () => {
-  for (const recipe of KINDS.flatMap((kind) => listRecipes(kind, 1)))
-    expectSoundQuestion(
-      makeQuestionGenerator(recipe)(makeRandomStream(propertySeed(1), 'test')),
-      `${formatQuestionKind(recipe.kind)} ${recipe.target}`,
-    );
 });
 
 /** The arguments of a solution that need more than counting a majority, and the answer that is wrong for each misconception. */
@@ -116,8 +99,6 @@ function describeReasoning({ solution, exposedMisconceptions, misconception, tab
     /but from the old term/,
     /committed together/,
     /but differ at index/,
-    /term decreases/,
-    /cannot have won/,
     /may have won/,
     /in the same ballot/,
     /No ballot shows a majority/,
@@ -134,11 +115,12 @@ function describeReasoning({ solution, exposedMisconceptions, misconception, tab
   return JSON.stringify([misconception, exposedMisconceptions.toSorted(), used.map(String), table.rows.length]);
 }
 
-eachByTier(describe, { slow: ([, , { topic, difficulty }]) => difficulty === 'easy' && topic !== 'chosen' }, [
-  ...KINDS.map((kind) => [formatQuestionKind(kind), 2, kind] as const),
-  ...THIRD_EDITION_KINDS.map((kind) => [formatQuestionKind(kind), 3, kind] as const),
-])('the variants of %s in edition %i', (name, edition, kind) => {
-  const recipes = listRecipes(kind, edition);
+eachByTier(
+  describe,
+  { slow: ([, { topic, difficulty }]) => difficulty === 'easy' && topic !== 'chosen' },
+  NAMED_KINDS,
+)('the variants of %s', (name, kind) => {
+  const recipes = listRecipes(kind);
   for (const [tag, variants] of [
     ['slow', 2],
     ['soak', 30],
@@ -146,7 +128,7 @@ eachByTier(describe, { slow: ([, , { topic, difficulty }]) => difficulty === 'ea
     it(`need the same reasoning and have the answer of an independent check: ${variants} for each misconception`, { tags: [tag] }, () => {
       expect(recipes).not.toEqual([]);
       for (const recipe of recipes) {
-        const questions = [...generateVariants({ edition, questions: [{ ...kind, target: recipe.target }], variants, seed: 77 })].flat();
+        const questions = [...generateVariants({ questions: [{ ...kind, target: recipe.target }], variants, seed: 77 })].flat();
         for (const question of questions) expectSoundQuestion(question, `${name} ${recipe.target}`);
         replayRuns(questions[0]!);
         expect([...new Set(questions.map(describeReasoning))], recipe.target).toHaveLength(1);
@@ -164,17 +146,15 @@ eachByTier(describe, { slow: ([, , { topic, difficulty }]) => difficulty === 'ea
 eachByTier(
   it,
   { slow: ({ difficulty }) => difficulty === 'medium' },
-  listQuestionKinds(3).filter(({ protocol }) => protocol === 'multi-paxos'),
-)('has no value in edition 3 that looks like the name of a node: $topic, $difficulty', (kind) => {
-  const question = questionOf(kind, 1, 3);
-  expectSoundQuestion(question, formatQuestionKind(kind));
-  replayRuns(question);
+  KINDS.filter(({ protocol }) => protocol === 'multi-paxos'),
+)('has no value that looks like the name of a node: $topic, $difficulty', (kind) => {
+  const question = questionOf(kind, 1);
   for (const entry of question.table.rows.flatMap((row) => row.entries)) expect(entry?.value ?? 'no-op').toMatch(/^([a-z]{3}|no-op)$/);
 });
 
 it('needs the rule about old terms in every variant that tests it', { tags: ['slow'] }, () => {
   const questions = [{ protocol: 'raft', topic: 'chosen', difficulty: 'medium', target: 'oldTermMajority' }] as const;
-  for (const question of [...generateVariants({ edition: 2, questions, variants: 6, seed: 1 })].flat()) {
+  for (const question of [...generateVariants({ questions, variants: 6, seed: 1 })].flat()) {
     expectSoundQuestion(question, 'Figure 8');
     expect(question.solution.map((step) => step.reason).join('\n')).toMatch(/but from the old term.*\n.*from the leader’s own term\.$/);
   }
@@ -186,14 +166,14 @@ it('gives the same question for the same seed, and another for another seed', ()
   expect(generatePracticeQuestion(kind, 8).table).not.toEqual(generatePracticeQuestion(kind, 7).table);
 });
 
-const questionsOf = (prefix: string, edition: QuestionEdition, seeds: number): ExamQuestion[] =>
+const questionsOf = (prefix: string, seeds: number): ExamQuestion[] =>
   KINDS.filter((kind) => formatQuestionKind(kind).startsWith(prefix)).flatMap((kind) =>
-    Array.from({ length: seeds }, (_, index) => questionOf(kind, index + 1, edition)),
+    Array.from({ length: seeds }, (_, index) => questionOf(kind, index + 1)),
   );
 
 for (const { size, tags } of samplesByTier({ slow: 2, soak: 10 }))
   it(`never offers an option that separates two Raft servers with the same log (${size} seeds)`, { tags }, () => {
-    for (const { table, options } of [...questionsOf('raft:elected:', 1, size), ...questionsOf('raft:elected:', 2, size)])
+    for (const { table, options } of questionsOf('raft:elected:', size))
       for (const { text } of options.filter((option) => option.misconception === null)) {
         const logsOf = (isListed: boolean): string[] =>
           table.rows.flatMap((row, index) => (text.includes(`n${index + 1}`) === isListed ? [JSON.stringify(row.entries)] : []));
@@ -201,15 +181,6 @@ for (const { size, tags } of samplesByTier({ slow: 2, soak: 10 }))
         expect(dependsOnTerms ? [] : logsOf(true).filter((log) => logsOf(false).includes(log)), text).toEqual([]);
       }
   });
-
-it('varies whether commitIndex advances past an old-term entry in edition 1, and explains both outcomes', { tags: ['slow'] }, () => {
-  const recipe = listRecipes({ protocol: 'raft', topic: 'chosen', difficulty: 'hard' }, 1)[0]!;
-  const questions = [1, 2, 3, 4, 5, 6].map((seed) => makeQuestionGenerator(recipe)(makeRandomStream(seed, 'commit')));
-  const isUnchanged = (question: ExamQuestion): boolean => question.prompt.includes(`with ${correctOptionOf(question).text}.`);
-  expect(new Set(questions.map(isUnchanged)).size).toBe(2);
-  for (const question of questions)
-    expect(question.solution[0]!.reason).toMatch(isUnchanged(question) ? /but from the old term/ : /but committed together with index/);
-});
 
 it.each(['multi-paxos:chosen', 'multi-paxos:lost', 'raft:elected'])('marks the steps that the correct option lists: %s', (topic) => {
   const question = questionOf(

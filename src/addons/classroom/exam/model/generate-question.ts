@@ -2,20 +2,18 @@
 import { makeRandomStream, pickRandom, shuffled, type RandomStream } from '../../../../base/index.ts';
 import { makeBalancedChooser } from './balanced-options.ts';
 import type { ItemSet } from './question-template.ts';
-import { formatQuestionKind, type ExamQuestion, type QuestionEdition, type QuestionKind, type QuestionOption } from './question.ts';
+import { formatQuestionKind, type ExamQuestion, type QuestionKind, type QuestionOption } from './question.ts';
 import { listRecipes, type QuestionRecipe } from './recipes.ts';
 import { arrangeSteps, explainItems, listExposed, refuteAnswer, type OptionChoice } from './solution.ts';
-import { chooseFirstEditionOptions } from './first-edition-options.ts';
 
 /** Practice questions and exams use differently named random streams, so no practice link reproduces an exam, even with its seed. */
-export function generatePracticeQuestion(kind: QuestionKind, seed: number, edition: QuestionEdition = 1): ExamQuestion {
+export function generatePracticeQuestion(kind: QuestionKind, seed: number): ExamQuestion {
   const random = makeRandomStream(seed, `practice ${formatQuestionKind(kind)}`);
-  return makeQuestionGenerator(pickRandom(random, listRecipes(kind, edition)))(random);
+  return makeQuestionGenerator(pickRandom(random, listRecipes(kind)))(random);
 }
 
 /** Returns a function that generates the next variant of a question. */
 export function makeQuestionGenerator(recipe: QuestionRecipe): (random: RandomStream) => ExamQuestion {
-  if (recipe.edition === 1) return (random) => assembleQuestion(random, recipe.kind, chooseFirstEditionOptions(recipe, random));
   const choose = makeBalancedChooser(recipe);
   return (random) => assembleQuestion(random, recipe.kind, choose(random));
 }

@@ -3,7 +3,7 @@
 import type { RandomStream } from '../../../../base/index.ts';
 import type { LogTable } from '../../../../core/table/log-table.ts';
 import type { TableClaim, TableDecision } from '../../../../core/table/table-solver.ts';
-import type { Misconception, QuestionDifficulty, QuestionEdition } from './question.ts';
+import type { Misconception, QuestionDifficulty } from './question.ts';
 
 /** A set of a draft's items. Bit 0 stands for the first item. Every answer, right or wrong, is such a set. */
 export type ItemSet = number;
@@ -56,14 +56,6 @@ export interface QuestionDraft<MisconceptionId extends string = string> {
   isUnambiguous?(answer: ItemSet, decide: ClaimDecider): boolean;
 }
 
-export interface DraftRequest<MisconceptionId extends string = string> {
-  readonly edition: QuestionEdition;
-  readonly difficulty: QuestionDifficulty;
-  readonly target: MisconceptionId;
-  /** Selects one of two kinds of correct answer. It is drawn once per question, because rejection sampling favors the more common kind. */
-  readonly useAlternative: boolean;
-}
-
 type ByDifficulty<T> = Readonly<Partial<Record<QuestionDifficulty, readonly T[]>>>;
 
 export interface QuestionTemplate<MisconceptionId extends string = string> {
@@ -72,8 +64,6 @@ export interface QuestionTemplate<MisconceptionId extends string = string> {
    * `exception`: the items are the four options, and the answer is the only item whose claim does not hold.
    */
   readonly form: 'subset' | 'prefix' | 'exception';
-  /** From this edition on, the template replaces the topic's other templates at the difficulties for which it has recipes. */
-  readonly sinceEdition?: QuestionEdition;
   readonly rule: string;
   /** The words for an item whose claim holds, and for an item whose claim does not. */
   readonly verdicts: { readonly yes: string; readonly no: string };
@@ -82,13 +72,9 @@ export interface QuestionTemplate<MisconceptionId extends string = string> {
    * Each list starts with a misconception that a question can target, whose answer is always among the wrong options. The rest of the list
    * are the others that give a wrong answer in such a question. Unlisted misconceptions give the correct answer or do not apply.
    */
-  readonly recipes?: ByDifficulty<readonly NoInfer<MisconceptionId>[]>;
-  /** The targets of edition 1, where chance decides which other misconceptions give a wrong answer. */
-  readonly firstEditionTargets?: ByDifficulty<NoInfer<MisconceptionId>>;
-  /** In edition 1, for a target that forces the answer, a misconception about the same rule that half of the questions target instead. */
-  readonly opposites?: Readonly<Partial<Record<NoInfer<MisconceptionId>, NoInfer<MisconceptionId>>>>;
+  readonly recipes: ByDifficulty<readonly NoInfer<MisconceptionId>[]>;
   /** Returns null if the random state does not suit the topic. */
-  draft(random: RandomStream, request: DraftRequest<NoInfer<MisconceptionId>>): QuestionDraft<NoInfer<MisconceptionId>> | null;
+  draft(random: RandomStream, difficulty: QuestionDifficulty): QuestionDraft<NoInfer<MisconceptionId>> | null;
 }
 
 export function fitsForm(form: QuestionTemplate['form'], answer: ItemSet): boolean {

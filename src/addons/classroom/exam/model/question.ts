@@ -3,7 +3,7 @@ import type { LogTable } from '../../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../../core/table/table-solver.ts';
 import { PROTOCOL_NAMES, type ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 
-/** The topics that every protocol has in every edition. Released commands such as `synod exam raft` stand for exactly these. */
+/** The topics that every protocol has. A command such as `synod exam raft` stands for exactly these. */
 export const STANDARD_TOPICS = ['possible', 'chosen', 'elected', 'proposed', 'lost'] as const;
 export const QUESTION_TOPICS = [...STANDARD_TOPICS, 'gaps'] as const;
 export type QuestionTopic = (typeof QUESTION_TOPICS)[number];
@@ -13,10 +13,11 @@ export type ByTopic<T> = Readonly<Record<(typeof STANDARD_TOPICS)[number], T> & 
 export const QUESTION_DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 export type QuestionDifficulty = (typeof QUESTION_DIFFICULTIES)[number];
 
-/** An edition is a version of the generator. Each keeps the questions of its seeds (docs/reference/exams.md#editions). */
-export const QUESTION_EDITIONS = [1, 2, 3] as const;
-export type QuestionEdition = (typeof QUESTION_EDITIONS)[number];
-export const LATEST_QUESTION_EDITION: QuestionEdition = 3;
+/** The version of the generator, which keys and links name beside the seed. Increment it if a seed gives other questions. */
+export const QUESTION_EDITION = 3;
+
+/** The upgrade step for an exam of an earlier edition. */
+export const EARLIER_EDITION_ADVICE = 'Keep the PDF of that exam, or generate it again with Synod 0.5.0.';
 
 export const MAX_QUESTION_SEED = 999_999_999;
 
@@ -29,7 +30,6 @@ export interface QuestionKind {
 export interface PracticeQuestionId {
   readonly kind: QuestionKind;
   readonly seed: number;
-  readonly edition: QuestionEdition;
 }
 
 /** The arguments with which a solver demonstrates a claim. */
@@ -121,12 +121,12 @@ export const topicTitleOf = ({ protocol, topic }: Omit<QuestionKind, 'difficulty
 /** Formats a kind as links and the command line write it: `raft:elected:hard`. */
 export const formatQuestionKind = ({ protocol, topic, difficulty }: QuestionKind): string => `${protocol}:${topic}:${difficulty}`;
 
-export const listTopics = (protocol: ProtocolName, edition: QuestionEdition = LATEST_QUESTION_EDITION): readonly QuestionTopic[] =>
-  edition >= 3 ? QUESTION_TOPICS.filter((topic) => topic in TOPIC_TITLES[protocol]) : STANDARD_TOPICS;
+export const listTopics = (protocol: ProtocolName): readonly QuestionTopic[] =>
+  QUESTION_TOPICS.filter((topic) => topic in TOPIC_TITLES[protocol]);
 
-export const listQuestionKinds = (edition: QuestionEdition = LATEST_QUESTION_EDITION): QuestionKind[] =>
+export const listQuestionKinds = (): QuestionKind[] =>
   PROTOCOL_NAMES.flatMap((protocol) =>
-    listTopics(protocol, edition).flatMap((topic) => QUESTION_DIFFICULTIES.map((difficulty) => ({ protocol, topic, difficulty }))),
+    listTopics(protocol).flatMap((topic) => QUESTION_DIFFICULTIES.map((difficulty) => ({ protocol, topic, difficulty }))),
   );
 
 export const topicAfter = (topic: QuestionTopic, topics: readonly QuestionTopic[]): QuestionTopic =>

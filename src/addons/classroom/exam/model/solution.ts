@@ -32,7 +32,7 @@ const decideItem = (draft: QuestionDraft, { table = draft.table, claim }: Pick<D
 
 /**
  * Returns null unless the solver decides every claim and its answer differs from `mistake`. Discarding a draft changes all later draws, so
- * released seeds depend on each quick verdict of the solver, including `undecided`.
+ * the questions of a seed depend on each quick verdict of the solver, including `undecided`.
  */
 export function solveDraft(template: QuestionTemplate, draft: QuestionDraft, mistake: ItemSet): SolvedDraft | null {
   const { form } = template;

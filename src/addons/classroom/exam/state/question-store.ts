@@ -9,11 +9,10 @@ import { closeDialog, openDialog } from '../../../../ui/state/ui-state.ts';
 import { useDialogFragments } from '../../../../ui/state/sharing/url-params.ts';
 import {
   formatQuestionKind,
-  LATEST_QUESTION_EDITION,
   listQuestionKinds,
   listTopics,
   MAX_QUESTION_SEED,
-  QUESTION_EDITIONS,
+  QUESTION_EDITION,
   topicAfter,
   type ExamQuestion,
   type PracticeQuestionId,
@@ -59,8 +58,8 @@ export const useQuestionStore = create<QuestionState>()(() => ({
 
 const tasks = new LatestJobController();
 
-export const formatQuestionFragment = ({ kind, seed, edition }: PracticeQuestionId): string =>
-  formatFragment({ question: formatQuestionKind(kind), seed, ...(edition === 1 ? {} : { edition }) }, encodeReadableUrlValue);
+export const formatQuestionFragment = ({ kind, seed }: PracticeQuestionId): string =>
+  formatFragment({ question: formatQuestionKind(kind), seed, edition: QUESTION_EDITION }, encodeReadableUrlValue);
 
 function loadQuestion(id: PracticeQuestionId): void {
   useQuestionStore.setState({ id, ...UNANSWERED });
@@ -84,7 +83,7 @@ function generateQuestion(id: PracticeQuestionId): void {
 export function nextQuestion(): void {
   const { filter, id } = useQuestionStore.getState();
   const topic = filter.topic !== 'all' ? filter.topic : id === null ? 'chosen' : topicAfter(id.kind.topic, listTopics(filter.protocol));
-  loadQuestion({ kind: { ...filter, topic }, seed: randomSeed(MAX_RANDOM_SEED), edition: LATEST_QUESTION_EDITION });
+  loadQuestion({ kind: { ...filter, topic }, seed: randomSeed(MAX_RANDOM_SEED) });
 }
 
 export function changeQuestionFilter(change: Partial<QuestionFilter>): void {
@@ -94,27 +93,37 @@ export function changeQuestionFilter(change: Partial<QuestionFilter>): void {
   nextQuestion();
 }
 
-/** Opens the question named by a fragment such as `#question=raft:elected:hard&seed=7`. Returns false, since no run is opened. */
+/**
+ * Opens the question named by a fragment such as `#question=raft:elected:hard&seed=7&edition=3`, or without a seed, a random question of
+ * that kind. Returns false, since no run is opened.
+ */
 export function openQuestionLink(name: string, params: FragmentParams): boolean {
+  const kind = listQuestionKinds().find((each) => formatQuestionKind(each) === name);
   const seed = params.has('seed') ? Number(params.get('seed')) : randomSeed(MAX_RANDOM_SEED);
-  // Released links name a seed but no edition.
-  const editionName = params.get('edition') ?? String(params.has('seed') ? 1 : LATEST_QUESTION_EDITION);
-  const edition = QUESTION_EDITIONS.find((each) => String(each) === editionName);
-  const kind = listQuestionKinds(edition).find((each) => formatQuestionKind(each) === name);
-  if (kind === undefined || edition === undefined || !Number.isInteger(seed) || seed < 0 || seed > MAX_QUESTION_SEED) {
-    const text =
-      'The link may be incomplete, or from a newer Synod. A link to a question ends like #question=raft:elected:hard&seed=7&edition=3.';
-    showNotice({ id: 'address', tone: 'error', title: 'The question could not be opened', text });
-    return false;
-  }
+  const notice = { id: 'address', title: 'The question could not be opened', showsInDialog: true };
+  if (kind === undefined || !Number.isInteger(seed) || seed < 0 || seed > MAX_QUESTION_SEED) {
+    const text = `The link may be incomplete, or from a newer Synod. A link to a question ends like #question=raft:elected:hard&seed=7&edition=${QUESTION_EDITION}.`;
+    showNotice({ ...notice, tone: 'error', text });
+  } else if (params.has('seed') && params.get('edition') !== String(QUESTION_EDITION)) {
+    const text = `The link is for another edition of the questions, which this version of Synod cannot generate. Question ${seed} is now a different question on the same topic.`;
+    showNotice({
+      ...notice,
+      tone: 'warning',
+      text,
+      action: { label: `Open the new question ${seed}`, run: () => openQuestion({ kind, seed }) },
+    });
+  } else openQuestion({ kind, seed });
+  return false;
+}
+
+function openQuestion({ kind, seed }: PracticeQuestionId): void {
   const { id, error } = useQuestionStore.getState();
   // Going back to the current question keeps the student's answer.
-  if (id === null || error !== '' || formatQuestionFragment(id) !== formatQuestionFragment({ kind, seed, edition })) {
+  if (id === null || error !== '' || formatQuestionFragment(id) !== formatQuestionFragment({ kind, seed })) {
     useQuestionStore.setState({ filter: kind });
-    loadQuestion({ kind, seed, edition });
+    loadQuestion({ kind, seed });
   }
   openDialog('question');
-  return false;
 }
 
 export function selectOption(index: number): void {

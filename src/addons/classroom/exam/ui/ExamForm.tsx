@@ -6,7 +6,7 @@ import { Button, IconButton } from '../../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../../ui/kit/ChoiceControls.tsx';
 import { DialogMenu } from '../../../../ui/kit/DialogMenu.tsx';
 import { NumberField, TextField } from '../../../../ui/kit/Field.tsx';
-import { Status } from '../../../../ui/kit/Status.tsx';
+import { ErrorMessage, Status } from '../../../../ui/kit/Status.tsx';
 import type { ExamProgress } from '../job/exam-jobs.ts';
 import {
   findMoodlePointsWarning,
@@ -17,18 +17,25 @@ import {
   type QuestionSettings,
 } from '../model/exam-request.ts';
 import {
-  LATEST_QUESTION_EDITION,
+  EARLIER_EDITION_ADVICE,
   listTopics,
   MAX_QUESTION_SEED,
-  QUESTION_EDITIONS,
+  QUESTION_EDITION,
   topicAfter,
   topicTitleOf,
   type QuestionDifficulty,
-  type QuestionEdition,
   type QuestionKind,
 } from '../model/question.ts';
 import { addCurrentMoment, editCustomTable } from '../state/custom-table.ts';
-import { cancelSaveExam, changeExamQuestion, changeExamRequest, refreshExamPreview, saveExam, useExamStore } from '../state/exam-store.ts';
+import {
+  cancelSaveExam,
+  changeExamQuestion,
+  changeExamRequest,
+  refreshExamPreview,
+  saveExam,
+  showDraftNotice,
+  useExamStore,
+} from '../state/exam-store.ts';
 import { randomSeed } from '../state/random-seed.ts';
 import { DIFFICULTY_OPTIONS, PROTOCOL_OPTIONS, topicOptionsOf } from './kind-options.ts';
 import { ExamPreview } from './ExamPreview.tsx';
@@ -36,6 +43,7 @@ import { ExamPreview } from './ExamPreview.tsx';
 export function ExamForm() {
   useEffect(() => {
     if (useExamStore.getState().preview.length === 0) refreshExamPreview();
+    showDraftNotice();
     return cancelSaveExam;
   }, []);
   return (
@@ -93,12 +101,6 @@ const EXAM_DIFFICULTY_OPTIONS: readonly ChoiceOption<QuestionDifficulty | 'mixed
   { value: 'mixed', label: 'Per question' },
 ];
 
-const EDITION_SENTENCES: Readonly<Record<QuestionEdition, string>> = {
-  1: 'Repeats an exam whose answer key names no edition. Its variants can differ in difficulty, and its options are easier to guess.',
-  2: 'Repeats an exam of edition 2. It has no questions on gaps, and its Multi-Paxos questions on possible states are easier to guess.',
-  3: 'The edition for new exams. An answer key lists its edition beside the seed.',
-};
-
 function ExamSettings() {
   const { title, questions, variants, format, paper, duplex } = useExamStore((state) => state.request);
   return (
@@ -147,28 +149,33 @@ function ExamSettings() {
   );
 }
 
+type KeyEdition = 'current' | 'other' | '';
+
+const KEY_EDITION_OPTIONS: readonly ChoiceOption<KeyEdition>[] = [
+  { value: 'current', label: String(QUESTION_EDITION) },
+  { value: 'other', label: 'Another, or none' },
+];
+
+/** Asks for the edition before the seed, because the seed of another edition would silently give another exam. */
 function RepeatFields() {
-  const { seed, edition } = useExamStore((state) => state.request);
-  const [startsOpen] = useState(edition !== LATEST_QUESTION_EDITION);
+  const seed = useExamStore((state) => state.request.seed);
+  const [keyEdition, setKeyEdition] = useState<KeyEdition>('');
   return (
-    <details className="exam-repeat" open={startsOpen}>
+    <details className="exam-repeat">
       <summary>Repeat an earlier exam</summary>
       <div className="kit-form">
-        <NumberField
-          label="Seed"
-          value={seed}
-          min={0}
-          max={MAX_QUESTION_SEED}
-          sentence="The same seed gives the same exam, so keep the seed private. The answer key lists it."
-          onCommit={(value) => changeExamRequest({ seed: value })}
-        />
-        <Segmented
-          label="Edition"
-          value={String(edition)}
-          options={QUESTION_EDITIONS.map((each) => ({ value: String(each), label: String(each) }))}
-          sentence={EDITION_SENTENCES[edition]}
-          onChange={(value) => changeExamRequest({ edition: QUESTION_EDITIONS.find((each) => String(each) === value)! })}
-        />
+        <Segmented label="Edition in the answer key" value={keyEdition} options={KEY_EDITION_OPTIONS} onChange={setKeyEdition} />
+        {keyEdition === 'other' && <ErrorMessage text={`Synod generates only edition ${QUESTION_EDITION}. ${EARLIER_EDITION_ADVICE}`} />}
+        {keyEdition === 'current' && (
+          <NumberField
+            label="Seed"
+            value={seed}
+            min={0}
+            max={MAX_QUESTION_SEED}
+            sentence="The same seed gives the same exam, so keep the seed private. The answer key lists it."
+            onCommit={(value) => changeExamRequest({ seed: value })}
+          />
+        )}
       </div>
     </details>
   );
@@ -213,7 +220,6 @@ function QuestionList({
   readonly showDifficulty: boolean;
 }) {
   const labelId = useId();
-  const edition = useExamStore((state) => state.request.edition);
   const last = questions.findLast(isGenerated) ?? questions.at(-1)!;
   const add = (): void =>
     changeExamRequest({
@@ -222,7 +228,7 @@ function QuestionList({
         {
           protocol: last.protocol,
           difficulty: last.difficulty,
-          topic: topicAfter(last.topic, listTopics(last.protocol, edition)),
+          topic: topicAfter(last.topic, listTopics(last.protocol)),
           points: 1,
         },
       ],
@@ -247,7 +253,7 @@ function QuestionList({
               bare
               label={`Topic of question ${index + 1}`}
               value={topic}
-              options={topicOptionsOf(protocol, edition)}
+              options={topicOptionsOf(protocol)}
               onChange={(value) => changeExamQuestion(index, { topic: value })}
             />
           )}

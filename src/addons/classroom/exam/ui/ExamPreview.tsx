@@ -8,7 +8,7 @@ import { ErrorMessage } from '../../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../../ui/kit/TranslatableText.tsx';
 import { PointsField } from '../../homework/ui/PointsField.tsx';
 import { MAX_QUESTION_DRAW, showsAnswerOptions, type QuestionSettings } from '../model/exam-request.ts';
-import { LATEST_QUESTION_EDITION, type ExamQuestion } from '../model/question.ts';
+import type { ExamQuestion } from '../model/question.ts';
 import { beliefOf, listRecipes } from '../model/recipes.ts';
 import { editCustomTable } from '../state/custom-table.ts';
 import { changeExamQuestion, useExamStore } from '../state/exam-store.ts';
@@ -34,7 +34,7 @@ export function ExamPreview() {
   return (
     <section ref={section} className="kit-sections exam-preview" aria-label="Preview" aria-busy={isStale}>
       <div className="kit-row-wrap exam-preview-bar">
-        <h3>{request.edition === LATEST_QUESTION_EDITION ? 'Preview' : `Preview of edition ${request.edition}`}</h3>
+        <h3>Preview</h3>
         {variants.length > 1 && (
           <Segmented
             bare
@@ -62,12 +62,11 @@ export function ExamPreview() {
 }
 
 function QuestionControls({ index, settings }: { readonly index: number; readonly settings: QuestionSettings }) {
-  const edition = useExamStore((state) => state.request.edition);
   const [wasEdited] = useState(() => useExamStore.getState().returnIndex === index);
   const { protocol, topic, table, target, draw = 1, points = 1, isOpen = false } = settings;
   const change = (fields: Partial<QuestionSettings>): void => changeExamQuestion(index, fields);
   const name = `question ${index + 1}`;
-  const targets = listRecipes(settings, edition).map((recipe) => ({
+  const targets = listRecipes(settings).map((recipe) => ({
     value: recipe.target,
     label: beliefOf(recipe),
   }));

@@ -11,7 +11,7 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { createExamFile, createPracticeQuestion, previewExam } from '../job/exam-jobs.ts';
 import { DEFAULT_EXAM } from '../model/exam-request.ts';
 import { changeExamQuestion, changeExamRequest, useExamStore } from '../state/exam-store.ts';
-import { changeQuestionFilter, formatQuestionFragment, nextQuestion, openQuestionLink, useQuestionStore } from '../state/question-store.ts';
+import { changeQuestionFilter, formatQuestionFragment, openQuestionLink, useQuestionStore } from '../state/question-store.ts';
 import { ExamActions, ExamForm } from './ExamForm.tsx';
 import { QuestionDialog } from './QuestionDialog.tsx';
 
@@ -35,18 +35,18 @@ const openLink = (fragment: string): boolean => openQuestionLink(parseFragment(f
 
 describe('practice', () => {
   it('hides the solution until it is revealed, counts that as a miss, and keeps it when the link is followed again', async () => {
-    openLink('question=raft:elected:easy&seed=3');
+    openLink('question=raft:elected:easy&seed=3&edition=3');
     render(<QuestionDialog />);
     await screen.findByRole('table');
     expect(screen.queryByRole('region', { name: 'Solution' })).toBeNull();
     click('Show the answer');
-    act(() => void openLink('question=raft:elected:easy&seed=3'));
+    act(() => void openLink('question=raft:elected:easy&seed=3&edition=3'));
     expect(screen.getByRole('region', { name: 'Solution' })).toBeDefined();
     expect(useQuestionStore.getState().firstTries).toEqual([false]);
   });
 
   it('gives the answer, a verdict for each server, and the misconception behind the chosen option', async () => {
-    openLink('question=raft:elected:medium&seed=4');
+    openLink('question=raft:elected:medium&seed=4&edition=3');
     render(<QuestionDialog />);
     await screen.findByRole('table');
     const { options, correctIndex } = useQuestionStore.getState().question!;
@@ -67,11 +67,14 @@ describe('practice', () => {
     expect(useQuestionStore.getState().stage).toBe('correct');
   });
 
-  it('opens edition 1 from a link that names only a seed, and continues in the latest edition', () => {
-    openLink('question=raft:elected:easy&seed=5');
-    expect(formatQuestionFragment(useQuestionStore.getState().id!)).toMatch(/seed=5$/);
-    nextQuestion();
-    expect(formatQuestionFragment(useQuestionStore.getState().id!)).toMatch(/&edition=3$/);
+  it.each(['', '&edition=1', '&edition=2', '&edition=4'])('opens no other question for the link seed=5%s, but offers one', (edition) => {
+    useQuestionStore.setState({ id: null });
+    useRunState.setState({ notices: [] });
+    openLink(`question=raft:elected:easy&seed=5${edition}`);
+    const [notice] = useRunState.getState().notices;
+    expect([useQuestionStore.getState().id, notice!.text]).toEqual([null, expect.stringContaining('another edition')]);
+    notice!.action!.run();
+    expect(formatQuestionFragment(useQuestionStore.getState().id!)).toBe('question=raft:elected:easy&seed=5&edition=3');
   });
 
   it('leaves the topic of gaps when the student changes to Raft', () => {
@@ -80,23 +83,20 @@ describe('practice', () => {
     expect(useQuestionStore.getState()).toMatchObject({ filter: { topic: 'all' }, id: { kind: { protocol: 'raft', topic: 'possible' } } });
   });
 
-  it.each([
-    'question=raft:elected&seed=3',
-    'question=raft:elected:easy&seed=x',
-    'question=raft:elected:easy&seed=1e99',
-    'question=raft:elected:easy&seed=3&edition=4',
-    'question=multi-paxos:gaps:easy&seed=3&edition=2',
-  ])('explains the broken link %s', (link) => {
-    useRunState.setState({ notices: [] });
-    openLink(link);
-    expect(useRunState.getState().notices.map((notice) => notice.title)).toEqual(['The question could not be opened']);
-  });
+  it.each(['question=raft:elected&seed=3', 'question=raft:elected:easy&seed=x', 'question=raft:elected:easy&seed=1e99'])(
+    'explains the broken link %s',
+    (link) => {
+      useRunState.setState({ notices: [] });
+      openLink(link);
+      expect(useRunState.getState().notices.map((notice) => notice.title)).toEqual(['The question could not be opened']);
+    },
+  );
 });
 
 describe('exam form', () => {
   async function renderForm(): Promise<void> {
     const questions = [{ protocol: 'raft', topic: 'elected', difficulty: 'medium' }] as const;
-    useExamStore.setState({ request: { ...DEFAULT_EXAM, questions, format: 'latex', seed: 1, edition: 2 }, preview: [] });
+    useExamStore.setState({ request: { ...DEFAULT_EXAM, questions, format: 'latex', seed: 1 }, preview: [] });
     changeExamRequest({});
     render(
       <>
@@ -124,7 +124,7 @@ describe('exam form', () => {
     await renderForm();
     const table = tableFromText('promised 1\n1 1:a\n1 1:b\n1 -');
     const gaps = { protocol: 'multi-paxos', topic: 'gaps', difficulty: 'easy' } as const;
-    act(() => changeExamRequest({ edition: 3, questions: [gaps, { ...gaps, isOpen: true, table }] }));
+    act(() => changeExamRequest({ questions: [gaps, { ...gaps, isOpen: true, table }] }));
     fireEvent.click(screen.getByRole('radio', { name: 'Raft' }));
     expect(useExamStore.getState().request.questions).toMatchObject([{ protocol: 'raft', topic: 'proposed' }, gaps]);
     await screen.findByText(/^This question has no key\. The state is impossible\./);
@@ -154,7 +154,7 @@ describe('exam form', () => {
     expect(screen.getByRole('article').textContent).toMatch(/justify your answer\.$/);
   });
 
-  it('keeps a misconception while the question can test it, and has none in edition 1', async () => {
+  it('keeps a misconception while the question can test it', async () => {
     await renderForm();
     const targetAfter = (change: Parameters<typeof changeExamQuestion>[1]): string | undefined => {
       act(() => changeExamQuestion(0, change));
@@ -163,17 +163,34 @@ describe('exam form', () => {
     expect(targetAfter({ target: 'bestLogOnly' })).toBe('bestLogOnly');
     expect(targetAfter({ difficulty: 'easy' })).toBe('bestLogOnly');
     expect(targetAfter({ topic: 'lost' })).toBe('allServers');
-    fireEvent.click(screen.getByRole('radio', { name: '1' }));
-    expect([targetAfter({}), screen.queryByRole('combobox', { name: 'Misconception' })]).toEqual([undefined, null]);
   });
 
-  it('opens a stored draft without an edition in edition 1', async () => {
-    const { edition: _edition, ...request } = { ...DEFAULT_EXAM, title: 'Stored', seed: 0 };
-    sessionStorage.setItem('synod form exam', JSON.stringify({ request }));
+  it('takes the seed of an earlier exam only from a key of edition 3', async () => {
+    await renderForm();
+    expect(screen.queryByLabelText('Seed')).toBeNull();
+    fireEvent.click(screen.getByRole('radio', { name: 'Another, or none' }));
+    expect([screen.queryByLabelText('Seed'), screen.getByRole('alert').textContent]).toEqual([
+      null,
+      expect.stringContaining('Synod 0.5.0'),
+    ]);
+    fireEvent.click(screen.getByRole('radio', { name: '3' }));
+    fireEvent.change(screen.getByLabelText('Seed'), { target: { value: '7' } });
+    fireEvent.blur(screen.getByLabelText('Seed'));
+    expect(useExamStore.getState().request.seed).toBe(7);
+  });
+
+  it('restores a stored draft without an edition, with a notice', async () => {
+    sessionStorage.setItem('synod form exam', JSON.stringify({ request: { ...DEFAULT_EXAM, title: 'Stored', seed: 0 } }));
     vi.resetModules();
     await import('../../../../protocols/register/definitions.ts');
-    const restored = (await import('../state/exam-store.ts')).useExamStore.getState().request;
-    expect([restored.title, restored.edition, restored.questions]).toEqual(['Stored', 1, DEFAULT_EXAM.questions]);
+    const { request, draftNotice } = (await import('../state/exam-store.ts')).useExamStore.getState();
+    expect(request).toMatchObject({ ...DEFAULT_EXAM, title: 'Stored' });
+    useExamStore.setState({ draftNotice });
+    useRunState.setState({ notices: [] });
+    await renderForm();
+    expect(useRunState.getState().notices).toMatchObject([
+      { title: 'Your draft now uses edition 3 of the questions', showsInDialog: true },
+    ]);
   });
 
   it('has one difficulty control, unless the teacher asks for a difficulty per question', async () => {

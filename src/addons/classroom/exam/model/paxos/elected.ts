@@ -73,14 +73,9 @@ export const electedTemplate = perVocabulary(() =>
         ['allPromises', 'ownPromise', 'roundsOnly', 'votesOnly'],
       ],
     },
-    firstEditionTargets: {
-      easy: ['allPromises', 'ownPromise'],
-      medium: ['allPromises', 'votesOnly'],
-      hard: ['roundsOnly', 'votesOnly', 'allPromises'],
-    },
-    draft(random, { edition, difficulty }) {
+    draft(random, difficulty) {
       const { nodes } = SIZES[difficulty];
-      const table = drawPaxosTable(random, SIZES[difficulty], edition, majorityOf(nodes));
+      const table = drawPaxosTable(random, SIZES[difficulty], majorityOf(nodes));
       if (table === null) return null;
       const node = randomBetween(random, 1, nodes);
       const promises = table.rows.map((row) => row.promised!);

@@ -27,7 +27,6 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
 export const gapsTemplate = perVocabulary(() =>
   defineTemplate({
     form: 'subset',
-    sinceEdition: 3,
     rule: `In each slot, a new leader proposes the value of the ${phrase('highest-ballot vote')} that its promises report, which may be a no-op. A slot without a reported ${phrase('vote:short')} is a gap if a later slot has one, and gets a no-op. The slots after that stay free for new commands.`,
     verdicts: { yes: 'No-op', no: 'Not a no-op' },
     misconceptions: {
@@ -62,10 +61,10 @@ export const gapsTemplate = perVocabulary(() =>
         ['wholeTable', 'ownLog', 'commandWins'],
       ],
     },
-    draft(random, { edition, difficulty }) {
+    draft(random, difficulty) {
       const size = SIZES[difficulty];
       const isHard = difficulty === 'hard';
-      const rows = drawSparseRows(random, size, shuffled(random, VALUE_NAMES[edition]), isHard);
+      const rows = drawSparseRows(random, size, shuffled(random, VALUE_NAMES), isHard);
       const nodes = shuffled(random, integersBetween(1, size.nodes)).slice(0, majorityOf(size.nodes));
       const [leader, quorum] = [nodes[0]!, nodes.toSorted((a, b) => a - b)];
       const reports = quorum.map((node) => rows[node - 1]!);
@@ -84,7 +83,7 @@ export const gapsTemplate = perVocabulary(() =>
       );
       if (!isHard && (sparse & withCommand) === 0) return null;
       return {
-        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER_MESSAGE} ${GAP_ASSUMPTIONS_MESSAGE}`,
+        setup: `${describeVotes(size.nodes)} ${NO_LEADER_MESSAGE} ${GAP_ASSUMPTIONS_MESSAGE}`,
         table: { protocol: 'multi-paxos', rows },
         prompt: `n${leader} completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}. It receives promises from only ${formatNodeList(quorum)}. In which slots does it propose a no-op?`,
         listOf: 'slots',

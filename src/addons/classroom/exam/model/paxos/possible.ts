@@ -1,218 +1,173 @@
-// “Which vote is impossible?” The table omits the last acceptor, and each option completes the table with one vote of that acceptor.
+// “Which vote is impossible?” The table omits the last acceptor, and each option gives that acceptor a vote in one slot. Three of the four
+// slots are drawn from the same patterns of equal cells, so only their ballots tell them apart. The fourth keeps a comparison of ballots
+// alone from giving the answer.
 import {
-  maxOf,
+  byVocabulary,
   formatNodeList,
   majorityOf,
+  perVocabulary,
+  phrase,
   pickRandom,
   randomBetween,
   shuffled,
-  phrase,
-  byVocabulary,
-  perVocabulary,
-  type RandomStream,
   type NodeId,
+  type RandomStream,
   type Slot,
 } from '../../../../../base/index.ts';
+import type { Ballot } from '../../../../../consensus/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../../../core/table/table-value.ts';
-import { DISTRACTOR_COUNT, draftExceptionOptions, pickDistractors } from '../exception-draft.ts';
-import { defineTemplate, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
+import { draftExceptionOptions } from '../exception-draft.ts';
+import { defineTemplate, type DraftItem } from '../question-template.ts';
+import type { QuestionDifficulty } from '../question.ts';
 import { integersBetween, mostCommon, subsetsOfSize } from '../sampling.ts';
-import type { QuestionDifficulty, QuestionEdition } from '../question.ts';
-import { describeCells, describeVote, describeVoters, mixedBallotsChoose, mostCommonValueWins } from './wording.ts';
-import { drawPaxosVotes, requiredValue, VALUE_NAMES, type PaxosTableSize } from './random-table.ts';
-import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
+import { requiredValue, VALUE_NAMES } from './random-table.ts';
+import { highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
+import { describeCells, describeVote, describeVoters, mixedBallotsChoose } from './wording.ts';
 
-export type MisconceptionId = 'mixedBallots' | 'mostCommon' | 'firstVoteBinds' | 'chosenIsUnanimous';
+const NODES = 5;
+
+type MisconceptionId = 'mixedBallots' | 'firstVoteBinds' | 'chosenIsUnanimous';
 
 /** A vote that an option gives to the hidden acceptor. */
-export interface OptionVote {
+interface OptionVote {
   readonly slot: Slot;
   readonly vote: TableEntry;
 }
 
-const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
-  easy: { nodes: 5, slots: 2, ballots: 2 },
-  medium: { nodes: 5, slots: 3, ballots: 2 },
-  hard: { nodes: 5, slots: 4, ballots: 3 },
-};
+/**
+ * The five votes of a slot, of which the last is the option. A letter stands for a value, a digit for the rank of a ballot, and a hyphen
+ * for an empty cell.
+ */
+type SlotPattern = string;
 
-export const possibleVoteTopic = perVocabulary(() => ({
-  form: 'exception' as const,
-  rule: `A ${phrase('ballot')} has at most one value in each slot. Its leader first collects promises from a majority, and must propose the value of the ${phrase('highest-ballot vote')} that they report.`,
-  verdicts: { yes: 'Possible', no: 'Impossible' },
-  misconceptions: {
-    mixedBallots: mixedBallotsChoose(),
-    mostCommon: mostCommonValueWins(),
-    firstVoteBinds: {
-      belief: `Any earlier ${phrase('vote')} rules out other values`,
-      correction: `A leader must adopt an earlier ${phrase('vote')} only if it has the highest ${phrase('ballot')} among the promises that this leader receives.`,
-    },
-    chosenIsUnanimous: {
-      belief: `A chosen slot has no other ${phrase('votes')}`,
-      correction: `A chosen value constrains only higher ${phrase('ballots:attempt')}. An acceptor can keep ${byVocabulary('a vote for another value from a lower ballot', 'another value that it accepted with a lower number')}.`,
-    },
+interface SlotRole {
+  readonly patterns: readonly SlotPattern[];
+  /** The belief by which a student would wrongly reject the option. */
+  readonly misconception?: MisconceptionId;
+}
+
+interface QuestionPlan {
+  readonly impossible: SlotRole;
+  /** Two slots whose groups of equal cells are those of the impossible slot. */
+  readonly lookalike: SlotRole;
+  /** One slot whose ballots compare like those of the impossible slot. */
+  readonly nearMiss: SlotRole;
+  readonly explainPossible: (table: LogTable, option: OptionVote) => string;
+  readonly explainImpossible: (table: LogTable, option: OptionVote) => string;
+}
+
+const PLANS: Readonly<Record<QuestionDifficulty, QuestionPlan>> = {
+  // The impossible vote gives a ballot a second value.
+  easy: {
+    impossible: { patterns: ['X1 Y2 Y2 - X2', 'Y1 X2 Y3 - X3', 'X1 Y2 X3 - X2'] },
+    lookalike: { patterns: ['X1 Y2 Y2 - X3', 'Y1 X2 Y4 - X3', 'X1 Y2 X4 - X3'], misconception: 'firstVoteBinds' },
+    nearMiss: { patterns: ['Y1 Y1 X2 - X2', 'Y1 X2 Y3 - X2', 'X1 Y2 X3 - X3'] },
+    explainPossible,
+    explainImpossible,
   },
-}));
+  // Y is chosen, and the impossible vote is for X in a higher ballot.
+  medium: {
+    impossible: { patterns: ['X1 Y2 Y2 Y2 X3', 'Y1 Y1 Y1 Y3 X2'] },
+    lookalike: { patterns: ['X1 Y3 Y3 Y3 X2', 'Y1 Y3 Y3 Y3 X2'], misconception: 'chosenIsUnanimous' },
+    nearMiss: { patterns: ['Y1 X2 Y3 Y3 X4', 'Y1 Y1 X2 Y3 X4'], misconception: 'mixedBallots' },
+    explainPossible: explainOtherValue,
+    explainImpossible,
+  },
+  // The impossible vote completes a majority for Y, although the table has X in a higher ballot.
+  hard: {
+    impossible: { patterns: ['X1 Y2 Y2 X3 Y2', 'Y1 Y1 X2 Y3 Y1'] },
+    lookalike: { patterns: ['X1 X2 Y3 Y3 Y3', 'X1 Y2 Y2 Y3 Y2'], misconception: 'chosenIsUnanimous' },
+    nearMiss: { patterns: ['Y1 X2 Y3 X4 Y3', 'Y1 X2 Y3 X4 Y1'], misconception: 'mixedBallots' },
+    explainPossible: explainOtherValue,
+    explainImpossible: explainCompletedMajority,
+  },
+};
 
 export const possibleTemplate = perVocabulary(() =>
   defineTemplate<MisconceptionId>({
-    ...possibleVoteTopic(),
+    form: 'exception',
+    rule: `A ${phrase('ballot')} has at most one value in each slot. Its leader first collects promises from a majority, and must propose the value of the ${phrase('highest-ballot vote')} that they report. A value that a majority has ${phrase('voted for')} ${phrase('in:ballot')} one ${phrase('ballot')} is therefore the value of every higher ${phrase('ballot:attempt')}.`,
+    verdicts: { yes: 'Possible', no: 'Impossible' },
+    misconceptions: {
+      mixedBallots: mixedBallotsChoose(),
+      firstVoteBinds: {
+        belief: `Any earlier ${phrase('vote')} rules out other values`,
+        correction: `A leader must adopt an earlier ${phrase('vote')} only if it has the highest ${phrase('ballot')} among the promises that this leader receives.`,
+      },
+      chosenIsUnanimous: {
+        belief: `A chosen slot has no other ${phrase('votes')}`,
+        correction: `A chosen value constrains only higher ${phrase('ballots:attempt')}. An acceptor can keep ${byVocabulary('a vote for another value from a lower ballot', 'another value that it accepted with a lower number')}.`,
+      },
+    },
     recipes: {
-      easy: [['firstVoteBinds'], ['chosenIsUnanimous']],
-      medium: [['firstVoteBinds'], ['mostCommon', 'firstVoteBinds']],
-      hard: [['mostCommon', 'firstVoteBinds']],
+      easy: [['firstVoteBinds']],
+      medium: [
+        ['chosenIsUnanimous', 'mixedBallots'],
+        ['mixedBallots', 'chosenIsUnanimous'],
+      ],
+      hard: [
+        ['mixedBallots', 'chosenIsUnanimous'],
+        ['chosenIsUnanimous', 'mixedBallots'],
+      ],
     },
-    firstEditionTargets: {
-      easy: ['firstVoteBinds', 'chosenIsUnanimous'],
-      medium: ['mostCommon', 'chosenIsUnanimous'],
-      hard: ['mixedBallots', 'mostCommon'],
+    draft(random, difficulty) {
+      const plan = PLANS[difficulty];
+      const roles = shuffled(random, [plan.impossible, plan.lookalike, plan.lookalike, plan.nearMiss]);
+      const patterns = roles.map((role) => pickRandom(random, role.patterns));
+      const columns = drawColumns(random, patterns, shuffled(random, VALUE_NAMES), difficulty !== 'hard');
+      const rows = integersBetween(1, NODES - 1).map((node) => ({ promised: null, entries: columns.map((column) => column[node - 1]!) }));
+      const table: LogTable = { protocol: 'multi-paxos', rows };
+      const options = columns.map((column, index): OptionVote => ({ slot: index + 1, vote: column.at(-1)! }));
+      const impossible = options[roles.indexOf(plan.impossible)]!;
+      const toItem = (option: OptionVote): DraftItem => ({
+        label: `${describeVote(option.vote)}, slot ${option.slot}`,
+        claim: { kind: 'possible' },
+        table: withVote(table, option),
+        explain: (holds) => (holds ? plan.explainPossible : plan.explainImpossible)(table, option),
+      });
+      const distractors = options.filter((option) => option !== impossible);
+      return {
+        setup: `A Multi-Paxos cluster has ${NODES} acceptors. The table shows the latest ${phrase('votes')} of all except n${NODES}. ${describeCells()}`,
+        table,
+        prompt: `n${NODES} has exactly one ${phrase('vote:numbered')}. Which of these ${byVocabulary('votes', 'proposals')} is impossible?`,
+        ...draftExceptionOptions(impossible, distractors, toItem, ({ slot }) => roles[slot - 1]!.misconception ?? null),
+      };
     },
-    draft: draftPossibleVote,
   }),
 );
 
-function draftPossibleVote(random: RandomStream, request: DraftRequest<MisconceptionId>): QuestionDraft<MisconceptionId> | null {
-  const { edition, difficulty } = request;
-  const size = edition === 1 ? SIZES[difficulty] : { ...SIZES[difficulty], slots: DISTRACTOR_COUNT + 1 };
-  const full = drawPaxosVotes(random, size, edition);
-  if (full === null) return null;
-  const table: LogTable = { ...full, rows: full.rows.slice(0, -1) };
-  const columns = integersBetween(1, size.slots).map((slot) => votesIn(table.rows, slot));
-  const rounds = new Set(columns.flat().map((vote) => vote.ballot.round));
-  if (rounds.size < 2 || columns.some((votes) => votes.length === 0)) return null;
-  if (difficulty !== 'easy' && columns.every((votes) => majorityVote(votes, size.nodes) === undefined)) return null;
-  const violation = difficulty === 'easy' ? 'second value' : 'overwrites chosen';
-  const chosen = edition === 1 ? chooseFirstEditionVotes(random, table, violation, request) : chooseVotes(random, table, violation);
-  if (chosen === null) return null;
-  const explain = (option: OptionVote, holds: boolean): string => (holds ? explainPossible : explainImpossible)(table, option);
-  return draftVoteOptions(table, edition, chosen, explain, (option) => findMisconception(table, option));
-}
-
-/** `table` lacks the hidden acceptor. */
-export function draftVoteOptions(
-  table: LogTable,
-  edition: QuestionEdition,
-  { impossible, distractors }: ChosenOptions,
-  explain: (option: OptionVote, holds: boolean) => string,
-  misconceptionOf: (distractor: OptionVote) => MisconceptionId | null,
-): QuestionDraft<MisconceptionId> {
-  const nodes = table.rows.length + 1;
-  const hidden = `n${nodes}`;
-  const toItem = (option: OptionVote): DraftItem => ({
-    label: `${describeVote(option.vote)}, slot ${option.slot}`,
-    claim: { kind: 'possible' },
-    table: withVote(table, option),
-    explain: (holds) => explain(option, holds),
-  });
-  return {
-    setup: `A Multi-Paxos cluster has ${nodes} acceptors. The table shows the latest ${phrase('votes')} of all except ${hidden}. ${describeCells(edition)}`,
-    table,
-    prompt: `${hidden} has exactly one ${phrase('vote:numbered')}. Which of these ${byVocabulary('votes', 'proposals')} is impossible?`,
-    ...draftExceptionOptions(impossible, distractors, toItem, misconceptionOf),
-  };
-}
-
-type Violation = 'second value' | 'overwrites chosen';
-
-interface ChosenOptions {
-  readonly impossible: OptionVote;
-  readonly distractors: readonly OptionVote[];
-}
-
-/** Each slot has one option, all options have the same ballot, and each disagrees with some vote. Only the table tells them apart. */
-function chooseVotes(random: RandomStream, table: LogTable, violation: Violation): ChosenOptions | null {
-  const columns = integersBetween(1, DISTRACTOR_COUNT + 1).map((slot) => votesIn(table.rows, slot));
-  if (columns.some((votes) => countSameValue(votes, votes[0]!) === votes.length)) return null;
-  const ballots = columns.flat().map((vote) => vote.ballot);
-  // A ballot that the table lacks belongs to the hidden acceptor, whose votes cannot contradict it.
-  const newBallot = { round: maxOf(ballots.map(({ round }) => round)) + 1, node: table.rows.length + 1 };
-  const ballot = violation === 'second value' ? pickRandom(random, ballots) : newBallot;
-  const [first, ...others] = shuffled(
-    random,
-    columns.map((votes, index) => shuffled(random, votes).map(({ value }): OptionVote => ({ slot: index + 1, vote: { ballot, value } }))),
-  );
-  const impossible = first!.find((option) => findViolation(table, option) === violation);
-  if (impossible === undefined) return null;
-  const distractors = others.flatMap((options) => options.find((option) => isPossible(table, option)) ?? []);
-  return distractors.length === DISTRACTOR_COUNT ? { impossible, distractors } : null;
-}
-
-function chooseFirstEditionVotes(
-  random: RandomStream,
-  table: LogTable,
-  violation: Violation,
-  { difficulty, target, useAlternative }: DraftRequest<MisconceptionId>,
-): ChosenOptions | null {
-  const options = listOptionVotes(random, table, SIZES[difficulty]);
-  // The impossible vote has a value from the table as often as a new value.
-  const impossible = options.find((o) => findViolation(table, o) === violation && hasNewValue(table, o) === useAlternative);
-  if (impossible === undefined) return null;
-  // Of two options that differ only in the ballot, students would rightly guess that the higher ballot is the impossible one.
-  const others = options.filter(({ slot, vote }) => slot !== impossible.slot || vote.value !== impossible.vote.value);
-  const distractors = findDistractors(table, others, impossible, target);
-  return distractors === null ? null : { impossible, distractors };
-}
-
 /**
- * Lists votes in random order, half of them in a new highest ballot. Every option disagrees with some vote in its slot, so that the
- * impossible vote does not stand out.
+ * The last ballot of a slot is the first of the next slot. No leader then finds a gap, and each needs particular promises for only one
+ * slot, so the slots can be judged separately. A ballot belongs to one of its voters. If some options have a ballot that no other acceptor
+ * voted in, `hiddenNodeOwnsOptions` keeps the owner from revealing which.
  */
-function listOptionVotes(random: RandomStream, { rows }: LogTable, size: PaxosTableSize): OptionVote[] {
-  const slots = integersBetween(1, size.slots);
-  const allVotes = slots.flatMap((slot) => votesIn(rows, slot));
-  const lastRound = maxOf(allVotes.map((vote) => vote.ballot.round));
-  const unusedValues = shuffled(random, VALUE_NAMES[1]).filter((value) => allVotes.every((vote) => vote.value !== value));
-  const options = slots.flatMap((slot) => {
-    const used = [...new Set(votesIn(rows, slot).map((vote) => vote.value))];
-    return [unusedValues[slot]!, ...(used.length > 1 ? used : [])].flatMap((value) =>
-      [randomBetween(random, 1, lastRound), lastRound + 1].map((round) => ({ slot, vote: { ballot: { round, node: 0 }, value } })),
+function drawColumns(
+  random: RandomStream,
+  patterns: readonly SlotPattern[],
+  values: readonly string[],
+  hiddenNodeOwnsOptions: boolean,
+): (TableEntry | null)[][] {
+  const ballots: Ballot[] = [];
+  return patterns.map((pattern, index) => {
+    const words = pattern.split(' ');
+    const cells = [...shuffled(random, words.slice(0, -1)), words.at(-1)!];
+    const offset = Math.max(0, ballots.length - 1);
+    for (const rank of [...new Set(pattern.match(/\d/g))].sort()) {
+      const voters = integersBetween(1, NODES).filter((node) => cells[node - 1]!.endsWith(rank));
+      ballots[offset + Number(rank) - 1] ??= {
+        // Uneven steps keep a round from revealing its rank.
+        round: (ballots.at(-1)?.round ?? randomBetween(random, 0, 4)) + randomBetween(random, 1, 2),
+        node: hiddenNodeOwnsOptions && voters.includes(NODES) ? NODES : pickRandom(random, voters),
+      };
+    }
+    return cells.map((cell) =>
+      cell === '-' ? null : { ballot: ballots[offset + Number(cell[1]) - 1]!, value: values[2 * index + Number(cell.startsWith('X'))]! },
     );
   });
-  return shuffled(random, options);
 }
 
-const hasNewValue = ({ rows }: LogTable, { slot, vote }: OptionVote): boolean => countSameValue(votesIn(rows, slot), vote) === 0;
-
-const hasHighestBallot = ({ rows }: LogTable, { vote }: OptionVote): boolean =>
-  rows.every((row) => row.entries.every((entry) => entry === null || entry.ballot.round < vote.ballot.round));
-
-/** Finds possible votes. One is the answer of the targeted misconception, and one resembles the impossible vote. */
-function findDistractors(table: LogTable, options: OptionVote[], impossible: OptionVote, target: MisconceptionId): OptionVote[] | null {
-  const targeted = options.find((o) => findMisconception(table, o) === target && isPossible(table, o));
-  if (targeted === undefined) return null;
-  const possible = [targeted, ...options.filter((o) => o !== targeted && isPossible(table, o))];
-  const lookalike = possible.find((o) => [hasNewValue, hasHighestBallot].every((test) => test(table, o) === test(table, impossible)));
-  if (lookalike === undefined || possible.length < DISTRACTOR_COUNT) return null;
-  return pickDistractors([targeted, lookalike], possible, (option) => findMisconception(table, option));
-}
-
-const isPossible = (table: LogTable, option: OptionVote): boolean =>
-  findViolation(table, option) === null && explainsAllBallots(withVote(table, option).rows);
-
-const majorityWithHiddenRow = ({ rows }: LogTable): number => majorityOf(rows.length + 1);
-
-function findViolation(table: LogTable, { slot, vote }: OptionVote): Violation | null {
-  const conflicts = votesIn(table.rows, slot).filter((other) => other.value !== vote.value);
-  if (countSameBallot(conflicts, vote) > 0) return 'second value';
-  const isChosenEarlier = (conflict: TableEntry): boolean =>
-    conflict.ballot.round < vote.ballot.round && countSameBallot(conflicts, conflict) >= majorityWithHiddenRow(table);
-  return conflicts.some(isChosenEarlier) ? 'overwrites chosen' : null;
-}
-
-/** Returns the belief by which a student would wrongly reject this possible vote. */
-function findMisconception(table: LogTable, { slot, vote }: OptionVote): MisconceptionId | null {
-  const votes = votesIn(table.rows, slot);
-  const conflicts = votes.filter((other) => other.value !== vote.value);
-  const earlier = conflicts.filter((conflict) => conflict.ballot.round < vote.ballot.round);
-  if (conflicts.some((conflict) => countSameBallot(conflicts, conflict) >= majorityWithHiddenRow(table))) return 'chosenIsUnanimous';
-  if (earlier.some((conflict) => countSameValue(earlier, conflict) >= majorityWithHiddenRow(table))) return 'mixedBallots';
-  const commonValue = mostCommon(votes.filter((other) => other.ballot.round < vote.ballot.round).map((other) => other.value));
-  if (commonValue !== null && commonValue !== vote.value) return 'mostCommon';
-  return earlier.length > 0 ? 'firstVoteBinds' : null;
-}
-
-export const withVote = (table: LogTable, { slot, vote }: OptionVote): LogTable => ({
+const withVote = (table: LogTable, { slot, vote }: OptionVote): LogTable => ({
   ...table,
   rows: [...table.rows, { promised: null, entries: integersBetween(1, slot).map((each) => (each === slot ? vote : null)) }],
 });
@@ -221,10 +176,10 @@ const keepVotesBelow = (rows: readonly TableRow[], round: number): TableRow[] =>
   rows.map((row) => ({ ...row, entries: row.entries.map((entry) => (entry !== null && entry.ballot.round < round ? entry : null)) }));
 
 /** Finds a majority whose earlier votes lead to every proposal of the ballot, without assuming votes that the table does not show. */
-export function findPhase1Quorum(rows: readonly TableRow[], round: number, leader?: NodeId): NodeId[] | undefined {
+function findPhase1Quorum(rows: readonly TableRow[], round: number, leader: NodeId): NodeId[] | undefined {
   const reports = keepVotesBelow(rows, round);
   return subsetsOfSize(integersBetween(1, rows.length), majorityOf(rows.length)).find((nodes) => {
-    if (leader !== undefined && !nodes.includes(leader)) return false;
+    if (!nodes.includes(leader)) return false;
     const quorum = nodes.map((node) => reports[node - 1]!);
     const isAllowed = (entry: TableEntry | null, index: number): boolean => {
       if (entry?.ballot.round !== round) return true;
@@ -235,15 +190,10 @@ export function findPhase1Quorum(rows: readonly TableRow[], round: number, leade
   });
 }
 
-function explainsAllBallots(rows: readonly TableRow[]): boolean {
-  const rounds = new Set(rows.flatMap((row) => row.entries.flatMap((entry) => entry?.ballot.round ?? [])));
-  return [...rounds].every((round) => findPhase1Quorum(rows, round) !== undefined);
-}
-
-export function explainPossible(table: LogTable, option: OptionVote, leader?: NodeId): string {
+function explainPossible(table: LogTable, option: OptionVote): string {
   const { rows } = withVote(table, option);
   const { round } = option.vote.ballot;
-  const quorum = findPhase1Quorum(rows, round, leader)!;
+  const quorum = findPhase1Quorum(rows, round, NODES)!;
   const reports = keepVotesBelow(rows, round).filter((_, index) => quorum.includes(index + 1));
   const highest = highestVote(votesIn(reports, option.slot));
   const outcome =
@@ -253,11 +203,33 @@ export function explainPossible(table: LogTable, option: OptionVote, leader?: No
   return `${formatNodeList(quorum)} may have promised ${phrase('ballot')} ${formatTableBallot(option.vote.ballot)}, and ${outcome}.`;
 }
 
-export function explainImpossible(table: LogTable, { slot, vote }: OptionVote): string {
+function explainImpossible(table: LogTable, { slot, vote }: OptionVote): string {
   const votes = votesIn(table.rows, slot);
   const conflict = votes.find((other) => other.ballot.round === vote.ballot.round && other.value !== vote.value);
   if (conflict !== undefined)
     return `${describeVoters(table.rows, slot, conflict)}, and a ${phrase('ballot')} has only one value in a slot.`;
-  const chosen = majorityVote(votes, table.rows.length + 1)!;
+  const chosen = majorityVote(votes, NODES)!;
   return `${describeVoters(table.rows, slot, chosen)}, so every higher ${byVocabulary('ballot must propose', 'proposal must have the value')} ${chosen.value!}.`;
+}
+
+/** Returns the highest vote for X, which is the rarer value of a medium or hard pattern. */
+const findOtherVote = (votes: readonly TableEntry[]): TableEntry =>
+  highestVote(votes.filter(({ value }) => value !== mostCommon(votes.map((vote) => vote.value))))!;
+
+function explainOtherValue(table: LogTable, option: OptionVote): string {
+  const { rows } = withVote(table, option);
+  const votes = votesIn(rows, option.slot);
+  const [other, chosen] = [findOtherVote(votes), majorityVote(votes, NODES)];
+  const quorum = findPhase1Quorum(rows, other.ballot.round, other.ballot.node)!;
+  const choice =
+    chosen === undefined
+      ? `no ${phrase('ballot:attempt')} shows a majority`
+      : `the majority for ${chosen.value!} has the higher ${phrase('ballot')} ${formatTableBallot(chosen.ballot)}`;
+  return `Promises from ${formatNodeList(quorum)} allow ${describeVote(other)}, and ${choice}.`;
+}
+
+function explainCompletedMajority(table: LogTable, option: OptionVote): string {
+  const { rows } = withVote(table, option);
+  const other = findOtherVote(votesIn(rows, option.slot));
+  return `If ${describeVoters(rows, option.slot, option.vote)}, that value is chosen, which rules out ${describeVote(other)}.`;
 }

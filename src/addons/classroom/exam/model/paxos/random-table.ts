@@ -3,19 +3,11 @@
 import { majorityOf, pickRandom, randomBetween, shuffled, type RandomStream, type Slot } from '../../../../../base/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../../core/table/log-table.ts';
 import { NO_BALLOT, type Ballot } from '../../../../../consensus/index.ts';
-import type { QuestionEdition } from '../question.ts';
 import { integersBetween, percentChance } from '../sampling.ts';
 import { highestVote, NO_OP, votesIn } from './votes.ts';
 
-/**
- * Edition 1 omits the letters that look like digits or label options, and edition 2 also those that `names=A` gives to seven nodes.
- * Edition 3 uses instructions, because any letter can begin the names of nodes, as in S1 or P1.
- */
-export const VALUE_NAMES: Readonly<Record<QuestionEdition, readonly string[]>> = {
-  1: [...'EFGHJKLMPQRSTUVWXYZ'],
-  2: [...'HJKLMPQRSTUVWXYZ'],
-  3: ['abs', 'add', 'clr', 'dec', 'div', 'exp', 'inc', 'jmp', 'mov', 'mul', 'neg', 'pop', 'ret', 'shl', 'sub', 'xor'],
-};
+/** Values are instructions, because any letter can begin the names of nodes, as in S1 or P1. */
+export const VALUE_NAMES: readonly string[] = 'abs add clr dec div exp inc jmp mov mul neg pop ret shl sub xor'.split(' ');
 
 export interface PaxosTableSize {
   readonly nodes: number;
@@ -29,10 +21,10 @@ interface Acceptor extends TableRow {
 }
 
 /** The table has promises and full ballots. `failedBallots` more ballots follow, which only a minority promises. */
-export function drawPaxosTable(random: RandomStream, size: PaxosTableSize, edition: QuestionEdition, failedBallots = 0): LogTable | null {
+export function drawPaxosTable(random: RandomStream, size: PaxosTableSize, failedBallots = 0): LogTable | null {
   const slots = integersBetween(1, size.slots);
   const rows = integersBetween(1, size.nodes).map((): Acceptor => ({ promised: NO_BALLOT, entries: slots.map(() => null) }));
-  const unusedValues = shuffled(random, VALUE_NAMES[edition]);
+  const unusedValues = shuffled(random, VALUE_NAMES);
   const majority = majorityOf(size.nodes);
   let round = 0;
   const prepare = (count: number): readonly Acceptor[] => {
@@ -51,10 +43,10 @@ export function drawPaxosTable(random: RandomStream, size: PaxosTableSize, editi
     for (const [index, required] of proposals.entries()) {
       if (required === NO_OP && percentChance(random, 60)) continue;
       const hasNoVote = (acceptor: Acceptor): boolean => acceptor.entries[index] === null;
-      // From edition 2 on, a ballot that reaches several acceptors reaches others in each slot, so that a table has slots of different kinds.
+      // A ballot that reaches several acceptors reaches others in each slot, so that a table has slots of different kinds.
       const voters =
-        edition === 1 || reachable.length === 1
-          ? reachable.filter((acceptor) => hasNoVote(acceptor) && (edition > 1 || percentChance(random, 70)))
+        reachable.length === 1
+          ? reachable.filter(hasNoVote)
           : shuffled(random, rows.filter(hasNoVote)).slice(0, pickRandom(random, [0, 1, 1, majority - 1, majority, majority + i]));
       const value = voters.length === 0 ? undefined : (required ?? unusedValues.pop());
       if (value === undefined) continue;
@@ -76,13 +68,8 @@ export function requiredValue(quorum: readonly TableRow[], slot: Slot): string |
   return highestVote(votesIn(quorum, slot))?.value ?? (isGap ? NO_OP : null);
 }
 
-/** Draws a table without promises. In edition 1, its ballots are plain numbers. */
-export function drawPaxosVotes(random: RandomStream, size: PaxosTableSize, edition: QuestionEdition): LogTable | null {
-  const table = drawPaxosTable(random, size, edition);
-  if (table === null) return null;
-  const withoutOwner = (entry: TableEntry | null): TableEntry | null => entry && { ...entry, ballot: { ...entry.ballot, node: 0 } };
-  return {
-    ...table,
-    rows: table.rows.map((row) => ({ promised: null, entries: edition === 1 ? row.entries.map(withoutOwner) : row.entries })),
-  };
+/** Draws a table without promises. */
+export function drawPaxosVotes(random: RandomStream, size: PaxosTableSize): LogTable | null {
+  const table = drawPaxosTable(random, size);
+  return table && { ...table, rows: table.rows.map(({ entries }) => ({ promised: null, entries })) };
 }

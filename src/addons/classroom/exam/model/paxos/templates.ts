@@ -2,7 +2,6 @@
 import {
   majorityOf,
   pickRandom,
-  randomBetween,
   maxOf,
   pluralize,
   phrase,
@@ -19,13 +18,11 @@ import {
   itemSetWhere,
   itemsIn,
   type DraftItem,
-  type DraftRequest,
   type ItemSet,
   type QuestionTemplate,
 } from '../question-template.ts';
-import { formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
+import { integersBetween, mostCommon } from '../sampling.ts';
 import type { QuestionDifficulty, ByTopic, Misconception } from '../question.ts';
-import { slotPatternsTemplate } from './slot-patterns.ts';
 import { gapsTemplate } from './gaps.ts';
 import { electedTemplate } from './elected.ts';
 import {
@@ -46,13 +43,6 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   easy: { nodes: 3, slots: 4, ballots: 3 },
   medium: { nodes: 5, slots: 4, ballots: 3 },
   hard: { nodes: 5, slots: 5, ballots: 4 },
-};
-
-/** A question about one slot needs five acceptors to have enough different answers. */
-const SINGLE_SLOT_SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
-  easy: { nodes: 5, slots: 2, ballots: 2 },
-  medium: { nodes: 5, slots: 2, ballots: 3 },
-  hard: { nodes: 7, slots: 2, ballots: 4 },
 };
 
 const highestBallotWins = perVocabulary((): Misconception => ({
@@ -113,21 +103,16 @@ const chosenTemplate = perVocabulary(() =>
         ['conflictBlocks', 'allAcceptors', 'gapBlocks', 'mostCommon'],
       ],
     },
-    firstEditionTargets: {
-      easy: ['mixedBallots', 'allAcceptors', 'gapBlocks'],
-      medium: ['mixedBallots', 'mostCommon', 'gapBlocks', 'conflictBlocks'],
-      hard: ['mixedBallots', 'conflictBlocks'],
-    },
-    draft(random, { edition, difficulty }) {
+    draft(random, difficulty) {
       const size = SIZES[difficulty];
-      const table = drawPaxosVotes(random, size, edition);
+      const table = drawPaxosVotes(random, size);
       if (table === null) return null;
       const slots = integersBetween(1, size.slots);
       const columns = slots.map((slot) => votesIn(table.rows, slot));
       const majority = majorityOf(size.nodes);
       const hasMajority = (votes: readonly TableEntry[]): boolean => majorityVote(votes, size.nodes) !== undefined;
       return {
-        setup: describeVotes(size.nodes, edition),
+        setup: describeVotes(size.nodes),
         table,
         prompt: 'In which slots does the table prove that a value is chosen?',
         listOf: 'slots',
@@ -156,81 +141,12 @@ const chosenTemplate = perVocabulary(() =>
   }),
 );
 
-const proposalTopic = perVocabulary(() => ({
-  form: 'subset' as const,
-  rule: `A new leader adopts the value of the ${phrase('highest-ballot vote')} that its majority reports. The slot is free only if that majority reports no ${phrase('vote')}. Any majority may answer first.`,
-  verdicts: { yes: 'Possible', no: 'Impossible' },
-  misconceptions: {
-    mostCommon: mostCommonValueWins(),
-    highestBallot: highestBallotWins(),
-    anyVote: {
-      belief: `Any ${phrase('vote')} can be adopted`,
-      correction: `A value can be adopted only if some majority has it as ${byVocabulary('its highest-ballot vote', 'the value of its highest-numbered proposal')}.`,
-    },
-    freeUnlessChosen: {
-      belief: 'A slot is free until a value is chosen',
-      correction: `A leader cannot tell whether a reported ${phrase('vote:short')} was chosen, so a single reported ${phrase('vote:short')} determines its proposal.`,
-    },
-  },
-}));
-
-const proposedTemplate = perVocabulary(() =>
-  defineTemplate({
-    ...proposalTopic(),
-    firstEditionTargets: {
-      easy: ['highestBallot', 'mostCommon', 'freeUnlessChosen', 'anyVote'],
-      medium: ['mostCommon', 'highestBallot', 'anyVote', 'freeUnlessChosen'],
-      hard: ['mostCommon', 'anyVote'],
-    },
-    draft(random, { edition, difficulty }) {
-      const size = SINGLE_SLOT_SIZES[difficulty];
-      const table = drawPaxosVotes(random, size, edition);
-      if (table === null) return null;
-      const slot = randomBetween(random, 1, size.slots);
-      const votes = votesIn(table.rows, slot);
-      const values = [...new Set(votes.map((vote) => vote.value!))].sort();
-      // A leader also proposes a no-op in a free slot, which would make two outcomes hard to tell apart.
-      if (values.length < (difficulty === 'easy' ? 2 : 3) || values.includes(NO_OP)) return null;
-      const only = (value: string | null): ItemSet => itemSetWhere(values, (each) => each === value);
-      const free = 1 << values.length;
-      const hasMajority = majorityVote(votes, size.nodes) !== undefined;
-      const toItem = (value: string | null): DraftItem => {
-        // If a leader can adopt the value at all, it can adopt it from the value's highest vote.
-        const best = highestVote(votes.filter((vote) => vote.value === value));
-        const node = best === undefined ? null : table.rows.findIndex((row) => row.entries[slot - 1] === best) + 1;
-        return {
-          label: value === null ? 'Free slot' : `Value ${value}`,
-          claim: { kind: 'proposed', node, slot },
-          explain: (holds, quorum) => (holds ? explainPhase1(table.rows, slot, quorum) : explainOutvoted(table.rows, slot, best)),
-        };
-      };
-      return {
-        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER_MESSAGE}`,
-        table,
-        prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, ${byVocabulary('with', 'using')} promises from some majority. A slot is free if the leader may propose any value in it. Which outcomes are possible in slot ${slot}?`,
-        listOf: 'outcomes',
-        items: [...values, null].map(toItem),
-        mistakes: {
-          mostCommon: only(commonValueOf(votes)),
-          highestBallot: only(highestVote(votes)!.value),
-          anyVote: free - 1,
-          ...(hasMajority ? {} : { freeUnlessChosen: free }),
-        },
-        formatAnswer(answer) {
-          const adopts = `The leader adopts ${formatAlternatives(itemsIn(values, answer))}`;
-          return answer === free ? 'The leader finds the slot free' : answer < free ? adopts : `${adopts}, or finds the slot free`;
-        },
-      };
-    },
-  }),
-);
-
 /** Draws a table and one of its acceptors that has voted for a client's value in every slot. */
 function drawFullRow(
   random: RandomStream,
-  { edition, difficulty }: DraftRequest,
+  difficulty: QuestionDifficulty,
 ): { readonly table: LogTable; readonly node: number; readonly own: TableEntry[] } | null {
-  const table = drawPaxosVotes(random, SIZES[difficulty], edition);
+  const table = drawPaxosVotes(random, SIZES[difficulty]);
   const fullRows = table?.rows.filter((row) => row.entries.every((entry) => entry !== null && entry.value !== NO_OP)) ?? [];
   if (table === null || fullRows.length === 0) return null;
   const row = pickRandom(random, fullRows);
@@ -238,9 +154,23 @@ function drawFullRow(
 }
 
 /** Asks about every slot, because a single slot of five acceptors has too few patterns of votes to hide the answer. */
-const adoptedTemplate = perVocabulary(() =>
+const proposedTemplate = perVocabulary(() =>
   defineTemplate({
-    ...proposalTopic(),
+    form: 'subset',
+    rule: `A new leader adopts the value of the ${phrase('highest-ballot vote')} that its majority reports. The slot is free only if that majority reports no ${phrase('vote')}. Any majority may answer first.`,
+    verdicts: { yes: 'Possible', no: 'Impossible' },
+    misconceptions: {
+      mostCommon: mostCommonValueWins(),
+      highestBallot: highestBallotWins(),
+      anyVote: {
+        belief: `Any ${phrase('vote')} can be adopted`,
+        correction: `A value can be adopted only if some majority has it as ${byVocabulary('its highest-ballot vote', 'the value of its highest-numbered proposal')}.`,
+      },
+      freeUnlessChosen: {
+        belief: 'A slot is free until a value is chosen',
+        correction: `A leader cannot tell whether a reported ${phrase('vote:short')} was chosen, so a single reported ${phrase('vote:short')} determines its proposal.`,
+      },
+    },
     recipes: {
       easy: [
         ['highestBallot', 'anyVote', 'freeUnlessChosen'],
@@ -258,8 +188,8 @@ const adoptedTemplate = perVocabulary(() =>
         ['anyVote', 'mostCommon', 'highestBallot', 'freeUnlessChosen'],
       ],
     },
-    draft(random, request) {
-      const drawn = drawFullRow(random, request);
+    draft(random, difficulty) {
+      const drawn = drawFullRow(random, difficulty);
       if (drawn === null) return null;
       const { table, node, own } = drawn;
       const { rows } = table;
@@ -267,7 +197,7 @@ const adoptedTemplate = perVocabulary(() =>
       const adoptedIf = (test: (votes: readonly TableEntry[], vote: TableEntry) => boolean): ItemSet =>
         itemSetWhere(own, (vote, index) => test(votesIn(rows, index + 1), vote));
       return {
-        setup: `${describeVotes(rows.length, request.edition)} ${NO_LEADER_MESSAGE}`,
+        setup: `${describeVotes(rows.length)} ${NO_LEADER_MESSAGE}`,
         table,
         prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, ${byVocabulary('with', 'using')} promises from some majority. In which slots is there a majority that makes it propose n${node}’s value?`,
         listOf: 'slots',
@@ -275,7 +205,7 @@ const adoptedTemplate = perVocabulary(() =>
           label: `Slot ${slot}`,
           claim: { kind: 'proposed', node, slot },
           explain(holds, quorum) {
-            const best = highestVote(votesIn(rows, slot).filter((vote) => vote.value === own[slot - 1]!.value));
+            const best = highestVote(votesIn(rows, slot).filter((vote) => vote.value === own[slot - 1]!.value))!;
             return holds ? explainPhase1(rows, slot, quorum) : explainOutvoted(rows, slot, best);
           },
         })),
@@ -331,16 +261,10 @@ const lostTemplate = perVocabulary(() =>
         ['allAcceptors', 'highestBallot', 'mostCommon'],
       ],
     },
-    firstEditionTargets: {
-      easy: ['highestBallot', 'allAcceptors'],
-      medium: ['mostCommon', 'highestBallot', 'unsafeUnlessChosen', 'allAcceptors'],
-      hard: ['mixedBallots', 'unsafeUnlessChosen'],
-    },
-    draft(random, request) {
-      const drawn = drawFullRow(random, request);
+    draft(random, difficulty) {
+      const drawn = drawFullRow(random, difficulty);
       if (drawn === null) return null;
       const { table, node } = drawn;
-      const { edition, difficulty } = request;
       const size = SIZES[difficulty];
       const slots = integersBetween(1, size.slots);
       const majority = majorityOf(size.nodes);
@@ -348,7 +272,7 @@ const lostTemplate = perVocabulary(() =>
         itemSetWhere(slots, (slot) => !isSafe(votesIn(table.rows, slot), drawn.own[slot - 1]!));
       const notChosen = lostUnless((votes, own) => majorityVote(votes, size.nodes)?.value === own.value);
       return {
-        setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER_MESSAGE}`,
+        setup: `${describeVotes(size.nodes)} ${NO_LEADER_MESSAGE}`,
         table,
         prompt: `In which slots can a value other than n${node}’s ${phrase('vote')} end up chosen?`,
         listOf: 'slots',
@@ -373,10 +297,10 @@ const lostTemplate = perVocabulary(() =>
 );
 
 export const paxosTemplates = perVocabulary((): ByTopic<readonly QuestionTemplate[]> => ({
-  possible: [possibleTemplate(), slotPatternsTemplate()],
+  possible: [possibleTemplate()],
   chosen: [chosenTemplate()],
   elected: [electedTemplate()],
-  proposed: [proposedTemplate(), adoptedTemplate()],
+  proposed: [proposedTemplate()],
   lost: [lostTemplate()],
   gaps: [gapsTemplate()],
 }));

@@ -12,7 +12,7 @@ import {
 } from '../../../../../base/index.ts';
 import type { TableEntry, TableRow } from '../../../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../../../core/table/table-value.ts';
-import type { Misconception, QuestionEdition } from '../question.ts';
+import type { Misconception } from '../question.ts';
 import { highestVote, nodesWhere } from './votes.ts';
 
 export const mixedBallotsChoose = perVocabulary((): Misconception => ({
@@ -25,16 +25,13 @@ export const mostCommonValueWins = perVocabulary((): Misconception => ({
   correction: `A new leader does not count ${phrase('votes:counted')}. It adopts the ${phrase('vote')} with the highest ${phrase('ballot')} among the promises that it receives.`,
 }));
 
-export function describeCells(edition: QuestionEdition): string {
-  const form = explainSingleNumberBallots();
-  if (edition === 1)
-    return `${articleAOr('Each')} cell has a value and a ${phrase('ballot')}, or is empty if the acceptor has not ${phrase('voted')} in that slot.${form === null ? '' : ` ${form}`}`;
-  const order = form ?? `${phrase('Ballots')} are ordered like 2.n3 < 3.n1 < 3.n2.`;
+export function describeCells(): string {
+  const order = explainSingleNumberBallots() ?? `${phrase('Ballots')} are ordered like 2.n3 < 3.n1 < 3.n2.`;
   return `${articleAOr('Each')} cell has the value that the acceptor last accepted in that slot and its ${phrase('ballot')}, or is empty. ${order}`;
 }
 
-export const describeVotes = (nodes: number, edition: QuestionEdition): string =>
-  `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their latest ${phrase('votes')}. ${describeCells(edition)}`;
+export const describeVotes = (nodes: number): string =>
+  `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their latest ${phrase('votes')}. ${describeCells()}`;
 
 export const NO_LEADER_MESSAGE = 'There is no leader, and no messages are in flight.';
 
@@ -64,8 +61,8 @@ export function explainPhase1(rows: readonly TableRow[], slot: Slot, quorum: rea
   return `With promises from ${formatNodeList(quorum)}, the leader ${outcome}.`;
 }
 
-/** Explains why no leader adopts `best`. Without a vote, explains why no leader finds the slot free. */
-export function explainOutvoted(rows: readonly TableRow[], slot: Slot, best: TableEntry | undefined): string {
-  const nodes = formatNodeList(nodesWhere(rows, slot, (vote) => vote.ballot.round > (best?.ballot.round ?? 0)));
-  return `Every majority includes one of ${nodes}, which have ${best === undefined ? phrase('voted') : `${phrase('votes')} above ${phrase('ballot')} ${formatTableBallot(best.ballot)}`}.`;
+/** Explains why no leader adopts `best`. */
+export function explainOutvoted(rows: readonly TableRow[], slot: Slot, best: TableEntry): string {
+  const nodes = formatNodeList(nodesWhere(rows, slot, (vote) => vote.ballot.round > best.ballot.round));
+  return `Every majority includes one of ${nodes}, which have ${phrase('votes')} above ${phrase('ballot')} ${formatTableBallot(best.ballot)}.`;
 }

@@ -82,15 +82,8 @@ const COMMITTED = defineTemplate({
       ['allServers', 'leaderAlone', 'oldTermBlocks'],
     ],
   },
-  firstEditionTargets: {
-    easy: ['allServers', 'leaderAlone'],
-    medium: ['oldTermMajority', 'lengthsOnly', 'allServers'],
-    hard: ['oldTermMajority', 'lengthsOnly', 'allServers'],
-  },
-  // Wherever `oldTermMajority` gives a wrong answer, the correct answer is the unchanged commitIndex.
-  opposites: { oldTermMajority: 'oldTermBlocks' },
-  draft(random, { edition, difficulty }) {
-    const size = (edition === 1 ? RAFT_SIZES : COMMIT_SIZES)[difficulty];
+  draft(random, difficulty) {
+    const size = COMMIT_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
     const { node, term, log, committedBefore } = cluster.leaderships.at(-1)!;
@@ -140,7 +133,7 @@ const NEXT_COMMIT = defineTemplate({
     medium: [['oldTermMajority']],
     hard: [['oldTermMajority']],
   },
-  draft(random, { difficulty }) {
+  draft(random, difficulty) {
     const size = COMMIT_SIZES[difficulty];
     const { servers, leader: node, follower, commitIndex } = drawOldTermCluster(random, size.nodes);
     const { term, log } = servers[node - 1]!;
@@ -204,12 +197,7 @@ export const RAFT_LOST = defineTemplate({
       ['lengthsOnly', 'allServers', 'oldTermsSafe'],
     ],
   },
-  firstEditionTargets: {
-    easy: ['allServers', 'oldTermsSafe'],
-    medium: ['oldTermMajority', 'lengthsOnly', 'allServers'],
-    hard: ['oldTermMajority', 'allServers'],
-  },
-  draft(random, { difficulty }) {
+  draft(random, difficulty) {
     const size = RAFT_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;

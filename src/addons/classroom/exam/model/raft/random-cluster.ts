@@ -33,9 +33,8 @@ export interface RaftCluster {
   readonly leaderships: readonly RaftLeadership[];
 }
 
-/** `absent` further servers count toward the majority but take no part. They are not among the returned servers. */
-export function drawRaftCluster(random: RandomStream, size: RaftClusterSize, absent = 0): RaftCluster | null {
-  const servers = integersBetween(1, size.nodes - absent).map((): { term: number; log: TermLog } => ({ term: 0, log: [] }));
+export function drawRaftCluster(random: RandomStream, size: RaftClusterSize): RaftCluster | null {
+  const servers = integersBetween(1, size.nodes).map((): { term: number; log: TermLog } => ({ term: 0, log: [] }));
   const majority = majorityOf(size.nodes);
   const leaderships: RaftLeadership[] = [];
   const maxNewEntries = Math.ceil(size.length / size.leaders) + 1;

@@ -6,13 +6,11 @@ import {
   firstItems,
   itemSetWhere,
   itemsIn,
-  type DraftItem,
   type ItemSet,
   type QuestionTemplate,
 } from '../question-template.ts';
-import { countWhere, formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
+import { countWhere, integersBetween } from '../sampling.ts';
 import type { QuestionDifficulty, ByTopic } from '../question.ts';
-import { RAFT_BRANCHES } from './branches.ts';
 import { RAFT_COMMIT_TEMPLATES, RAFT_LOST } from './commit.ts';
 import { compareLogs, countCopies, countSharedEntries, lastTermOf, serversWhere, type TermLog } from './logs.ts';
 import { BEST_LOG_ONLY, explainCandidates, explainElection, formatIndexRange, presentWithoutLeader } from './wording.ts';
@@ -93,12 +91,7 @@ const ELECTED = defineTemplate({
       ['currentTerm', 'anyServer', 'bestLogOnly', 'longestLog'],
     ],
   },
-  firstEditionTargets: {
-    easy: ['bestLogOnly', 'anyServer', 'longestLog'],
-    medium: ['longestLog', 'lastTermOnly', 'bestLogOnly'],
-    hard: ['longestLog', 'currentTerm'],
-  },
-  draft(random, { difficulty }) {
+  draft(random, difficulty) {
     const size = ELECTION_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
@@ -124,7 +117,9 @@ const ELECTED = defineTemplate({
   },
 });
 
-const NEXT_LOG_TOPIC = {
+/** Asks about a whole log, because a single index has too few patterns of entries to hide the answer. */
+const KEPT = defineTemplate({
+  form: 'prefix',
   rule: 'A Raft leader keeps its own log and adopts nothing from its voters. The possible entries are therefore those of the servers that can win the election.',
   verdicts: { yes: 'Possible', no: 'Impossible' },
   misconceptions: {
@@ -134,62 +129,6 @@ const NEXT_LOG_TOPIC = {
       correction: 'The winner of the election keeps its own log, however many copies another entry has.',
     },
   },
-} as const;
-
-const PROPOSED = defineTemplate({
-  ...NEXT_LOG_TOPIC,
-  form: 'subset',
-  firstEditionTargets: {
-    easy: ['bestLogOnly', 'anyServer'],
-    medium: ['longestLog', 'mostCommon', 'anyServer'],
-    hard: ['longestLog', 'mostCommon'],
-  },
-  draft(random, { difficulty }) {
-    const size = ELECTION_SIZES[difficulty];
-    const cluster = drawRaftCluster(random, size);
-    if (cluster === null) return null;
-    const { logs } = cluster;
-    const index = randomBetween(random, 2, size.length);
-    const column = logs.map((log) => log[index - 1]);
-    const terms = [...new Set(column)].filter((term) => term !== undefined).sort((a, b) => a - b);
-    if (terms.length < 2) return null;
-    const outcomes = [...terms, undefined];
-    const outcomesOf = (winners: ItemSet): ItemSet => itemSetWhere(outcomes, (term) => itemsIn(column, winners).includes(term));
-    const commonTerm = mostCommon(column.filter((term) => term !== undefined));
-    const noEntry = 1 << terms.length;
-    const toItem = (term: number | undefined): DraftItem => {
-      const nodes = serversWhere(logs, (log) => log[index - 1] === term);
-      if (term === undefined)
-        return {
-          label: 'No entry',
-          claim: { kind: 'proposed', node: null, slot: index },
-          explain: () =>
-            nodes.length === 0 ? `Every server has an entry at index ${index}.` : explainCandidates(logs, nodes, 'hasNoEntry'),
-        };
-      return {
-        label: `Term ${term}`,
-        claim: { kind: 'proposed', node: mostUpToDate(logs, nodes), slot: index },
-        explain: () => explainCandidates(logs, nodes, 'hasEntry'),
-      };
-    };
-    return {
-      ...presentWithoutLeader(cluster),
-      prompt: `What can the next leader have at index ${index} at the moment of its election?`,
-      listOf: 'possibilities',
-      items: outcomes.map(toItem),
-      mistakes: { ...electionMistakes(logs, outcomesOf), mostCommon: itemSetWhere(terms, (term) => term === commonTerm) },
-      formatAnswer(answer) {
-        const entries = `An entry of term ${formatAlternatives(itemsIn(terms, answer).map(String))}`;
-        return answer === noEntry ? 'No entry' : answer < noEntry ? entries : `${entries}, or no entry`;
-      },
-    };
-  },
-});
-
-/** Asks about a whole log, because a single index has too few patterns of entries to hide the answer. */
-const KEPT = defineTemplate({
-  ...NEXT_LOG_TOPIC,
-  form: 'prefix',
   recipes: {
     easy: [
       ['anyServer', 'longestLog', 'mostCommon'],
@@ -198,7 +137,7 @@ const KEPT = defineTemplate({
     medium: [['longestLog', 'anyServer'], ['mostCommon', 'anyServer', 'longestLog'], ['anyServer']],
     hard: [['longestLog', 'anyServer']],
   },
-  draft(random, { difficulty }) {
+  draft(random, difficulty) {
     const size = KEPT_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
@@ -230,9 +169,9 @@ const KEPT = defineTemplate({
 });
 
 export const RAFT_TEMPLATES: ByTopic<readonly QuestionTemplate[]> = {
-  possible: [RAFT_POSSIBLE, RAFT_BRANCHES],
+  possible: [RAFT_POSSIBLE],
   chosen: RAFT_COMMIT_TEMPLATES,
   elected: [ELECTED],
-  proposed: [PROPOSED, KEPT],
+  proposed: [KEPT],
   lost: [RAFT_LOST],
 };

@@ -36,7 +36,6 @@ export const explainElection = (logs: readonly TermLog[], log: TermLog): string 
 const PROPERTIES = {
   hasEntry: ['has this entry', 'have this entry'],
   lacksEntry: ['lacks this entry', 'lack this entry'],
-  hasNoEntry: ['has no entry here', 'have no entry here'],
 } as const;
 
 /** Explains whether a server with the property can become the next leader. `nodes` lists these servers, and must not be empty. */

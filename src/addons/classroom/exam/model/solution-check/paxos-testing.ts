@@ -21,7 +21,7 @@ interface SlotCase {
   /** A hidden acceptor has an empty row. */
   readonly rows: readonly Votes[];
   readonly slot: number;
-  /** The value that the line is about, `free`, or undefined if the line is about any value. */
+  /** The value that the line is about, or undefined if the line is about any value. */
   readonly value: string | undefined;
   /** The round of the hidden acceptor's vote, or infinity for a new leader. */
   readonly round: number;
@@ -86,8 +86,8 @@ const SLOT_CHECKS: readonly SentenceCheck<SlotCase>[] = [
       isPhase1Outcome(c, names, value, ballot) && c.verdict === (value === c.value ? 'possible' : 'can be lost'),
   },
   {
-    pattern: /^Every majority includes one of (.+), which have (?:voted|votes above ballot (\S+))\.$/,
-    isTrue(c, names, ballot = '0') {
+    pattern: /^Every majority includes one of (.+), which have votes above ballot (\S+)\.$/,
+    isTrue(c, names, ballot) {
       const higher = nodesWhere(c.rows, (row) => (row[c.slot - 1]?.round ?? 0) > roundOf(ballot));
       const roundsOfValue = c.rows.map((row) => (row[c.slot - 1]?.value === c.value ? row[c.slot - 1]!.round : 0));
       const isOutvoted = Math.max(...roundsOfValue) === roundOf(ballot) && !isMajority(c.rows.slice(higher.length), c.rows);
@@ -176,10 +176,8 @@ function readSlotCase({ kind, table, prompt }: ExamQuestion, { label, verdict }:
     const [round, slot] = roundsIn(label) as [number, number];
     return { verdict, rows: [...rows, []], slot, value: firstWord, round };
   }
-  const base = { verdict, rows, round: Infinity };
-  if (firstWord !== 'Slot') return { ...base, slot: numbersIn(prompt).at(-1)!, value: firstWord === 'Free' ? 'free' : secondWord };
   const slot = Number(secondWord);
-  return { ...base, slot, value: rows[nodesIn(prompt)[0]! - 1]?.[slot - 1]?.value };
+  return { verdict, rows, round: Infinity, slot, value: rows[nodesIn(prompt)[0]! - 1]?.[slot - 1]?.value };
 }
 
 interface BallotCase {

@@ -45,12 +45,11 @@ function isShare(text: string, nodes: readonly number[], all: readonly Log[]): b
 
 /** Returns the servers that have the property, each with the number of votes that it can get. */
 function candidatesWith(c: RaftCase, property: string): { readonly node: number; readonly votes: number }[] {
-  const term = property.includes('no entry') ? 0 : termAt(c.log, c.index);
-  const nodes = nodesWhere(c.logs, (log) => (termAt(log, c.index) === term) !== property.startsWith('lack'));
+  const nodes = nodesWhere(c.logs, (log) => (termAt(log, c.index) === termAt(c.log, c.index)) !== property.startsWith('lack'));
   return nodes.map((node) => ({ node, votes: votersOf(c.logs, c.logs[node - 1]!).length }));
 }
 
-const PROPERTY = '((?:has|have|lacks?) (?:this entry|no entry here))';
+const PROPERTY = '((?:has|have|lacks?) this entry)';
 
 const CHECKS: readonly SentenceCheck<RaftCase>[] = [
   {
@@ -114,10 +113,6 @@ const CHECKS: readonly SentenceCheck<RaftCase>[] = [
     },
   },
   {
-    pattern: /^Every server has an entry at index (\d+)\.$/,
-    isTrue: (c, index) => c.verdict === 'impossible' && +index === c.index && c.logs.every((log) => log.length >= c.index),
-  },
-  {
     pattern: /^n(\d) may have received this log from the leader of term (\d+), and nothing since\.$/,
     isTrue: (c, node, term) => +node === c.logs.length + 1 && termAt(c.log, c.log.length) === +term && isPossible(c),
   },
@@ -126,23 +121,14 @@ const CHECKS: readonly SentenceCheck<RaftCase>[] = [
     isTrue: (c, node) => +node === c.logs.length + 1 && termAt(c.log, c.log.length) === 1 && isPossible(c),
   },
   {
-    pattern: /^With the log ([\d ]+), n(\d) (may|cannot) have won term (\d+): (.+) could vote for it\.$/,
-    isTrue(c, entries, node, modal, term, share) {
+    pattern: /^With the log ([\d ]+), n(\d) may have won term (\d+): (.+) could vote for it\.$/,
+    isTrue(c, entries, node, term, share) {
       const before = toLog(numbersIn(entries));
       const all = [...c.logs, before];
       const voters = votersOf(all, before);
       if (+node !== all.length || c.log !== before + toLog([+term]) || !isShare(share, voters, all)) return false;
-      return isMajority(voters, all) ? modal === 'may' && isPossible(c) : modal === 'cannot' && c.verdict === 'impossible';
+      return isMajority(voters, all) && isPossible(c);
     },
-  },
-  {
-    pattern: /^The term decreases from (\d+) at index (\d+) to (\d+) at index (\d+)\.$/,
-    isTrue: ({ verdict, log }, higher, first, lower, second) =>
-      verdict === 'impossible' &&
-      termAt(log, +first) === +higher &&
-      termAt(log, +second) === +lower &&
-      +first < +second &&
-      +lower < +higher,
   },
   {
     pattern: /^This log and the log of n(\d) have the same term at index (\d+), but differ at index (\d+)\.$/,
@@ -161,12 +147,7 @@ function listCases({ kind, table, prompt }: ExamQuestion, { label, verdict }: Pr
   const [labelNode] = nodesIn(label);
   if (kind.topic === 'possible') return [{ ...base, log: toLog(numbersIn(label)) }];
   if (kind.topic === 'elected') return [{ ...base, log: logs[labelNode! - 1]! }];
-  const [promptNode] = nodesIn(prompt);
-  if (promptNode === undefined) {
-    const index = numbersIn(prompt)[0]!;
-    return [{ ...base, index, log: toLog(numbersIn(label)).repeat(index) }];
-  }
-  const log = logs[promptNode - 1]!;
+  const log = logs[nodesIn(prompt)[0]! - 1]!;
   const [first, last] = numbersIn(label.replace(/^n\d gets/, ''));
   return range(first!, last).map((index) => ({
     ...base,
