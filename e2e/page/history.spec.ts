@@ -97,11 +97,11 @@ test('the address of a built-in scenario, assignment or exercise opens it in a b
   await page.goto(`#world=${titleToUrlSlug(assignment.title)}&assignment&event=9999&now`);
   await expect(page).toHaveURL(/&assignment&event=(?!9999)/);
   await expect.poll(async () => (await lab.run()).title).toBe(assignment.title);
-  await page.goto('#practise=acceptor&seed=7');
+  await page.goto('#practise=acceptor&seed=7&edition=2');
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.reload();
   await expect(page.getByRole('dialog')).toBeVisible();
-  await expect(page).toHaveURL(/#practise=acceptor&seed=7$/);
+  await expect(page).toHaveURL(/#practise=acceptor&seed=7&edition=2$/);
 
   await page.goBack();
   await expect(page.getByRole('dialog')).toHaveCount(0);
