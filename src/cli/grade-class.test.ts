@@ -70,12 +70,8 @@ describe('the page and the CLI agree', () => {
     expect(buildRoster(state.submissionFiles).otherFiles.map((f) => f.refusal)).toEqual(otherFiles.map((f) => f.why));
   });
 
-  it.each([
-    ['race-challenge.txt', 'race.synod', [], null],
-    ['old-challenge.txt', 'old-hand-in.synod', ['one-way.txt'], expect.stringContaining('engine 3')],
-  ])('that %s passes %s', async (challenge, run, others, notice) => {
+  it.each([['race-challenge.txt', 'race.synod', []]])('that %s passes %s', async (challenge, run, others) => {
     expect(verdicts(await drop(...[challenge, run, ...others].map(fixture)))).toEqual([expect.stringMatching(/ passed$/)]);
-    expect(useGrading.getState().assignment).toMatchObject({ notice });
     expect((await cli(challenge, run)).grades).toMatchObject([{ verdict: 'passed' }]);
   });
 });

@@ -14,7 +14,6 @@ import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardFrame } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';
-import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { DiagramExtent, DiagramHistory, DiagramSelection } from '../../core/view/row-diagram/model.ts';
 
 export interface SimulatorEngine {
@@ -54,8 +53,6 @@ export interface TraceOperations {
   readonly show: (source: TraceOperationInput, options: ShowTraceOptions) => ChunkedTask<ShowTraceResult>;
   /** Exports the run in another tool's format. */
   readonly write: (source: TraceOperationInput, options: TraceExportOptions) => ChunkedTask<void>;
-  /** Returns a function that grades traces of `engine` against this challenge. A frozen engine ignores `engine`. */
-  readonly grader: (challenge: GradingChallenge, engine?: number) => (source: TraceOperationInput) => ChunkedTask<TraceGrade>;
   /** Returns a cursor at the start of the run, for rendering. */
   readonly walk: (source: TraceOperationInput) => RunCursor;
 }
@@ -105,29 +102,7 @@ export interface TraceExportOptions {
   readonly selection?: DiagramSelection;
 }
 
-export interface GradingChallenge {
-  /** The starting state that a submission must have: a scenario, or a trace that ends there. Engine 3 supports only scenarios. */
-  readonly scenario: string;
-  /** ID of the built-in scenario, or null. The scenario's text depends on the engine version. */
-  readonly world: string | null;
-  /** Goals as conditions of the scenario language. */
-  readonly goals: readonly string[];
-  readonly by: Micros | null;
-}
-
-export interface TraceGrade {
-  readonly author: string;
-  readonly verdict: 'passed' | 'failed' | 'refused';
-  /** Number of user actions in the submitted trace, excluding those of the starting scenario. */
-  readonly acts: number;
-  /** The event and time at which each of the challenge's goals was first reached; null if it was not reached. */
-  readonly goals: readonly GoalProgress[];
-  readonly why: string;
-  /** The scenario options of the settings that the student changed, and `rules` if the student turned off a rule. */
-  readonly changedSettings?: readonly string[];
-  /** A sentence about the first action that the assignment does not allow. `why` includes it. */
-  readonly forbiddenAction?: string;
-}
+export type { TraceGrade } from '../traces/grade.ts';
 
 /** Progress callback that receives a status message and the amount of work done. */
 export type ProgressCallback = (status: string, done: number, total: number) => void;

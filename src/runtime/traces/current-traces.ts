@@ -9,7 +9,6 @@ import { describeEngineMismatch } from '../../core/trace/version.ts';
 import type { ChunkedTask, TraceExportOptions, TraceOperationInput, TraceOperations, TraceVerification } from '../engines/engine.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { describeRunAsText } from './describe-run.ts';
-import { makeChallengeGrader } from './grade.ts';
 import { executeBranchOrThrow, openTraceOrScenario, wrapAssertionFailures } from './open-source.ts';
 import { makeRunCursor } from './run-walker.ts';
 
@@ -62,6 +61,5 @@ export const currentTraceOperations: TraceOperations = {
   verify: verifyTraceDigests,
   show: describeRunAsText,
   write: writeRunExport,
-  grader: makeChallengeGrader,
   walk: makeRunCursor,
 };

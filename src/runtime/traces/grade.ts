@@ -1,71 +1,56 @@
-// Grades a trace against a challenge: the trace must start from the challenge's scenario and reach its goals. Digests are verified during
-// replay to detect edited traces.
-import { sameJson, type Result } from '../../base/index.ts';
+// Grades a run against a challenge: the run must begin with the challenge's start and reach its goals. Digests are verified during replay to
+// detect edited traces.
+import { sameJson, type Micros, type Result } from '../../base/index.ts';
 import { isTraceText } from '../engines/trace-engine.ts';
-import type { GradingChallenge, TraceGrade, TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
+import type { ChunkedTask } from '../engines/engine.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
-import { appendEngineDirective, removeEngineDirective } from '../../core/scenario/engine-line.ts';
-import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
+import { GoalTracker, type GoalProgress, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../../core/scenario/open-scenario.ts';
-import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
-import { describeEngineMismatch } from '../../core/trace/version.ts';
-import { isUserFacingError, UserFacingError, unwrapOrReject } from '../host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../host/rejected-error.ts';
 import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
-import type { ExportChunk } from '../../core/trace/exports/exports.ts';
-import { ENGINE_VERSION, toStoredConfig } from '../../core/sim/index.ts';
+import { toStoredConfig } from '../../core/sim/index.ts';
 
-interface ParsedChallenge {
-  readonly from: ChallengeStart;
-  readonly goals: readonly TrackedGoal[];
-  readonly by: number | null;
+export interface GradingChallenge {
+  /** The starting state that a submission must have: a scenario, or a trace that ends there. */
+  readonly scenario: string;
+  /** Goals as conditions of the scenario language. */
+  readonly goals: readonly string[];
+  readonly by: Micros | null;
 }
 
-export type TraceGrader = (source: TraceOperationInput) => ChunkedTask<TraceGrade>;
+export interface TraceGrade {
+  readonly author: string;
+  /** `refused`: the file is no valid submission. `manual`: the teacher must mark the run by hand, and Synod gives it no points. */
+  readonly verdict: 'passed' | 'failed' | 'refused' | 'manual';
+  /** Number of user actions in the submitted trace, excluding those of the starting scenario. */
+  readonly acts: number;
+  /** The event and time at which each goal was first reached; null if it was not reached. Empty if the verdict is `manual`. */
+  readonly goals: readonly GoalProgress[];
+  readonly why: string;
+  /** The scenario options of the settings that the student changed, and `rules` if the student turned off a rule. */
+  readonly changedSettings?: readonly string[];
+  /** A sentence about the first action that the assignment does not allow. `why` includes it, unless the verdict is `manual`. */
+  readonly forbiddenAction?: string;
+}
 
 export type ChallengeStart = Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'>;
 
-/** Creates a grader for submissions of a built-in engine. Throws if it cannot read the challenge. */
-export function makeChallengeGrader({ scenario, world, goals, by }: GradingChallenge, engine?: number): TraceGrader {
-  const from = readChallengeStartState(findBuiltInScenario(world ?? '')?.text ?? scenario, engine);
-  // Parse the assignment's goals without a limit on node IDs, because a goal may name a node that is added later.
-  const read = goals.map((text) => ({ text, condition: unwrapChallengeResult(parseCondition(text)) }));
-  return (source) => grade({ from, goals: read, by }, source);
-}
-
-/** Returns the state in which students start: the end of the given trace, or of the scenario when it runs on `engine`. */
-export function readChallengeStartState(text: string, engine: number = ENGINE_VERSION): ChallengeStart {
-  if (!isTraceText(text)) return unwrapChallengeResult(loadAndSetUpScenario(appendEngineDirective(removeEngineDirective(text), engine)));
+/** Returns the state in which students start: the end of the given trace or scenario. */
+export function readChallengeStartState(text: string): ChallengeStart {
+  if (!isTraceText(text)) return unwrapChallengeResult(loadAndSetUpScenario(text));
   const { course } = openTraceOrScenario({ name: 'The assignment', text });
   return { header: course.header, journal: course.journal, startEvent: course.events };
 }
 
 export const unwrapChallengeResult = <T>(read: Result<T>): T => unwrapOrReject(read, 'The assignment cannot be read: ');
 
-function* grade(challenge: ParsedChallenge, source: TraceOperationInput): ChunkedTask<TraceGrade> {
-  const none = challenge.goals.map((g) => ({ goal: g.text, event: null, at: null }));
-  let author = '';
-  try {
-    const opened = openTraceOrScenario(source);
-    const { course, file } = opened;
-    author = file?.run.author ?? '';
-    const mismatch = checkChallengeStartState(course, challenge.from);
-    if (mismatch !== null) throw new UserFacingError(mismatch);
-    const goals = yield* checkGoals(challenge, opened);
-    const acts = course.journal.filter((e) => e.event >= challenge.from.startEvent).length;
-    return { author, verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed', acts, goals, why: describeGoalResults(goals) };
-  } catch (error) {
-    if (!isUserFacingError(error)) throw error;
-    return { author, verdict: 'refused', acts: 0, goals: none, why: error.message };
-  }
-}
-
 export function describeGoalResults(goals: TraceGrade['goals']): string {
   const missed = goals.filter((g) => g.event === null).map((g) => g.goal);
   return missed.length === 0 ? 'Every goal is reached.' : `Not reached: ${missed.join('; ')}.`;
 }
 
-// Returns why the run's configuration or initial inputs differ from the challenge's, or null if they match. The engines may differ.
+/** Returns why the run's configuration or initial inputs differ from the challenge's, or null if they match. */
 export function checkChallengeStartState({ header, journal, events }: FlattenedRun, from: ChallengeStart): string | null {
   if (!sameJson([toStoredConfig(header.config), header.disks], [toStoredConfig(from.header.config), from.header.disks]))
     return 'The run starts with different settings from the assignment.';
@@ -75,23 +60,21 @@ export function checkChallengeStartState({ header, journal, events }: FlattenedR
   return null;
 }
 
-function* checkGoals(
-  { goals, from, by }: ParsedChallenge,
-  { course, digests, file }: OpenedTraceOrScenario,
-): Generator<ExportChunk, TraceGrade['goals']> {
-  const watch = new GoalTracker(goals, from.startEvent, by);
+/** Replays a run that begins with `from`, and returns when it reaches each goal. @throws UserFacingError if a digest differs */
+export function* trackGoals(
+  { goals, by }: Pick<GradingChallenge, 'goals' | 'by'>,
+  from: ChallengeStart,
+  { course, digests }: Pick<OpenedTraceOrScenario, 'course' | 'digests'>,
+): ChunkedTask<TraceGrade['goals']> {
+  // Parse the goals without a limit on node IDs, because a goal may name a node that is added later.
+  const tracked = goals.map((text): TrackedGoal => ({ text, condition: unwrapChallengeResult(parseCondition(text)) }));
+  const watch = new GoalTracker(tracked, from.startEvent, by);
   for (const { record, world, violation, checks } of executeBranchOrThrow(course)) {
     yield { text: '', done: world.events, total: course.events };
     if (hasDigestMismatch(digests, world))
-      throw new UserFacingError(describeDigestMismatch(world.events, file === null ? '' : describeEngineMismatch(file)));
+      throw new UserFacingError(`The digest after event ${world.events} differs, so the file does not match its replay.`);
     watch.observe(record, world, violation, checks);
     if (watch.finished) break;
   }
   return watch.state;
 }
-
-// A mismatch caused by a different engine is not evidence of tampering.
-const describeDigestMismatch = (event: number, other: string): string =>
-  other === ''
-    ? `The digest after event ${event} differs, so the file does not match its replay.`
-    : `The run cannot be graded, because its replay diverges at or before event ${event}.${other}`;

@@ -159,8 +159,11 @@ export const describeOmissions = (omissions: readonly Omission[]): readonly stri
 /** Returns the score to write, or the reason why the cell stays as it is. Of a student's several runs, the best counts. */
 function chooseScore(scores: readonly Score[], isLocked: boolean): Score | string {
   const [best, ...others] = scores.filter(({ points }) => points !== null).sort((a, b) => b.points! - a.points!);
+  const manual = scores.filter(({ grade }) => grade.verdict === 'manual');
+  // A run that must be marked by hand may be the best one, unless another has full points.
+  if (manual.length > 0 && (best === undefined || best.points! < best.maxPoints)) return `Mark by hand. ${manual[0]!.grade.why}`;
   if (best === undefined) return scores[0]!.grade.why;
-  if (others.some(({ owner }) => owner !== best.owner)) return 'The submissions of several students match this row.';
+  if ([...others, ...manual].some(({ owner }) => owner !== best.owner)) return 'The submissions of several students match this row.';
   if (best.maxPoints === 0) return 'The assignment is worth no points.';
   return isLocked ? 'The grade is locked in Moodle.' : best;
 }

@@ -87,6 +87,27 @@ describe('a Moodle grading worksheet', () => {
     expect(fill(WORKSHEET, [submission('Ada Lovelace', '11'), ADA]).filled).toEqual([{ student: 'Ada Lovelace', grade: 62.5 }]);
     expect(fill(WORKSHEET, [submission('Ada Lovelace', '11', { answer: 'Because.' })]).unmarked).toEqual(['Ada Lovelace']);
   });
+
+  describe('with a run that must be marked by hand', () => {
+    const manual: ScoreInput = { ...ADA, grade: { ...ADA.grade, verdict: 'manual', goals: [], why: 'The run is old.' } };
+
+    it.each([
+      ['with a marked answer', [manual]],
+      ['after a run with some points', [ADA, manual]],
+      ['after a refused run', [submission('Ada Lovelace', '11', { grade: { ...ADA.grade, verdict: 'refused' } }), manual]],
+    ])('stays as it is, and lists the student: %s', (_, inputs) =>
+      expect(fill(WORKSHEET, inputs, { replace: true })).toMatchObject({
+        text: WORKSHEET,
+        skipped: [{ student: 'Ada Lovelace', why: 'Mark by hand. The run is old.' }],
+      }),
+    );
+
+    it('gets the grade of another run that has full points', () => {
+      const goals = ASSIGNMENT.goals.map((goal) => ({ goal, event: 5, at: 5 }));
+      const full = { ...ADA, grade: { ...ADA.grade, goals }, mark: { ...NO_MARK, points: 4 } };
+      expect(fill(WORKSHEET, [manual, full]).filled).toEqual([{ student: 'Ada Lovelace', grade: 100 }]);
+    });
+  });
 });
 
 describe('a Moodle gradebook', () => {

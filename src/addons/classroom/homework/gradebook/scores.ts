@@ -3,7 +3,7 @@ import { currentNotation, formatWordList, notate, notationOf, removeGuards, with
 import { LIVE_SETTINGS, quoteSetting } from '../../../../core/scenario/allowed-actions.ts';
 import { pointsOfGoal, SOLVER_NAMES, type SolverId } from '../../../../core/scenario/assignment.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
-import type { TraceGrade } from '../../../../runtime/engines/engine.ts';
+import type { TraceGrade } from '../../../../runtime/traces/grade.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGoal } from '../model/describe-goal.ts';
 import { checkStudentIds, matchStudents, ownerKeyOf, type IdCheck, type SubmissionIdentity } from './match-students.ts';
@@ -37,10 +37,11 @@ export interface Score {
   readonly grade: TraceGrade;
   /** The result of that check, or '' for a run without a student ID. */
   readonly idCheck: IdCheck['status'] | 'accepted' | '';
-  readonly goalPoints: number;
+  /** Null if the run must be marked by hand. */
+  readonly goalPoints: number | null;
   /** Null if the written answer is not marked. */
   readonly answerPoints: number | null;
-  /** Null if the run cannot be graded and no mark counts. */
+  /** Null if the run must be marked by hand, or if it is refused and no mark counts. */
   readonly points: number | null;
   readonly maxPoints: number;
   /** Lines with the total, and the points for each goal and for the written answer. Empty if `points` is null. */
@@ -81,8 +82,9 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
     const idCheck = status === 'rejected' && mark.idAccepted ? 'accepted' : status;
     const grade = idCheck === 'rejected' ? rejectGrade(input.grade, problem) : input.grade;
     const isRefused = grade.verdict === 'refused';
+    const isManual = grade.verdict === 'manual';
     // By marking the answer of a refused run, the teacher decides that it counts. A rejected ID needs a decision of its own.
-    const isGraded = !isRefused || (idCheck !== 'rejected' && maxAnswerPoints > 0 && mark.points !== null);
+    const isGraded = isRefused ? idCheck !== 'rejected' && maxAnswerPoints > 0 && mark.points !== null : !isManual;
     const goalPoints = sumGoalPoints(assignment, (index) => isGoalReached(grade.goals[index]));
     const answerPoints = mark.points === null ? null : Math.min(mark.points, maxAnswerPoints);
     const points = roundPoints(goalPoints + (answerPoints ?? 0));
@@ -97,7 +99,7 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
       owner: ownerKeyOf(input),
       grade,
       idCheck,
-      goalPoints,
+      goalPoints: isManual ? null : goalPoints,
       answerPoints,
       points: isGraded ? points : null,
       maxPoints: maxPointsOf(assignment),

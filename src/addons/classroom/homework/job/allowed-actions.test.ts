@@ -3,7 +3,7 @@ import { drainGenerator } from '../../../../core/history/searching.ts';
 import { ACTION_GROUPS, LIVE_SETTINGS } from '../../../../core/scenario/allowed-actions.ts';
 import { parseChallenge } from '../../../../core/scenario/challenge.ts';
 import type { SimulationInput } from '../../../../core/sim/types.ts';
-import type { TraceGrade } from '../../../../runtime/engines/engine.ts';
+import type { TraceGrade } from '../../../../runtime/traces/grade.ts';
 import { HostTestPage } from '../../../../runtime/host/testing.ts';
 import { describeGradeNotes, feedbackOf, NO_MARK, scoreClass } from '../gradebook/scores.ts';
 import { readGradingAssignment } from './load-assignment.ts';

@@ -20,8 +20,8 @@ export const makeVariantFile = ({ trace, student }: { readonly trace: string; re
 export const checkAssignment = (trace: string, context: JobContext): Promise<BlindCheck> =>
   context.drive(checkBlindStrategies(readAssignmentTrace(trace)));
 
-export function* checkBlindStrategies({ scenario, engine, goals, ...limits }: GradableAssignment): Generator<void, BlindCheck> {
-  const start = yield* replayToStart(readChallengeStartState(scenario, engine ?? undefined));
+export function* checkBlindStrategies({ scenario, goals, ...limits }: GradableAssignment): Generator<void, BlindCheck> {
+  const start = yield* replayToStart(readChallengeStartState(scenario));
   return yield* tryBlindStrategies(start, parseGoals(goals), limits);
 }
 

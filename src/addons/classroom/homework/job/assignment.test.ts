@@ -127,11 +127,9 @@ describe('the goal “committed in fact”', () => {
   // At the end, only one disk has x=1, and no server knows that it is committed.
   const solution = `${start}\nisolate n3\ncommand x=1 to n1\nrun until synced 2 on n2\ncrash n2\nlose-disk n2\ncrash n1`;
 
-  it('counts past syncs, but keeps the verdict of an engine 4 submission', async () => {
+  it('counts past syncs', async () => {
     const grader = new SubmissionGrader(readGradingAssignment('challenge', challenge, () => ''));
-    const verdictOn = async (engine: number): Promise<string> =>
-      (await grader.grade({ name: 'a.txt', text: `engine ${engine}\n${solution}` }, (work) => Promise.resolve(drainGenerator(work))))
-        .verdict;
-    expect([await verdictOn(5), await verdictOn(4)]).toEqual(['passed', 'failed']);
+    const { verdict } = await grader.grade({ name: 'a.txt', text: solution }, (work) => Promise.resolve(drainGenerator(work)));
+    expect(verdict).toBe('passed');
   });
 });

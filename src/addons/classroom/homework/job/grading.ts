@@ -7,11 +7,10 @@ import { toStoredConfig } from '../../../../core/sim/config/config.ts';
 import { toFlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../../core/trace/trace-file.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
-import type { TraceGrade } from '../../../../runtime/engines/engine.ts';
 import { UserFacingError } from '../../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../../runtime/jobs/job.ts';
 import { findChallengeWarnings } from '../../../../runtime/traces/open-source.ts';
-import { readChallengeStartState } from '../../../../runtime/traces/grade.ts';
+import { readChallengeStartState, type TraceGrade } from '../../../../runtime/traces/grade.ts';
 import {
   findAssignmentInTrace,
   loadAssignment,
@@ -40,8 +39,11 @@ interface UploadedClassFile {
   readonly inArchive?: boolean;
 }
 
-/** The question and goals that submissions are graded against. `notice` also warns about goals that can never hold. */
-export type GradingCriteria = Omit<GradableAssignment, 'scenario' | 'world' | 'engine'>;
+/** The question and goals that submissions are graded against. */
+export interface GradingCriteria extends Omit<GradableAssignment, 'scenario' | 'engine'> {
+  /** Warns about goals that can never hold. */
+  readonly notice?: string | null;
+}
 
 export interface GradedSubmission {
   readonly id: number;
@@ -89,8 +91,8 @@ const FINGERPRINT_ACTIONS = 4;
 export async function gradeClass(request: GradingRequest, context: JobContext<GradingUpdate>): Promise<void> {
   const chosen = await chooseAssignment(request);
   const { assignment, assignmentIds } = chosen;
-  const { scenario, world: _world, engine: _engine, ...criteria } = assignment;
-  const notice = [assignment.notice ?? [], findChallengeWarnings(criteria.goals, scenario)].flat().join(' ') || null;
+  const { scenario, engine: _engine, ...criteria } = assignment;
+  const notice = findChallengeWarnings(criteria.goals, scenario).join(' ') || null;
   context.emit({ type: 'assignment', ...chosen, assignment: { ...criteria, notice } });
   const grader = new SubmissionGrader(assignment);
   for (const { id, name, text } of request.submissionFiles) {

@@ -1,8 +1,8 @@
 // Loads the assignment that submissions are graded against, from a challenge file or from a run that contains it (the handout or a
 // submission).
-import { chooseEngine, unknownEngineError } from '../../../../runtime/engines/choose-engine.ts';
+import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { isTraceText } from '../../../../runtime/engines/trace-engine.ts';
-import type { GradingChallenge } from '../../../../runtime/engines/engine.ts';
+import type { GradingChallenge } from '../../../../runtime/traces/grade.ts';
 import { parseAssignment, type HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
 import { parseChallenge, withChallengeLineNumbers } from '../../../../core/scenario/challenge.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../../../core/scenario/engine-line.ts';
@@ -23,25 +23,21 @@ export interface GradableAssignment extends GradingChallenge, HomeworkAssignment
   /** In the syntax of `parseNotation`. */
   readonly notation?: string;
   readonly oneValue?: true;
-  /** A warning for the user if the assignment's scenario completes only on an older engine version. */
   readonly notice?: string | null;
 }
 
-/** Like `readGradingAssignment`, but also checks that an engine can run the challenge's scenario. */
+/** Like `readGradingAssignment`, but also checks that the challenge's scenario finishes. */
 export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradableAssignment> {
   const assignment = readGradingAssignment(name, text, readOtherFile);
   const goalError = findLevelGoalError(assignment.goals);
   if (goalError !== null) throw new UserFacingError(`${verbatim(name)}: ${goalError}`);
-  const { scenario, world, engine } = assignment;
+  const { scenario } = assignment;
   await loadSandboxIfNeeded(scenario);
-  if (isTraceText(text) || world !== null) return assignment;
+  if (isTraceText(text)) return assignment;
   const { from } = unwrapOrReject(parseChallenge(text, name));
-  const start = isTraceText(scenario)
-    ? readTrace(scenario)
-    : await chooseEngine([engine === null ? scenario : appendEngineDirective(scenario, engine)]);
+  const start = isTraceText(scenario) ? readTrace(scenario) : loadAndSetUpScenario(scenario);
   if (!start.ok) throw new UserFacingError(`${from.kind === 'file' ? from.name : name}: ${withChallengeLineNumbers(start.error, from)}`);
-  const notice = 'notice' in start.value ? start.value.notice : null;
-  return { ...assignment, notice: notice && withChallengeLineNumbers(notice, from) };
+  return assignment;
 }
 
 /**
@@ -62,7 +58,7 @@ export function findAssignmentInTrace({ run }: TraceFile): GradableAssignment | 
     const found = parseAssignment(text);
     if (found === null) continue;
     const scenario = writeTrace(truncateRun(run, branch, event), new Map());
-    return { title, ...found, scenario, world: null, engine: null, ...wordingOf(run.header.config, run.notation) };
+    return { title, ...found, scenario, engine: null, ...wordingOf(run.header.config, run.notation) };
   }
   return null;
 }
@@ -82,8 +78,6 @@ function assignmentFromChallenge(name: string, text: string, readOtherFile: (fil
     throw new UserFacingError(
       `${verbatim(name)}, line ${fromLine}: the scenario names engine ${inScenario}; expected the assignment’s engine ${engine}.`,
     );
-  const unknown = engine === null ? null : unknownEngineError(engine);
-  if (unknown !== null) throw new UserFacingError(`${verbatim(name)}: ${unknown}`);
   const start = readRunSettings(scenario);
   const notation = printNotation({ ...start?.notation, ...notationOf(assignment.notation) });
   return {
@@ -91,8 +85,7 @@ function assignmentFromChallenge(name: string, text: string, readOtherFile: (fil
     ...wordingOf(start?.config, notation),
     title: title === '' ? name : title,
     engine,
-    scenario,
-    world: from.kind === 'world' ? from.id : null,
+    scenario: engine === null || isTraceText(scenario) ? scenario : appendEngineDirective(scenario, engine),
   };
 }
 

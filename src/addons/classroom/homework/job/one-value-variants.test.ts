@@ -27,7 +27,7 @@ it('a challenge and its variants have the names and the mode of its scenario', (
   for (const each of [base, variant]) expect(each).toMatchObject({ oneValue: true, notation: 'names=A1,A2,A3,P1,P2 values=plain' });
 });
 
-it('a scenario with a forbidden proposal fails, and is not tried on the engines that lack the mode', async () => {
+it('a scenario with a forbidden proposal fails', async () => {
   const start = 'cluster 3 exact one-value=yes\nrun 1ms';
   const assignment = readGradingAssignment('challenge.txt', `goal chosen 1 in fact\nallow crashes\nfrom below\n${start}`, () => '');
   const submission = { name: 'ann.txt', text: `${start}\npropose n1 tea\nrun 1s` };

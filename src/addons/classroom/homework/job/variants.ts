@@ -133,31 +133,31 @@ function withStart(
     journal: new Map([[1, journal]]),
     current: 1,
   };
-  return { ...assignment, world: null, scenario: writeTrace(run, digest === null ? new Map() : truncatedRunDigests(digest, startEvent)) };
+  return { ...assignment, scenario: writeTrace(run, digest === null ? new Map() : truncatedRunDigests(digest, startEvent)) };
 }
 
-/** Returns the variant for a normalized student ID. `engine` runs the base assignment's start, if that is a scenario. */
-export function createVariant(base: GradableAssignment, student: string, engine?: number): GradableAssignment {
-  const baseStart = readChallengeStartState(base.scenario, base.engine ?? engine);
+/** Returns the variant for a normalized student ID. */
+export function createVariant(base: GradableAssignment, student: string): GradableAssignment {
+  const baseStart = readChallengeStartState(base.scenario);
   const renaming = makeRenaming(base, baseStart, student, 1);
   const source = findBuiltInSource(base);
-  if (source !== null && !hasSameTask(base, source, baseStart.header.config.engine))
+  if (source !== null && !hasSameTask(base, source))
     throw new UserFacingError(
       `The assignment differs from “${source.title}”; expected “variants on” instead of “variants ${base.variants}”.`,
     );
   const arranged =
     source === null
       ? renameStartNodes(baseStart, renaming.order)
-      : readChallengeStartState(renameNodesInText(renaming.order, source.scenario), baseStart.header.config.engine);
+      : readChallengeStartState(renameNodesInText(renaming.order, source.scenario));
   const { journal, startEvent, ...renamed } = renameValues(arranged, renaming);
   const header = { ...renamed.header, student };
   return withStart(renameTexts(base, renaming), { header, journal, startEvent }, digestAfterReplay(header, journal, startEvent));
 }
 
-/** Whether two assignments have the same start, goals and deadline, and therefore the same solutions. `engine` runs their scenarios. */
-export function hasSameTask(a: GradableAssignment, b: GradableAssignment, engine?: number): boolean {
+/** Whether two assignments have the same start, goals and deadline, and therefore the same solutions. */
+export function hasSameTask(a: GradableAssignment, b: GradableAssignment): boolean {
   const taskOf = ({ scenario, goals, by }: GradableAssignment): unknown => {
-    const { header, journal, startEvent } = readChallengeStartState(scenario, engine);
+    const { header, journal, startEvent } = readChallengeStartState(scenario);
     return [header.config, header.disks, journal, startEvent, goals, by];
   };
   return sameJson(taskOf(a), taskOf(b));
@@ -166,7 +166,7 @@ export function hasSameTask(a: GradableAssignment, b: GradableAssignment, engine
 /** Returns the assignment from which a variant was derived. Returns any other assignment unchanged. */
 export function toBaseAssignment(assignment: GradableAssignment): GradableAssignment {
   if (assignment.variants === undefined) return assignment;
-  const start = readChallengeStartState(assignment.scenario, assignment.engine ?? undefined);
+  const start = readChallengeStartState(assignment.scenario);
   const { student, ...header } = start.header;
   if (student === undefined) return assignment;
   const inverse = makeRenaming(assignment, start, student, -1);
@@ -174,7 +174,7 @@ export function toBaseAssignment(assignment: GradableAssignment): GradableAssign
   const baseStart =
     source === null
       ? renameStartNodes(renameValues({ ...start, header }, inverse), inverse.order)
-      : readChallengeStartState(source.scenario, header.config.engine);
+      : readChallengeStartState(source.scenario);
   return withStart(renameTexts(assignment, inverse), baseStart, null);
 }
 

@@ -25,6 +25,7 @@ import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/a
 import { TableHead } from '../../../../ui/kit/Lists.tsx';
 import { useOtherRunNotation } from '../../../../ui/state/page/other-run-notation.ts';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
+import type { TraceGrade } from '../../../../runtime/traces/grade.ts';
 import './homework.css';
 import './grades.css';
 
@@ -164,14 +165,15 @@ function NoSubmissions() {
 
 function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {
   const file = useGrading((g) => g.assignmentFile);
-  const passed = rows.filter((r) => r.graded?.grade.verdict === 'passed').length;
+  const countOf = (verdict: TraceGrade['verdict']): number => rows.filter((r) => r.graded?.grade.verdict === verdict).length;
   const unverified = rows.filter((r) => r.score?.idCheck === 'unverified').length;
   const ungradable = rows.filter((r) => gradingErrorOf(r) !== '').length;
   return (
     <div className="grades-about">
       <h3>{verbatim(assignment.title)}</h3>
       <p>
-        {pluralize(rows.length, 'submission')}: {passed} reached every goal, {rows.length - ungradable - passed} did not
+        {pluralize(rows.length, 'submission')}: {countOf('passed')} reached every goal, {countOf('failed')} did not
+        {countOf('manual') > 0 && `, ${countOf('manual')} must be marked by hand`}
         {ungradable > 0 && `, ${ungradable} cannot be graded`}.{' '}
         <span className={file === null ? 'grades-warning' : 'kit-sentence'}>
           {file === null

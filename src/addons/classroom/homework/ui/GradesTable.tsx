@@ -1,6 +1,6 @@
 // Table of students and goals. A cell shows when the goal was reached and opens the run there, or at its end if the goal was not reached.
 import { memo } from 'react';
-import { Check, Copy, Minus, X } from 'lucide-react';
+import { Check, Copy, Minus, Play, X } from 'lucide-react';
 import { formatTime, pluralize, verbatim } from '../../../../base/index.ts';
 import { updateMark } from '../state/marks.ts';
 import { selectFileAsAssignment, openSubmission, useGrading } from '../state/grading.ts';
@@ -76,6 +76,24 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
     return (
       <td colSpan={Math.max(1, goals.length)} className="grades-refused">
         {row.graded === null ? verbatim(error) : error}
+      </td>
+    );
+  if (graded?.grade.verdict === 'manual')
+    return (
+      <td colSpan={Math.max(1, goals.length)} className="grades-manual">
+        <div className="kit-row">
+          <p>
+            <span className="grades-warning">Mark by hand.</span> {graded.grade.why}
+          </p>
+          <Button
+            size="sm"
+            icon={Play}
+            aria-label={`Open the run of ${verbatim(row.name)}`}
+            onClick={() => void openSubmission(row.id, null)}
+          >
+            Open
+          </Button>
+        </div>
       </td>
     );
   if (goals.length === 0) return <td>Not graded yet</td>;

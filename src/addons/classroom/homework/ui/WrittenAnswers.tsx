@@ -58,6 +58,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
   const { question } = assignment;
   const { variantQuestion = question } = row.graded!;
   const { name, markKey, mark, score } = row;
+  const isManual = row.graded!.grade.verdict === 'manual';
   const [typed, setTyped] = useState<string | null>(null);
   const save = (change: Partial<Mark>): void => {
     recordAssignment(assignment);
@@ -69,6 +70,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
       <h4 className="kit-row-wrap">
         {verbatim(name)}
         {gradingErrorOf(row) !== '' && <span className="grades-error">The run cannot be graded</span>}
+        {isManual && <span className="grades-flag">Mark the run by hand</span>}
         {row.sameAnswer.length > 0 && <span className="grades-flag">Same answer as {row.sameAnswer.join(', ')}</span>}
         <Button
           size="sm"
@@ -84,6 +86,11 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
         <p className="kit-sentence">
           {gradingErrorOf(row)}
           {max > 0 && score?.idCheck !== 'rejected' && ' If you give a mark, it counts, with no points for the goals.'}
+        </p>
+      )}
+      {isManual && (
+        <p className="kit-sentence">
+          {row.graded!.grade.why} Synod computes no total for this run, so enter the grade on your learning platform.
         </p>
       )}
       {variantQuestion !== question && (

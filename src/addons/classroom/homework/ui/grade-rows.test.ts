@@ -49,6 +49,26 @@ const rows = buildGradeRows({
 });
 const row = (name: string): GradeRow => rows.find((r) => r.name === name)!;
 
+it('writes no points and no count of goals for a run that must be marked by hand', () => {
+  const run = graded(0, 'Ada', 'abcde', 'abcd', 'Because.');
+  const manual = { ...run, grade: { ...run.grade, verdict: 'manual', goals: [], why: 'The run is old.' } } as const;
+  const state = { submissionFiles: [file('a.synod')], graded: new Map([[0, manual]]), assignmentIds: [], assignment: ASSIGNMENT };
+  const [headings, cells] = toOutputText(formatGradesCsv(buildGradeRows(state), ASSIGNMENT, '1,5'))
+    .split(/\r?\n/)
+    .map((line) => line.split(';'));
+  expect(Object.fromEntries(headings!.map((heading, i) => [heading, cells![i]]))).toMatchObject({
+    'name in the file': 'Ada',
+    verdict: 'mark by hand',
+    'goals reached': '',
+    acts: '5',
+    'written answer': 'Because.',
+    why: 'The run is old.',
+    'goal points': '',
+    points: '',
+    feedback: '',
+  });
+});
+
 it('lists the assignment file as ignored only if the class is not graded against it', () => {
   const upload = { submissionFiles: [file('ada.synod.json'), file('task.synod.json')], assignmentIds: [1] };
   expect(listIgnoredFiles({ ...upload, assignmentFile: 'task.synod.json' })).toEqual([]);

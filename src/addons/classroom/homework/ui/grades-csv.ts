@@ -8,7 +8,7 @@ import { describeGradingGoals, type GradeRow } from './grade-rows.ts';
 import { hasLevelGoals } from '../../../../core/scenario/level-goal.ts';
 import { isGoalReached } from '../model/goal-results.ts';
 
-const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
+const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged', manual: 'mark by hand' } as const;
 
 /** Keeps a list of similar submissions small enough for a spreadsheet cell. */
 export const MAX_NAMES_PER_CSV_CELL = 300;
@@ -27,7 +27,7 @@ export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCr
     ['file', (r) => r.path],
     ['late', (r) => (r.late ? 'late' : '')],
     ['verdict', (r) => VERDICTS[r.graded?.grade.verdict ?? 'refused']],
-    ['goals reached', (r) => r.graded?.grade.goals.filter(isGoalReached).length ?? 0],
+    ['goals reached', (r) => (r.graded?.grade.verdict === 'manual' ? null : (r.graded?.grade.goals.filter(isGoalReached).length ?? 0))],
     ['goals', () => goals.length],
     ...goalHeadings.map(hasLevelGoals(assignment) ? levelColumn : timeColumn),
     ['acts', (r) => r.graded?.grade.acts],
