@@ -4,7 +4,7 @@ import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { toFlattenedRun, replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { readTrace } from '../core/trace/trace-file.ts';
 import { makeWorld, type World } from './index.ts';
-import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../runtime/engines/testing.ts';
+import { ENGINE_VERSION } from '../core/sim/engines.ts';
 
 const CLUSTER = 'title Three\ncluster 3 exact seed=7\n';
 
@@ -120,30 +120,25 @@ describe('World API', () => {
   });
 });
 
-describe('engines', () => {
-  const [START, TRANSFER] = ENGINE_4_ONLY_SCENARIO.split(/(?=transfer)/) as [string, string];
-
-  it('runs a scenario on the engine that it names, and explains a violation by a known fault', { tags: ['slow'] }, () => {
-    const world = makeWorld(`engine 4\n${STALE_READ_SCENARIO}`);
-    expect([world.engine, world.check()?.cause]).toEqual([4, expect.stringContaining('keep-read-confirmed')]);
-    expect(readTrace(world.trace())).toMatchObject({ value: { run: { header: { config: { engine: 4 } } } } });
-    expect(makeWorld(STALE_READ_SCENARIO).check()).toBeNull();
+describe('the engine', () => {
+  it('stays the same when a call fails', () => {
+    const world = makeWorld('cluster 5 quorum1=4 quorum2=2');
+    world.do('timeout n1\nrun 1s\ncrash n4\ncrash n5\nrun 1s');
+    expect(() => world.do('transfer to n2\nrun 1s\nexpect no leader')).toThrow(/^Line 3: .*does not hold/);
+    expect([world.engine, world.read().leader]).toEqual([ENGINE_VERSION, 'n1']);
   });
 
-  it('falls back to engine 4 when a call cannot finish', () => {
-    const trace = makeWorld(`engine 4\n${START}step\n${TRANSFER}`).trace();
-    expect(makeWorld(`${START}step\n${TRANSFER}`).trace()).toBe(trace);
-    const world = makeWorld(START);
-    expect(() => world.do('expect chosen 99')).toThrow('does not hold');
-    world.step();
-    expect(world.engine).toBe(makeWorld().engine);
-    world.do(TRANSFER);
-    expect([world.engine, world.trace()]).toEqual([4, trace]);
+  it('may be named in the scenario', () => {
+    expect(makeWorld(`engine ${ENGINE_VERSION}\n${CLUSTER}run 1s`).trace()).toBe(makeWorld(`${CLUSTER}run 1s`).trace());
   });
 
-  it('does not fall back from a named engine, after the runs have diverged, or into a violation', { tags: ['slow'] }, () => {
-    expect(() => makeWorld(`engine 5\n${ENGINE_4_ONLY_SCENARIO}`)).toThrow('did not come');
-    expect(() => makeWorld(`${START}transfer to n2\nrun 1ms`).do('run until candidacy n2 within 100ms')).toThrow('did not come');
-    expect(() => makeWorld(`${STALE_READ_SCENARIO}expect violation`)).toThrow('did not come');
+  it.each([3, 6])('cannot be engine %i', (engine) => {
+    const message = `The scenario names engine ${engine}, but the library runs only engine ${ENGINE_VERSION}. Remove the engine line.`;
+    expect(() => makeWorld(`engine ${engine}\n${CLUSTER}`)).toThrow(message);
+  });
+
+  it('cannot be unknown, or be selected by a rule switch', () => {
+    expect(() => makeWorld('cluster 3 break=adopt-stale-stop')).toThrow('engine 5');
+    expect(() => makeWorld('engine 99')).toThrow('engine 99');
   });
 });

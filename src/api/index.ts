@@ -7,7 +7,7 @@ import { loadRuleSandbox as loadSandbox } from '../runtime/sandbox/load-sandbox.
 /**
  * Creates a cluster and runs a scenario in it.
  * @param scenario Scenario text or JSON, or `world:ID` for a built-in scenario. Defaults to five nodes and two clients.
- * @throws Error if a line is invalid or cannot be executed. The message gives the line and the reason.
+ * @throws Error if a line is invalid or cannot be executed, or names another engine. The message gives the reason.
  */
 export const makeWorld = (scenario = ''): World => new LiveWorld(scenario);
 
@@ -22,7 +22,7 @@ export const testRules = (source: string): Promise<RuleReport> => loadAndCheckRu
 
 /** A simulated cluster. The same scenario and calls always produce the same run. */
 export interface World {
-  /** The engine version that executes the run. If the scenario names none, a call that cannot finish may switch to an earlier engine. */
+  /** The engine version that executes the run. */
   readonly engine: number;
   /** Number of events executed so far. */
   readonly events: number;
@@ -130,7 +130,7 @@ export interface Violation {
   readonly text: string;
   /** Descriptions of the two observations that contradict each other and so violate the invariant. */
   readonly facts: readonly [string, string];
-  /** Set if an earlier engine violates the invariant with all rules on. Describes that engine's known fault. Also set if an earlier engine does not stop at the violation. */
+  /** @deprecated Never set. */
   readonly cause?: string;
 }
 

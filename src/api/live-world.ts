@@ -3,7 +3,7 @@ import '../protocols/register/all.ts';
 import { formatAddress, type Result, type Slot } from '../base/index.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { parseCondition } from '../core/scenario/condition.ts';
-import { parseScenarioLines, scenarioOnEngine, type ScenarioBlock } from '../core/scenario/parse-scenario.ts';
+import { parseScenarioLines, type ScenarioBlock } from '../core/scenario/parse-scenario.ts';
 import { hasShowEventsDirective, runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from '../core/scenario/interpreter.ts';
 import { readScenario } from '../core/scenario/scenario-json.ts';
 import { builtInScenarioText } from '../core/scenario/built-in-scenarios.ts';
@@ -11,16 +11,14 @@ import { describeEvent } from '../core/narration/describe.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
 import type { Event, State, Violation, World, LogSlot, NodeState } from './index.ts';
 import type { ScenarioRunner } from '../core/scenario/runner.ts';
-import { BUILT_IN_ENGINES, describeRetiredSwitch, printMessage } from '../core/sim/index.ts';
+import { printMessage } from '../core/sim/index.ts';
+import { ENGINE_VERSION, isOldEngine } from '../core/sim/engines.ts';
 import type { LogCellViewModel, LogViewModel } from '../core/view/frame.ts';
 import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
 import { frameBuilderOf } from '../core/view/protocol-view.ts';
-import { describeEngineFaults, describeMissedViolation } from '../core/trace/describe-engine-faults.ts';
-import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { makeLinearRun } from '../core/history/run.ts';
-import { isOnlyWarning } from '../core/sim/invariant-checks.ts';
 import { findRunHeaderError } from '../core/sim/validate-input.ts';
 import { isRuleSandboxLoaded } from '../consensus/rule-sandbox.ts';
 import type { StoryId } from '../core/sim/story-id.ts';
@@ -73,27 +71,21 @@ function slotsOf(first: Slot, cells: readonly LogCellViewModel[]): LogSlot[] {
 export class LiveWorld implements World {
   private readonly title: string;
   private readonly storyId: StoryId | undefined;
-  private interpreter: ScenarioInterpreter;
-  /** The earlier engines, newest first. Empty if the scenario names its engine. */
-  private fallbacks: readonly EngineFallback[];
+  private readonly interpreter: ScenarioInterpreter;
 
   constructor(scenario: string) {
     const read = unwrap(
       readScenario(scenario.startsWith('world:') ? unwrap(builtInScenarioText(scenario.slice('world:'.length))) : scenario),
     );
     this.title = read.title;
-    const start = (engine: number): ScenarioInterpreter =>
-      new ScenarioInterpreter(scenarioToRunHeader(scenarioOnEngine(read, engine)), 'asked', false, Infinity);
+    const engine = read.engine ?? read.config.engine;
+    if (isOldEngine(engine))
+      throw new Error(`The scenario names engine ${engine}, but the library runs only engine ${ENGINE_VERSION}. Remove the engine line.`);
     const unsupported = findRunHeaderError({ config: read.config });
     if (unsupported !== null) throw new Error(unsupported);
     if (read.config.rules !== undefined && !isRuleSandboxLoaded())
       throw new Error('The scenario has rule code. Call “await loadRuleSandbox()” before makeWorld.');
-    this.interpreter = start(read.config.engine);
-    this.fallbacks = (read.engine === null ? BUILT_IN_ENGINES.filter((engine) => engine < read.config.engine).reverse() : [])
-      .filter((engine) => findRunHeaderError({ config: { ...read.config, engine } }) === null)
-      .map((engine) => new EngineFallback(start(engine)));
-    const note = read.engine === null ? describeRetiredSwitch(read.config.switches) : null;
-    if (note !== null) this.interpreter.warnings.push(note);
+    this.interpreter = new ScenarioInterpreter(scenarioToRunHeader(read), 'asked', false, Infinity);
     this.runBlocks(read.blocks);
     this.storyId = resolveScenarioStory(read, this.interpreter);
   }
@@ -115,7 +107,6 @@ export class LiveWorld implements World {
   }
 
   step(): Event | null {
-    for (const fallback of this.fallbacks) fallback.record(stepCall);
     const { runner } = this.interpreter;
     if (runner.step() !== null) return null;
     const { event, at, actor, text, rules, cause } = describeEvent(runner.last!, runner.world);
@@ -136,13 +127,8 @@ export class LiveWorld implements World {
   }
 
   check(): Violation | null {
-    const { runner } = this.interpreter;
-    const { missed } = runner.checks;
-    const found = runner.violation ?? (missed && !isOnlyWarning(missed) ? missed : null);
-    if (found === null) return null;
-    const { violationCause } = describeEngineFaults(this.engine, runner, found, runner.world.knownFaults);
-    const cause = runner.violation === null ? describeMissedViolation(this.engine) : violationCause;
-    return { invariant: found.invariant, event: found.event, text: found.says, facts: found.facts, ...(cause === null ? {} : { cause }) };
+    const { violation } = this.interpreter.runner;
+    return violation && { invariant: violation.invariant, event: violation.event, text: violation.says, facts: violation.facts };
   }
 
   trace(): string {
@@ -152,38 +138,18 @@ export class LiveWorld implements World {
   }
 
   private runBlocks(blocks: readonly ScenarioBlock[]): string {
-    const call = (interpreter: ScenarioInterpreter): CallResult => executeBlocks(interpreter, blocks);
-    const start = positionOf(this.interpreter);
-    const first = call(this.interpreter);
-    const { printed, failure } = first.failure === null ? first : (this.fallBack(call, start) ?? first);
+    const { interpreter } = this;
+    const { config, header, nodes } = interpreter.runner.world;
+    interpreter.warnings.push(...findWarningsInBlocks(blocks, { ...config, initialWindow: header.config.window, nodeCount: nodes.length }));
+    interpreter.setEventRecording(hasShowEventsDirective({ blocks }));
+    let failure: string | null = null;
+    for (const block of blocks) failure ??= runScenarioBlock(interpreter, block);
+    interpreter.setEventRecording(false);
+    // A failed call also takes its output, so that the next call does not return it.
+    const printed = interpreter.takeOutput().join('\n');
     if (failure !== null) throw new Error(failure);
-    for (const fallback of this.fallbacks) fallback.record(call);
     return printed;
   }
-
-  /** Switches to the newest earlier engine on which the call finishes. Returns null if there is none. */
-  private fallBack(call: WorldCall<CallResult>, start: RunPosition): CallResult | null {
-    for (const [index, fallback] of this.fallbacks.entries()) {
-      const retried = fallback.retry(call, this.interpreter, start);
-      if (retried === null) continue;
-      this.interpreter = fallback.interpreter;
-      this.fallbacks = this.fallbacks.slice(index + 1);
-      return retried;
-    }
-    return null;
-  }
-}
-
-const stepCall = ({ runner }: ScenarioInterpreter): void => void runner.step();
-
-function executeBlocks(interpreter: ScenarioInterpreter, blocks: readonly ScenarioBlock[]): CallResult {
-  const { config, header, nodes } = interpreter.runner.world;
-  interpreter.warnings.push(...findWarningsInBlocks(blocks, { ...config, initialWindow: header.config.window, nodeCount: nodes.length }));
-  interpreter.setEventRecording(hasShowEventsDirective({ blocks }));
-  let failure: string | null = null;
-  for (const block of blocks) failure ??= runScenarioBlock(interpreter, block);
-  interpreter.setEventRecording(false);
-  return { printed: interpreter.takeOutput().join('\n'), failure };
 }
 
 function unwrap<T>(read: Result<T>): T {

@@ -54,7 +54,6 @@ describe('a text that names its engine', () => {
 
   it('is never run on another engine by the library', () => {
     expect(makeWorld(insertEngineDirective('run until leader')).is('leader')).toBe(true);
-    expect(() => makeWorld('engine 3\nrun 1ms')).toThrow(new RegExp(`found engine 3; only engines 4.* and ${ENGINE_VERSION}`));
     expect(() => makeWorld().do('engine 99')).toThrow('found engine 99');
   });
 });
