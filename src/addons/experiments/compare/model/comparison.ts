@@ -1,9 +1,8 @@
 // Requests, reports, links and Markdown of protocol comparisons. The page and `npm run measure` show the same reports.
 import { ok, errorResult, type Result, type Micros, type FragmentParams } from '../../../../base/index.ts';
 import { changedConfigFields } from '../../../../core/scenario/config-change.ts';
-import { defaultConfigOf, type WorldConfig, type ConfigFieldName } from '../../../../core/sim/config/config.ts';
+import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../../core/sim/config/config.ts';
 import { settingsForRegions, DEPLOYMENT_PRESETS, suggestLongerTimeouts } from '../../../../core/sim/config/deployments.ts';
-import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
 import {
   describeHowToRemeasure,
   formatLinkSettings,
@@ -41,15 +40,14 @@ const CLUSTER_FIELDS = [
 ] as const satisfies readonly ConfigFieldName[];
 
 /** Builds the comparison's cluster from a run, with timeouts long enough for a stable leader. */
-export function toComparisonCluster(run: Partial<WorldConfig>, engine = ENGINE_VERSION): WorldConfig {
-  const defaults = defaultConfigOf(engine);
-  const cluster = { ...defaults, ...Object.fromEntries(CLUSTER_FIELDS.map((f) => [f, run[f] ?? defaults[f]])) };
+export function toComparisonCluster(run: Partial<WorldConfig>): WorldConfig {
+  const cluster = { ...DEFAULT_CONFIG, ...Object.fromEntries(CLUSTER_FIELDS.map((f) => [f, run[f] ?? DEFAULT_CONFIG[f]])) };
   return { ...cluster, ...suggestLongerTimeouts(cluster) };
 }
 
-export const defaultProtocolComparison = (topic: ComparisonTopicId, engine?: number): ProtocolComparison => ({
+export const defaultProtocolComparison = (topic: ComparisonTopicId): ProtocolComparison => ({
   topic,
-  cluster: toComparisonCluster(topic === 'leader' ? { nodes: 3, ...settingsForRegions(DEPLOYMENT_PRESETS[0].regions) } : {}, engine),
+  cluster: toComparisonCluster(topic === 'leader' ? { nodes: 3, ...settingsForRegions(DEPLOYMENT_PRESETS[0].regions) } : {}),
   seeds: DEFAULT_COMPARISON_SEEDS,
 });
 
@@ -101,7 +99,7 @@ export interface ComparisonReport {
 
 /** Example: `#compare=costs&seeds=20&with=nodes=3+delay=5ms`. */
 export const comparisonFragment = ({ topic, seeds, cluster }: ProtocolComparison): string =>
-  formatMeasurementUrlHash({ compare: topic, seeds, with: formatLinkSettings(cluster) }, cluster.engine);
+  formatMeasurementUrlHash({ compare: topic, seeds, with: formatLinkSettings(cluster) });
 
 export function parseComparisonFragment(params: FragmentParams): Result<ProtocolComparison> {
   const topic = COMPARISON_TOPIC_IDS.find((t) => t === params.get('compare'));
@@ -109,11 +107,10 @@ export function parseComparisonFragment(params: FragmentParams): Result<Protocol
   const seeds = Number(params.get('seeds') ?? DEFAULT_COMPARISON_SEEDS);
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_COMPARISON_SEEDS)
     return invalidUrlParamError(params, 'seeds', `1 to ${MAX_COMPARISON_SEEDS}`);
-  const settings = parseLinkSettings(params, (engine) => defaultProtocolComparison(topic, engine).cluster);
+  const settings = parseLinkSettings(params, defaultProtocolComparison(topic).cluster);
   if (!settings.ok) return settings;
-  const cluster = toComparisonCluster(topic === 'outages' ? {} : settings.value, settings.value.engine);
-  const defaults = defaultConfigOf(cluster.engine);
-  const [unused] = changedConfigFields(defaults, settings.value).filter((name) => cluster[name] === defaults[name]);
+  const cluster = toComparisonCluster(topic === 'outages' ? {} : settings.value);
+  const [unused] = changedConfigFields(DEFAULT_CONFIG, settings.value).filter((name) => cluster[name] === DEFAULT_CONFIG[name]);
   return unused === undefined
     ? ok({ topic, seeds, cluster })
     : errorResult(`The link sets ${unused}, which this comparison chooses itself.`);

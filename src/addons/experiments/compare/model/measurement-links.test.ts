@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseFragment } from '../../../../base/url-fragment.ts';
 import { ok } from '../../../../base/result.ts';
 import { ZERO_FAULT_COUNTS } from '../../../verification/model/search/bounds.ts';
-import { DEFAULT_CONFIG } from '../../../../core/sim/config/config.ts';
+import { DEFAULT_CONFIG, defaultConfigOf, toStoredConfig } from '../../../../core/sim/config/config.ts';
 import type { ParameterSweep } from '../../sweep/model/sweep.ts';
 import { defaultSweepValues, SWEEPABLE_FIELDS, parseSweepUrlHash, formatSweepUrlHash } from '../../sweep/model/sweep-options.ts';
 import {
@@ -55,7 +55,7 @@ it.each([
   expect(read(parseFragment(fragment))).toEqual({ ok: false, error: expect.stringContaining(expectedError) as string });
 });
 
-it('formats links as released', () => {
+it('formats links', () => {
   const engine = `&engine=${ENGINE_VERSION}`;
   const cluster = toComparisonCluster({ nodes: 3 });
   expect(comparisonFragment({ topic: 'costs', seeds: 20, cluster })).toBe(`compare=costs&seeds=20&with=nodes=3${engine}`);
@@ -64,20 +64,25 @@ it('formats links as released', () => {
   expect(explorationFragment('abc', 12, { faults: ZERO_FAULT_COUNTS, condition: '' })).toBe(`trace=abc&event=12&explore=none${engine}`);
 });
 
-it('measures on the engine of the link, and shares that engine again', () => {
-  for (const topic of COMPARISON_TOPIC_IDS) {
-    const onEngine4 = defaultProtocolComparison(topic, 4);
-    expect(onEngine4.cluster.engine).toBe(4);
-    expect(parseComparisonFragment(parseFragment(comparisonFragment(onEngine4)))).toEqual(ok(onEngine4));
-  }
-  const link = 'measure=window&values=1,4&warm-up=1s&span=1s&with=nodes=3&engine=4';
-  const sweep = parseSweepUrlHash(parseFragment(link));
-  expect(sweep.ok && [sweep.value.base.engine, formatSweepUrlHash(sweep.value)]).toEqual([4, link]);
-  expect(engineMismatchWarning(parseFragment(link))).toBeNull();
-  expect(parseSweepUrlHash(parseFragment(link.replace(/4$/, '3')))).toMatchObject({ value: { base: { engine: ENGINE_VERSION } } });
+it.each([4, 5, 6, 99])('keeps the settings of a link of engine %i, and measures on the current engine with a warning', (engine) => {
+  const link = (start: string, version: number) => parseFragment(`${start}&engine=${version}`);
+  const sweep = 'measure=window&values=1,4&warm-up=1s&span=1s&with=nodes=3+pre-vote=no+break=own-value';
+  const base = { ...DEFAULT_CONFIG, nodes: 3, preVote: false, switches: ['own-value'] };
+  expect(parseSweepUrlHash(link(sweep, engine))).toMatchObject(ok({ base }));
+  for (const comparison of ['compare=leader', 'compare=costs&with=nodes=3+delay=7ms', 'compare=outages'])
+    expect(parseComparisonFragment(link(comparison, engine))).toEqual(parseComparisonFragment(link(comparison, ENGINE_VERSION)));
+  expect([engine, ENGINE_VERSION].map((version) => engineMismatchWarning(link(sweep, version)))).toEqual([
+    `The link was made with engine ${engine}, but Synod measures only on engine ${ENGINE_VERSION}.`,
+    null,
+  ]);
 });
 
-it('warns about a link from an engine that cannot measure', () => {
-  expect(engineMismatchWarning(parseFragment(comparisonFragment(defaultProtocolComparison('costs'))))).toBeNull();
-  expect(engineMismatchWarning(parseFragment('engine=99'))).toContain('engine 99');
+it('opens a link with a switch whose rule the current engine lacks', () => {
+  const link = parseFragment('measure=window&values=1&warm-up=1s&span=1s&with=break=adopt-stale-stop,own-value&engine=5');
+  expect(parseSweepUrlHash(link)).toMatchObject(ok({ base: { engine: ENGINE_VERSION, switches: ['own-value'] } }));
+});
+
+// A link omits the settings that have their defaults. If a default changes, earlier links must still get the earlier value.
+it.each([4, 5, 6, 7])('has the same defaults as the links of engine %i', (engine) => {
+  expect(toStoredConfig(defaultConfigOf(engine))).toEqual(toStoredConfig(DEFAULT_CONFIG));
 });

@@ -2,7 +2,7 @@
 // the paper's claims. In each scenario, at least one node still reaches a majority.
 import { formatDuration, formatWordList, pluralize, phrase, perVocabulary, type NodeId } from '../../../../base/index.ts';
 import { formatSampleRange, sampleMean } from '../../../../core/metrics/seed-statistics.ts';
-import { DEFAULT_CONFIG, defaultConfigOf, initialMembers, type SimulationInput, type WorldConfig } from '../../../../core/sim/index.ts';
+import { DEFAULT_CONFIG, initialMembers, type SimulationInput, type WorldConfig } from '../../../../core/sim/index.ts';
 import {
   COMPARED_MULTI_PAXOS,
   COMPARED_PAXOS_BLE,
@@ -166,14 +166,14 @@ interface OutageCase {
 }
 
 /** Always uses the default cluster, because the scenarios determine the number of nodes. */
-export function* partialConnectivityReport({ seeds, cluster }: ProtocolComparison): MeasurementTask<ComparisonReport> {
+export function* partialConnectivityReport({ seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
   const rows: ReportCell[][] = [];
   const cases: OutageCase[] = [];
   const survivors: string[] = [];
   const differences: string[] = [];
   for (const { contender, guards, claims } of outageProtocolVariants()) {
     const name = `${contender.name}${guards ? ' + PV/CQ' : ''}`;
-    const config = { ...defaultConfigOf(cluster.engine), ...contender.settings, preVote: guards, checkQuorum: guards };
+    const config = { ...DEFAULT_CONFIG, ...contender.settings, preVote: guards, checkQuorum: guards };
     const row: ReportCell[] = [{ text: name }];
     for (const scenario of OUTAGE_SCENARIOS) {
       const outages = yield* measureEachSeed(config, seeds, (c) => measureOutage(c, scenario, `${scenario}: ${name}`));
@@ -198,7 +198,7 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
       ...differences,
       `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means that in the second half of that time, clients get replies and no new leader is elected. The paper reports only “stable” or “unavailable”, so “Leaders keep changing” counts as “unavailable”. Downtime is the longest time without a reply. ${describeSeeds(seeds)} A cell shows the worst outcome and opens the worst run.`,
       `${BLE_FOOTNOTE_TEXT} The BLE row is compared with the paper’s claims for Omni-Paxos, but it uses Multi-Paxos log replication.`,
-      ...describeCaveats(defaultConfigOf(cluster.engine)),
+      ...describeCaveats(DEFAULT_CONFIG),
       OMNI_PAXOS_CITATION,
     ],
   };

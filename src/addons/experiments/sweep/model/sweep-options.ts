@@ -1,6 +1,6 @@
 // Sweepable settings, their default values and bounds, and preset sweeps. Setting labels come from `fields.ts`.
 import { errorResult, ok, type Result, type FragmentParams, type Terms } from '../../../../base/index.ts';
-import { validateConfigField, defaultConfigOf, type WorldConfig, type ConfigFieldName } from '../../../../core/sim/config/config.ts';
+import { validateConfigField, DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../../core/sim/config/config.ts';
 import { CONFIG_FIELDS } from '../../../../core/sim/config/fields.ts';
 import type { SettingValue, ParameterSweep } from './sweep.ts';
 import { maxLinkDelay } from '../../../../core/sim/cluster/regions.ts';
@@ -139,18 +139,15 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
 
 // Example: `#measure=window&values=1,4&warm-up=1s&span=1s&with=protocol=raft`.
 export const formatSweepUrlHash = ({ field, values, warmUpMicros, spanMicros, base, seeds = 1 }: ParameterSweep): string =>
-  formatMeasurementUrlHash(
-    {
-      measure: field,
-      values: values.join(),
-      'warm-up': printMicros(warmUpMicros),
-      span: printMicros(spanMicros),
-      seeds: seeds === 1 ? null : seeds,
-      // A sweep starts new clusters, which do not include nodes that the run added later.
-      with: formatLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
-    },
-    base.engine,
-  );
+  formatMeasurementUrlHash({
+    measure: field,
+    values: values.join(),
+    'warm-up': printMicros(warmUpMicros),
+    span: printMicros(spanMicros),
+    seeds: seeds === 1 ? null : seeds,
+    // A sweep starts new clusters, which do not include nodes that the run added later.
+    with: formatLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
+  });
 
 export function parseSweepUrlHash(params: FragmentParams): Result<ParameterSweep> {
   const field = (params.get('measure') ?? '').slice(0, 40) as ConfigFieldName;
@@ -165,7 +162,7 @@ export function parseSweepUrlHash(params: FragmentParams): Result<ParameterSweep
   const seeds = Number(params.get('seeds') ?? 1);
   const { min, max } = SWEEP_SEED_BOUNDS;
   if (!Number.isInteger(seeds) || seeds < min || seeds > max) return invalidUrlParamError(params, 'seeds', `${min} to ${max}`);
-  const base = parseLinkSettings(params, defaultConfigOf);
+  const base = parseLinkSettings(params, DEFAULT_CONFIG);
   if (!base.ok) return base;
   const times = { warmUpMicros: warmUp.value, spanMicros: span.value };
   return ok({ base: base.value, field, values: values.value, ...times, ...(seeds > 1 && { seeds }) });

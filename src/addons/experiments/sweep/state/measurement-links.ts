@@ -1,10 +1,8 @@
 // Copies and opens links that repeat a sweep, a comparison or an exploration.
 import type { Result, FragmentParams } from '../../../../base/index.ts';
-import type { Notice } from '../../../../runtime/host/protocol.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
-import { engineMismatchWarning, measurementEngine } from '../model/measurement-link.ts';
-import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
+import { engineMismatchWarning } from '../model/measurement-link.ts';
 
 /** Copies a link that repeats a sweep or a comparison. `save` downloads the results. */
 export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>
@@ -15,13 +13,6 @@ export const copyMeasurementLink = (fragment: string, save: () => void): Promise
     saveFile: { label: 'Save the results as a file', run: save },
   });
 
-const earlierEngineNotice = (engine: number): Notice => ({
-  id: 'open',
-  tone: 'info',
-  title: `Measuring on engine ${engine}`,
-  text: `The link uses engine ${engine}, an earlier version of the simulator with known faults. The current engine is ${ENGINE_VERSION}.`,
-});
-
 /** Creates a URL handler that parses the parameters of a sweep, comparison or exploration and passes them to `start`. */
 export const makeMeasurementLinkHandler =
   <T>(parse: (params: FragmentParams) => Result<T>, start: (request: T) => void): ((value: string, params: FragmentParams) => boolean) =>
@@ -29,10 +20,8 @@ export const makeMeasurementLinkHandler =
     const request = parse(params);
     if (request.ok) {
       start(request.value);
-      const engine = measurementEngine(params);
       const warning = engineMismatchWarning(params);
-      if (warning !== null) showNotice({ id: 'open', tone: 'warning', title: 'The results may differ', text: warning });
-      else if (engine !== ENGINE_VERSION) showNotice(earlierEngineNotice(engine));
+      if (warning !== null) showNotice({ id: 'link-engine', tone: 'warning', title: 'The results may differ', text: warning });
     } else showNotice({ id: 'open', tone: 'error', title: 'The linked measurement was not started', text: request.error });
     return true;
   };

@@ -38,6 +38,11 @@ describe('sweep request', () => {
     expect(sweep.base).toMatchObject({ nodes: 7, election: 'eager', clients: 2 });
     expect(sweep.values.length).toBeGreaterThan(4);
   });
+  it('measures a run of an earlier engine on the current engine, with the same settings', () => {
+    const run = { ...DEFAULT_CONFIG, nodes: 7, preVote: false };
+    const oldRun = { ...run, engine: 5, switches: ['adopt-stale-stop'] } as const;
+    expect(buildSweep(DEFAULT_SWEEP_REQUEST, oldRun)).toEqual(buildSweep(DEFAULT_SWEEP_REQUEST, run));
+  });
   it('is replaced by a preset question, except for the durations', () => {
     updateSweepRequest({ spanMicros: 3_000_000, values: [1] });
     applySweepPreset(SWEEP_PRESETS.find((q) => q.id === 'window')!);

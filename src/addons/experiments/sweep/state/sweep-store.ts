@@ -1,7 +1,7 @@
 // State of a parameter sweep. Each sweep runs in its own worker and continues when the dialog is closed. Loaded with the dialog.
 import { create } from 'zustand';
 import type { Micros } from '../../../../base/index.ts';
-import { DEFAULT_CONFIG, ENGINE_VERSION, engineSupports, type ConfigFieldName, type WorldConfig } from '../../../../core/sim/index.ts';
+import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../../../../core/sim/index.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openNewCluster } from '../../../../ui/state/runs/open-run.ts';
 import { configWithSetting, type SettingValue, type ParameterSweep, type SweepPoint } from '../model/sweep.ts';
@@ -17,6 +17,7 @@ import { changedConfigFields } from '../../../../core/scenario/config-change.ts'
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { formatSweepValue } from '../ui/values.ts';
+import { toCurrentEngine } from '../model/measurement-link.ts';
 import { makeMeasurementLinkHandler } from './measurement-links.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
@@ -88,8 +89,7 @@ export function buildSweep(
   { field, values, usesSaturatingWorkload, overrides, warmUpMicros, spanMicros, seeds }: SweepRequest,
   run: WorldConfig,
 ): ParameterSweep {
-  const engine = engineSupports(run.engine, 'hasCurrentSimulator') ? run.engine : ENGINE_VERSION;
-  const base = { ...run, engine, ...(usesSaturatingWorkload ? SATURATING_WORKLOAD : {}), ...overrides };
+  const base = { ...toCurrentEngine(run), ...(usesSaturatingWorkload ? SATURATING_WORKLOAD : {}), ...overrides };
   return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros, seeds };
 }
 
@@ -128,7 +128,7 @@ export function openSweepValue(value: SettingValue): void {
   const { base, field } = sweep;
   const { warmUpMicros } = points.find((p) => p.value === value)!;
   const title = `${configFieldLabel(field, termsOf(base))} ${formatSweepValue(field, value)}`;
-  const options = { at: warmUpMicros, version: base.engine, isRequested: true };
+  const options = { at: warmUpMicros, isRequested: true };
   void runScope.keepDuring(() => openNewCluster(title, configWithSetting(base, field, value), options));
 }
 
@@ -155,7 +155,7 @@ function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: strin
 export const openSweepLink = makeMeasurementLinkHandler(parseSweepUrlHash, (sweep) => {
   const { base, ...options } = sweep;
   const run = useRunState.getState().frame?.config ?? DEFAULT_CONFIG;
-  const overrides = Object.fromEntries(changedConfigFields(run, base).map((name) => [name, base[name]]));
+  const overrides = Object.fromEntries(changedConfigFields(toCurrentEngine(run), base).map((name) => [name, base[name]]));
   updateSweepRequest({ seeds: 1, ...options, usesSaturatingWorkload: false, overrides });
   startSweep(sweep);
   openDialog('measure');

@@ -136,14 +136,13 @@ function ValuesField({ field, values, disabled, onValidityChange }: ValuesFieldP
   );
 }
 
-function formatSetting(config: WorldConfig, name: Exclude<keyof WorldConfig, 'rules'>): string {
-  if (name === 'engine') return String(config.engine);
+function formatSetting(config: WorldConfig, name: Exclude<keyof WorldConfig, 'rules' | 'engine'>): string {
   if (name === 'switches') return config.switches.join(', ') || 'none';
   if (name === 'nodeSyncMicros') return String(config.nodeSyncMicros.filter((micros) => micros !== null).length);
   return formatFieldValue(name, config[name] ?? CONFIG_FIELDS[name].initial);
 }
 
-const OTHER_SETTING_LABELS = { engine: 'Engine', switches: 'Rules off', nodeSyncMicros: 'Nodes with their own fsync latency' };
+const OTHER_SETTING_LABELS = { switches: 'Rules off', nodeSyncMicros: 'Nodes with their own fsync latency' };
 
 /** Lists settings that a preset question or link overrides, where they differ from the run. */
 function SettingOverrides({ run }: { readonly run: WorldConfig }) {
@@ -153,8 +152,8 @@ function SettingOverrides({ run }: { readonly run: WorldConfig }) {
   const merged = { ...run, ...overrides };
   if (overridden.length === 0) return null;
   const t = termsOf(merged);
-  const labelOf = (name: Exclude<keyof WorldConfig, 'rules'>): string =>
-    name === 'engine' || name === 'switches' || name === 'nodeSyncMicros' ? OTHER_SETTING_LABELS[name] : configFieldLabel(name, t);
+  const labelOf = (name: Exclude<keyof WorldConfig, 'rules' | 'engine'>): string =>
+    name === 'switches' || name === 'nodeSyncMicros' ? OTHER_SETTING_LABELS[name] : configFieldLabel(name, t);
   return (
     <ul className="kit-actions" aria-label="Settings that differ from the run">
       {overridden.map((name) => (
