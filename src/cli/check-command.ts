@@ -1,6 +1,7 @@
 // `synod check`: checks event lines for safety violations, or a client history for linearizability, without using the engine.
 import { statSync } from 'node:fs';
 import { MAX_SCENARIO_CHARACTERS } from '../base/index.ts';
+import { ENGINE_VERSION, isOldEngine } from '../core/sim/engines.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { describeWrongKind, HISTORY_INVOCATION_PATTERN } from '../runtime/files/file-kinds.ts';
 import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
@@ -78,6 +79,7 @@ async function checkEventLines(input: Iterable<string>, reporter: ProgressReport
   let lineCount = 0;
   for (const text of input) {
     if (!checker.take(text)) break;
+    rejectOldEngine(checker);
     reporter.report(++lineCount, null);
     if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
@@ -92,6 +94,14 @@ async function checkEventLines(input: Iterable<string>, reporter: ProgressReport
     ...(problems.length > 0 ? [] : [`${count} lines; every ${undecided.length > 0 ? 'other ' : ''}rule holds.`]),
   ];
   return { code: problems.length === 0 ? EXIT_CODES.success : EXIT_CODES.problemFound, lines };
+}
+
+/** The specification describes only the current engine, so its verdict on another engine's events could be wrong. */
+function rejectOldEngine({ engine }: EventLogChecker): void {
+  if (engine === undefined || !isOldEngine(engine)) return;
+  throw new UserFacingError(
+    `The file has events of engine ${engine}, but check supports only engine ${ENGINE_VERSION}. Convert the trace with \`synod move\`, and export its events again.`,
+  );
 }
 
 /** Counts the lines that start an operation, which is much quicker than parsing them. A pipe cannot be read twice. */

@@ -37,11 +37,6 @@ describe('a trace of engine 4', () => {
 });
 
 describe('a scenario of engine 4', () => {
-  it('can be explored, and the model checker names the fault behind a violation', async () => {
-    const text = `engine 4\n${STALE_READ_SCENARIO.replace(/deliver CatchUpReply[^]*/, '')}`;
-    expect(await runCli(['explore', '-'], text)).toMatchObject({ code: 1, err: expect.stringContaining('“keep-read-confirmed”') });
-  });
-
   it('is exported in every format although it meets a known fault', { tags: ['slow'] }, async () => {
     for (const { id } of EXPORT_FORMATS)
       expect(await runCli(['export', '-', '--format', id], `engine 4\n${STALE_READ_SCENARIO}`), id).toMatchObject({ code: 0 });

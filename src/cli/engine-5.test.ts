@@ -1,12 +1,9 @@
 // Engine 7 lacks a rule of engine 5, and cannot read every disk that engine 5 wrote.
 import { describe, expect, it } from 'vitest';
-import { makeWorld } from '../api/index.ts';
-import { parseFragment } from '../base/url-fragment.ts';
 import { findRunHeaderError } from '../core/sim/validate-input.ts';
 import { defaultConfigOf, parseWorldConfig } from '../core/sim/config/config.ts';
 import type { RunHeader } from '../core/sim/inputs.ts';
 import { ruleSwitchesOf } from '../core/sim/config/switches.ts';
-import { parseSweepUrlHash } from '../addons/experiments/sweep/model/sweep-options.ts';
 import { runCliWithLegacyFallback } from './testing.ts';
 
 describe('a switch whose rule is gone', () => {
@@ -19,18 +16,14 @@ describe('a switch whose rule is gone', () => {
     expect(run).toMatchObject({ code: 0, out: expect.stringContaining('"version":5,"engine":5'), err: expect.stringContaining(NOTE) });
     expect((await runCliWithLegacyFallback(['move', '-'], run.out)).err).toContain(ERROR);
     expect((await runCliWithLegacyFallback(['scenario', '-'], SCENARIO)).out).toContain('engine 5');
-    expect(makeWorld(SCENARIO)).toMatchObject({ engine: 5, warnings: [expect.stringContaining(NOTE)] });
   });
 
-  it('selects engine 5 in a configuration or link that names no engine', () => {
+  it('selects engine 5 in a configuration that names no engine', () => {
     expect(parseWorldConfig({ switches: ['adopt-stale-stop'] })).toMatchObject({ value: { engine: 5 } });
-    const link = parseFragment('#measure=window&values=1,2&warm-up=1s&span=1s&with=break=adopt-stale-stop');
-    expect(parseSweepUrlHash(link)).toMatchObject({ value: { base: { engine: 5 } } });
   });
 
   it('is an error on engine 7, and is not offered there', async () => {
     expect((await runCliWithLegacyFallback(['run', '-'], `engine 7\n${SCENARIO}`)).err).toContain(ERROR);
-    expect(() => makeWorld(`engine 7\n${SCENARIO}`)).toThrow(ERROR);
     expect([5, 6].map((engine) => ruleSwitchesOf('multi-paxos', engine).includes('adopt-stale-stop'))).toEqual([true, false]);
   });
 });

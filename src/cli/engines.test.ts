@@ -52,13 +52,6 @@ it('show describes the run of the fallback engine', { tags: ['slow'] }, async ()
   }),
 );
 
-it('explore explains how to get the run onto the current engine', async () =>
-  expect(await runCli(['explore', '-', '--json'], NAMED)).toEqual({
-    code: 3,
-    out: '',
-    err: expect.stringMatching(/needs engine 3.*synod move/),
-  }));
-
 describe('scenario', () => {
   it.each(['run until leader', 'expect chosen 999'])('writes the current engine into %j', async (text) => {
     for (const form of [[], ['--json']])

@@ -29,7 +29,11 @@ import {
   nameSlot,
   describeSlotWithEntries,
 } from '../addons/verification/explore/model/verdict.ts';
-import { prepareExploration, type PreparedExploration } from '../addons/verification/explore/model/start-exploration.ts';
+import {
+  describeOldEngineRefusal,
+  prepareExploration,
+  type PreparedExploration,
+} from '../addons/verification/explore/model/start-exploration.ts';
 import { describeExplorerAction } from '../addons/verification/explore/model/actions.ts';
 import type { FlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
@@ -40,9 +44,7 @@ import { BOUND_OPTIONS, EXIT_CODES, type ExitCode, type CommandOptions } from '.
 import { runTask, withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { printStderr, printStdout, writeOutput, printJson } from './output.ts';
 import { withEngineVersion, readTraceSource, makeRunFormatTest } from './files.ts';
-import { findViolationCause } from '../core/trace/describe-engine-faults.ts';
-import { formatViolationCause } from '../runtime/traces/describe-run.ts';
-import { isFrozenEngine } from '../core/sim/engines.ts';
+import { isOldEngine } from '../core/sim/engines.ts';
 import { rejectInputAsOutput } from './input-protection.ts';
 import { withoutStory } from '../core/sim/story-id.ts';
 
@@ -52,7 +54,7 @@ const isTraceFile = makeRunFormatTest('trace');
 const isTextScenarioFile = makeRunFormatTest('text scenario');
 
 export async function exploreCommand(o: CommandOptions<'explore'>): Promise<ExitCode> {
-  const { title, course } = await openOnBuiltInEngine(o.files[0]!);
+  const { title, course } = await openForExploration(o.files[0]!);
   rejectInputAsOutput(o.out, isTraceFile);
   rejectInputAsOutput(o.scenario, isTextScenarioFile);
   const event = o.event ?? course.events;
@@ -70,8 +72,6 @@ export async function exploreCommand(o: CommandOptions<'explore'>): Promise<Exit
   const { search, result } = await withProgress('explore', o.progress, work, { unit: 'states' });
   if (o.json) printJson(toJsonReport(search, result));
   else if (o.out !== '-' && o.scenario !== '-') printStdout(formatReport(title, search, result, o.events));
-  const violation = result.shown.find(({ what }) => what.kind === 'violation');
-  if (violation !== undefined) reportViolationCause(course, event, violation);
   return result.end === 'violation' ? EXIT_CODES.problemFound : EXIT_CODES.success;
 }
 
@@ -87,18 +87,11 @@ async function writeScenario(
   else printStderr(`warning: No scenario was written. ${written.error}`);
 }
 
-function reportViolationCause({ header, journal }: FlattenedRun, event: number, { replayed }: ExplorerFinding): void {
-  const inputs = [...journal.filter((e) => e.event < event), ...replayed.journal];
-  const cause = findViolationCause({ header, journal: inputs, events: replayed.events });
-  if (cause !== null) printStderr(formatViolationCause(cause));
-}
-
-async function openOnBuiltInEngine(name: string): Promise<OpenedTraceOrScenario> {
+async function openForExploration(name: string): Promise<OpenedTraceOrScenario> {
   const source = await withEngineVersion(readTraceSource(name));
-  const { engine } = source;
-  if (isFrozenEngine(engine)) {
-    const advice = isTraceText(source.text) ? 'Convert it with' : 'Save it as a trace with `synod run`, then convert the trace with';
-    throw new UserFacingError(`${name} needs engine ${engine}, which the model checker does not support. ${advice} \`synod move\`.`);
+  if (isOldEngine(source.engine)) {
+    const advice = isTraceText(source.text) ? 'Convert the trace with `synod move`.' : 'Remove the engine line.';
+    throw new UserFacingError(`${name}: ${describeOldEngineRefusal(source.engine)} ${advice}`);
   }
   return openTraceOrScenario(source);
 }

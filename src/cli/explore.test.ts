@@ -74,3 +74,17 @@ describe('npm run synod -- explore', () => {
       expect([code, JSON.parse(out)]).toEqual([0, expect.objectContaining({ end: 'every', unconfirmed: 0 })]);
     });
 });
+
+/** The current engine rejects this transfer, so the run cannot be upgraded. */
+const OLD_SCENARIO =
+  'engine 4\ncluster 5 exact quorum1=4 quorum2=2\ntimeout n1\nrun 100ms\ncrash n4\ncrash n5\nrun 1s\ntransfer to n2\nrun 1s';
+
+it('refuses a scenario of an earlier engine, and names the upgrade step', async () => {
+  const { code, out, err } = await runCli(['explore', '-', '--json'], OLD_SCENARIO);
+  expect([code, out, err]).toEqual([3, '', expect.stringMatching(/uses engine 4, but the model checker .* Remove the engine line\./)]);
+});
+
+it('refuses a trace of an earlier engine, and names the upgrade step', async () => {
+  const trace = await runCli(['run', '-'], OLD_SCENARIO);
+  expect(await runCli(['explore', '-'], trace.out)).toEqual({ code: 3, out: '', err: expect.stringContaining('`synod move`') });
+});

@@ -2,7 +2,6 @@
 // them, but continues and is graded as in its release.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { eachByTier } from '../base/tier-testing.ts';
 import { makeWorld } from '../api/index.ts';
 import { Moment } from '../core/history/moment.ts';
 import { deserializeSimState, serializeSimState } from '../core/history/snapshot.ts';
@@ -60,18 +59,14 @@ describe.each(CASES)('$name', ({ text, invariant, released }) => {
 });
 
 describe.each(CASES.filter(({ invariant }) => invariant === 'I10'))('explore before $name', ({ text }) => {
-  eachByTier(
-    it,
-    { quick: 1, slow: 'all' },
-    [5, 6],
-  )('finds the violation on engine %i', async (engine) => {
-    const { code, out, err } = await runCli(['explore', '-', ...NO_FAULTS], `engine ${engine}\n${upTo(text, 'run until acknowledged x?')}`);
-    expect([code, out, err.includes(CONTINUES)]).toEqual([1, expect.stringContaining('I10: A read returns stale data'), engine === 5]);
+  it('finds the violation', async () => {
+    const { code, out } = await runCli(['explore', '-', ...NO_FAULTS], upTo(text, 'run until acknowledged x?'));
+    expect([code, out]).toEqual([1, expect.stringContaining('I10: A read returns stale data')]);
   });
 });
 
-describe.each([5, 6])('explore on engine %i', (engine) => {
-  const explore = async (text: string): Promise<string> => (await runCli(['explore', '-', ...NO_FAULTS], `engine ${engine}\n${text}`)).out;
+describe('explore', () => {
+  const explore = async (text: string): Promise<string> => (await runCli(['explore', '-', ...NO_FAULTS], text)).out;
   const start = 'cluster 3 exact\ntimeout n1\nrun until leader n1\nrun 30ms\ncommand x=1 to n1\nrun until in flight 1 Accept n1 -> n3';
 
   it('says that a slot holds the entry that is chosen on disk', async () => {
@@ -103,8 +98,7 @@ describe('a stale read on engine 5', () => {
     );
   });
 
-  it('is reported by the library, `show`, and a frame from a stored keyframe', async () => {
-    expect(makeWorld(text).check()).toMatchObject({ invariant: 'I10', event: 59, cause: expect.stringContaining(CONTINUES) });
+  it('is reported by `show`, and by a frame from a stored keyframe', async () => {
     expect((await runCli(['show', '-'], text)).out).toMatch(new RegExp(`Event 60 breaks I10.*\\n${CONTINUES}`));
     const opened = loadAndSetUpScenario(text);
     if (!opened.ok) throw new Error(opened.error);
@@ -132,7 +126,7 @@ describe('a failed expect names the violation that stopped the run', () => {
   });
 
   it('but not a violation that the scenario went past', () => {
-    expect(() => makeWorld(`engine 6\n${golden('chosen-on-disk')}\ngo on\nexpect leader n1`)).toThrow(/does not hold at [\d.]+ ms\.$/);
+    expect(() => makeWorld(`${golden('chosen-on-disk')}\ngo on\nexpect leader n1`)).toThrow(/does not hold at [\d.]+ ms\.$/);
   });
 });
 
@@ -144,11 +138,6 @@ describe('a witness that discards the only second copy', () => {
   it.each(['run', 'show'])('is reported by %s on engine 6, with the released exit code', { tags: ['slow'] }, async (command) => {
     const { code, out, err } = await runCli([command, '-'], scenario(6));
     expect([code, out + err]).toEqual([0, expect.stringContaining(REPORT)]);
-  });
-
-  it.each([5, 6])('is shown by the checks of engine %i, and changes no condition', (engine) => {
-    const world = makeWorld(scenario(engine));
-    expect([world.is('violation'), world.check(), world.do('show checks')]).toEqual([false, null, expect.stringContaining(REPORT)]);
   });
 
   it('keeps that copy on engine 7', () => {

@@ -17,24 +17,23 @@ import {
   type FuzzTotals,
 } from '../../src/addons/verification/model/search/search-totals.ts';
 import { describeIllegalAction } from '../../src/addons/verification/model/search/trace-validation.ts';
-import { describeRuleSwitch, ruleSwitchesOf, unsupportedSwitchError } from '../../src/core/sim/config/switches.ts';
+import { describeRuleSwitch, ruleSwitchesOf } from '../../src/core/sim/config/switches.ts';
 import { minimizedRunTitle, violatingRunToScenario } from '../../src/core/scenario/write-scenario.ts';
 import { parseChoiceOption, parseCountOption, parseArguments, parseTextOption, UsageError } from '../../src/cli/arguments.ts';
 import { parseSeedRange, readArgumentsOrExit } from '../arguments.ts';
 import { searchSeedWithExplorer } from '../../src/addons/verification/search/model/search-with-explorer.ts';
 import { shrinkStalledRun } from './shrink-stall.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../../src/core/sim/engines.ts';
+import { ENGINE_VERSION } from '../../src/core/sim/engines.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../../src/core/sim/protocol/protocol-registry.ts';
 import { formatEventNumber } from '../../src/base/index.ts';
 
-const USAGE = `npm run fuzz -- [--protocol NAME] [--one-value] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
+const USAGE = `npm run fuzz -- [--protocol NAME] [--one-value] [--seeds 1..10000] [--switch NAME] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 
   --protocol P   multi-paxos (the default), raft, or both: run each seed on both protocols with identical inputs
   --one-value    search Paxos for one value
   --seeds A..B   the seeds to run (default: 1..1000)
-  --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos').join(', ')};
-                 Raft: ${ruleSwitchesOf('raft').join(', ')}
-  --engine N     the engine version to search: one of ${BUILT_IN_ENGINES.join(', ')} (default: ${ENGINE_VERSION})
+  --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos', ENGINE_VERSION).join(', ')};
+                 Raft: ${ruleSwitchesOf('raft', ENGINE_VERSION).join(', ')}
   --progress     check liveness thoroughly: more permanent faults, outages, transfers and membership changes under load
   --jobs N       the number of parallel processes (default: 1)
   --events N     the maximum number of events of one run during fault injection (default: ${DEFAULT_FUZZ_OPTIONS.maxEvents})
@@ -47,7 +46,6 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--one-value] [--seeds 1..10000
 interface Options {
   readonly protocol: ProtocolName | 'both';
   readonly oneValue: boolean;
-  readonly engine: number;
   readonly first: number;
   readonly last: number;
   readonly switches: readonly AnyRuleSwitch[];
@@ -84,7 +82,6 @@ const DEFAULTS: Options = {
   last: 1000,
   protocol: 'multi-paxos',
   oneValue: false,
-  engine: ENGINE_VERSION,
   switches: [],
   jobs: 1,
   maxEvents: DEFAULT_FUZZ_OPTIONS.maxEvents,
@@ -100,7 +97,7 @@ function readOptions(args: readonly string[]): Options {
   const { options } = parseArguments(args, {
     command: 'fuzz',
     flags: ['--all', '--json', '--progress', '--minimize', '--one-value'],
-    values: ['--seeds', '--switch', '--protocol', '--engine', '--jobs', '--events', '--minutes', '--out'],
+    values: ['--seeds', '--switch', '--protocol', '--jobs', '--events', '--minutes', '--out'],
   });
   let o = DEFAULTS;
   for (const option of options) {
@@ -112,7 +109,6 @@ function readOptions(args: readonly string[]): Options {
         ...o,
         protocol: parseChoiceOption(option, ['multi-paxos', 'raft', 'both']),
       };
-    else if (name === '--engine') o = { ...o, engine: Number(parseChoiceOption(option, BUILT_IN_ENGINES.map(String))) };
     else if (name === '--jobs') o = { ...o, jobs: parseCountOption(option, 1, 64) };
     else if (name === '--events') o = { ...o, maxEvents: parseCountOption(option, 100, 1_000_000) };
     else if (name === '--minutes') o = { ...o, minutes: parseCountOption(option, 1, 10_000) };
@@ -121,15 +117,11 @@ function readOptions(args: readonly string[]): Options {
     else o = { ...o, [name.slice(2)]: true };
   }
   const { protocol, oneValue } = o;
-  if (oneValue && (protocol !== 'multi-paxos' || o.engine !== ENGINE_VERSION))
-    throw new UsageError('--one-value needs the default protocol and engine.');
+  if (oneValue && protocol !== 'multi-paxos') throw new UsageError('--one-value needs the default protocol.');
   const switches = options.filter((option) => option.name === '--switch');
   if (protocol === 'both' && switches.length > 0) throw new UsageError('--switch needs one protocol; found both.');
   if (protocol !== 'both')
-    o = { ...o, switches: switches.map((option) => parseChoiceOption(option, ruleSwitchesOf({ protocol, oneValue }))) };
-  if (!options.some(({ name }) => name === '--engine')) o = { ...o, engine: newestEngineWith(o.switches) };
-  const unsupported = unsupportedSwitchError(o);
-  if (unsupported !== null) throw new UsageError(unsupported);
+    o = { ...o, switches: switches.map((option) => parseChoiceOption(option, ruleSwitchesOf({ protocol, oneValue }, ENGINE_VERSION))) };
   return o;
 }
 
@@ -187,8 +179,8 @@ function runBatch(options: Options, job: number, from: number, tally: FuzzTotals
   if (!done) setImmediate(() => runBatch(options, job, seed, tally, limit));
 }
 
-function runOne(tally: FuzzTotals, seed: number, { protocol, oneValue, engine, switches, maxEvents, progress }: Options): void {
-  const options = { oneValue, engine, switches, maxEvents, progress };
+function runOne(tally: FuzzTotals, seed: number, { protocol, oneValue, switches, maxEvents, progress }: Options): void {
+  const options = { oneValue, switches, maxEvents, progress };
   if (protocol !== 'both') return addTotals(tally, searchSeedWithExplorer(seed, { ...options, protocol }));
   for (const outcome of runSeedOnBothProtocols(seed, options)) addSeedOutcome(tally, outcome);
   tally.seeds--; // The Paxos and Raft runs count as one seed.
@@ -241,7 +233,7 @@ function finish(options: Options, t: FuzzTotals): void {
     };
     const unexercisedPairs = options.oneValue ? [] : unexercisedOptionPairs(t, ...protocolsOf(options));
     process.stdout.write(
-      `${JSON.stringify({ ...rest, unexercisedPairs, engine: options.engine, switches: options.switches, first }, null, 1)}\n`,
+      `${JSON.stringify({ ...rest, unexercisedPairs, engine: ENGINE_VERSION, switches: options.switches, first }, null, 1)}\n`,
     );
     return;
   }

@@ -5,17 +5,27 @@ import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../src/addons/verification/model/search/run-seed.ts';
 import { shrinkFailingRun } from './fuzz-runs.ts';
-import { allRuleSwitches, ruleSwitchesOf } from '../../src/core/sim/config/switches.ts';
+import { ENGINE_VERSION } from '../../src/core/sim/engines.ts';
+import { ruleSwitchesOf } from '../../src/core/sim/config/switches.ts';
 import { parseChoiceOption, parseCountOption, parseArguments } from '../../src/cli/arguments.ts';
 import { readArgumentsOrExit } from '../arguments.ts';
 import { searchSeedWithExplorer } from '../../src/addons/verification/search/model/search-with-explorer.ts';
 import { PROTOCOL_NAMES, type ProtocolName, type AnyRuleSwitch } from '../../src/core/sim/protocol/protocol-registry.ts';
 
+interface ProtocolSwitch {
+  readonly protocol: ProtocolName;
+  readonly name: AnyRuleSwitch;
+}
+
+const PROTOCOL_SWITCHES: readonly ProtocolSwitch[] = PROTOCOL_NAMES.flatMap((protocol) =>
+  ruleSwitchesOf(protocol, ENGINE_VERSION).map((name) => ({ protocol, name })),
+);
+
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
 
   --protocol P   test only the switches of one protocol: multi-paxos or raft
   --searches N   the number of searches per switch (default: 20)
-  --switch NAME  test only this switch: ${allRuleSwitches().join(', ')}
+  --switch NAME  test only this switch: ${[...new Set(PROTOCOL_SWITCHES.map(({ name }) => name))].join(', ')}
   --jobs N       the number of parallel processes (default: 2)
   --json         print the result as JSON`;
 
@@ -24,15 +34,6 @@ const SEED_STRIDE = 10_000;
 const MAX_SEEDS = 2_000;
 /** Number of searches whose histories are shrunk. The smallest result is reported. */
 const SHRUNK_SEARCHES = 5;
-
-interface ProtocolSwitch {
-  readonly protocol: ProtocolName;
-  readonly name: AnyRuleSwitch;
-}
-
-const PROTOCOL_SWITCHES: readonly ProtocolSwitch[] = PROTOCOL_NAMES.flatMap((protocol) =>
-  ruleSwitchesOf(protocol).map((name) => ({ protocol, name })),
-);
 
 interface Options {
   readonly searches: number;

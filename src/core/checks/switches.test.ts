@@ -1,13 +1,12 @@
 // Disables each protocol rule in turn. Every invariant listed for that rule must detect the resulting bug on its own.
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../base/tier-testing.ts';
-import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
-import { breaksSafety } from '../sim/config/switches.ts';
+import type { PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../sim/config/config.ts';
 import type { EventRecord } from '../sim/events.ts';
 import type { SimulationInput } from '../sim/inputs.ts';
 import { hasLongSearch } from '../../addons/verification/model/search/guided/guided-search.ts';
-import { failingRunOf, PAXOS_VIOLATION_SEEDS } from '../../addons/verification/model/search/known-seeds-testing.ts';
+import { failingRunOf, PAXOS_SAFETY_SWITCHES, PAXOS_VIOLATION_SEEDS } from '../../addons/verification/model/search/known-seeds-testing.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { paxosCheckTitles } from '../../protocols/paxos/checks/titles.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
@@ -18,7 +17,7 @@ it('[L3] skip-no-op causes a stall, and no violation', { tags: ['slow'] }, () =>
 });
 
 describe('every switch of a safety rule causes a detected violation', () => {
-  for (const name of PAXOS_RULE_SWITCH_NAMES.filter(breaksSafety))
+  for (const name of PAXOS_SAFETY_SWITCHES)
     for (const [id, seed] of Object.entries(PAXOS_VIOLATION_SEEDS[name].byInvariant))
       it(`${name}: detected by ${id} on its own, in seed ${seed}`, { tags: hasLongSearch(seed) ? ['slow'] : [] }, () => {
         expect(failingRunOf(seed, { switches: [name], only: [id] }).violation?.invariant).toBe(id);
@@ -33,7 +32,7 @@ describe('every switch of a safety rule causes a detected violation', () => {
   eachByTier(
     it,
     { slow: (name) => !hasLongSearch(PAXOS_VIOLATION_SEEDS[name].any[0]) },
-    PAXOS_RULE_SWITCH_NAMES.filter(breaksSafety),
+    PAXOS_SAFETY_SWITCHES,
   )('%s: the first violation names its nodes and two facts in complete sentences', (name) => {
     const seed = PAXOS_VIOLATION_SEEDS[name].any[0];
     const v = failingRunOf(seed, { switches: [name] }).violation!;

@@ -1,8 +1,7 @@
 // A violating run from the search, once shrunk and written as a scenario, must reproduce the same violation.
 import { describe, expect, it } from 'vitest';
-import { breaksSafety } from '../sim/config/switches.ts';
-import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
-import { failingRunOf, PAXOS_VIOLATION_SEEDS } from '../../addons/verification/model/search/known-seeds-testing.ts';
+import type { PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
+import { failingRunOf, PAXOS_SAFETY_SWITCHES, PAXOS_VIOLATION_SEEDS } from '../../addons/verification/model/search/known-seeds-testing.ts';
 import type { FailingRun } from '../../addons/verification/model/search/shrink.ts';
 import { shrinkFailingRun } from '../../../tools/search/fuzz-runs.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
@@ -26,7 +25,7 @@ const SWITCHES_IN_CI: readonly PaxosRuleSwitch[] = [
 ];
 
 describe('writing a violating run as a scenario', () => {
-  for (const name of PAXOS_RULE_SWITCH_NAMES.filter(breaksSafety))
+  for (const name of PAXOS_SAFETY_SWITCHES)
     for (const [i, seed] of PAXOS_VIOLATION_SEEDS[name].any.entries())
       it(
         `${name}, seed ${seed}: the scenario reproduces the violation`,

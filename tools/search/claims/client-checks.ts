@@ -86,8 +86,6 @@ function isQueuedBecause(why: QueueReason, node: NodeView): boolean {
     case 'membership': {
       if (leadership === null) return false;
       const isProposed = [...leadership.proposals.values()].some((p) => p.entry.type === 'configuration');
-      // Up to engine 5, a leader holds back commands as soon as it is asked for a stop-the-world change.
-      if (node.config.engine <= 5 && leadership.change?.policy === 'stop-the-world') return true;
       const isLeaving = !memberListsOf(node).at(-1)!.includes(node.id);
       return (
         isProposed ||

@@ -166,15 +166,14 @@ function randomUserActions(s: RandomStream, world: AnyWorld): SimulationInput[] 
 }
 
 /**
- * A third of the seeds break a rule from the start, and one in nineteen breaks one later. One in eleven runs on a released engine, one
- * in thirteen has a blocking fsync, and one in seventeen spans two blocks of steps.
+ * A third of the seeds break a rule from the start, and one in nineteen breaks one later. One in thirteen
+ * has a blocking fsync, and one in seventeen spans two blocks of steps.
  */
 export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck {
   const s = makeRandomStream(seed, `claims ${protocol}`);
-  const engine = seed % 11 === 0 ? pickRandom(s, [4, 5]) : ENGINE_VERSION;
-  const switches = seed % 3 === 0 ? [pickRandom(s, ruleSwitchesOf(protocol, engine).filter(breaksSafety))] : [];
+  const switches = seed % 3 === 0 ? [pickRandom(s, ruleSwitchesOf(protocol, ENGINE_VERSION).filter(breaksSafety))] : [];
   const { inputsUntil, events } = seed % 17 === 0 ? LONG_RUN : SHORT_RUN;
-  const base = baseConfigOf(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, engine, switches });
+  const base = baseConfigOf(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, switches });
   const isHarsh = seed % 2 === 1;
   const initial = { ...(isHarsh ? randomSearchConfig(seed, switches) : randomUserConfig(s, protocol)), ...base };
   const plan = isHarsh ? bugSearchAdapterOf(initial).planSeed(initial) : null;
@@ -189,7 +188,7 @@ export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck 
       plan === null ? (acts ? randomUserActions(s, moment.world) : []) : record === null ? null : plan.faults.after(record, moment.world);
     if (inputs === null || (record === null && journal.length > 100)) break;
     if (seed % 19 === 0 && record?.number === BREAK_RULE_AFTER)
-      inputs = [{ kind: 'break-rule', name: pickRandom(s, ruleSwitchesOf(protocol, engine).filter(breaksSafety)) }, ...inputs];
+      inputs = [{ kind: 'break-rule', name: pickRandom(s, ruleSwitchesOf(protocol, ENGINE_VERSION).filter(breaksSafety)) }, ...inputs];
     for (const input of inputs) {
       if (moment.violation !== null) break;
       journal.push({ event: moment.event, at: moment.at, input });

@@ -21,8 +21,8 @@ import type { SlotEntry } from '../../../src/core/claims/parts.ts';
 
 export function violationOf(claim: { readonly events: readonly number[] }, scene: Scene): Violation {
   const { number } = scene.eventOf(claim).event;
-  const violation = [scene.run.violation, scene.run.missedViolation].find((found) => found?.event === number);
-  ensure(violation, 'the event violates no invariant');
+  const { violation } = scene.run;
+  ensure(violation?.event === number, 'the event violates no invariant');
   return violation;
 }
 
@@ -184,6 +184,5 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
     const executedAgain = scene.siblings('executed-again').map((command) => scene.command(command));
     ensure(claim.violation.invariant === 'I8' && executedAgain.includes(scene.command(claim.repeated)), 'that command is not repeated');
   },
-  'missed-violation': ({ violation, events }, { run }) =>
-    ensureEqual([violation, events], [run.missedViolation, [violation.event]], 'violation'),
+  'missed-violation': () => ensure(false, 'every violation stops the run'),
 };

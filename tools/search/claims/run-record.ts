@@ -53,8 +53,6 @@ export class RunRecord {
   readonly choices: Choices;
   readonly executions = new Executions();
   readonly violation: Violation | null;
-  /** A violation that does not stop the run, because its engine was released without the check. */
-  readonly missedViolation: Violation | null;
   /** The failure of rule code that has ended the run. */
   failure: RuleFailure | null = null;
   private readonly links = new Map<string, Message[]>();
@@ -80,7 +78,6 @@ export class RunRecord {
       if (world.events % KEPT_STATE_INTERVAL === 0) this.states.set(world.events, world.clone());
     }
     this.violation = moment.violation;
-    this.missedViolation = moment.checks.missed ?? null;
   }
 
   /** The world after `events` events. The caller must not change it. */

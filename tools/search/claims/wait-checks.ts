@@ -136,8 +136,7 @@ const WHILE_UP: Readonly<Record<Exclude<Wait['reason'], 'down' | 'paused' | 'dam
     const { old, index } = raft.log.configuration();
     return text === (old === null ? 'new' : 'joint') && index > commitIndex;
   },
-  'change-effect': (_, node) =>
-    node.role === 'leader' && node.paxos !== null && (node.paxos.leadership!.resumeSlot !== null || node.config.engine < 6),
+  'change-effect': (_, node) => node.role === 'leader' && node.paxos !== null && node.paxos.leadership!.resumeSlot !== null,
   'change-promises'({ nodes, slot }, node, scene) {
     const newest = node.paxos?.configurations.at(-1);
     if (node.role !== 'leader' || newest?.from !== slot || !isSameSet(nodes, newest.members)) return false;

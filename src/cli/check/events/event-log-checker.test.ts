@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
-import { breaksSafety } from '../../../core/sim/config/switches.ts';
-import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_SAFETY_SWITCHES } from '../../../addons/verification/model/search/known-seeds-testing.ts';
+import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { runFuzzSeed } from '../../../addons/verification/model/search/run-seed.ts';
@@ -134,7 +134,6 @@ command x? leader-lease to n2
 
 /** These switches need a long search, so their golden scenarios are checked instead. */
 const SCRIPTED_VIOLATIONS = [
-  ['adopt-stale-stop', 'agreement'],
   ['keep-read-confirmed', 'linearizability'],
   ['overwrite-lease', 'linearizability'],
   ['adopt-any-vote', 'adoption'],
@@ -173,7 +172,7 @@ describe('a lease with a disabled rule', () => {
   it('this file covers every switch of a safety rule', () => {
     expect(
       [...[...EXPECTED_VIOLATIONS, ...SCRIPTED_VIOLATIONS].map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort(),
-    ).toEqual(PAXOS_RULE_SWITCH_NAMES.filter(breaksSafety).sort());
+    ).toEqual(PAXOS_SAFETY_SWITCHES.toSorted());
   });
 });
 

@@ -59,10 +59,15 @@ export interface EventLogCheckResult {
 /** Checks an event log one line at a time. Use one instance per run. */
 export class EventLogChecker {
   private readonly findings = new Findings();
-  private rules: (ProtocolRules & SharedCheckers) | null = null;
+  private rules: FileRules | null = null;
   private lastEvent = 0;
   private count = 0;
   private lineNumber = 0;
+
+  /** The engine version in the header. It is undefined before the header, and for another system. */
+  get engine(): number | undefined {
+    return this.rules?.engine;
+  }
 
   /** Checks one line. Returns false after a malformed line, which ends the check. */
   take(text: string): boolean {
@@ -115,7 +120,9 @@ interface SharedCheckers {
   readonly clients: LinearizabilityChecker;
 }
 
-function makeRules(json: unknown, findings: Findings): (ProtocolRules & SharedCheckers) | string {
+type FileRules = ProtocolRules & SharedCheckers & { readonly engine: number | undefined };
+
+function makeRules(json: unknown, findings: Findings): FileRules | string {
   const isRaft = hasField(json, 'protocol') && json.protocol === 'raft';
   const header = isRaft ? parseRaftEventHeader(json) : parseEventLogHeader(json);
   if (typeof header === 'string') return header;
@@ -123,7 +130,7 @@ function makeRules(json: unknown, findings: Findings): (ProtocolRules & SharedCh
   const own = isRaft
     ? makeRaftRules(header as RaftEventHeader, findings, shared)
     : makePaxosRules(header as EventLogHeader, findings, shared);
-  return { ...shared, ...own };
+  return { ...shared, ...own, engine: header.configuration?.engine };
 }
 
 function makePaxosRules(header: EventLogHeader, findings: Findings, { applied, clients }: SharedCheckers): ProtocolRules<EventLogLine> {

@@ -35,7 +35,6 @@ const SHARED_OPTIONS = [
 const VARIANTS = [
   ...[...SHARED_OPTIONS, 'election=lazy', 'election=basic', 'lease=200ms follower-lease=100ms', 'thrifty=yes witnesses=1', 'batch=2'],
   ...['window=1 alpha=1', 'window=2 alpha=2 quorum1=1 quorum2=3 jitter=0 sync-jitter=0%'],
-  ...[4, 5].flatMap((engine) => [`window=2 alpha=2; engine ${engine}`, `protocol=raft; engine ${engine}`]),
   ...[...SHARED_OPTIONS, 'preferred-leader=2'].map((options) => `protocol=raft ${options}`),
 ];
 

@@ -17,7 +17,7 @@ import type { ReachabilityQuery } from './reachability-query.ts';
 import { toStartingState } from './action-executor.ts';
 import { ExplorerStateSpace, type ActionEffect } from './state-space.ts';
 import { VisitedStates, type ExplorerState } from './visited-states.ts';
-import { enforcesRecoverability, quorumSettings } from '../../../../core/sim/index.ts';
+import { quorumSettings } from '../../../../core/sim/index.ts';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 
 /** A gap in the search that no bound can close. `verdict.ts` describes each. */
@@ -89,8 +89,8 @@ export function* exploreStates(
 
 // The check of I14 or R6 remembers every disk, which multiplies the states of the checks. Only a witness discards entries without state.
 function copyChecksForExploration({ config }: AnyWorld, checks: InvariantChecks): InvariantChecks {
-  const copy = (checks.current ?? checks).clone();
-  if (quorumSettings(config).witnesses === 0 || !enforcesRecoverability(config.engine)) copy.recoverability?.stop();
+  const copy = checks.clone();
+  if (quorumSettings(config).witnesses === 0) copy.recoverability?.stop();
   return copy;
 }
 

@@ -1,5 +1,4 @@
 // The reads and membership changes that the model checker requests itself.
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import type { ExplorationBounds } from '../../model/search/bounds.ts';
@@ -11,12 +10,13 @@ import { exploreScenario, momentOf } from './testing.ts';
 const scenario = (lines: string): string => `cluster ${lines.replaceAll('; ', '\n')}`;
 const LEADER = 'timeout n1; run until leader n1; run 30ms';
 const DEPOSED = `${LEADER}; partition n1 | n2 n3; timeout n2; run until leader n2; command y=1 to n2; run until acknowledged y=1; run 30ms`;
+const RIVAL = `${LEADER}; cut n1 -> n3; cut n3 -> n1; timeout n3; hold next Prepare n3 -> n2; command x=2 to n3; run 12ms; command x=1 to n1`;
 
 describe('with a rule disabled', () => {
   it.each<readonly [string, string, Partial<ExplorationBounds>, string, string]>([
     ['read-without-quorum', `3 exact; ${DEPOSED}`, { reads: 1 }, 'I10', 'You send y? to n1 as a quorum read.'],
     ['read-without-quorum', `3 exact protocol=raft; ${DEPOSED}`, { reads: 1 }, 'I10', 'You send y? to n1 as a quorum read.'],
-    ['two-memberships', `2 exact window=2 alpha=2; engine 5; ${LEADER}`, { changes: 2 }, 'I13', 'You ask n1 to change the members'],
+    ['two-memberships', `3 exact window=1 alpha=1; ${RIVAL}`, { changes: 1 }, 'I5', 'You ask n1 to change the members'],
     // n1 is not the leader with the highest term, so the replay must direct the request to it.
     ['no-joint-consensus', `3 exact protocol=raft; ${DEPOSED}`, { changes: 1 }, 'R5', 'You ask n1 to change the members to {n1}.'],
   ])(
@@ -34,12 +34,6 @@ describe('with a rule disabled', () => {
       expect(written).toEqual({ ok: true, value: expect.stringContaining(`expect violation ${invariant}`) });
     },
   );
-});
-
-it('finds the violation of two-memberships with a change of its own while another node campaigns', { tags: ['soak'] }, () => {
-  const text = readFileSync('src/addons/verification/explore/model/testdata/leader-and-rival.txt', 'utf8');
-  const { shown } = exploreScenario(text.replace('exact', 'exact break=two-memberships'), { changes: 1 });
-  expect(shown.at(-1)!.replayed.violation?.invariant).toBe('I5');
 });
 
 it.each(['multi-paxos', 'raft'])('finds no violation at a deposed %s leader with every rule on', { tags: ['slow'] }, (protocol) => {

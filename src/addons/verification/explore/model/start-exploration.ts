@@ -1,6 +1,5 @@
 // Replays a run up to a given event and starts an exploration from that state.
 import { errorResult, ok, formatInteger, type Result, type EventNumber, type Slot } from '../../../../base/index.ts';
-import { formatViolationLine } from '../../../../core/checks/findings.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../../core/scenario/condition.ts';
 import type { InvariantChecks, InputJournalEntry, RunHeader, AnyWorld } from '../../../../core/sim/types.ts';
@@ -21,7 +20,7 @@ import { firstUnchosenSlot, firstUncommittedSlot } from '../../model/search/conf
 import { hasLeases } from './state-space.ts';
 import { findConditionWarnings } from '../../../../core/scenario/warnings.ts';
 import type { ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
-import { enforcesRecoverability, quorumSettings } from '../../../../core/sim/index.ts';
+import { ENGINE_VERSION, isOldEngine } from '../../../../core/sim/engines.ts';
 import { describeRuleCodeConflict } from '../../../../core/sim/config/config.ts';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 
@@ -59,12 +58,16 @@ const EVENTS_PER_YIELD = 1000;
 /** Writing a scenario replays the run twice without a pause. */
 const MAX_SCENARIO_EVENTS = 100_000;
 
+export const describeOldEngineRefusal = (engine: number): string =>
+  `The run uses engine ${engine}, but the model checker supports only engine ${ENGINE_VERSION}.`;
+
 /**
  * Replays to the requested event, yielding progress, then returns the prepared exploration. Fails if the bounds or the condition are
  * invalid.
  */
 export function* prepareExploration(setup: ExplorationSetup): Generator<EventNumber, Result<PreparedExploration>> {
   const { header, journal, event, condition } = setup;
+  if (isOldEngine(header.config.engine)) return errorResult(describeOldEngineRefusal(header.config.engine));
   const { candidacies, crashes, copies, states } = setup.bounds;
   const bounds = modeOf(header.config).hasLog ? setup.bounds : { ...ZERO_FAULT_COUNTS, candidacies, crashes, copies, states, slots: 1 };
   if (bounds.changes > 0 && header.config.rules !== undefined) return errorResult(describeRuleCodeConflict('membership changes'));
@@ -97,10 +100,6 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     bounds: checked.value,
     condition: goal && printCondition(goal),
     warnings: [
-      ...(checks.missed ? [`${formatViolationLine(checks.missed)} The search looks only for further violations.`] : []),
-      ...(quorumSettings(header.config).witnesses > 0 && !enforcesRecoverability(header.config.engine)
-        ? [`On engine ${header.config.engine}, the search does not check I14, which a witness can violate.`]
-        : []),
       ...MODEL_CHECKER_FAULTS.filter((fault) => bounds[fault] < setup.bounds[fault]).map(
         (fault) => `“${MODEL_CHECKER_FAULT_LABELS[fault].label}” has no effect in Paxos for one value.`,
       ),

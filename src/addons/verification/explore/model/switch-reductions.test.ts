@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../../base/tier-testing.ts';
 import { drainGenerator } from '../../../../core/history/searching.ts';
 import { ZERO_FAULT_COUNTS } from '../../model/search/bounds.ts';
-import { breaksSafety, ruleSwitchesOf } from '../../../../core/sim/config/switches.ts';
+import { PAXOS_SAFETY_SWITCHES } from '../../model/search/known-seeds-testing.ts';
 import type { PaxosRuleSwitch } from '../../../../protocols/paxos/algorithm/switches.ts';
 import { exploreStates, REDUCTIONS, type Reduction } from './explore.ts';
 import { RAFT_DISABLED_RULE_CASES, raftScenario } from './raft-testing.ts';
@@ -51,12 +51,6 @@ const PAXOS_STARTS: Readonly<Partial<Record<PaxosRuleSwitch, Start>>> = {
     { retries: 1 },
   ),
   'retry-fsync': start(`${QUIET}; ${LEADER}; fail-sync n2; command x=1 to n1`, { crashes: 1 }),
-  'adopt-stale-stop': start(
-    `engine 5; cluster 3 exact timeout=5s; timeout n1; run until leader n1; command a=0 to n1; add-node; run 200ms;
-     reconfigure n1 n2 n4 by stop-the-world; run until proposal 2; partition n1 n4 | n2 n3; drop all Accept; timeout n2; run until leader n2;
-     command x=1 to n2; command y=2 to n2; drop next Accept 2 n2 -> n3; run until chosen 3 on n2; partition n1 n3 | n2 | n4; timeout n3;
-     run until chosen 2 on n1; partition n1 n4 | n2 | n3; timeout n1; command z=3 to n1`,
-  ),
   'keep-read-confirmed': start(
     `cluster 3 exact alpha=1 window=1 timeout=5s; timeout n1; run until leader n1; command x=1 to n1; add-node; run 200ms;
      reconfigure n1 n2 n4 by stop-the-world; run until chosen 2 on n1; cut n1 -> n3; cut n2 -> n3; timeout n2; run until leader n2;
@@ -95,7 +89,7 @@ describe('with and without each reduction, a search finds a violation after equa
   eachByTier(
     it,
     { slow: (name) => name in PAXOS_STARTS },
-    ruleSwitchesOf('multi-paxos').filter(breaksSafety) as readonly PaxosRuleSwitch[],
+    PAXOS_SAFETY_SWITCHES,
   )('Multi-Paxos: %s', (name) => {
     const { scenario, bounds } = (PAXOS_STARTS[name] ?? DISABLED_RULE_TEST_CASES[name])!;
     expectSameViolation({ scenario: scenario.replace(/^cluster .*/m, `$& break=${name}`), bounds });

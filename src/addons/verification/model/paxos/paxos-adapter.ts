@@ -67,13 +67,13 @@ function hasHandover({ node, disk }: SimNode<MultiPaxos>): boolean {
 }
 
 function nodeKey(node: PaxosNode, scope: PaxosScope): object {
-  const { election, engine } = node.settings;
-  const key: Partial<Record<keyof PaxosNode | 'knownFaults', unknown>> = { ...node, settings: null, replayed: 0, knownFaults: null };
+  const { election } = node.settings;
+  const key: Partial<Record<keyof PaxosNode, unknown>> = { ...node, settings: null, replayed: 0 };
   // Only ballot leader election reads a follower's last ballot (rule E7).
   if (node.role === 'follower' && node.ble === null) key.ballot = NO_BALLOT;
-  // In eager mode, no request starts an election, so the backoff only sets the length of timers (rules E2, E3). Since engine 6, it also
+  // In eager mode, no request starts an election, so the backoff only sets the length of timers (rules E2, E3). It also
   // makes a separate proposer, which is not a member, try again (rule E10).
-  const retries = engine >= 6 && node.attempts > 0 && !paxosAlgorithmOf(node.settings).isMember(node);
+  const retries = node.attempts > 0 && !paxosAlgorithmOf(node.settings).isMember(node);
   if (election === 'eager') [key.attempts, key.expecting] = [retries, null];
   if (!scope.elections) key.roundSeen = 0;
   // Rule R2: the catch-up state is read by the catch-up timer, by stale reads and after a checkpoint is installed.

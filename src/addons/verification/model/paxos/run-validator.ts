@@ -4,7 +4,6 @@ import { assert, formatAddress, type EventNumber, type Lsn, type NodeId, type Sl
 import { formatBallot, sameBallot, type Ballot, type Entry } from '../../../../consensus/index.ts';
 import type { IllegalAction, RunValidator } from '../search/protocol-search.ts';
 import { initialMembers } from '../../../../core/sim/config/config.ts';
-import { usesReleasedAlgorithm } from '../../../../core/sim/engines.ts';
 import type { RunHeader } from '../../../../core/sim/inputs.ts';
 import { configuredQuorumSize } from '../../../../core/sim/config/quorums.ts';
 import type { DiskRow, EventRecord, SimNode, World, WorldConfig } from '../../../../core/sim/types.ts';
@@ -18,9 +17,9 @@ import type { DiskRecord } from '../../../../protocols/paxos/algorithm/records.t
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 import { describeViolatedPrecondition } from './describe-precondition.ts';
 
-/** The specification starts from empty disks, and lacks the stop-the-world changes of the released algorithms. */
+/** The specification starts from empty disks. */
 export const makePaxosRunValidator = ({ config, disks }: RunHeader): RunValidator<MultiPaxos> | null =>
-  disks !== undefined || usesReleasedAlgorithm(config.engine) ? null : new PaxosRunValidator(config);
+  disks === undefined ? new PaxosRunValidator(config) : null;
 
 /** All nodes share an entry's object, so it is serialized only once. */
 const convertedEntries = new WeakMap<Entry, SpecificationEntry>();

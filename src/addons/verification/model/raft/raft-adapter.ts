@@ -33,7 +33,7 @@ export const RAFT_EXPLORER_ADAPTER: ModelCheckerAdapter<Raft> = {
 };
 
 function serverKey(server: RaftServer, { reads, leases, timers }: ExplorationScope): object {
-  const key: Partial<Record<keyof RaftServer | 'knownFaults', unknown>> = { ...server, settings: null, replayed: 0, knownFaults: null };
+  const key: Partial<Record<keyof RaftServer, unknown>> = { ...server, settings: null, replayed: 0 };
   const l = server.leadership;
   if (l === null) return key;
   const progressKey = (f: FollowerProgress): FollowerProgress => ({

@@ -1,7 +1,6 @@
 import {
   makeInvariantChecks,
   makeAnyWorld,
-  warningOf,
   type InvariantChecks,
   type WorldConfig,
   type AnyEventRecord,
@@ -27,8 +26,6 @@ export class CheckedRun {
   readonly validation: TraceValidation;
   violation: Violation | null = null;
   journal: InputJournalEntry[] = [];
-  /** Whether I14 and R6 also stop a run of an engine that was released without them. The released runs of a seed must continue. */
-  stopsAtWarning = false;
   private history = new ClientHistory();
   private leaderProgress = new LeaderProgressCheck();
   private readonly counter: CoverageCounter<AnyProtocol>;
@@ -56,7 +53,6 @@ export class CheckedRun {
   clone(): CheckedRun {
     const copy = new CheckedRun(this.world.clone(), this.checks.clone(), this.validation.clone(), this.only);
     copy.violation = this.violation;
-    copy.stopsAtWarning = this.stopsAtWarning;
     copy.journal = this.journal.slice();
     copy.history = this.history.upTo(this.world.events);
     copy.leaderProgress = this.leaderProgress.clone();
@@ -116,7 +112,6 @@ export class CheckedRun {
     const violation = checks.observe(record, world);
     if (violation === null || only === undefined) this.violation = violation;
     else this.violation = checks.allFound(record.number).find((v) => only.includes(v.invariant)) ?? null;
-    if (this.stopsAtWarning) this.violation ??= warningOf(checks);
     if (this.mustMakeProgress && !world.config.oneValue) this.leaderProgress.observe(record, world);
   }
 }

@@ -20,8 +20,9 @@ export interface ViolatingSeeds {
   readonly byInvariant: Readonly<Record<string, number>>;
 }
 
-export const PAXOS_VIOLATION_SEEDS: Readonly<Record<Exclude<RuleSwitchesByProtocol['multi-paxos'], LivenessSwitch>, ViolatingSeeds>> = {
-  'adopt-stale-stop': { any: [10_060], byInvariant: { I5: 10_060 } },
+type PaxosSafetySwitch = Exclude<RuleSwitchesByProtocol['multi-paxos'], LivenessSwitch | 'adopt-stale-stop'>;
+
+export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosSafetySwitch, ViolatingSeeds>> = {
   'keep-read-confirmed': { any: [140], byInvariant: { I10: 140 } },
   'overwrite-lease': { any: [10], byInvariant: { I10: 10 } },
   'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 39 } },
@@ -51,6 +52,8 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<Exclude<RuleSwitchesByProtoc
   'retry-fsync': { any: [4], byInvariant: { I4: 4 } },
   'count-old-promise': { any: [1], byInvariant: { I5: 1 } },
 };
+
+export const PAXOS_SAFETY_SWITCHES = Object.keys(PAXOS_VIOLATION_SEEDS) as readonly PaxosSafetySwitch[];
 
 export const RAFT_VIOLATION_SEEDS: Readonly<Record<RuleSwitchesByProtocol['raft'], number>> = {
   'vote-twice': 4,

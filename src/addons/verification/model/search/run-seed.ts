@@ -3,11 +3,7 @@
 import { AssertionFailure, makeRandomStream, randomBelow } from '../../../../base/index.ts';
 import {
   makeInvariantChecks,
-  settingsAddedAfter,
   makeAnyWorld,
-  ENGINE_VERSION,
-  FILE_VERSION_BY_ENGINE,
-  newestEngineWith,
   type WorldConfig,
   type Violation,
   type SimulationInput,
@@ -31,8 +27,6 @@ export interface FuzzOptions {
   readonly protocol?: ProtocolName;
   /** Searches Paxos for one value instead of Multi-Paxos. */
   readonly oneValue?: boolean;
-  /** Defaults to the newest engine that has the switches. */
-  readonly engine?: number;
   readonly switches: readonly AnyRuleSwitch[];
   /** Maximum number of events in the fault phase. The liveness check is not counted. */
   readonly maxEvents: number;
@@ -67,17 +61,11 @@ export interface FuzzSeedOutcome {
 
 export const DEFAULT_FUZZ_OPTIONS: FuzzOptions = { switches: [], maxEvents: 1500 };
 
-/** Returns the settings that the options fix for every run of a seed. Later settings stay off, so an earlier engine's seeds keep their runs. */
+/** Returns the settings that the options fix for every run of a seed. */
 export const baseConfigOf = (
   seed: number,
-  { protocol = DEFAULT_PROTOCOL, switches, engine = newestEngineWith(switches) }: FuzzOptions,
-): Pick<WorldConfig, 'seed' | 'protocol' | 'engine' | 'switches'> => ({
-  ...(engine < ENGINE_VERSION && settingsAddedAfter(FILE_VERSION_BY_ENGINE[engine]!)),
-  seed,
-  protocol,
-  engine,
-  switches,
-});
+  { protocol = DEFAULT_PROTOCOL, switches }: FuzzOptions,
+): Pick<WorldConfig, 'seed' | 'protocol' | 'switches'> => ({ seed, protocol, switches });
 
 /** The options of a single random run. The other parts of the search need membership changes, so they cannot have rule code. */
 export interface RandomRunOptions extends FuzzOptions {

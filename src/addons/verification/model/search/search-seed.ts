@@ -1,12 +1,9 @@
 import { runGuidedSearch, type ExhaustiveExplorer } from './guided/guided-search.ts';
-import { baseConfigOf, runFuzzSeed, type FuzzOptions } from './run-seed.ts';
+import { runFuzzSeed, type FuzzOptions } from './run-seed.ts';
 import { addSeedOutcome, addStorageRun, addTotals, emptyFuzzTotals, type FuzzTotals } from './search-totals.ts';
 import { runTriggeredFaults } from './triggered-faults.ts';
 import { runStorageFaults } from './storage-faults.ts';
 import { searchOneValueSeed } from './one-value-search.ts';
-
-/** On earlier engines, the storage faults would fail before the seeds that show those engines' own faults. */
-const FIRST_ENGINE_WITH_STORAGE_RUNS = 6;
 
 /**
  * Searches one seed: a random run of a busy cluster, a guided search of a quiet cluster, triggered faults, then storage faults. Stops at
@@ -19,9 +16,8 @@ export function searchSeed(seed: number, options: FuzzOptions, explore?: Exhaust
   if (totals.worst === null) addTotals(totals, runGuidedSearch(seed, options, explore));
   // Triggered faults only look for stalls. A run with a disabled rule is allowed to stall, so it skips them.
   if (totals.worst === null && options.switches.length === 0) addTotals(totals, runTriggeredFaults(seed, options));
-  const { engine, switches } = baseConfigOf(seed, options);
-  // Only the storage faults include fsync errors. The other switches keep the results of their released seeds.
-  const hasStorageRun = engine >= FIRST_ENGINE_WITH_STORAGE_RUNS && switches.every((name) => name === 'retry-fsync');
+  // Only the storage faults include fsync errors, so only `retry-fsync` needs them.
+  const hasStorageRun = options.switches.every((name) => name === 'retry-fsync');
   if (totals.worst === null && hasStorageRun) addStorageRun(totals, runStorageFaults(seed, options));
   return totals;
 }

@@ -6,8 +6,6 @@ import {
   DEFAULT_CONFIG,
   CONFIG_FIELD_NAMES,
   makeAnyWorld,
-  isOnlyWarning,
-  warningOf,
   type InvariantChecks,
   type WorldConfig,
   type AnyEventRecord,
@@ -36,7 +34,7 @@ export interface FailingRun {
 }
 
 /** Decides at which event a run fails. */
-export interface RunChecks extends Pick<InvariantChecks, 'missed' | 'observe' | 'allFound'> {
+export interface RunChecks extends Pick<InvariantChecks, 'observe' | 'allFound'> {
   clone(): RunChecks;
 }
 
@@ -185,7 +183,7 @@ function replayToViolation(replay: Replay, best: FailingRun, latest: EventNumber
   try {
     while (replay.world.events <= latest) {
       if (replay.step() === null) break;
-      const violation = replay.violation ?? (isOnlyWarning(best.violation) ? warningOf(replay.checks) : null);
+      const { violation } = replay;
       if (violation !== null) return violation.invariant === best.violation.invariant ? replay.found(violation) : null;
     }
   } catch (error) {

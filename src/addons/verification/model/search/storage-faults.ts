@@ -47,7 +47,6 @@ const FAULTS = ['crash', 'failPower', 'failSyncs', 'blockDisk', 'changeSettings'
 export function runStorageFaults(seed: number, options: FuzzOptions): FuzzSeedOutcome {
   const stream = makeRandomStream(seed, 'storage faults');
   const run = CheckedRun.start(randomStorageConfig(seed, options, stream), options.only);
-  run.stopsAtWarning = true;
   return runToOutcome(run, () => new StorageFaultRun(run, stream).runRounds());
 }
 

@@ -5,6 +5,7 @@ import { loadAndSetUpScenario, type LoadedScenario } from '../../../../core/scen
 import { findBuiltInScenario } from '../../../../core/scenario/built-in-scenarios.ts';
 import type { RunHeader } from '../../../../core/sim/inputs.ts';
 import { ruleSwitchesOf } from '../../../../core/sim/config/switches.ts';
+import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
 import type { AnyWorld } from '../../../../core/sim/types.ts';
 import { makeAnyWorld } from '../../../../core/sim/world.ts';
 import type { PaxosPrecondition } from '../specification/paxos-actions.ts';
@@ -17,8 +18,8 @@ import type { IllegalAction } from './protocol-search.ts';
 import { TraceValidation } from './trace-validation.ts';
 import { PROTOCOL_NAMES, type ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 
-const read = (path: string): string => readFileSync(new URL(`${path}.txt`, import.meta.url), 'utf8');
-const golden = (name: string): string => read(`../../../../core/scenario/testdata/broken-${name}`);
+const golden = (name: string): string =>
+  readFileSync(new URL(`../../../../core/scenario/testdata/broken-${name}.txt`, import.meta.url), 'utf8');
 const paxos = (name: string, steps: string): string => `cluster 3 exact election=lazy client-timeout=10s break=${name}\n${steps}`;
 const raft = (name: string, steps: string, nodes = 3): string => `cluster ${nodes} exact protocol=raft break=${name}\n${steps}`;
 
@@ -75,7 +76,6 @@ const PAXOS_REJECTIONS: Rejections<PaxosPrecondition> = {
   'small-quorum': ['promise-quorum', golden('small-quorum')],
   'count-old-promise': ['promise-quorum', golden('count-old-promise')],
   'two-memberships': ['promise-quorum', golden('two-memberships-m4')],
-  'adopt-stale-stop': ['known-prefix', golden('adopt-stale-stop')],
   'ignore-promise': ['vote-not-lower', golden('ignore-promise')],
   'vote-keeps-promise': ['vote-not-lower', golden('vote-keeps-promise')],
   amnesia: ['recover-promise', golden('amnesia')],
@@ -120,7 +120,7 @@ describe.each(PROTOCOL_NAMES)('the specification of %s', (protocol) => {
   });
 
   it('has a rejected run for every switch in its scope', () => {
-    expect([...Object.keys(rejections), ...OUT_OF_SCOPE[protocol]].sort()).toEqual([...ruleSwitchesOf(protocol)].sort());
+    expect([...Object.keys(rejections), ...OUT_OF_SCOPE[protocol]].sort()).toEqual([...ruleSwitchesOf(protocol, ENGINE_VERSION)].sort());
   });
 });
 
@@ -136,27 +136,6 @@ it.each([
 ])('the voting rules reject the event lines of %s for %s', (name, precondition) => {
   const [, scenario] = PAXOS_REJECTIONS[name]!;
   expect(validate(scenario, ({ header }) => new EventLineValidator(header))?.precondition).toBe(precondition);
-});
-
-describe('a stop-the-world change of engine 5', () => {
-  it('may be discarded if a higher ballot has used its slot', () => {
-    const [steps] = golden('adopt-stale-stop').replace(' break=adopt-stale-stop', '').split('partition n1 n4 | n2 | n3');
-    expect(validate(steps!)).toBeNull();
-  });
-
-  it('may not be discarded because of a void vote', () => {
-    expect(validate(read('../specification/testdata/chosen-change-discarded'))).toMatchObject({
-      precondition: 'highest-vote',
-      says: 'n5 proposes an entry for slot 2 that differs from the entry reported in 1.n4.',
-    });
-  });
-
-  it('leaves proposals to the old members void', () => {
-    expect(validate(read('../specification/testdata/void-proposal-chosen'))).toMatchObject({
-      precondition: 'vote-quorum',
-      says: 'n1 treats slot 3 as chosen, but no majority has synced votes for it.',
-    });
-  });
 });
 
 describe('a run of the search', () => {

@@ -21,7 +21,7 @@ import { initialRows, SyncTracker } from './sync-tracker.ts';
 type NodeLine = NumberedLine & { readonly node: string };
 type VoteFields = Pick<EventLogLineOfKind<'vote'>, 'ballot' | 'slot' | 'entry'>;
 
-/** `synod check` reports these preconditions under the names of its released rules. */
+/** `synod check` reports these preconditions under the names of its rules. */
 const RULES: Partial<Record<VotingPrecondition, string>> = {
   'promise-not-lower': 'promise-order',
   'vote-not-lower': 'promise-order',
@@ -62,7 +62,8 @@ export class PaxosValidator {
     this.findings = findings;
     this.isComplete = isComplete;
     this.syncs = new SyncTracker(header);
-    this.changes = new StopTheWorldChanges(configuration?.engine);
+    const isOtherSystem = configuration?.engine === undefined;
+    this.changes = new StopTheWorldChanges(isOtherSystem);
     this.startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
     const votes: Vote[] = [];
     for (const { node, record } of initialRows(header)) {

@@ -9,7 +9,7 @@ import { initialRows, SyncTracker } from './sync-tracker.ts';
 type AppendRecord = Extract<RaftDiskRecord, { type: 'append' }>;
 type Snapshot = Extract<RaftDiskRecord, { type: 'snapshot' }>['snapshot'];
 
-/** `synod check` reports these preconditions under the names of its released rules. */
+/** `synod check` reports these preconditions under the names of its rules. */
 const RULES: Partial<Record<RaftPrecondition, string>> = {
   'vote-majority': 'majority',
   'stored-majority': 'majority',

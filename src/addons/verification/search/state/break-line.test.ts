@@ -12,6 +12,7 @@ import { chooseOutcome, ruleExampleOf } from './break-line.ts';
 import { breakLine, runRuleExample, type BrokenRun } from '../job/break-line.ts';
 import { writeLinearTrace } from '../job/search-findings.ts';
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
+import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
 import { PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
 import { ruleCatalogOf } from '../../../../protocols/rules.ts';
 import { ClientHistory } from '../../../../core/checks/linearizability/client-history.ts';
@@ -52,13 +53,13 @@ describe.each(PROTOCOL_NAMES)('the stored example in %s', (protocol) => {
   eachByTier(
     it,
     { quick: 1, slow: 4 },
-    ruleSwitchesOf(protocol).filter(breaksSafety),
+    ruleSwitchesOf(protocol, ENGINE_VERSION).filter(breaksSafety),
   )('of %s points out the missing line, violates an invariant, and ends with a read that misses a write', (ruleSwitch) => {
     const example = runRuleExample(ruleExampleOf({ protocol, oneValue: false }, ruleSwitch));
     const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
     expect(steps).toHaveLength(example.steps);
     const removal = steps.findIndex(({ claims: [claim] }) => claim?.kind === 'input' && claim.input.kind === 'break-rule');
-    expect(steps.slice(removal + 1).length).toBeLessThanOrEqual(ruleSwitch === 'adopt-stale-stop' ? 46 : 36);
+    expect(steps.slice(removal + 1).length).toBeLessThanOrEqual(36);
     const claims = steps.flatMap((step) => step.claims);
     expect(
       claims.some((claim) => claim.kind === 'answered' && claim.operation.op === 'put'),
@@ -101,7 +102,7 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   const scenarios = [`cluster 3 exact protocol=${protocol} timeout=10s heartbeat=50ms checkpoint=1 ${leases}\n${script}`];
   if (protocol === 'multi-paxos')
     scenarios.push(
-      'engine 5\ncluster 3 exact\nholds n1 promised 1.n1, voted 1 1.n1 x=1\ntimeout n1\nrun 50ms',
+      'cluster 3 exact\nholds n1 promised 1.n1, voted 1 1.n1 x=1\ntimeout n1\nrun 50ms',
       'cluster 3 exact\nholds n1 promised 1.n1, voted 2 1.n1 x=1\ntimeout n1\nrun 50ms',
     );
   const shown = scenarios.flatMap((scenario) => {
@@ -111,7 +112,7 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
       ruleOfStep(claims, config, ruleCatalogOf(config))?.lines.map((line) => line.ruleSwitch),
     );
   });
-  expect(ruleSwitchesOf(protocol).filter((name) => !shown.includes(name))).toEqual([]);
+  expect(ruleSwitchesOf(protocol, ENGINE_VERSION).filter((name) => !shown.includes(name))).toEqual([]);
 });
 
 describe('breaking a line of a run', () => {
@@ -126,19 +127,16 @@ describe('breaking a line of a run', () => {
 
   const WRITE = 'timeout n1\nrun until leader n1\ncommand x=1 to n1\nrun until acknowledged 1';
 
-  eachByTier(it, { slow: 1 }, ['', 'engine 5\n'])(
-    'keeps the earlier steps, even if the switch would have changed them (%j)',
-    async (engine) => {
-      const { found, before } = await breakAt(`${engine}cluster 3 exact\n${WRITE}`, 'learned', 'small-quorum');
-      const steps = stepsOfTrace(found!);
-      expect(steps.slice(0, before.length)).toEqual(before);
-      expect(steps[before.length]).toMatchObject({ label: 'Line removed', event: found!.start });
-      expect(steps.map((s) => s.kind).filter((kind) => kind === 'rule-skipped' || kind === 'violation')).toEqual([
-        'rule-skipped',
-        'violation',
-      ]);
-    },
-  );
+  it('keeps the earlier steps, even if the switch would have changed them', { tags: ['slow'] }, async () => {
+    const { found, before } = await breakAt(`cluster 3 exact\n${WRITE}`, 'learned', 'small-quorum');
+    const steps = stepsOfTrace(found!);
+    expect(steps.slice(0, before.length)).toEqual(before);
+    expect(steps[before.length]).toMatchObject({ label: 'Line removed', event: found!.start });
+    expect(steps.map((s) => s.kind).filter((kind) => kind === 'rule-skipped' || kind === 'violation')).toEqual([
+      'rule-skipped',
+      'violation',
+    ]);
+  });
 
   it('needs no further fault if the run’s own future goes wrong', { tags: ['slow'] }, async () => {
     const scenario = `cluster 3 exact\n${WRITE}\ncrash n1\ntimeout n2\nrun 100ms`;

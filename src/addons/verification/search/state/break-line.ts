@@ -1,5 +1,5 @@
 // Runs the search of "Break this line" on the open run, and opens its result.
-import { engineSupports, unsupportedSwitchError } from '../../../../core/sim/index.ts';
+import { isOldEngine } from '../../../../core/sim/engines.ts';
 import type { Frame } from '../../../../core/view/frame.ts';
 import { protocolHelpOf, modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
@@ -57,10 +57,9 @@ export function chooseOutcome(found: BrokenRun | null, example: BrokenRun): Brok
 function findObstacle({ config, violation, nodes, initialWindow = config.window }: Frame, ruleSwitch: AnyRuleSwitch): string | null {
   if (config.rules !== undefined) return 'This run has its own rule code, so a built-in rule cannot be turned off in it.';
   if (violation !== null) return 'This run has already violated an invariant.';
-  if (!engineSupports(config.engine, 'hasCurrentSimulator')) return `Synod cannot search a run of engine ${config.engine}.`;
+  if (isOldEngine(config.engine)) return `Synod cannot search a run of engine ${config.engine}.`;
   const limitation = protocolHelpOf(config).limitations?.switches[ruleSwitch]?.({ ...config, initialWindow, nodeCount: nodes.length });
-  if (limitation?.effect === 'none') return `The line does not matter in this run: ${limitation.reason}.`;
-  return unsupportedSwitchError({ ...config, switches: [ruleSwitch] });
+  return limitation?.effect === 'none' ? `The line does not matter in this run: ${limitation.reason}.` : null;
 }
 
 /** Opens the result in the guided view, and remembers the way back to the open run. */

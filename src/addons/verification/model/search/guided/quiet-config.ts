@@ -10,7 +10,7 @@ export const ROUND_TRIP_MICROS: Micros = 4_000;
 
 const REGIONS = { regions: 'site-a,site-b,site-c', roundTrips: 'site-a:site-b:0.5ms,site-b:site-c:2.5ms' };
 
-export function randomQuietConfig(base: Pick<WorldConfig, 'seed' | 'protocol' | 'engine' | 'switches'>): WorldConfig {
+export function randomQuietConfig(base: Pick<WorldConfig, 'seed' | 'protocol' | 'switches'>): WorldConfig {
   const s = makeRandomStream(base.seed, 'guided config');
   const nodes = pickRandom(s, [3, 3, 3, 3, 3, 3, 4, 5]);
   const heartbeatMicros = ROUND_TRIP_MICROS * pickRandom(s, [2, 5]);

@@ -12,7 +12,6 @@ import {
 } from '../../../../../core/sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
-import { hasKnownFault } from '../../../../../consensus/known-faults.ts';
 
 type Members = readonly NodeId[];
 
@@ -48,13 +47,12 @@ export const isViableCore = (world: AnyWorld, core: Members, configurations: rea
   }) && hasStateForWitnesses(world, core);
 
 // A witness need not have the slots of former members, so a replica must supply them (see “Recoverability” in the Multi-Paxos SPEC.md).
-// The seeds of engines whose witnesses discard entries assume this for every slot, and must keep their runs.
 function hasStateForWitnesses(world: AnyWorld, core: Members): boolean {
   const checkpointIndex = (id: NodeId): number => nodeStateReaderOf(world).checkpoint(world.node(id).node)?.index ?? 0;
   const { members, slot } = newestAppliedConfiguration(world);
   const lastFormerSlot = slot === 0 ? 0 : slot + nodeSettingsOf(world).alpha - 1;
   const covered = Math.max(0, ...replicasOf(world, members).map((id) => (core.includes(id) ? checkpointIndex(id) : 0)));
-  if (covered >= lastFormerSlot && !hasKnownFault(world.config, 'witness-discards-entries')) return true;
+  if (covered >= lastFormerSlot) return true;
   return core.every((id) => !isConfiguredWitness(world.config, id) || !members.includes(id) || checkpointIndex(id) <= covered);
 }
 

@@ -6,8 +6,8 @@ import { findIdleOperation, requireProgressBeforeRepair, runFor } from './progre
 import { STABLE_SETTINGS, TIMEOUT_MICROS } from './environment.ts';
 
 /** Elects n1 in an idle cluster of three nodes, applies the inputs, and runs for `timeouts` election timeouts. */
-function runWith(engine: number, inputs: readonly SimulationInput[], timeouts: number): CheckedRun {
-  const run = CheckedRun.start({ ...DEFAULT_CONFIG, ...STABLE_SETTINGS, engine, nodes: 3, clients: 0, checkQuorum: false });
+function runWith(inputs: readonly SimulationInput[], timeouts: number): CheckedRun {
+  const run = CheckedRun.start({ ...DEFAULT_CONFIG, ...STABLE_SETTINGS, nodes: 3, clients: 0, checkQuorum: false });
   run.apply({ kind: 'campaign', node: 1 });
   runFor(run, TIMEOUT_MICROS);
   for (const input of inputs) run.apply(input);
@@ -17,7 +17,7 @@ function runWith(engine: number, inputs: readonly SimulationInput[], timeouts: n
 
 describe('the progress checks', () => {
   it('leave a run unchanged if it makes progress', () => {
-    const run = runWith(6, [{ kind: 'crash', node: 1 }], 0);
+    const run = runWith([{ kind: 'crash', node: 1 }], 0);
     const digest = run.world.digest();
     requireProgressBeforeRepair(run);
     expect(run.world.digest()).toBe(digest);
@@ -28,13 +28,13 @@ describe('the progress checks', () => {
     ['a link that is cut in one direction', { kind: 'cut', from: 2, to: 1 }],
   ])('let a leader wait if its only quorum has %s', (_, fault) => {
     const write: SimulationInput = { kind: 'command', operation: { op: 'put', key: 'x', value: '1' }, to: 1 };
-    const { node } = runWith(6, [{ kind: 'crash', node: 3 }, fault, write], 150).world.node(1);
+    const { node } = runWith([{ kind: 'crash', node: 3 }, fault, write], 150).world.node(1);
     expect([node.role, node.commitIndex]).toEqual(['leader', 0]);
   });
 
   it('tell whether a membership change has ended in an idle cluster', () => {
-    const problem = (engine: number): string | null =>
-      findIdleOperation(runWith(engine, [{ kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }], 10).world, [1, 2, 3]);
-    expect([problem(5), problem(6)]).toEqual(['the membership change on n1 has not ended in an idle cluster', null]);
+    const problem = (timeouts: number): string | null =>
+      findIdleOperation(runWith([{ kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }], timeouts).world, [1, 2, 3]);
+    expect([problem(0), problem(10)]).toEqual(['the membership change on n1 has not ended in an idle cluster', null]);
   });
 });

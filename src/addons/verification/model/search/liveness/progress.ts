@@ -226,9 +226,6 @@ function findUnansweredRequest(world: AnyWorld, sentBy: Micros): string | null {
 // A repair can hide a stall: a restarted node may be the one that a leader is waiting for. This check therefore repairs nothing if the
 // cluster has a healthy quorum, and otherwise one thing at a time, until it has one.
 
-/** The first engine that completes a membership change without client commands (rule M3). */
-const FIRST_ENGINE_WITH_IDLE_CHANGES = 6;
-
 /** Requires progress from the cluster as the faults, including `injectLastFaults`, left it. The run stays unchanged unless the check fails. */
 export const requireProgressBeforeRepair = (original: CheckedRun, injectLastFaults?: (copy: CheckedRun) => void): void =>
   original.checkOnCopy((run) => {
@@ -237,7 +234,7 @@ export const requireProgressBeforeRepair = (original: CheckedRun, injectLastFaul
     injectLastFaults?.(run);
     const core = repairUntilViable(run);
     if (core === null) return;
-    if (world.config.engine >= FIRST_ENGINE_WITH_IDLE_CHANGES) requireSolved(run, core, () => findIdleOperation(world, core));
+    requireSolved(run, core, () => findIdleOperation(world, core));
     sendTestWrite(run, core.find((id) => world.node(id).node.role === 'leader') ?? core[0]!);
     requireSolved(run, core, () => findUnansweredRequest(world, Infinity));
   });
