@@ -94,7 +94,7 @@ test('the address of a built-in scenario, assignment or exercise opens it in a b
   expect((await lab.run()).title).toBe(scenario.title);
   expect((await lab.digest()).event).toBe(3000);
 
-  await page.goto(`#world=${titleToUrlSlug(assignment.title)}&assignment&event=9999&now`);
+  await page.goto(`#world=${assignment.id}&assignment&event=9999&now`);
   await expect(page).toHaveURL(/&assignment&event=(?!9999)/);
   await expect.poll(async () => (await lab.run()).title).toBe(assignment.title);
   await page.goto('#practise=acceptor&seed=7&edition=2');
