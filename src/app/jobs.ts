@@ -1,57 +1,58 @@
 // The list of background jobs. Each job is imported in the worker when it first runs. The page gets only the types, through `JobRegistry`.
 import type { Job } from '../runtime/jobs/job.ts';
-import { loadSandboxIfNeeded, type RunSource } from '../runtime/sandbox/load-sandbox.ts';
+import { loadCodeForText } from '../runtime/engines/load-old-runs.ts';
+import type { RunSource } from '../runtime/sandbox/load-sandbox.ts';
 
-/** Wraps a job that executes runs from its input, so that it first loads the sandbox if one of them has rule code. */
-function withSandbox<Input, Result, Progress = never>(
+/** Wraps a job that executes runs from its input, so that it first loads the sandbox or the earlier engines that they need. */
+function withRunCode<Input, Result, Progress = never>(
   job: Job<Input, Progress, Result>,
   listRuns: (input: NoInfer<Input>) => readonly RunSource[],
 ): Job<Input, Progress, Result> {
   return async (input, context) => {
-    await loadSandboxIfNeeded(listRuns(input));
+    await loadCodeForText(listRuns(input));
     return job(input, context);
   };
 }
 
 export const WORKER_JOB_LOADERS = {
   search: async () => (await import('../addons/verification/search/job/search.ts')).searchForViolation,
-  breakLine: async () => withSandbox((await import('../addons/verification/search/job/break-line.ts')).breakLine, ({ trace }) => [trace]),
+  breakLine: async () => withRunCode((await import('../addons/verification/search/job/break-line.ts')).breakLine, ({ trace }) => [trace]),
   runRuleExample: async () => (await import('../addons/verification/search/job/break-line.ts')).runRuleExample,
   checkDraft: async () => (await import('../addons/build-paxos/job/check-draft.ts')).checkDraft,
   explore: async () =>
-    withSandbox((await import('../addons/verification/explore/job/explore.ts')).runModelCheckerJob, ({ trace }) => [trace]),
+    withRunCode((await import('../addons/verification/explore/job/explore.ts')).runModelCheckerJob, ({ trace }) => [trace]),
   sweep: async () => (await import('../addons/experiments/sweep/job/sweep.ts')).measureSweep,
   compareProtocols: async () =>
-    withSandbox((await import('../addons/experiments/compare/job/compare-protocols.ts')).compareProtocols, ({ cluster }) => [cluster]),
+    withRunCode((await import('../addons/experiments/compare/job/compare-protocols.ts')).compareProtocols, ({ cluster }) => [cluster]),
   gradeClass: async () =>
-    withSandbox((await import('../addons/classroom/homework/job/grading.ts')).gradeClass, ({ assignment, submissionFiles }) => [
+    withRunCode((await import('../addons/classroom/homework/job/grading.ts')).gradeClass, ({ assignment, submissionFiles }) => [
       assignment ?? '',
       ...submissionFiles.map(({ text }) => text),
     ]),
   makeVariant: async () =>
-    withSandbox((await import('../addons/classroom/homework/job/assignment-jobs.ts')).makeVariantFile, ({ trace }) => [trace]),
+    withRunCode((await import('../addons/classroom/homework/job/assignment-jobs.ts')).makeVariantFile, ({ trace }) => [trace]),
   checkAssignment: async () =>
-    withSandbox((await import('../addons/classroom/homework/job/assignment-jobs.ts')).checkAssignment, (trace) => [trace]),
+    withRunCode((await import('../addons/classroom/homework/job/assignment-jobs.ts')).checkAssignment, (trace) => [trace]),
   makeLevelAssignment: async () => (await import('../addons/classroom/homework/job/level-grading.ts')).makeLevelAssignment,
   judgeLevelGoals: async () => (await import('../addons/classroom/homework/job/level-grading.ts')).judgeLevelGoals,
   checkVariants: async () =>
-    withSandbox((await import('../addons/classroom/homework/job/variant-check.ts')).checkVariants, ({ assignment, run }) => [
+    withRunCode((await import('../addons/classroom/homework/job/variant-check.ts')).checkVariants, ({ assignment, run }) => [
       assignment,
       run,
     ]),
-  exportFile: async () => withSandbox((await import('../features/export/job/export.ts')).exportFile, ({ trace }) => [trace]),
-  replayDiagram: async () => withSandbox((await import('../features/export/job/export.ts')).replayDiagram, ({ text }) => [text]),
+  exportFile: async () => withRunCode((await import('../features/export/job/export.ts')).exportFile, ({ trace }) => [trace]),
+  replayDiagram: async () => withRunCode((await import('../features/export/job/export.ts')).replayDiagram, ({ text }) => [text]),
   createDocumentPdf: async () => (await import('../runtime/pdf/browser-pdf.ts')).createDocumentPdf,
   solveTable: async () => (await import('../addons/tables/job/table-jobs.ts')).solveTable,
   demonstrateTableClaim: async () => (await import('../addons/tables/job/table-jobs.ts')).demonstrateTableClaim,
-  readRunTable: async () => withSandbox((await import('../addons/tables/job/table-jobs.ts')).readRunTable, ({ trace }) => [trace]),
+  readRunTable: async () => withRunCode((await import('../addons/tables/job/table-jobs.ts')).readRunTable, ({ trace }) => [trace]),
   exportTableFigure: async () => (await import('../addons/tables/job/table-jobs.ts')).exportTableFigure,
   createPracticeQuestion: async () => (await import('../addons/classroom/exam/job/exam-jobs.ts')).createPracticeQuestion,
   previewExam: async () => (await import('../addons/classroom/exam/job/exam-jobs.ts')).previewExam,
   createExamFile: async () => (await import('../addons/classroom/exam/job/exam-jobs.ts')).createExamFile,
   readExternalLog: async () => (await import('../addons/experiments/import-log/job/read-log.ts')).readExternalLogJob,
   loadWhatIf: async () =>
-    withSandbox((await import('../addons/experiments/what-if/job/what-if.ts')).loadWhatIfActions, ({ trace }) => [trace]),
+    withRunCode((await import('../addons/experiments/what-if/job/what-if.ts')).loadWhatIfActions, ({ trace }) => [trace]),
   compareWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).compareWhatIfRuns,
   seekWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).seekWhatIfRuns,
   writeWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).buildWhatIfExport,
@@ -65,11 +66,11 @@ export const STORAGE_JOB_LOADERS = {
   listSiteRuns: async () => (await import('../addons/classroom/learn/job/site-runs.ts')).listSiteRuns,
   copySiteRuns: async () => (await import('../addons/classroom/learn/job/site-runs.ts')).copySiteRuns,
   findCourseCopies: async () =>
-    withSandbox((await import('../addons/classroom/learn/job/find-copies.ts')).findCourseCopies, ({ items }) =>
+    withRunCode((await import('../addons/classroom/learn/job/find-copies.ts')).findCourseCopies, ({ items }) =>
       items.map(({ text }) => text),
     ),
   correctRun: async () =>
-    withSandbox((await import('../addons/classroom/learn/job/correct-run.ts')).correctRun, ({ copy, base, published }) => [
+    withRunCode((await import('../addons/classroom/learn/job/correct-run.ts')).correctRun, ({ copy, base, published }) => [
       copy,
       base,
       published,

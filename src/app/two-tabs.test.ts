@@ -6,7 +6,7 @@ import { eachByTier } from '../base/tier-testing.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
 import { exportRunRecords, importRunRecords } from '../features/runs/job/rescue.ts';
-import { makeEngineRouter } from '../runtime/host/router.ts';
+import { makeHost } from '../runtime/host/host.ts';
 import '../runtime/host/second-stage.ts'; // After a reset of the modules, the router would register the handlers with another host.
 import type { StoredRunSummary, RunViewModel, RunStartOptions } from '../runtime/host/protocol.ts';
 import type { EngineListener, WorkerLike } from '../ui/state/engine/engine-client.ts';
@@ -26,7 +26,7 @@ const WORLD = { title: CALM.title, scenario: CALM.text };
 /** Creates a fake worker that, like a real one, drops undelivered messages when terminated. */
 function makeWorker(): WorkerLike {
   let alive = true;
-  const host = makeEngineRouter({
+  const host = makeHost({
     openLibrary: openBrowserRunLibrary,
     post: (data) => worker.onmessage?.({ data } as MessageEvent),
     now: () => 0,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../runtime/engines/testing.ts';
-import { runCli, runCliWithLegacyFallback } from './testing.ts';
+import { runCli } from './testing.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../core/sim/engines.ts';
 
@@ -49,7 +49,7 @@ describe('a scenario of engine 4', () => {
   });
 
   it.each([[[]], [['--json']]])('names the fallback engine once when converted with %j', async (form) => {
-    const { out } = await runCliWithLegacyFallback(['scenario', '-', ...form], ENGINE_4_ONLY_SCENARIO);
+    const { out } = await runCli(['scenario', '-', ...form], ENGINE_4_ONLY_SCENARIO);
     expect([declaredEngineVersion(out), count(out, 'engine')]).toEqual([4, 1]);
   });
 });

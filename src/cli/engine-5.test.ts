@@ -4,7 +4,7 @@ import { findRunHeaderError } from '../core/sim/validate-input.ts';
 import { defaultConfigOf, parseWorldConfig } from '../core/sim/config/config.ts';
 import type { RunHeader } from '../core/sim/inputs.ts';
 import { ruleSwitchesOf } from '../core/sim/config/switches.ts';
-import { runCliWithLegacyFallback } from './testing.ts';
+import { runCli } from './testing.ts';
 
 describe('a switch whose rule is gone', () => {
   const SCENARIO = 'cluster 3 break=adopt-stale-stop\nrun until leader\n';
@@ -12,10 +12,10 @@ describe('a switch whose rule is gone', () => {
   const ERROR = 'needs engine 5 or earlier, because engine 7 does not have its rule';
 
   it('runs on engine 5 with a note, and the run cannot be moved', async () => {
-    const run = await runCliWithLegacyFallback(['run', '-'], SCENARIO);
+    const run = await runCli(['run', '-'], SCENARIO);
     expect(run).toMatchObject({ code: 0, out: expect.stringContaining('"version":5,"engine":5'), err: expect.stringContaining(NOTE) });
-    expect((await runCliWithLegacyFallback(['move', '-'], run.out)).err).toContain(ERROR);
-    expect((await runCliWithLegacyFallback(['scenario', '-'], SCENARIO)).out).toContain('engine 5');
+    expect((await runCli(['move', '-'], run.out)).err).toContain(ERROR);
+    expect((await runCli(['scenario', '-'], SCENARIO)).out).toContain('engine 5');
   });
 
   it('selects engine 5 in a configuration that names no engine', () => {
@@ -23,8 +23,8 @@ describe('a switch whose rule is gone', () => {
   });
 
   it('is an error on engine 7, and is not offered there', async () => {
-    expect((await runCliWithLegacyFallback(['run', '-'], `engine 7\n${SCENARIO}`)).err).toContain(ERROR);
-    expect([5, 6].map((engine) => ruleSwitchesOf('multi-paxos', engine).includes('adopt-stale-stop'))).toEqual([true, false]);
+    expect((await runCli(['run', '-'], `engine 7\n${SCENARIO}`)).err).toContain(ERROR);
+    expect([5, 6].map((engine) => ruleSwitchesOf('multi-paxos').includes('adopt-stale-stop'))).toEqual([true, false]);
   });
 });
 

@@ -5,7 +5,7 @@ import { detectTraceEngine } from '../runtime/engines/trace-engine.ts';
 import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from '../runtime/engines/testing.ts';
 import { declaredEngineVersion, insertEngineDirective } from '../core/scenario/engine-line.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
-import { runCli, runCliWithLegacyFallback } from './testing.ts';
+import { runCli } from './testing.ts';
 import { ENGINE_VERSION } from '../core/sim/engines.ts';
 
 const NAMED = insertEngineDirective(ENGINE_3_ONLY_SCENARIO, 3);
@@ -17,7 +17,7 @@ describe('run', () => {
     { tags: ['slow'] },
     async (options) => {
       const { out } = await runCli(['run', '-', ...options], NAMED);
-      expect(await runCliWithLegacyFallback(['run', '-', ...options], ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
+      expect(await runCli(['run', '-', ...options], ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
       expect(detectTraceEngine(out)).toBe(3);
       expect(await runCli(['verify', '-'], out)).toMatchObject({ code: 0, out: expect.stringContaining('equal') });
     },
@@ -26,7 +26,7 @@ describe('run', () => {
   it('rejects a fallback that violates an invariant before --until, but reports the violation on a named engine', async () => {
     const text = STALE_READ_SCENARIOS.onlyOnEngine3.replace(/run 20ms\n$/, '');
     const args = ['run', '-', '--until', '1s'];
-    expect(await runCliWithLegacyFallback(args, text)).toEqual({
+    expect(await runCli(args, text)).toEqual({
       code: 3,
       out: '',
       err: expect.stringContaining('cannot be the fallback'),
@@ -40,12 +40,12 @@ eachByTier(it, { quick: 1, slow: 'all' }, [...EXPORT_FORMATS.map((e) => e.id), '
   async (format) => {
     const args = ['export', '-', '--format', format];
     const { out } = await runCli(args, (await runCli(['run', '-'], NAMED)).out);
-    expect(await runCliWithLegacyFallback(args, ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
+    expect(await runCli(args, ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
   },
 );
 
 it('show describes the run of the fallback engine', { tags: ['slow'] }, async () =>
-  expect(await runCliWithLegacyFallback(['show', '-'], ENGINE_3_ONLY_SCENARIO)).toEqual({
+  expect(await runCli(['show', '-'], ENGINE_3_ONLY_SCENARIO)).toEqual({
     code: 0,
     out: expect.stringMatching(/n2 .*candidate/),
     err: NOTICE,
@@ -63,7 +63,7 @@ describe('scenario', () => {
     { tags: ['slow'] },
     async (form) => {
       const text = ENGINE_3_ONLY_SCENARIO.replace('cluster 3', 'cluster 3 exact');
-      const converted = await runCliWithLegacyFallback(['scenario', '-', ...form], text);
+      const converted = await runCli(['scenario', '-', ...form], text);
       expect([declaredEngineVersion(converted.out), converted.err]).toEqual([3, NOTICE]);
       expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], insertEngineDirective(text, 3)));
     },
@@ -79,7 +79,7 @@ describe('a lesson', () => {
     const args = [...command.split(' '), '-'];
     const named = await runCli(args, lessonForEngine3('- Engine: 3'));
     expect(named).toEqual({ code: 0, out: expect.stringContaining(expected), err: '' });
-    expect(await runCliWithLegacyFallback(args, lessonForEngine3())).toEqual({ ...named, err: NOTICE });
+    expect(await runCli(args, lessonForEngine3())).toEqual({ ...named, err: NOTICE });
   });
 
   it.each([

@@ -43,7 +43,7 @@ import { termsOf } from '../core/sim/protocol/protocol-catalog.ts';
 import { BOUND_OPTIONS, EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { runTask, withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { printStderr, printStdout, writeOutput, printJson } from './output.ts';
-import { withEngineVersion, readTraceSource, makeRunFormatTest } from './files.ts';
+import { prepareRunSource, readTraceSource, makeRunFormatTest } from './files.ts';
 import { isOldEngine } from '../core/sim/engines.ts';
 import { rejectInputAsOutput } from './input-protection.ts';
 import { withoutStory } from '../core/sim/story-id.ts';
@@ -88,12 +88,14 @@ async function writeScenario(
 }
 
 async function openForExploration(name: string): Promise<OpenedTraceOrScenario> {
-  const source = await withEngineVersion(readTraceSource(name));
-  if (isOldEngine(source.engine)) {
+  const source = await prepareRunSource(readTraceSource(name));
+  const opened = openTraceOrScenario(source);
+  const { engine } = opened.course.header.config;
+  if (isOldEngine(engine)) {
     const advice = isTraceText(source.text) ? 'Convert the trace with `synod move`.' : 'Remove the engine line.';
-    throw new UserFacingError(`${name}: ${describeOldEngineRefusal(source.engine)} ${advice}`);
+    throw new UserFacingError(`${name}: ${describeOldEngineRefusal(engine)} ${advice}`);
   }
-  return openTraceOrScenario(source);
+  return opened;
 }
 
 /** The bounds are in command-line order, as the JSON output lists them. */

@@ -6,13 +6,14 @@ import { toStudentTrace } from '../core/scenario/student-copy.ts';
 import { toSvg } from '../core/view/drawing/to-svg.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { describeLessonLimits, traceToLessonText } from '../features/export/job/lesson.ts';
-import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
+import { writeRunExport } from '../runtime/traces/current-traces.ts';
+import { makeRunCursor } from '../runtime/traces/run-walker.ts';
 import { UsageError } from './arguments.ts';
 import { CLI_EXPORT_FORMAT_IDS, EXIT_CODES, type ExitCode, type CommandOptions, FIGURE_OPTIONS } from './commands.ts';
-import { readTraceSource, withEngineVersion, displayNameOf, readInputLines } from './files.ts';
+import { readTraceSource, prepareRunSource, displayNameOf, readInputLines } from './files.ts';
 import { printStderr, writeOutput, streamEngineTask } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
-import { drawRunFigure, drawRunFigurePages, hasFigureData, type RunFigureOptions } from '../core/print/run-figure.ts';
+import { drawRunFigure, drawRunFigurePages, type RunFigureOptions } from '../core/print/run-figure.ts';
 import { toTikz } from '../core/print/to-tikz.ts';
 import { drawPicture, explainMoment } from '../core/view/board/draw-slide.ts';
 import { findLecture, type Lecture } from '../core/history/lecture.ts';
@@ -32,7 +33,6 @@ import {
   type LogRequest,
 } from '../addons/experiments/import-log/model/read-log.ts';
 import type { VectorImage } from '../core/view/drawing/shapes.ts';
-import { loadSandboxIfNeeded } from '../runtime/sandbox/load-sandbox.ts';
 import { findDiagramWarning } from '../core/view/row-diagram/selection.ts';
 import type { DiagramExtent } from '../core/view/row-diagram/model.ts';
 
@@ -62,17 +62,16 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     if (format === 'lesson') return writeOutput(out, [await renderLesson(options)], reporter);
     const input = readTraceSource(files[0]!, branch, format === 'svg' ? ['trace', 'scenario', 'log'] : undefined);
     if (looksLikeVectorClockLog(input.text)) return writeLog(input.text);
-    const source = await withEngineVersion(input);
+    const source = await prepareRunSource(input);
     applyRunNotation(source.text);
-    const traces = await loadTraceOperations(source);
     if (FIGURE_FORMATS.includes(format)) {
       const lecture = branch === null ? readStoredLecture(source) : undefined;
-      const cursor = traces.walk({ ...source, ...(lecture && { branch: lecture.branch }) });
+      const cursor = makeRunCursor({ ...source, ...(lecture && { branch: lecture.branch }) });
       return writeOutput(out, [await renderRunImage(cursor, options, reporter, lecture)], reporter);
     }
     await streamEngineTask(
       out,
-      printWarning(traces.write(source, { format, every }), () => format === 'mermaid' && hasLoad(traces.walk(source))),
+      printWarning(writeRunExport(source, { format, every }), () => format === 'mermaid' && hasLoad(makeRunCursor(source))),
       reporter,
     );
   });
@@ -94,8 +93,7 @@ function* printWarning(chunks: ChunkedTask<void>, offersLoadFigure: () => boolea
 }
 
 async function renderLesson({ files, teacherCopy }: CommandOptions<'export'>): Promise<string> {
-  const source = readTraceSource(files[0]!, null, ['trace']);
-  await loadSandboxIfNeeded(source.text);
+  const source = await prepareRunSource(readTraceSource(files[0]!, null, ['trace']));
   const text = withOptionNotation(source.text);
   const complete = traceToLessonText({ ...source, text });
   const withoutNotes = traceToLessonText({ ...source, text: toStudentTrace(text) });
@@ -134,12 +132,10 @@ function drawPages(cursor: RunCursor, options: CommandOptions<'export'>, from: D
   const { format, figure, question, title, caption, logSlots: slots } = options;
   const isSlide = format === 'svg' && !hasFigureOptions(options);
   const view = isSlide ? 'both' : figure;
-  const board = cursor.board?.(view, 0, slots === null ? undefined : { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
-  const history = view === 'space-time' && cursor.diagram?.({ from });
-  const frame = { ...cursor.frame(), ...(board && { board: { ...board, ...(history && { history }) } }) };
+  const board = cursor.board(view, 0, slots === null ? undefined : { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
+  const history = view === 'space-time' && cursor.diagram({ from });
+  const frame = { ...cursor.frame(), board: { ...board, ...(history && { history }) } };
   if (isSlide) return [drawPicture(frame, { title: cursor.title, theme: 'light', view })];
-  if (!hasFigureData(frame, view))
-    throw new UserFacingError(`The run's engine has no data for --figure ${view}. Replay it on the current engine with the move command.`);
   const warning = findDiagramWarning(frame);
   if (warning !== null) printStderr(warning.isUnderLoad ? `${warning.text} ${LOAD_FIGURE_HINT}` : warning.text);
   const { headline, reason } = explainMoment(frame);

@@ -1,5 +1,6 @@
-// CLI input: reads files whole (with a size limit) or line by line, resolves built-in scenarios by name, and selects the engine version.
+// CLI input: reads files whole (with a size limit) or line by line, and resolves built-in scenarios by name.
 import { closeSync, openSync, readSync } from 'node:fs';
+import { drainGenerator } from '../core/history/searching.ts';
 import { errorMessageOf, formatInteger, MAX_TEXT_FILE_BYTES } from '../base/index.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
 import { describeBinaryFile, describeWrongKind, type FileKind } from '../runtime/files/file-kinds.ts';
@@ -7,11 +8,14 @@ import { detectEncoding, decodeTextFile, type TextOptions } from '../runtime/fil
 import { builtInScenarioText } from '../core/scenario/built-in-scenarios.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { hasErrorCode, printStderr } from './output.ts';
-import { chooseEngine, type ChooseEngineOptions, type EngineChoice } from '../runtime/engines/choose-engine.ts';
+import { prepareScenario, type PreparedScenario, type PrepareScenarioOptions } from '../runtime/traces/prepare-scenario.ts';
 import { detectTraceEngine, isTraceText } from '../runtime/engines/trace-engine.ts';
 import { looksLikeJsonObject } from '../core/scenario/engine-line.ts';
 import { recordInput, type FormatTest } from './input-protection.ts';
-import { loadSandboxIfNeeded } from '../runtime/sandbox/load-sandbox.ts';
+import { loadCodeForText, loadOldRuns } from '../runtime/engines/load-old-runs.ts';
+import { isOldEngine } from '../core/sim/engines.ts';
+import { writeTrace } from '../core/trace/trace-writer.ts';
+import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
 
 const CHUNK_BYTES = 1 << 20;
 
@@ -135,17 +139,20 @@ export const warningPrinterFor =
     if (!name.startsWith('world:')) printStderr(`${name}: warning: ${warning}`);
   };
 
-/** Throws if no engine can run the scenario. Warnings and a fallback to a legacy engine are reported on stderr. */
-export async function engineForScenario({ name, text }: TraceOperationInput, options?: ChooseEngineOptions): Promise<EngineChoice> {
-  const choice = unwrapOrReject(await chooseEngine([text], { ...options, warn: warningPrinterFor(name) }), `${name}: `);
-  if (choice.notice !== null) printStderr(`${name}: ${choice.notice}`);
-  return choice;
+/** Executes a scenario, and prints its warnings. Throws if it cannot finish. */
+export async function runScenarioFile({ name, text }: TraceOperationInput, options?: PrepareScenarioOptions): Promise<PreparedScenario> {
+  return unwrapOrReject(await prepareScenario(text, { ...options, warn: warningPrinterFor(name) }), `${name}: `);
 }
 
-/** The result can be passed to `loadTraceOperations` and to the functions that it returns. */
-export async function withEngineVersion(source: TraceOperationInput): Promise<TraceOperationInput & { readonly engine: number }> {
-  await loadSandboxIfNeeded(source.text);
-  if (isTraceText(source.text)) return { ...source, engine: detectTraceEngine(source.text) };
-  const { engine, runs } = await engineForScenario(source);
-  return { ...source, text: runs[0]!.text, engine };
+/** Loads the code that a trace or a scenario needs. Checks a scenario, and upgrades the trace of an old run if its events stay the same. */
+export async function prepareRunSource(source: TraceOperationInput): Promise<TraceOperationInput> {
+  if (!isTraceText(source.text)) {
+    await runScenarioFile(source);
+    return source;
+  }
+  await loadCodeForText(source.text);
+  if (!isOldEngine(detectTraceEngine(source.text))) return source;
+  const { run, digests } = readTraceOrThrow(source);
+  const upgraded = drainGenerator((await loadOldRuns()).upgradeRun(run));
+  return upgraded === null ? source : { ...source, text: writeTrace(upgraded, digests) };
 }

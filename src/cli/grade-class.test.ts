@@ -17,7 +17,7 @@ import { buildRoster } from '../addons/classroom/homework/submissions/submission
 import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
 import { buildGradeRows } from '../addons/classroom/homework/ui/grade-rows.ts';
 import { gradeClass } from '../addons/classroom/homework/job/grading.ts';
-import { runCliWithLegacyFallback } from './testing.ts';
+import { runCli } from './testing.ts';
 
 serveJobsInProcess({ gradeClass: () => Promise.resolve(gradeClass) });
 
@@ -38,7 +38,7 @@ interface Output {
 }
 
 async function cli(...names: string[]): Promise<Output> {
-  return JSON.parse((await runCliWithLegacyFallback(['grade', ...names.map(pathOf), '--json'])).out) as Output;
+  return JSON.parse((await runCli(['grade', ...names.map(pathOf), '--json'])).out) as Output;
 }
 
 beforeEach(clearSubmissions);

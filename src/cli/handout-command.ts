@@ -1,7 +1,7 @@
 // `synod handout`: exports lessons for printing or for other tools. Accepts built-in lesson IDs and lesson files.
 import { existsSync } from 'node:fs';
 import { toLatex } from '../core/print/to-latex.ts';
-import { findWorksheetWarning, generateLessonFrames, type LessonFrameSource } from '../addons/classroom/handouts/model/worksheet.ts';
+import { findWorksheetWarning } from '../addons/classroom/handouts/model/worksheet.ts';
 import { HANDOUT_FORMATS } from '../addons/classroom/handouts/model/handouts.ts';
 import { buildWorksheetDocument } from '../addons/classroom/handouts/model/worksheet-document.ts';
 import { LESSONS, type Lesson } from '../addons/classroom/lessons/model/index.ts';
@@ -11,10 +11,8 @@ import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { runTask, withProgress } from './progress-reporter.ts';
 import { readInputText, rejectWrongKind } from './files.ts';
-import { printLessonWarnings, validateLessonOnAnyEngine, type CheckedLesson } from './lesson-command.ts';
+import { findLessonMistakes, printLessonWarnings } from './lesson-command.ts';
 import { printStderr, writeOutput } from './output.ts';
-
-type LoadedLesson = Pick<CheckedLesson, 'frames'> & { readonly lesson: Lesson };
 
 export async function handoutCommand({ files, format, paper, onePerPage, out, progress }: CommandOptions<'handout'>): Promise<ExitCode> {
   const [kind, ...lessonNames] = files;
@@ -22,34 +20,32 @@ export async function handoutCommand({ files, format, paper, onePerPage, out, pr
   if (handout === undefined)
     throw new UsageError(`The handout kind is ${kind ?? 'missing'}; expected one of ${HANDOUT_FORMATS.map((h) => h.id).join(', ')}.`);
   if (handout.id !== 'worksheet' && format !== null) throw new UsageError(`--format applies to a worksheet, not to ${handout.id}.`);
-  const loaded: LoadedLesson[] = [];
+  const loaded: Lesson[] = [];
   for (const name of lessonNames) {
     loaded.push(await loadLessonByName(name));
-    const warning = handout.id === 'worksheet' ? findWorksheetWarning(loaded.at(-1)!.lesson) : null;
+    const warning = handout.id === 'worksheet' ? findWorksheetWarning(loaded.at(-1)!) : null;
     if (warning !== null) printStderr(`${name}: warning: ${warning}`);
   }
-  const lessons = lessonNames.length === 0 ? LESSONS : loaded.map(({ lesson }) => lesson);
-  const frames: LessonFrameSource = (lesson) => loaded.find((each) => each.lesson === lesson)?.frames ?? generateLessonFrames(lesson);
+  const lessons = lessonNames.length === 0 ? LESSONS : loaded;
   await withProgress('handout', progress, async (reporter) => {
-    if (format !== 'pdf' && format !== 'latex') return writeOutput(out, handout.make(lessons, { frames, onePerPage }), reporter);
-    const document = { ...(await runTask(buildWorksheetDocument(lessons, { frames, onePerPage }), reporter)), paper };
+    if (format !== 'pdf' && format !== 'latex') return writeOutput(out, handout.make(lessons, { onePerPage }), reporter);
+    const document = { ...(await runTask(buildWorksheetDocument(lessons, { onePerPage }), reporter)), paper };
     const output = format === 'latex' ? toLatex(document) : await (await import('./pdf.ts')).createDocumentPdf(document);
     return writeOutput(out, [output], reporter);
   });
   return EXIT_CODES.success;
 }
 
-async function loadLessonByName(name: string): Promise<LoadedLesson> {
+async function loadLessonByName(name: string): Promise<Lesson> {
   const known = LESSONS.find((l) => l.id === name);
-  if (known !== undefined) return { lesson: known };
+  if (known !== undefined) return known;
   if (name !== '-' && !existsSync(name))
     throw new UserFacingError(`${name} is not a lesson; expected a lesson file, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
   const text = readInputText(name);
   const read = parseLesson(text);
   if (read.lesson === null) rejectWrongKind(name, text, ['lesson']);
   printLessonWarnings(name, read);
-  const checked = await validateLessonOnAnyEngine(name, read);
-  const [mistake] = checked.mistakes;
+  const [mistake] = await findLessonMistakes(read);
   if (mistake !== undefined) throw new UserFacingError(`${name}:${mistake.line}: ${mistake.message}`);
-  return { ...checked, lesson: read.lesson! };
+  return read.lesson!;
 }

@@ -1,6 +1,5 @@
 // Combines the notation of a trace or scenario with that of `--notation`, which takes precedence.
 import { currentNotation, printNotation, setCurrentNotation } from '../base/index.ts';
-import { isFrozenEngine } from '../core/sim/engines.ts';
 import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
 import { readRunSettings } from '../runtime/traces/open-source.ts';
 
@@ -16,6 +15,6 @@ export function applyRunNotation(text: string): void {
 /** Returns a trace with the combined notation. Without `--notation`, the text stays as it is. */
 export function withOptionNotation(trace: string): string {
   const read = printNotation(currentNotation()) === '' ? null : readTrace(trace);
-  if (read?.ok !== true || isFrozenEngine(read.value.run.header.config.engine)) return trace;
+  if (read?.ok !== true) return trace;
   return writeTrace({ ...read.value.run, notation: printRunNotation(trace) }, read.value.digests);
 }

@@ -18,10 +18,9 @@ import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.
 import { openTraceOrScenario } from '../runtime/traces/open-source.ts';
 import { decodeTextFile } from '../runtime/files/file-text.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
-import { displayNameOf, readInputBytes, readTraceSource, rejectWrongKind, withEngineVersion } from './files.ts';
+import { displayNameOf, readInputBytes, readTraceSource, rejectWrongKind, prepareRunSource } from './files.ts';
 import { printStderr, printStdout, printJson } from './output.ts';
 import { printRunNotation } from './run-notation.ts';
-import { isFrozenEngine } from '../core/sim/engines.ts';
 import { DEFAULT_PROTOCOL } from '../core/sim/protocol/protocol-registry.ts';
 import { printDisplayedTable } from '../addons/tables/model/text/markdown-table.ts';
 import { TEXT_READER_TITLES, TEXT_READERS, type TextReader } from '../addons/tables/model/text-reader.ts';
@@ -136,11 +135,7 @@ async function readRunTable(source: TraceOperationInput, event: number | null): 
   const mayBeTable = event === null && source.branch === null && !isTraceText(source.text);
   const declared = mayBeTable ? unwrapOrReject(scenarioToTable(source.text), `${source.name}: `) : null;
   if (declared !== null) return declared;
-  const run = await withEngineVersion(source);
-  if (isFrozenEngine(run.engine))
-    throw new UserFacingError(
-      `${source.name} needs engine ${run.engine}, which the table solver does not support. Convert its trace with \`synod move\`.`,
-    );
+  const run = await prepareRunSource(source);
   const { course } = openTraceOrScenario(run);
   if (event !== null && event > course.events)
     throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the run ends.`);

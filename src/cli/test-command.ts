@@ -14,7 +14,7 @@ import { unwrapOrReject, UserFacingError } from '../runtime/host/rejected-error.
 import { loadRuleSandbox } from '../runtime/sandbox/load-sandbox.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
-import { displayNameOf, engineForScenario, readInputBytes } from './files.ts';
+import { displayNameOf, runScenarioFile, readInputBytes } from './files.ts';
 import { rejectInputAsOutput } from './input-protection.ts';
 import { printJson, printStderr, printStdout, writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
@@ -73,9 +73,9 @@ async function writeDemonstration(source: string, findings: readonly RuleFinding
   for (const finding of findings) {
     const demonstration = demonstrateFinding(source, finding, { oneValue: false });
     if (demonstration === null) continue;
-    const choice = await engineForScenario({ name: file, text: demonstration.scenario });
+    const scenario = await runScenarioFile({ name: file, text: demonstration.scenario });
     await withProgress('test', false, async (reporter) => {
-      const { trace } = await recordScenarioTrace(choice, null, reporter);
+      const { trace } = await recordScenarioTrace(scenario, null, reporter);
       await writeOutput(file, [trace], reporter);
     });
     printStderr(

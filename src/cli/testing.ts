@@ -18,17 +18,7 @@ export interface CliResult {
 /**
  * Runs a command in the test's process, with `input` as standard input. Calls must not overlap, because the standard streams are global.
  */
-export const runCli = async (args: readonly string[], input = ''): Promise<CliResult> =>
-  rejectFallback(await runCliWithLegacyFallback(args, input));
-
-function rejectFallback(cliResult: CliResult): CliResult {
-  if (cliResult.err.includes('Running on engine'))
-    throw new Error(`The test relies on the fallback to an earlier engine. ${cliResult.err}`);
-  return cliResult;
-}
-
-/** Like `runCli`, but allows the fallback to a legacy engine. Only for tests of the fallback and of released files. */
-export async function runCliWithLegacyFallback(args: readonly string[], input = ''): Promise<CliResult> {
+export async function runCli(args: readonly string[], input = ''): Promise<CliResult> {
   const { readSync, writeSync } = fs;
   let unread = Buffer.from(input);
   const out: string[] = [];
@@ -61,7 +51,7 @@ export async function runCliWithLegacyFallback(args: readonly string[], input = 
 /** Runs Node in a child process and waits for it to exit. */
 export function runNode(args: readonly string[], input = ''): CliResult {
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { input, encoding: 'utf8', maxBuffer: 1 << 28 });
-  return rejectFallback({ code: status, out: stdout, err: stderr });
+  return { code: status, out: stdout, err: stderr };
 }
 
 export interface TempFolder {

@@ -3,7 +3,6 @@
 import type { Address, Micros, NodeId, SessionId, Slot } from '../base/index.ts';
 import type { Entry, CommandId } from './entry.ts';
 import type { CommandOutcome } from './state-machine.ts';
-import type { KnownFaultNote } from './known-faults.ts';
 import type { ProposerInput } from './one-value.ts';
 
 export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
@@ -68,7 +67,6 @@ export type AppliedCommandOutcome = CommandId & CommandOutcome;
 
 /** Trace events that report changes to a node's in-memory state: applied entries, checkpoints and client requests. */
 export type CommonNodeDecision =
-  | KnownFaultNote
   /** Rule R3: the node applied a slot. `digest` covers the resulting state and sessions. */
   | {
       readonly kind: 'apply';

@@ -6,7 +6,7 @@ export type DisabledRules<Name> = Pick<ReadonlySet<Name>, 'has' | 'size'>;
 
 /** All nodes share one settings object, which is replaced when a setting changes. */
 export interface CommonSettings {
-  /** The run's engine version. A run of an earlier engine keeps that engine's faults, so that it replays unchanged. */
+  /** The run's engine version. It selects the switches in `old-behavior.ts`. */
   readonly engine: number;
   /** Rules M1, RM1: the initial members, in order. Later configurations come from the log. */
   readonly members: readonly NodeId[];

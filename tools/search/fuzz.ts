@@ -32,8 +32,8 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--one-value] [--seeds 1..10000
   --protocol P   multi-paxos (the default), raft, or both: run each seed on both protocols with identical inputs
   --one-value    search Paxos for one value
   --seeds A..B   the seeds to run (default: 1..1000)
-  --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos', ENGINE_VERSION).join(', ')};
-                 Raft: ${ruleSwitchesOf('raft', ENGINE_VERSION).join(', ')}
+  --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos').join(', ')};
+                 Raft: ${ruleSwitchesOf('raft').join(', ')}
   --progress     check liveness thoroughly: more permanent faults, outages, transfers and membership changes under load
   --jobs N       the number of parallel processes (default: 1)
   --events N     the maximum number of events of one run during fault injection (default: ${DEFAULT_FUZZ_OPTIONS.maxEvents})
@@ -121,7 +121,7 @@ function readOptions(args: readonly string[]): Options {
   const switches = options.filter((option) => option.name === '--switch');
   if (protocol === 'both' && switches.length > 0) throw new UsageError('--switch needs one protocol; found both.');
   if (protocol !== 'both')
-    o = { ...o, switches: switches.map((option) => parseChoiceOption(option, ruleSwitchesOf({ protocol, oneValue }, ENGINE_VERSION))) };
+    o = { ...o, switches: switches.map((option) => parseChoiceOption(option, ruleSwitchesOf({ protocol, oneValue }))) };
   return o;
 }
 

@@ -5,7 +5,6 @@ import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../src/addons/verification/model/search/run-seed.ts';
 import { shrinkFailingRun } from './fuzz-runs.ts';
-import { ENGINE_VERSION } from '../../src/core/sim/engines.ts';
 import { ruleSwitchesOf } from '../../src/core/sim/config/switches.ts';
 import { parseChoiceOption, parseCountOption, parseArguments } from '../../src/cli/arguments.ts';
 import { readArgumentsOrExit } from '../arguments.ts';
@@ -18,7 +17,7 @@ interface ProtocolSwitch {
 }
 
 const PROTOCOL_SWITCHES: readonly ProtocolSwitch[] = PROTOCOL_NAMES.flatMap((protocol) =>
-  ruleSwitchesOf(protocol, ENGINE_VERSION).map((name) => ({ protocol, name })),
+  ruleSwitchesOf(protocol).map((name) => ({ protocol, name })),
 );
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]

@@ -22,14 +22,7 @@ import { resumeLesson } from '../../addons/classroom/lessons/state/player.ts';
 import { GLOSSARY_PAGE_ID, glossaryHeading, guidePages } from '../../features/user-guide/model/guide-pages.ts';
 import { openUserGuide } from '../../features/user-guide/state/guide-location.ts';
 import { configFieldLabel } from '../../core/narration/describe-input.ts';
-import {
-  CONFIG_FIELDS,
-  describeRuleSwitch,
-  ENGINE_VERSION,
-  REGION_SETTINGS_HEADING,
-  ruleSwitchesOf,
-  type ConfigFieldName,
-} from '../../core/sim/index.ts';
+import { CONFIG_FIELDS, describeRuleSwitch, REGION_SETTINGS_HEADING, ruleSwitchesOf, type ConfigFieldName } from '../../core/sim/index.ts';
 import { protocolUsesSetting } from '../../core/sim/protocol/protocol-catalog.ts';
 import { describeSetting, formatRuleName } from '../../ui/panels/controls/field-values.ts';
 import { revealSetting } from '../../ui/kit/focus.ts';
@@ -152,7 +145,7 @@ function listSettingEntries(): readonly PaletteEntry[] {
         run: () => revealSetting(group, controlOf(name)),
       };
     });
-  const rules = ruleSwitchesOf(config, ENGINE_VERSION).map((name): PaletteEntry => ({
+  const rules = ruleSwitchesOf(config).map((name): PaletteEntry => ({
     id: `rule-${name}`,
     kind: 'Setting',
     title: `Break a rule: ${formatRuleName(name)}`,

@@ -6,7 +6,7 @@ import { currentNotation, formatFragment, formatWordList, notationOf, printNotat
 import { ANNOTATION_LIMITS } from '../../core/history/run-annotations.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { isUnstartedHomework, printAssignment } from '../../core/scenario/assignment.ts';
-import { appendEngineDirective } from '../../core/scenario/engine-line.ts';
+import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { listPrivateContent, toStudentTrace } from '../../core/scenario/student-copy.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
@@ -19,13 +19,15 @@ import { withEngineVersionField } from '../../addons/classroom/lessons/model/eng
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
 import { detectTraceEngine, isTraceText } from '../../runtime/engines/trace-engine.ts';
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
-import { loadTraceOperations } from '../../runtime/traces/load-trace-ops.ts';
+import { loadCodeForText } from '../../runtime/engines/load-old-runs.ts';
+import { verifyTraceDigests } from '../../runtime/traces/current-traces.ts';
+import { makeRunCursor } from '../../runtime/traces/run-walker.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { classifyText, describeFileKind } from '../../runtime/files/file-kinds.ts';
 import { resolveDistFile } from '../built-page.ts';
 import type { CommandOptions } from '../commands.ts';
-import { engineForScenario, readScenarioText } from '../files.ts';
-import { printLessonWarnings, validateLessonOnAnyEngine } from '../lesson-command.ts';
+import { readScenarioText, runScenarioFile } from '../files.ts';
+import { findLessonMistakes, printLessonWarnings } from '../lesson-command.ts';
 import { printStderr } from '../output.ts';
 import { runEngineTask, type ProgressReporter } from '../progress-reporter.ts';
 import { recordScenarioTrace } from '../run-command.ts';
@@ -69,19 +71,20 @@ export async function prepareMaterial(path: string, text: string, reporter: Prog
 }
 
 /** Gives an untitled run the default title, in the list and in its trace. */
-export function withTitle({ item, engine }: Material, defaultTitle: string): Material['item'] {
+export function withTitle({ item }: Material, defaultTitle: string): Material['item'] {
   if (item.kind !== 'Run' || item.title !== '') return item;
   const title = defaultTitle.slice(0, ANNOTATION_LIMITS.title);
   const { run, digests } = readTraceOrThrow({ name: title, text: item.text });
-  return { ...item, title, text: writeTrace({ ...run, title }, digests, engine) };
+  return { ...item, title, text: writeTrace({ ...run, title }, digests) };
 }
 
 async function prepareLesson(path: string, text: string): Promise<Material> {
   const read = parseLesson(text);
-  const { mistakes, engine = ENGINE_VERSION } = await validateLessonOnAnyEngine(path, read);
+  const mistakes = await findLessonMistakes(read);
   if (read.lesson === null || mistakes.length > 0)
     throw new UserFacingError(mistakes.map(({ line, message }) => `${path}:${line}: ${message}`).join('\n'));
   printLessonWarnings(path, read);
+  const engine = declaredEngineVersion(read.scenarios.at(-1) ?? '') ?? ENGINE_VERSION;
   const published = toStudentLesson(text);
   if (/<!--|-->/.test(published)) printStderr(`${path}: warning: some comments could not be removed, so students can read them.`);
   return {
@@ -95,9 +98,9 @@ async function prepareLesson(path: string, text: string): Promise<Material> {
 /** `end` is null for a saved run. A scenario can end before the first event, but its trace cannot. */
 async function toTrace(name: string, text: string, reporter: ProgressReporter): Promise<{ trace: string; end: number | null }> {
   if (isTraceText(text)) return { trace: text, end: null };
-  const choice = await engineForScenario({ name, text });
-  const { trace } = await recordScenarioTrace(choice, null, reporter);
-  return { trace, end: choice.runs[0]!.flattenedRun.events };
+  const scenario = await runScenarioFile({ name, text });
+  const { trace } = await recordScenarioTrace(scenario, null, reporter);
+  return { trace, end: scenario.flattenedRun.events };
 }
 
 const loadChallenge = (path: string, text: string): Promise<GradableAssignment> =>
@@ -110,7 +113,8 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
   const { trace, end } = await toTrace(path, start, reporter);
   const source = { name: path, text: trace };
   const { run } = readTraceOrThrow(source);
-  const cursor = (await loadTraceOperations(source)).walk(source);
+  await loadCodeForText(trace);
+  const cursor = makeRunCursor(source);
   cursor.to(end ?? cursor.end, () => undefined);
   const bookmark = {
     title: (title === path ? run.title || titleOfFile(path) : title).slice(0, ANNOTATION_LIMITS.bookmarkTitle),
@@ -118,7 +122,7 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
   };
   const digests = truncatedRunDigests(cursor.moment.world.digest(), cursor.event);
   const notation = printNotation({ ...notationOf(run.notation), ...notationOf(assignment.notation) });
-  return writeTrace(truncateRun({ ...run, notation }, run.current, cursor.event, bookmark), digests, detectTraceEngine(trace));
+  return writeTrace(truncateRun({ ...run, notation }, run.current, cursor.event, bookmark), digests);
 }
 
 async function prepareTrace(name: string, complete: string, reporter: ProgressReporter): Promise<Material | string> {
@@ -129,7 +133,8 @@ async function prepareTrace(name: string, complete: string, reporter: ProgressRe
   const assignment = findAssignmentInTrace(file);
   if (header.student !== undefined || (assignment !== null && !isUnstartedHomework(file)))
     return 'it contains work on an assignment. Publish the file from Teach > Make an assignment instead.';
-  const verification = await runEngineTask((await loadTraceOperations({ text })).verify({ name, text }), reporter);
+  await loadCodeForText(text);
+  const verification = await runEngineTask(verifyTraceDigests({ name, text }), reporter);
   if (!verification.equal) throw new UserFacingError(`${name}: ${verification.says}`);
   const extras = [author !== '' && 'its author', notes !== '' && 'its notes', branches.length > 1 && `its ${branches.length} branches`];
   if (extras.some(Boolean)) printStderr(`${name}: warning: students can see ${formatWordList(extras.filter((extra) => extra !== false))}.`);

@@ -96,12 +96,6 @@ export class ReadChecker {
   private outlived = new Map<SessionId, ExpiredLeaseRead>();
   /** The elections that each node has won, newest last. */
   private led = new Map<NodeId, readonly LeadershipRecord[]>();
-  /** Engines 4 and 5 ignore seen deletes and forgotten versions, and treat a redirected read as a new one. */
-  private readonly asReleased: boolean;
-
-  constructor(asReleased = false) {
-    this.asReleased = asReleased;
-  }
 
   /** Records a slot's writes the first time that any node applies it. */
   onEffect(slot: Slot, commands: readonly Command[], results: readonly AppliedCommandOutcome[]): void {
@@ -121,7 +115,7 @@ export class ReadChecker {
   }
 
   onWorldNote(n: SimulatorNote<AnyProtocol>, event: EventNumber): void {
-    if (n.kind === 'invoke' && n.attempt === 1 && (this.asReleased || this.asked.get(n.session)?.sequence !== n.sequence))
+    if (n.kind === 'invoke' && n.attempt === 1 && this.asked.get(n.session)?.sequence !== n.sequence)
       this.asked.set(n.session, { sequence: n.sequence, key: n.operation.key, since: this.seen.get(n.operation.key) });
     if (n.kind !== 'answered' || n.mode === 'stale') return;
     const state = this.findSeenVersion(n);
@@ -158,8 +152,7 @@ export class ReadChecker {
     if (m.mode === 'stale' || since === undefined || m.appliedIndex >= since.state.slot || m.result.version >= since.state.version)
       return null;
     // A key that was absent in an old state may be absent again, and then the result is correct.
-    const isExempt = this.asReleased ? shown === 'forgotten' : m.result.version === 0 && findDeleteSince(list, since) !== undefined;
-    if (isExempt) return null;
+    if (m.result.version === 0 && findDeleteSince(list, since) !== undefined) return null;
     const { value, version, slot } = since.state;
     const seen = value === undefined ? `that ${verbatim(key)} is deleted` : `version ${version} of ${verbatim(key)}`;
     const fact = `${formatEventPrefix(since.event)} a client saw ${seen} (${position} ${slot}).`;
@@ -219,7 +212,7 @@ export class ReadChecker {
   }
 
   clone(): ReadChecker {
-    const copy = new ReadChecker(this.asReleased);
+    const copy = new ReadChecker();
     for (const [key, list] of this.versions) copy.versions.set(key, list.slice());
     copy.asked = new Map(this.asked);
     copy.seen = new Map(this.seen);
@@ -242,7 +235,6 @@ export class ReadChecker {
   private findSeenVersion(n: Extract<SimulatorNote<AnyProtocol>, { kind: 'answered' }>): KeyVersion | undefined {
     const list = this.versionsOf(n.operation.key);
     if (n.result.version > 0) return list.findLast((v) => v.version === n.result.version);
-    if (this.asReleased) return undefined;
     if (n.result.ok === true) return list.findLast(({ command: c }) => c?.session === n.session && c.sequence === n.sequence);
     const since = this.asked.get(n.session)?.since;
     return since === undefined || list[0]!.version > since.state.version + 1 ? undefined : findDeleteSince(list, since);

@@ -4,10 +4,9 @@ import { ChunkedArray } from '../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
 import { nodeBit } from '../../consensus/index.ts';
 import { hasFailedBattery, intactRecords } from '../sim/cluster/disk.ts';
-import type { AnyProtocol, EventRecord, SimNode, Violation, World } from '../sim/types.ts';
+import type { AnyProtocol, EventRecord, SimNode, World } from '../sim/types.ts';
 import { isUnsafeConfig } from '../sim/config/unsafe-config.ts';
 import type { InvariantCheckCounts, InvariantFinding } from './findings.ts';
-import { enforcesRecoverability } from '../sim/invariant-checks.ts';
 
 /** What a node would recover from its synced records. Mutable. */
 export interface SyncedLog<P extends AnyProtocol> {
@@ -30,8 +29,6 @@ const makeEmptyLog = <P extends AnyProtocol>(): SyncedLog<P> => ({ checkpointInd
 
 /** `Choices` is the protocol's tracker of chosen entries. Mutable; copy with `clone()`. */
 export abstract class RecoverabilityChecker<P extends AnyProtocol, Choices> {
-  /** The violation, if the run's engine does not stop at it. */
-  missed: Violation | null = null;
   /** False once the check has ended. It assumes a safe run that starts from empty disks, and ends at its first violation. */
   private isActive: boolean;
   /** Indexed by node ID - 1. */
@@ -61,7 +58,7 @@ export abstract class RecoverabilityChecker<P extends AnyProtocol, Choices> {
     if (this.isActive && first <= last) this.pending.push({ first, last, hasSameMembers });
   }
 
-  /** Call after `choices` has seen the event. Returns a violation only if it stops the run. */
+  /** Call after `choices` has seen the event. */
   observe(record: EventRecord<P>, world: World<P>, choices: Choices, counts: InvariantCheckCounts): InvariantFinding | null {
     if (this.isActive && record.happening.kind === 'input') this.onInput(record, world);
     if (!this.isActive) return null;
@@ -77,8 +74,7 @@ export abstract class RecoverabilityChecker<P extends AnyProtocol, Choices> {
       const finding = this.checkRange(range, event, choices, counts);
       if (finding === null) continue;
       this.stop();
-      if (enforcesRecoverability(world.config.engine)) return finding;
-      this.missed = { ...finding, event };
+      return finding;
     }
     return null;
   }

@@ -115,8 +115,6 @@ export interface RunClaims {
    * a command that is not chosen, `unchosen` is.
    */
   violation: { violation: Violation; repeated?: ClientCommand; unchosen?: ClientCommand };
-  /** The event violates an invariant that the run's engine was released without, so the run does not stop. */
-  'missed-violation': { violation: Violation };
 }
 
 const UNSAFE_SETTINGS = {
@@ -271,9 +269,4 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       text: fact === undefined ? describeViolation(violation) : `Invariant violated: ${fact}.`,
     };
   },
-  'missed-violation': ({ violation }) => ({
-    ...highlightViolation(violation),
-    label: 'Warning',
-    text: [...describeViolation(violation), 'The run continues, because its engine was released without this check.'],
-  }),
 };

@@ -6,7 +6,7 @@ import { Heap } from '../../base/heap.ts';
 import { StateMachine } from '../../consensus/state-machine.ts';
 import { EventQueue } from '../sim/event-queue.ts';
 import { ReadChecker } from '../checks/read-checker.ts';
-import { CONFIG_FIELD_NAMES, ReleasedEngineChecks, World } from '../sim/index.ts';
+import { CONFIG_FIELD_NAMES, World } from '../sim/index.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { Network } from '../sim/cluster/network.ts';
 import { LoadSummary } from '../metrics/load/load-summary.ts';
@@ -15,7 +15,7 @@ import { Moment } from './moment.ts';
 import { PROTOCOL_SIMULATIONS } from '../sim/protocol/protocol.ts';
 
 /** Version of the simulation state's in-memory layout, excluding the configuration fields. */
-export const SNAPSHOT_VERSION = 13;
+export const SNAPSHOT_VERSION = 14;
 /** Snapshot layout version plus the number of settings. Settings are only ever added, so the count identifies the set. */
 export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
 
@@ -32,7 +32,6 @@ const CORE_CLASSES: SerializableClasses = {
   Network,
   OpenBin,
   Reads: ReadChecker,
-  ReleasedEngineChecks,
   World,
 };
 

@@ -7,7 +7,7 @@ import type { Claim, ClaimKind } from '../claims/claim.ts';
 import { nameEntries, nameSlots, slotsOf, type Tally, type MessageRef } from '../claims/parts.ts';
 import { nameEntry, nameOperation } from '../claims/entry-names.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
-import { lastEngineOf, repliesBeforeSync, type WorldConfig } from '../sim/index.ts';
+import { repliesBeforeSync, ruleSwitchesOf, type WorldConfig } from '../sim/index.ts';
 import type { RuleCatalog, RuleName, RuleUse } from './rule.ts';
 import type { AnyRuleSwitch } from '../sim/protocol/protocol-registry.ts';
 import { ONE_VALUE_RULE_USES } from './one-value-uses.ts';
@@ -207,7 +207,7 @@ export function ruleOfStep(claims: readonly Claim[], config: WorldConfig, catalo
   const { codes, heading, lines } = catalog[rule]!;
   const shown = Object.entries(lines).flatMap(([name, line]): RuleLine[] => {
     const [code, ruleSwitch] = typeof line === 'string' ? [line, null] : line;
-    if (ruleSwitch !== null && config.engine > lastEngineOf(ruleSwitch)) return [];
+    if (ruleSwitch !== null && !ruleSwitchesOf(config.protocol).includes(ruleSwitch) && !config.switches.includes(ruleSwitch)) return [];
     const skipsFsync = name === 'fsync' && rule !== 'checkpoint' && repliesBeforeSync(config);
     const isRemoved = skipsFsync || (ruleSwitch !== null && config.switches.includes(ruleSwitch));
     const values = executed.get(name) ?? false;

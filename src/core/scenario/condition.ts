@@ -10,7 +10,7 @@ import { syncedVotes } from '../sim/cluster/disk.ts';
 import { matchesEventCondition, type EventCondition } from './occurrences.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { NO_OP_KEYWORD } from '../syntax/token-reader.ts';
-import { hasReleasedChecks, type ChosenValueLookup } from '../sim/invariant-checks.ts';
+import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
 import { isUnsafeConfig } from '../sim/config/config.ts';
 
 export {
@@ -195,14 +195,11 @@ function isKnownChosen(reader: NodeStateReader<AnyProtocol>, { node }: AnySimNod
   return entry === undefined ? c.content === null && c.slot <= node.commitIndex : matchesContent(entry, c);
 }
 
-// Conditions decide where a scenario's inputs fall and whether a submission passes, so engines 4 and 5 keep their definitions.
 function isChosenInFact(world: AnyWorld, c: ContentFilter & { readonly slot: Slot }, checks: ChosenValueLookup | null): boolean {
   const reader = nodeStateReaderOf(world);
-  const chosen = hasReleasedChecks(world.config.engine)
-    ? (reader.findChosenAsReleased ?? reader.findChosen)(world, c.slot, checks?.released ?? checks)
-    : reader.findChosen(world, c.slot, checks);
+  const chosen = reader.findChosen(world, c.slot, checks);
   if (chosen !== null) return matchesContent(chosen.entry, c);
-  if (world.config.engine <= 4 || c.content !== null || isUnsafeConfig(world.config)) return false;
+  if (c.content !== null || isUnsafeConfig(world.config)) return false;
   // A checkpoint covers only chosen slots, but their content is no longer known.
   return world.nodes.some((n) => (reader.checkpoint(n.node)?.index ?? 0) >= c.slot);
 }

@@ -14,8 +14,8 @@ import {
   CONFIG_FIELDS,
   DEFAULT_CONFIG,
   makeStandingLoss,
-  newestEngineWith,
-  validateConfigConsistency,
+  findSettingConflict,
+  findUnknownEngineError,
   type InFlightMessageAction,
   type SimulationInput,
   type StandingLoss,
@@ -189,9 +189,11 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
 };
 
 function takeEngine(words: TokenReader): ScenarioDirective {
-  const expected = 'an engine version, such as 4';
+  const expected = 'an engine version, such as 7';
   const text = words.take(expected);
-  return parseEngineVersion(text) === null ? throwUnexpectedToken(text, expected) : { kind: 'head', name: 'engine', text };
+  const unknown = findUnknownEngineError(parseEngineVersion(text) ?? throwUnexpectedToken(text, expected));
+  if (unknown !== null) throw new ParseError(unknown.replace(/\.$/, ''));
+  return { kind: 'head', name: 'engine', text };
 }
 
 function takeCluster(words: TokenReader): ScenarioDirective {
@@ -210,8 +212,8 @@ function takeCluster(words: TokenReader): ScenarioDirective {
       guard.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.n${option.node}`}`, word, option);
     settings = applyConfigOption(settings, option);
   }
-  const validated = validateConfigConsistency({ ...DEFAULT_CONFIG, ...settings, engine: newestEngineWith(settings.switches) });
-  if (!validated.ok) throw new ParseError(validated.error.replace(/\.$/, ''));
+  const conflict = findSettingConflict({ ...DEFAULT_CONFIG, ...settings });
+  if (conflict !== null) throw new ParseError(conflict.replace(/\.$/, ''));
   return { kind: 'cluster', settings, ...names };
 }
 

@@ -1,5 +1,5 @@
 // The `engine N` line of a scenario or challenge, and the `engine` field of a JSON scenario. These functions do not parse the rest of
-// the text, because the line selects the engine that will parse it.
+// the text.
 import { ENGINE_VERSION } from '../sim/engines.ts';
 
 const ENGINE_LINE = /^engine\s+(\S+)$/;
@@ -17,7 +17,7 @@ export function declaredEngineVersion(text: string): number | null {
   return typeof engine === 'number' ? parseEngineVersion(String(engine)) : null;
 }
 
-/** Replaces the `engine` directive with an empty comment, for engines that cannot parse it. Line numbers and blocks are kept. */
+/** Replaces the `engine` directive with an empty comment. Line numbers and blocks are kept. */
 export function removeEngineDirective(text: string): string {
   if (declaredEngineVersion(text) === null) return text;
   if (looksLikeJsonObject(text)) return JSON.stringify({ ...parseObject(text), engine: undefined });

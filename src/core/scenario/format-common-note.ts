@@ -5,8 +5,6 @@ export function formatCommonDecision(n: Exclude<CommonNodeDecision, { kind: 'che
   switch (n.kind) {
     case 'apply':
       return `applies ${n.slot}${n.results.map((r) => (r.repeated ? ' (repeated: no effect)' : '')).join('')}`;
-    case 'known-fault':
-      return `known fault: ${n.fault}`;
     case 'truncate':
       return `cuts its log up to ${n.index}`;
     case 'queue':

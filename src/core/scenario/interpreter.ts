@@ -1,16 +1,7 @@
 // Executes the directives of a parsed scenario, and collects what they print.
-import { formatInteger, formatWordList, pluralize, assertNever, type EventNumber, type Micros } from '../../base/index.ts';
-import {
-  BUILT_IN_ENGINES,
-  findChosenByQuorum,
-  type AnyEventRecord,
-  type AnyWorld,
-  type RunHeader,
-  type SimulationInput,
-  type Violation,
-} from '../sim/index.ts';
+import { formatInteger, pluralize, assertNever, type EventNumber, type Micros } from '../../base/index.ts';
+import { type AnyEventRecord, type AnyWorld, type RunHeader, type SimulationInput, type Violation } from '../sim/index.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
-import { describeMissedViolation, describeEngineFaults } from '../trace/describe-engine-faults.ts';
 import { protectConditionText, formatCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
 import { matchesMessagePattern, formatMessagePattern } from './message-pattern.ts';
@@ -18,7 +9,6 @@ import { describeEventLimit, MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerSto
 import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from '../syntax/token-reader.ts';
-import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { formatViolationLine } from '../checks/findings.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
@@ -128,19 +118,11 @@ export class ScenarioInterpreter {
 
   private checkEngine(named: number): void {
     const { engine } = this.runner.header.config;
-    if (named === engine) return;
-    throw new ScenarioStuckError(
-      BUILT_IN_ENGINES.includes(named)
-        ? `found engine ${named}; the run has already started on engine ${engine}.`
-        : `found engine ${named}; only engines ${formatWordList(BUILT_IN_ENGINES.map(String))} are available here.`,
-    );
+    if (named !== engine) throw new ScenarioStuckError(`found engine ${named}; the run has already started on engine ${engine}.`);
   }
 
   // Suggests the condition `chosen in fact` if the user wrote `chosen` for an entry that a quorum chose before any node learned of it.
   private hintForCondition(c: ScenarioCondition): string {
-    const { world, checks } = this.runner;
-    if (c.kind === 'chosen-in-fact' && c.content === null && findChosenByQuorum(world, c.slot, checks) !== null)
-      return ` This is a known fault of engine ${world.config.engine}: its condition misses some ${termsOf(world.config).choose.participle} entries.`;
     if (c.kind !== 'chosen') return '';
     const inFact: ScenarioCondition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
     const isChosenInFact = this.runner.holds(inFact);
@@ -203,7 +185,6 @@ export class ScenarioInterpreter {
   private showChecks(): string[] {
     const { violation, checks } = this.runner;
     if (violation !== null) return printViolationLines(violation);
-    if (checks.missed) return [...printViolationLines(checks.missed), `  ${describeMissedViolation(this.runner.header.config.engine)}`];
     const tried = Object.entries(checks.tried).filter(([, n]) => n > 0);
     return [`no violation; tried: ${tried.map(([id]) => id).join(' ')}`];
   }
@@ -243,7 +224,7 @@ export const scenarioToRunHeader = ({ config, disks }: Scenario): RunHeader => (
 export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
 
-/** Executes one block of scenario directives. If it ends early, returns the error, with any violation and known faults so far. */
+/** Executes one block of scenario directives. If it ends early, returns the error, with any violation. */
 export function runScenarioBlock(interpreter: ScenarioInterpreter, block: ScenarioBlock): string | null {
   for (const { where, directive } of block.steps)
     try {
@@ -251,11 +232,8 @@ export function runScenarioBlock(interpreter: ScenarioInterpreter, block: Scenar
     } catch (error) {
       if (!(error instanceof ScenarioStuckError)) throw error;
       const { runner } = interpreter;
-      const { violation, checks, header, world } = runner;
-      const { notices } = describeEngineFaults(header.config.engine, runner, null, world.knownFaults);
-      const missed = checks.missed ? [formatViolationLine(checks.missed), describeMissedViolation(header.config.engine)] : [];
-      const stop = runner.isStopped ? ['The run has stopped at a violation.', formatViolationLine(violation!)] : [];
-      return [`${where}: ${error.message}`, ...missed, ...stop, ...notices].join(' ');
+      const stop = runner.isStopped ? ['The run has stopped at a violation.', formatViolationLine(runner.violation!)] : [];
+      return [`${where}: ${error.message}`, ...stop].join(' ');
     }
   return null;
 }

@@ -6,8 +6,8 @@ import { readScenario } from './scenario-json.ts';
 export type { LinePrinter, LoadedScenario };
 
 /**
- * Runs a text or JSON scenario on the engine that it names, with no fallback. Fails with the line number if the text is invalid, names a
- * frozen engine, waits for a condition that never holds, or has an input that cannot take effect. `seed` overrides the scenario's seed.
+ * Runs a text or JSON scenario on the engine that it names, or else on the current one. Fails with the line number if the text is invalid,
+ * waits for a condition that never holds, or has an input that cannot take effect. `seed` overrides the scenario's seed.
  */
 export function loadAndSetUpScenario(text: string, seed?: number, print?: LinePrinter): Result<LoadedScenario> {
   const read = readScenario(text);

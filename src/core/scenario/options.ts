@@ -20,7 +20,7 @@ import {
   ParseError,
   throwUnexpectedToken,
 } from '../syntax/token-reader.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../sim/engines.ts';
+import { ENGINE_VERSION } from '../sim/engines.ts';
 import type { AnyRuleSwitch } from '../sim/protocol/protocol-registry.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
 
@@ -126,9 +126,8 @@ export function applyConfigOption(config: ClusterSettings, option: ConfigOption)
   }
 }
 
-/** Returns the values of the options that a scenario omits. A frozen engine applies its own defaults when it parses the scenario. */
-export const scenarioDefaultsOf = (engine: number | null): WorldConfig =>
-  engine !== null && engine < ENGINE_VERSION && BUILT_IN_ENGINES.includes(engine) ? defaultConfigOf(engine) : DEFAULT_CONFIG;
+/** Returns the values of the options that a scenario omits. */
+export const scenarioDefaultsOf = (engine: number | null): WorldConfig => defaultConfigOf(engine ?? ENGINE_VERSION);
 
 /** Settings that make a run predictable by hand: no client load, no jitter, and no disk transfer or replay time. */
 export const EXACT_TIMING_CONFIG: Partial<WorldConfig> = {

@@ -1,7 +1,7 @@
 // Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Syntax). The text is untrusted, so
 // its size is limited.
 import { MAX_SCENARIO_CHARACTERS, ok, errorResult, notationOf, type Result, type Notation } from '../../base/index.ts';
-import { DEFAULT_CONFIG, newestEngineWith, type RunHeader, type WorldConfig } from '../sim/index.ts';
+import { DEFAULT_CONFIG, type RunHeader, type WorldConfig } from '../sim/index.ts';
 import { isDirective, parseDirective, type MetadataFieldName, type ScenarioDirective } from './directive.ts';
 import { tryParse, TokenReader, isPlainValue, toFileError } from '../syntax/token-reader.ts';
 import type { HoldsLine } from '../table/holds-line.ts';
@@ -182,7 +182,7 @@ function describeMisplacement(d: ScenarioDirective, { steps, isPastHeader, hasAc
 
 function configOf(steps: readonly ScenarioStep[], engine: number | null = null): WorldConfig {
   const settings = steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.settings;
-  const config = { ...scenarioDefaultsOf(engine ?? newestEngineWith(settings?.switches ?? [])), ...settings };
+  const config = { ...scenarioDefaultsOf(engine), ...settings };
   const [options] = headTextsOf(steps, 'rules');
   return options === undefined ? config : { ...config, rules: assembleRuleCode(options, headTextsOf(steps, 'code')) };
 }
@@ -191,12 +191,6 @@ function findRuleCodeError(config: WorldConfig, { rulesLocation }: ParserState):
   if (rulesLocation === undefined) return null;
   const checked = parseWorldConfig(config);
   return checked.ok ? null : `${rulesLocation}: ${checked.error}`;
-}
-
-/** Returns the scenario as it runs on a built-in engine, with that engine's defaults. */
-export function scenarioOnEngine(scenario: Scenario, engine: number): Scenario {
-  const steps = scenario.blocks.flatMap((block) => block.steps);
-  return { ...scenario, config: configOf(steps, engine) };
 }
 
 const holdsLinesOf = (steps: readonly ScenarioStep[]): readonly { readonly where: string; readonly held: HoldsLine }[] =>

@@ -1,6 +1,9 @@
 // Runs the simulation for a scenario: executes events with invariant checks, applies inputs at the scenario's current time and journals
 // them. Prints nothing; an optional listener gets each event. Stops at a violation.
 import { formatInteger, type EventNumber, type Micros } from '../../base/index.ts';
+import { hasFailedBattery } from '../sim/cluster/disk.ts';
+import { isUnsafeConfig } from '../sim/config/unsafe-config.ts';
+import { isOldEngine } from '../sim/engines.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
 import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
@@ -17,6 +20,9 @@ export type EventRecordListener = (record: AnyEventRecord, world: AnyWorld) => v
 
 /** The reason why execution stopped early: a violation, the event limit, no pending events, or the time limit. */
 export type RunnerStopReason = 'violation' | 'bound' | 'nothing' | 'time';
+
+const isBugOfOldEngine = (world: AnyWorld): boolean =>
+  isOldEngine(world.config.engine) && !isUnsafeConfig(world.config) && !hasFailedBattery(world);
 
 export class ScenarioRunner {
   readonly header: RunHeader;
@@ -108,6 +114,8 @@ export class ScenarioRunner {
   private observe(record: AnyEventRecord): void {
     this.last = record;
     const found = this.checks.observe(record, this.world);
+    // An earlier release may have lacked the check that finds its own bug, so the rest of its text must still run.
+    if (found !== null && this.violation === null && isBugOfOldEngine(this.world)) this.continuedPastViolation = true;
     this.violation ??= found;
     this.listen?.(record, this.world);
   }

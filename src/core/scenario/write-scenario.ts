@@ -1,13 +1,12 @@
 // Writes a violating run as a readable scenario that reproduces the violation: the non-default cluster options, then the inputs. Fails if
 // the scenario language cannot express the run.
 import { errorResult, removeGuards, type Result } from '../../base/index.ts';
-import { isOnlyWarning, makeInvariantChecks, warningOf, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
+import { makeInvariantChecks, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import { insertEngineDirective } from './engine-line.ts';
-import { loadAndSetUpScenario, type LoadedScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
 import { ScenarioTranscriber } from './scenario-transcriber.ts';
 import { tryParse } from '../syntax/token-reader.ts';
-import { Moment } from '../history/moment.ts';
 
 export interface ViolatingRun {
   readonly header: RunHeader;
@@ -25,7 +24,7 @@ export function violatingRunToScenario(
   if (!written.ok) return written;
   const opened = loadAndSetUpScenario(written.value);
   if (!opened.ok) return opened;
-  const violation = opened.value.violation ?? findWarning(opened.value, found.violation);
+  const { violation } = opened.value;
   // A linearizability violation (I10) may be found only after the run ends. The scenario then mentions it in a comment.
   const reproduces = violation === null ? found.violation.invariant === 'I10' : isSameViolation(violation, found.violation);
   return reproduces ? written : errorResult('The run, written as a scenario, does not end in the same violation.');
@@ -36,14 +35,6 @@ export function minimizedRunTitle({ header, violation }: ViolatingRun, seed: num
   const { switches } = header.config;
   const where = switches.length === 0 ? '' : ` without a rule (${switches.join(', ')})`;
   return `${violation.invariant} is violated${where}: seed ${seed}, minimized`;
-}
-
-/** Returns the violation of I14 or R6 in a run of an engine that does not stop at it, if `expected` is such a violation. */
-function findWarning({ header, journal, startEvent }: LoadedScenario, expected: Violation): Violation | null {
-  if (!isOnlyWarning(expected)) return null;
-  const moment = Moment.first(header);
-  while (moment.event < startEvent) moment.step(journal);
-  return warningOf(moment.checks);
 }
 
 const isSameViolation = (a: Violation, b: Violation): boolean =>
@@ -71,7 +62,6 @@ function transcribe({ header, journal, violation }: ViolatingRun): readonly stri
     run.transcribeInput(entry);
   }
   while (found.first === null && world.events <= violation.event && world.nextAt() !== null) run.step();
-  if (found.first === null && isOnlyWarning(violation)) return [...run.takeLines(), 'show checks'];
   if (found.first === null) return [...run.takeLines(), '# No invariant stops this run, but its client history is not linearizable.'];
   return [...run.takeInputs(), 'run until violation', `expect violation ${violation.invariant}`];
 }

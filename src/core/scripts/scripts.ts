@@ -1,6 +1,6 @@
 // Selects the script for a name and a cluster, and defines the short ones.
+import type { AnyWorld } from '../sim/index.ts';
 import { errorResult, ok, type Result } from '../../base/index.ts';
-import { findCheckpointEngineError, type AnyWorld } from '../sim/index.ts';
 import type { ScriptName } from '../sim/script-mark.ts';
 import { protocolStepsOf } from '../steps/step-context.ts';
 import { CHECKPOINT_SCRIPT, LOCAL_CHECKPOINT_SCRIPT } from './checkpoint-script.ts';
@@ -77,10 +77,7 @@ export function selectScript(name: ScriptName, world: AnyWorld, isChapter: boole
       if (!toleratesCrash(world))
         return errorResult('This needs a new leader, but without the old one there are too few nodes for a quorum.');
       return ok(protocol.choosesPrefix ? OVERWRITE_SCRIPT : GAP_SCRIPT);
-    case 'checkpoint': {
-      const refusal = findCheckpointEngineError(world.config.engine);
-      if (refusal !== null) return errorResult(refusal);
+    case 'checkpoint':
       return ok(toleratesCrash(world) ? CHECKPOINT_SCRIPT : LOCAL_CHECKPOINT_SCRIPT);
-    }
   }
 }

@@ -20,7 +20,7 @@ import { nodeSettingsOf } from './config/node-settings.ts';
 import { nodeStateReaderOf } from './protocol/reader.ts';
 import { formatStandingLoss, isSameLoss, type StandingLoss } from './cluster/standing-loss.ts';
 import { validateInput } from './validate-input.ts';
-import { hasKnownFault } from '../../consensus/known-faults.ts';
+import { hasOldBehavior } from '../../consensus/old-behavior.ts';
 
 /** Applies the input and returns the address of the node or client that the event is attributed to. */
 export function applyWorldInput(world: AnyWorld, input: SimulationInput): Address {
@@ -97,8 +97,7 @@ const rateOf = (limit: number): number => (limit === 0 ? Infinity : limit);
 
 function speedUpBacklog(world: AnyWorld): void {
   const { network, config, now } = world;
-  if (!network.hasBacklog(now)) return;
-  if (hasKnownFault(config, 'keep-bandwidth-backlog')) return world.recordKnownFault('keep-bandwidth-backlog');
+  if (!network.hasBacklog(now) || hasOldBehavior(config, 'keep-bandwidth-backlog')) return;
   for (const flight of network.requeue(config, world.flights(), now)) {
     world.agenda.takeFlight(flight.id);
     world.launch(flight);

@@ -7,7 +7,7 @@ import { MAX_TOTAL_NODES } from './config/node-limits.ts';
 import type { RunHeader, SimulationInput, AnyWorld } from './types.ts';
 import { nodeStateReaderOf } from './protocol/reader.ts';
 import { unsupportedSwitchError, validateNewSwitch } from './config/switches.ts';
-import { findCheckpointEngineError } from './engines.ts';
+import { OLD_ENGINES } from './old-engines.ts';
 import { VALUE_PATTERN, type ProposerInput } from '../../consensus/index.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
@@ -37,6 +37,8 @@ export const worksWithRuleCode = ({ kind }: SimulationInput): boolean => INPUTS_
 export function validateInput(world: AnyWorld, input: SimulationInput): string | null {
   const conflict = world.config.rules && INPUTS_WITHOUT_RULE_CODE[input.kind];
   if (conflict !== undefined) return describeRuleCodeConflict(conflict);
+  const unsupported = OLD_ENGINES.get(world.config.engine)?.findInputError(input, world.config) ?? null;
+  if (unsupported !== null) return unsupported;
   const ids = world.nodes.map((n) => n.id);
   const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
   if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
@@ -70,7 +72,7 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
         ? validateCampaign(world, input)
         : `n${input.node} is ${world.node(input.node).status}; expected it to be up.`;
     case 'checkpoint':
-      return findCheckpointEngineError(world.config.engine) ?? validateCheckpoint(world, input.node);
+      return validateCheckpoint(world, input.node);
     case 'delay':
       return validateDelay('delay', input.byMicros);
     case 'free-disk':
@@ -139,9 +141,9 @@ function validateCampaign(world: AnyWorld, input: SimulationInput): string | nul
   return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ${phrase('ballot')} ${seen}; expected a higher number.`;
 }
 
-// Rule RE9: in a protocol with terms, `round` is the term of the election. Engine 4 rejects it.
+// Rule RE9: in a protocol with terms, `round` is the term of the election.
 function validateCampaignTerm(world: AnyWorld, { node, round, proposer }: Extract<SimulationInput, { kind: 'campaign' }>): string | null {
-  if (round === undefined || proposer !== undefined || world.config.engine <= 4)
+  if (round === undefined || proposer !== undefined)
     return `${termsOf(world.config).title} has no ballots and no proposers; expected a plain timeout.`;
   const term = nodeStateReaderOf(world).promised(world.node(node).node).round;
   return round > term ? null : `n${node} is in term ${term}; expected a higher term.`;

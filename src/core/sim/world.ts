@@ -40,7 +40,8 @@ import {
 import { initialMembers, type WorldConfig } from './config/config.ts';
 import { maxSessionsPerClient } from './cluster/disk.ts';
 import { EventRecorder, mixEventIntoDigest } from './event-recorder.ts';
-import type { KnownFault, KnownFaultOccurrence } from '../../consensus/known-faults.ts';
+import { isOldEngine } from './engines.ts';
+import { OLD_ENGINES } from './old-engines.ts';
 import type { EventRecord, Flight, EventTrigger, SimulatorNote, SimulationInput, RunHeader, AnyProtocol, Protocol } from './types.ts';
 import { applyWorldInput } from './apply-input.ts';
 import { Network } from './cluster/network.ts';
@@ -72,8 +73,6 @@ export class World<P extends AnyProtocol> {
   agenda = new EventQueue<P>();
   /** Records everything that the current event does, such as sending messages and writing to disk. */
   readonly recorder = new EventRecorder<P>();
-  /** The known faults of an earlier engine that the run has met, in order of first occurrence. */
-  knownFaults: readonly KnownFaultOccurrence[] = [];
   private running: Digest = makeDigest();
   /** First client session index of this run. Earlier runs on the same disks used the lower indexes. */
   private readonly firstSession: number;
@@ -177,7 +176,6 @@ export class World<P extends AnyProtocol> {
     w.diskStream = cloneRandomStream(this.diskStream);
     w.stallStream = cloneRandomStream(this.stallStream);
     w.agenda = this.agenda.clone();
-    w.knownFaults = this.knownFaults;
     w.running = cloneDigest(this.running);
     return w;
   }
@@ -186,11 +184,6 @@ export class World<P extends AnyProtocol> {
 
   note(note: SimulatorNote<P>): void {
     this.recorder.addWorldNote(note);
-  }
-
-  /** Records that the current event meets a known fault, unless the run has met it before. */
-  recordKnownFault(fault: KnownFault): void {
-    if (!this.knownFaults.some((seen) => seen.fault === fault)) this.knownFaults = [...this.knownFaults, { fault, event: this.events }];
   }
 
   /** Sends a message. Messages to the sender itself bypass the network. `departsAt` defaults to the current time. */
@@ -343,6 +336,8 @@ export type AnyWorld = World<AnyProtocol>;
 
 /** Creates the initial world for a run header. `rules` must implement the protocol that the header names. */
 export function makeWorldForProtocol<P extends AnyProtocol>(rules: Protocol<P>, header: RunHeader<P>): World<P> {
+  const { engine } = header.config;
+  assert(!isOldEngine(engine) || OLD_ENGINES.has(engine), 'an earlier engine is loaded before its run starts', { engine });
   const world = new World(rules, header);
   world.begin();
   return world;

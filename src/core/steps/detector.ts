@@ -27,7 +27,7 @@ export interface Detector {
 }
 
 /** The steps that follow all others of their event. */
-const OUTCOMES: ReadonlySet<Claim['kind']> = new Set(['violation', 'missed-violation', 'write-lost', 'loss-unknown', 'summary']);
+const OUTCOMES: ReadonlySet<Claim['kind']> = new Set(['violation', 'write-lost', 'loss-unknown', 'summary']);
 
 export const isOutcome = ({ kind }: Step): boolean => OUTCOMES.has(kind);
 

@@ -64,11 +64,7 @@ export function explainStart(world: AnyWorld, protocol: StepContext['protocol'])
 
 /** Returns the step for what the event violates or loses. `violation` is the run's first. */
 export function explainHarm(c: StepContext, violation: Violation | null): Claims {
-  const { missed } = c.checks;
-  if (violation?.event === c.record.number) return explainViolation(c, violation);
-  return missed?.event === c.record.number
-    ? [claim(c, 'missed-violation', { violation: missed }), claimHarm(c, missed)]
-    : explainNewLoss(c);
+  return violation?.event === c.record.number ? explainViolation(c, violation) : explainNewLoss(c);
 }
 
 function explainViolation(c: StepContext, violation: Violation): Claims {

@@ -152,7 +152,7 @@ export class StepDetector implements Detector {
     history.observe(record, events);
     this.countRoutine(c, events);
     const { violation } = this.moment;
-    memory.isPastViolation = (violation ?? checks.missed ?? null) !== null;
+    memory.isPastViolation = violation !== null;
     recordLostCheckpoints(c);
     const found = [...this.findSteps(c), ...this.findChapterSteps(c, events)]
       .filter((claims) => claims.length > 0)

@@ -4,7 +4,6 @@ import { sameJson } from '../../base/index.ts';
 import type { Run } from '../history/run.ts';
 import { hasChapters } from '../history/running-script.ts';
 import { isUnsafeConfig } from '../sim/config/config.ts';
-import { BUILT_IN_ENGINES } from '../sim/engines.ts';
 import { STORY_IDS, type StoryId, INTRO_INPUT_KINDS } from '../sim/story-id.ts';
 import type { InputJournalEntry, RunHeader, SimulationInput, WorldConfig } from '../sim/types.ts';
 
@@ -48,12 +47,8 @@ const STORY_STARTS: Readonly<Record<StoryId, StoryStart>> = {
 const hasFields = (actual: object, expected: object): boolean =>
   Object.entries(expected).every(([name, value]) => sameJson(Reflect.get(actual, name), value));
 
-/** A frozen engine has no steps, and could not read a trace with a story ID. */
 export const hasStoryCluster = (id: StoryId, { config, disks }: RunHeader): boolean =>
-  BUILT_IN_ENGINES.includes(config.engine) &&
-  disks === undefined &&
-  hasFields(config, STORY_STARTS[id].settings) &&
-  !isUnsafeConfig({ ...config, switches: [] });
+  disks === undefined && hasFields(config, STORY_STARTS[id].settings) && !isUnsafeConfig({ ...config, switches: [] });
 
 /** Whether the story's captions can be computed for this cluster at all. */
 export function hasStoryProtocol(id: StoryId, { protocol, oneValue }: WorldConfig): boolean {
@@ -72,8 +67,8 @@ export const findStoryByLegacyTitle = (title: string, header: RunHeader): StoryI
   STORY_IDS.find((id) => STORY_STARTS[id].legacyTitle === title && hasStoryCluster(id, header));
 
 /**
- * Returns the field that a trace or a store records. A run without a story omits it, so that earlier releases can read the run. If such a
- * run could be mistaken for an older run of a story, it records null.
+ * Returns the field that a trace or a store records. A run without a story omits it. If such a run could be mistaken for an older
+ * run of a story, it records null.
  */
 export function toStoredStoryField({ title, header }: Pick<Run, 'title' | 'header'>): { readonly storyId?: StoryId | null } {
   if (header.storyId !== undefined) return { storyId: header.storyId };

@@ -7,6 +7,8 @@ import { MAX_BRANCHES, type TraceDigest } from '../history/branch.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import {
   ENGINE_VERSION,
+  isOldEngine,
+  KNOWN_ENGINES,
   maxSessionsPerClient,
   unsupportedSwitchError,
   type DiskRow,
@@ -35,8 +37,8 @@ import {
   validateWithSchema,
   storedStoryIdSchema,
 } from './schema.ts';
-import { findLaterSyntax, upgradeTraceHeader } from './upgrade.ts';
-import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceFile } from './version.ts';
+import { upgradeTraceHeader } from './upgrade.ts';
+import { FIRST_TRACE_FILE_VERSION, TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceFile } from './version.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
 import { hasStoryProtocol, withStoredStory } from './story-start.ts';
 
@@ -85,7 +87,6 @@ interface PartialBranch {
 /** Parses one file. Call `readLine` for each line, then `finish`. Both throw `TraceFormatError`. */
 export class TraceReader {
   private header: TraceHeader | null = null;
-  private version = TRACE_FILE_VERSION;
   private readonly disks: DiskRow[][] = [];
   private readonly branches = new Map<number, PartialBranch>();
   private lines = 0;
@@ -97,7 +98,6 @@ export class TraceReader {
     this.lines++;
     if (this.header === null) return this.readHeader(line);
     if (this.current !== null) this.reject('found data after the end line; expected the end of the file.');
-    this.rejectIf(findLaterSyntax(this.version, line));
     switch (line['type']) {
       case 'disk':
         return this.readDisk(line);
@@ -175,19 +175,19 @@ export class TraceReader {
       );
     if (typeof version === 'number' && version > TRACE_FILE_VERSION)
       this.reject(`found file version ${version}; expected at most ${TRACE_FILE_VERSION}. A newer Synod wrote this file.`);
-    if (typeof version !== 'number' || !Number.isInteger(version) || version < 1)
-      this.reject(`found file version ${quoteJson(version)}; expected 1 to ${TRACE_FILE_VERSION}.`);
-    this.rejectIf(findLaterSyntax(version, line));
+    if (typeof version !== 'number' || !Number.isInteger(version) || version < FIRST_TRACE_FILE_VERSION)
+      this.reject(`found file version ${quoteJson(version)}; expected ${FIRST_TRACE_FILE_VERSION} to ${TRACE_FILE_VERSION}.`);
     // The seed and the engine version move into the configuration.
     const { seed, engine, config: found, ...header } = this.parse(traceHeaderLineSchema, upgradeTraceHeader(version, line));
     const seeded = isJsonObject(found) ? { ...found, seed: Object.hasOwn(found, 'seed') ? 'a second time' : seed } : found;
     const config = { ...this.parse(v.object({ config: storedConfigSchema }), { config: seeded }).config, engine };
-    if (engine > ENGINE_VERSION)
-      this.reject(`found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
+    if (!KNOWN_ENGINES.includes(engine)) {
+      const cause = isOldEngine(engine) ? '' : ' A newer Synod made this run.';
+      this.reject(`found a run of engine ${engine}; expected ${KNOWN_ENGINES[0]} to ${ENGINE_VERSION}.${cause}`);
+    }
     this.rejectIf(unsupportedSwitchError(config));
     if (header.storyId && !hasStoryProtocol(header.storyId, config))
       this.reject(`found the story “${header.storyId}”; expected a story of ${termsOf(config).title}.`);
-    this.version = version;
     this.header = { ...header, config };
   }
 

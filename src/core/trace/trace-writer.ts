@@ -3,17 +3,14 @@ import { formatDigest } from '../../base/index.ts';
 import type { TraceDigest } from '../history/branch.ts';
 import { pickBookmarkFields, pickAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
-import { FILE_VERSION_BY_ENGINE, settingsAddedAfter, toStoredConfig } from '../sim/index.ts';
+import { toStoredConfig } from '../sim/index.ts';
 import type { JsonObject } from './read-lines.ts';
-import { findLaterSyntax } from './upgrade.ts';
 import { TRACE_FILE_VERSION, TRACE_FORMAT } from './version.ts';
 import { toStoredStoryField } from './story-start.ts';
 
-/**
- * Serializes a run. The end line holds the line count, so that readers detect missing lines. Pass `engine` for a run of a frozen engine,
- * whose configuration does not name it.
- */
-export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly TraceDigest[]>, engine = run.header.config.engine): string {
+/** Serializes a run. The end line holds the line count, so that readers detect missing lines. */
+export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly TraceDigest[]>): string {
+  const { engine } = run.header.config;
   const { disks, student } = run.header;
   const { seed, ...config } = toStoredConfig(run.header.config);
   const { bookmarks, ...about } = pickAnnotations(run);
@@ -37,22 +34,7 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
     for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: formatDigest(digest) });
   }
   lines.push({ type: 'end', current: run.current, lines: lines.length });
-  lines[0] = toReleasedHeader(engine, config, lines);
   return lines.map((l) => `${escapeReservedChars(JSON.stringify(l))}\n`).join('');
-}
-
-/** A run gets the oldest file version that has its engine and its syntax, so that earlier releases can still read it. */
-function toReleasedHeader(engine: number, config: JsonObject, [header, ...body]: readonly JsonObject[]): JsonObject {
-  for (let version = FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION; version < TRACE_FILE_VERSION; version++) {
-    const implied: JsonObject = settingsAddedAfter(version);
-    const released = {
-      ...header,
-      version,
-      config: Object.fromEntries(Object.entries(config).filter(([name, value]) => value !== implied[name])),
-    };
-    if ([released, ...body].every((line) => findLaterSyntax(version, line) === null)) return released;
-  }
-  return header!;
 }
 
 /** Returns the number of inputs that came from a scenario script, capped at the root branch's input count. */

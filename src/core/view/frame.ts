@@ -324,10 +324,6 @@ export interface Frame {
   readonly config: WorldConfig;
   /** The `window` setting at the start of the run, if it has changed since. */
   readonly initialWindow?: number;
-  /** Settings in `config` that the run's legacy engine does not support. They cannot be changed. */
-  readonly unknownSettings?: readonly string[];
-  /** Set if an earlier engine violates an invariant with all rules on. Names the engine's fault where it is known. Also explains a `missedViolation`. */
-  readonly violationCause?: string | null;
   readonly nodes: readonly NodeViewModel[];
   readonly clients: readonly ClientViewModel[];
   /** The user's latest answered commands, and the last one of each idle simulated client. */
@@ -351,8 +347,6 @@ export interface Frame {
   readonly leader: { readonly node: NodeId; readonly ballot: BallotViewModel } | null;
   readonly checks: readonly InvariantCheckViewModel[];
   readonly violation: Violation | null;
-  /** A violation at which the run's released engine does not stop. */
-  readonly missedViolation?: Violation;
   /** True if the run continued after the invariant violation in `violation`. */
   readonly wentOn?: boolean;
   readonly counters: CountersViewModel;

@@ -97,7 +97,6 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
     crashCost: estimatePowerFailureLoss(world),
     checks: [],
     violation: extras.violation ?? null,
-    ...(checks?.missed && { missedViolation: checks.missed }),
     counters: { ...ZERO_COUNTERS, acknowledged: world.sessions.reduce((sum, s) => sum + s.acknowledged, 0), ...extras.counters },
     sentence: '',
   };

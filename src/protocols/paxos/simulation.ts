@@ -26,6 +26,6 @@ export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
     Promises: AcceptorPromiseChecker,
     SlotLog,
   },
-  makeChecks: (world, asReleased) => new PaxosChecks(world, asReleased),
+  makeChecks: (world) => new PaxosChecks(world),
   tableDisks: PAXOS_TABLE_DISKS,
 };

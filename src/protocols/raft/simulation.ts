@@ -11,6 +11,6 @@ export const RAFT_SIMULATION: ProtocolSimulation<Raft> = {
   rules: RAFT,
   reader: RAFT_STATE_READER,
   classes: { CommitTracker, RaftChecks, RaftLog, RaftRecoverabilityChecker, RaftRules: RaftProtocol },
-  makeChecks: (world, asReleased) => new RaftChecks(world, asReleased),
+  makeChecks: (world) => new RaftChecks(world),
   tableDisks: RAFT_TABLE_DISKS,
 };

@@ -1,4 +1,4 @@
-// Registers what any run of the current engine needs. It adds the rest of the Multi-Paxos presentation, Raft, and the table solvers for
+// Registers what any run without rule code needs. It adds the rest of the Multi-Paxos presentation, Raft, and the table solvers for
 // scenarios with `holds` lines.
 import './default-protocol.ts';
 import { PROTOCOL_SIMULATIONS } from '../../core/sim/protocol/protocol.ts';

@@ -1,4 +1,4 @@
-// Registers what a first visit needs: Multi-Paxos on the current engine, with only the narrator and the view of its presentation.
+// Registers what a first visit needs: Multi-Paxos, with only the narrator and the view of its presentation.
 import './definitions.ts';
 import { PROTOCOL_SIMULATIONS } from '../../core/sim/protocol/protocol.ts';
 import { PROTOCOL_STEPS } from '../../core/steps/step-context.ts';

@@ -20,7 +20,7 @@ async function startWorker() {
 
 async function openPage(device = new FakeBrowserStorage(), start = {}) {
   await startWorker();
-  return HostTestPage.open(device, start, (await import('../host/router.ts')).makeEngineRouter);
+  return HostTestPage.open(device, start);
 }
 
 const listLoadedProtocols = async () => (await import('../../core/sim/protocol/protocol.ts')).PROTOCOL_SIMULATIONS.names();

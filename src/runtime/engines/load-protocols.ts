@@ -1,7 +1,8 @@
 // Loads the protocol code that a thread starts without. The engine worker starts with only Multi-Paxos, and the page can run no protocol.
 import type { RunHeader } from '../../core/sim/types.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
-import { loadAlgorithmsOf } from './load-released.ts';
+import { isOldEngine } from '../../core/sim/engines.ts';
+import { loadOldRuns } from './load-old-runs.ts';
 import { DEFAULT_PROTOCOL } from '../../core/sim/protocol/protocol-registry.ts';
 import { loadSandboxIfNeeded } from '../sandbox/load-sandbox.ts';
 
@@ -17,5 +18,5 @@ export async function loadProtocols(): Promise<void> {
 /** Prepares the engine worker for a run. Loads nothing for a Multi-Paxos run of the current engine with empty disks and no rule code. */
 export async function loadCodeForRun({ config, disks }: RunHeader): Promise<void> {
   const needsProtocols = config.protocol !== DEFAULT_PROTOCOL || config.oneValue || disks !== undefined;
-  await Promise.all([loadAlgorithmsOf(config.engine), loadSandboxIfNeeded(config), needsProtocols && loadProtocols()]);
+  await Promise.all([isOldEngine(config.engine) && loadOldRuns(), loadSandboxIfNeeded(config), needsProtocols && loadProtocols()]);
 }

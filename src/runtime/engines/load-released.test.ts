@@ -7,7 +7,6 @@ import { defaultConfigOf } from '../../core/sim/config/config.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { makeAnyWorld } from '../../core/sim/world.ts';
 import { releasedAlgorithms, setReleasedAlgorithms } from '../../protocols/released-algorithms.ts';
-import { makeEngineRouter } from '../host/router.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../host/testing.ts';
 import { loadReleasedAlgorithms } from './load-released.ts';
 import { ENGINE_4_ONLY_SCENARIO } from './testing.ts';
@@ -17,8 +16,7 @@ const TRACE = readFileSync('compat/released/engine-5/world-calm.synod', 'utf8');
 const NOT_LOADED = 'The released algorithms are loaded before';
 
 const unload = (): void => setReleasedAlgorithms(null);
-const openPage = (device = new FakeBrowserStorage(), start = {}): Promise<HostTestPage> =>
-  HostTestPage.open(device, start, makeEngineRouter);
+const openPage = (device = new FakeBrowserStorage(), start = {}): Promise<HostTestPage> => HostTestPage.open(device, start);
 const engineOf = (page: HostTestPage): number => page.frame.frame.config.engine;
 
 beforeEach(unload);

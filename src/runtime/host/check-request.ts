@@ -39,7 +39,7 @@ const REQUEST_LIMITS = { text: 2_000, scenario: 200_000, trace: 100_000_000, cou
 const shortText = text(REQUEST_LIMITS.text);
 const runTitle = v.pipe(titleSchema, v.minLength(1));
 const speed = v.pipe(v.number(), v.minValue(0.0001), v.maxValue(100_000));
-/** Selects the automatic speed, times this factor. Engine 3 ignores it, and plays at `speed`. */
+/** Selects the automatic speed, times this factor. */
 const tempo = v.optional(v.nullable(v.pipe(v.number(), v.minValue(0.1), v.maxValue(100))));
 const slot: v.GenericSchema<number, Slot> = integer(1, 1_000_000_000);
 const branch = integer(0, 1_000_000_000);
@@ -90,10 +90,8 @@ const requestSchema = v.variant('type', [
     // The position displayed when the page was closed. The run resumes there.
     shown: v.optional(v.nullable(v.object({ session: text(100), branch, at: microsSchema }))),
   }),
-  // Replays the open run on the current engine and stores the result as a separate run.
+  // Repeats the inputs of the open old run on the current engine, as a new run.
   withoutFields('move-run'),
-  // Finds one engine on which all the scenarios finish. Opens nothing.
-  withFields('choose-engine', { scenarios: v.pipe(v.array(text(REQUEST_LIMITS.scenario)), v.maxLength(REQUEST_LIMITS.count)) }),
   // Cancels opening a file.
   withoutFields('stop-opening'),
   // Lists the stored runs, most recently used first.
@@ -190,10 +188,9 @@ const requestSchema = v.variant('type', [
   withFields('holds', { condition: shortText }),
   // Applies a user action at the displayed state. An action in the past forks a branch.
   // `joined` means that the input is part of the same user gesture as the previous input, so one undo reverts both.
-  // With `splices`, the later inputs are kept, and an action on a message that has arrived applies just before the arrival. Engine 3
-  // ignores it.
+  // With `splices`, the later inputs are kept, and an action on a message that has arrived applies just before the arrival.
   // With `settles`, a paused run continues until the node that the input reaches has synced its disk and sent its messages.
-  // The inputs in `followedBy` apply at the same instant, as part of the same action. Engine 3 ignores them.
+  // The inputs in `followedBy` apply at the same instant, as part of the same action.
   withFields('input', {
     input: simInputSchema,
     followedBy: v.optional(v.array(simInputSchema)),
@@ -218,8 +215,6 @@ const requestSchema = v.variant('type', [
       }),
     ]),
   }),
-  // Describes a slot in sentences. The page needs this for a frozen engine, which cannot answer `why`.
-  withFields('slot-detail', { slot }),
   withFields('stored-rows', { node: nodeIdSchema, from: integer(0, 1_000_000_000), count, atPlayhead: v.optional(v.boolean()) }),
   // Describes how the node recovered from its disk at `event`. Returns up to `count` steps, starting at `from`.
   withFields('recovery', {

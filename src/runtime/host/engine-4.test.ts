@@ -4,14 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { recoverRunAsTrace } from '../../features/runs/job/rescue-run.ts';
 import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../engines/testing.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
-import { makeEngineRouter } from './router.ts';
 import { FakeBrowserStorage, HostTestPage } from './testing.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { unwrapOrReject } from './rejected-error.ts';
 
 const TRACE = readFileSync('compat/released/engine-4/world-leader-dies.synod', 'utf8');
 
-const openPage = (device = new FakeBrowserStorage()): Promise<HostTestPage> => HostTestPage.open(device, {}, makeEngineRouter);
+const openPage = (device = new FakeBrowserStorage()): Promise<HostTestPage> => HostTestPage.open(device);
 const engineOfRun = async (page: HostTestPage): Promise<number> => detectTraceEngine((await page.request('save')).text);
 
 async function openFile(text: string): Promise<HostTestPage> {

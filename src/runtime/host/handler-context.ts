@@ -1,7 +1,6 @@
 // The state that request handlers share, and the ways in which they queue their work.
 import { UserFacingError } from './rejected-error.ts';
 import type { LiveRun } from './live-run.ts';
-import type { EngineDeps } from '../engines/engine.ts';
 import type { EngineWorkerMessage, EngineReplies } from './protocol.ts';
 import type { SerialQueue } from './serial-queue.ts';
 import type { PlaybackLoop } from './playback/playback-loop.ts';
@@ -14,8 +13,16 @@ import type { EngineRequest } from './check-request.ts';
 import type { Playhead } from './playback/playhead.ts';
 import { BRANCH_LIMIT_NOTICE, isNearBranchLimit } from './actions/story-branches.ts';
 
-export interface EngineHostDeps extends Omit<EngineDeps, 'post'> {
+export interface EngineHostDeps {
+  /** Opens the stored runs. `home` is the directory path of the page's URL. */
+  readonly openLibrary: (home: string) => RunLibrary;
   readonly post: (message: EngineWorkerMessage) => void;
+  /** Real time in milliseconds. */
+  readonly now: () => number;
+  /** Resolves after a real-time delay. A delay of 0 yields until pending messages have been handled. */
+  readonly sleep: (delayMs: number) => Promise<void>;
+  /** Reports an unexpected error that is not tied to a request. The worker should be considered broken. */
+  readonly failed: (error: unknown) => void;
 }
 
 /** State shared by all request handlers. */

@@ -314,7 +314,6 @@ describe('queries', () => {
   it('describes a slot and shows the requested log window', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('step', { unit: 'commit', direction: 1 });
-    expect((await page.request('slot-detail', { slot: 1 })).lines.length).toBeGreaterThan(0);
     await page.request('view', { firstSlot: 3, slots: 5 });
     await page.advance(PAINT_WAIT_MS);
     expect([page.frame.frame.log.first, page.frame.frame.log.count]).toEqual([3, 5]);

@@ -1,7 +1,7 @@
 // The engine side of the page protocol. Every request gets exactly one reply, a value or an error, after its changes have been sent. The
 // host only dispatches to handlers. It runs in the worker, and in tests with a fake clock.
 import { AssertionFailure, errorMessageOf } from '../../base/index.ts';
-import type { EngineHost } from '../engines/engine.ts';
+import { loadSecondStage } from './load-second-stage.ts';
 import { validateEngineRequest } from './check-request.ts';
 import { SerialQueue } from './serial-queue.ts';
 import { BranchReplay } from './queries/branch-replay.ts';
@@ -20,8 +20,8 @@ import { scriptHandlers } from './actions/script-handlers.ts';
 /** The requests of the first steps. Saving a run is among them, because it must work even if the second stage cannot be loaded. */
 const FIRST_STAGE_HANDLERS = { ...playbackHandlers, ...boardHandlers, ...scriptHandlers, start: handleEngineStart, save: handleSave };
 
-/** Complete once `second-stage.ts` has been imported. The router holds back the other requests until then. */
-export const requestHandlers: Partial<RequestHandlerMap> = { ...FIRST_STAGE_HANDLERS };
+/** Complete once `second-stage.ts` has been imported. */
+const requestHandlers: Partial<RequestHandlerMap> = { ...FIRST_STAGE_HANDLERS };
 
 export function addSecondStageHandlers(handlers: Omit<RequestHandlerMap, keyof typeof FIRST_STAGE_HANDLERS>): void {
   Object.assign(requestHandlers, handlers);
@@ -41,18 +41,42 @@ const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
   'open-config',
   'open-trace',
   'open-run',
+  'move-run',
 ];
 
 /** Request types that the page sends continuously during playback. */
-export const PLAYBACK_REQUESTS: readonly EngineRequest['type'][] = ['painted', 'space-time', 'write-time'];
+const PLAYBACK_REQUESTS: readonly EngineRequest['type'][] = ['painted', 'space-time', 'write-time'];
+
+export interface EngineHost {
+  readonly receive: (message: unknown) => void;
+}
 
 export function makeHost(deps: EngineHostDeps): EngineHost {
   const context = makeContext(deps);
-  return {
-    receive: (message) => {
-      if (hasRequestId(message)) void respond(context, message.id, message);
-    },
-  };
+  /** The requests that wait for the second stage, and those behind them, so that the order is kept. */
+  let held: RequestMessage[] | null = null;
+  let hasSecondStage = false;
+
+  async function loadAndRelease(first: RequestMessage): Promise<void> {
+    const waiting = (held = [first]);
+    try {
+      await loadSecondStage();
+      hasSecondStage = true;
+    } catch (error) {
+      deps.post({ type: 'reply', id: waiting.shift()!.id, ok: false, error: toErrorMessage(error) });
+    }
+    held = null;
+    waiting.forEach(receive);
+  }
+
+  function receive(message: unknown): void {
+    if (!hasRequestId(message)) return;
+    if (held !== null) held.push(message);
+    else if (hasSecondStage || String(message.type) in requestHandlers) void respond(context, message.id, message);
+    else void loadAndRelease(message);
+  }
+
+  return { receive };
 }
 
 function makeContext(deps: EngineHostDeps): HandlerContext {
@@ -118,5 +142,11 @@ function toErrorMessage(error: unknown): string {
   return error instanceof AssertionFailure ? `The simulator reached an invalid state: ${detail}.` : `The simulator failed: ${detail}.`;
 }
 
-export const hasRequestId = (message: unknown): message is { readonly id: number } =>
+/** A request that is not validated yet. */
+interface RequestMessage {
+  readonly id: number;
+  readonly type?: unknown;
+}
+
+const hasRequestId = (message: unknown): message is RequestMessage =>
   typeof message === 'object' && message !== null && 'id' in message && typeof message.id === 'number';

@@ -1,5 +1,6 @@
 // The open run: its timeline, its timeline markers and its persistence. Accessed only from the engine host's task queue.
 import { errorResult, ok, type Result, type EventNumber } from '../../base/index.ts';
+import { isOldEngine } from '../../core/sim/engines.ts';
 import { findForkParent, type Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
@@ -21,6 +22,7 @@ import { modeOf } from '../../core/sim/protocol/protocol-catalog.ts';
 import { toBookmarkViewModel } from './queries/bookmark-view-model.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
+const OLD_RUN_MESSAGE = 'The run is from an earlier engine, so it is read-only. Continue it as a new run to change it.';
 
 /** Collects timeline markers, and forwards simulation events to `RunPersister` once one is attached. */
 export class RunObserver extends TimelineMarkerCollector {
@@ -51,8 +53,14 @@ export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions =
   },
 });
 
-export function assertRunWritable({ recorder }: LiveRun): void {
+/** Call before changing the run's annotations or the names of its branches. */
+export function assertRunOwned({ recorder }: LiveRun): void {
   if (recorder.readOnly) throw new UserFacingError(READ_ONLY_MESSAGE);
+}
+
+/** Call before changing the run's events. */
+export function assertRunWritable({ readOnlyReason }: LiveRun): void {
+  if (readOnlyReason !== null) throw new UserFacingError(readOnlyReason);
 }
 
 const isAtOrAfter = (bookmark: Bookmark, branch: Branch, event: EventNumber): boolean =>
@@ -90,16 +98,35 @@ export class LiveRun {
     runObserver.extraListener = null;
   }
 
+  /** Whether an earlier engine replays the run, because its events differ on the current one. */
+  get isOld(): boolean {
+    return isOldEngine(this.timeline.header.config.engine);
+  }
+
+  /** Why the run takes no input, or null. */
+  get readOnlyReason(): string | null {
+    if (this.recorder.readOnly) return READ_ONLY_MESSAGE;
+    return this.isOld ? OLD_RUN_MESSAGE : null;
+  }
+
+  /** The number of events up to the current branch's tip, or up to its last planned input. */
+  get storedEnd(): EventNumber {
+    const { tipEvent, current } = this.timeline;
+    return Math.max(tipEvent, (current.journal.at(-1)?.event ?? -1) + 1);
+  }
+
+  /** Why the current branch gets no further events, or null. An old run still applies the inputs that it has stored. */
+  get endReason(): string | null {
+    return this.isOld && !this.recorder.readOnly && this.timeline.tipEvent < this.storedEnd ? null : this.readOnlyReason;
+  }
+
   /** Returns why the run cannot advance from the displayed state, or null if it can. */
   blockedReason(): string | null {
     const { timeline: t } = this;
     if (!t.atTip) return null;
     if (this.isWaitingForUser)
       return t.live.world.flights().length > 0 ? 'Click a waiting message to deliver it.' : 'Nothing more happens until a proposer acts.';
-    return (
-      t.stopped() ??
-      (this.recorder.readOnly ? READ_ONLY_MESSAGE : t.nextAt() === null ? 'The run is over, because no more events are scheduled.' : null)
-    );
+    return t.stopped() ?? this.endReason ?? (t.nextAt() === null ? 'The run is over, because no more events are scheduled.' : null);
   }
 
   /** Paxos for one value has no heartbeats, so it runs out of events whenever it waits for the user. */
@@ -110,7 +137,7 @@ export class LiveRun {
 
   /** Advances by one event. Returns null if the run is blocked; `blockedReason` says why. */
   forward(): AnyEventRecord | null {
-    return this.timeline.atTip && this.recorder.readOnly ? null : this.timeline.forward();
+    return this.timeline.atTip && this.endReason !== null ? null : this.timeline.forward();
   }
 
   /** Advances to the state after `event` events, or as far as the run can go. */
@@ -121,7 +148,7 @@ export class LiveRun {
 
   /** Records checked inputs as one action at the displayed state, without executing them. */
   record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction & { readonly keptBranch: string | undefined }> {
-    if (this.recorder.readOnly) return errorResult(READ_ONLY_MESSAGE);
+    if (this.readOnlyReason !== null) return errorResult(this.readOnlyReason);
     if (this.isStory) makeRoomForBranch(this.timeline, this.recorder);
     const keptBranch = hasNotableFuture(this.timeline) ? formatBranchName(this.timeline.current, this.timeline.header.config) : undefined;
     const stepsBefore = this.steps.index;

@@ -40,16 +40,14 @@ export type EngineReplies = { [Type in EngineRequest['type']]: Type extends keyo
 interface ReplyValues {
   /** `note` is a message explaining why the trace was only partly replayed or verified; otherwise null. */
   'open-trace': { readonly note: string | null };
-  /** `says` is a message describing how the run differs after migration to the current engine. */
+  /** `says` is a message describing how the run differs on the current engine. */
   'move-run': { readonly says: string };
-  /** `notice` is a message for the user if an older engine version was chosen. `events` is each scenario's event count. */
-  'choose-engine': { readonly engine: number; readonly notice: Notice | null; readonly events: readonly number[] };
   runs: readonly StoredRunSummary[];
   'save-run': ReplyValues['save'];
   save: { readonly name: string; readonly text: string };
   link: { readonly text: string; readonly event: EventNumber };
-  /** The timeline position before a `step` request, so that a seek can return to it. Earlier engine versions reply null. */
-  step: { readonly event: EventNumber; readonly at: Micros } | null;
+  /** The timeline position before a `step` request, so that a seek can return to it. */
+  step: { readonly event: EventNumber; readonly at: Micros };
   'shared-extent': SharedExtent;
   'shared-steps': SharedSteps;
   /** `event` is the displayed event, or null if the shared branch is not the current one. */
@@ -64,8 +62,8 @@ interface ReplyValues {
   /** Null if a trial says nothing about a real write, as under load. */
   'write-time': WriteTimeReport | null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };
-  /** `warnings` names the parts of the condition that can never hold in this run. Engine 3 omits it. */
-  holds: { readonly holds: boolean; readonly warnings?: readonly string[] };
+  /** `warnings` names the parts of the condition that can never hold in this run. */
+  holds: { readonly holds: boolean; readonly warnings: readonly string[] };
   /**
    * `forked` is the ID of the new branch, if the action forked. `keptBranch` names the old one, if it is worth a notice. `wentBack` is
    * set if the action applied before the displayed event.
@@ -74,7 +72,6 @@ interface ReplyValues {
   events: readonly DescribedEvent[];
   'find-events': { readonly events: readonly DescribedEvent[]; readonly searchedBackTo: EventNumber; readonly done: boolean };
   why: WhyAnswer;
-  'slot-detail': { readonly lines: readonly string[] };
   'stored-rows': {
     readonly kind: 'memory' | 'indexeddb';
     readonly total: number;
@@ -275,10 +272,12 @@ export interface RunViewModel {
   readonly storage: StorageState;
   /** True if another tab owns the run. */
   readonly readOnly: boolean;
+  /** Set for an old run: the earlier engine that replays it. Its events cannot change, but its annotations can. */
+  readonly oldEngine?: number;
   readonly canUndo: boolean;
   readonly storyId?: StoryId;
-  /** Whether scripts continue the run's story. Engine 3 omits it. */
-  readonly isStory?: boolean;
+  /** Whether scripts continue the run's story. */
+  readonly isStory: boolean;
   /** Number of user actions on all branches, excluding scripted inputs. */
   readonly acts: number;
   /** The error message, if the engine halted on an internal bug or on `ruleFailure`. */
@@ -314,8 +313,8 @@ export type EngineWorkerMessage =
       readonly automatic?: { readonly tempo: number; readonly rate: number };
       readonly live: boolean;
     }
-  /** `engine` is the version of the engine that executes the run. With `precedesFrame`, the run's frame follows at once. */
-  | { readonly type: 'run'; readonly run: RunViewModel; readonly engine?: number; readonly precedesFrame?: boolean }
+  /**  With `precedesFrame`, the run's frame follows at once. */
+  | { readonly type: 'run'; readonly run: RunViewModel; readonly precedesFrame?: boolean }
   /** Progress of replaying a run before it is displayed. Null when finished. */
   | { readonly type: 'opening'; readonly progress: RunLoadProgress | null }
   /** Progress of a long branch comparison. `total` is an upper bound. */

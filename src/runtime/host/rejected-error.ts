@@ -6,9 +6,9 @@ export class UserFacingError extends Error {
   override readonly name = 'Refused';
 }
 
-/** Compares the error name instead of using `instanceof`, because each legacy engine bundles its own class. Rule code is user input too. */
+/** Rule code is user input too. */
 export const isUserFacingError = (error: unknown): error is UserFacingError | RuleCodeError =>
-  (error instanceof Error && error.name === 'Refused') || error instanceof RuleCodeError;
+  error instanceof UserFacingError || error instanceof RuleCodeError;
 
 /** Returns the result's value, or throws its error as a `UserFacingError`, after `prefix`. */
 export function unwrapOrReject<T>(result: Result<T>, prefix = ''): T {

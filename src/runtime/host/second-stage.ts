@@ -7,7 +7,6 @@ import { queryHandlers } from './queries/query-handlers.ts';
 import { openHandlers } from './runs/open-handlers.ts';
 
 export { readScenarioJson } from '../../core/scenario/scenario-json.ts';
-export { chooseEngineForOpenRequest, chooseEngineForPage } from './runs/plan-opening.ts';
 export { timelineFromTrace } from './runs/replay-trace.ts';
 
 addSecondStageHandlers({ ...actionHandlers, ...advanceHandlers, ...openHandlers, ...queryHandlers });

@@ -3,7 +3,7 @@ import { once } from '../../base/index.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import { loadSecondStage } from './load-second-stage.ts';
 import type { EngineRequestMessage, EngineWorkerMessage } from './protocol.ts';
-import { makeEngineRouter } from './router.ts';
+import { makeHost } from './host.ts';
 import { sleep } from './sleep.ts';
 
 const scope = self as unknown as {
@@ -17,7 +17,7 @@ const preloadSecondStage = once(async () => {
 });
 
 export function serveEngine(openLibrary: (home: string) => RunLibrary): void {
-  const host = makeEngineRouter({
+  const host = makeHost({
     openLibrary,
     post: (message) => scope.postMessage(message),
     now: () => performance.now(),

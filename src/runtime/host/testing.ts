@@ -29,7 +29,6 @@ export class FakeBrowserStorage {
     list: makeMemoryRunList(),
     stores: () => Promise.resolve([]),
     open: (id, options) => openRunStore(this.storeOf(id).platform(), options),
-    engineOf: async (id) => Number(/"engine":(\d+)/.exec(this.storeOf(id).tables.meta.get('header')?.text ?? '')?.[1] ?? 0) || null,
     read: (id) => readRunWithoutDisks(makeMemoryDatabase(this.storeOf(id).tables), this.storeOf(id).files),
     write: () => Promise.reject(new Error('Test restores with the IndexedDB library.')),
     isInUse: () => Promise.resolve(!this.ownsRun),

@@ -9,16 +9,12 @@ import type { Branch } from '../../core/history/branch.ts';
 import type { LiveRun } from './live-run.ts';
 import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, BranchViewModel } from './protocol.ts';
 import { describeLatestEvent } from './queries/describe-checked-event.ts';
-import { formatViolationLine } from '../../core/checks/findings.ts';
-import { describeEngineFaults, describeMissedViolation, type EngineFaultReport } from '../../core/trace/describe-engine-faults.ts';
-import type { KnownFault } from '../../consensus/known-faults.ts';
 import type { BoardOptions } from './playback/step-cursor.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';
 import { listFirstProposals } from '../../core/steps/display/project-board.ts';
 import type { Playhead } from './playback/playhead.ts';
-import { rewordViolations } from './queries/reword-violations.ts';
+import { rewordViolation } from './queries/reword-violations.ts';
 import { describeDivergence, formatBranchName } from './queries/branch-names.ts';
 import { findOpeningCaption, loadIntroductionWording, needsIntroductionWording, wordIntroduction } from './runs/introduction.ts';
 import { toBookmarkViewModel } from './queries/bookmark-view-model.ts';
@@ -49,8 +45,6 @@ export class PageUpdateSender {
   private readonly deps: EngineHostDeps;
   private readonly playhead: Playhead;
   private run: LiveRun | null = null;
-  /** The known faults of the open run that the page has been told about. */
-  private readonly announcedFaults = new Set<KnownFault>();
   private notationLine = printNotation(DEFAULT_NOTATION);
   private isFrameDue = false;
   private isAwaitingPaint = false;
@@ -70,7 +64,6 @@ export class PageUpdateSender {
 
   setRun(run: LiveRun): void {
     this.run = run;
-    this.announcedFaults.clear();
     // The page learns of the run's own notation only with the first frame, which should already have it.
     this.setNotation(printNotation({ ...notationOf(this.notationLine), ...notationOf(run.timeline.annotations.notation) }));
   }
@@ -170,25 +163,21 @@ export class PageUpdateSender {
       messages.push(() => ({
         type: 'run',
         run: { ...full, storage: run.recorder.state() },
-        engine: run.timeline.header.config.engine,
         precedesFrame: hasFrame,
       }));
     }
     if (!hasFrame) return messages;
     this.isFrameDue = false;
     this.isAwaitingPaint = true;
-    const { violationCause, notices } = this.engineFaultsOf(run.timeline);
     const boardPart = this.boardOf(run);
     const openingCaption = findOpeningCaption(run, boardPart.board);
     const frame = {
       ...buildDisplayedFrame(run.timeline, this.view),
-      ...(violationCause === null ? {} : { violationCause }),
       ...(openingCaption && { openingCaption }),
       ...boardPart,
     };
     this.wasBoardPartial = frame.board?.isPartial === true;
     const motion = run.steps.takeMotion(frame.board);
-    if (notices.length > 0) messages.push(() => ({ type: 'notice', notice: knownFaultNotice(notices) }));
     const live = run.timeline.atTip;
     const { playing, speed, tempo, rate } = this.playhead;
     messages.push(() => {
@@ -215,33 +204,12 @@ export class PageUpdateSender {
     const pace = !playing ? 'paused' : tempo === null && speed > MAX_SPEED_WITH_STEPS ? 'fast' : 'playing';
     return { board: steps.board({ ...board, allowsPartial: !this.wasBoardPartial }, pace) };
   }
-
-  /** Describes the faults up to the displayed event. `notices` is empty unless one of the faults is new to the page. */
-  private engineFaultsOf(timeline: Timeline): EngineFaultReport {
-    const { header, current, shown } = timeline;
-    const { knownFaults } = shown.world;
-    const report = describeEngineFaults(header.config.engine, { header, journal: current.journal }, shown.violation, knownFaults);
-    const missed = rewordViolations(timeline, shown).missedViolation;
-    const violationCause =
-      report.violationCause ?? (missed ? `${formatViolationLine(missed)} ${describeMissedViolation(header.config.engine)}` : null);
-    const announced = this.announcedFaults.size;
-    for (const { fault } of knownFaults) this.announcedFaults.add(fault);
-    return { violationCause, notices: this.announcedFaults.size > announced ? report.notices : [] };
-  }
 }
-
-const knownFaultNotice = (notices: readonly string[]): Notice => ({
-  id: 'known-fault',
-  tone: 'info',
-  title: 'A known fault of an earlier engine',
-  text: `${notices.join(' ')} To see the run without the fault, replay it on engine ${ENGINE_VERSION}, under Teach > Lecture and notes.`,
-});
 
 export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
   const { shown } = t;
   const { world, record } = shown;
-  const violations = rewordViolations(t, shown);
-  const { violation } = violations;
+  const violation = rewordViolation(t, shown);
   const { answers, before, changedAt, ...counted } = shown.counters;
   const counters = {
     ...counted,
@@ -252,7 +220,6 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
   const sentence = describeLatestEvent({ record, world, violation });
   return {
     ...buildViewFrame(world, view, shown.checks, sentence, { violation, counters }),
-    ...violations,
     nextAt: t.nextAt(),
     wentOn: shown.wentOn,
     ...(world.config.oneValue && { firstProposals: listFirstProposals(t.current.journal) }),
@@ -282,10 +249,11 @@ function runFrame(run: LiveRun): RunViewModel {
     tipEvent: t.tipEvent,
     tipAt: t.live.at,
     branches: [...t.branches.all()].map((b) => summarizeBranchForUi(t, b)),
-    ...observer.frameOf(t.current, rewordViolations(t, t.live).violation),
+    ...observer.frameOf(t.current, rewordViolation(t, t.live)),
     storage: recorder.state(),
     readOnly: recorder.readOnly,
-    canUndo: t.lastAction().length > 0,
+    ...(run.isOld && { oldEngine: t.header.config.engine }),
+    canUndo: !run.isOld && t.lastAction().length > 0,
     ...(t.header.storyId && { storyId: t.header.storyId }),
     isStory,
     acts: t.userInputCount,

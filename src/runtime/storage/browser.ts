@@ -11,7 +11,7 @@ import { openKeyframeTable } from './keyframe-table.ts';
 import { openRunStore, type StoragePlatform } from './open-store.ts';
 import { makeRandomToken, openTabCoordinator } from './tab-ownership.ts';
 import { readRunWithoutDisks, type RunWithoutDisks } from './run-content.ts';
-import { BACKUP_JOURNAL_FILES, ALL_BACKUP_FILES, openBackupJournal } from './backup-journal.ts';
+import { ALL_BACKUP_FILES, openBackupJournal } from './backup-journal.ts';
 
 /** Name of the legacy store, which held one run for the whole host. The first deployment to open it owns it. */
 const LEGACY_STORE_NAME = 'synod';
@@ -33,7 +33,6 @@ export function openBrowserRunLibrary(home: string): RunLibrary {
     list: openList(libraryName),
     stores: () => storesNamed(`${libraryName} `, home),
     open: (id, options) => openRunStore(makeBrowserPlatform(id, home), options),
-    engineOf: (id) => readEngineVersion(id, home),
     read: async (id) => {
       const files = await snapshotOpfs(id, ALL_BACKUP_FILES);
       return readRunWithoutDisks(await openExisting(id), files);
@@ -171,22 +170,6 @@ async function ownsLegacyStore(home: string): Promise<boolean> {
   if (!(await databases(LEGACY_STORE_NAME)).includes(LEGACY_STORE_NAME)) return true;
   const durable = await openIndexedDb({ name: LEGACY_STORE_NAME, home });
   return ((await durable.home().finally(durable.close)) ?? home) === home;
-}
-
-// Reads the engine version from the database, or else from the header line of the backup journal.
-async function readEngineVersion(name: string, home: string): Promise<number | null> {
-  if ((await databases(name)).includes(name)) {
-    const durable = await openIndexedDb({ name, home });
-    const engine = await durable.engine().finally(durable.close);
-    if (engine !== null) return engine;
-  }
-  if (typeof navigator === 'undefined' || typeof navigator.storage?.getDirectory !== 'function') return null;
-  const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle(name);
-  for (const file of BACKUP_JOURNAL_FILES) {
-    const [, engine] = /"engine":(\d+)/.exec(await (await (await folder.getFileHandle(file)).getFile()).slice(0, 500).text()) ?? [];
-    if (engine !== undefined) return Number(engine);
-  }
-  return null;
 }
 
 // Clear each database first, because a suspended tab can hold it open and delay its deletion.

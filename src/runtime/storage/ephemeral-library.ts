@@ -13,7 +13,6 @@ export const openInMemoryRunLibrary = (): RunLibrary =>
     list: makeMemoryRunList(),
     stores: () => Promise.resolve([]),
     open: (_id, options) => openInMemory(options),
-    engineOf: () => Promise.resolve(null),
     read: () => Promise.resolve(null),
     write: () => Promise.reject(new StorageFailure('unavailable')),
     isInUse: () => Promise.resolve(false),
@@ -23,11 +22,10 @@ export const openInMemoryRunLibrary = (): RunLibrary =>
     now: () => 0,
   });
 
-function openInMemory({ notice = () => undefined, frozenEngine }: OpenStoreOptions): Promise<OpenedStore> {
+function openInMemory({ notice = () => undefined }: OpenStoreOptions): Promise<OpenedStore> {
   const store = new RunStore({
     database: makeMemoryDatabase(),
     why: 'A saved web page does not store runs. Save the run as a file to keep it.',
-    frozenEngine,
     token: 'alone',
     tabs: NOOP_TAB_COORDINATOR,
     lost: () => undefined,

@@ -32,7 +32,7 @@ const OPEN_TIMEOUT_MS = 5_000;
 const MAX_OPEN_ATTEMPTS = 6;
 const RETRY_DELAY_MS = 400;
 
-type IndexedRunDatabase = RunDatabase & { home(): Promise<string | null>; engine(): Promise<number | null> };
+type IndexedRunDatabase = RunDatabase & { home(): Promise<string | null> };
 
 /** `home` is the folder path of the deployment that owns the run. @throws StorageFailure if IndexedDB is unavailable or blocked. */
 export async function openIndexedDb({ name, home = '' }: { readonly name: string; readonly home?: string }): Promise<IndexedRunDatabase> {
@@ -50,11 +50,6 @@ export async function openIndexedDb({ name, home = '' }: { readonly name: string
       withStorageErrors(async () => {
         const found = await connection.use().get('meta', 'owner');
         return found !== undefined && 'home' in found ? found.home : null;
-      }),
-    engine: () =>
-      withStorageErrors(async () => {
-        const header = await connection.use().get('meta', 'header');
-        return header !== undefined && 'text' in header ? Number(/"engine":(\d+)/.exec(header.text)?.[1] ?? Number.NaN) || null : null;
       }),
     claim: (newToken) =>
       withStorageErrors(async () => {

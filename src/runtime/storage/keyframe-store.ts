@@ -34,7 +34,7 @@ export class KeyframeStore {
   private olderKeyframeKeys: KeyframeKey[] = [];
   private pending: (() => KeyframeTableChange)[] = [];
   private interval = 1;
-  private sum = new InputDigest([]);
+  private sum = new InputDigest([], ENGINE_VERSION);
   /** Whether the run was restored from a persisted keyframe. */
   isUsed = false;
   /** Resolves when the run is stored up to its tip. A keyframe ahead of the stored run would be useless. */
@@ -88,7 +88,7 @@ export class KeyframeStore {
       const saved = this.facts.get(id);
       if (saved === undefined || saved.event > tip) continue;
       const latest = this.latest.find((m) => m.branch === id)!;
-      if (latest.inputs !== new InputDigest(collectBranchInputs(run, id)).before(latest.event)) continue;
+      if (latest.inputs !== new InputDigest(collectBranchInputs(run, id), run.header.config.engine).before(latest.event)) continue;
       known.set(id, { facts: deserializeGraph(saved.text, {}) as BranchMetadata, keyframe: keyframeOf(latest) });
     }
     this.isUsed = known.size > 0;
@@ -102,7 +102,7 @@ export class KeyframeStore {
     try {
       const found = (await this.table!.load()).moments.filter((m) => m.stamp === stamp);
       for (const branch of t.branches.all()) {
-        const sum = new InputDigest(branch.journal);
+        const sum = new InputDigest(branch.journal, t.header.config.engine);
         const branchKeyframes = found.filter(
           (m) => m.branch === branch.id && m.event <= branch.tipEvent && m.inputs === sum.before(m.event),
         );
@@ -118,7 +118,7 @@ export class KeyframeStore {
     const { id, journal, tipEvent } = branch;
     const before = this.facts.get(id)?.event;
     if (this.table === null || !this.mayWrite || before === tipEvent) return;
-    if (this.sum.journal !== journal) this.sum = new InputDigest(journal);
+    if (this.sum.journal !== journal) this.sum = new InputDigest(journal, t.header.config.engine);
     const moment = t.endOf(branch).clone();
     const identity = this.identify(id, moment);
     const facts = savedFacts(id, captureBranchMetadata(t, branch, observerState));
@@ -147,7 +147,7 @@ export class KeyframeStore {
   async keepWhole(t: Timeline, observerState: (branch: Branch) => unknown): Promise<void> {
     if (this.table === null || !this.mayWrite) return;
     for (const branch of t.branches.all()) {
-      this.sum = new InputDigest(branch.journal);
+      this.sum = new InputDigest(branch.journal, t.header.config.engine);
       const past = branch.keyframes.filter((k) => k.event > 0 && k.event < branch.tipEvent && k.event % KEYFRAME_SAVE_INTERVAL === 0);
       const moments = past.map((k) => ({ ...this.identify(branch.id, k), text: serializeSimState(k.moment()) }));
       this.olderKeyframeKeys.push(...past.map((k): KeyframeKey => [branch.id, k.event]));
@@ -214,14 +214,15 @@ const savedFacts = (branch: number, facts: BranchMetadata): PersistedBranchSumma
   text: serializeGraph(facts, {}),
 });
 
-/** Incremental digest of a journal's inputs. Relies on the journal being append-only. */
+/** Incremental digest of an append-only journal. It includes the engine, so that an upgraded run does not use its earlier keyframes. */
 class InputDigest {
   readonly journal: readonly InputJournalEntry[];
   private count = 0;
   private readonly digest = makeDigest();
 
-  constructor(journal: readonly InputJournalEntry[]) {
+  constructor(journal: readonly InputJournalEntry[], engine: number) {
     this.journal = journal;
+    addTextToDigest(this.digest, String(engine));
   }
 
   /** Returns the digest of the inputs before `event`, which must not decrease between calls. */

@@ -30,7 +30,6 @@ export interface KeyframeTableChange {
 
 export type KeyframeKey = readonly [branch: number, event: EventNumber];
 
-/** Frozen (older) engines also use this interface, so members may only be added. See src/runtime/engines/engine.ts. */
 export interface KeyframeTable {
   /** Loads each branch's summary and latest keyframe, and the keys of all keyframes. */
   latest(): Promise<Pick<KeyframeTableChange, 'facts'> & { latest: readonly PersistedKeyframe[]; places: readonly KeyframeKey[] }>;

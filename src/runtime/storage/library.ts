@@ -8,7 +8,6 @@ import { Timeline } from '../../core/history/timeline.ts';
 import { setUpScenario } from '../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../core/scenario/parse-scenario.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { tryOrWarn } from './failure.ts';
 import { setUpStory } from '../../core/scripts/plan-script.ts';
 import type { Run } from '../../core/history/run.ts';
@@ -22,8 +21,6 @@ interface RunLibraryBackend {
   /** Lists the existing stores, independently of the run list. */
   readonly stores: () => Promise<readonly string[]>;
   readonly open: (id: string, options: OpenStoreOptions) => Promise<OpenedStore>;
-  /** Reads the engine version recorded in a store. Null if there is none or it is unreadable. */
-  readonly engineOf: (id: string) => Promise<number | null>;
   /** Returns null if the store is empty. Throws if the run is damaged. */
   readonly read: (id: string) => Promise<RunWithoutDisks | null>;
   readonly write: (id: string, run: RunWithoutDisks) => Promise<void>;
@@ -69,11 +66,6 @@ export class RunLibrary {
   async idsCreatedAfter(epochMillis: number): Promise<readonly string[]> {
     const runs = await this.all();
     return runs.filter(({ id, begun }) => (begun || (this.platform.createdAt?.(id) ?? 0)) > epochMillis).map(({ id }) => id);
-  }
-
-  /** Returns the engine version that a run needs, or null if none is recorded. */
-  engineOf(id: string): Promise<number | null> {
-    return tryOrDefault(() => this.platform.engineOf(id), null);
   }
 
   /** Opens the requested run. Falls back to the most recently used run, and then to a new empty store. */
@@ -209,7 +201,7 @@ function hasUserChanges({ author, notes, privateNotes, bookmarks, branches, jour
 
 /** Whether opening a built-in scenario and playing it reproduces exactly this run. */
 async function isUnmodifiedBuiltInRun(run: RunWithoutDisks): Promise<boolean> {
-  if (run.engine !== ENGINE_VERSION || hasUserChanges(run)) return false;
+  if (hasUserChanges(run)) return false;
   const [{ BUILT_IN_SCENARIOS }] = await Promise.all([import('../../core/scenario/built-in-scenarios.ts'), loadProtocols()]);
   return BUILT_IN_SCENARIOS.some(({ title, text }) => title === run.title && sameJson(setupOfScenario(text), setupOf(run)));
 }

@@ -16,6 +16,7 @@ import {
   evaluateRecoveryReplay,
   planRecovery,
   restartFromDisks,
+  withEngine,
   type BackupJournalState,
   type DatabaseState,
   type RecoveryPlan,
@@ -24,9 +25,12 @@ import {
 import { NO_COMMITS, type RunDatabase, type StorageCommitPoint, type StoredRun } from './run-database.ts';
 import { makeRandomToken, type TabCoordinator } from './tab-ownership.ts';
 
-/** `disks` has each node's durable rows after the replay. `why` says why the run could not be replayed to the requested event. */
+/**
+ * `disks` has each node's durable rows after the replay, and `engine` has executed it. `why` says why the run could not be replayed to the
+ * requested event.
+ */
 export type StoreReplayResult =
-  | { readonly ok: true; readonly cut: StorageCommitPoint; readonly disks: StoredRun['disks'] }
+  | { readonly ok: true; readonly engine: number; readonly cut: StorageCommitPoint; readonly disks: StoredRun['disks'] }
   | { readonly ok: false; readonly why: string };
 
 /**
@@ -53,7 +57,7 @@ export type StoreRecoveryResult =
     };
 
 /** A run to be stored. The store assigns its session ID. */
-export type NewStoredRun = Omit<StoredRun, 'session' | 'damage' | 'engine'>;
+export type NewStoredRun = Omit<StoredRun, 'session' | 'damage'>;
 
 export interface OpenedStore {
   readonly store: RunStore;
@@ -64,8 +68,6 @@ export interface OpenStoreOptions extends Pick<RunStartOptions, 'left' | 'take' 
   readonly replay: StoreReplayFunction;
   /** Called when writing the backup journal fails. The run continues with IndexedDB only. */
   readonly notice?: (notice: Notice) => void;
-  /** Set if a frozen engine executes the run, because its configuration does not name the engine. */
-  readonly frozenEngine?: number;
   /**
    * Creates the keyframe store. The run's engine supplies it because keyframes contain that engine's state. If omitted, no keyframes are
    * persisted.
@@ -151,7 +153,13 @@ async function restart(
   const replayed = await replay({ ...run, current: cut.branch }, cut.branch, cut.event, backends.past);
   const notices = lostDisks.length === 0 ? planned.notices : [...planned.notices, STORAGE_NOTICES.diskLost(lostDisks)];
   if (!replayed.ok) return { act: 'nothing', notices: [...notices, STORAGE_NOTICES.notReplayed(replayed.why)] };
-  const restarted: StoredRun = { ...run, session, disks: replayed.disks, cut: replayed.cut };
+  const restarted: StoredRun = {
+    ...run,
+    session,
+    header: withEngine(run.header, replayed.engine),
+    disks: replayed.disks,
+    cut: replayed.cut,
+  };
   return { act: 'resume', run: restarted, progress: NO_COMMITS, write: true, notices, lostDisks };
 }
 
@@ -239,7 +247,7 @@ const sessionsOf = ({ primaryState, backupState, marked }: OpenedBackends): read
 function makeStoreDeps(
   platform: StoragePlatform,
   backends: OpenedBackends,
-  { notice = () => undefined, lost = () => undefined, frozenEngine }: OpenStoreOptions,
+  { notice = () => undefined, lost = () => undefined }: OpenStoreOptions,
 ): RunStoreDeps {
   const { database, token, why, backup, primaryState } = backends;
   const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
@@ -247,7 +255,6 @@ function makeStoreDeps(
     database,
     why,
     token,
-    frozenEngine,
     backup,
     marker: platform.marker,
     past: backends.past,

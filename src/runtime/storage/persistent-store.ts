@@ -34,8 +34,6 @@ export interface RunStoreDeps {
   /** Called when another tab takes over the run. */
   readonly lost: () => void;
   readonly notice: (notice: Notice) => void;
-  /** See `OpenStoreOptions.frozenEngine`. */
-  readonly frozenEngine: number | undefined;
   session: string;
   progress: StorageCommitCounts;
 }
@@ -49,7 +47,7 @@ export function nextStorageSessionId(known: readonly (string | undefined)[]): st
   return `${String(epoch).padStart(8, '0')}-${makeRandomToken()}`;
 }
 
-/** Frozen engines also use this class, so its public members may only be extended. Methods that write throw `StorageFailure`. */
+/** Methods that write throw `StorageFailure`. */
 export class RunStore {
   private readonly deps: RunStoreDeps;
   /** True while a storage transaction is in progress. */
@@ -122,7 +120,7 @@ export class RunStore {
     });
   }
 
-  /** Switches to in-memory storage after a failure. Engine 3 calls this method by name. */
+  /** Switches to in-memory storage after a failure. */
   retreat(run: NewStoredRun, why: string): Promise<void> {
     return this.runExclusive(async () => {
       const { deps } = this;
@@ -174,7 +172,7 @@ export class RunStore {
 
   /** Writes the backup journal for a run that is already in IndexedDB. Used while opening. */
   writeBackup(run: StoredRun): Promise<void> {
-    this.withBackup((backup) => backup.begin(this.withEngine(run), this.deps.progress));
+    this.withBackup((backup) => backup.begin(run, this.deps.progress));
     return this.mark(run);
   }
 
@@ -183,17 +181,12 @@ export class RunStore {
     await this.writeEntireRun(run, this.deps.progress);
   }
 
-  private async writeEntireRun(found: StoredRun, progress: StorageCommitCounts): Promise<void> {
-    const run = this.withEngine(found);
+  private async writeEntireRun(run: StoredRun, progress: StorageCommitCounts): Promise<void> {
     if (run.session !== this.deps.session) this.deps.past.begin(run.session);
     await this.deps.database.reset(run, progress);
     this.deps.session = run.session;
     this.deps.progress = progress;
     await this.writeBackup(run);
-  }
-
-  private withEngine(run: StoredRun): StoredRun {
-    return { ...run, engine: this.deps.frozenEngine ?? run.header.config.engine };
   }
 
   // The run presence marker only helps detect data loss, so a failure to write it is ignored.

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../base/index.ts';
 import { pickAnnotations, appendBookmarksToNotes } from '../../core/history/run-annotations.ts';
 import type { Run } from '../../core/history/run.ts';
-import type { DiskRow } from '../../core/sim/types.ts';
+import type { DiskRow, RunHeader } from '../../core/sim/types.ts';
 import type { StorageCommitPoint, LoadedRun, StorageCommitCounts, StoredRun } from './run-database.ts';
 import type { RunPresenceData } from './marker.ts';
 import { STORAGE_NOTICES } from './notices.ts';
@@ -174,19 +174,21 @@ export function evaluateRecoveryReplay(
   const unexpected = differing.filter((node) => !damaged.includes(node));
   if (unexpected.length > 0) return restartInstead(planned, STORAGE_NOTICES.differs(unexpected.map(idOf)));
   const notices = damaged.length === 0 ? planned.notices : [...planned.notices, STORAGE_NOTICES.rowsRebuilt(damaged.map(idOf))];
-  const run = toStoredRun(planned, replayed.cut, replayed.disks);
-  return { act: 'resume', run, progress: planned.progress, write: planned.write || damaged.length > 0, notices };
+  const run = toStoredRun(planned, replayed);
+  // An upgraded run is stored with its new engine before it gets further events. The rewrite is one transaction, and the disks stay the same.
+  const isUpgraded = replayed.engine !== planned.run.header.config.engine;
+  return { act: 'resume', run, progress: planned.progress, write: planned.write || damaged.length > 0 || isUpgraded, notices };
 }
 
 function evaluateRebuild(planned: Extract<RecoveryPlan, { act: 'rebuild' }>, replayed: StoreReplayResult): ReplayRecoveryDecision {
   const { progress, notices, otherwise } = planned;
-  if (replayed.ok) return { act: 'resume', run: toStoredRun(planned, replayed.cut, replayed.disks), progress, write: true, notices };
+  if (replayed.ok) return { act: 'resume', run: toStoredRun(planned, replayed), progress, write: true, notices };
   const failure = STORAGE_NOTICES.notRebuilt(planned.run.title, replayed.why);
   return { act: 'instead', plan: { ...otherwise, notices: [failure, ...otherwise.notices] } };
 }
 
 function restartInstead(planned: Extract<RecoveryPlan, { act: 'compare' }>, why: Notice): ReplayRecoveryDecision {
-  const from = toStoredRun(planned, planned.cut, planned.rows);
+  const from = toStoredRun(planned, { engine: planned.run.header.config.engine, cut: planned.cut, disks: planned.rows });
   return { act: 'instead', plan: { act: 'restart', from, damaged: planned.damaged, notices: [...planned.notices, why] } };
 }
 
@@ -229,9 +231,23 @@ function sameRows(a: readonly DiskRow[], b: readonly DiskRow[]): boolean {
   return a.length === b.length && a.every((row, i) => row.lsn === b[i]!.lsn && serializeDiskRow(row) === serializeDiskRow(b[i]!));
 }
 
-function toStoredRun({ session, run }: ReplayTarget, cut: StorageCommitPoint, disks: StoredRun['disks']): StoredRun {
+export const withEngine = (header: RunHeader, engine: number): RunHeader => ({ ...header, config: { ...header.config, engine } });
+
+function toStoredRun(
+  { session, run }: ReplayTarget,
+  { engine, cut, disks }: Omit<Extract<StoreReplayResult, { ok: true }>, 'ok'>,
+): StoredRun {
   const branches = extendBranchToCommitPoint(run.branches, cut);
-  return { session, ...pickAnnotations(run), header: run.header, branches, journal: run.journal, cut, disks, damage: [] };
+  return {
+    session,
+    ...pickAnnotations(run),
+    header: withEngine(run.header, engine),
+    branches,
+    journal: run.journal,
+    cut,
+    disks,
+    damage: [],
+  };
 }
 
 const runOf = (r: StoredRun): Run => ({

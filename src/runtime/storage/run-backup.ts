@@ -6,7 +6,7 @@ import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../..
 import type { RunLibrary, StoredRunEntry } from './library.ts';
 import type { RunWithoutDisks } from './run-content.ts';
 import { branchesSchema, commitPointSchema, toRunHeader, toStoredHeader, storedHeaderSchema } from './store-layout.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
+import { KNOWN_ENGINES } from '../../core/sim/engines.ts';
 
 const MAX_DATE = 8.64e15;
 const amount = v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_DATE));
@@ -93,7 +93,7 @@ export async function importRuns(library: RunLibrary, records: readonly unknown[
 }
 
 function parseRecord(found: unknown): RunRecord {
-  if (v.is(v.object({ head: v.object({ engine: v.number() }) }), found) && found.head.engine > ENGINE_VERSION)
+  if (v.is(v.object({ head: v.object({ engine: v.number() }) }), found) && !KNOWN_ENGINES.includes(found.head.engine))
     throw new Error('The run needs a newer version of Synod.');
   const record = validateWithSchema(recordSchema, 'The run', found);
   if (!record.ok) throw new Error(record.error);
@@ -139,5 +139,5 @@ function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunWithoutDis
 
 function toContent({ head, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
   const journal = new Map(branches.map((b, i) => [b.id, journals[i]!]));
-  return { session: head.session, engine: head.engine, header: toRunHeader({ head, branches, journal }), ...about, branches, journal, cut };
+  return { session: head.session, header: toRunHeader({ head, branches, journal }), ...about, branches, journal, cut };
 }

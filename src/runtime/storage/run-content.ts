@@ -23,7 +23,7 @@ export async function readRunWithoutDisks(durable: RunDatabase | null, files: Fi
   if (isIntact && (backup === null || !isDatabaseBehindBackup(loaded, backup))) return loaded.run;
   if (backup?.whole !== true) throw new Error('The stored run is damaged.');
   const { copy, cut } = backup;
-  const { session, engine } = copy.head;
+  const { session } = copy.head;
   const branches = extendBranchToCommitPoint(copy.branches, cut);
-  return { session, engine, header: toRunHeader(copy), ...pickAnnotations(copy.about), branches, journal: copy.journal, cut };
+  return { session, header: toRunHeader(copy), ...pickAnnotations(copy.about), branches, journal: copy.journal, cut };
 }

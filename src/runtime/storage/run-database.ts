@@ -19,8 +19,6 @@ export interface StorageCommitPoint {
 export interface StoredRun extends RunAnnotations {
   /** ID assigned when the run starts, shared by the database, backup journal and Cache API record. Later runs have higher IDs. */
   readonly session: string;
-  /** Engine version that executes the run. Defaults to `header.config.engine`, which runs of frozen engines lack. */
-  readonly engine?: number;
   readonly header: RunHeader;
   readonly branches: readonly RunBranch[];
   /** Each branch's own journal entries in order, keyed by branch ID. */

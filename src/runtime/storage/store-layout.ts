@@ -3,14 +3,7 @@
 import * as v from 'valibot';
 import { makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import { errorResult, type Result } from '../../base/index.ts';
-import {
-  defaultConfigOf,
-  isFrozenEngine,
-  toStoredConfig,
-  type DiskRow,
-  type InputJournalEntry,
-  type RunHeader,
-} from '../../core/sim/index.ts';
+import { defaultConfigOf, toStoredConfig, type DiskRow, type InputJournalEntry, type RunHeader } from '../../core/sim/index.ts';
 import { eventNumberSchema, RUN_DATA_LIMITS, microsSchema } from '../../core/trace/value-schemas.ts';
 import {
   annotationsSchema,
@@ -90,18 +83,20 @@ export const encodeMetaRecord = (key: StoredMetaRecord['key'], value: unknown): 
   return { key, text, sum: storageChecksum(key, text) };
 };
 
-export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'header' | 'engine'>): StoredHeader => ({
+export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'header'>): StoredHeader => ({
   layout: LAYOUT_VERSION,
-  engine: run.engine ?? run.header.config.engine,
+  engine: run.header.config.engine,
   session: run.session,
   title: run.title,
   header: { ...withoutStory(run.header), config: toStoredConfig(run.header.config) },
   ...toStoredStoryField(run),
 });
 
-/** Adds the engine version and the settings that the run predates. A frozen engine would write these unknown fields into its traces. */
-const completeHeader = ({ engine, header }: StoredHeader): RunHeader =>
-  isFrozenEngine(engine) ? (header as RunHeader) : { ...header, config: { ...defaultConfigOf(engine), ...header.config } };
+/** Adds the engine version and the settings that the run predates. */
+const completeHeader = ({ engine, header }: StoredHeader): RunHeader => ({
+  ...header,
+  config: { ...defaultConfigOf(engine), ...header.config },
+});
 
 /** The story of an older store follows from the title in its header, which renaming the run does not change. */
 export const toRunHeader = ({
@@ -165,7 +160,6 @@ export class StoredRunAssembler {
     const journal = this.readJournal(cut.value, branches.value);
     const run: StoredRun = {
       session,
-      engine: header.value.engine,
       ...annotations,
       header: toRunHeader({ head: header.value, branches: branches.value, journal }),
       branches: extendBranchToCommitPoint(branches.value, cut.value.cut),

@@ -4,29 +4,23 @@ import type { ShowTraceOptions, ShowTraceResult, TraceOperationInput, ChunkedTas
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { formatWorldState } from '../../core/scenario/show.ts';
 import { printTimeInMillis } from '../../core/scenario/format-event-line.ts';
-import { ENGINE_VERSION, type AnyWorld, type Violation } from '../../core/sim/index.ts';
+import type { AnyWorld, Violation } from '../../core/sim/index.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
-import { describeEngineMismatch } from '../../core/trace/version.ts';
 import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
-import { describeEngineFaults, describeMissedViolation } from '../../core/trace/describe-engine-faults.ts';
 import { formatViolationLine } from '../../core/checks/findings.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { sequentialStepSource, StepIndex } from '../../core/steps/step-index.ts';
 import type { Step } from '../../core/view/board/step.ts';
-import { isOnlyWarning } from '../../core/sim/invariant-checks.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
-
-export const formatViolationCause = (cause: string): string => `${cause} \`synod move\` replays a trace on engine ${ENGINE_VERSION}.`;
 
 export function* describeRunAsText(source: TraceOperationInput, options: ShowTraceOptions): ChunkedTask<ShowTraceResult> {
   const { events, steps = false, json = false } = options;
   const printed: string[] = [];
   const opened = openTraceOrScenario(source, (line) => printed.push(line));
-  const { course, digests, file } = opened;
+  const { course, digests } = opened;
   let broken: Violation | null = null;
-  let missed: Violation | null = null;
   let different: number | null = null;
   let last: AnyWorld | null = null;
   const toPart = (text: string): ExportChunk => ({
@@ -36,26 +30,19 @@ export function* describeRunAsText(source: TraceOperationInput, options: ShowTra
   });
   yield toPart(verbatim(sanitizeForTerminal(formatHeader(opened))));
   if (steps) yield* describeSteps(course, json);
-  for (const { record, world, violation, checks } of executeBranchOrThrow(course)) {
+  for (const { record, world, violation } of executeBranchOrThrow(course)) {
     last = world;
     broken ??= violation;
-    missed = checks.missed ?? null;
     if (different === null && hasDigestMismatch(digests, world)) different = world.events;
     const { text, interest } = describeEvent(record, world);
     yield toPart(events || (interest === 'landmark' && !steps) ? `${world.events} ${printTimeInMillis(record.at)} ${text}\n` : '');
   }
   for (const line of printed) yield toPart(`${line}\n`);
   if (last !== null) for (const line of formatWorldState('nodes', last, [])) yield toPart(`${line}\n`);
-  if (missed !== null)
-    yield toPart(`${formatViolationLine(missed)}\n${formatViolationCause(describeMissedViolation(course.header.config.engine))}\n`);
   if (broken !== null) yield toPart(`${formatViolationLine(broken)}\n`);
-  const { violationCause, notices } = describeEngineFaults(course.header.config.engine, course, broken, last?.knownFaults);
-  if (violationCause !== null) yield toPart(`${formatViolationCause(violationCause)}\n`);
   if (different !== null)
-    yield toPart(
-      `The digest after event ${different} differs from the file, so the replay no longer matches the saved run.${describeEngineMismatch(file!)}\n`,
-    );
-  return { sound: broken === null && (missed === null || isOnlyWarning(missed)) && different === null, faultNotices: notices };
+    yield toPart(`The digest after event ${different} differs from the file, so the replay no longer matches the saved run.\n`);
+  return { sound: broken === null && different === null };
 }
 
 function* describeSteps({ header, journal, events: total }: OpenedTraceOrScenario['course'], json: boolean): Generator<ExportChunk> {

@@ -37,7 +37,7 @@ function listHazards(seed: number, s: RandomStream, protocol: ProtocolName): Haz
     { config: { switches: ['retry-fsync'] }, preparation: each('fail-sync'), fault: outage },
     { config: { syncMicros: 60_000, ...(isPaxos ? { switches: ['vote-before-sync'] } : { syncPolicy: 'early' }) }, fault: outage },
     {
-      config: { switches: [pickRandom(s, ruleSwitchesOf(protocol, DEFAULT_CONFIG.engine).filter(breaksSafety))], lossPpm: 100_000 },
+      config: { switches: [pickRandom(s, ruleSwitchesOf(protocol).filter(breaksSafety))], lossPpm: 100_000 },
       fault: outage,
     },
   ];

@@ -6,7 +6,6 @@ import { randomPartitionGroups } from '../../../src/addons/verification/model/se
 import { randomSearchConfig } from '../../../src/addons/verification/model/search/random-config.ts';
 import { baseConfigOf, DEFAULT_FUZZ_OPTIONS } from '../../../src/addons/verification/model/search/run-seed.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../src/core/sim/config/config.ts';
-import { ENGINE_VERSION } from '../../../src/core/sim/engines.ts';
 import type { InputJournalEntry, RunHeader, SimulationInput } from '../../../src/core/sim/inputs.ts';
 import { networkMessageTypesOf } from '../../../src/core/sim/messages/table.ts';
 import { breaksSafety, ruleSwitchesOf } from '../../../src/core/sim/config/switches.ts';
@@ -171,7 +170,7 @@ function randomUserActions(s: RandomStream, world: AnyWorld): SimulationInput[] 
  */
 export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck {
   const s = makeRandomStream(seed, `claims ${protocol}`);
-  const switches = seed % 3 === 0 ? [pickRandom(s, ruleSwitchesOf(protocol, ENGINE_VERSION).filter(breaksSafety))] : [];
+  const switches = seed % 3 === 0 ? [pickRandom(s, ruleSwitchesOf(protocol).filter(breaksSafety))] : [];
   const { inputsUntil, events } = seed % 17 === 0 ? LONG_RUN : SHORT_RUN;
   const base = baseConfigOf(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, switches });
   const isHarsh = seed % 2 === 1;
@@ -188,7 +187,7 @@ export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck 
       plan === null ? (acts ? randomUserActions(s, moment.world) : []) : record === null ? null : plan.faults.after(record, moment.world);
     if (inputs === null || (record === null && journal.length > 100)) break;
     if (seed % 19 === 0 && record?.number === BREAK_RULE_AFTER)
-      inputs = [{ kind: 'break-rule', name: pickRandom(s, ruleSwitchesOf(protocol, ENGINE_VERSION).filter(breaksSafety)) }, ...inputs];
+      inputs = [{ kind: 'break-rule', name: pickRandom(s, ruleSwitchesOf(protocol).filter(breaksSafety)) }, ...inputs];
     for (const input of inputs) {
       if (moment.violation !== null) break;
       journal.push({ event: moment.event, at: moment.at, input });

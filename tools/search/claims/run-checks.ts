@@ -184,5 +184,4 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
     const executedAgain = scene.siblings('executed-again').map((command) => scene.command(command));
     ensure(claim.violation.invariant === 'I8' && executedAgain.includes(scene.command(claim.repeated)), 'that command is not repeated');
   },
-  'missed-violation': () => ensure(false, 'every violation stops the run'),
 };

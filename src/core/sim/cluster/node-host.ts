@@ -9,7 +9,6 @@ import {
   crashDisk,
   decideWhenToSync,
   diskRecords,
-  diskReplayMicros,
   diskRowsBetween,
   dropUnsyncedRows,
   findCheckpointedRows,
@@ -23,7 +22,7 @@ import {
 import type { EventTrigger, AnySimNode, AnyWorld, AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from '../types.ts';
 import { localTime, localToGlobalDuration } from './clock.ts';
 import { nodeSettingsOf } from '../config/node-settings.ts';
-import { hasKnownFault } from '../../../consensus/known-faults.ts';
+import { hasOldBehavior } from '../../../consensus/old-behavior.ts';
 
 type Scheduled = ScheduledOf<AnyProtocol>;
 type TimerName = AnyProtocol['timer'];
@@ -50,7 +49,7 @@ function stepNode(world: AnyWorld, n: AnySimNode, input: NodeInput<AnyProtocol>)
   try {
     return world.rules.step(n.node, input, now);
   } catch (error) {
-    const isExpected = hasKnownFault(world.config, 'lose-checkpoint-keep-truncation') && hasFailedBattery(world);
+    const isExpected = hasOldBehavior(world.config, 'lose-checkpoint-keep-truncation') && hasFailedBattery(world);
     if (!(error instanceof AssertionFailure && isExpected)) throw error;
     if (input.kind !== 'start') crashNode(world, n, 0);
     n.node = world.rules.recover(n.id, nodeSettingsOf(world), diskRecords(n.disk), INCONSISTENT_LOG);
@@ -79,9 +78,6 @@ function executeEffect(world: AnyWorld, n: AnySimNode, e: NodeEffect<AnyProtocol
     case 'truncate':
       world.note({ kind: 'truncated', node: n.id, lsns: truncateCheckpointedRows(world.rules, n.disk, e.index) });
       return world.recorder.addNote(e, n.id);
-    case 'known-fault':
-      world.recordKnownFault(e.fault);
-      return world.recorder.addNote(e, n.id);
     default:
       return world.recorder.addNote(e, n.id);
   }
@@ -91,16 +87,13 @@ function executeEffect(world: AnyWorld, n: AnySimNode, e: NodeEffect<AnyProtocol
 export function finishTruncation(world: AnyWorld, n: AnySimNode): void {
   const index = n.node.log.floor;
   if (n.status !== 'up' || index === 0 || findCheckpointedRows(world.rules, n.disk, index).length === 0) return;
-  if (hasKnownFault(world.config, 'skip-recovery-truncation')) world.recordKnownFault('skip-recovery-truncation');
-  else executeEffect(world, n, { kind: 'truncate', index });
+  if (!hasOldBehavior(world.config, 'skip-recovery-truncation')) executeEffect(world, n, { kind: 'truncate', index });
 }
 
 /** `survivingRows` is the number of unsynced rows that the disk keeps, or null for a random number. */
 export function crashNode(world: AnyWorld, n: AnySimNode, survivingRows: number | null): void {
-  const { flushedLsn } = n.disk;
   const unsyncedRows = n.disk.rows.length - n.disk.durable;
   const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, survivingRows);
-  if (lost.includes(flushedLsn)) world.recordKnownFault('lose-checkpoint-keep-truncation');
   n.status = 'crashed';
   n.timers.clear();
   n.deferred = [];
@@ -111,13 +104,9 @@ export function crashNode(world: AnyWorld, n: AnySimNode, survivingRows: number 
 }
 
 // A node's message to itself reports a sync. If the node restarts at the same instant, it must not hear of a sync that the crash has undone.
-function loseOwnMessages(world: AnyWorld, n: AnySimNode): void {
-  const { agenda, config, rules } = world;
-  for (const flight of agenda.localMessages().filter(({ to }) => to === n.id)) {
-    if (!hasKnownFault(config, 'lose-checkpoint-keep-truncation')) agenda.loseLocalMessage(flight);
-    else if (rules.isOwnCheckpoint(flight.message) && diskReplayMicros(rules, n.disk, config) === 0)
-      world.recordKnownFault('lose-checkpoint-keep-truncation');
-  }
+function loseOwnMessages({ agenda, config }: AnyWorld, n: AnySimNode): void {
+  if (hasOldBehavior(config, 'lose-checkpoint-keep-truncation')) return;
+  for (const flight of agenda.localMessages().filter(({ to }) => to === n.id)) agenda.loseLocalMessage(flight);
 }
 
 function holdOrSend(world: AnyWorld, n: AnySimNode, sends: readonly OutgoingMessage<AnyProtocol>[]): void {

@@ -2,8 +2,8 @@
 import { errorResult, ok, truncateText, type Micros, type NodeId, type Result } from '../../../base/index.ts';
 import { MAX_TEXT_FIELD_LENGTH, type FieldValueOf } from './field-spec.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFieldTable } from './fields.ts';
-import { allRuleSwitches, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from '../engines.ts';
+import { allRuleSwitches, ruleSwitchesOf, storedSwitchesOf, unsupportedSwitchError } from './switches.ts';
+import { ENGINE_VERSION, isOldEngine, KNOWN_ENGINES } from '../engines.ts';
 import type { AnyRuleSwitch } from '../protocol/protocol-registry.ts';
 import { initialNodeCount } from '../../../consensus/index.ts';
 import { MAX_TOTAL_NODES } from './node-limits.ts';
@@ -47,10 +47,10 @@ export const settingsAddedAfter = (fileVersion: number): Partial<StoredConfig> =
     ),
   );
 
-/** Returns the defaults for anything that names an engine. Unlike `DEFAULT_CONFIG`, they behave the same in every later release. */
+/** Returns the defaults of the release that introduced an engine. Each such release has the trace file version of the same number. */
 export const defaultConfigOf = (engine: number): WorldConfig => ({
   ...DEFAULT_CONFIG,
-  ...settingsAddedAfter(FILE_VERSION_BY_ENGINE[engine] ?? Infinity),
+  ...settingsAddedAfter(engine),
   engine,
 });
 
@@ -86,42 +86,39 @@ export function parseWorldConfig(found: unknown): Result<WorldConfig> {
     if (!checked.ok) return checked;
     config[name] = checked.value;
   }
-  const { switches = [], engine = newestEngineWith(switches) } = config as Partial<WorldConfig>;
+  const { engine = ENGINE_VERSION } = config as Partial<WorldConfig>;
   return validateConfigConsistency({ ...defaultConfigOf(engine), ...config });
 }
 
 /** Checks that individually valid fields are consistent with each other. */
 export function validateConfigConsistency(config: WorldConfig): Result<WorldConfig> {
-  const unsupported = findOneValueError(config) ?? findRuleCodeConfigError(config) ?? unsupportedSwitchError(config);
-  if (unsupported !== null) return errorResult(unsupported);
-  const known = ruleSwitchesOf(config);
-  const foreign = config.switches.find((name) => !known.includes(name));
-  return foreign === undefined
-    ? ok(config)
-    : errorResult(`“${foreign}”; expected a switch of ${config.oneValue ? 'Paxos for one value' : config.protocol}: ${known.join(', ')}.`);
+  const error = findSettingConflict(config) ?? unsupportedSwitchError(config);
+  return error === null ? ok(config) : errorResult(error);
 }
 
-const FIRST_ENGINE_WITH_ONE_VALUE = 7;
+/** Like `validateConfigConsistency`, but accepts the switches of every engine. */
+export function findSettingConflict(config: WorldConfig): string | null {
+  const conflict = findOneValueError(config) ?? findRuleCodeConfigError(config);
+  const foreign = config.switches.find((name) => !storedSwitchesOf(config).includes(name));
+  if (conflict !== null || foreign === undefined) return conflict;
+  return `“${foreign}”; expected a switch of ${config.oneValue ? 'Paxos for one value' : config.protocol}: ${ruleSwitchesOf(config).join(', ')}.`;
+}
 
 /** Explains why this configuration cannot run Paxos for one value. Returns null if it can, or does not ask for it. */
 export function findOneValueError(config: WorldConfig): string | null {
   if (!config.oneValue) return null;
   if (!protocolUsesSetting(config, 'oneValue')) return `one-value=yes with ${config.protocol}; expected the default protocol.`;
-  if (config.engine < FIRST_ENGINE_WITH_ONE_VALUE)
-    return `Paxos for one value needs engine ${FIRST_ENGINE_WITH_ONE_VALUE} or later, but the run uses engine ${config.engine}.`;
+  if (isOldEngine(config.engine)) return `Paxos for one value needs engine ${ENGINE_VERSION}, but the run uses engine ${config.engine}.`;
   if (config.witnesses > 0) return 'one-value=yes with witnesses; expected witnesses=0.';
   const total = initialNodeCount(config);
   return total > MAX_TOTAL_NODES ? `${total} acceptors, proposers and learners; expected at most ${MAX_TOTAL_NODES}.` : null;
 }
 
-const FIRST_ENGINE_WITH_RULE_CODE = 7;
-
 /** Explains why this configuration cannot run its rule code. Returns null if it can, or has none. */
 export function findRuleCodeConfigError(config: WorldConfig): string | null {
   if (config.rules === undefined) return null;
   if (!protocolInfoOf(config).supportsRuleCode) return `Rule code works only with Paxos, but the run uses ${config.protocol}.`;
-  if (config.engine < FIRST_ENGINE_WITH_RULE_CODE)
-    return `Rule code needs engine ${FIRST_ENGINE_WITH_RULE_CODE} or later, but the run uses engine ${config.engine}.`;
+  if (isOldEngine(config.engine)) return `Rule code needs engine ${ENGINE_VERSION}, but the run uses engine ${config.engine}.`;
   if (config.witnesses > 0) return describeRuleCodeConflict('witnesses');
   if (config.quorum1 > 0 || config.quorum2 > 0) return describeRuleCodeConflict('configured quorum sizes');
   return config.switches.length > 0 ? describeRuleCodeConflict('rule switches') : null;
@@ -144,9 +141,9 @@ function validateProperty(name: string, value: unknown): Result<unknown> {
   if (name === 'rules') return checkRuleCode(value);
   if (name === 'nodeSyncMicros') return checkNodeSync(value);
   if (name === 'engine')
-    return BUILT_IN_ENGINES.includes(value as number)
+    return KNOWN_ENGINES.includes(value as number)
       ? ok(value)
-      : errorResult(`engine is ${quoteValue(value)}; expected one of ${BUILT_IN_ENGINES.join(', ')}.`);
+      : errorResult(`engine is ${quoteValue(value)}; expected one of ${KNOWN_ENGINES.join(', ')}.`);
   if (name === 'switches') return checkSwitches(value);
   if (!Object.hasOwn(CONFIG_FIELDS, name))
     return errorResult(

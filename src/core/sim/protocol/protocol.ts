@@ -60,7 +60,7 @@ export interface ProtocolSimulation<P extends AnyProtocol> {
   /** Serializable protocol classes by name. Snapshots store these names, so renaming a key needs a new `SNAPSHOT_VERSION`. */
   readonly classes: SerializableClasses;
   /** Creates the invariant checks. Called before the world's first event. */
-  makeChecks(world: World<P>, asReleased: boolean): InvariantChecks;
+  makeChecks(world: World<P>): InvariantChecks;
   /** Required if the protocol has the capability `supportsTables`. */
   readonly tableDisks?: TableDiskCodec;
 }

@@ -59,8 +59,6 @@ export interface NodeStateReader<P extends AnyProtocol> {
   chosen(node: P['node'], slot: Slot): Entry | undefined;
   /** The entry that a quorum has chosen in the slot, or null. Only `checks` remembers past syncs. */
   findChosen(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
-  /** Replaces `findChosen` in the conditions of a run of engine 4 or 5. `checks` are that engine's own. */
-  findChosenAsReleased?(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
   /** The vote stored in a disk record, or null for other record types. */
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
   /** The open slots that the leader has passed without a proposal, in order. Only a rule switch causes them. */

@@ -77,10 +77,9 @@ export function claimHarm(c: StepContext, { invariant, slot, nodes }: Violation)
     if (isInSlot(answered) || isErased(answered)) return claim(c, 'reply-at-risk', answered.command);
   }
   const isNoneAcknowledged = (writes.length === 0 && history.start === 0) || world.sessions.every(({ acknowledged }) => acknowledged === 0);
-  const isFirstViolation = (c.checks.missed?.event ?? record.number) === record.number;
   const isCheckpointPremature =
     invariant === 'I12' && record.written.some((row) => world.rules.checkpointIn(row.record) > c.checks.lastChosen());
-  return isNoneAcknowledged || (isFirstViolation && areAllWritesStored(c, copies))
+  return isNoneAcknowledged || areAllWritesStored(c, copies)
     ? claim(c, 'no-loss-yet', { slot, isNoneAcknowledged, ...(isCheckpointPremature && { isCheckpointPremature }) })
     : claim(c, 'loss-unknown', {});
 }

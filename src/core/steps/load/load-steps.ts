@@ -21,9 +21,6 @@ const LATENCY_RISE_FACTOR = 1.25;
 /** Under heavy load, these happen all the time, so only a demonstration has steps for them. */
 const ROUTINE_KINDS: ReadonlySet<ClaimKind> = new Set(['resend', 'gap', 'blocked', 'checkpoint', 'checkpoint-round']);
 
-/** The steps that heavy load never hides, besides those of an input. */
-const HARM_KINDS: ReadonlySet<ClaimKind> = new Set(['violation', 'missed-violation']);
-
 const isDisturbed = ({ load, event }: Moment, journal: readonly InputJournalEntry[]): boolean =>
   event - load.disturbedAt < DETAIL_EVENTS || findRunningScript(journal, event - 1) !== undefined;
 
@@ -43,7 +40,7 @@ function isAboutUser(claim: Claim): boolean {
 /** Whether a step that the moment's event has produced is shown. */
 export function isStepShownUnderLoad([headline]: Claims, moment: Moment, journal: readonly InputJournalEntry[]): boolean {
   const { load, record, event } = moment;
-  if (!load.isHeavy || record!.happening.kind === 'input' || HARM_KINDS.has(headline!.kind)) return true;
+  if (!load.isHeavy || record!.happening.kind === 'input' || headline!.kind === 'violation') return true;
   if (!ROUTINE_KINDS.has(headline!.kind)) return isDisturbed(moment, journal) || (awaitsUser(moment) && isAboutUser(headline!));
   const last = journal[countAppliedInputs(journal, event) - 1];
   return findRunningScript(journal, event - 1) !== undefined || (last?.input.kind === 'checkpoint' && event - last.event < DETAIL_EVENTS);

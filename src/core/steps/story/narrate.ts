@@ -25,7 +25,6 @@ const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
   'split-vote',
   'election-failed',
   'violation',
-  'missed-violation',
   'write-lost',
   'loss-unknown',
   'rule-skipped',

@@ -61,9 +61,6 @@ const WRITERS: Readonly<Record<ExportId, WriterFactory<ExecutedEvent<AnyProtocol
   itf: makeItfWriter,
 };
 
-/** True if the format needs only event records, so that legacy engines can export it too. */
-export const isRecordOnlyExportFormat = (id: string): id is keyof typeof RECORD_WRITERS => Object.hasOwn(RECORD_WRITERS, id);
-
 export const findExportFormat = (id: string): (ExportFormat & { readonly id: ExportId }) | undefined =>
   EXPORT_FORMATS.find((e) => e.id === id);
 
@@ -77,15 +74,6 @@ export function* exportFlattenedRun(run: FlattenedRun, id: ExportId, options: Ex
   const writeNext = (): IteratorResult<ExportChunk> => withNotation(notation, () => chunks.next());
   for (let next = writeNext(); next.done !== true; next = writeNext()) yield next.value;
 }
-
-/** Like `exportFlattenedRun`, but for `total` events supplied by another engine. */
-export const exportFromEvents = (
-  header: RunHeader,
-  sourceEvents: Iterable<ExportEvent>,
-  total: EventNumber,
-  id: keyof typeof RECORD_WRITERS,
-  options: ExportOptions,
-): Generator<ExportChunk> => writeInChunks(RECORD_WRITERS[id](header, options), sourceEvents, total);
 
 function* writeInChunks<E extends ExportEvent>(writer: ExportWriter<E>, events: Iterable<E>, total: EventNumber): Generator<ExportChunk> {
   let text = joinLines(writer.begin?.());

@@ -4,7 +4,9 @@ import { findExportFormat, type ExportChunk } from '../../../core/trace/exports/
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback } from '../../../runtime/engines/engine.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
+import { loadCodeForText } from '../../../runtime/engines/load-old-runs.ts';
+import { writeRunExport } from '../../../runtime/traces/current-traces.ts';
+import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import type {
   DiagramRequest,
   ExportedFile,
@@ -47,14 +49,15 @@ export async function exportFile(request: ExportRequest, context: JobContext<Exp
 
 async function createFile({ job, title, trace, fonts }: ExportRequest, report: ProgressCallback): Promise<ExportedFile> {
   const source = { name: title, text: trace };
-  if (job.kind === 'text') return exportTextFile(job, (await loadTraceOperations(source)).write(source, job), report);
+  await loadCodeForText(trace);
+  if (job.kind === 'text') return exportTextFile(job, writeRunExport(source, job), report);
   if (job.kind === 'lesson') {
     const note = 'Open the file in Synod to take the lesson or to add questions.';
     return { file: toOutputBlob(traceToLessonText(source, job.range), 'text/markdown'), extension: '.md', note };
   }
   if (job.as === 'png' || job.kind === 'video') await loadFonts(fonts);
   if (job.kind === 'image') return exportImageFile(job);
-  const cursor = (await loadTraceOperations(source)).walk(source);
+  const cursor = makeRunCursor(source);
   if (job.kind === 'messages') return exportMessagePictures(job, title, cursor, report);
   if (job.kind === 'slides') return exportLectureSlides(job, title, cursor, report);
   return exportVideo(job, cursor, report);
@@ -62,10 +65,10 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
 
 /** Returns the frame at the end of a range, with the rows of its space-time diagram. */
 export async function replayDiagram({ text, to, stepIndex = LAST_STEP_INDEX, ...extent }: DiagramRequest): Promise<Frame> {
-  const source = { name: 'The run', text };
-  const cursor = (await loadTraceOperations(source)).walk(source);
+  await loadCodeForText(text);
+  const cursor = makeRunCursor({ name: 'The run', text });
   cursor.to(to, () => undefined);
-  return { ...cursor.frame(), board: { ...cursor.board!('space-time', stepIndex), history: cursor.diagram!(extent) } };
+  return { ...cursor.frame(), board: { ...cursor.board('space-time', stepIndex), history: cursor.diagram(extent) } };
 }
 
 export function exportFileName({ job, title }: ExportRequest): string {

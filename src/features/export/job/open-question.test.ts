@@ -95,7 +95,7 @@ eachByTier(
   it('keeps its answer on a handout and in Moodle, and has the teacher’s captions', () => {
     const { file, stops, questions } = openLecture();
     const lessons = [parseLesson(traceToLessonText(file)).lesson!];
-    const sheet = [...generateWorksheetHtml(lessons, { frames: generateLessonFrames, onePerPage: false })].join('');
+    const sheet = [...generateWorksheetHtml(lessons, { onePerPage: false })].join('');
     const printed = sheet.split('<div class="question">').slice(1).map(displayedText);
     const quiz = [...generateMoodleXml(lessons)]
       .join('')

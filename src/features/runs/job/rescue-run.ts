@@ -49,7 +49,7 @@ async function readBackupJournal({ files }: StoragePlatform): Promise<RunWithout
   if (backup.found === null) return null;
   const { copy, cut } = backup.found;
   const { head, branches, journal, about } = copy;
-  return { session: head.session, engine: head.engine, header: toRunHeader(copy), ...about, branches, journal, cut };
+  return { session: head.session, header: toRunHeader(copy), ...about, branches, journal, cut };
 }
 
 /** Reads state digests from the stored snapshots. Without snapshots there are none, so the exported trace cannot be verified. */
@@ -68,7 +68,7 @@ async function digestsOf({ moments }: StoragePlatform, run: RunWithoutDisks): Pr
 }
 
 function fileOf(stored: RunWithoutDisks, digests: ReadonlyMap<number, readonly TraceDigest[]>): RecoveredTraceFile {
-  return { name: `${titleToFileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
+  return { name: `${titleToFileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests) };
 }
 
 /** Drops each branch's inputs from its end onward, because they had not taken effect. `cut` sets where the current branch ends. */

@@ -5,7 +5,7 @@ import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
 import { readBackup } from './backup-file.ts';
-import { makeEngineRouter } from '../../../runtime/host/router.ts';
+import { makeHost } from '../../../runtime/host/host.ts';
 import { FakeBrowserStorage, HostTestPage } from '../../../runtime/host/testing.ts';
 import { openBrowserRunLibrary } from '../../../runtime/storage/browser.ts';
 import { exportRuns, importRuns } from '../../../runtime/storage/run-backup.ts';
@@ -40,7 +40,7 @@ it.each(readdirSync(FOLDER))('restores %s', async (name) => {
   for (const run of runs) expect((await exportRuns(library, run.id)).records).toMatchObject([run]);
 
   const page = await HostTestPage.open(new FakeBrowserStorage(), { home, fresh: true }, (deps) =>
-    makeEngineRouter({ ...deps, openLibrary: openBrowserRunLibrary }),
+    makeHost({ ...deps, openLibrary: openBrowserRunLibrary }),
   );
   for (const { id, about, cut } of runs) {
     await page.request('open-run', { run: id });

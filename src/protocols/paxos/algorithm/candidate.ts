@@ -17,7 +17,7 @@ import { type PaxosNodeEffect, type CandidacyReason, reportIgnoredMessage } from
 import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
 import type { Candidacy, PaxosNode } from './node.ts';
 import { backOff, backoffFactor, becomeCandidate, becomeFollower, stepDown, trackHighestRound } from './role.ts';
-import { hasKnownFault, knownFaultNote } from '../../../consensus/known-faults.ts';
+import { hasOldBehavior } from '../../../consensus/old-behavior.ts';
 import { BUILT_IN_DECISIONS } from './decisions/built-in.ts';
 import { decisionsOf } from './decisions/select.ts';
 
@@ -111,11 +111,10 @@ export function resendPrepare(node: PaxosNode, c: Candidacy, held: readonly Mess
   const unanswered = toOthers(node, activeMembers(node), makePrepare(c)).filter((o) => !c.promises.has(o.to));
   if (unanswered.length === 0) return;
   if (held.some(({ sends }) => sends.some(({ message }) => message.type === 'Prepare'))) {
-    if (!hasKnownFault(node.settings, 'resend-before-sync')) {
+    if (!hasOldBehavior(node.settings, 'resend-before-sync')) {
       c.wasPrepareHeld = true;
       return;
     }
-    out.push(knownFaultNote('resend-before-sync'));
   } else if (c.wasPrepareHeld) {
     delete c.wasPrepareHeld; // The Prepare was sent less than one interval ago.
     return;

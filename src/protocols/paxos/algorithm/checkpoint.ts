@@ -18,7 +18,7 @@ import type { LeaderState, PaxosNode } from './node.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
 import { StateMachine, type StateMachineDump, checkpointBytes } from '../../../consensus/state-machine.ts';
 import { checkpointCostMicros } from '../../../consensus/node.ts';
-import { hasKnownFault, knownFaultNote } from '../../../consensus/known-faults.ts';
+import { hasOldBehavior } from '../../../consensus/old-behavior.ts';
 
 /** Rule C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {
@@ -71,11 +71,9 @@ function takeWitnessCheckpoint(node: PaxosNode, out: PaxosNodeEffect[]): void {
 
 // A witness may hold the only second copy of an entry, so installing a checkpoint discards none of its votes (rule W2). The floor includes
 // the checkpoints that are still being saved, because they will truncate the log first.
-function withWitnessLogFloor(node: PaxosNode, checkpoint: Checkpoint, out: PaxosNodeEffect[]): Checkpoint {
+function withWitnessLogFloor(node: PaxosNode, checkpoint: Checkpoint): Checkpoint {
   const logFloor = Math.max(node.log.floor, logFloorOf(node.taking), logFloorOf(node.installing));
-  if (!hasKnownFault(node.settings, 'witness-discards-entries')) return { ...checkpoint, logFloor };
-  if (node.log.lastVote() > logFloor) out.push(knownFaultNote('witness-discards-entries'));
-  return checkpoint;
+  return hasOldBehavior(node.settings, 'witness-discards-entries') ? checkpoint : { ...checkpoint, logFloor };
 }
 
 const activeWitnesses = (node: PaxosNode): readonly NodeId[] => activeMembers(node).filter((m) => isWitness(node.settings, m));
@@ -116,16 +114,14 @@ export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: PaxosN
 // The members stop reporting to a round when coordinated checkpoints are turned off, so it might never end (rule C4).
 function abandonObsoleteRound(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   const { settings } = node;
-  if ((usesCoordinatedCheckpoints(settings) && settings.checkpointEvery > 0) || hasKnownFault(settings, 'keep-checkpoint-round')) return;
+  if ((usesCoordinatedCheckpoints(settings) && settings.checkpointEvery > 0) || hasOldBehavior(settings, 'keep-checkpoint-round')) return;
   l.checkpointRound = null;
   out.push({ kind: 'cancel', timer: 'checkpoint-bound' });
 }
 
 // A deferral ends with its deadline timer, so that the next due checkpoint sets a new deadline (rule C5).
-function endDeferral(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  if (!node.checkpointPutOff) return;
-  if (hasKnownFault(node.settings, 'lose-checkpoint-deadline')) out.push(knownFaultNote('lose-checkpoint-deadline'));
-  else node.checkpointPutOff = false;
+function endDeferral(node: PaxosNode): void {
+  if (!hasOldBehavior(node.settings, 'lose-checkpoint-deadline')) node.checkpointPutOff = false;
 }
 
 /** Rule C7: returns the reason why the node cannot start a checkpoint on request, as a clause, or null. */
@@ -210,8 +206,7 @@ export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: 
 // Any checkpoint of the leader counts toward its round, including one that it has installed (rule C4).
 function countTowardOpenRound(node: PaxosNode, index: Slot, out: PaxosNodeEffect[]): void {
   if (!node.leadership?.checkpointRound) return;
-  if (hasKnownFault(node.settings, 'keep-checkpoint-round')) out.push(knownFaultNote('keep-checkpoint-round'));
-  else recordMemberCheckpoint(node, node.id, index, out);
+  if (!hasOldBehavior(node.settings, 'keep-checkpoint-round')) recordMemberCheckpoint(node, node.id, index, out);
 }
 
 /** Rule D6: requires a durable checkpoint that covers `index`. */
@@ -265,7 +260,7 @@ export function onCheckpointDeadline(node: PaxosNode, out: PaxosNodeEffect[]): v
   const round = l?.checkpointRound;
   if (!l || !round) {
     onCheckpointDue(node, out);
-    return endDeferral(node, out);
+    return endDeferral(node);
   }
   if (isQuorum(node, governingConfiguration(node), round.done, 'phase2')) return endRound(node, l, round.index, out);
   out.push(fixedTimerEffect('checkpoint-bound', node.settings.checkpointWaitMicros));
@@ -274,7 +269,7 @@ export function onCheckpointDeadline(node: PaxosNode, out: PaxosNodeEffect[]): v
 function endRound(node: PaxosNode, l: LeaderState, index: Slot, out: PaxosNodeEffect[]): void {
   l.checkpointRound = null;
   out.push({ kind: 'cancel', timer: 'checkpoint-bound' });
-  endDeferral(node, out);
+  endDeferral(node);
   for (const to of governingConfiguration(node).members)
     if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Truncate', ballot: l.ballot, index } });
   truncate(node, Math.min(index, node.checkpoint?.index ?? 0), out);
@@ -309,7 +304,7 @@ export function installCheckpoint(node: PaxosNode, from: Address, m: InstallChec
     out.push({ kind: 'send', to: from, message: { type: 'Installed', index: node.appliedIndex } });
     return false;
   }
-  const checkpoint = isWitness(node.settings, node.id) ? withWitnessLogFloor(node, m.checkpoint, out) : m.checkpoint;
+  const checkpoint = isWitness(node.settings, node.id) ? withWitnessLogFloor(node, m.checkpoint) : m.checkpoint;
   restoreCheckpoint(node, checkpoint);
   node.installing = { from, index: checkpoint.index, logFloor: logFloorOf(checkpoint) };
   node.taking = null;

@@ -287,19 +287,15 @@ function conflictingProposalFinding(words: SlotWords, c: ChosenEntry, proposal: 
 
 // Tracks each slot's members from the chosen configurations (rule M1), so that the checks can count quorums independently of the protocol.
 
-/** In engine 5, a vote names the configuration under which it was proposed, and chooses nothing if a later one governs its slot. */
-export const isObsoleteVote = (vote: Vote, governing: Configuration, engine: number): boolean =>
-  engine === 5 && (vote.configuration ?? 0) < governing.slot;
-
 /** Mutable; copy with `clone()`. */
 export class MembershipTracker {
   private list: readonly Configuration[];
   private readonly sizes: QuorumSettings;
-  private readonly engine: number;
+  private readonly votesNameConfiguration: boolean;
 
-  constructor(members: readonly NodeId[], sizes: QuorumSettings, engine: number) {
+  constructor(members: readonly NodeId[], sizes: QuorumSettings, votesNameConfiguration = false) {
     this.sizes = sizes;
-    this.engine = engine;
+    this.votesNameConfiguration = votesNameConfiguration;
     this.list = [{ slot: 0, from: 1, members }];
   }
 
@@ -319,7 +315,7 @@ export class MembershipTracker {
   }
 
   isObsolete(slot: Slot, vote: Vote): boolean {
-    return isObsoleteVote(vote, this.configurationAt(slot), this.engine);
+    return this.votesNameConfiguration && (vote.configuration ?? 0) < this.configurationAt(slot).slot;
   }
 
   /** Rules F1, F3: a quorum is a majority, unless a size is configured and the cluster has its initial size. */
@@ -337,7 +333,7 @@ export class MembershipTracker {
   }
 
   clone(): MembershipTracker {
-    const copy = new MembershipTracker([], this.sizes, this.engine);
+    const copy = new MembershipTracker([], this.sizes, this.votesNameConfiguration);
     copy.list = this.list;
     return copy;
   }

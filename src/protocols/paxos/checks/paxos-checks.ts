@@ -13,6 +13,7 @@ import { ChosenEntryTracker, MembershipTracker, type ChosenEntry, type ObservedV
 import { initCheckersFromDisks } from './seed-from-disks.ts';
 import { AcceptorPromiseChecker } from './promise-checker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
+import { hasOldBehavior } from '../../../consensus/old-behavior.ts';
 import { emptyInvariantCounts } from './titles.ts';
 import {
   makeInvariantFinding,
@@ -44,12 +45,10 @@ export class PaxosChecks implements InvariantChecks {
    * proposes a second entry.
    */
   private syncedChoices: ChosenEntryTracker | null = null;
-  /** Engines 4 and 5 count a vote only when its Accepted is sent. */
-  private asReleased: boolean;
   private promises: AcceptorPromiseChecker;
   private applied: ApplyChecker;
   private answers = new ReplyChecker();
-  private reads: ReadChecker;
+  private reads = new ReadChecker();
   private checkpoints: CheckpointChecker;
   recoverability: PaxosRecoverabilityChecker;
   /** Violations found in the current event. */
@@ -57,13 +56,15 @@ export class PaxosChecks implements InvariantChecks {
   /** A violation already present on the initial disks, reported at the first event. */
   private before: InvariantFinding | null = null;
 
-  constructor(world: World<MultiPaxos>, asReleased = false) {
+  constructor(world: World<MultiPaxos>) {
     const { nodes } = world;
-    this.asReleased = asReleased;
-    this.reads = new ReadChecker(asReleased);
     const fresh = world.header.disks === undefined && world.events === 0;
     this.choices = new ChosenEntryTracker(
-      new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config), world.config.engine),
+      new MembershipTracker(
+        initialMembers(world.header.config.nodes),
+        quorumSettings(world.config),
+        hasOldBehavior(world.config, 'votes-name-configuration'),
+      ),
       world.config.oneValue,
     );
     this.checkpoints = new CheckpointChecker(nodes.length);
@@ -72,17 +73,13 @@ export class PaxosChecks implements InvariantChecks {
     this.applied = new ApplyChecker(nodes.length, fresh);
     const initialViolation = fresh
       ? null
-      : initCheckersFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads, asReleased);
+      : initCheckersFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads);
     if (world.config.rules !== undefined) for (const n of nodes) this.promises.assumeVotesSent(n.id, n.disk);
     if (world.events === 0) this.before = initialViolation;
   }
 
   get tried(): Readonly<Record<string, number>> {
     return this.counts;
-  }
-
-  get missed(): Violation | null {
-    return this.recoverability.missed;
   }
 
   observe(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): Violation | null {
@@ -123,7 +120,6 @@ export class PaxosChecks implements InvariantChecks {
     copy.counts = { ...this.counts };
     copy.choices = this.choices.clone();
     copy.syncedChoices = this.syncedChoices?.clone(copy.choices.memberships()) ?? null;
-    copy.asReleased = this.asReleased;
     copy.promises = this.promises.clone();
     copy.applied = this.applied.clone();
     copy.answers = this.answers.clone();
@@ -279,7 +275,7 @@ export class PaxosChecks implements InvariantChecks {
         if (config.rules !== undefined)
           this.report(this.promises.onVoteOfCode(from, m, codeTraitsOf(config)!.guardsEachSlot, event, this.counts));
         else this.report(this.promises.onVote(from, m.ballot, m.slot, event, this.counts));
-        if (!this.asReleased && this.syncedChoices === null) {
+        if (this.syncedChoices === null) {
           if (!this.choices.needsVote(from, m.ballot, m.slot)) return null;
           this.syncedChoices = this.choices.clone(this.choices.memberships());
         }
@@ -294,13 +290,12 @@ export class PaxosChecks implements InvariantChecks {
 
   private onProposal(node: NodeId, proposal: ObservedVote & { readonly slot: Slot }, event: EventNumber): InvariantFinding | null {
     const found = this.choices.onProposal(node, proposal, event, this.counts);
-    if (found?.invariant === 'I2' && !this.asReleased) this.syncedChoices ??= this.choices.clone(this.choices.memberships());
+    if (found?.invariant === 'I2') this.syncedChoices ??= this.choices.clone(this.choices.memberships());
     return found;
   }
 
   // Counts the votes in the last `rows` durable rows of the node's disk.
   private onSynced({ id, disk }: SimNode<MultiPaxos>, rows: number, event: EventNumber): void {
-    if (this.asReleased) return;
     for (let i = disk.durable - rows; i < disk.durable; i++) {
       const { record, flaw } = disk.rows.get(i)!;
       if (record.type !== 'vote' || flaw !== undefined) continue;

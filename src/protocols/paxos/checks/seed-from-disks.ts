@@ -27,13 +27,12 @@ export function initCheckersFromDisks(
   applied: ApplyChecker,
   answers: ReplyChecker,
   reads: ReadChecker,
-  asReleased: boolean,
 ): InvariantFinding | null {
   const checkpoints = checkpointsOf(nodes);
   for (const c of checkpoints) for (const m of c.configurations) if (m.slot > 0) choices.memberships().assume(m.slot, m.from, m.members);
   const votes = nodes.flatMap((n) => seedPromises(n, promises));
   // In this order, a slot's members are known before its votes are counted, and the lowest ballot with a quorum chooses.
-  if (!asReleased) votes.sort((a, b) => a.slot - b.slot || compareBallots(a.ballot, b.ballot));
+  votes.sort((a, b) => a.slot - b.slot || compareBallots(a.ballot, b.ballot));
   const findings = seedVotes(votes, choices);
   for (const n of nodes) seedChosenMarks(n, choices);
   seedCovered(nodes, checkpoints.at(-1)?.index ?? 0, choices);

@@ -35,7 +35,6 @@ const NOTE_DESCRIBERS: NoteDescribers = {
   ...MEMBERSHIP_DESCRIBERS,
   ...READ_DESCRIBERS,
   transfer: describeLeaderTransfer,
-  'known-fault': () => null,
   'rule-call': () => null,
 };
 

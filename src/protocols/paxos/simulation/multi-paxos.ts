@@ -1,10 +1,8 @@
 // Adapts the Multi-Paxos implementation in `algorithm/` to the simulator's `Protocol` interface.
 import { addIntegerToDigest, type Digest, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
-import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
 import type { Protocol } from '../../../core/sim/types.ts';
 import { clientMessageBytes, entryBytes, bytesWithEnvelope, ENVELOPE_BYTES } from '../../../core/sim/cluster/sizes.ts';
 import type { Configuration } from '../../../consensus/index.ts';
-import { releasedAlgorithms } from '../../released-algorithms.ts';
 import { OFFER_TICKS } from '../algorithm/checkpoint.ts';
 import { hasUnappliedConfiguration, isMember, isRemoved, mayLead, newestConfiguration } from '../algorithm/configuration.ts';
 import type { PaxosNodeEffect, NodeInput, PaxosDecision, TimerName } from '../algorithm/effects.ts';
@@ -93,9 +91,6 @@ export class MultiPaxosProtocol implements Protocol<MultiPaxos> {
 
 export const MULTI_PAXOS = new MultiPaxosProtocol();
 
-// Selects the Paxos algorithm by a run's engine. Adapters read every node through the current types, so the compiler checks here that the
-// nodes, messages and notes of the released engines fit those types.
-
 /** Everything that changes a node, and every query whose answer depends on the engine's rules. */
 export interface PaxosAlgorithm<Node = PaxosNode, Leader = LeaderState, Change = MembershipChange> {
   recover(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): Node;
@@ -139,13 +134,8 @@ const CURRENT_ALGORITHM: PaxosAlgorithm = {
   offerTicks: OFFER_TICKS,
 };
 
-// The fields that the nodes of every engine have. Adapters must read the others through `PaxosAlgorithm`.
-type SharedChange = Omit<MembershipChange, 'round'>;
-type SharedLeader = Omit<LeaderState, 'change' | 'resumeSlot'> & { change: SharedChange | null };
-type SharedNode = Omit<PaxosNode, 'leadership' | 'settings'> & { leadership: SharedLeader | null };
+/** The algorithms that replace the current one in runs of earlier engines, by engine version. `old-runs` adds them. */
+export const OLD_PAXOS_ALGORITHMS = new Map<number, PaxosAlgorithm>();
 
-export function paxosAlgorithmOf({ engine }: Pick<PaxosSettings, 'engine'>): PaxosAlgorithm {
-  if (!usesReleasedAlgorithm(engine)) return CURRENT_ALGORITHM;
-  const released: PaxosAlgorithm<SharedNode, SharedLeader, SharedChange> = releasedAlgorithms().paxos;
-  return released as PaxosAlgorithm;
-}
+export const paxosAlgorithmOf = ({ engine }: Pick<PaxosSettings, 'engine'>): PaxosAlgorithm =>
+  OLD_PAXOS_ALGORITHMS.get(engine) ?? CURRENT_ALGORITHM;

@@ -1,23 +1,11 @@
-import {
-  configurationForSlot,
-  sameBallot,
-  compareBallots,
-  isWitness,
-  sameEntry,
-  type Configuration,
-  type Vote,
-} from '../../../consensus/index.ts';
-import { isObsoleteVote } from '../checks/choice-tracker.ts';
+import { configurationForSlot, isWitness, type Vote } from '../../../consensus/index.ts';
 import { needsProposal } from '../algorithm/leader.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from './multi-paxos.ts';
 import type { MembershipStatus, NodeStateReader, World, ChosenValueLookup } from '../../../core/sim/types.ts';
 import { assertNever, type Slot } from '../../../base/index.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
-import { syncedVotes } from '../../../core/sim/cluster/disk.ts';
-import { configuredQuorumSize } from '../../../core/sim/config/quorums.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/protocol/node-event.ts';
-import { repliesBeforeSync } from '../../../core/sim/config/config.ts';
 import { explainNoCheckpoint } from '../algorithm/checkpoint.ts';
 import { explainRefusedProposerInput } from '../algorithm/extensions/one-value.ts';
 
@@ -42,7 +30,6 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
   findChosen,
-  findChosenAsReleased,
   voteIn: (record) => (record.type === 'vote' ? record : null),
   openSlotCount: (node) => node.leadership?.proposals.size ?? 0,
   lastRecoveredSlot: (node) => node.leadership?.recoverTo,
@@ -68,54 +55,9 @@ function explainNoElection(node: PaxosNode): string {
   return `in ${node.settings.election} mode, only a client request starts an election`;
 }
 
-/** Returns the configuration that governs the slot, according to the node with the highest applied index. */
-function actualConfigurationAt(world: World<MultiPaxos>, slot: Slot): Configuration {
-  let best = world.nodes[0]!.node;
-  for (const { node } of world.nodes) if (node.appliedIndex > best.appliedIndex) best = node;
-  return configurationForSlot(best, slot);
-}
-
 function findChosen(_world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): Vote | null {
   const chosen = checks?.chosen?.(slot);
   return chosen === undefined ? null : { ballot: chosen.ballot!, entry: chosen.entry };
-}
-
-// Engine 4 counts the votes that are still on disk. Engine 5 also counts sent Accepted messages, if they imply a sync.
-function findChosenAsReleased(world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): Vote | null {
-  const { config } = world;
-  const countsSent = config.engine > 4 && !repliesBeforeSync(config) && !config.switches.includes('vote-before-sync');
-  return findChosenOnDisks(world, slot) ?? (countsSent ? findChosen(world, slot, checks) : null);
-}
-
-/** Returns the entry chosen by a quorum of synced votes in one ballot, with the lowest such ballot, or null. */
-export function findChosenOnDisks(world: World<MultiPaxos>, slot: Slot): Vote | null {
-  const configuration = actualConfigurationAt(world, slot);
-  if (configuration.from > slot) return findChosenByFormerMembers(world, slot);
-  const { members } = configuration;
-  const voters = world.nodes.filter((n) => members.includes(n.id));
-  const quorum = configuredQuorumSize(world.config, 'phase2', members.length);
-  // Fast path: a vote is in memory before it is on disk, so skip the disk scan if too few nodes have one in memory.
-  if (voters.filter((n) => n.node.log.vote(slot) !== undefined).length < quorum) return null;
-  const tally = new Map<string, Vote & { readonly count: number }>();
-  for (const n of voters)
-    for (const vote of syncedVotes(n.disk, slot, PAXOS_STATE_READER)) {
-      if (isObsoleteVote(vote, configuration, world.config.engine)) continue;
-      const { ballot, entry } = vote;
-      const key = `${ballot.round}.${ballot.node}`;
-      const known = tally.get(key) ?? { ballot, entry, count: 0 };
-      tally.set(key, { ...known, count: known.count + 1 });
-    }
-  const chosen = [...tally.values()].filter((t) => t.count >= quorum);
-  return chosen.sort((a, b) => compareBallots(a.ballot, b.ballot))[0] ?? null;
-}
-
-// Nodes discard a configuration once all its slots are applied, so the applied entry shows which votes chose the slot.
-function findChosenByFormerMembers({ nodes }: World<MultiPaxos>, slot: Slot): Vote | null {
-  const entry = nodes.find((n) => n.node.log.chosen(slot) !== undefined)?.node.log.chosen(slot);
-  if (entry === undefined) return null;
-  const votes = nodes.flatMap((n) => syncedVotes(n.disk, slot, PAXOS_STATE_READER)).filter((v) => sameEntry(v.entry, entry));
-  const voters = ({ ballot }: Vote): number => votes.filter((v) => sameBallot(v.ballot, ballot)).length;
-  return votes.toSorted((a, b) => voters(b) - voters(a) || compareBallots(a.ballot, b.ballot))[0] ?? null;
 }
 
 function mapNote(n: PaxosDecision): NodeEventOrList {
@@ -128,7 +70,6 @@ function mapNote(n: PaxosDecision): NodeEventOrList {
     case 'ignore':
     case 'queue':
     case 'known':
-    case 'known-fault':
     case 'read':
     case 'checkpoint':
     case 'truncate':

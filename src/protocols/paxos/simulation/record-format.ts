@@ -16,7 +16,7 @@ import {
   slotSchema,
 } from '../../../core/trace/value-schemas.ts';
 import { formatCheckpointSummary } from './messages.ts';
-import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
+import { isOldEngine } from '../../../core/sim/engines.ts';
 import { pluralize, byVocabulary } from '../../../base/index.ts';
 
 const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
@@ -76,8 +76,8 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
   findDiskError(records, config) {
     if (records.some((r) => r.type === 'checkpoint' && (r.checkpoint.logFloor ?? 0) > r.checkpoint.index))
       return 'found a checkpoint whose logFloor is above its index';
-    // From engine 6 on, every configuration takes effect α slots after its entry, and agreement depends on that.
-    if (usesReleasedAlgorithm(config.engine)) return null;
+    // Agreement depends on every configuration taking effect α slots after its entry. Earlier engines wrote other disks.
+    if (isOldEngine(config.engine)) return null;
     if (records.some((r) => r.type === 'vote' && 'configuration' in r))
       return 'found a vote that names a configuration, which only engine 5 can read';
     const alpha = Math.max(config.alpha, config.window);

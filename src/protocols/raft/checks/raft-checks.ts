@@ -80,20 +80,15 @@ export class RaftChecks implements InvariantChecks {
   private applied = new ChunkedArray<FirstApplyReport>();
   private commits: CommitTracker;
   recoverability: RaftRecoverabilityChecker;
-  /** Engine 4 checks R4 only against declared commits. */
-  private checksSyncedCommits: boolean;
-  private reads: ReadChecker;
+  private reads = new ReadChecker();
   /** Index of the newest snapshot on the initial disks. Earlier entries are unknown. */
   private base: Slot = 0;
   /** Violations found in the current event. */
   private found: InvariantFinding[] = [];
 
-  /** `asReleased` selects the weaker checks of the world's released engine. */
-  constructor(world: World<Raft>, asReleased = false) {
-    this.reads = new ReadChecker(asReleased);
+  constructor(world: World<Raft>) {
     this.commits = new CommitTracker(world);
     this.recoverability = new RaftRecoverabilityChecker(world);
-    this.checksSyncedCommits = !asReleased || world.config.engine > 4;
     this.servers = world.nodes.map((n) => makeObservedServer(this.commits.logOf(n.id)));
     for (const { id } of world.nodes) {
       const log = this.commits.logOf(id);
@@ -107,10 +102,6 @@ export class RaftChecks implements InvariantChecks {
 
   get tried(): Readonly<Record<string, number>> {
     return this.counts;
-  }
-
-  get missed(): Violation | null {
-    return this.recoverability.missed;
   }
 
   observe(record: EventRecord<Raft>, world: World<Raft>): Violation | null {
@@ -135,7 +126,7 @@ export class RaftChecks implements InvariantChecks {
       this.server(n.node).leads = 0;
       this.commits.onDiskReplaced(n.node, world.node(n.node).disk, number);
     }
-    if (this.checksSyncedCommits && this.commits.last() > committedBefore) this.checkLeadersAfter(this.commits.lastCommitTerm);
+    if (this.commits.last() > committedBefore) this.checkLeadersAfter(this.commits.lastCommitTerm);
     if (this.found.length > 0) this.recoverability.stop(); // R6 assumes the other invariants.
     this.recoverability.scheduleCheck(committedBefore + 1, this.commits.last());
     const unrecoverable = this.recoverability.observe(record, world, this.commits, this.counts);
@@ -169,7 +160,6 @@ export class RaftChecks implements InvariantChecks {
     copy.known = this.known.clone();
     copy.declared = this.declared.clone();
     copy.commits = this.commits.clone();
-    copy.checksSyncedCommits = this.checksSyncedCommits;
     copy.applied = this.applied.clone();
     copy.reads = this.reads.clone();
     copy.base = this.base;
@@ -324,7 +314,7 @@ export class RaftChecks implements InvariantChecks {
     const { leads } = this.server(node);
     const log = this.commits.logOf(node);
     const declared = findMissingIndex(this.declared, log, leads);
-    const missing = declared === 0 && this.checksSyncedCommits ? findMissingIndex(this.commits.entries, log, leads) : declared;
+    const missing = declared === 0 ? findMissingIndex(this.commits.entries, log, leads) : declared;
     if (missing === 0) return;
     const c = declared === 0 ? this.chosen(missing)! : this.declared.get(missing)!;
     const isCommitted = this.chosen(missing)?.term === c.term;

@@ -79,7 +79,6 @@ const SINGLE_NOTE_DESCRIBERS = {
     return requestSentence(n, 'client', 'RQ2', (id) => `has already ${verb} ${id}, so it does not append it again`);
   },
   read: describeReadStage,
-  'known-fault': () => null,
   ignore: (n, { record: { happening: h } }) =>
     serverSentence(
       30,

@@ -31,12 +31,6 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     const committed = checks?.chosen?.(index);
     return committed === undefined ? null : { ballot: raftTermToBallot(committed.term!), entry: committed.entry };
   },
-  // Engine 4 waits until a server, even a crashed one, knows that the entry is committed.
-  findChosenAsReleased(world, index, checks) {
-    if (world.config.engine > 4) return RAFT_STATE_READER.findChosen(world, index, checks);
-    const informed = world.nodes.find((n) => RAFT_STATE_READER.chosen(n.node, index) !== undefined);
-    return informed === undefined ? null : RAFT_STATE_READER.vote(informed.node, index)!;
-  },
   voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: raftTermToBallot(r.term), entry: r.entry } : null),
   openSlotCount: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
   lastRecoveredSlot: (s) => s.leadership?.first,
@@ -76,7 +70,6 @@ function mapNote(n: RaftDecision, _index: number, notes: readonly RaftDecision[]
     case 'ignore':
     case 'queue':
     case 'known':
-    case 'known-fault':
     case 'read':
     case 'checkpoint':
     case 'truncate':

@@ -1,9 +1,7 @@
 // Adapts the Raft implementation in `algorithm/` to the simulator's `Protocol` interface.
 import { addIntegerToDigest, type Digest, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
-import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
 import type { Protocol } from '../../../core/sim/types.ts';
 import { clientMessageBytes, ENVELOPE_BYTES, bytesWithEnvelope } from '../../../core/sim/cluster/sizes.ts';
-import { releasedAlgorithms } from '../../released-algorithms.ts';
 import type { RaftEffect, RaftInput, RaftDecision, RaftTimer } from '../algorithm/effects.ts';
 import { isCandidateBehind } from '../algorithm/follower.ts';
 import { resendTimeoutMicros } from '../algorithm/leader.ts';
@@ -124,5 +122,8 @@ const CURRENT_ALGORITHM: RaftAlgorithm = {
   maxCatchUpRounds: MAX_CATCH_UP_ROUNDS,
 };
 
+/** The algorithms that replace the current one in runs of earlier engines, by engine version. `old-runs` adds them. */
+export const OLD_RAFT_ALGORITHMS = new Map<number, RaftAlgorithm>();
+
 export const raftAlgorithmOf = ({ engine }: Pick<RaftSettings, 'engine'>): RaftAlgorithm =>
-  usesReleasedAlgorithm(engine) ? releasedAlgorithms().raft : CURRENT_ALGORITHM;
+  OLD_RAFT_ALGORITHMS.get(engine) ?? CURRENT_ALGORITHM;

@@ -7,7 +7,7 @@ import { describeInput } from '../../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../../core/narration/describe.ts';
 import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
-import { assertRunWritable, type LiveRun } from '../live-run.ts';
+import { assertRunOwned, assertRunWritable, type LiveRun } from '../live-run.ts';
 import { updateRunListEntry } from '../runs/open-run.ts';
 import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
 import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
@@ -98,7 +98,7 @@ export const actionHandlers = {
 
   'rename-branch': (context, { branch, name }) =>
     queueMutation(context, async (run) => {
-      assertRunWritable(run);
+      assertRunOwned(run);
       unwrapOrReject(run.timeline.branches.rename(branch, name));
       await persistBranchChange(run);
     }),
@@ -196,7 +196,7 @@ function editLecture<T>(context: HandlerContext, edit: (timeline: Timeline) => T
 
 function updateMetadata<T>(context: HandlerContext, change: (run: LiveRun) => T): Promise<T> {
   return queueQuery(context, async (run) => {
-    assertRunWritable(run);
+    assertRunOwned(run);
     const { title } = run.timeline.annotations;
     const done = change(run);
     run.recorder.markMetadataChanged();

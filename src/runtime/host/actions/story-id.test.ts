@@ -10,7 +10,6 @@ import { readTrace } from '../../../core/trace/trace-file.ts';
 import { encodeMetaRecord, type StoredHeader } from '../../storage/store-layout.ts';
 import { makeRunCursor } from '../../traces/run-walker.ts';
 import { unwrapOrReject } from '../rejected-error.ts';
-import { makeEngineRouter } from '../router.ts';
 import { openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
 import { HostTestPage } from '../testing.ts';
 
@@ -140,7 +139,7 @@ it('a student copy has the story, and an assignment has none', async () => {
 });
 
 it.each([6, 7])('a challenge and a lesson on engine %i start at the end of a story’s scenario', { tags: ['slow'] }, async (engine) => {
-  const page = await HostTestPage.open(undefined, {}, makeEngineRouter);
+  const page = await HostTestPage.open();
   const scenario = `engine ${engine}\n${textOf('intro')}`;
   const { startEvent } = execute(scenario).opened;
   await page.request('open-trace', { name: 'a.txt', text: `engine ${engine}\ngoal leader n3\nfrom world:intro` });
@@ -150,7 +149,7 @@ it.each([6, 7])('a challenge and a lesson on engine %i start at the end of a sto
 });
 
 it('a move to the current engine keeps the story', { tags: ['slow'] }, async () => {
-  const page = await HostTestPage.open(undefined, {}, makeEngineRouter);
+  const page = await HostTestPage.open();
   await page.request('open-scenario', { title: 'Week 3', scenario: `engine 6\n${textOf('intro')}` });
   await page.request('move-run');
   expect(headerLineOf(await save(page))).toMatchObject({ engine: 7, storyId: 'intro' });

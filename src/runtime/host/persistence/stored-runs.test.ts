@@ -8,7 +8,7 @@ import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts
 import { openBrowserRunLibrary } from '../../storage/browser.ts';
 import { exportRuns, importRuns } from '../../storage/run-backup.ts';
 import { putRawRecord } from '../../storage/testing/tampering.ts';
-import { makeEngineRouter } from '../router.ts';
+import { makeHost } from '../host.ts';
 import { testConfig, FakeBrowserStorage, HostTestPage } from '../testing.ts';
 import { loadRuleSandbox, makeWorld } from '../../../api/index.ts';
 import { scenarioWithCode } from '../../sandbox/testing.ts';
@@ -19,7 +19,7 @@ const released = (path: string): string => readFileSync(new URL(`../../../../com
 
 const openTab = (): Promise<HostTestPage> =>
   HostTestPage.open(new FakeBrowserStorage(), { home: '/', fresh: true, fallback: WORLD }, (deps) =>
-    makeEngineRouter({ ...deps, openLibrary: openBrowserRunLibrary }),
+    makeHost({ ...deps, openLibrary: openBrowserRunLibrary }),
   );
 const crash = (page: HostTestPage, node = 1): Promise<unknown> => page.request('input', { input: { kind: 'crash', node } });
 const write = (page: HostTestPage, annotations: object): Promise<unknown> =>

@@ -1,7 +1,7 @@
 // Handlers for the board: its view, the log's visible slots, moving by steps, and the time of a write.
 import { queueQuery, queuePausedMutation, type RequestHandlerMap, type HandlerContext } from '../handler-context.ts';
 import { findStepBehindOpening } from '../runs/introduction.ts';
-import { assertRunWritable, type LiveRun } from '../live-run.ts';
+import { assertRunOwned, type LiveRun } from '../live-run.ts';
 import type { EngineRequest } from '../protocol.ts';
 import type { StepPosition } from '../../../core/view/board/step.ts';
 import { UserFacingError } from '../rejected-error.ts';
@@ -54,6 +54,7 @@ export const boardHandlers = {
     queuePausedMutation(context, async (run) => {
       const { timeline, steps } = run;
       const target = findTarget(run, to);
+      if (run.isOld && target !== undefined && target.event > run.storedEnd) return { moved: false };
       if (target === undefined) {
         const { shown, current } = timeline;
         const startsChapter =
@@ -63,7 +64,7 @@ export const boardHandlers = {
         return { moved: chapter.unapproved === undefined, chapter };
       }
       if (target.event > timeline.tipEvent + MAX_EVENTS_AHEAD) throw new UserFacingError('That step lies too far ahead.');
-      if (target.event > timeline.tipEvent) assertRunWritable(run);
+      if (target.event > timeline.tipEvent) assertRunOwned(run);
       const from = timeline.shown.event;
       run.advanceTo(target.event);
       steps.select({ event: target.event, index: target.index }, from);

@@ -18,7 +18,7 @@ import { PlayingOverview } from '../../../core/steps/load/playing-overview.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { idleSeconds, planScreenSecondsPerState } from '../../../core/steps/display/pace.ts';
 import type { InputJournalEntry } from '../../../core/sim/types.ts';
-import { rewordViolations } from '../queries/reword-violations.ts';
+import { rewordViolation } from '../queries/reword-violations.ts';
 import { findBranchStory, findTimelineStory, type Story } from '../../../core/steps/story/stories.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex' | 'zoom'> & { readonly onlyAtSteps: boolean };
@@ -187,7 +187,7 @@ export class StepCursor {
     const source = { journal: branch.journal, momentAt: (wanted: EventNumber) => this.momentOf(branch, wanted) };
     const moment = source.momentAt(event);
     const frame = buildViewFrame(moment.world, { firstSlot: null, slots: 1 }, moment.checks, '', { violation: moment.violation });
-    return { ...frame, ...rewordViolations(this.timeline, moment, source), board: buildBoardFrame(moment, source, index, request) };
+    return { ...frame, violation: rewordViolation(this.timeline, moment, source), board: buildBoardFrame(moment, source, index, request) };
   }
 
   /** Prepares the steps that the user's next move needs. Ends early if the journal or the displayed event changes. */

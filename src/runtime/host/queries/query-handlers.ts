@@ -27,12 +27,6 @@ export const queryHandlers = {
       return answerWhy(steps.inquiry(), question);
     }),
 
-  'slot-detail': (context, { slot }) =>
-    queueQuery(context, ({ steps }) => {
-      const { headline, sentences } = answerWhy(steps.inquiry(), { kind: 'slot', slot, node: null }).state;
-      return { lines: [headline, ...sentences] };
-    }),
-
   events: queued(listEvents),
   'find-events': queued(findEvents),
   'past-flight': queued(findPastFlight),

@@ -9,8 +9,12 @@ import type { Violation } from '../../../core/sim/events.ts';
 /** Caches the reworded violations of each timeline. A key combines the notation and the stored violation. */
 const rewordedByTimeline = new WeakMap<Timeline, Map<string, Violation>>();
 
-function reword(timeline: Timeline, source: StepSource, moment: Moment, read: (moment: Moment) => Violation | null): Violation | null {
-  const stored = read(moment);
+/** Returns the violation of a moment in the current notation. `source` is the moment's branch, by default the current one. */
+export function rewordViolation(
+  timeline: Timeline,
+  { violation: stored }: Moment,
+  source: StepSource = { journal: timeline.current.journal, momentAt: (event) => timeline.momentAt(event) },
+): Violation | null {
   if (stored === null) return null;
   const reworded = rewordedByTimeline.get(timeline) ?? new Map<string, Violation>();
   rewordedByTimeline.set(timeline, reworded);
@@ -18,17 +22,7 @@ function reword(timeline: Timeline, source: StepSource, moment: Moment, read: (m
   if (!reworded.has(key)) {
     const replayed = source.momentAt(stored.event);
     replayed.step(source.journal);
-    reworded.set(key, read(replayed) ?? stored);
+    reworded.set(key, replayed.violation ?? stored);
   }
   return reworded.get(key)!;
-}
-
-/** Returns the violations of a moment in the current notation. `source` is the moment's branch, by default the current one. */
-export function rewordViolations(
-  timeline: Timeline,
-  moment: Moment,
-  source: StepSource = { journal: timeline.current.journal, momentAt: (event) => timeline.momentAt(event) },
-): { violation: Violation | null; missedViolation?: Violation } {
-  const missedViolation = reword(timeline, source, moment, ({ checks }) => checks.missed ?? null);
-  return { violation: reword(timeline, source, moment, ({ violation }) => violation), ...(missedViolation && { missedViolation }) };
 }

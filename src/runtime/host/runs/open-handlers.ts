@@ -1,17 +1,14 @@
 // Handlers that open and save runs, and manage the runs stored in this browser. A new run replaces the open one only once it is ready, so a
 // failed open changes nothing.
-import { verbatim, notationOf, printNotation } from '../../../base/index.ts';
-import { ANNOTATION_LIMITS, makeRunAnnotations, pickAnnotations } from '../../../core/history/run-annotations.ts';
-import { printAssignment } from '../../../core/scenario/assignment.ts';
-import { isChallengeFileText, parseChallenge } from '../../../core/scenario/challenge.ts';
-import { isScenarioFile } from '../../../core/syntax/detect-format.ts';
+import { makeRunAnnotations, pickAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-writer.ts';
 import type { RunLibrary } from '../../storage/library.ts';
 import type { OpenedStore } from '../../storage/open-store.ts';
 import type { StoredRun } from '../../storage/run-database.ts';
 import { queueQuery, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
-import type { TimelineWithObserver } from '../live-run.ts';
+import type { LiveRun, TimelineWithObserver } from '../live-run.ts';
 import {
+  driveOpening,
   openAndReplay,
   resumeStoredRun,
   storeAndActivateRun,
@@ -22,7 +19,8 @@ import {
 } from './open-run.ts';
 import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
 import { prepareTraceExport, toTraceFile } from './export-trace.ts';
-import { loadChallengeStart } from './plan-opening.ts';
+import { makeWarningNotice, timelineFromFile } from './open-file.ts';
+import { loadOldRuns } from '../../engines/load-old-runs.ts';
 import { timelineFromTrace } from './replay-trace.ts';
 import { findSharedExtent, listSharedSteps, prepareSharedTrace } from './shared-extent.ts';
 import { inheritNotation } from '../../../core/scenario/role-notation.ts';
@@ -31,29 +29,23 @@ import { inheritNotation } from '../../../core/scenario/role-notation.ts';
 const MAX_LINK_DIGESTS = 8;
 
 export const openHandlers = {
-  'open-scenario': (context, { title, scenario, ignoresStory = false, hasIntroduction = false }) =>
-    replaceRun(context, () => timelineFromScenario(context, title, scenario, { ignoresStory, hasIntroduction })),
+  'open-scenario': async (context, { title, scenario, ignoresStory = false, hasIntroduction = false }) => {
+    await replaceRun(context, () => timelineFromScenario(context, title, scenario, { ignoresStory, hasIntroduction }));
+  },
 
-  'open-config': (context, { title, config, at = 0, electsLeader = false, storyId }) =>
-    replaceRun(context, () => {
-      const previous = context.run?.timeline;
-      const about = makeRunAnnotations(title, inheritNotation(config, previous?.header.config, previous?.annotations.notation));
+  'open-config': async (context, { title, config, at = 0, electsLeader = false, storyId }) => {
+    await replaceRun(context, ({ timeline: previous }) => {
+      const about = makeRunAnnotations(title, inheritNotation(config, previous.header.config, previous.annotations.notation));
       const election = { event: 0, at: 0, input: { kind: 'campaign', node: 1 } } as const;
       // The other election modes choose their own first candidate.
       const script = electsLeader && !config.oneValue && config.election === 'eager' ? [election] : [];
       return timelineFromHeader(context, about, { config, ...(storyId && { storyId }) }, script, (t) => (t.nextAt() ?? Infinity) > at, at);
-    }),
-
-  /** Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment. */
-  'open-trace': async (context, { name, text }) => {
-    let note: string | null = null;
-    await replaceRun(context, async () => {
-      if (isChallengeFileText(text)) return timelineFromChallenge(context, name, text);
-      if (isScenarioFile(text)) return timelineFromScenario(context, '', text, { hasIntroduction: true });
-      const opened = unwrapOrReject(await timelineFromTrace(context, name, text));
-      note = opened.note;
-      return opened;
     });
+  },
+
+  'open-trace': async (context, { name, text }) => {
+    const { note, warnings } = await replaceRun(context, () => timelineFromFile(context, name, text));
+    if (warnings.length > 0) context.sender.sendNotice(makeWarningNotice(warnings));
     return { note };
   },
 
@@ -80,7 +72,7 @@ export const openHandlers = {
 
   runs: async (context) => {
     await updateRunListEntry(context);
-    return libraryOf(context).all();
+    return libraryOf(context).reviewed();
   },
 
   'open-run': (context, { run: runId }) =>
@@ -95,12 +87,18 @@ export const openHandlers = {
       for (const notice of opened.found.notices) context.sender.sendNotice(notice);
     }),
 
-  /** Always rejects: the router migrates runs of earlier engines before the request reaches this host. */
-  'move-run': () => {
-    throw new UserFacingError('This run already uses the current engine.');
+  'move-run': async (context) => {
+    const { says } = await replaceRun(context, async ({ timeline, isOld }) => {
+      if (!isOld) throw new UserFacingError('This run already uses the current engine.');
+      const { moveRun } = await loadOldRuns();
+      const { file, says } = await driveOpening(context, moveRun(prepareTraceExport(timeline).run));
+      const { name, text } = toTraceFile(file);
+      const moved = unwrapOrReject(await timelineFromTrace(context, name, text));
+      if (!timeline.atTip) moved.timeline.seekTime(timeline.shown.at);
+      return { ...moved, at: moved.timeline.shown.at, says };
+    });
+    return { says };
   },
-
-  'choose-engine': () => Promise.reject(new UserFacingError('Only the router can choose an engine.')),
 
   'rename-run': (context, { run: id, title }) =>
     context.queue.run(async () => {
@@ -139,33 +137,12 @@ const libraryOf = (context: HandlerContext): RunLibrary => {
   return context.library;
 };
 
-/** Opens a homework challenge at its start, with its question and goals in a bookmark. Errors name the invalid line. */
-async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<TimelineToOpen> {
-  const { title, from, notation, ...assignment } = unwrapOrReject(parseChallenge(text, name));
-  if (from.kind === 'file')
-    throw new UserFacingError(
-      `${verbatim(name)} starts from another file, ${verbatim(from.name)}. Include its text after “from below”, or use a built-in scenario.`,
-    );
-  const start = await loadChallengeStart(from);
-  if (start === undefined)
-    throw new UserFacingError(
-      `${verbatim(name)}: found world:${from.kind === 'world' ? from.id : ''}; expected the ID of a built-in scenario.`,
-    );
-  const created = isScenarioFile(start)
-    ? await timelineFromScenario(context, title, start, { ignoresStory: true })
-    : unwrapOrReject(await timelineFromTrace(context, name, start, { ignoresStory: true }));
-  const { timeline } = created;
-  timeline.annotations.title = title || timeline.annotations.title;
-  timeline.annotations.notation = printNotation({ ...notationOf(timeline.annotations.notation), ...notationOf(notation) });
-  const bookmarkText = { title: timeline.annotations.title.slice(0, ANNOTATION_LIMITS.bookmarkTitle), text: printAssignment(assignment) };
-  unwrapOrReject(timeline.putBookmark({ branch: timeline.current.id, event: timeline.shown.event, ...bookmarkText }));
-  return created;
-}
-
-function replaceRun(context: HandlerContext, open: () => Promise<TimelineToOpen>): Promise<void> {
-  return queueQuery(context, async () => {
+function replaceRun<T extends TimelineToOpen>(context: HandlerContext, open: (before: LiveRun) => Promise<T>): Promise<T> {
+  return queueQuery(context, async (before) => {
     await context.playbackLoop.pause();
-    await storeAndActivateRun(context, await open());
+    const created = await open(before);
+    await storeAndActivateRun(context, created);
+    return created;
   });
 }
 

@@ -1,5 +1,7 @@
 // Makes a run the open run, and handles the `start` request. A new run is executed and then stored. A stored run is replayed from its latest
 // persisted keyframe to its commit point, and verified against the stored rows.
+import { isOldEngine } from '../../../core/sim/engines.ts';
+import { loadOldRuns } from '../../engines/load-old-runs.ts';
 import { ok, printNotation, verbatim, type Result } from '../../../base/index.ts';
 import { KEYFRAME_SAVE_INTERVAL } from '../../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../../core/history/restore.ts';
@@ -7,18 +9,19 @@ import { makeRunAnnotations, type RunAnnotations } from '../../../core/history/r
 import type { Run } from '../../../core/history/run.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
 import { looksLikeJsonObject } from '../../../core/scenario/engine-line.ts';
-import { setUpScenario } from '../../../core/scenario/execute-scenario.ts';
+import { executeScenario, type LinePrinter } from '../../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { loadCodeForRun } from '../../engines/load-protocols.ts';
 import { KeyframeStore } from '../../storage/keyframe-store.ts';
+import type { RunLibrary } from '../../storage/library.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../../storage/open-store.ts';
 import { durableDiskRows } from '../persistence/disk-mirror.ts';
 import { RunPersister } from '../persistence/recorder.ts';
 import type { HandlerContext, RequestHandler } from '../handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from '../live-run.ts';
-import type { FallbackRun, LastViewedPosition } from '../protocol.ts';
-import { unwrapOrReject } from '../rejected-error.ts';
+import type { FallbackRun, LastViewedPosition, RunLoadProgress, RunStartOptions } from '../protocol.ts';
+import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
 import { applyInputs, resumeScript } from '../actions/apply-action.ts';
 import { setUpStory } from '../../../core/scripts/plan-script.ts';
 import { loadSecondStage } from '../load-second-stage.ts';
@@ -31,6 +34,13 @@ export interface TimelineToOpen extends TimelineWithObserver {
   readonly at: number;
 }
 
+export interface ScenarioOpeningOptions {
+  readonly ignoresStory?: boolean;
+  readonly hasIntroduction?: boolean;
+  /** Receives a warning for each input that a node refused, even if the scenario fails. */
+  readonly warn?: LinePrinter;
+}
+
 /**
  * Executes a scenario, and shows the state at which it opens. With `ignoresStory`, as for an assignment or a lesson, that is its end. Throws
  * an error naming the invalid line.
@@ -39,12 +49,14 @@ export async function timelineFromScenario(
   context: HandlerContext,
   title: string,
   text: string,
-  { ignoresStory = false, hasIntroduction = false } = {},
+  { ignoresStory = false, hasIntroduction = false, warn }: ScenarioOpeningOptions = {},
 ): Promise<TimelineToOpen> {
   const parse = looksLikeJsonObject(text) ? (await loadSecondStage()).readScenarioJson : parseScenario;
   const scenario = unwrapOrReject(parse(text));
   await loadCodeForRun({ config: scenario.config });
-  const s = unwrapOrReject(setUpScenario({ ...scenario, title: title || scenario.title }));
+  const { opened: s, stuck, refusals } = executeScenario({ ...scenario, title: title || scenario.title });
+  for (const refusal of refusals) warn?.(refusal);
+  if (stuck !== null) throw new UserFacingError(stuck);
   const header = ignoresStory ? withoutStory(s.header) : s.header;
   const introduction = hasIntroduction ? makeIntroduction(s) : undefined;
   const about = { ...makeRunAnnotations(s.title || 'A scenario', printNotation(s.notation)), introduction };
@@ -79,9 +91,10 @@ export async function timelineFromHeader(
  */
 export async function storeAndActivateRun(
   context: HandlerContext,
-  { timeline, observer, at }: TimelineToOpen,
+  created: TimelineToOpen,
   opened?: OpenedStore & { readonly id: string },
 ): Promise<void> {
+  const { timeline, observer, at } = await upgradeTimeline(context, created);
   const library = context.library!;
   const { store, id } = opened ?? (await library.create({ ...commonRunStoreOptions(context), replay: noReplay }));
   const before = context.run;
@@ -95,6 +108,28 @@ export async function storeAndActivateRun(
   await before?.recorder.store.close();
   await updateRunListEntry(context);
   await library.tidy(id);
+}
+
+/** Returns an old run on the current engine if its events are the same there. Returns any other run as it is. */
+async function upgradeIfOld(context: HandlerContext, run: Run): Promise<Run> {
+  if (!isOldEngine(run.header.config.engine)) return run;
+  const { upgradeRun } = await loadOldRuns();
+  return (await driveOpening(context, upgradeRun(run))) ?? run;
+}
+
+async function upgradeTimeline(context: HandlerContext, created: TimelineToOpen): Promise<TimelineToOpen> {
+  const run = created.timeline.run();
+  const upgraded = await upgradeIfOld(context, run);
+  if (upgraded === run) return created;
+  const restored = unwrapOrReject(await restoreRun(context, upgraded, new KeyframeStore(null)));
+  restored.timeline.seek(created.timeline.shown.event);
+  return { ...restored, at: Math.min(created.at, restored.timeline.nextAt() ?? created.at) };
+}
+
+/** Runs long work in time slices, and shows its progress as that of opening a run. */
+export function driveOpening<T>(context: HandlerContext, work: Generator<RunLoadProgress, T>): Promise<T> {
+  const { queue, sender } = context;
+  return queue.drive(work, ({ done, total }) => sender.reportOpeningProgress({ done, total })).finally(() => sender.reportOpened());
 }
 
 const makeRecorder = ({ sender, deps }: HandlerContext, store: OpenedStore['store'], id: string): RunPersister =>
@@ -131,8 +166,9 @@ function setActiveRun(context: HandlerContext, run: LiveRun, at: number): void {
  */
 export const handleEngineStart: RequestHandler<'start'> = (context, request) =>
   context.queue.run(async () => {
-    const { fallback, powerFailure, home = '', wanted = null, fresh = false, left, take, look, shown = null } = request;
+    const { fallback, powerFailure, home = '', fresh = false, left, take, look, shown = null } = request;
     const library = (context.library = context.deps.openLibrary(home));
+    const wanted = await findRunToResume(library, request);
     const { opened, executed } = await openAndReplay(context, (options) =>
       fresh ? library.create(options) : library.open(wanted, { ...options, left, take, look }),
     );
@@ -140,6 +176,13 @@ export const handleEngineStart: RequestHandler<'start'> = (context, request) =>
     else await storeAndActivateRun(context, await openFallback(context, fallback), opened);
     for (const notice of opened.found.notices) context.sender.sendNotice(notice);
   });
+
+/** Browsers write localStorage lazily, so after a crash the page's record of its last run can be older than the run list. */
+async function findRunToResume(library: RunLibrary, { wanted = null, wantedAt }: RunStartOptions): Promise<string | null> {
+  if (wantedAt === undefined) return wanted;
+  const laterIds = await library.idsCreatedAfter(wantedAt);
+  return laterIds.some((id) => id !== wanted) ? null : wanted;
+}
 
 /** Opens a store and replays the run found in it, if any. */
 export async function openAndReplay<T extends OpenedStore>(
@@ -150,14 +193,14 @@ export async function openAndReplay<T extends OpenedStore>(
   const replay: StoreReplayFunction = async (run, branch, event, past) => {
     await loadCodeForRun(run.header);
     const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
-    const restored = await restoreFromKeyframes(context, { ...run, branches, current: branch }, past);
+    const restored = await restoreFromKeyframes(context, await upgradeIfOld(context, { ...run, branches, current: branch }), past);
     if (!restored.ok) return { ok: false, why: restored.error };
-    const { current, live } = restored.value.timeline;
+    const { header, current, live } = restored.value.timeline;
     if (current.id !== branch) return { ok: false, why: `Branch ${branch} no longer exists.` };
     const endsEarly = `The replay ends at event ${live.event}, but the disks were stored at event ${event}.`;
     if (live.event < event) return { ok: false, why: restored.value.timeline.stopped() ?? endsEarly };
     executed = restored.value;
-    return { ok: true, cut: { branch, event: live.event, at: live.at }, disks: durableDiskRows(live.world) };
+    return { ok: true, engine: header.config.engine, cut: { branch, event: live.event, at: live.at }, disks: durableDiskRows(live.world) };
   };
   const opened = await open({ ...commonRunStoreOptions(context), replay });
   return { opened, executed };
@@ -197,8 +240,7 @@ async function restoreRun(context: HandlerContext, run: Run, past: KeyframeStore
   const observer = new RunObserver();
   observer.keyframeStore = past;
   const work = restoreTimeline(run, makeTimelineOptions(observer), undefined, past.known(run));
-  const restored = await context.queue.drive(work, (progress) => context.sender.reportOpeningProgress(progress));
-  context.sender.reportOpened();
+  const restored = await driveOpening(context, work);
   return restored.ok ? ok({ timeline: restored.value, observer }) : restored;
 }
 
@@ -218,7 +260,7 @@ export function resumeStoredRun(
   while (!recorder.readOnly && !isPlanned && timeline.live.isInputNext(timeline.current.journal)) if (run.forward() === null) break;
   if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) advanceToTime(run, shown.at);
   const failure = [{ kind: 'power-failure' } as const];
-  const mayFail = !recorder.readOnly && timeline.stopped() === null && run.forbiddenReason(failure) === null;
+  const mayFail = run.readOnlyReason === null && timeline.stopped() === null && run.forbiddenReason(failure) === null;
   if (powerFailure && mayFail) applyInputs(run, failure, { at: timeline.live.at });
   setActiveRun(context, run, timeline.live.at);
   // Queue the loading of older keyframes now, so that later requests that need them wait.

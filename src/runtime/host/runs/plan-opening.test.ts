@@ -5,12 +5,11 @@ import { detectTraceEngine } from '../../engines/trace-engine.ts';
 import { ENGINE_3_ONLY_SCENARIO } from '../../engines/testing.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { makeEngineRouter } from '../router.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../testing.ts';
 import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 import { unwrapOrReject } from '../rejected-error.ts';
 
-const openPage = (device = new FakeBrowserStorage()): Promise<HostTestPage> => HostTestPage.open(device, {}, makeEngineRouter);
+const openPage = (device = new FakeBrowserStorage()): Promise<HostTestPage> => HostTestPage.open(device);
 const engineOfRun = async (page: HostTestPage): Promise<number> => detectTraceEngine((await page.request('save')).text);
 
 it('opens a scenario on the fallback engine with a notice, and keeps that engine after a reload', { tags: ['slow'] }, async () => {

@@ -1,5 +1,5 @@
 // Opens a trace by replaying it and verifying its digests. On a mismatch, the run is truncated at the last matching digest. The user is
-// notified of truncation and of long ranges without digests. Also collects a timeline's digests for writing a trace.
+// notified of truncation and of long ranges without digests.
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { Branch } from '../../../core/history/branch.ts';
 import type { Moment } from '../../../core/history/moment.ts';
@@ -8,7 +8,7 @@ import type { Run, RunBranch } from '../../../core/history/run.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import { withoutStory } from '../../../core/sim/story-id.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { describeEngineMismatch, MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../../core/trace/version.ts';
+import { MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../../core/trace/version.ts';
 import { loadCodeForRun } from '../../engines/load-protocols.ts';
 import { makeTimelineOptions, RunObserver, type TimelineWithObserver } from '../live-run.ts';
 import type { HandlerContext } from '../handler-context.ts';
@@ -108,7 +108,7 @@ function describeNoMatch(file: TraceFile, root: RunBranch): string {
     first === undefined
       ? `no digest of “${verbatim(root.name)}”`
       : `a digest of “${verbatim(root.name)}” after event ${first.event} that differs from the replay`;
-  return `found ${found}; expected a digest that matches the replay.${describeEngineMismatch(file)}`;
+  return `found ${found}; expected a digest that matches the replay.`;
 }
 
 function describeTruncation(file: TraceFile, run: Run, t: Timeline, reached: ReadonlyMap<number, number>): string {
@@ -120,7 +120,7 @@ function describeTruncation(file: TraceFile, run: Run, t: Timeline, reached: Rea
     orphaned === 0
       ? ''
       : ` ${orphaned === 1 ? 'One later lecture step was' : `${orphaned} later lecture steps were`} moved to the private notes.`;
-  return `The replay of “${verbatim(first.name)}” matches the file only up to event ${reached.get(first.id)!}, so the run ends there.${branches}${bookmarks}${describeEngineMismatch(file)}`;
+  return `The replay of “${verbatim(first.name)}” matches the file only up to event ${reached.get(first.id)!}, so the run ends there.${branches}${bookmarks}`;
 }
 
 function describeMissingDigests({ run, digests }: TraceFile): string | null {
@@ -138,5 +138,5 @@ function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
   if (short === undefined) return null;
   const branch = t.branches.get(short.id);
   if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // Ending early is expected if the trace records a violation or an engine halt.
-  return `“${verbatim(short.name)}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.${describeEngineMismatch(file)}`;
+  return `“${verbatim(short.name)}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.`;
 }

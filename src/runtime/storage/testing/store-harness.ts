@@ -141,7 +141,7 @@ function diffRows(node: number, from: readonly DiskRow[], to: readonly DiskRow[]
 export function replayStoredRun(run: Run, branch: number, event: EventNumber): Promise<StoreReplayResult> {
   const world = replayJournalToEvent(run.header, collectBranchInputs(run, branch), event);
   if (world.events < event) return Promise.resolve({ ok: false, why: `The run ends at event ${world.events}.` });
-  return Promise.resolve({ ok: true, cut: { branch, event, at: world.now }, disks: durableRowsByNode(world) });
+  return Promise.resolve({ ok: true, engine: world.config.engine, cut: { branch, event, at: world.now }, disks: durableRowsByNode(world) });
 }
 
 export const openBrowserStore = (name: string, options: OpenStoreOptions): Promise<OpenedStore> =>

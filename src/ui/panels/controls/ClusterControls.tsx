@@ -68,7 +68,7 @@ function RuleSwitches() {
       )}
       {added === searched && <FeatureSlot slot="BrokenLineResult" key={added} ruleSwitch={added} />}
       <div className="kit-stack-loose controls-switches">
-        {ruleSwitchesOf(drafted, config.engine).map((name) => (
+        {ruleSwitchesOf(drafted).map((name) => (
           <ToggleSwitch
             key={name}
             setting={name}

@@ -36,7 +36,7 @@ export function applyDraftToConfig(running: WorldConfig, { fields, switches }: C
   const config = { ...drafted, ...modeOf(drafted).config };
   return {
     ...config,
-    switches: (switches ?? running.switches).filter((name) => ruleSwitchesOf(config, running.engine).includes(name)),
+    switches: (switches ?? running.switches).filter((name) => ruleSwitchesOf(config).includes(name)),
     nodeSyncMicros: running.nodeSyncMicros.slice(0, config.nodes),
   };
 }

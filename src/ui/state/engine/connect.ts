@@ -1,7 +1,6 @@
 // Connects the engine to the stores and reports engine state changes as notices. View data goes through `FrameSource` to the paint
 // callbacks and `useRunState`; run updates and notices go directly to `useRunState`.
 import { sameJson } from '../../../base/index.ts';
-import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 import type { FallbackRun, RunLoadProgress } from '../../../runtime/host/protocol.ts';
 import { buildBoardRequest } from './board-request.ts';
 import { bookmarksOnBranchPath } from '../lecture/bookmark-queries.ts';
@@ -93,8 +92,8 @@ const listener: EngineListener = {
   onMessage(message) {
     if (message.type === 'frame') handleFrame(message);
     else if (message.type === 'run') {
-      const { run, engine: version = ENGINE_VERSION } = message;
-      useRunState.setState({ run, earlierEngine: version === ENGINE_VERSION ? null : version });
+      const { run } = message;
+      useRunState.setState({ run, earlierEngine: run.oldEngine ?? null });
       rememberOpenRun(message.run);
     } else if (message.type === 'opening') updateOpeningProgress(message.progress);
     else if (message.type === 'taken') handleRunTakenOver();

@@ -12,7 +12,7 @@ export async function checkConditionAtPlayhead(condition: string): Promise<Engin
   try {
     return { ...(await engine.request('holds', { condition })), refusal: '' };
   } catch (error) {
-    return { holds: false, refusal: error instanceof EngineLostError ? '' : errorMessageOf(error) };
+    return { holds: false, warnings: [], refusal: error instanceof EngineLostError ? '' : errorMessageOf(error) };
   }
 }
 

@@ -4,7 +4,7 @@ import type { HandoutId } from './handout-ids.ts';
 import { generateMoodleXml } from './moodle.ts';
 import { generateTeacherNotes } from './teacher-notes.ts';
 import { generateWorksheetHtml } from './worksheet-html.ts';
-import { generateLessonFrames, type WorksheetOptions } from './worksheet.ts';
+import type { WorksheetOptions } from './worksheet.ts';
 
 export interface HandoutFormat {
   readonly id: HandoutId;
@@ -23,7 +23,7 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
     description: 'Every question with its feedback. Import the file into Moodle’s question bank as “Moodle XML format”.',
     mimeType: 'application/xml',
     extension: 'xml',
-    make: (lessons, options) => generateMoodleXml(lessons, options?.frames),
+    make: (lessons) => generateMoodleXml(lessons),
   },
   {
     id: 'worksheet',
@@ -31,7 +31,7 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
     description: 'The questions in order, with space for an explanation. The answer key is in the notes for the teacher.',
     mimeType: 'text/html',
     extension: 'html',
-    make: (lessons, options) => generateWorksheetHtml(lessons, { onePerPage: false, frames: generateLessonFrames, ...options }),
+    make: (lessons, options) => generateWorksheetHtml(lessons, { onePerPage: false, ...options }),
   },
   {
     id: 'notes',

@@ -12,15 +12,15 @@ import {
 import { toSvg } from '../../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../../core/view/frame.ts';
 import { renderInlineHtml, renderBlocksHtml, renderFigureHtml, renderHtmlWithInlineStart, toBase64 } from './markup.ts';
-import { captionBlocksOf, drawQuestionFigure, generateLessonFrames, listWorksheetQuestions, type LessonFrameSource } from './worksheet.ts';
+import { captionBlocksOf, drawQuestionFigure, generateLessonFrames, listWorksheetQuestions } from './worksheet.ts';
 
-export function* generateMoodleXml(lessons: readonly Lesson[], frames: LessonFrameSource = generateLessonFrames): Generator<string> {
+export function* generateMoodleXml(lessons: readonly Lesson[]): Generator<string> {
   yield MOODLE_XML_START;
   const allocateId = makeMoodleIdAllocator();
   for (const lesson of lessons) {
     yield renderMoodleCategory([lesson.title], renderHtmlWithInlineStart(lesson.intro));
     let index = 0;
-    for (const frame of frames(lesson)) yield renderStepQuestion(lesson, lesson.stops[index++]!, frame, allocateId);
+    for (const frame of generateLessonFrames(lesson)) yield renderStepQuestion(lesson, lesson.stops[index++]!, frame, allocateId);
     yield (lesson.reviewQuestions ?? []).map((question, i) => renderRecallQuestion(lesson, question, i + 1, allocateId)).join('');
   }
   yield MOODLE_XML_END;

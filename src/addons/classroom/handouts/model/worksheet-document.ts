@@ -19,7 +19,7 @@ const MAX_SIDE_TEXT_LENGTH = 600;
 export function* buildWorksheetDocument(lessons: readonly Lesson[], options: WorksheetOptions): Generator<unknown, PrintDocument> {
   const sections: PrintSection[] = [];
   for (const lesson of lessons) {
-    const questions = yield* illustrateQuestions(lesson, options.frames);
+    const questions = yield* illustrateQuestions(lesson);
     const blocks: PrintBlock[] = [
       { kind: 'heading', level: 1, text: lesson.title },
       { kind: 'fields', labels: ['Name', 'Date'] },

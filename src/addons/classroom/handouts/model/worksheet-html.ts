@@ -15,9 +15,9 @@ import {
 export const generateWorksheetHtml = (lessons: readonly Lesson[], options: WorksheetOptions): Generator<string> =>
   generateHandoutPage(worksheetTitle(lessons), generateSheets(lessons, options));
 
-function* generateSheets(lessons: readonly Lesson[], { frames, onePerPage }: WorksheetOptions): Generator<string> {
+function* generateSheets(lessons: readonly Lesson[], { onePerPage }: WorksheetOptions): Generator<string> {
   for (const lesson of lessons) {
-    const questions = yield* illustrateQuestions(lesson, frames);
+    const questions = yield* illustrateQuestions(lesson);
     yield `<section class="lesson worksheet${onePerPage ? ' one-per-page' : ''}">
 <h1>${escapeXml(lesson.title)}</h1>
 <p class="blanks">Name <span></span> Date <span></span></p>

@@ -34,14 +34,13 @@ const OWN_LESSON = lessonOf(
 const markersIn = (text: string): string => text.match(/\b[A-Z]{3,}\d\b/g)!.join(' ');
 
 function renderLatex(lesson: Lesson, onePerPage: boolean): string {
-  const work = buildWorksheetDocument([lesson], { frames: generateLessonFrames, onePerPage });
+  const work = buildWorksheetDocument([lesson], { onePerPage });
   let next = work.next();
   while (next.done !== true) next = work.next();
   return toLatex(next.value);
 }
 
-const renderHtml = (lesson: Lesson, onePerPage: boolean): string =>
-  [...generateWorksheetHtml([lesson], { frames: generateLessonFrames, onePerPage })].join('');
+const renderHtml = (lesson: Lesson, onePerPage: boolean): string => [...generateWorksheetHtml([lesson], { onePerPage })].join('');
 
 describe('a teacher’s own lesson', () => {
   it.each([

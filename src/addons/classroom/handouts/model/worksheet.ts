@@ -26,7 +26,6 @@ import { refersToGlobalView } from '../../../../core/view/board/conclusions.ts';
 
 export interface WorksheetOptions {
   readonly onePerPage: boolean;
-  readonly frames: LessonFrameSource;
 }
 
 export interface WorksheetQuestion {
@@ -90,11 +89,11 @@ export function listWorksheetQuestions(lesson: Lesson): WorksheetQuestion[] {
 }
 
 /** Returns the questions with their figures. Yields after each lesson step, because simulation can be slow. */
-export function* illustrateQuestions(lesson: Lesson, frames: LessonFrameSource): Generator<string, IllustratedQuestion[]> {
+export function* illustrateQuestions(lesson: Lesson): Generator<string, IllustratedQuestion[]> {
   const questions = listWorksheetQuestions(lesson);
   const illustrated: IllustratedQuestion[] = [];
   let index = 0;
-  for (const frame of frames(lesson)) {
+  for (const frame of generateLessonFrames(lesson)) {
     const step = lesson.stops[index++]!;
     const question = questions.find((each) => each.step === step);
     if (question !== undefined) illustrated.push({ ...question, figure: drawQuestionFigure(lesson, question, frame, 'log') });
@@ -174,11 +173,9 @@ function figureNotationOf(lesson: Lesson): Notation {
   return { ...(hasDefaultNames ? {} : currentNotation()), ...declaredNotation(lesson.scenario.split('\n')) };
 }
 
-/** Returns a frame for each step of a lesson, in order. */
-export type LessonFrameSource = (lesson: Lesson) => Iterable<Frame>;
-
 const FRAME_SLOTS = 16;
 
+/** Yields a frame for each step of a lesson, in order. */
 export function* generateLessonFrames(lesson: Lesson): Generator<Frame> {
   let index = 0;
   for (const last of lastLessonStopPerRun(lesson))

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { errorMessageOf, titleToFileName } from '../../../../base/index.ts';
 import { toLatex } from '../../../../core/print/to-latex.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
-import { loadAlgorithmsOf } from '../../../../runtime/engines/load-released.ts';
+import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import { LESSONS, type Lesson } from '../../lessons/model/index.ts';
@@ -14,8 +14,6 @@ import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
-import { generateLessonFrames } from '../model/worksheet.ts';
-import { loadSandboxIfNeeded } from '../../../../runtime/sandbox/load-sandbox.ts';
 import { toOutputBlob } from '../../../../runtime/files/write-text.ts';
 
 export const ALL_LESSONS = 'all';
@@ -137,7 +135,7 @@ async function makeHandout(request: HandoutRequest, onProgress: (steps: number) 
     const { chunks } = await runToEnd(handout.make(lessons, { onePerPage }));
     return { content: toOutputBlob(chunks, `${handout.mimeType};charset=utf-8`), extension: handout.extension };
   }
-  const { value } = await runToEnd(buildWorksheetDocument(lessons, { onePerPage, frames: generateLessonFrames }));
+  const { value } = await runToEnd(buildWorksheetDocument(lessons, { onePerPage }));
   const document = { ...value, paper };
   if (format === 'latex') return { content: toOutputBlob(toLatex(document), 'application/x-tex'), extension: 'tex' };
   return { content: await runJob('createDocumentPdf', document, { signal }), extension: 'pdf' };
@@ -148,7 +146,7 @@ async function prepareLesson(lesson: Lesson): Promise<Lesson> {
   if (LESSONS.includes(lesson)) return lesson;
   const [mistake] = parseUserLesson(lesson.id)?.errors ?? [];
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.message}`);
-  await Promise.all([loadAlgorithmsOf(lesson.engine ?? 7), loadSandboxIfNeeded(lessonRunScenarios(lesson))]);
+  await loadCodeForText(lessonRunScenarios(lesson));
   const prepared = { ...lesson, id: findUserLesson(lesson.id)?.name ?? lesson.id };
   for (const stop of lastLessonStopPerRun(prepared))
     if (!loadAndSetUpScenario(scenarioUpToLessonStop(prepared, stop)).ok)

@@ -4,7 +4,6 @@ import type { Bookmark } from '../../../../core/history/run-annotations.ts';
 import type { Run } from '../../../../core/history/run.ts';
 import { parseAssignment, printAssignment, type HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
 import { readTrace, writeTrace, type TraceFile } from '../../../../core/trace/trace-file.ts';
-import { detectTraceEngine } from '../../../../runtime/engines/trace-engine.ts';
 import { readTraceOrThrow } from '../../../../runtime/traces/open-source.ts';
 import { makeVariantFile } from '../../homework/job/assignment-jobs.ts';
 import { containsPoint, hasOwnWork, mergeRun } from '../model/merge-run.ts';
@@ -44,14 +43,13 @@ export function correctRun(versions: Versions): RunCorrection {
   const mergedLecture = isAssignment ? null : mergeRun(copy, base, published);
   const merged = isAssignment ? mergeAssignment(copy, published.run) : mergedLecture;
   if (merged !== null) {
-    const engine = detectTraceEngine(versions.copy);
-    const trace = writeTrace(merged.run, merged.digests, engine);
-    const outcome = trace === writeTrace(copy.run, copy.digests, engine) ? 'unchanged' : 'merged';
+    const trace = writeTrace(merged.run, merged.digests);
+    const outcome = trace === writeTrace(copy.run, copy.digests) ? 'unchanged' : 'merged';
     // Together, the two versions can exceed a limit, such as the number of bookmarks.
     if (readTrace(trace).ok) return { outcome, trace, changes, movedBookmarks: mergedLecture?.movedBookmarks ?? 0 };
   }
   const { author, notes } = copy.run;
-  const trace = isAssignment ? writeTrace({ ...published.run, author, notes }, published.digests, detectTraceEngine(start)) : start;
+  const trace = isAssignment ? writeTrace({ ...published.run, author, notes }, published.digests) : start;
   return { outcome: hasOwnWork(copy.run, base) ? 'restarted' : 'merged', trace, changes };
 }
 

@@ -12,9 +12,8 @@ import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { openLessonRun, parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
-import { loadSandboxIfNeeded } from '../../../../runtime/sandbox/load-sandbox.ts';
 import { readLocalJson, writeLocalJson } from '../../../../ui/state/persistence/local-storage.ts';
-import { loadAlgorithmsOf } from '../../../../runtime/engines/load-released.ts';
+import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
 
 /** The lesson stop at which a presented lesson continues in a new simulation run. */
 export interface LessonResumePoint {
@@ -69,7 +68,7 @@ export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ re
   const presented = { session: useRunState.getState().run!.session, lessonId: lesson.id, stop };
   writeLocalJson(PRESENTED_RUNS_KEY, [...readPresentedRuns(), presented].slice(-MAX_PRESENTED_RUNS));
   await requestOrShowError('Could not present the lesson', async () => {
-    await Promise.all([loadAlgorithmsOf(lesson.engine ?? 7), loadSandboxIfNeeded(lessonRunScenarios(lesson))]);
+    await loadCodeForText(lessonRunScenarios(lesson));
     for (const bookmark of lessonToBookmarks(lesson, stop).bookmarks)
       await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });
   });

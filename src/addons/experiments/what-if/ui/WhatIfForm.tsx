@@ -86,7 +86,7 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
       label: broken ? `Unchanged: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule is on, as in this run',
     },
     ...(broken ? [{ value: ALL_RULES, label: 'None: every rule is on' }] : []),
-    ...ruleSwitchesOf(protocol, run.engine).map((name) => ({
+    ...ruleSwitchesOf(protocol).map((name) => ({
       value: name as string,
       label: formatRuleName(name),
       sentence: describeRuleSwitch(protocol, name),

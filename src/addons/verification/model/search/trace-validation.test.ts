@@ -5,7 +5,6 @@ import { loadAndSetUpScenario, type LoadedScenario } from '../../../../core/scen
 import { findBuiltInScenario } from '../../../../core/scenario/built-in-scenarios.ts';
 import type { RunHeader } from '../../../../core/sim/inputs.ts';
 import { ruleSwitchesOf } from '../../../../core/sim/config/switches.ts';
-import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
 import type { AnyWorld } from '../../../../core/sim/types.ts';
 import { makeAnyWorld } from '../../../../core/sim/world.ts';
 import type { PaxosPrecondition } from '../specification/paxos-actions.ts';
@@ -120,7 +119,7 @@ describe.each(PROTOCOL_NAMES)('the specification of %s', (protocol) => {
   });
 
   it('has a rejected run for every switch in its scope', () => {
-    expect([...Object.keys(rejections), ...OUT_OF_SCOPE[protocol]].sort()).toEqual([...ruleSwitchesOf(protocol, ENGINE_VERSION)].sort());
+    expect([...Object.keys(rejections), ...OUT_OF_SCOPE[protocol]].sort()).toEqual([...ruleSwitchesOf(protocol)].sort());
   });
 });
 

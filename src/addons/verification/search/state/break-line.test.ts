@@ -12,7 +12,6 @@ import { chooseOutcome, ruleExampleOf } from './break-line.ts';
 import { breakLine, runRuleExample, type BrokenRun } from '../job/break-line.ts';
 import { writeLinearTrace } from '../job/search-findings.ts';
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
-import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
 import { PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
 import { ruleCatalogOf } from '../../../../protocols/rules.ts';
 import { ClientHistory } from '../../../../core/checks/linearizability/client-history.ts';
@@ -53,7 +52,7 @@ describe.each(PROTOCOL_NAMES)('the stored example in %s', (protocol) => {
   eachByTier(
     it,
     { quick: 1, slow: 4 },
-    ruleSwitchesOf(protocol, ENGINE_VERSION).filter(breaksSafety),
+    ruleSwitchesOf(protocol).filter(breaksSafety),
   )('of %s points out the missing line, violates an invariant, and ends with a read that misses a write', (ruleSwitch) => {
     const example = runRuleExample(ruleExampleOf({ protocol, oneValue: false }, ruleSwitch));
     const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
@@ -112,7 +111,7 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
       ruleOfStep(claims, config, ruleCatalogOf(config))?.lines.map((line) => line.ruleSwitch),
     );
   });
-  expect(ruleSwitchesOf(protocol, ENGINE_VERSION).filter((name) => !shown.includes(name))).toEqual([]);
+  expect(ruleSwitchesOf(protocol).filter((name) => !shown.includes(name))).toEqual([]);
 });
 
 describe('breaking a line of a run', () => {

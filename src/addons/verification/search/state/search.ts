@@ -2,7 +2,6 @@
 import { create } from 'zustand';
 import type { RuleCode } from '../../../../consensus/rule-code.ts';
 import { ruleSwitchesOf } from '../../../../core/sim/config/switches.ts';
-import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
 import { copyWithNotice } from '../../../../ui/state/sharing/clipboard.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
@@ -69,8 +68,8 @@ export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest
   const request = { ...useRandomSearch.getState().request, ...change };
   if (change.protocol !== undefined && change.oneValue !== true) delete request.oneValue;
   const { switchName } = request;
-  if (switchName !== null && !ruleSwitchesOf(request, ENGINE_VERSION).includes(switchName)) {
-    if (change.switchName === undefined) request.switchName = ruleSwitchesOf(request, ENGINE_VERSION)[0]!;
+  if (switchName !== null && !ruleSwitchesOf(request).includes(switchName)) {
+    if (change.switchName === undefined) request.switchName = ruleSwitchesOf(request)[0]!;
     else {
       request.protocol = PROTOCOL_NAMES.find((protocol) => ruleSwitchesOf(protocol).includes(switchName))!;
       delete request.oneValue;

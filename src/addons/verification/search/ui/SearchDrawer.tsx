@@ -2,7 +2,7 @@
 import { Hammer, Search, Square } from 'lucide-react';
 import { useState, type SyntheticEvent } from 'react';
 import { capitalize, formatInteger } from '../../../../base/index.ts';
-import { describeRuleSwitch, ENGINE_VERSION, ruleSwitchesOf } from '../../../../core/sim/index.ts';
+import { describeRuleSwitch, ruleSwitchesOf } from '../../../../core/sim/index.ts';
 import { protocolHelpOf, modeOf, oneValueMode, termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Segmented, Select } from '../../../../ui/kit/ChoiceControls.tsx';
@@ -146,7 +146,7 @@ const ruleOptionsOf = (mode: RandomSearchState['request'], canTestCode: boolean)
   canTestCode
     ? { value: NONE, label: 'None: test your code', sentence: 'The nodes run the code of the open run.' }
     : { value: NONE, label: 'None: every rule is on', sentence: 'No violation is expected.' },
-  ...ruleSwitchesOf(mode, ENGINE_VERSION).map((name) => ({
+  ...ruleSwitchesOf(mode).map((name) => ({
     value: name,
     label: formatRuleName(name),
     sentence: describeRuleSwitch(mode, name),

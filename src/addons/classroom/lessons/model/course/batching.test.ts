@@ -1,7 +1,7 @@
 // Checks every statement and figure in the lesson "Batching commands" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../../../base/tier-testing.ts';
-import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import { predictCapacity } from '../../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../../consensus/ballot.ts';
 import type { MessageType } from '../../../../../protocols/paxos/algorithm/messages.ts';
 import { stepPaxosNode } from '../../../../../protocols/paxos/algorithm/step.ts';
-import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import {
   everyNode,

@@ -2,7 +2,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../../consensus/ballot.ts';
-import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../../consensus/ballot.ts';
 import { formatEntry } from '../../../../../consensus/entry.ts';
-import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {
   everyNode,

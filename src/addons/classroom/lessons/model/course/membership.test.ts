@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { configurationForSlot } from '../../../../../consensus/members.ts';
 import { isMember, activeMembers } from '../../../../../protocols/paxos/algorithm/configuration.ts';
-import { findChosenOnDisks, membershipStatusOf } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
+import { membershipStatusOf } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import { buildViewFrame } from '../../../../../core/view/project-frame.ts';
 import { getCourseLesson } from '../course-testing.ts';

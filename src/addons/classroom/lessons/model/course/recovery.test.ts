@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../../consensus/ballot.ts';
 import { isMember } from '../../../../../protocols/paxos/algorithm/configuration.ts';
-import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import { diskRowsAtRecovery } from '../../../../../core/narration/recovery.ts';
 import { describePaxosRecovery } from '../../../../../protocols/paxos/presentation/describe-recovery.ts';

@@ -2,7 +2,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../../consensus/entry.ts';
-import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import {
   appliedIndexes,

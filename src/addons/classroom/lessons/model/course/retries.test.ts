@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "Why clients retry" against the simulation.
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {

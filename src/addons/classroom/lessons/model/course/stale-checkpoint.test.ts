@@ -2,7 +2,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../../protocols/paxos/algorithm/checkpoint.ts';
-import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {
